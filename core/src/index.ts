@@ -1,7 +1,9 @@
 /**
  * The public library. Each function takes files and returns the result that `--format json` prints. Every function is
  * synchronous and reads only its arguments. Unusable input gives `{ ok: false, problem }`. See
- * docs/reference/library.md.
+ * docs/reference/library.md. In the functions below, `call` validates the options and fills in their defaults.
+ * `withPasted` converts any pasted output of a tool, such as `tiup cluster display`, into a topology. `linkFiles`
+ * finds the dumps and the settings files among the files by their paths.
  */
 
 import { toEnd } from './base/steps';
@@ -9,7 +11,7 @@ import { check as checkFiles } from './check/check';
 import { change as planChange } from './commands/change';
 import { call } from './commands/library/call';
 import { linkFiles } from './commands/library/link-files';
-import { bySource } from './commands/library/origins';
+import { withOneEntryPerSource } from './commands/library/origins';
 import { withPasted, withPastedSteps } from './commands/library/pasted';
 import type {
   ChangeOptions,
@@ -45,52 +47,59 @@ export type {
   WhyResult,
 };
 
-/** Finds mistakes in the files. A malformed file gives findings; only truncated pasted output gives a `problem`. */
+/** Finds mistakes in the files. A malformed file gives findings. Only pasted output that is cut off gives a `problem`. */
 export function check(files: readonly InputFile[], options: CheckOptions = {}): Outcome<CheckResult> {
-  return call('check', [files], options, (given) =>
+  return call('check', [files], options, (validOptions) =>
     withPasted(
       files,
-      { ...given, isCheck: true },
-      (all) => ({ ok: true, result: checkFiles(all, given) }),
-      bySource,
+      { ...validOptions, isCheck: true },
+      (preparedFiles) => ({ ok: true, result: checkFiles(preparedFiles, validOptions) }),
+      // A pasted file may have become several files, or none. This gives the result one entry for each input file.
+      withOneEntryPerSource,
     ),
   );
 }
 
 /** Reports which failures a cluster survives, and the impact of the others. */
 export function survive(files: readonly InputFile[], options: SurviveOptions = {}): Outcome<SurviveResult> {
-  return call('survive', [files], options, (given) =>
-    withPasted(files, given, (all) => surviveFiles(all, given)),
+  return call('survive', [files], options, (validOptions) =>
+    withPasted(files, validOptions, (preparedFiles) => surviveFiles(preparedFiles, validOptions)),
   );
 }
 
 /** Simulates one failure or a scenario file in virtual time. The same seed gives the same result. */
 export function simulate(files: readonly InputFile[], options: SimulateOptions): Outcome<SimulateResult> {
   return options?.scenario === undefined
-    ? call('failure', [files], options, (given) =>
-        withPastedSteps(files, given, (all, onStep) =>
-          simulateFailure(all, { seed: 1, how: 'crash', fail: '', ...given, onStep }),
+    ? call('failure', [files], options, (validOptions) =>
+        withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
+          simulateFailure(preparedFiles, { seed: 1, how: 'crash', fail: '', ...validOptions, onStep }),
         ),
       )
-    : call('scenario', [files], options, (given) =>
-        withPastedSteps(files, given, (all, onStep) => simulateScenario(all, { ...given, onStep })),
+    : call('scenario', [files], options, (validOptions) =>
+        withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
+          simulateScenario(preparedFiles, { ...validOptions, onStep }),
+        ),
       );
 }
 
 /** Calculates how many machines the workload in the cluster's plan needs. */
 export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
-  return call('size', [files], options, (given) => withPasted(files, given, (all) => sizeFiles(all, given)));
+  return call('size', [files], options, (validOptions) =>
+    withPasted(files, validOptions, (preparedFiles) => sizeFiles(preparedFiles, validOptions)),
+  );
 }
 
 /** Explains what PD does with a cluster, a store or a Region. */
 export function why(files: readonly InputFile[], options: WhyOptions = {}): Outcome<WhyResult> {
-  return call('why', [files], options, (given) => withPasted(files, given, (all) => explain(all, given)));
+  return call('why', [files], options, (validOptions) =>
+    withPasted(files, validOptions, (preparedFiles) => explain(preparedFiles, validOptions)),
+  );
 }
 
 /**
- * Finds the cheapest cluster for a plan, the one to order, and a safer one. `files` holds the plan; it may be empty if the
- * options state the requirements. The result's `files` holds the files of each design. A plan that no design meets gives a
- * result, not a `problem`.
+ * Finds three designs for a plan: the cheapest cluster, the recommended one, and a safer one. `files` holds the plan,
+ * and may be empty if the options state the requirements. The result's `files` holds the files of each design. A plan
+ * that no design meets gives a result, not a `problem`.
  */
 export function design(
   files: readonly InputFile[],
@@ -100,9 +109,12 @@ export function design(
     'design',
     [files],
     options,
-    ({ data, qps, survive, catalogue, environment, from, onStep, ...given }) => {
+    ({ data, qps, survive, catalogue, environment, from, onStep, ...validOptions }) => {
       const flags = { data, qps, survive, catalogue, environment };
-      const answer = toEnd(designing(files[0], { ...given, flags, from: from && linkFiles(from) }), onStep);
+      const answer = toEnd(
+        designing(files[0], { ...validOptions, flags, from: from && linkFiles(from) }),
+        onStep,
+      );
       return answer.ok
         ? { ok: true, result: { ...answer.result.result, files: answer.result.files } }
         : answer;
@@ -116,7 +128,7 @@ export function change(
   wanted: readonly InputFile[],
   options: ChangeOptions = {},
 ): Outcome<ChangeResult> {
-  return call('change', [today, wanted], options, (given) =>
-    planChange({ today: linkFiles(today), wanted: linkFiles(wanted) }, given),
+  return call('change', [today, wanted], options, (validOptions) =>
+    planChange({ today: linkFiles(today), wanted: linkFiles(wanted) }, validOptions),
   );
 }

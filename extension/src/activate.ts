@@ -10,9 +10,9 @@ import { compareDeployed } from './commands/compareDeployed';
 import { createPlan } from './commands/createPlan';
 import {
   importCommand,
-  offerLog,
   restartCommand,
   sampleCommand,
+  showErrorWithLogButton,
   whatIfCommand,
 } from './commands/errorMessages';
 import { explainRule, registerRulePages } from './commands/explainRule';
@@ -25,7 +25,7 @@ import { runScenario } from './commands/runScenario';
 import { simulateFailure } from './commands/simulateFailure';
 import { TopologyFinder } from './commands/topologyFinder';
 import type { Detected } from './detect';
-import { besideOutcome, registerOutcomeLens } from './outcome-lens';
+import { lensesBesideOutcome, registerOutcomeLens } from './outcome-lens';
 import { Outcomes } from './outcomes';
 import { ScenarioTests } from './scenario-tests';
 import { SectionNotes } from './section-notes';
@@ -33,7 +33,10 @@ import { simulate } from './simulate';
 import { showLogCommand, TopologyStatus } from './status';
 import { whenTopologyAppears } from './watch';
 
-/** Sets up the extension. Desktop and browser share this code, and differ only in how `createClient` reaches the server. */
+/**
+ * Sets up the extension: its session with the language server, its panels and views, and its commands. Desktop and
+ * browser share this code, and differ only in how `createClient` reaches the server.
+ */
 export function activateRegionwise(context: ExtensionContext, createClient: CreateClient): void {
   const status = new TopologyStatus();
   const notes = new SectionNotes();
@@ -42,22 +45,26 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     createClient,
     (params) => {
       status.update(params);
-      reports.analysed(params.uri);
+      reports.onAnalysed(params.uri);
     },
     (document, lenses) => {
-      // Hide the section notes while the outcome of a simulation is displayed.
+      // The server has sent the lenses of a document. Some are also shown as notes after a section's first line, but
+      // not while the outcome of a simulation is displayed there.
       notes.show(document, outcomes.captionOf(document.uri) === undefined ? lenses : []);
-      return besideOutcome(outcomes, document.uri, lenses);
+      return lensesBesideOutcome(outcomes, document.uri, lenses);
     },
     () => outcomes.simulated(),
   );
+  // The outcomes of simulations, which are drawn into the editors.
   const outcomes: Outcomes = new Outcomes({
-    follows: (uri) => reports.follows(uri),
-    again: (uri, shown) => void simulate(services, uri, shown),
+    rerunsAutomatically: (uri) => reports.rerunsAutomatically(uri),
+    rerun: (uri, outcome) => void simulate(services, uri, outcome),
   });
   const changes = new ChangePanels(context.workspaceState);
   const reports = new ReportPanel(context.extensionUri, session, outcomes, changes);
-  const imports: ImportPanel = new ImportPanel((into) => void importClipboard(session, imports, into));
+  const imports: ImportPanel = new ImportPanel(
+    (clusterUri) => void importClipboard(session, imports, clusterUri),
+  );
   const form = new FormPanel(session, context.workspaceState);
   const services = { session, outcomes, reports };
   const finder = new TopologyFinder(
@@ -65,19 +72,27 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     () => reports.activeCluster ?? imports.activeCluster ?? form.activeCluster,
   );
 
-  // Catch and report errors here, because VS Code stays silent if a command that a page started fails.
+  // Registers a command. Errors are reported here, because VS Code stays silent about a failed command that a webview
+  // started.
   const register = (command: string, run: (...args: unknown[]) => unknown) =>
     editorCommands.registerCommand(command, async (...args: unknown[]) => {
       try {
         await run(...args);
       } catch (error) {
         session.output.error(error instanceof Error ? error : String(error));
-        offerLog(l10n.t('The command failed: {0}', error instanceof Error ? error.message : String(error)));
+        showErrorWithLogButton(
+          l10n.t('The command failed: {0}', error instanceof Error ? error.message : String(error)),
+        );
       }
     });
-  const onCluster = (command: string, run: (uri: Uri, ...args: unknown[]) => unknown, alsoTakes?: Detected) =>
+  // Registers a command that runs on the file of a cluster. `otherFileKind` is another kind of file that it accepts.
+  const registerForCluster = (
+    command: string,
+    run: (uri: Uri, ...args: unknown[]) => unknown,
+    otherFileKind?: Detected,
+  ) =>
     register(command, async (argument, ...args) => {
-      const uri = await finder.find(argument, alsoTakes);
+      const uri = await finder.find(argument, otherFileKind);
       if (uri !== undefined) await run(uri, ...args);
     });
 
@@ -93,18 +108,24 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     registerRulePages(session),
     registerOutcomeLens(outcomes, (uri) => reports.clear(uri)),
     finder,
-    onCluster(commands.showReport, (uri, tab) =>
+    registerForCluster(commands.showReport, (uri, tab) =>
       reports.open(uri, { tab: tab === 'bill' ? tab : readTab(tab) }),
     ),
-    onCluster(commands.simulateFailure, (uri, fail, cluster) =>
+    registerForCluster(commands.simulateFailure, (uri, fail, cluster) =>
       simulateFailure(services, uri, fail, cluster),
     ),
-    onCluster(commands.playScenario, (uri, beside) => runScenario(services, uri, beside), 'scenario'),
-    onCluster(commands.compareDeployed, (uri, deployed) => compareDeployed(session, changes, uri, deployed)),
-    onCluster(commands.sizeCluster, (uri, keys, cluster) => form.open(uri, keys, cluster)),
-    onCluster(whatIfCommand, (uri) => reports.open(uri, { tab: 'capacity' })),
-    onCluster(commands.createPlan, (uri) => createPlan(session, uri)),
-    onCluster(commands.newScenario, (uri) => newScenario(session, uri), 'scenario'),
+    registerForCluster(
+      commands.playScenario,
+      (uri, beside) => runScenario(services, uri, beside),
+      'scenario',
+    ),
+    registerForCluster(commands.compareDeployed, (uri, deployed) =>
+      compareDeployed(session, changes, uri, deployed),
+    ),
+    registerForCluster(commands.sizeCluster, (uri, keys, cluster) => form.open(uri, keys, cluster)),
+    registerForCluster(whatIfCommand, (uri) => reports.open(uri, { tab: 'capacity' })),
+    registerForCluster(commands.createPlan, (uri) => createPlan(session, uri)),
+    registerForCluster(commands.newScenario, (uri) => newScenario(session, uri), 'scenario'),
     register(commands.newTopology, (uri) => newTopology(session, uri)),
     register(commands.design, (uri) => design(session, uri)),
     register(commands.explainRule, explainRule),
@@ -116,7 +137,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     changes.register(),
     form.register(),
     workspace.onDidGrantWorkspaceTrust(() => session.sendTrust()),
-    // The session has already logged why the start failed. The next command tries again.
+    // A failed start is ignored, because the session has already logged it. The next command tries again.
     whenTopologyAppears(() => void session.start().catch(() => undefined)),
   );
 }

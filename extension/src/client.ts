@@ -24,17 +24,20 @@ import {
   trustNotification,
   type WorkDone,
 } from '../../server/src/protocol/requests';
-import { askForValues } from './ask-values';
-import { offerLog } from './commands/errorMessages';
+import { suggestValuesAfterKeys } from './ask-values';
+import { showErrorWithLogButton } from './commands/errorMessages';
 import { documentSelector } from './documents';
 import { LensCommands } from './lens-commands';
 import { listFolder, readFile } from './read-file';
 import { rulePages, toCommandLinks } from './rule-links';
-import { syncOnlyOurs } from './synchronization';
+import { syncOnlyRelevant } from './synchronization';
 
-/** Returns a dummy `ProgressType` for the compiler. The real class would load the LSP library before the server starts. */
-const progressOf = <Value>(): ProgressType<Value> => ({ __: undefined, _pr: undefined });
-const workDone = progressOf<{ readonly percentage?: number; readonly message?: string }>();
+/**
+ * Returns an empty stand-in for an LSP `ProgressType`, which only carries a type. Importing the real class would load
+ * the LSP library before the server is needed.
+ */
+const progressTypeOf = <Value>(): ProgressType<Value> => ({ __: undefined, _pr: undefined });
+const workDoneProgressType = progressTypeOf<{ readonly percentage?: number; readonly message?: string }>();
 
 /** Creates the language client for one host: with a separate process on the desktop, or with a worker in the browser. */
 export type CreateClient = (
@@ -48,11 +51,13 @@ export type CreateClient = (
  */
 export class Session implements Disposable {
   readonly output: LogOutputChannel = window.createOutputChannel('Regionwise', { log: true });
+  /** Keeps the commands of lenses working after VS Code has requested new lenses. */
   private readonly lensCommands = new LensCommands();
-  private started: Promise<BaseLanguageClient> | undefined;
-  /** The progress token of the newest request of each method. */
-  private readonly newest = new Map<string, string>();
+  private clientPromise: Promise<BaseLanguageClient> | undefined;
+  /** The progress token of the newest request of each method. It shows whether a request was replaced by a newer one. */
+  private readonly newestTokenByMethod = new Map<string, string>();
 
+  /** `chooseLenses` returns the lenses to display. `simulated` returns what the displayed simulations take down. */
   constructor(
     private readonly context: ExtensionContext,
     private readonly createClient: CreateClient,
@@ -63,12 +68,12 @@ export class Session implements Disposable {
 
   /** Starts the server, or waits for a start in progress. A failed start may be tried again. */
   start(): Promise<BaseLanguageClient> {
-    this.started ??= this.connect().catch((error: unknown) => {
-      this.started = undefined;
+    this.clientPromise ??= this.connect().catch((error: unknown) => {
+      this.clientPromise = undefined;
       this.output.error(error instanceof Error ? error : String(error));
       throw error;
     });
-    return this.started;
+    return this.clientPromise;
   }
 
   /** Stops the server and starts it again. The open documents are sent to the new server. */
@@ -88,23 +93,31 @@ export class Session implements Disposable {
 
   /**
    * Sends a slow request with a cancellable progress notification. Returns null if the user cancels, if a newer
-   * request replaces it, or if the server has no answer. In the last case, an error is shown.
+   * request of the same method replaces it, or if the server has no answer. Only the last case shows an error.
    */
   async requestWithProgress<Answer>(title: string, method: string, params: WorkDone): Promise<Answer | null> {
     const client = await this.start();
     const location = ProgressLocation.Notification;
     return window.withProgress({ location, title, cancellable: true }, async (progress, token) => {
       const workDoneToken = globalThis.crypto.randomUUID();
-      this.newest.set(method, workDoneToken);
-      let reached = 0;
-      const listener = client.onProgress(workDone, workDoneToken, ({ percentage = reached, message }) => {
-        progress.report({ increment: percentage - reached, message: message ?? `${percentage} %` });
-        reached = percentage;
-      });
+      this.newestTokenByMethod.set(method, workDoneToken);
+      let lastPercentage = 0;
+      const listener = client.onProgress(
+        workDoneProgressType,
+        workDoneToken,
+        ({ percentage = lastPercentage, message }) => {
+          progress.report({ increment: percentage - lastPercentage, message: message ?? `${percentage} %` });
+          lastPercentage = percentage;
+        },
+      );
       try {
         const answer = await client.sendRequest<Answer | null>(method, { ...params, workDoneToken }, token);
-        if (answer === null && !token.isCancellationRequested && this.newest.get(method) === workDoneToken)
-          offerLog(l10n.t('“{0}” ended without a result. Run the command again.', title));
+        if (
+          answer === null &&
+          !token.isCancellationRequested &&
+          this.newestTokenByMethod.get(method) === workDoneToken
+        )
+          showErrorWithLogButton(l10n.t('“{0}” ended without a result. Run the command again.', title));
         return answer;
       } catch (error) {
         if (token.isCancellationRequested) return null;
@@ -128,33 +141,33 @@ export class Session implements Disposable {
       globalThis.crypto.randomUUID(),
       globalThis.crypto.randomUUID(),
     ];
-    const source = new CancellationTokenSource();
-    signal.addEventListener('abort', () => source.cancel());
-    const listeners = [
-      source,
-      client.onProgress(progressOf<Answer>(), partialResultToken, onPartial),
-      client.onProgress(progressOf(), workDoneToken, () => undefined),
+    const cancellation = new CancellationTokenSource();
+    signal.addEventListener('abort', () => cancellation.cancel());
+    const disposables = [
+      cancellation,
+      client.onProgress(progressTypeOf<Answer>(), partialResultToken, onPartial),
+      client.onProgress(progressTypeOf(), workDoneToken, () => undefined),
     ];
     try {
       return await client.sendRequest<Answer>(
         method,
         { ...params, partialResultToken, workDoneToken },
-        source.token,
+        cancellation.token,
       );
     } finally {
-      for (const listener of listeners) listener.dispose();
+      for (const listener of disposables) listener.dispose();
     }
   }
 
   /** Tells the server that the workspace is now trusted, so that it may run git. */
   async sendTrust(): Promise<void> {
-    const client = await this.started?.catch(() => undefined);
+    const client = await this.clientPromise?.catch(() => undefined);
     await client?.sendNotification(trustNotification);
   }
 
   async stop(): Promise<void> {
-    const client = await this.started?.catch(() => undefined);
-    this.started = undefined;
+    const client = await this.clientPromise?.catch(() => undefined);
+    this.clientPromise = undefined;
     await client?.dispose();
   }
 
@@ -164,7 +177,7 @@ export class Session implements Disposable {
     this.output.dispose();
   }
 
-  private async resolve(lens: CodeLens): Promise<void> {
+  private async resolveLens(lens: CodeLens): Promise<void> {
     const client = await this.start();
     const params = client.code2ProtocolConverter.asCodeLens(lens);
     await client
@@ -173,9 +186,11 @@ export class Session implements Disposable {
   }
 
   private async connect(): Promise<BaseLanguageClient> {
-    let made: BaseLanguageClient | undefined;
-    const client = await this.createClient(this.context, this.options(syncOnlyOurs(() => made)));
-    made = client;
+    // The middleware in the options needs the client, but the client is created from the options. So the middleware
+    // gets a function that returns the client later.
+    let createdClient: BaseLanguageClient | undefined;
+    const client = await this.createClient(this.context, this.options(syncOnlyRelevant(() => createdClient)));
+    createdClient = client;
     client.onNotification(statusNotification, this.onStatus);
     client.onRequest<ReadFileAnswer, void>(readFileRequest, readFile);
     client.onRequest(listFolderRequest, listFolder);
@@ -183,7 +198,7 @@ export class Session implements Disposable {
     return client;
   }
 
-  private options(synchronization: ReturnType<typeof syncOnlyOurs>): LanguageClientOptions {
+  private options(synchronization: ReturnType<typeof syncOnlyRelevant>): LanguageClientOptions {
     const initializationOptions: InitializationOptions = {
       language: env.language,
       rulePages,
@@ -200,18 +215,18 @@ export class Session implements Disposable {
       middleware: {
         ...synchronization,
         provideCompletionItem: async (document, position, context, token, next) =>
-          askForValues(await next(document, position, context, token)),
+          suggestValuesAfterKeys(await next(document, position, context, token)),
         provideCodeLenses: async (document, token, next) => {
           const lenses = await next(document, token);
           if (token.isCancellationRequested) return lenses;
-          const shown = this.chooseLenses(document, lenses ?? []);
+          const visibleLenses = this.chooseLenses(document, lenses ?? []);
           // Resolve hidden lenses too, because resolving a lens also updates the verdict in the status bar.
           for (const lens of lenses ?? [])
-            if (!lens.isResolved && !shown.includes(lens)) void this.resolve(lens);
-          return shown.map((lens) => this.lensCommands.keep(lens));
+            if (!lens.isResolved && !visibleLenses.includes(lens)) void this.resolveLens(lens);
+          return visibleLenses.map((lens) => this.lensCommands.bindArguments(lens));
         },
         resolveCodeLens: async (lens, token, next) =>
-          this.lensCommands.keep((await next(lens, token)) ?? lens),
+          this.lensCommands.bindArguments((await next(lens, token)) ?? lens),
         // Add the displayed simulations to hover requests, so that a machine's hover accounts for what they take
         // down.
         sendRequest: (type, params, token, next) => {

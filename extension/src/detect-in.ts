@@ -1,5 +1,5 @@
 import { type Position, Range, type TextDocument } from 'vscode';
-import { type Detected, detect, detectPolicies, detectRules, ruleHead } from './detect';
+import { type Detected, detect, detectPolicies, detectRules, ruleScanLength } from './detect';
 
 /** Guesses the kind of an open document. Only the beginning of JSON is examined, because such files can be very long. */
 export function detectIn(document: TextDocument): Detected {
@@ -15,6 +15,6 @@ export function detectIn(document: TextDocument): Detected {
 }
 
 function headOf(document: TextDocument): string {
-  const end: Position = document.positionAt(ruleHead);
+  const end: Position = document.positionAt(ruleScanLength);
   return document.getText(new Range(document.positionAt(0), end));
 }

@@ -1,8 +1,7 @@
 /**
- * This module cheaply guesses whether a text is a TiDB topology, placement rules or placement policies. The guess
- * only decides whether to start the language server, which then determines the real kind. It looks for keywords
- * rather than structure, so that it also finds a topology with unusual indentation or an error. A false positive
- * costs one idle process.
+ * Cheaply guesses whether a text is a TiDB topology, placement rules or placement policies. The guess decides whether
+ * to start the language server, which then determines the real kind. It looks for keywords rather than structure, so
+ * that it also finds a topology with unusual indentation or an error. A false positive costs one idle process.
  */
 
 /** The sections of a TiUP topology that list a component. A file without any of them is not a topology. */
@@ -31,16 +30,17 @@ const tiupKey = new RegExp(
   'm',
 );
 
-/** Matches the kind of TiDB Operator 1, or the API group of TiDB Operator 2. */
+/** Matches `kind: TidbCluster` of TiDB Operator 1, or the API group of TiDB Operator 2. */
 const operatorKey =
   /^[ \t-]*["']?(?:kind["']?[ \t]*:[ \t]*["']?TidbCluster\b|apiVersion["']?[ \t]*:[ \t]*["']?core\.pingcap\.com\/)/m;
 
 /** Matches the names of plans and scenarios. They are recognised by name, because they start out empty. */
-const ownNames = /\.(plan|scenario)\.ya?ml$/i;
+const planOrScenarioName = /\.(plan|scenario)\.ya?ml$/i;
 
-/** Matches an empty file, for which whole topologies are offered. Paths with a leading dot belong to other tools. */
-const empty = /^\uFEFF?(?:[ \t]*(?:#[^\n]*)?(?:\r?\n|$))*$/;
-const othersPath = /(?:^|\/)\.[^/]/;
+/** Matches a text with only blank lines and comments. The server offers whole topologies as completions for such a file. */
+const emptyText = /^\uFEFF?(?:[ \t]*(?:#[^\n]*)?(?:\r?\n|$))*$/;
+/** Matches a path with a name that begins with a dot. An empty file there belongs to another tool. */
+const hiddenPath = /(?:^|\/)\.[^/]/;
 
 /**
  * Matches PD's placement rules by a distinctive key, by a group and a role close together, or by the keys of a rule
@@ -50,7 +50,7 @@ const ruleWords =
   /"(?:label_constraints|location_labels|group_override)"\s*:|"group_id"[^{}]{0,400}"role"\s*:\s*"|"role"\s*:\s*"[^{}]{0,400}"group_id"|^\s*\[?\s*\{\s*"id"[^{}]{0,200}"override"\s*:\s*(?:true|false)\s*\}/;
 
 /** The number of characters of JSON that are examined. The first rule of a file is near its start. */
-export const ruleHead = 16_384;
+export const ruleScanLength = 16_384;
 
 const policyWords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b/i;
 
@@ -58,16 +58,16 @@ export type Detected = 'empty' | 'tiup' | 'operator' | 'plan' | 'scenario' | 'ru
 
 /** Guesses the kind of a YAML text, in time linear in its length. */
 export function detect(text: string, path = ''): Detected {
-  const own = ownNames.exec(path)?.[1]?.toLowerCase();
-  if (own !== undefined) return own === 'plan' ? 'plan' : 'scenario';
+  const kindByName = planOrScenarioName.exec(path)?.[1]?.toLowerCase();
+  if (kindByName !== undefined) return kindByName === 'plan' ? 'plan' : 'scenario';
   if (tiupKey.test(text)) return 'tiup';
   if (operatorKey.test(text)) return 'operator';
-  return empty.test(text) && !othersPath.test(path) ? 'empty' : 'none';
+  return emptyText.test(text) && !hiddenPath.test(path) ? 'empty' : 'none';
 }
 
 /** Returns `rules` if a JSON text looks like placement rules, and otherwise `none`. */
 export function detectRules(text: string): Detected {
-  return ruleWords.test(text.slice(0, ruleHead)) ? 'rules' : 'none';
+  return ruleWords.test(text.slice(0, ruleScanLength)) ? 'rules' : 'none';
 }
 
 /** Returns `policies` if a SQL text mentions placement policies or sets TiFlash replicas, and otherwise `none`. */

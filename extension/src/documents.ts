@@ -1,6 +1,9 @@
 import { type TextDocument, Uri, workspace } from 'vscode';
 
-/** The supported URI schemes. The sides of a diff (`git:`) are excluded. The sample is stored under `vscode-userdata`. */
+/**
+ * The supported URI schemes. The sides of a diff (`git:`) are excluded. The extension stores its example cluster
+ * under `vscode-userdata`.
+ */
 const schemes = ['file', 'untitled', 'vscode-vfs', 'vscode-userdata'];
 
 /** The supported languages: YAML for topologies, JSON for PD's rules, and SQL for policies. */
@@ -12,7 +15,7 @@ export const documentSelector = schemes.flatMap((scheme) =>
 );
 
 /** Returns true if a document has a supported language and URI scheme. */
-export function isOurs(document: TextDocument): boolean {
+export function isSupportedDocument(document: TextDocument): boolean {
   return languages.includes(document.languageId) && schemes.includes(document.uri.scheme);
 }
 
@@ -26,8 +29,8 @@ export async function reopen(uri: Uri): Promise<TextDocument | undefined> {
 }
 
 /**
- * Returns the URI in a command's first argument, which is a string from a lens or a `Uri` from a menu. Otherwise
- * undefined.
+ * Returns the URI in a command's first argument, which is a string from a lens or a `Uri` from a menu. Returns
+ * undefined for any other argument.
  */
 export function uriArgument(argument: unknown): Uri | undefined {
   if (argument instanceof Uri) return argument;

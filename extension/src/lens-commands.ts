@@ -1,15 +1,18 @@
 import { type CodeLens, type Disposable, commands as editorCommands } from 'vscode';
 
 /**
- * Gives each lens a command without arguments. VS Code keeps the arguments of a command only while its list of lenses lives, so a
- * click on a lens that is still drawn after an edit would end in "Actual command not found".
+ * Gives each lens a command without arguments. VS Code discards the arguments of a lens's command as soon as it
+ * requests new lenses. A click on an old lens that is still drawn would then fail with "Actual command not found".
  */
 export class LensCommands implements Disposable {
   /** The registered commands, by original command and arguments. A file has only a few distinct ones. */
   private readonly registered = new Map<string, { readonly id: string; readonly handle: Disposable }>();
 
-  /** Replaces the command of a lens. It changes the lens in place, because the language client stores its own data there. */
-  keep(lens: CodeLens): CodeLens {
+  /**
+   * Replaces the command of a lens by a registered one that has the arguments built in. Changes the lens in place,
+   * because the language client stores its own data in it.
+   */
+  bindArguments(lens: CodeLens): CodeLens {
     if (!lens.command?.arguments?.length) return lens;
     const { command, title, arguments: args } = lens.command;
     const key = JSON.stringify([command, args]);

@@ -1,7 +1,7 @@
 import type { ExtensionContext } from 'vscode';
 import { activateRegionwise } from './activate';
 
-/** Activates the extension on the desktop or in a browser, loading only that host's client. A browser has no `process`. */
+/** Activates the extension on the desktop or in a browser, and loads only the language client for that host. */
 export function activate(context: ExtensionContext): void {
   const inNode = typeof process === 'object' && process.versions?.node !== undefined;
   activateRegionwise(context, async (...args) => {

@@ -1,11 +1,11 @@
-/** This module creates files without overwriting any. */
+/** Creates files without overwriting any. */
 import { type TextDocument, Uri, WorkspaceEdit, workspace } from 'vscode';
 import type { NewFile } from '../../server/src/protocol/requests';
 
-/** Returns the folder of a document in the workspace, or else the first workspace folder. */
-export function folderOf(open: TextDocument | undefined): Uri | undefined {
-  const inFolder = open !== undefined && workspace.getWorkspaceFolder(open.uri) !== undefined;
-  return inFolder ? Uri.joinPath(open.uri, '..') : workspace.workspaceFolders?.[0]?.uri;
+/** Returns the document's folder if the document is in the workspace, or else the first workspace folder. */
+export function folderOf(document: TextDocument | undefined): Uri | undefined {
+  const isInWorkspace = document !== undefined && workspace.getWorkspaceFolder(document.uri) !== undefined;
+  return isInWorkspace ? Uri.joinPath(document.uri, '..') : workspace.workspaceFolders?.[0]?.uri;
 }
 
 export async function exists(folder: Uri, path: string): Promise<boolean> {

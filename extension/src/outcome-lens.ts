@@ -13,7 +13,7 @@ import type { Outcomes } from './outcomes';
 
 const clearCommand = 'regionwise.clearSimulation';
 
-/** Registers the lenses that show a simulation's verdict and *Clear* on the first line of its topology. */
+/** Registers two lenses on the first line of a topology whose simulation is displayed: its verdict, and *Clear*. */
 export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => void): Disposable {
   const changes = new EventEmitter<void>();
   return Disposable.from(
@@ -21,15 +21,16 @@ export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => voi
     outcomes.onDidChange(() => changes.fire()),
     // From the command palette there is no argument, and all simulations are cleared.
     editorCommands.registerCommand(clearCommand, (uri: unknown) => {
-      for (const each of uri instanceof Uri ? [uri] : outcomes.topologies()) clear(each);
+      for (const topology of uri instanceof Uri ? [uri] : outcomes.topologies()) clear(topology);
     }),
     languages.registerCodeLensProvider('yaml', {
       onDidChangeCodeLenses: changes.event,
       provideCodeLenses: ({ uri }) => {
         const isEnabled = workspace.getConfiguration(settingsSection, uri).get('codeLens.enabled', true);
+        // The caption has the titles of the two lenses.
         const caption = isEnabled ? outcomes.captionOf(uri) : undefined;
-        const lens = (title: string, command: string, ...more: string[]) =>
-          new CodeLens(new Range(0, 0, 0, 0), { title, command, arguments: [uri, ...more] });
+        const lens = (title: string, command: string, ...extraArgs: string[]) =>
+          new CodeLens(new Range(0, 0, 0, 0), { title, command, arguments: [uri, ...extraArgs] });
         return (
           caption && [lens(caption.lens, commands.showReport, 'failures'), lens(caption.clear, clearCommand)]
         );
@@ -39,6 +40,6 @@ export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => voi
 }
 
 /** Returns the server's lenses, without those on the first line while a simulation's lenses are shown there. */
-export function besideOutcome(outcomes: Outcomes, uri: Uri, lenses: CodeLens[]): CodeLens[] {
+export function lensesBesideOutcome(outcomes: Outcomes, uri: Uri, lenses: CodeLens[]): CodeLens[] {
   return outcomes.captionOf(uri) === undefined ? lenses : lenses.filter(({ range }) => range.start.line > 0);
 }

@@ -14,10 +14,10 @@ import type { SimulatedDown } from '../../server/src/protocol/clusters';
 import type { OutcomeLine, Shown } from '../../server/src/protocol/requests';
 import type { RunCaption } from '../../server/src/protocol/run-caption';
 import { failedParts, runName, takesDown } from '../../server/src/protocol/run-name';
-import { behindLine, lookBehindLine } from './behind-line';
+import { afterLineDecoration, afterLineStyle } from './after-line';
 import { moveMarks } from './marks';
 
-/** The colour of each outcome, from the editor's theme. */
+/** The theme colour for each state in which a simulation can leave a line, such as an instance that has failed. */
 const colours: Readonly<Record<OutcomeLine['state'], string>> = {
   failed: 'charts.red',
   full: 'charts.red',
@@ -27,51 +27,57 @@ const colours: Readonly<Record<OutcomeLine['state'], string>> = {
   same: 'descriptionForeground',
 };
 
-/** The marks of one file, and the text that their line numbers refer to. */
+/**
+ * The marks of one file. In this module a mark is not a status, but a text that is drawn after an instance's line and
+ * says what the simulation did to the instance.
+ */
 interface FileMarks {
   readonly lines: readonly OutcomeLine[];
-  /** The text that the marks refer to. Absent until the file is opened. */
-  text?: string;
+  /** The file's text when it was simulated, which the line numbers refer to. Absent until the file is opened. */
+  simulatedText?: string;
+  /** The file's text after the latest edit. */
   textNow?: string;
 }
 
-interface Drawn {
+/** A simulation whose outcome is drawn into the editors. */
+interface DrawnSimulation {
   readonly uri: Uri;
+  /** What was simulated: a failure, an operation or a scenario. */
   readonly failure: Shown;
-  /** The simulation's caption. Undefined until the answer has arrived. */
+  /** The simulation's name and verdict in words. Undefined until the server's answer has arrived. */
   readonly caption: RunCaption | undefined;
   readonly files: ReadonlyMap<string, FileMarks>;
   /** True if the text has changed and the failure is not simulated again, so that the marks would be wrong. */
   outdated: boolean;
 }
 
-/** The component that simulates a failure again after its topology has changed. */
+/** Simulates a failure again after its topology has changed. */
 export interface Rerunner {
   /** Returns true if the failure is simulated again automatically, because its report is visible. */
-  readonly follows: (uri: Uri) => boolean;
-  readonly again: (uri: Uri, failure: Shown) => void;
+  readonly rerunsAutomatically: (uri: Uri) => boolean;
+  readonly rerun: (uri: Uri, failure: Shown) => void;
 }
 
 /**
  * Draws the outcome of a simulation after the line of each instance. During edits, the marks follow their lines until
- * the failure is simulated again. Without such a rerun, they are hidden with a notice, and return if the edit is
- * undone.
+ * the failure is simulated again. If no rerun is coming, the marks are hidden and the user is told. The marks return
+ * if the edit is undone.
  */
 export class Outcomes implements Disposable {
   /** The drawn simulations, by the URI of the topology. */
-  private readonly drawn = new Map<string, Drawn>();
-  private readonly types = new Map<OutcomeLine['state'], TextEditorDecorationType>();
+  private readonly drawn = new Map<string, DrawnSimulation>();
+  private readonly decorationTypes = new Map<OutcomeLine['state'], TextEditorDecorationType>();
   private readonly subscriptions: Disposable[];
   private readonly changes = new EventEmitter<Uri>();
   /** Fires with the URI of a topology whose outcome was drawn or cleared. */
   readonly onDidChange = this.changes.event;
 
-  constructor(private readonly player: Rerunner) {
+  constructor(private readonly rerunner: Rerunner) {
     this.subscriptions = [
       this.changes,
       window.onDidChangeVisibleTextEditors(() => this.redraw()),
       workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-        if (contentChanges.length > 0) this.follow(document);
+        if (contentChanges.length > 0) this.onEdit(document);
       }),
     ];
   }
@@ -81,8 +87,8 @@ export class Outcomes implements Disposable {
     return this.drawn.get(uri.toString())?.failure;
   }
 
-  /** Returns the displayed failure if it takes parts down, so that more parts can be added to it. */
-  downIn(uri: Uri): Shown | undefined {
+  /** Returns the displayed failure if it takes nodes down, so that more failed nodes can be added to it. */
+  extendableFailureOf(uri: Uri): Shown | undefined {
     const drawn = this.drawn.get(uri.toString());
     return drawn && !drawn.outdated && takesDown(drawn.failure) ? drawn.failure : undefined;
   }
@@ -117,10 +123,13 @@ export class Outcomes implements Disposable {
     // Track the scenario file too, because an edit of it also outdates the marks.
     const scenario = failure.scenario === undefined ? [] : [Uri.parse(failure.scenario).toString()];
     for (const file of new Set([...lines.map(fileOf), ...scenario])) {
-      const stated = lines.filter((line) => fileOf(line) === file);
+      const fileLines = lines.filter((line) => fileOf(line) === file);
       const document = workspace.textDocuments.find((each) => each.uri.toString() === file);
       const text = document?.getText();
-      files.set(file, { lines: stated, ...(text === undefined ? {} : { text, textNow: text }) });
+      files.set(file, {
+        lines: fileLines,
+        ...(text === undefined ? {} : { simulatedText: text, textNow: text }),
+      });
     }
     this.drawn.set(uri.toString(), { uri, failure, caption, files, outdated: false });
     this.redraw();
@@ -134,37 +143,39 @@ export class Outcomes implements Disposable {
   }
 
   dispose(): void {
-    for (const each of [...this.subscriptions, ...this.types.values()]) each.dispose();
+    for (const each of [...this.subscriptions, ...this.decorationTypes.values()]) each.dispose();
   }
 
-  private follow(document: TextDocument): void {
+  /** Records an edit, and hides or restores the marks that it affects. */
+  private onEdit(document: TextDocument): void {
     const text = document.getText();
-    let isOther = false;
+    let hasOutdatedChanged = false;
     for (const drawn of this.drawn.values()) {
       const marks = drawn.files.get(document.uri.toString());
       if (marks === undefined) continue;
       marks.textNow = text;
-      const isAsTold = [...drawn.files.values()].every((file) => file.textNow === file.text);
-      const was = drawn.outdated;
-      drawn.outdated = !isAsTold && !this.player.follows(drawn.uri);
-      if (drawn.outdated !== was) {
-        isOther = true;
+      const isTextUnchanged = [...drawn.files.values()].every((file) => file.textNow === file.simulatedText);
+      const wasOutdated = drawn.outdated;
+      drawn.outdated = !isTextUnchanged && !this.rerunner.rerunsAutomatically(drawn.uri);
+      if (drawn.outdated !== wasOutdated) {
+        hasOutdatedChanged = true;
         this.changes.fire(drawn.uri);
       }
-      if (drawn.outdated && !was) void this.warnOutdated(drawn);
+      if (drawn.outdated && !wasOutdated) void this.warnOutdated(drawn);
     }
-    // Redraw only if the state changed. VS Code itself moves decorations along with their lines.
-    if (isOther) this.redraw();
+    // Redraw only if marks were hidden or restored. VS Code itself moves decorations along with their lines.
+    if (hasOutdatedChanged) this.redraw();
   }
 
-  private async warnOutdated({ uri, failure, caption }: Drawn): Promise<void> {
-    const again = l10n.t('Simulate Again');
+  private async warnOutdated({ uri, failure, caption }: DrawnSimulation): Promise<void> {
+    const againLabel = l10n.t('Simulate Again');
     const name = caption?.name ?? runName(failure);
     const sentence =
       failure.scenario === undefined
         ? l10n.t('The topology changed: the outcome of {0} is no longer shown.', name)
         : l10n.t('A file changed: the outcome of {0} is no longer shown.', name);
-    if ((await window.showInformationMessage(sentence, again)) === again) this.player.again(uri, failure);
+    if ((await window.showInformationMessage(sentence, againLabel)) === againLabel)
+      this.rerunner.rerun(uri, failure);
   }
 
   private redraw(): void {
@@ -174,43 +185,47 @@ export class Outcomes implements Disposable {
       const marks = [...this.drawn.values()].flatMap((drawn) => {
         const file = drawn.files.get(uri.toString());
         if (file === undefined || drawn.outdated) return [];
-        file.text ??= text;
+        file.simulatedText ??= text;
         file.textNow ??= text;
         // The file changed while it was closed, so the positions of its lines are unknown.
         if (file.textNow !== text) return [];
-        return moveMarks(file.lines, file.text, text).map((line) => ({
+        return moveMarks(file.lines, file.simulatedText, text).map((line) => ({
           line,
-          fail: drawn.caption?.name ?? '',
+          simulationName: drawn.caption?.name ?? '',
         }));
       });
       for (const state of Object.keys(colours) as OutcomeLine['state'][]) {
-        const here = marks.filter(({ line }) => line.state === state);
-        if (here.length === 0 && !this.types.has(state)) continue;
+        const marksInState = marks.filter(({ line }) => line.state === state);
+        if (marksInState.length === 0 && !this.decorationTypes.has(state)) continue;
         editor.setDecorations(
-          this.typeOf(state),
-          here.map(({ line, fail }) => option(editor.document, line, fail)),
+          this.decorationTypeOf(state),
+          marksInState.map(({ line, simulationName }) => decorationOf(editor.document, line, simulationName)),
         );
       }
     }
   }
 
-  private typeOf(state: OutcomeLine['state']): TextEditorDecorationType {
-    const known = this.types.get(state);
-    if (known !== undefined) return known;
-    const made = window.createTextEditorDecorationType({
+  private decorationTypeOf(state: OutcomeLine['state']): TextEditorDecorationType {
+    const cachedType = this.decorationTypes.get(state);
+    if (cachedType !== undefined) return cachedType;
+    const newType = window.createTextEditorDecorationType({
       // Italics distinguish a simulation from the notes about the real cluster.
-      ...lookBehindLine(colours[state], { fontStyle: 'italic' }),
+      ...afterLineStyle(colours[state], { fontStyle: 'italic' }),
       isWholeLine: state === 'failed',
       ...(state === 'failed' ? { opacity: '0.65' } : {}),
     });
-    this.types.set(state, made);
-    return made;
+    this.decorationTypes.set(state, newType);
+    return newType;
   }
 }
 
-function option(document: TextDocument, { line, text, hover }: OutcomeLine, fail: string): DecorationOptions {
+function decorationOf(
+  document: TextDocument,
+  { line, text, hover }: OutcomeLine,
+  simulationName: string,
+): DecorationOptions {
   const hoverMessage = new MarkdownString()
-    .appendText(`${l10n.t('Simulated: {0}', fail)} · `)
+    .appendText(`${l10n.t('Simulated: {0}', simulationName)} · `)
     .appendMarkdown(hover);
-  return { ...behindLine(document, line, text), hoverMessage };
+  return { ...afterLineDecoration(document, line, text), hoverMessage };
 }

@@ -3,11 +3,14 @@ import { commands } from '../../server/src/protocol/requests';
 /** The URI scheme of the rule pages. They are virtual documents, which need no file and no network. */
 export const rulePageScheme = 'regionwise-rule';
 
-/** The prefix with which the server links a diagnostic's code, as in `regionwise-rule:/labels/missing-level.md`. */
+/**
+ * The prefix of the link that the server attaches to a diagnostic's code, as in
+ * `regionwise-rule:/labels/missing-level.md`.
+ */
 export const rulePages = `${rulePageScheme}:/`;
 
 const suffix = '.md';
-const link = new RegExp(`\\]\\(${rulePages}([\\w/-]+)\\${suffix}\\)`, 'g');
+const markdownRuleLink = new RegExp(`\\]\\(${rulePages}([\\w/-]+)\\${suffix}\\)`, 'g');
 
 /** Returns the path of a rule's page. */
 export function rulePagePath(code: string): string {
@@ -21,7 +24,7 @@ export function ruleCode(path: string): string {
 
 /** Rewrites links to rule pages as command links, because a hover does not follow links with a custom scheme. */
 export function toCommandLinks(markdown: string): string {
-  return markdown.replace(link, (_, code: string) => {
+  return markdown.replace(markdownRuleLink, (_, code: string) => {
     const args = encodeURIComponent(JSON.stringify([code]));
     return `](command:${commands.explainRule}?${args})`;
   });

@@ -23,10 +23,10 @@ import {
   simulateRequest,
 } from '../../server/src/protocol/requests';
 import type { Session } from './client';
-import { isOurs } from './documents';
+import { isSupportedDocument } from './documents';
 
 const scenarioFiles = '**/*.scenario.{yaml,yml}';
-const ending = /\.scenario\.ya?ml$/i;
+const scenarioSuffix = /\.scenario\.ya?ml$/i;
 
 /** Shows scenario files and their expectations in the Test Explorer. Opening, expanding or running one starts the server. */
 export class ScenarioTests implements Disposable {
@@ -35,7 +35,8 @@ export class ScenarioTests implements Disposable {
 
   constructor(private readonly session: Session) {
     const { controller } = this;
-    controller.resolveHandler = (file) => (file === undefined ? this.findFiles() : this.read(file));
+    controller.resolveHandler = (file) =>
+      file === undefined ? this.findFiles() : this.loadExpectations(file);
     controller.refreshHandler = () => this.findFiles();
     controller.createRunProfile(
       l10n.t('Simulate'),
@@ -43,8 +44,9 @@ export class ScenarioTests implements Disposable {
       (request, token) => this.run(request, token),
       true,
     );
-    const follow = (document: TextDocument) => {
-      if (ending.test(document.uri.path) && isOurs(document)) void this.read(this.itemOf(document.uri));
+    const refreshIfScenario = (document: TextDocument) => {
+      if (scenarioSuffix.test(document.uri.path) && isSupportedDocument(document))
+        void this.loadExpectations(this.itemOf(document.uri));
     };
     const watcher = workspace.createFileSystemWatcher(scenarioFiles);
     this.subscriptions = [
@@ -54,13 +56,13 @@ export class ScenarioTests implements Disposable {
       watcher.onDidChange((uri) => {
         const file = this.itemOf(uri);
         controller.invalidateTestResults(file);
-        if (file.children.size > 0) void this.read(file);
+        if (file.children.size > 0) void this.loadExpectations(file);
       }),
       watcher.onDidDelete((uri) => controller.items.delete(uri.toString())),
-      workspace.onDidOpenTextDocument(follow),
-      workspace.onDidChangeTextDocument(({ document }) => follow(document)),
+      workspace.onDidOpenTextDocument(refreshIfScenario),
+      workspace.onDidChangeTextDocument(({ document }) => refreshIfScenario(document)),
     ];
-    workspace.textDocuments.forEach(follow);
+    workspace.textDocuments.forEach(refreshIfScenario);
   }
 
   dispose(): void {
@@ -68,18 +70,20 @@ export class ScenarioTests implements Disposable {
   }
 
   private async findFiles(): Promise<void> {
-    const saved = await workspace.findFiles(scenarioFiles, '**/node_modules/**');
-    const open = workspace.textDocuments
-      .filter(isOurs)
-      .flatMap(({ uri }) => (ending.test(uri.path) ? [uri] : []));
-    this.controller.items.replace([...new Set([...saved, ...open].map((uri) => this.itemOf(uri)))]);
+    const savedUris = await workspace.findFiles(scenarioFiles, '**/node_modules/**');
+    const openUris = workspace.textDocuments
+      .filter(isSupportedDocument)
+      .flatMap(({ uri }) => (scenarioSuffix.test(uri.path) ? [uri] : []));
+    this.controller.items.replace([...new Set([...savedUris, ...openUris].map((uri) => this.itemOf(uri)))]);
   }
 
+  /** Returns the test item of a scenario file, and creates it if needed. */
   private itemOf(uri: Uri): TestItem {
-    const known = this.controller.items.get(uri.toString());
-    if (known !== undefined) return known;
-    // Put the folder in the label, because a screen reader would read a description instead of the name.
-    const label = workspace.asRelativePath(uri).replace(ending, '');
+    const existingItem = this.controller.items.get(uri.toString());
+    if (existingItem !== undefined) return existingItem;
+    // Put the folder in the label and not in a description, because a screen reader would read the description
+    // instead of the label.
+    const label = workspace.asRelativePath(uri).replace(scenarioSuffix, '');
     const file = this.controller.createTestItem(uri.toString(), label, uri);
     file.range = new Range(0, 0, 0, 0);
     file.canResolveChildren = true;
@@ -87,12 +91,12 @@ export class ScenarioTests implements Disposable {
     return file;
   }
 
-  private async read(file: TestItem): Promise<void> {
+  private async loadExpectations(file: TestItem): Promise<void> {
     try {
       const { expectations } = await this.session.request<ExpectationsAnswer>(expectationsRequest, {
         uri: file.id,
       });
-      this.list(file, expectations);
+      this.setExpectationItems(file, expectations);
       file.error = undefined;
     } catch (error) {
       file.error = String(error);
@@ -100,13 +104,13 @@ export class ScenarioTests implements Disposable {
   }
 
   /**
-   * Updates the test items of a file. Items are identified by index, so they keep their results while the text is
-   * edited.
+   * Replaces the test items below a file by one for each expectation. Items are identified by index, so they keep
+   * their results while the text is edited.
    */
-  private list(file: TestItem, expectations: readonly ExpectationLine[]): TestItem[] {
-    const items = expectations.map(({ text, line }, at) => {
+  private setExpectationItems(file: TestItem, expectations: readonly ExpectationLine[]): TestItem[] {
+    const items = expectations.map(({ text, line }, index) => {
       const item =
-        file.children.get(String(at)) ?? this.controller.createTestItem(String(at), text, file.uri);
+        file.children.get(String(index)) ?? this.controller.createTestItem(String(index), text, file.uri);
       item.label = text;
       item.range = new Range(line, 0, line, 0);
       return item;
@@ -118,8 +122,8 @@ export class ScenarioTests implements Disposable {
   /** Runs the requested tests. One simulation evaluates all expectations of a file, whichever of them was requested. */
   private async run(request: TestRunRequest, token: CancellationToken): Promise<void> {
     if (request.include === undefined) await this.findFiles();
-    const asked = request.include ?? [...this.controller.items].map(([, item]) => item);
-    const files = [...new Set(asked.map((item) => item.parent ?? item))].filter(
+    const requestedItems = request.include ?? [...this.controller.items].map(([, item]) => item);
+    const files = [...new Set(requestedItems.map((item) => item.parent ?? item))].filter(
       (file) => request.exclude?.includes(file) !== true,
     );
     const run = this.controller.createTestRun(request);
@@ -135,7 +139,7 @@ export class ScenarioTests implements Disposable {
 
   private async runFile(run: TestRun, file: TestItem, token: CancellationToken): Promise<void> {
     run.started(file);
-    const fromMs = Date.now();
+    const startMs = Date.now();
     const params: SimulateParams = { uri: file.id, scenario: file.id, withoutReport: true };
     const answer = await this.session.request<SimulateAnswer | null>(simulateRequest, params, token);
     if (answer === null) return run.skipped(file);
@@ -145,16 +149,21 @@ export class ScenarioTests implements Disposable {
     }
     const { expect = [], ok } = answer;
     const sentence = answer.summary ?? answer.sentence;
-    for (const [at, item] of this.list(file, expect).entries()) {
-      const got = expect[at]?.got ?? '';
-      if (expect[at]?.ok === true) run.passed(item);
+    for (const [index, item] of this.setExpectationItems(file, expect).entries()) {
+      const got = expect[index]?.got ?? '';
+      if (expect[index]?.ok === true) run.passed(item);
       else run.failed(item, messageAt(item, l10n.t('Got {0}, expected {1}', got, item.label)));
     }
     run.appendOutput(`${file.label}: ${sentence}\r\n`, undefined, file);
-    // As with the exit code, a scenario also fails if service does not return or an operation does not finish.
-    if (ok) run.passed(file, Date.now() - fromMs);
+    // A scenario can fail although all expectations hold: if service does not return or an operation does not finish.
+    // Only then does the file need a message of its own.
+    if (ok) run.passed(file, Date.now() - startMs);
     else
-      run.failed(file, expect.every((one) => one.ok) ? messageAt(file, sentence) : [], Date.now() - fromMs);
+      run.failed(
+        file,
+        expect.every((expectation) => expectation.ok) ? messageAt(file, sentence) : [],
+        Date.now() - startMs,
+      );
   }
 }
 

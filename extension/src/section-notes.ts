@@ -1,6 +1,6 @@
 import { type CodeLens, Disposable, type TextDocument, window, workspace } from 'vscode';
 import type { LensNote } from '../../server/src/protocol/lens-note';
-import { behindLine, lookBehindLine } from './behind-line';
+import { afterLineDecoration, afterLineStyle } from './after-line';
 import { moveMarks } from './marks';
 
 /** The notes of a document, and the text that their line numbers refer to. */
@@ -9,17 +9,20 @@ interface Notes {
   readonly notes: readonly (LensNote & { readonly line: number })[];
 }
 
-/** Draws the warning or failure of a row of lenses after its section's key, because a lens cannot have a colour. */
+/**
+ * Draws a coloured note after the key of a section, such as `tikv_servers:`, if the section's lenses report a warning
+ * or a failure. The lenses themselves cannot have a colour.
+ */
 export class SectionNotes implements Disposable {
-  private readonly known = new Map<TextDocument, Notes>();
-  private readonly types = new Map([
-    ['warning', window.createTextEditorDecorationType(lookBehindLine('list.warningForeground'))],
-    ['failed', window.createTextEditorDecorationType(lookBehindLine('list.errorForeground'))],
+  private readonly notesByDocument = new Map<TextDocument, Notes>();
+  private readonly decorationTypeByStatus = new Map([
+    ['warning', window.createTextEditorDecorationType(afterLineStyle('list.warningForeground'))],
+    ['failed', window.createTextEditorDecorationType(afterLineStyle('list.errorForeground'))],
   ]);
   private readonly subscription = Disposable.from(
-    ...this.types.values(),
+    ...this.decorationTypeByStatus.values(),
     window.onDidChangeVisibleTextEditors(() => this.redraw()),
-    workspace.onDidCloseTextDocument((document) => this.known.delete(document)),
+    workspace.onDidCloseTextDocument((document) => this.notesByDocument.delete(document)),
   );
 
   /** Replaces the notes of a document with the notes that these lenses carry. */
@@ -28,9 +31,10 @@ export class SectionNotes implements Disposable {
     lenses: readonly (CodeLens & { readonly data?: { readonly note?: LensNote } })[],
   ): void {
     const notes = lenses.flatMap(({ range, data }) =>
+      // `linesAbove` is the distance from the lens's line up to the line of the section's key.
       data?.note ? [{ ...data.note, line: range.start.line - data.note.linesAbove }] : [],
     );
-    this.known.set(document, { text: document.getText(), notes });
+    this.notesByDocument.set(document, { text: document.getText(), notes });
     this.redraw();
   }
 
@@ -41,14 +45,14 @@ export class SectionNotes implements Disposable {
   private redraw(): void {
     for (const editor of window.visibleTextEditors) {
       const { document } = editor;
-      const known = this.known.get(document);
-      if (known === undefined) continue;
-      const notes = moveMarks(known.notes, known.text, document.getText());
-      for (const [status, type] of this.types) {
-        const own = notes.filter((note) => note.status === status);
+      const stored = this.notesByDocument.get(document);
+      if (stored === undefined) continue;
+      const notes = moveMarks(stored.notes, stored.text, document.getText());
+      for (const [status, type] of this.decorationTypeByStatus) {
+        const notesWithStatus = notes.filter((note) => note.status === status);
         editor.setDecorations(
           type,
-          own.map(({ line, text }) => behindLine(document, line, text)),
+          notesWithStatus.map(({ line, text }) => afterLineDecoration(document, line, text)),
         );
       }
     }

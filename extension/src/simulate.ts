@@ -17,15 +17,16 @@ export interface SimulationServices {
   readonly reports: ReportPanel;
 }
 
-/** Simulates a run with a progress notification, draws the outcome on the lines of its topology, and opens the report. */
-export async function simulate(services: SimulationServices, uri: Uri, failure: Shown): Promise<void> {
+/**
+ * Simulates a failure, an operation or a scenario, with a progress notification. Then draws the outcome on the lines
+ * of its topology, and opens the report.
+ */
+export async function simulate(services: SimulationServices, uri: Uri, run: Shown): Promise<void> {
   const document = await workspace.openTextDocument(uri);
   const { version } = document;
-  const params: SimulateParams = { uri: uri.toString(), ...failure };
+  const params: SimulateParams = { uri: uri.toString(), ...run };
   const title =
-    failure.fail === undefined
-      ? l10n.t('Simulating {0}', runName(failure))
-      : l10n.t('Simulating the failure');
+    run.fail === undefined ? l10n.t('Simulating {0}', runName(run)) : l10n.t('Simulating the failure');
   const answer = await services.session.requestWithProgress<SimulateAnswer | null>(
     title,
     simulateRequest,
@@ -39,7 +40,7 @@ export async function simulate(services: SimulationServices, uri: Uri, failure: 
   const topology = answer.topology === undefined ? uri : Uri.parse(answer.topology);
   // If the text was edited meanwhile, omit the answer so that the report simulates the run again.
   await services.reports.open(topology, {
-    shown: failure,
+    shown: run,
     answer: document.version === version ? answer : undefined,
   });
 }

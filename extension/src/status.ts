@@ -13,7 +13,7 @@ import { commands, type StatusParams } from '../../server/src/protocol/requests'
 import { documentSelector } from './documents';
 
 /** The context key that is set while the active editor has a topology. The editor's menus depend on it. */
-const activeKey = 'regionwise.topologyActive';
+const topologyActiveContextKey = 'regionwise.topologyActive';
 
 /** The display name of each kind of file. A kind that is not listed is shown unchanged. */
 const kindNames: Readonly<Record<string, () => string>> = {
@@ -29,11 +29,14 @@ const kindNames: Readonly<Record<string, () => string>> = {
 };
 
 /** The kinds of file that contain no cluster, and therefore have no verdict and no report. */
-const withoutCluster = ['none', 'plan', 'scenario', 'pd-json', 'sql'];
+const kindsWithoutCluster = ['none', 'plan', 'scenario', 'pd-json', 'sql'];
 
-/** The language status items. They show the kind of the file, its plan and its verdict, and link to the log. */
+/**
+ * Manages the items in VS Code's language status. They show the kind of the active file, its plan and its verdict,
+ * and link to the log.
+ */
 export class TopologyStatus implements Disposable {
-  private readonly latest = new Map<string, StatusParams>();
+  private readonly statusByUri = new Map<string, StatusParams>();
   private readonly subscription: Disposable;
   private items: { readonly file: LanguageStatusItem; readonly server: LanguageStatusItem } | undefined;
   private verdict: LanguageStatusItem | undefined;
@@ -41,13 +44,13 @@ export class TopologyStatus implements Disposable {
   constructor() {
     this.subscription = Disposable.from(
       window.onDidChangeActiveTextEditor((editor) => this.show(editor)),
-      workspace.onDidCloseTextDocument(({ uri }) => this.latest.delete(uri.toString())),
+      workspace.onDidCloseTextDocument(({ uri }) => this.statusByUri.delete(uri.toString())),
     );
   }
 
   /** Records the status that the server sends after each analysis. */
   update(status: StatusParams): void {
-    this.latest.set(status.uri, status);
+    this.statusByUri.set(status.uri, status);
     const editor = window.activeTextEditor;
     if (editor?.document.uri.toString() === status.uri) this.show(editor);
   }
@@ -58,11 +61,12 @@ export class TopologyStatus implements Disposable {
   }
 
   private show(editor: TextEditor | undefined): void {
-    const status = editor && this.latest.get(editor.document.uri.toString());
-    const isTopology = status !== undefined && !withoutCluster.includes(status.kind);
-    void editorCommands.executeCommand('setContext', activeKey, isTopology);
+    const status = editor && this.statusByUri.get(editor.document.uri.toString());
+    const isTopology = status !== undefined && !kindsWithoutCluster.includes(status.kind);
+    void editorCommands.executeCommand('setContext', topologyActiveContextKey, isTopology);
+    // `unread` says why a file that looks like a topology was not read as one. That is shown too.
     if (status === undefined || (status.kind === 'none' && status.unread === undefined)) this.clear();
-    else this.fill(status, isTopology);
+    else this.fillItems(status, isTopology);
   }
 
   private clear(): void {
@@ -82,7 +86,7 @@ export class TopologyStatus implements Disposable {
     this.verdict.text = status.headline;
   }
 
-  private fill(status: StatusParams, isTopology: boolean): void {
+  private fillItems(status: StatusParams, isTopology: boolean): void {
     this.items ??= {
       file: newItem('regionwise.file', 'Regionwise'),
       server: newItem('regionwise.server', l10n.t('Regionwise language server')),
@@ -111,7 +115,10 @@ function newItem(id: string, name: string): LanguageStatusItem {
   return item;
 }
 
-/** Returns the details. They must be short enough to share a line with *Show Report*, so they omit the finding counts. */
+/**
+ * Returns the facts that are shown after the file's kind. They must be short enough to share a line with *Show
+ * Report*, so they omit the numbers of findings.
+ */
 function details({ clusters = 0, stores = 0, plan }: StatusParams): string[] {
   return [
     ...(clusters > 1 ? [l10n.t('clusters: {0}', clusters)] : []),

@@ -8,31 +8,31 @@ type Synchronization = Pick<
 >;
 
 /**
- * Returns middleware that keeps unrelated JSON and SQL documents from the server, because they may be long and change
- * on every keystroke. A document is sent from the moment that it starts to look relevant.
+ * Returns middleware that does not send unrelated JSON and SQL documents to the server, because they may be long and
+ * change on every keystroke. A document is sent from the moment that it starts to look relevant.
  */
-export function syncOnlyOurs(client: () => BaseLanguageClient | undefined): Synchronization {
-  const stated = new Set<string>();
-  const isWorthIt = (document: TextDocument) =>
+export function syncOnlyRelevant(getClient: () => BaseLanguageClient | undefined): Synchronization {
+  const sentUris = new Set<string>();
+  const isRelevant = (document: TextDocument) =>
     document.languageId === 'yaml' || detectIn(document) !== 'none';
   return {
     didOpen: async (document, next) => {
-      if (!isWorthIt(document)) return;
-      stated.add(document.uri.toString());
+      if (!isRelevant(document)) return;
+      sentUris.add(document.uri.toString());
       await next(document);
     },
     didChange: async (event: TextDocumentChangeEvent, next) => {
       const { document } = event;
       const uri = document.uri.toString();
-      if (stated.has(uri)) return next(event);
-      const speaker = client();
-      if (speaker === undefined || !isWorthIt(document)) return;
-      stated.add(uri);
-      const params = speaker.code2ProtocolConverter.asOpenTextDocumentParams(document);
-      await speaker.sendNotification('textDocument/didOpen', params);
+      if (sentUris.has(uri)) return next(event);
+      const client = getClient();
+      if (client === undefined || !isRelevant(document)) return;
+      sentUris.add(uri);
+      const params = client.code2ProtocolConverter.asOpenTextDocumentParams(document);
+      await client.sendNotification('textDocument/didOpen', params);
     },
     didClose: async (document, next) => {
-      if (stated.delete(document.uri.toString())) await next(document);
+      if (sentUris.delete(document.uri.toString())) await next(document);
     },
   };
 }

@@ -1,15 +1,15 @@
 import { Disposable, type TextDocument, workspace } from 'vscode';
 import { detectIn } from './detect-in';
-import { isOurs } from './documents';
+import { isSupportedDocument } from './documents';
 
 /** The debounce delay before an edited document is scanned. Half a second is soon enough to start the server. */
-const settleMs = 500;
+const debounceMs = 500;
 
 /**
- * Calls `found` once, as soon as an open document looks like a topology, rules or policies. It then stops watching,
- * because the server receives the documents from then on.
+ * Calls `onFound` once, as soon as an open document looks like a topology, placement rules or placement policies. It
+ * then stops watching, because the server receives the documents from then on.
  */
-export function whenTopologyAppears(found: () => void): Disposable {
+export function whenTopologyAppears(onFound: () => void): Disposable {
   const timers = new Map<string, ReturnType<typeof setTimeout>>();
   const subscriptions: Disposable[] = [];
   const watching = Disposable.from(
@@ -20,29 +20,30 @@ export function whenTopologyAppears(found: () => void): Disposable {
     }),
   );
 
-  const look = (document: TextDocument): boolean => {
-    if (!isOurs(document) || detectIn(document) === 'none') return false;
+  // Stops watching and calls `onFound` if the document is such a file. Returns whether it is.
+  const checkDocument = (document: TextDocument): boolean => {
+    if (!isSupportedDocument(document) || detectIn(document) === 'none') return false;
     watching.dispose();
-    found();
+    onFound();
     return true;
   };
-  const lookSoon = (document: TextDocument): void => {
-    if (!isOurs(document)) return;
+  const checkAfterDelay = (document: TextDocument): void => {
+    if (!isSupportedDocument(document)) return;
     const key = document.uri.toString();
     clearTimeout(timers.get(key));
     timers.set(
       key,
       setTimeout(() => {
         timers.delete(key);
-        if (!document.isClosed) look(document);
-      }, settleMs),
+        if (!document.isClosed) checkDocument(document);
+      }, debounceMs),
     );
   };
 
-  if (workspace.textDocuments.some(look)) return watching;
+  if (workspace.textDocuments.some(checkDocument)) return watching;
   subscriptions.push(
-    workspace.onDidOpenTextDocument(look),
-    workspace.onDidChangeTextDocument(({ document }) => lookSoon(document)),
+    workspace.onDidOpenTextDocument(checkDocument),
+    workspace.onDidChangeTextDocument(({ document }) => checkAfterDelay(document)),
   );
   return watching;
 }

@@ -1,13 +1,13 @@
 /**
- * This script runs inside a page and connects it to the editor. It turns `data-line` elements into links to the
- * source, lets drawings and buttons start simulations, swaps in newer answers, and saves the state needed to restore
+ * Runs inside a webview's page and connects it to the extension. It turns `data-line` elements into links to the
+ * source, lets drawings and buttons start simulations, swaps in newer content, and saves the state needed to restore
  * the page.
  */
 import { prepare, swapEvent } from '../../server/src/protocol/page-events';
 import { connectActs } from './acts/buttons';
 import { connectFocus } from './form/focus';
 import { LiveInputs } from './live/inputs';
-import { asks, type PageMessage, type PageState, readShown, readState } from './messages';
+import { type PageMessage, type PageState, plainButtonTypes, readDisplayedRun, readState } from './messages';
 import { connectUpdates, showStatus } from './swap/updates';
 
 interface EditorApi {
@@ -19,37 +19,41 @@ declare function acquireVsCodeApi(): EditorApi;
 
 const api = acquireVsCodeApi();
 const { uri = '' } = document.currentScript?.dataset ?? {};
-const page = document.currentScript?.nonce ?? '';
+/** Identifies this page. The extension creates a new nonce each time it sets the HTML of the webview. */
+const pageNonce = document.currentScript?.nonce ?? '';
 
+// Show the buttons that work only in an editor. They are hidden until this script runs. `prepare` does the same for
+// content that is swapped in later.
 prepare('[data-simulate], [data-ask], [data-design]', (button) => button.removeAttribute('hidden'));
 connectUpdates(uri, (message) => api.postMessage(message));
 
-const before = readState(api.getState());
-if (before?.uri === uri) {
-  for (const id of before.folds ?? []) document.getElementById(id)?.setAttribute('open', '');
-  document.getElementById(`${before.panel}-tab`)?.click();
-  window.scrollTo({ top: before.scrollPx, behavior: 'instant' });
-  // The editor has loaded this page a second time, so the host may have a newer answer.
-  if (before.page === page) showStatus({ stale: 'files' });
+const savedState = readState(api.getState());
+if (savedState?.uri === uri) {
+  for (const id of savedState.folds ?? []) document.getElementById(id)?.setAttribute('open', '');
+  document.getElementById(`${savedState.panel}-tab`)?.click();
+  window.scrollTo({ top: savedState.scrollPx, behavior: 'instant' });
+  // An equal nonce means that VS Code has loaded the same HTML a second time. The extension may have newer content, so
+  // show the page as outdated until that content arrives.
+  if (savedState.page === pageNonce) showStatus({ stale: 'files' });
 }
 
-const keep = (): void => {
+const saveState = (): void => {
   const panel = document.querySelector('.cluster.open .panel.open')?.id;
-  const played = readShown(JSON.parse(document.querySelector('main')?.dataset.shown ?? 'null'));
-  const folds = [...document.querySelectorAll('details[id][open]')].map(({ id }) => id);
+  const simulatedRuns = readDisplayedRun(JSON.parse(document.querySelector('main')?.dataset.shown ?? 'null'));
+  const openSectionIds = [...document.querySelectorAll('details[id][open]')].map(({ id }) => id);
   api.setState({
     uri,
-    page,
+    page: pageNonce,
     scrollPx: window.scrollY,
-    folds,
+    folds: openSectionIds,
     ...(panel && { panel }),
-    ...(played && { played }),
+    ...(simulatedRuns && { played: simulatedRuns }),
   });
 };
-keep();
+saveState();
 for (const type of ['scrollend', 'toggle', 'tabchange'])
-  window.addEventListener(type, keep, { capture: true });
-document.addEventListener(swapEvent, keep);
+  window.addEventListener(type, saveState, { capture: true });
+document.addEventListener(swapEvent, saveState);
 
 document.addEventListener('click', (event) => {
   const target =
@@ -67,28 +71,36 @@ connectFocus();
 
 new LiveInputs((message) => api.postMessage(message));
 
-const boxes = [...document.querySelectorAll<HTMLInputElement>('input[type=checkbox]:not([data-inputs] *)')];
-for (const box of boxes)
+// Report the state of all checkboxes outside forms whenever one changes. They tick off the steps of a change.
+const checkboxes = [
+  ...document.querySelectorAll<HTMLInputElement>('input[type=checkbox]:not([data-inputs] *)'),
+];
+for (const box of checkboxes)
   box.addEventListener('change', () =>
-    api.postMessage({ type: 'ticks', ticks: boxes.map(({ checked }) => checked) }),
+    api.postMessage({ type: 'ticks', ticks: checkboxes.map(({ checked }) => checked) }),
   );
 
+/** Returns the message for a clicked element, from its `data-` attributes. `data-ask` names a button without parameters. */
 function messageOf({
   ask,
   design,
   simulate,
-  cluster: name,
-  ...place
+  cluster: clusterName,
+  ...sourcePosition
 }: DOMStringMap): PageMessage | undefined {
-  const type = asks.find((known) => known === ask);
+  const type = plainButtonTypes.find((known) => known === ask);
   if (type !== undefined) return { type };
   if (design !== undefined) return { type: 'design', index: Number(design) };
   if (simulate !== undefined) {
-    // The attribute is empty until a part is chosen in the drawing.
+    // The attribute is empty until the user chooses in the drawing what should fail.
     if (simulate === '') return undefined;
-    return { type: 'simulate', fail: simulate, ...(name === undefined ? {} : { cluster: name }) };
+    return {
+      type: 'simulate',
+      fail: simulate,
+      ...(clusterName === undefined ? {} : { cluster: clusterName }),
+    };
   }
-  const { path, line, character } = place;
+  const { path, line, character } = sourcePosition;
   return {
     type: 'reveal',
     ...(path === undefined ? {} : { path }),

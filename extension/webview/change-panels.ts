@@ -18,18 +18,22 @@ const viewType = 'regionwise.change';
 
 const undoButton = /<button[^>]* data-ask="undo".*?<\/button>/;
 
-/** Manages the open change plans. A change takes hours, so a plan keeps its steps and checkboxes until its tab is closed. */
+/**
+ * Manages the pages that list the steps of a change. Such a list is called a change plan, and is unrelated to the
+ * plan file. A change takes hours, so each page is stored with the state of its checkboxes until its tab is closed.
+ */
 export class ChangePanels implements WebviewPanelSerializer {
-  constructor(private readonly kept: Memento) {}
+  constructor(private readonly storage: Memento) {}
 
   register(): Disposable {
     return window.registerWebviewPanelSerializer(viewType, this);
   }
 
-  /** Opens a change plan. If the plan follows `edit`, it closes when that edit is undone. */
+  /** Opens a change plan. `edit` is the text edit that made the change, if any. Undoing it closes the page. */
   async open(plan: ChangePlan, edit?: AppliedEdit): Promise<void> {
     if (edit?.isUndone) return;
-    // If the report is active, reuse its column, because three columns would be too narrow.
+    // Without an active text editor, a page such as the report is active. Reuse its column, because three columns
+    // would be too narrow.
     const viewColumn = window.activeTextEditor ? ViewColumn.Beside : ViewColumn.Active;
     const panel = window.createWebviewPanel(
       viewType,
@@ -39,24 +43,27 @@ export class ChangePanels implements WebviewPanelSerializer {
     );
     const key = `${viewType}:${globalThis.crypto.randomUUID()}`;
     edit?.onUndone(() => panel.dispose());
-    this.adopt(panel, key, plan, edit);
-    await this.kept.update(key, plan);
+    this.attach(panel, key, plan, edit);
+    await this.storage.update(key, plan);
   }
 
   async deserializeWebviewPanel(panel: WebviewPanel, state: unknown): Promise<void> {
+    // `attach` passes the storage key to `showPage` in place of a document's URI, so the page's state has it as
+    // `uri`.
     const key = readState(state)?.uri ?? '';
-    const plan = this.kept.get<ChangePlan>(key);
+    const plan = this.storage.get<ChangePlan>(key);
     if (plan === undefined) panel.dispose();
     // Remove the *Undo* button, because the edit is no longer known after a restart.
-    else this.adopt(panel, key, { ...plan, html: plan.html.replace(undoButton, '') });
+    else this.attach(panel, key, { ...plan, html: plan.html.replace(undoButton, '') });
   }
 
-  private adopt(panel: WebviewPanel, key: string, first: ChangePlan, edit?: AppliedEdit): void {
-    let plan = first;
+  /** Shows a change plan in a new or restored panel, and handles the page's messages. */
+  private attach(panel: WebviewPanel, key: string, initialPlan: ChangePlan, edit?: AppliedEdit): void {
+    let plan = initialPlan;
     panel.webview.options = { enableScripts: true, localResourceRoots: [] };
-    panel.onDidDispose(() => this.kept.update(key, undefined));
-    panel.webview.onDidReceiveMessage(async (value: unknown) => {
-      const message = readMessage(value);
+    panel.onDidDispose(() => this.storage.update(key, undefined));
+    panel.webview.onDidReceiveMessage(async (rawMessage: unknown) => {
+      const message = readMessage(rawMessage);
       if (message?.type === 'reveal') await revealSource(plan.files?.[message.path ?? ''], message);
       if (message?.type === 'undo') await edit?.undo();
       if (message?.type === 'markdown')
@@ -64,9 +71,10 @@ export class ChangePanels implements WebviewPanelSerializer {
           await workspace.openTextDocument({ language: 'markdown', content: plan.markdown }),
           ViewColumn.One,
         );
+      // `ticks` is the state of the page's checkboxes.
       if (message?.type === 'ticks') {
         plan = withTicks(plan, message.ticks);
-        await this.kept.update(key, plan);
+        await this.storage.update(key, plan);
       }
     });
     showPage(panel.webview, plan.html, key);

@@ -1,3 +1,10 @@
+/**
+ * Keeps the report's page in step with the files and with the user's clicks.
+ * - A *run* is a failure, an operation or a scenario to simulate.
+ * - `shown` is the run that the report displays, possibly with a second run to compare.
+ * - The *frame* is the webview or iframe that holds the page.
+ */
+
 import {
   type LossVerdict,
   type LossVerdictParams,
@@ -19,9 +26,9 @@ import { StagedRequests } from './live/stages';
 import type { PageMessage, PageUpdate, ReportUpdate } from './messages';
 
 /** The debounce delay between an edit and the refresh of the report. */
-const settleMs = 250;
+const debounceMs = 250;
 
-/** The operations that `ReportHost` needs from its environment, which is VS Code or the playground. */
+/** The operations that `ReportHost` needs from its environment: VS Code, or the playground, which is the web version. */
 export interface ReportEditor {
   /** Sends a request about the current texts to the language server. */
   request<Answer>(
@@ -31,23 +38,31 @@ export interface ReportEditor {
   ): Promise<Answer | null>;
   /** Replaces the displayed page with a new one. */
   load(html: string, uri: string): void;
+  /** Sends an update to the displayed page. */
   post(update: ReportUpdate | PageUpdate): void;
   /** Returns the sentence for a document without a report, either because it has no cluster or because of `error`. */
-  explain(error?: unknown): string;
+  explainMissingReport(error?: unknown): string;
   /** Shows a sentence instead of a page. */
   showNothing(sentence: string): void;
-  /** Draws the outcome after the lines of the text. It is called when the run changes, and when its `answer` arrives. */
+  /**
+   * Draws the outcome of the run after the lines of the topology. It is called when the run changes, and when its
+   * `answer` arrives.
+   */
   draw(shown: Shown | undefined, answer?: Answer): void;
   /** Handles the page's messages that `ReportHost` does not handle itself. */
-  hear(message: PageMessage): void;
+  handleMessage(message: PageMessage): void;
   /** Returns true if the page is visible. No requests are sent for a hidden page. */
   isVisible(): boolean;
 }
 
-/** A page, with the outcomes of its run or the reason why the run could not be simulated. */
+/**
+ * The server's answer: a page, with the outcome of its run for each line, or the reason why the run could not be
+ * simulated.
+ */
 export type Answer = ReportPage & Partial<Pick<SimulateAnswer, 'lines' | 'caption' | 'problem'>>;
 
-export interface Showing {
+/** What a report should show. */
+export interface ShowOptions {
   readonly shown?: Shown | undefined;
   /** The tab to open, scrolled to its top. */
   readonly tab?: ReportPlace | undefined;
@@ -59,27 +74,31 @@ export interface Showing {
 export class ReportHost {
   /** The URI of the report's document. */
   uri = '';
-  /** The runs that the report simulates. */
+  /** The run that the report simulates. */
   shown: Shown | undefined;
   /** The displayed answer. */
   page: Answer | undefined;
+  /** Whether the page is stale because the run or the files have changed, and the notice above it. */
   private status: Pick<ReportUpdate, 'stale' | 'notice'> = {};
   /** The tab to open with the next answer. */
   private tab: ReportPlace | undefined;
   /** The HTML that the frame was loaded with. */
-  private loaded = '';
-  /** The frame's current HTML, and the number of clicks received from it. Undefined until the frame's script has started. */
+  private loadedHtml = '';
+  /**
+   * The frame's current HTML, and the number of clicks in its drawing so far. Undefined until the frame's script has
+   * started.
+   */
   private frame: { html: string; clicks: number } | undefined;
-  private running: AbortController | undefined;
+  private runningRequest: AbortController | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  /** True if a refresh is needed. It starts once the page is visible and no request is running. */
-  private isDue = false;
-  /** The requests of *What if*. */
-  private readonly trials = new StagedRequests(
+  /** True if a refresh is needed. The refresh starts once the page is visible and no request is running. */
+  private isRefreshDue = false;
+  /** Answers the controls of *What if*. */
+  private readonly whatIfRequests = new StagedRequests(
     async ({ inputs: wanted, form, cluster }, stage, signal) => {
       const params: WhatIfParams = { uri: this.uri, cluster, wanted, form, stage };
       const answer = await this.editor.request<WhatIfAnswer>(whatIfRequest, params, signal);
-      return answer ?? { problem: this.editor.explain() };
+      return answer ?? { problem: this.editor.explainMissingReport() };
     },
     (update) => this.editor.post(update),
   );
@@ -90,13 +109,13 @@ export class ReportHost {
   ) {}
 
   /** Shows the report of a document. */
-  async show(uri: string, { shown, tab, answer }: Showing = {}): Promise<void> {
-    if (uri !== this.uri) this.leave();
+  async show(uri: string, { shown, tab, answer }: ShowOptions = {}): Promise<void> {
+    if (uri !== this.uri) this.discardPage();
     else if (JSON.stringify(shown) !== JSON.stringify(this.shown)) this.outdate('run');
     [this.uri, this.shown, this.tab] = [uri, shown, tab];
     this.cancel();
     if (answer === undefined) await this.refresh();
-    else this.take(answer);
+    else this.showAnswer(answer);
   }
 
   /** Simulates a run in the report, or clears the simulation if `shown` is undefined. */
@@ -107,7 +126,7 @@ export class ReportHost {
 
   /** Handles an edit of one of the report's files. The page fades immediately, and is refreshed once typing pauses. */
   edited(): void {
-    this.trials.cancel();
+    this.whatIfRequests.cancel();
     this.cancel();
     this.outdate('files');
     this.refreshSoon();
@@ -117,19 +136,19 @@ export class ReportHost {
   refreshSoon(): void {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {
-      this.isDue = true;
-      this.catchUp();
-    }, settleMs);
+      this.isRefreshDue = true;
+      this.refreshIfDue();
+    }, debounceMs);
   }
 
   /** Starts a refresh that is due. The editor calls this when the page becomes visible. */
-  catchUp(): void {
-    if (this.isDue && this.running === undefined) void this.refresh();
+  refreshIfDue(): void {
+    if (this.isRefreshDue && this.runningRequest === undefined) void this.refresh();
   }
 
   /** Discards the displayed page, so that the next answer is loaded as a new page. */
-  leave(): void {
-    this.trials.cancel();
+  discardPage(): void {
+    this.whatIfRequests.cancel();
     this.cancel();
     this.outdate('files');
     [this.page, this.frame] = [undefined, undefined];
@@ -138,19 +157,20 @@ export class ReportHost {
   /** Cancels the running request and the scheduled refresh. */
   cancel(): void {
     clearTimeout(this.timer);
-    this.running?.abort();
-    [this.running, this.isDue] = [undefined, false];
+    this.runningRequest?.abort();
+    [this.runningRequest, this.isRefreshDue] = [undefined, false];
   }
 
-  hear(message: PageMessage): void {
+  handleMessage(message: PageMessage): void {
     if (message.type === 'ready' && message.uri === this.uri && this.page !== undefined) {
-      this.frame = { html: this.loaded, clicks: 0 };
+      this.frame = { html: this.loadedHtml, clicks: 0 };
       this.publish();
     }
     // Until the new page reports `ready`, any message comes from the page of another document.
     if (this.frame === undefined || message.type === 'ready') return;
     if (message.type === 'down') {
-      // The page has already drawn the click, so it needs the next answer even if that is unchanged.
+      // A click in the drawing has failed or restored something. The page has already drawn that click, so its HTML
+      // must be replaced even if the next answer equals the last. The empty `html` makes `publish` send it.
       this.frame = { html: '', clicks: this.frame.clicks + 1 };
       [this.shown, this.tab] = [runAfter(this.shown, message), undefined];
       this.outdate('run');
@@ -160,14 +180,14 @@ export class ReportHost {
       const { type: _, ...run } = message;
       void this.simulate(run);
     } else if (message.type === 'act') {
-      void this.actions.run(this.uri, message).then((isDone) => {
-        if (!isDone) return;
+      void this.actions.run(this.uri, message).then((hasChangedFiles) => {
+        if (!hasChangedFiles) return;
         this.outdate('files');
         return this.refresh();
       });
-    } else if (message.type === 'inputs') this.trials.follow(message);
+    } else if (message.type === 'inputs') this.whatIfRequests.handleInputs(message);
     else if (message.type === 'clear') void this.simulate(undefined);
-    else this.editor.hear(message);
+    else this.editor.handleMessage(message);
   }
 
   /** Returns the URI for a `data-path` of the page, or undefined for a path that the server did not list. */
@@ -175,23 +195,27 @@ export class ReportHost {
     return path === undefined ? this.uri : this.page?.files?.[path];
   }
 
-  private async refresh(order?: 'headline first'): Promise<void> {
+  private async refresh(mode?: 'headline first'): Promise<void> {
     this.cancel();
-    this.isDue = !this.editor.isVisible();
-    if (this.isDue) return;
-    this.running = new AbortController();
-    const { signal } = this.running;
+    this.isRefreshDue = !this.editor.isVisible();
+    if (this.isRefreshDue) return;
+    this.runningRequest = new AbortController();
+    const { signal } = this.runningRequest;
     // Ignore an error of this request, because the full answer reports the same problem.
-    if (order !== undefined) this.sendHeadline(signal).catch(() => undefined);
-    const answer = await this.ask(signal).catch((error: unknown) => ({ error }));
+    if (mode !== undefined) this.sendHeadline(signal).catch(() => undefined);
+    const answer = await this.requestAnswer(signal).catch((error: unknown) => ({ error }));
     if (signal.aborted) return;
-    this.running = undefined;
-    if (answer === null || 'error' in answer) this.refuse(this.editor.explain(answer?.error));
-    else this.take(answer);
-    this.catchUp();
+    this.runningRequest = undefined;
+    if (answer === null || 'error' in answer)
+      this.showProblem(this.editor.explainMissingReport(answer?.error));
+    else this.showAnswer(answer);
+    this.refreshIfDue();
   }
 
-  /** Shows the headline of a crash while its simulation is still running. */
+  /**
+   * Shows the headline for crashed nodes early, while their simulation is still running. Other runs have no early
+   * headline.
+   */
   private async sendHeadline(signal: AbortSignal): Promise<void> {
     const { uri, shown } = this;
     if (shown?.fail === undefined || (shown.how ?? 'crash') !== 'crash' || shown.writes) return;
@@ -200,29 +224,36 @@ export class ReportHost {
       fail: shown.fail,
       ...(shown.cluster && { cluster: shown.cluster }),
     };
-    const early = await this.editor.request<LossVerdict>(lossVerdictRequest, params, signal);
-    if (early === null || this.running?.signal !== signal || this.status.stale !== 'run' || !this.frame)
+    const earlyVerdict = await this.editor.request<LossVerdict>(lossVerdictRequest, params, signal);
+    if (
+      earlyVerdict === null ||
+      this.runningRequest?.signal !== signal ||
+      this.status.stale !== 'run' ||
+      !this.frame
+    )
       return;
-    this.editor.post({ type: 'report', uri, clicks: this.frame.clicks, stale: 'run', early });
+    this.editor.post({ type: 'report', uri, clicks: this.frame.clicks, stale: 'run', early: earlyVerdict });
   }
 
-  private async ask(signal: AbortSignal): Promise<Answer | null> {
+  /** Requests the report with its simulation, or else without one. */
+  private async requestAnswer(signal: AbortSignal): Promise<Answer | null> {
     const { editor, uri, shown, tab } = this;
-    const run = shown && (await editor.request<SimulateAnswer>(simulateRequest, { uri, ...shown }, signal));
-    if (run?.html) return run;
+    const simulation =
+      shown && (await editor.request<SimulateAnswer>(simulateRequest, { uri, ...shown }, signal));
+    if (simulation?.html) return simulation;
     signal.throwIfAborted();
-    // Fall back to the plain report but keep the run, because the failed part may be only temporarily missing from
-    // the text.
+    // If the run cannot be simulated, fall back to the plain report. Keep the run, because the nodes that fail in it
+    // may be missing from the text only while the user types.
     const params = { uri, tab: readTab(tab) };
     const page = await editor.request<ReportPage>(reportRequest, params, signal);
-    return page && { ...page, ...(run?.problem !== undefined && { problem: run.problem }) };
+    return page && { ...page, ...(simulation?.problem !== undefined && { problem: simulation.problem }) };
   }
 
-  private take(answer: Answer): void {
+  private showAnswer(answer: Answer): void {
     const { page, tab } = this;
     const { broken, problem } = answer;
-    // A file with a syntax error may describe a partial cluster, so keep the last good page unless the user asked for
-    // a tab.
+    // `broken` describes a syntax error. A file with such an error may describe only a part of the cluster, so keep
+    // the last good page unless the user asked for a tab.
     if (broken && page && !page.broken && tab === undefined) {
       this.page = { ...page, files: { ...page.files, ...answer.files } };
       this.status = { stale: 'files', notice: broken };
@@ -233,27 +264,29 @@ export class ReportHost {
     this.page = answer;
     this.status = { notice: broken ?? (problem === undefined ? undefined : { sentence: problem }) };
     if (page === undefined) {
-      this.loaded = answer.html;
+      this.loadedHtml = answer.html;
       this.editor.load(answer.html, this.uri);
     } else this.publish();
     this.editor.draw(this.shown, answer);
   }
 
   /** Shows why there is no answer. The last page stays, with the values that were typed into it. */
-  private refuse(sentence: string): void {
+  private showProblem(sentence: string): void {
     this.status = { stale: 'files', notice: { sentence } };
     if (this.page === undefined) this.editor.showNothing(sentence);
     else this.publish();
     this.editor.draw(this.shown);
   }
 
-  private outdate(why: 'run' | 'files'): void {
+  /** Flags the page as stale. The reason `files` takes precedence over `run`. */
+  private outdate(reason: 'run' | 'files'): void {
     const { stale, notice } = this.status;
     if (stale === 'files' && notice === undefined) return;
-    this.status = { stale: stale === 'files' ? stale : why };
+    this.status = { stale: stale === 'files' ? stale : reason };
     this.publish();
   }
 
+  /** Sends the status to the frame. If the page is current, also sends its HTML, unless the frame has it already. */
   private publish(): void {
     const { uri, frame, page, status, tab } = this;
     if (frame === undefined || page === undefined) return;

@@ -4,13 +4,17 @@ import { commands } from '../../server/src/protocol/requests';
 import { readMessage } from './messages';
 import { showPage } from './show-page';
 
-/** Shows the page of the latest import. It stays open while the user runs the commands that it lists. */
+/**
+ * Shows the page of the latest import, which lists the commands whose output is still missing. It stays open while
+ * the user runs them.
+ */
 export class ImportPanel {
   private panel: WebviewPanel | undefined;
   /** A file of the imported cluster. */
   private cluster: Uri | undefined;
 
-  constructor(private readonly paste: (into: Uri) => void) {}
+  /** `importClipboard` adds the content of the clipboard to the cluster of a file. */
+  constructor(private readonly importClipboard: (clusterFile: Uri) => void) {}
 
   /** The cluster of the page, or undefined if the page does not have the focus. */
   get activeCluster(): Uri | undefined {
@@ -38,10 +42,11 @@ export class ImportPanel {
     panel.onDidDispose(() => {
       this.panel = undefined;
     });
-    panel.webview.onDidReceiveMessage((value: unknown) => {
-      const [type, { cluster }] = [readMessage(value)?.type, this];
+    panel.webview.onDidReceiveMessage((rawMessage: unknown) => {
+      const type = readMessage(rawMessage)?.type;
+      const { cluster } = this;
       if (cluster === undefined) return;
-      if (type === 'paste') this.paste(cluster);
+      if (type === 'paste') this.importClipboard(cluster);
       if (type === 'size') void editorCommands.executeCommand(commands.sizeCluster, cluster);
       if (type === 'designs') void editorCommands.executeCommand(commands.design, cluster);
     });

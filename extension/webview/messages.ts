@@ -1,6 +1,7 @@
 /**
- * This module defines the messages between a page and the extension. A page is not trusted, so its messages are
- * validated.
+ * Defines the messages between a webview's page and the extension. A page is not trusted, so its messages are
+ * validated. A run is a failure, an operation or a scenario to simulate. A live page has a form that requests new
+ * content as the user types.
  */
 import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
@@ -22,7 +23,10 @@ export interface SimulateMessage extends Run {
   readonly type: 'simulate';
 }
 
-/** A click that fails or restores a part of the drawing. `add` and `remove` have the paths of the parts. */
+/**
+ * A click that fails or restores a part of the drawing, such as a zone. `add` and `remove` name the parts, as
+ * `--fail` does.
+ */
 export interface DownMessage {
   readonly type: 'down';
   readonly cluster: string;
@@ -32,15 +36,17 @@ export interface DownMessage {
   readonly remove: readonly string[];
 }
 
-/**
- * A click on a button without parameters. A simulation has `another`, `scenarios`, `compare`, `save` and `clear`. A
- * change plan has `markdown` and `undo`. An import has `paste`, `size` and `designs`. The sizing form has `save`.
- */
-export interface AskMessage {
-  readonly type: (typeof asks)[number];
+/** A click on a button without parameters. */
+export interface PlainButtonMessage {
+  readonly type: (typeof plainButtonTypes)[number];
 }
 
-export const asks = [
+/**
+ * The buttons without parameters. A simulation has `another`, `scenarios`, `compare`, `save` and `clear`. The page
+ * with the steps of a change has `markdown` and `undo`. An import has `paste`, `size` and `designs`. The sizing form
+ * has `save`.
+ */
+export const plainButtonTypes = [
   'another',
   'scenarios',
   'compare',
@@ -53,7 +59,7 @@ export const asks = [
   'designs',
 ] as const;
 
-/** The state of all checkboxes of a change plan, sent after a click on one. */
+/** The state of all checkboxes on the page with the steps of a change, sent after a click on one. */
 export interface TicksMessage {
   readonly type: 'ticks';
   readonly ticks: readonly boolean[];
@@ -77,7 +83,10 @@ export interface InputsMessage {
   readonly cluster?: string | undefined;
 }
 
-/** The answer to a live page's request `serial`: the HTML to take the parts from, or the reason why there is none. */
+/**
+ * The answer to a live page's request `serial`: the HTML from which the page copies its results, or the reason why
+ * there is none.
+ */
 export type PageUpdate = { readonly serial: number } & (
   | { readonly html: string }
   | { readonly problem: string }
@@ -89,7 +98,10 @@ export interface ReadyMessage {
   readonly uri: string;
 }
 
-/** The state of the report of `uri`. `clicks` is the number of clicks in the drawing that this state accounts for. */
+/**
+ * The extension's update of the report of `uri`. `clicks` is the number of clicks in the drawing that this update
+ * accounts for.
+ */
 export interface ReportUpdate {
   readonly type: 'report';
   readonly uri: string;
@@ -100,9 +112,9 @@ export interface ReportUpdate {
   readonly early?: LossVerdict;
   /** The tab to open, scrolled to its top. */
   readonly tab?: ReportPlace | undefined;
-  /** Set if the displayed answer belongs to another run, or to earlier texts. */
+  /** Set if the displayed report is outdated, because the run or the files have changed. */
   readonly stale?: 'run' | 'files';
-  /** The reason why the displayed answer is not the requested one. */
+  /** The reason why the displayed report is not the requested one, such as a syntax error. */
   readonly notice?: BrokenFile | Pick<BrokenFile, 'sentence'> | undefined;
 }
 
@@ -115,17 +127,18 @@ export type PageMessage =
   | RevealMessage
   | SimulateMessage
   | DownMessage
-  | AskMessage;
+  | PlainButtonMessage;
 
 /** The state that a page saves, so that it can be restored after a restart. */
 export interface PageState {
   readonly uri: string;
-  /** The runs that the page simulates. */
+  /** The run that the page simulates, possibly with a second one to compare. */
   readonly played?: Shown;
   /** The scroll position, in CSS pixels. */
   readonly scrollPx: number;
-  /** The ids of the open tab's panel and of the expanded sections. */
+  /** The id of the open tab's panel. */
   readonly panel?: string;
+  /** The ids of the expanded sections. */
   readonly folds?: readonly string[];
   /** The nonce of the page that saved this state. */
   readonly page?: string;
@@ -136,29 +149,30 @@ export function readMessage(value: unknown): PageMessage | undefined {
   if (!isRecord(value)) return undefined;
   if (value.type === 'act') return readAct(value);
   if (value.type === 'simulate') {
-    const played = readRun(value);
-    return played === undefined ? undefined : { type: 'simulate', ...played };
+    const run = readRun(value);
+    return run === undefined ? undefined : { type: 'simulate', ...run };
   }
   if (value.type === 'ready' && typeof value.uri === 'string') return { type: 'ready', uri: value.uri };
   if (value.type === 'down') {
     const { cluster, isFirst, add, remove } = value;
-    const isWhole = typeof cluster === 'string' && isTexts(add) && isTexts(remove);
-    return isWhole ? { type: 'down', cluster, isFirst: isFirst === true, add, remove } : undefined;
+    const isValid = typeof cluster === 'string' && isStringList(add) && isStringList(remove);
+    return isValid ? { type: 'down', cluster, isFirst: isFirst === true, add, remove } : undefined;
   }
   if (value.type === 'ticks' && Array.isArray(value.ticks))
     return { type: 'ticks', ticks: value.ticks.map((tick) => tick === true) };
-  if (value.type === 'design' && isPosition(value.index)) return { type: 'design', index: value.index };
-  if (value.type === 'inputs' && isPosition(value.serial) && isRecord(value.inputs)) {
+  if (value.type === 'design' && isNonNegativeInteger(value.index))
+    return { type: 'design', index: value.index };
+  if (value.type === 'inputs' && isNonNegativeInteger(value.serial) && isRecord(value.inputs)) {
     const inputs = Object.entries(value.inputs).map(([name, text]) => [name, String(text)] as const);
     const { serial, form, cluster } = value;
-    const place = typeof form === 'string' && typeof cluster === 'string' && { form, cluster };
-    return { type: 'inputs', serial, inputs: Object.fromEntries(inputs), ...place };
+    const formIds = typeof form === 'string' && typeof cluster === 'string' && { form, cluster };
+    return { type: 'inputs', serial, inputs: Object.fromEntries(inputs), ...formIds };
   }
-  const ask = asks.find((type) => type === value.type);
-  if (ask !== undefined) return { type: ask };
+  const buttonType = plainButtonTypes.find((type) => type === value.type);
+  if (buttonType !== undefined) return { type: buttonType };
   if (value.type !== 'reveal') return undefined;
   const { path, line, character } = value;
-  if (!isPosition(line) || !isPosition(character)) return undefined;
+  if (!isNonNegativeInteger(line) || !isNonNegativeInteger(character)) return undefined;
   if (path === undefined) return { type: 'reveal', line, character };
   return typeof path === 'string' ? { type: 'reveal', path, line, character } : undefined;
 }
@@ -167,7 +181,7 @@ export function readMessage(value: unknown): PageMessage | undefined {
 export function readState(value: unknown): PageState | undefined {
   if (!isRecord(value) || typeof value.uri !== 'string' || value.uri === '') return undefined;
   const { uri, scrollPx, panel, folds, page } = value;
-  const played = readShown(value.played);
+  const played = readDisplayedRun(value.played);
   return {
     uri,
     ...(played === undefined ? {} : { played }),
@@ -178,8 +192,11 @@ export function readState(value: unknown): PageState | undefined {
   };
 }
 
-/** Validates the runs of a page. Returns undefined if the value describes no run. */
-export function readShown(value: unknown): Shown | undefined {
+/**
+ * Validates a run together with the optional run that it is `compared` with. Returns undefined if the value describes
+ * no run.
+ */
+export function readDisplayedRun(value: unknown): Shown | undefined {
   const run = readRun(value);
   const compared = isRecord(value) ? readRun(value.compared) : undefined;
   return run && { ...run, ...(compared && { compared }) };
@@ -188,12 +205,12 @@ export function readShown(value: unknown): Shown | undefined {
 function readRun(value: unknown): Run | undefined {
   if (!isRecord(value)) return undefined;
   const operation = runOperations.find((known) => known === value.operation);
-  const texts = ['fail', 'how', 'store', 'table', 'rate', 'duration', 'scenario', 'cluster'].filter(
+  const stringKeys = ['fail', 'how', 'store', 'table', 'rate', 'duration', 'scenario', 'cluster'].filter(
     (key) => typeof value[key] === 'string' && value[key] !== '',
   );
   const run: Run = {
-    ...Object.fromEntries(texts.map((key) => [key, value[key]])),
-    ...(isTexts(value.fail) && value.fail.length > 0 && { fail: value.fail }),
+    ...Object.fromEntries(stringKeys.map((key) => [key, value[key]])),
+    ...(isStringList(value.fail) && value.fail.length > 0 && { fail: value.fail }),
     ...(operation && { operation }),
     ...(value.writes === true && { writes: true }),
   };
@@ -204,10 +221,10 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
-function isTexts(value: unknown): value is readonly string[] {
+function isStringList(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((text) => typeof text === 'string');
 }
 
-function isPosition(value: unknown): value is number {
+function isNonNegativeInteger(value: unknown): value is number {
   return Number.isSafeInteger(value) && Number(value) >= 0;
 }

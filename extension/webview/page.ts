@@ -1,6 +1,9 @@
-/** This module prepares a page for a webview by adding its nonce, its security policy and the bridge script. */
+/**
+ * Prepares a page for a webview by adding its nonce, its security policy and the bridge script, which connects the
+ * page to the extension.
+ */
 
-export interface PageSetting {
+export interface PageSettings {
   readonly nonce: string;
   /** The webview's Content Security Policy source for the extension's own files. */
   readonly cspSource: string;
@@ -11,11 +14,15 @@ export interface PageSetting {
 }
 
 /** Returns a page from the server with its nonce, security policy and bridge script. */
-export function webviewPage(html: string, setting: PageSetting): string {
-  const { nonce, documentUri } = setting;
-  const bridge = `<script nonce="${nonce}" data-uri="${escapeHtml(documentUri)}">${setting.bridge}</script>`;
-  const filled = html.replaceAll('{{nonce}}', nonce);
-  return insertBefore(insertAfter(filled, /<head[^>]*>/i, policy(setting)), /<\/body>/i, bridge);
+export function webviewPage(html: string, settings: PageSettings): string {
+  const { nonce, documentUri } = settings;
+  const bridge = `<script nonce="${nonce}" data-uri="${escapeHtml(documentUri)}">${settings.bridge}</script>`;
+  const htmlWithNonce = html.replaceAll('{{nonce}}', nonce);
+  return insertBefore(
+    insertAfter(htmlWithNonce, /<head[^>]*>/i, securityPolicyTag(settings)),
+    /<\/body>/i,
+    bridge,
+  );
 }
 
 /** Returns a page with a single sentence, to show if there is no report. */
@@ -23,7 +30,7 @@ export function messagePage(message: string): string {
   return `<!DOCTYPE html><html><head></head><body><p>${escapeHtml(message)}</p></body></html>`;
 }
 
-function policy({ nonce, cspSource }: PageSetting): string {
+function securityPolicyTag({ nonce, cspSource }: PageSettings): string {
   const directives = [
     "default-src 'none'",
     `script-src 'nonce-${nonce}'`,
@@ -34,16 +41,16 @@ function policy({ nonce, cspSource }: PageSetting): string {
   return `<meta http-equiv="Content-Security-Policy" content="${escapeHtml(directives.join('; '))}">`;
 }
 
-function insertAfter(html: string, mark: RegExp, text: string): string {
-  const found = mark.exec(html);
-  if (found === null) return text + html;
-  const at = found.index + found[0].length;
-  return html.slice(0, at) + text + html.slice(at);
+function insertAfter(html: string, tag: RegExp, text: string): string {
+  const match = tag.exec(html);
+  if (match === null) return text + html;
+  const offset = match.index + match[0].length;
+  return html.slice(0, offset) + text + html.slice(offset);
 }
 
-function insertBefore(html: string, mark: RegExp, text: string): string {
-  const at = html.search(mark);
-  return at < 0 ? html + text : html.slice(0, at) + text + html.slice(at);
+function insertBefore(html: string, tag: RegExp, text: string): string {
+  const offset = html.search(tag);
+  return offset < 0 ? html + text : html.slice(0, offset) + text + html.slice(offset);
 }
 
 function escapeHtml(text: string): string {

@@ -15,13 +15,13 @@ import { commands, type Shown, settingsSection } from '../../server/src/protocol
 import type { Session } from '../src/client';
 import { topologyOf } from '../src/commands/topologyFinder';
 import { detectIn } from '../src/detect-in';
-import { isOurs, reopen } from '../src/documents';
+import { isSupportedDocument, reopen } from '../src/documents';
 import type { Outcomes } from '../src/outcomes';
 import { saveScenario } from '../src/save-scenario';
 import { Actions } from './acts/actions';
 import { editorHost } from './acts/editor-host';
 import type { ChangePanels } from './change-panels';
-import { type Answer, type ReportEditor, ReportHost, type Showing } from './host';
+import { type Answer, type ReportEditor, ReportHost, type ShowOptions } from './host';
 import { type PageMessage, type PageUpdate, type ReportUpdate, readMessage, readState } from './messages';
 import { messagePage } from './page';
 import { revealSource } from './reveal-source';
@@ -29,17 +29,25 @@ import { showPage } from './show-page';
 
 export const reportViewType = 'regionwise.report';
 
-/** The retries for finding a topology. The server may not yet have read the topology of a newly opened plan or scenario. */
-const [retriesMost, retryMs] = [10, 500];
+/**
+ * How often, and at what interval, the lookup of a topology is retried. The server may not yet have read the topology
+ * of a newly opened plan or scenario.
+ */
+const [maxRetries, retryMs] = [10, 500];
 
-const options = { enableScripts: true, localResourceRoots: [] };
+const webviewOptions = { enableScripts: true, localResourceRoots: [] };
 
-/** Shows the report beside the editor. Like the Markdown preview, there is only one, and it follows the active file. */
+/**
+ * Shows the report beside the editor. As with the Markdown preview, there is only one panel, and it follows the
+ * active file. `ReportHost` decides what to request and show, and calls back through `ReportEditor`. A run is a
+ * failure, an operation or a scenario that the report simulates. `shown` is the current run, and `shown.compared` is
+ * a second run that is displayed beside it.
+ */
 export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   private readonly host: ReportHost;
   private panel: WebviewPanel | undefined;
   /** The number of switches to a cluster so far, so that a slow switch does not override a later one. */
-  private turns = 0;
+  private switchCount = 0;
 
   constructor(
     private readonly extensionUri: Uri,
@@ -56,18 +64,19 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   }
 
   /**
-   * Shows the report of a topology. If no run is given, a simulated failure is kept, but a simulated scenario is
+   * Shows the report of a topology. If no run is given, a displayed failure is kept, but a displayed scenario is
    * cleared.
    */
-  async open(uri: Uri, showing: Showing): Promise<void> {
-    const isScenario = showing.shown === undefined && this.outcomes.failureOf(uri)?.scenario !== undefined;
-    if (isScenario) this.outcomes.clear(uri);
+  async open(uri: Uri, showing: ShowOptions): Promise<void> {
+    const clearsScenario =
+      showing.shown === undefined && this.outcomes.failureOf(uri)?.scenario !== undefined;
+    if (clearsScenario) this.outcomes.clear(uri);
     const beside = { viewColumn: ViewColumn.Beside, preserveFocus: true };
     // Keep the page alive while it is hidden, because typed values exist only in the page.
-    const kept = { ...options, retainContextWhenHidden: true };
+    const panelOptions = { ...webviewOptions, retainContextWhenHidden: true };
     if (this.panel) this.panel.reveal(undefined, true);
-    else this.adopt(window.createWebviewPanel(reportViewType, l10n.t('Report'), beside, kept));
-    await this.turnTo(uri, { ...showing, tab: showing.tab ?? (isScenario ? 'overview' : undefined) });
+    else this.attach(window.createWebviewPanel(reportViewType, l10n.t('Report'), beside, panelOptions));
+    await this.switchTo(uri, { ...showing, tab: showing.tab ?? (clearsScenario ? 'overview' : undefined) });
   }
 
   /** Clears the simulation of a topology, from its lines and from its report. */
@@ -82,20 +91,20 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   }
 
   /** Returns true if the report simulates the topology's failure again whenever the text changes. */
-  follows(uri: Uri): boolean {
+  rerunsAutomatically(uri: Uri): boolean {
     return this.host.uri === uri.toString() && this.host.shown !== undefined && this.isVisible();
   }
 
   async deserializeWebviewPanel(panel: WebviewPanel, state: unknown): Promise<void> {
-    const known = readState(state);
-    if (known === undefined || this.panel !== undefined) return void panel.dispose();
-    panel.webview.options = options;
-    this.adopt(panel);
-    await this.host.show(known.uri, { shown: known.played });
+    const savedState = readState(state);
+    if (savedState === undefined || this.panel !== undefined) return void panel.dispose();
+    panel.webview.options = webviewOptions;
+    this.attach(panel);
+    await this.host.show(savedState.uri, { shown: savedState.played });
   }
 
   /** Schedules a refresh if the server has analysed the report's document again. */
-  analysed(uri: string): void {
+  onAnalysed(uri: string): void {
     if (this.panel !== undefined && uri === this.host.uri) this.host.refreshSoon();
   }
 
@@ -104,11 +113,11 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   }
 
   async request<Answer>(method: string, params: { uri: string }, signal: AbortSignal): Promise<Answer> {
-    const source = new CancellationTokenSource();
-    signal.addEventListener('abort', () => source.cancel());
+    const cancellation = new CancellationTokenSource();
+    signal.addEventListener('abort', () => cancellation.cancel());
     await reopen(Uri.parse(params.uri));
     signal.throwIfAborted();
-    return this.session.request(method, params, source.token);
+    return this.session.request(method, params, cancellation.token);
   }
 
   load(html: string): void {
@@ -119,7 +128,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     void this.panel?.webview.postMessage(update);
   }
 
-  explain(error?: unknown): string {
+  explainMissingReport(error?: unknown): string {
     if (error !== undefined) this.session.output.error(error instanceof Error ? error : String(error));
     const reason =
       error instanceof Error ? error.message : String(error ?? l10n.t('no cluster was found in it.'));
@@ -137,7 +146,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     else this.outcomes.draw(this.uri, shown, answer?.lines ?? [], answer?.caption);
   }
 
-  hear(message: PageMessage): void {
+  handleMessage(message: PageMessage): void {
     const { uri, host } = this;
     const { compared: _, ...run } = host.shown ?? {};
     if (message.type === 'reveal') void revealSource(host.uriOf(message.path), message);
@@ -156,23 +165,27 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     return Uri.parse(this.host.uri);
   }
 
-  private adopt(panel: WebviewPanel): void {
+  /** Connects a new or restored panel to the report, and watches for changes that affect the report. */
+  private attach(panel: WebviewPanel): void {
     const { host } = this;
     this.panel = panel;
     panel.iconPath = Uri.joinPath(this.extensionUri, 'extension/icons/regionwise.png');
     const subscriptions = [
-      panel.webview.onDidReceiveMessage((value: unknown) => {
-        const message = readMessage(value);
-        if (message !== undefined) host.hear(message);
+      panel.webview.onDidReceiveMessage((rawMessage: unknown) => {
+        const message = readMessage(rawMessage);
+        if (message !== undefined) host.handleMessage(message);
       }),
-      panel.onDidChangeViewState(() => host.catchUp()),
+      panel.onDidChangeViewState(() => host.refreshIfDue()),
       // Ignore errors, because the session has already logged why the server did not answer.
-      window.onDidChangeActiveTextEditor((editor) => this.follow(editor?.document).catch(() => undefined)),
+      window.onDidChangeActiveTextEditor((editor) =>
+        this.followDocument(editor?.document).catch(() => undefined),
+      ),
       workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (contentChanges.length === 0) return;
         if (this.isSource(document)) host.edited();
         // An edited file in the same folder may become a part of the cluster.
-        else if (isOurs(document) && folderOf(document.uri) === folderOf(this.uri)) host.refreshSoon();
+        else if (isSupportedDocument(document) && folderOf(document.uri) === folderOf(this.uri))
+          host.refreshSoon();
       }),
       workspace.onDidChangeConfiguration((event) => {
         if (event.affectsConfiguration(settingsSection, this.uri)) host.refreshSoon();
@@ -180,32 +193,33 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     ];
     panel.onDidDispose(() => {
       this.panel = undefined;
-      this.turns += 1;
-      host.leave();
+      this.switchCount += 1;
+      host.discardPage();
       for (const subscription of subscriptions) subscription.dispose();
     });
   }
 
   /** Switches the report to a document's cluster. A file of the same cluster, or of no cluster, changes nothing. */
-  private async follow(document: TextDocument | undefined): Promise<void> {
+  private async followDocument(document: TextDocument | undefined): Promise<void> {
     if (document === undefined) return;
-    const turn = ++this.turns;
-    // The report of a scale-out file reads its base too, but the base has a report of its own.
+    const switchNumber = ++this.switchCount;
+    // Do not switch for a file that the current report was computed from, unless it is a TiUP topology. The report of
+    // a scale-out file also reads the topology that it extends, and that topology has a report of its own.
     if (this.isSource(document) && detectIn(document) !== 'tiup') return;
     let topology = await topologyOf(this.session, document);
-    const hasOne = ['plan', 'scenario'].includes(detectIn(document));
-    for (let retry = 0; hasOne && topology === undefined && retry < retriesMost; retry++) {
+    const expectsTopology = ['plan', 'scenario'].includes(detectIn(document));
+    for (let retry = 0; expectsTopology && topology === undefined && retry < maxRetries; retry++) {
       await new Promise((resolve) => setTimeout(resolve, retryMs));
-      if (turn !== this.turns) return;
+      if (switchNumber !== this.switchCount) return;
       topology = await topologyOf(this.session, document);
     }
-    if (topology !== undefined && turn === this.turns && topology.toString() !== this.host.uri)
-      await this.turnTo(topology, {});
+    if (topology !== undefined && switchNumber === this.switchCount && topology.toString() !== this.host.uri)
+      await this.switchTo(topology, {});
   }
 
   /** Shows the report of a topology with the failure that is drawn on its lines, so that the two agree. */
-  private turnTo(uri: Uri, { shown, tab, answer }: Showing): Promise<void> {
-    this.turns += 1;
+  private switchTo(uri: Uri, { shown, tab, answer }: ShowOptions): Promise<void> {
+    this.switchCount += 1;
     return this.host.show(uri.toString(), {
       shown: shown ?? this.outcomes.failureOf(uri),
       tab: tab ?? (shown && 'failures'),
@@ -213,10 +227,11 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     });
   }
 
+  /** Returns whether the report was computed from this document. */
   private isSource({ uri }: TextDocument): boolean {
     const { page, shown } = this.host;
     const sources = [this.host.uri, shown?.scenario, shown?.compared?.scenario, ...(page?.sources ?? [])];
-    return sources.some((one) => one !== undefined && Uri.parse(one).toString() === uri.toString());
+    return sources.some((source) => source !== undefined && Uri.parse(source).toString() === uri.toString());
   }
 }
 

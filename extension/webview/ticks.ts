@@ -1,19 +1,22 @@
 import type { ChangePlan } from '../../server/src/protocol/requests';
 
-/** Returns the plan with these checkboxes ticked, in both its HTML and its Markdown. */
-export function withTicks(plan: ChangePlan, ticks: readonly boolean[]): ChangePlan {
-  const mark = (text: string, boxes: RegExp, ticked: string, empty: string) => {
-    let at = 0;
-    return text.replace(boxes, () => (ticks[at++] === true ? ticked : empty));
+/**
+ * Returns the steps of a change with their checkboxes set, in both the HTML and the Markdown. `ticks` has the state
+ * of each checkbox, in order.
+ */
+export function withTicks(changePlan: ChangePlan, ticks: readonly boolean[]): ChangePlan {
+  const setCheckboxes = (text: string, checkboxPattern: RegExp, ticked: string, unticked: string) => {
+    let index = 0;
+    return text.replace(checkboxPattern, () => (ticks[index++] === true ? ticked : unticked));
   };
   return {
-    ...plan,
-    html: mark(
-      plan.html,
+    ...changePlan,
+    html: setCheckboxes(
+      changePlan.html,
       /<input type="checkbox"(?: checked)?>/g,
       '<input type="checkbox" checked>',
       '<input type="checkbox">',
     ),
-    markdown: mark(plan.markdown, /^- \[[ x]\]/gm, '- [x]', '- [ ]'),
+    markdown: setCheckboxes(changePlan.markdown, /^- \[[ x]\]/gm, '- [x]', '- [ ]'),
   };
 }

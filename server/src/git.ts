@@ -1,9 +1,11 @@
-/** The maximum size of the output of one git command. */
+/** This module reads the files of an earlier revision of a repository by running `git`. */
+
 import { execFile } from 'node:child_process';
 import { posix } from 'node:path';
 import { promisify } from 'node:util';
 
-const outputMaxBytes = 64 * 1024 ** 2;
+/** The maximum size of the output of one git command. */
+const maxOutputBytes = 64 * 1024 ** 2;
 
 /** The mode by which git marks a symbolic link. */
 const linkMode = '120000';
@@ -13,65 +15,72 @@ export interface GitEntry {
   readonly path: string;
   readonly isFolder: boolean;
   /** True if the path is a symbolic link that leaves the repository or is dangling. */
-  readonly isLostLink: boolean;
+  readonly isBrokenLink: boolean;
   /**
-   * For a folder, all files below it. For a file, all files in its folder. `id` is the hash of the content, and a
-   * link has the hash of its target.
+   * The files below the entry if it is a folder, and otherwise all files in the same folder as the entry. `id` is the
+   * hash of the content. For a link, it is the hash of the target's content.
    */
   readonly files: readonly { readonly path: string; readonly id: string }[];
 }
 
 /** Reads files from a git repository, and never writes. Methods reject with git's error message. */
 export class Git {
-  /** If `isOffline` is true, objects that are missing from a partial clone are not fetched. */
+  /**
+   * `folder` is a folder inside the repository. If `isOffline` is true, objects that are missing from a partial clone
+   * are not fetched.
+   */
   constructor(
     private readonly folder: string,
     private readonly isOffline = false,
   ) {}
 
-  /** Looks up a path in a revision. The path is relative to the folder, or to the repository root if it starts with `/`. */
-  async entry(revision: string, given: string): Promise<GitEntry> {
-    const here = String(await this.run(['rev-parse', '--show-prefix'])).trim();
-    const path = posix.resolve('/', here, given.replaceAll('\\', '/')).slice(1);
+  /**
+   * Looks up a path in a revision. The path is relative to `this.folder`, or to the repository root if it starts with
+   * `/`.
+   */
+  async entry(revision: string, givenPath: string): Promise<GitEntry> {
+    const folderInRepository = String(await this.run(['rev-parse', '--show-prefix'])).trim();
+    const path = posix.resolve('/', folderInRepository, givenPath.replaceAll('\\', '/')).slice(1);
     // This throws git's error message if the path does not exist.
     await this.run(['cat-file', '-t', '--', `${revision}:${path}`]);
-    const target = await this.behindLinks(revision, path);
+    const target = await this.resolveLinks(revision, path);
     const isFolder = target?.type === 'tree';
-    const folder = isFolder ? path : path.replace(/\/?[^/]*$/, '');
-    const listed = await this.run([
+    const listedFolder = isFolder ? path : path.replace(/\/?[^/]*$/, '');
+    const listing = await this.run([
       'ls-tree',
       '--full-tree',
       '-z',
       ...(isFolder ? ['-r'] : []),
       '--',
-      isFolder ? target.id : `${revision}:${folder}`,
+      isFolder ? target.id : `${revision}:${listedFolder}`,
     ]);
     const files: GitEntry['files'][number][] = [];
-    for (const line of String(listed).split('\0')) {
+    for (const line of String(listing).split('\0')) {
       const [, mode, id, name] = /^(\d+) blob (\w+)\t(.*)$/s.exec(line) ?? [];
+      // Skip a name with `..`, which could lead out of the folder.
       if (id === undefined || name === undefined || /(?:^|[/\\])\.\.[/\\]/.test(name)) continue;
-      const file = posix.join(folder, name);
-      const content = mode === linkMode ? await this.behindLinks(revision, file) : { id, type: 'blob' };
+      const file = posix.join(listedFolder, name);
+      const content = mode === linkMode ? await this.resolveLinks(revision, file) : { id, type: 'blob' };
       if (content?.type === 'blob') files.push({ id: content.id, path: file });
     }
-    return { path, isFolder, isLostLink: target === undefined, files };
+    return { path, isFolder, isBrokenLink: target === undefined, files };
   }
 
   /** Returns the object that a path leads to, or undefined for a link that leaves the repository or leads nowhere. */
-  private async behindLinks(revision: string, path: string) {
+  private async resolveLinks(revision: string, path: string) {
     const reply = await this.run(['cat-file', '--batch-check', '--follow-symlinks'], `${revision}:${path}\n`);
     const [, id, type] = /^([\da-f]+) (blob|tree) /.exec(String(reply)) ?? [];
     return id === undefined ? undefined : { id, type };
   }
 
-  bytes(id: string): Promise<Buffer> {
+  readBlob(id: string): Promise<Buffer> {
     return this.run(['cat-file', 'blob', id]);
   }
 
   private async run(args: readonly string[], input?: string): Promise<Buffer> {
     const env = { ...process.env, ...(this.isOffline ? { GIT_ALLOW_PROTOCOL: 'none' } : {}) };
     try {
-      const options = { env, encoding: 'buffer', maxBuffer: outputMaxBytes, windowsHide: true } as const;
+      const options = { env, encoding: 'buffer', maxBuffer: maxOutputBytes, windowsHide: true } as const;
       const running = promisify(execFile)('git', ['-C', this.folder, ...args], options);
       // Ignore write errors: if git exits before it reads its input, its exit code reports the cause.
       running.child.stdin?.on('error', () => undefined).end(input);

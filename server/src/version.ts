@@ -4,6 +4,9 @@ declare const REGIONWISE_REPOSITORY: string | undefined;
 
 export const version: string = typeof REGIONWISE_VERSION === 'string' ? REGIONWISE_VERSION : '0.0.0-source';
 
-/** The repository's URL, by which SARIF identifies the tool. No help text or link may use it, because it may not exist. */
+/**
+ * The repository's URL, by which SARIF identifies the tool. Do not use it in a help text or a link, because the
+ * repository may not exist.
+ */
 export const repository: string =
   typeof REGIONWISE_REPOSITORY === 'string' ? REGIONWISE_REPOSITORY : 'about:blank';

@@ -156,14 +156,14 @@ const failovers = 1000;
 function measureFailover(): Figure[] {
   const settings = raftstoreDefaults(newestLts);
   const cases = [
-    { name: 'a Region that is written to, process ended', written: true, how: 'crash' as const },
-    { name: 'a Region that is written to, host lost', written: true, how: 'silence' as const },
-    { name: 'a Region that hibernates, process ended', written: false, how: 'crash' as const },
-    { name: 'a Region that hibernates, host lost', written: false, how: 'silence' as const },
-    { name: 'a Region that hibernates, store hangs, nobody asks', written: false, how: 'hang' as const },
+    { name: 'a Region that is written to, process ended', hasWrites: true, how: 'crash' as const },
+    { name: 'a Region that is written to, host lost', hasWrites: true, how: 'silence' as const },
+    { name: 'a Region that hibernates, process ended', hasWrites: false, how: 'crash' as const },
+    { name: 'a Region that hibernates, host lost', hasWrites: false, how: 'silence' as const },
+    { name: 'a Region that hibernates, store hangs, nobody asks', hasWrites: false, how: 'hang' as const },
   ] as const;
-  return cases.flatMap(({ name, written, how }) => {
-    const failover = { voters: 3, survivors: 2, settings, written, how };
+  return cases.flatMap(({ name, hasWrites, how }) => {
+    const failover = { voters: 3, survivors: 2, settings, hasWrites, how };
     const values = Array.from(
       { length: failovers },
       (_, seed) => simulateFailover(failover, randomStream(seed, 'bench')).ms,

@@ -98,10 +98,10 @@ export function measureScenarios(): Figure[] {
     const random = randomStream(run, 'bench');
     for (let groups = 0; groups < 1000; groups++) {
       const group = new RegionGroup(3, raftstoreDefaults('v8.1.0'), random);
-      group.pass(5000);
+      group.advanceBy(5000);
       group.stop(1);
       for (const id of [2, 3]) group.noticeLoss(id, 1, 1);
-      group.pass(55_000);
+      group.advanceBy(55_000);
     }
   });
   return [

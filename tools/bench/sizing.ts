@@ -1,8 +1,8 @@
 import { sizeCluster } from '#core/answers/size/size';
 import { analyse } from '#core/check/analyse';
 import { sizeLenses } from '#core/editor/lenses/size';
-import { formulasOf } from '#core/engines/formula/catalogue';
-import { type Sampling, usualSampling } from '#core/engines/formula/sampling';
+import { formulasByProfile } from '#core/engines/formula/catalogue';
+import { defaultSampling, type Sampling } from '#core/engines/formula/sampling';
 import type { Cluster } from '#core/input/cluster/cluster';
 import type { Plan } from '#core/input/formats/plan/plan';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
@@ -33,10 +33,10 @@ export function measureLenses(): Figure[] {
   if (cluster === undefined) throw new Error('the topology holds one cluster');
   const { subject } = describeCluster(cluster, plans.get(cluster)).demand;
   const sheetBy = (sampling: Partial<Sampling>) =>
-    fillSheet(subject, 'physical', { ...usualSampling, ...sampling }).sheet;
+    fillSheet(subject, 'physical', { ...defaultSampling, ...sampling }).sheet;
   const start = performance.now();
   const sheet = sheetBy({ samples: 10_000 });
-  const ends = formulasOf.physical.flatMap(({ name }) => sheet.value(name)?.high ?? []);
+  const ends = formulasByProfile.physical.flatMap(({ name }) => sheet.value(name)?.high ?? []);
   const sampledMs = performance.now() - start;
   const errors = ['storage_provisioned', 'tikv_cores_needed', 'tidb_cores_needed'].map((name) => {
     const highs = Array.from({ length: runs }, (_, seed) => sheetBy({ seed }).value(name)?.high ?? 0);

@@ -5,7 +5,7 @@ import {
   configTypes,
   flags,
   type PackedKey,
-  type PackedRare,
+  type PackedKeyDetails,
   type PackedTable,
   presenceByRelease,
 } from '#core/input/schemas/config/packed';
@@ -70,10 +70,10 @@ function packed(key: SourceKey, name: string, more: number): PackedKey {
 }
 
 /** What few keys have; many have the same of it, the column families above all. */
-function rare(key: SourceKey): PackedRare {
+function rare(key: SourceKey): PackedKeyDetails {
   const since = release(key.since);
   const removed = release(key.removed);
-  const more: { readonly [name in keyof PackedRare]: PackedRare[name] | undefined } = {
+  const more: { readonly [name in keyof PackedKeyDetails]: PackedKeyDetails[name] | undefined } = {
     a: key.aliases,
     b: key.boundedSince,
     d: typeof key.deprecated === 'object' ? key.deprecated : release(key.deprecated),

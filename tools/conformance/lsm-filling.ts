@@ -1,5 +1,11 @@
 /** A RocksDB that starts empty and takes writes to random keys, one compaction of level 0 after the other. */
-import { type LsmSettings, levelBytes, lotOut, merged, rewrites } from '#core/model/sizing/lsm/levels';
+import {
+  type LsmSettings,
+  levelBytes,
+  outgoingBatch,
+  rewritesPerWrite,
+  sizeAfterMerge,
+} from '#core/model/sizing/lsm/levels';
 
 export interface Entries {
   /** Different keys that a write may have. */
@@ -47,11 +53,14 @@ export function fillLsm(settings: LsmSettings, entries: Entries, stages: readonl
       [files, waiting] = [0, 0];
     }
     all += writes;
-    const held = levels.reduce((sum, { size }) => sum + size, files * merged(0, flush));
+    const held = levels.reduce((sum, { size }) => sum + size, files * sizeAfterMerge(0, flush));
     // Opening makes a file of the last memtable.
     files++;
     waiting += writes - flushes * flush;
-    return { write: written / (Math.max(1, flushes) * merged(0, flush)), space: held / merged(0, all) };
+    return {
+      write: written / (Math.max(1, flushes) * sizeAfterMerge(0, flush)),
+      space: held / sizeAfterMerge(0, all),
+    };
   });
 }
 
@@ -69,16 +78,16 @@ function compact(settings: LsmSettings, levels: Level[], batch: number, allBytes
     level.writes += flow;
     if (level.covered < 1) {
       level.size += spilled;
-      level.covered += spilled / merged(0, levels[at - 1]?.writes ?? flow);
+      level.covered += spilled / sizeAfterMerge(0, levels[at - 1]?.writes ?? flow);
     } else {
-      written += flow * rewrites(before, lot, at === 0);
-      level.size = merged(before, flow);
+      written += flow * rewritesPerWrite(before, lot, at === 0);
+      level.size = sizeAfterMerge(before, flow);
     }
     spilled = level.size - (targets[at] ?? Number.POSITIVE_INFINITY) / allBytes;
     if (spilled <= 0) break;
     flow *= spilled / (level.size - before);
     level.size -= spilled;
-    lot = lotOut(level.size, lot);
+    lot = outgoingBatch(level.size, lot);
   }
   return written;
 }

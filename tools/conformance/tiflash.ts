@@ -2,7 +2,7 @@
 
 import { groupBy } from '#core/base/collections/maps';
 import type { CostPerQuery } from '#core/base/facts/query-costs';
-import { allInputs, formulasOf } from '#core/engines/formula/catalogue';
+import { allInputs, formulasByProfile } from '#core/engines/formula/catalogue';
 import { Sheet } from '#core/engines/formula/sheet';
 import { quantile } from '../calibrate/errors';
 import type { Suite } from './suite';
@@ -22,7 +22,7 @@ export const tiflash: Suite = {
   kind: 'aims',
   endings: ['.json'],
   run: (files) => {
-    const sheet = new Sheet(formulasOf.physical, allInputs, new Map());
+    const sheet = new Sheet(formulasByProfile.physical, allInputs, new Map());
     const { low = 1, high = 1 } = sheet.value('scan_time_error') ?? {};
     const rows = files
       .flatMap(({ text }) => (JSON.parse(text) as { points: Point[] }).points)

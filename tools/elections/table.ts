@@ -1,5 +1,5 @@
 /** The questions whose answers ship as a table, because nearly every simulation asks them. */
-import { keyOf, simulateElections } from '#core/engines/elections/election-times';
+import { questionKey, simulateElections } from '#core/engines/elections/election-times';
 import { hangTimers } from '#core/engines/elections/hang';
 import { pdElection } from '#core/engines/elections/pd-leader';
 import type { Question } from '#core/engines/elections/questions';
@@ -25,13 +25,13 @@ export function usualQuestions(version: string): Question[] {
   return [
     ...losses.map((how) => ({ settings, voters: 3, survivors: 2, how })),
     ...inspections.flatMap((inspectMs) =>
-      [0, 1].map((quietShare) => ({
+      [0, 1].map((idleShare) => ({
         settings,
         voters: 3,
         survivors: 2,
         how: 'hang' as const,
         hang: hangTimers(version, inspectMs),
-        quietShare,
+        idleShare,
       })),
     ),
     ...[3, 4].map((survivors) => ({ settings, voters: 5, survivors, how: 'crash' as const })),
@@ -43,7 +43,7 @@ export function usualQuestions(version: string): Question[] {
 /** The source of the table, from the Raft engine. */
 export function tableSource(version: string): string {
   const rows = usualQuestions(version).map(
-    (question) => `  '${keyOf(question)}':\n    '${simulateElections(question).samples.join(' ')}',\n`,
+    (question) => `  '${questionKey(question)}':\n    '${simulateElections(question).samples.join(' ')}',\n`,
   );
   return [
     '// Written by `npm run elections` from the Raft engine. Do not edit.\n',

@@ -6,7 +6,7 @@ import { translate } from '#core/base/messages/message';
 import { severityName } from '#core/check/print-page';
 import { readPage } from '#core/check/read-page';
 import { documented } from '#core/rules/documented';
-import { pageOf } from '#server/rule-pages/page-of';
+import { rulePageOf } from '#server/rule-pages/page-of';
 import { pageText } from '#server/rule-pages/page-text';
 import { pageFile, rulePages } from './pages';
 
@@ -39,14 +39,14 @@ describe('the pages of rules', () => {
         if (text === undefined) continue;
         const head = [`# ${translate(title, language)}`, `\`${code}\` · ${severityName(severity, language)}`];
         assert.deepEqual(text.split('\n\n', 2), head, pageFile(code, language));
-        assert.notEqual(pageOf(rule, language).why, '', pageFile(code, language));
+        assert.notEqual(rulePageOf(rule, language).why, '', pageFile(code, language));
       }
     }
   });
 
   it('have two examples and a source, and no section that `explain` would leave out', () => {
     for (const rule of documented) {
-      const { code, example, sources, liveCheck } = pageOf(rule, 'en');
+      const { code, example, sources, liveCheck } = rulePageOf(rule, 'en');
       const sections = ['Wrong', 'Right', ...(liveCheck ? ['On a running cluster'] : []), 'Sources'];
       assert.deepEqual(pageText(code, 'en')?.match(/(?<=^## ).+/gm), sections, code);
       assert.ok(example.bad !== example.good && sources.length > 0 && !('' in example.beside), code);
@@ -55,8 +55,8 @@ describe('the pages of rules', () => {
 
   it('take only the reason from a translation, and the English one without it', () => {
     for (const rule of documented) {
-      const english = pageOf(rule, 'en');
-      const chinese = pageOf(rule, 'zh-cn');
+      const english = rulePageOf(rule, 'en');
+      const chinese = rulePageOf(rule, 'zh-cn');
       assert.match(chinese.why, /\p{Script=Han}/u, rule.code);
       assert.deepEqual({ ...chinese, why: english.why }, english);
       assert.deepEqual(readPage(rule, pageText(rule.code, 'en') ?? '', undefined), english);

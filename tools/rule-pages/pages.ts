@@ -2,7 +2,7 @@
 import { type Language, translate } from '#core/base/messages/message';
 import { severityName } from '#core/check/print-page';
 import { documented } from '#core/rules/documented';
-import { pageOf } from '#server/rule-pages/page-of';
+import { rulePageOf } from '#server/rule-pages/page-of';
 
 const introduction = {
   en: '# Rules\n\n`regionwise explain CODE` prints the whole page of a rule, with examples, fixes and sources.',
@@ -23,7 +23,7 @@ export function pageFile(code: string, language: Language): string {
 function page(language: Language): string {
   const sections = [...documented]
     .sort((a, b) => (a.code < b.code ? -1 : 1))
-    .map((rule) => pageOf(rule, language))
+    .map((rule) => rulePageOf(rule, language))
     .flatMap(({ code, severity, title, why }) => [
       `## ${code}`,
       `[**${translate(title, language)}**](${pageFile(code, language)}) · ${severityName(severity, language)}`,

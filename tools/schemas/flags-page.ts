@@ -3,7 +3,7 @@ import { type Template, translate } from '#core/base';
 import type { Command, Flag } from '../../server/src/cli/command';
 import { commands } from '../../server/src/cli/commands';
 import { commonFlags } from '../../server/src/cli/flags';
-import { spell } from '../../server/src/cli/help';
+import { flagSyntax } from '../../server/src/cli/help';
 
 const listed = commands.filter(({ hidden }) => hidden !== true);
 
@@ -42,7 +42,7 @@ function rowsOf({ flags }: Command): string[] {
 }
 
 function rowOf(flag: Flag): string {
-  return `| \`${spell(flag)}\` | ${english(flag.about)} |`;
+  return `| \`${flagSyntax(flag)}\` | ${english(flag.about)} |`;
 }
 
 /** Returns the English text, with the characters escaped that Markdown would interpret in a table. */

@@ -27,7 +27,7 @@ export function jsonSchema(tree: KeyNode, id: string, title: string): Json {
 
 /** A quantity of one dimension by its spelling; whether it is sensible, Regionwise alone tells. */
 function quantityOf(name: DimensionName): Json {
-  const { plain, example, isCounted }: Dimension = dimensions[name];
+  const { isUnitOptional: plain, example, allowsMultiplier: isCounted }: Dimension = dimensions[name];
   const number = numberPattern.source + (isCounted ? `(?:\\s*[${Object.keys(multipliers).join('')}])?` : '');
   const unit = unitPattern(name);
   // Every step ends in a unit, so that digits cannot be split up in many ways.

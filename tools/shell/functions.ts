@@ -2,13 +2,18 @@
 
 import { strict as assert } from 'node:assert';
 import { spawnSync } from 'node:child_process';
-import type { Access } from '#core/answers/actions/action';
+import type { ClusterAccess } from '#core/answers/actions/action';
 import { setupLines } from '#core/answers/actions/setup';
 import { rendered, type Words } from '#core/base/messages/rendered';
 import { storeDump } from '../../core/test/answers/change/written';
 import { allLines } from '../../core/test/answers/diagnosis/advice/lost-clusters';
 
-const access: Access = { platform: 'tiup', cluster: 'shop', version: 'v8.5.0', pdAddress: '10.0.0.1:2379' };
+const access: ClusterAccess = {
+  platform: 'tiup',
+  cluster: 'shop',
+  version: 'v8.5.0',
+  pdAddress: '10.0.0.1:2379',
+};
 
 /** The exit code and the last line of a command in each shell, with a pd-ctl that prints `reply` and exits with 0. */
 function run(command: string, reply: string, own = access): string[] {

@@ -13,7 +13,7 @@ import { step } from '#core/engines/raft/step';
 import { StepResult } from '#core/engines/raft/step-result';
 import { tick } from '#core/engines/raft/tick';
 import { LeaseKeeper } from '#core/engines/raft/tikv/lease-keeper';
-import { type Extra, refusesVoteAfterStart, TikvPeer } from '#core/engines/raft/tikv/peer';
+import { type ExtraMessage, refusesVoteAfterStart, TikvPeer } from '#core/engines/raft/tikv/peer';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 import { Disk, type Tail, type Write } from './disk';
 import type { Call, History } from './history';
@@ -38,7 +38,7 @@ export interface Surroundings {
   readonly groupCommit: ReadonlyMap<number, number> | undefined;
   readonly lease: number;
   readonly hibernates: boolean;
-  sendExtra(extra: Extra): void;
+  sendExtra(extra: ExtraMessage): void;
   send(message: Message): void;
   elected(member: Member): void;
   later(delay: number, task: () => void): void;
@@ -151,7 +151,7 @@ export class Member {
     this.applies = [];
     this.calls = new Map();
     this.reads.forget();
-    this.keeper.forget();
+    this.keeper.reset();
     this.world.oracle.forget(this.id);
     this.recover(tail);
   }
@@ -200,18 +200,18 @@ export class Member {
     this.afterStep(node);
   }
 
-  hear(extra: Extra): void {
+  hear(extra: ExtraMessage): void {
     this.command(() => this.peer?.receiveExtra(extra));
   }
 
   /** The connection to another member broke. */
   unreachable(id: number): void {
-    this.command(() => this.peer?.unreachable(id));
+    this.command(() => this.peer?.handleBrokenConnection(id));
   }
 
   /** A client asks for something. */
   rouse(): void {
-    this.peer?.request();
+    this.peer?.handleClientRequest();
   }
 
   /** The application does something to the node. */
@@ -230,7 +230,7 @@ export class Member {
     this.rouse();
     const result = node === null ? StepResult.ProposalDropped : propose(node);
     if (node !== null && result === StepResult.Ok) {
-      this.keeper.proposed(node, at);
+      this.keeper.recordProposal(node, at);
       this.afterStep(node);
     } else {
       call.refused = true;
@@ -275,7 +275,7 @@ export class Member {
   }
 
   private watchLease(node: RaftNode): void {
-    if (this.keeper.watch(node, this.clock)) this.world.elected(this);
+    if (this.keeper.update(node, this.clock)) this.world.elected(this);
   }
 
   /** Does what the node wants done, as far as the disk lets it. */
@@ -422,7 +422,7 @@ export class Member {
   private readConfirmed(node: RaftNode, context: string, index: number): void {
     const question = this.reads.confirm(context, index);
     if (question === undefined) return;
-    this.keeper.confirmed(node, question.term, question.at);
+    this.keeper.recordConfirmedRead(node, question.term, question.at);
     this.serveReads();
   }
 

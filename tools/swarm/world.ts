@@ -4,7 +4,7 @@ import { propose, reportSnapshot } from '#core/engines/raft/commands';
 import { type Message, MessageType, newMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { etcdSettings, type Settings, tikvSettings } from '#core/engines/raft/settings';
-import type { Extra } from '#core/engines/raft/tikv/peer';
+import type { ExtraMessage } from '#core/engines/raft/tikv/peer';
 import { write } from './deeds';
 import { History } from './history';
 import { firstState } from './machine';
@@ -159,7 +159,7 @@ export class World implements Surroundings {
   }
 
   /** What TiKV's peers say to one another goes the way of a heartbeat. */
-  sendExtra(extra: Extra): void {
+  sendExtra(extra: ExtraMessage): void {
     const way = { ...newMessage(MessageType.Heartbeat, extra.to), from: extra.from };
     for (const { delay, arrives } of this.network.send(way)) {
       if (arrives) this.later(delay, () => this.member(extra.to)?.hear(extra));

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { formatIn, tr } from '#core/base/messages/message';
 import { documented } from '#core/rules/documented';
-import { pageOf } from '#server/rule-pages/page-of';
+import { rulePageOf } from '#server/rule-pages/page-of';
 import { entriesOf, faultsOf } from './faults';
 import { catalogueFiles, type SourceText, sourceFiles, sourceTexts } from './sources';
 
@@ -71,7 +71,7 @@ describe('translations', () => {
   it('use the words of TiDB’s documentation in English', () => {
     const reasons = documented.map((rule) => ({
       path: `docs/rules/${rule.code}.md`,
-      en: pageOf(rule, 'en').why,
+      en: rulePageOf(rule, 'en').why,
     }));
     const odd = [...texts, ...reasons].flatMap(({ path, en = '' }) => {
       const prose = en.replace(/`[^`]*`/g, '').replace(/\{\w+\}/g, '{}');

@@ -8,20 +8,24 @@ export interface RandomStream {
   unit(): number;
 }
 
-const span = 0x100000000;
+const twoToThe32 = 0x100000000;
 
-/** Returns the random stream of one named actor. Streams with different names are independent. */
+/**
+ * Returns the random stream of one actor, which is any named part of a simulation that draws numbers. Streams with
+ * different names are independent.
+ */
 export function randomStream(seed: number, actor: string): RandomStream {
-  const generator = xoroshiro128plus(mix(seed, actor));
-  // Multiply-and-shift is uniform to one part in 2³², and several times faster than rejection sampling.
+  const generator = xoroshiro128plus(seedOfActor(seed, actor));
+  // `>>> 0` makes the 32 bits unsigned. Scaling them to `bound` is uniform to one part in 2³², and several times
+  // faster than rejection sampling.
   return {
-    below: (bound) => Math.floor(((generator.next() >>> 0) * bound) / span),
-    unit: () => (generator.next() >>> 0) / span,
+    below: (bound) => Math.floor(((generator.next() >>> 0) * bound) / twoToThe32),
+    unit: () => (generator.next() >>> 0) / twoToThe32,
   };
 }
 
-/** Hashes the name with FNV-1a, starting from the seed, so that adjacent seeds give unrelated streams. */
-function mix(seed: number, actor: string): number {
+/** Returns the seed of one actor's stream. It hashes the name with FNV-1a, so that adjacent seeds give unrelated streams. */
+function seedOfActor(seed: number, actor: string): number {
   let hash = (2166136261 ^ seed) | 0;
   for (let i = 0; i < actor.length; i++) hash = Math.imul(hash ^ actor.charCodeAt(i), 16777619);
   return hash | 0;

@@ -1,18 +1,21 @@
-/** Represents long work as a generator, so that a host can run the work in slices and cancel it. */
+/** Represents a long computation as a generator, so that its caller can run it in slices and cancel it. */
 
-/** Work in steps of a few milliseconds. A yielded number is the fraction of the work that is done, from 0 to 1. */
+/** A computation in steps of a few milliseconds. A yielded number is the fraction that is done, from 0 to 1. */
 export type Steps<T> = Generator<unknown, T>;
 
-/** A yielded early result that lacks the slow extras, such as advice that has not been tried yet. */
+/** An early result that a computation yields before it ends. It lacks the slow parts, such as the testing of advice. */
 export class Preview<T> {
   constructor(readonly result: T) {}
 }
 
 /** A callback that receives the progress or the preview of each step. `T` is the type of the preview. */
-export type OnStep<T = unknown> = (share?: number, preview?: T) => void;
+export type OnStep<T = unknown> = (progress?: number, preview?: T) => void;
 
 /** Runs all steps and returns the result. Calls `onStep` after each step, with its progress or its preview. */
-export function toEnd<T, Early = unknown>(steps: Generator<unknown, T>, onStep?: OnStep<Early>): T {
+export function toEnd<T, PreviewResult = unknown>(
+  steps: Generator<unknown, T>,
+  onStep?: OnStep<PreviewResult>,
+): T {
   for (;;) {
     const { done, value } = steps.next();
     if (done === true) return value;
@@ -35,9 +38,9 @@ export function* mapProgress<From, To, T>(
   }
 }
 
-/** Maps a list with a function that is long work. */
-export function* mapInSteps<Item, T>(items: readonly Item[], work: (item: Item) => Steps<T>): Steps<T[]> {
+/** Works like `items.map(compute)`, for a `compute` that runs in steps. */
+export function* mapInSteps<Item, T>(items: readonly Item[], compute: (item: Item) => Steps<T>): Steps<T[]> {
   const results: T[] = [];
-  for (const item of items) results.push(yield* work(item));
+  for (const item of items) results.push(yield* compute(item));
   return results;
 }

@@ -1,3 +1,11 @@
+/**
+ * Analyses a set of files: parses them, groups them into clusters, runs the rules and collects the findings.
+ *
+ * A *companion file* has the flag `companion`. It was read only because another file needs it, and its findings are
+ * not reported. (It has nothing to do with companion components.) The *settings* are the user's `.regionwise.yaml`
+ * files.
+ */
+
 import { groupBy } from '../base/collections/maps';
 import { remembered, rememberedPair } from '../base/collections/remembered';
 import type { Finding, Severity } from '../base/findings/finding';
@@ -8,7 +16,7 @@ import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters } from '../input/cluster/described-in';
-import { isLeftOut } from '../input/formats/operator/judge';
+import { isAboutMissingField } from '../input/formats/operator/judge';
 import { catalogue } from '../rules/catalogue';
 import type { Trial } from '../rules/context';
 import type { Rule } from '../rules/rule';
@@ -39,7 +47,7 @@ export interface AnalysisOptions extends VersionOptions {
   readonly previous?: Analysis;
   /** Today's date, such as `2027-06-30`. Without it, no `ignore` entry of the settings expires. */
   readonly today?: string;
-  /** Skips the rules, so that only the findings of the parser and the readers are reported. */
+  /** Skips the rules, so that only the findings from parsing and reading the files are reported. */
   readonly withoutRules?: true;
   /** A clock in milliseconds, to measure the time spent on each file. */
   readonly nowMs?: Clock;
@@ -52,7 +60,7 @@ export interface Analysis extends Workspace {
   /** The reported findings by path, sorted by position and then by code. Companion files have no entry. */
   readonly byFile: ReadonlyMap<string, readonly Finding[]>;
   /** All findings in the order of discovery, including silenced ones and those of companion files. */
-  readonly unsorted: readonly Finding[];
+  readonly allFindings: readonly Finding[];
   /** The number of findings that comments and settings silence. */
   readonly silenced: number;
   /** The line index of each file by path, including companion files. */
@@ -63,128 +71,164 @@ export interface Analysis extends Workspace {
 
 /** Parses, reads, groups and checks a set of files. Never throws: faults in the files become findings. */
 export function analyse(files: readonly InputFile[], options: AnalysisOptions): Analysis {
-  const watch = new Stopwatch(options.nowMs);
-  const workspace = openWorkspace(files, options, options.previous, watch);
-  const all: Finding[] = [...workspace.findings, ...settingsFindings(workspace.settings, options.today)];
+  const stopwatch = new Stopwatch(options.nowMs);
+  const workspace = openWorkspace(files, options, options.previous, stopwatch);
+  const allFindings: Finding[] = [
+    ...workspace.findings,
+    ...settingsFindings(workspace.settings, options.today),
+  ];
   for (const file of workspace.files) {
     const { kind, findings } = file.read;
     if (kind === 'none' || file.unreadable !== undefined) continue;
-    all.push(...syntaxFindings(file.parsed, holdsClusters(kind)), ...findings);
-    if (!options.withoutRules && !file.companion) all.push(...scenarioFindings(file, workspace));
-    if (file.encoding !== undefined) all.push(encodingFinding(file.parsed, file.encoding));
+    allFindings.push(...syntaxFindings(file.parsed, holdsClusters(kind)), ...findings);
+    if (!options.withoutRules && !file.companion) allFindings.push(...scenarioFindings(file, workspace));
+    if (file.encoding !== undefined) allFindings.push(encodingFinding(file.parsed, file.encoding));
   }
-  // Drop `previous`: a fix that referenced it would keep all earlier analyses in memory.
-  const { previous: _, ...versions } = options;
+  // Remove `previous` from the options, because a fix may keep a reference to them. That reference would keep all
+  // earlier analyses in memory.
+  const { previous: _, ...optionsWithoutPrevious } = options;
   for (const cluster of options.withoutRules ? [] : workspace.clusters) {
-    const tryEdits = trialOf(cluster, workspace, files, versions);
-    all.push(...watch.time(cluster.path, () => clusterFindings(cluster, workspace, tryEdits)));
+    // With `tryEdits`, a rule can see what the cluster would be like after a fix.
+    const tryEdits = trialOf(cluster, workspace, files, optionsWithoutPrevious);
+    allFindings.push(...stopwatch.time(cluster.path, () => clusterFindings(cluster, workspace, tryEdits)));
   }
-  all.push(...crossClusterFindings(workspace.clusters));
-  const lines = new Map(workspace.files.map((file) => [file.path, linesOf(file, options.previous)]));
-  const sorted = reportedByFile(workspace, [...all, ...unreadFindings(workspace)], lines, options.today);
+  allFindings.push(...crossClusterFindings(workspace.clusters));
+  const lines = new Map(workspace.files.map((file) => [file.path, lineIndexOf(file, options.previous)]));
+  const reported = reportedByFile(
+    workspace,
+    [...allFindings, ...unreadFindings(workspace)],
+    lines,
+    options.today,
+  );
   return {
     ...workspace,
     language: options.language,
     today: options.today,
-    ...sorted,
-    unsorted: all,
+    ...reported,
+    allFindings,
     lines,
-    ms: watch.spent,
+    ms: stopwatch.spent,
   };
 }
 
-/** Returns the analysis with the companion files at `paths` treated as requested, so `byFile` has their findings. */
+/** Returns the analysis with the companion files at `paths` turned into ordinary files, so `byFile` has their findings. */
 export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): Analysis {
-  const { unsorted, lines, today } = analysis;
+  const { allFindings, lines, today } = analysis;
   const files = analysis.files.map((file) => (paths.has(file.path) ? { ...file, companion: false } : file));
-  const asked = { ...analysis, files };
-  return { ...asked, ...reportedByFile(asked, [...unsorted, ...unreadFindings(asked)], lines, today) };
+  const updated = { ...analysis, files };
+  return {
+    ...updated,
+    ...reportedByFile(updated, [...allFindings, ...unreadFindings(updated)], lines, today),
+  };
 }
 
-/** Runs the rules on a cluster. For a scale-out file, findings in its base are dropped: the base reports them. */
+/**
+ * Runs the rules on a cluster. A scale-out file is checked together with its base, the topology that it extends.
+ * Findings in the base are dropped here, because the base's own check reports them.
+ */
 function clusterFindings(cluster: Cluster, { clusters, plans }: Workspace, tryEdits: Trial): Finding[] {
-  const found = runRulesOn(cluster, { clusters, plan: plans.get(cluster), tryEdits });
+  const ruleFindings = runRulesOn(cluster, { clusters, plan: plans.get(cluster), tryEdits });
   const findings =
-    cluster.running === undefined ? found : found.map((finding) => withFixesOf(finding, cluster));
+    cluster.running === undefined
+      ? ruleFindings
+      : ruleFindings.map((finding) => withoutFixesUnfitForDumps(finding, cluster));
   if (cluster.kind !== 'tiup-scale-out') return findings;
   return findings.filter((finding) => finding.at.block.path === cluster.path);
 }
 
 /**
- * Returns the finding without the fixes that do not suit a cluster with dumps. Dumps are never edited. If a dump
- * overrides the file's replication settings, fixes computed from them would be wrong, so only `state/` fixes stay.
+ * Returns the finding without the fixes that do not suit a cluster with dumps:
+ * - A fix that edits a dump is dropped.
+ * - If a dump overrides the file's replication settings, all fixes are dropped, because they were computed from the
+ *   file's settings. Only the findings about the dumps, whose codes start with `state/`, keep their fixes.
  */
-function withFixesOf(finding: Finding, { path, replication, running }: Cluster): Finding {
-  const isOverruled = Object.values(replication).some(
+function withoutFixesUnfitForDumps(finding: Finding, { path, replication, running }: Cluster): Finding {
+  const isOverriddenByDump = Object.values(replication).some(
     (setting) => 'origin' in setting && setting.origin === 'state',
   );
-  const dumps = running?.state.place.block.path.replace(/[^/]*$/, '') ?? path;
+  const dumpFolder = running?.state.place.block.path.replace(/[^/]*$/, '') ?? path;
   const fixes = finding.fixes.filter(
     (fix) =>
-      (!isOverruled || finding.code.startsWith('state/')) &&
-      (fix.isDeferred || fix.edits.every(({ at }) => !at.block.path.startsWith(dumps))),
+      (!isOverriddenByDump || finding.code.startsWith('state/')) &&
+      (fix.isDeferred || fix.edits.every(({ at }) => !at.block.path.startsWith(dumpFolder))),
   );
   return fixes.length === finding.fixes.length ? finding : { ...finding, fixes };
 }
 
-/** Returns a test for findings that only report a missing field in a patch whose whole manifest is also given. */
-function leftToBase({ path }: AnalysedFile, { clusters }: Workspace): (finding: Finding) => boolean {
-  const parts = clusters.filter((cluster) => cluster.path === path && cluster.kind === 'tidbcluster');
+/**
+ * Returns a test for findings about a missing field, if the file is a Kubernetes patch whose full manifest is among
+ * the files. That manifest may supply the field. For any other file, the test is always false.
+ */
+function suppliedByBaseTest({ path }: AnalysedFile, { clusters }: Workspace): (finding: Finding) => boolean {
+  const clustersOfFile = clusters.filter(
+    (cluster) => cluster.path === path && cluster.kind === 'tidbcluster',
+  );
   const isPatch =
-    parts.length > 0 &&
-    parts.every(
+    clustersOfFile.length > 0 &&
+    clustersOfFile.every(
       (part) => part.fragment && clusters.some((other) => !other.fragment && isSameObject(part, other)),
     );
-  return isPatch ? isLeftOut : () => false;
+  return isPatch ? isAboutMissingField : () => false;
 }
 
-function linesOf(file: AnalysedFile, previous: Analysis | undefined): LineIndex {
-  const before = previous?.files.find(({ path }) => path === file.path);
-  const kept = before?.parsed.text === file.parsed.text ? previous?.lines.get(file.path) : undefined;
-  return kept ?? new LineIndex(file.parsed.text, file.parsed.whole);
+/** Returns the line index of a file. The previous analysis's index is reused if the text is unchanged. */
+function lineIndexOf(file: AnalysedFile, previous: Analysis | undefined): LineIndex {
+  const previousFile = previous?.files.find(({ path }) => path === file.path);
+  const previousIndex =
+    previousFile?.parsed.text === file.parsed.text ? previous?.lines.get(file.path) : undefined;
+  return previousIndex ?? new LineIndex(file.parsed.text, file.parsed.whole);
 }
 
-/** Groups the findings by file, drops duplicates and silenced ones, joins repeated ones and masks secrets. */
+/**
+ * Groups the findings by file. Drops duplicates, silenced findings, and those that depend on a template's unknown
+ * values. Masks secrets, and joins the findings of a *habit*: a mistake that is repeated at many places.
+ */
 function reportedByFile(
   workspace: Workspace,
-  all: readonly Finding[],
+  allFindings: readonly Finding[],
   lines: ReadonlyMap<string, LineIndex>,
   today: string | undefined,
 ): Pick<Analysis, 'byFile' | 'silenced'> {
-  const byPath = groupBy(all, (finding) => finding.at.block.path);
+  const byPath = groupBy(allFindings, (finding) => finding.at.block.path);
   const byFile = new Map<string, readonly Finding[]>();
   let silenced = 0;
   for (const file of workspace.files) {
     if (file.companion) continue;
-    const index = lines.get(file.path);
-    const unknown = dependsOnTemplate(file);
-    const isElsewhere = leftToBase(file, workspace);
-    const found = distinct(byPath.get(file.path) ?? []).filter(
-      (finding) => !unknown(finding) && !isElsewhere(finding),
+    const lineIndex = lines.get(file.path);
+    const dependsOnUnknownValue = dependsOnTemplate(file);
+    const isSuppliedByBase = suppliedByBaseTest(file, workspace);
+    const applicable = distinctAndSorted(byPath.get(file.path) ?? []).filter(
+      (finding) => !dependsOnUnknownValue(finding) && !isSuppliedByBase(finding),
     );
-    const byComment = index === undefined ? () => false : readSuppressions(file.parsed, index);
-    const bySettings = silencedBySettings(file.governed, workspace.settings, today);
-    const findings = found.filter((finding) => !byComment(finding) && !bySettings(finding));
-    silenced += found.length - findings.length;
+    const isSilencedByComment =
+      lineIndex === undefined ? () => false : readSuppressions(file.parsed, lineIndex);
+    const isSilencedBySettings = silencedBySettings(file.governed, workspace.settings, today);
+    const findings = applicable.filter(
+      (finding) => !isSilencedByComment(finding) && !isSilencedBySettings(finding),
+    );
+    silenced += applicable.length - findings.length;
     byFile.set(file.path, withHabitsJoined(findings.map((finding) => withoutSecrets(finding, file.parsed))));
   }
   return { byFile, silenced };
 }
 
-const wordingOf = remembered(({ code, message }: Finding) => `${code} ${JSON.stringify(message.args)}`);
+const codeAndArgumentsOf = remembered(
+  ({ code, message }: Finding) => `${code} ${JSON.stringify(message.args)}`,
+);
 
-function distinct(findings: readonly Finding[]): Finding[] {
+/** Returns the findings without duplicates, sorted by position and then by code. */
+function distinctAndSorted(findings: readonly Finding[]): Finding[] {
   const seen = new Set<string>();
-  const kept: { readonly finding: Finding; readonly from: number; readonly to: number }[] = [];
+  const located: { readonly finding: Finding; readonly from: number; readonly to: number }[] = [];
   for (const finding of findings) {
     const { from, to } = absolute(finding.at);
-    const identity = `${from} ${to} ${wordingOf(finding)}`;
+    const identity = `${from} ${to} ${codeAndArgumentsOf(finding)}`;
     if (seen.has(identity)) continue;
     seen.add(identity);
-    kept.push({ finding, from, to });
+    located.push({ finding, from, to });
   }
-  kept.sort((a, b) => a.from - b.from || a.to - b.to || compareText(a.finding.code, b.finding.code));
-  return kept.map(({ finding }) => finding);
+  located.sort((a, b) => a.from - b.from || a.to - b.to || compareText(a.finding.code, b.finding.code));
+  return located.map(({ finding }) => finding);
 }
 
 /** Compares by UTF-16 code units, because a locale's order differs between machines. */
@@ -193,38 +237,46 @@ function compareText(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-/** Returns true for the rules that report errors in the files. A current outage is not such an error. */
+/** Returns true for the rules that report errors in the files. `offlineNow` reports a current outage, so it is excluded. */
 const isErrorRule = (rule: Rule) => rule.severity === 'error' && rule !== offlineNow;
 
 /** Returns the findings of the error rules, cached for `clusterErrors` and `clusterErrorsAndWarnings`. */
-const ofErrorRules = rememberedPair((cluster: Cluster, workspace: Workspace) =>
-  ofRules(cluster, workspace, catalogue.filter(isErrorRule)),
+const errorRuleFindings = rememberedPair((cluster: Cluster, workspace: Workspace) =>
+  findingsOfRules(cluster, workspace, catalogue.filter(isErrorRule)),
 );
 
 /** Returns the errors that `check` reports in the files of one cluster and in its plan. */
 export const clusterErrors = rememberedPair((cluster: Cluster, workspace: Workspace): readonly Finding[] =>
-  findingsIn(cluster, workspace, ofErrorRules(cluster, workspace), ['error'], undefined),
+  findingsIn(cluster, workspace, errorRuleFindings(cluster, workspace), ['error'], undefined),
 );
 
-/** Returns the errors and warnings in the files of one cluster and in its plan. Their fixes are not tried. */
+/** Returns the errors and warnings in the files of one cluster and in its plan. The edits of their fixes are not checked. */
 export function clusterErrorsAndWarnings(
   cluster: Cluster,
   workspace: Workspace,
   today: string | undefined,
 ): Finding[] {
-  const others = catalogue.filter((rule) => !isErrorRule(rule));
-  const found = [...ofErrorRules(cluster, workspace), ...ofRules(cluster, workspace, others)];
-  return findingsIn(cluster, workspace, found, ['error', 'warning'], today);
+  const otherRules = catalogue.filter((rule) => !isErrorRule(rule));
+  const ruleFindings = [
+    ...errorRuleFindings(cluster, workspace),
+    ...findingsOfRules(cluster, workspace, otherRules),
+  ];
+  return findingsIn(cluster, workspace, ruleFindings, ['error', 'warning'], today);
 }
 
-function ofRules(cluster: Cluster, { clusters, plans }: Workspace, rules: readonly Rule[]): Finding[] {
+function findingsOfRules(
+  cluster: Cluster,
+  { clusters, plans }: Workspace,
+  rules: readonly Rule[],
+): Finding[] {
   return runRulesOn(cluster, { clusters, plan: plans.get(cluster) }, rules);
 }
 
+/** Returns the reported findings of these severities in a cluster's files and plan, including `ruleFindings`. */
 function findingsIn(
   cluster: Cluster,
   workspace: Workspace,
-  byRules: readonly Finding[],
+  ruleFindings: readonly Finding[],
   severities: readonly Severity[],
   today: string | undefined,
 ): Finding[] {
@@ -233,15 +285,15 @@ function findingsIn(
   const files = workspace.files
     .filter(({ path }) => paths.includes(path))
     .map((file) => ({ ...file, companion: false }));
-  const found = [
+  const candidates = [
     ...workspace.findings,
     ...files.flatMap(({ parsed, read }) => [
       ...syntaxFindings(parsed, holdsClusters(read.kind)),
       ...read.findings,
     ]),
-    ...byRules,
+    ...ruleFindings,
   ].filter(({ severity }) => severities.includes(severity));
-  if (found.length === 0) return [];
-  const lines = new Map(files.map((file) => [file.path, linesOf(file, undefined)]));
-  return [...reportedByFile({ ...workspace, files }, found, lines, today).byFile.values()].flat();
+  if (candidates.length === 0) return [];
+  const lines = new Map(files.map((file) => [file.path, lineIndexOf(file, undefined)]));
+  return [...reportedByFile({ ...workspace, files }, candidates, lines, today).byFile.values()].flat();
 }

@@ -1,3 +1,5 @@
+/** Converts an analysis into the result of the `check` command, which is plain data that can be printed as JSON. */
+
 import { anchorOf } from '../base/findings/anchor';
 import type { Finding, Fix, Related } from '../base/findings/finding';
 import { fingerprint } from '../base/findings/fingerprint';
@@ -13,24 +15,28 @@ import { type Analysis, type AnalysisOptions, analyse } from './analyse';
 import { fixesOf, offeredEdits } from './offered-fixes';
 
 /**
- * Runs the library's `check` and returns the findings as plain data. The caller fills in `summary.ms`. The result may
- * end up in logs, so a fix whose new text contains a secret is listed without its edits.
+ * Checks the files and returns the findings. The caller fills in `summary.ms`. The result may end up in logs, so a
+ * fix whose new text contains a secret is listed without its edits.
  */
 export function check(files: readonly InputFile[], options: AnalysisOptions): CheckResult {
   const analysis = analyse(files, options);
   const parsed = new Map(analysis.files.map((file) => [file.path, file.parsed]));
-  const shown = [...offeredIn(analysis)].map(
+  const publishableFixes = [...offeredFixesOf(analysis)].map(
     ([fix, edits]) => [fix, writesSecret(edits, parsed) ? [] : edits] as const,
   );
-  return toCheckResult(analysis, new Map(shown));
+  return toCheckResult(analysis, new Map(publishableFixes));
 }
 
-function offeredIn(analysis: Analysis) {
+/** Returns the fixes that can be applied without harm, each with its edits. */
+function offeredFixesOf(analysis: Analysis) {
   return offeredEdits(fixesOf([...analysis.byFile.values()].flat()), analysis);
 }
 
-/** Converts the findings of an analysis to plain data, in file order. Only the fixes in `offered` are listed. */
-export function toCheckResult(analysis: Analysis, offered = offeredIn(analysis)): CheckResult {
+/**
+ * Converts the findings of an analysis to plain data, in file order. Only the fixes in `offered` are listed. A file
+ * that was read only because another file needs it (flag `companion`) is left out.
+ */
+export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analysis)): CheckResult {
   const files: CheckedFile[] = analysis.files
     .filter((file) => !file.companion)
     .map((file) => ({
@@ -52,7 +58,8 @@ export function toCheckResult(analysis: Analysis, offered = offeredIn(analysis))
 
 /**
  * Returns a finding in the user's language, with ranges as in the Language Server Protocol. Only the fixes in
- * `offered` are listed. `anchorAt` computes the anchor by which a baseline recognises a place.
+ * `offered` are listed. A baseline, which is a stored list of accepted findings, recognises a finding by two hashes:
+ * the fingerprint of its message, and the anchor of its place, which `anchorAt` computes.
  */
 export function toFindingResult(
   finding: Finding,
@@ -88,7 +95,7 @@ export function toFindingResult(
   };
 }
 
-/** Returns a fix in the reader's language, with its edits as ranges. The edits must have passed `checkEdits`. */
+/** Returns a fix in the user's language, with its edits as ranges. The edits must have passed `checkEdits`. */
 export function toFixResult({ title, safe, edits }: Fix, analysis: Analysis): FixResult {
   return {
     title: render(title, analysis.language),
@@ -101,6 +108,6 @@ export function toFixResult({ title, safe, edits }: Fix, analysis: Analysis): Fi
 export function rangeOf(place: Place, analysis: Analysis): Range {
   const { from, to } = absolute(place);
   const lines = analysis.lines.get(place.block.path);
-  const nowhere = { line: 0, character: 0 };
-  return lines?.range(from, to) ?? { start: nowhere, end: nowhere };
+  const fileStart = { line: 0, character: 0 };
+  return lines?.range(from, to) ?? { start: fileStart, end: fileStart };
 }

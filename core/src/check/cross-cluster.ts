@@ -1,4 +1,7 @@
-/** Finds clusters of one run that use the same ports or directories on a machine. */
+/**
+ * Finds clusters of one run that use the same ports or directories on a machine. A `ClusterFootprint` is a cluster
+ * with the sets of its machines and instances. The base of a scale-out file is the topology that the file extends.
+ */
 
 import { append } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
@@ -6,38 +9,39 @@ import type { Cluster } from '../input/cluster/cluster';
 import type { Violation } from '../rules/rule';
 import { toFinding } from '../rules/run';
 import { crossClusterDirs, crossClusterNesting, crossClusterPorts } from '../rules/tiup/cross-cluster';
-import { clustersSharingMachines, type Known, knownOf } from '../workspace/coexisting';
+import { type ClusterFootprint, clustersSharingMachines, footprintOf } from '../workspace/coexisting';
 
 /**
  * Returns at most one finding for each cluster that clashes with an earlier one. TiUP refuses a deployment only if it
- * manages the other cluster. A `meta.yaml` proves that and gives a warning; two topologies give an information.
+ * already manages the other cluster. If one of the two files is TiUP's own `meta.yaml`, that is certain, and the
+ * finding is a warning. Otherwise its severity is `information`.
  */
 export function crossClusterFindings(clusters: readonly Cluster[]): Finding[] {
-  const whole = clusters.filter(
+  const tiupClusters = clusters.filter(
     ({ kind, fragment }) =>
       kind === 'tiup-scale-out' || ((kind === 'tiup' || kind === 'tiup-meta') && !fragment),
   );
-  if (whole.length < 2) return [];
-  const known = whole.map((cluster) => knownOf(cluster));
-  const onMachine = new Map<string, Known[]>();
+  if (tiupClusters.length < 2) return [];
+  const footprints = tiupClusters.map((cluster) => footprintOf(cluster));
+  const clustersByMachine = new Map<string, ClusterFootprint[]>();
   const findings: Finding[] = [];
-  for (const one of known) {
-    const found = firstClash(one, clustersSharingMachines(one, onMachine));
-    if (found !== undefined) findings.push(found);
-    for (const machine of one.machines) append(onMachine, machine, one);
+  for (const current of footprints) {
+    const finding = firstClash(current, clustersSharingMachines(current, clustersByMachine));
+    if (finding !== undefined) findings.push(finding);
+    for (const machine of current.machines) append(clustersByMachine, machine, current);
   }
   return findings;
 }
 
-function firstClash(one: Known, others: Iterable<Known>): Finding | undefined {
+function firstClash(current: ClusterFootprint, others: Iterable<ClusterFootprint>): Finding | undefined {
   for (const other of others) {
     const name = other.cluster.name;
-    const isDeployed = one.cluster.kind === 'tiup-meta' || other.cluster.kind === 'tiup-meta';
+    const isDeployed = current.cluster.kind === 'tiup-meta' || other.cluster.kind === 'tiup-meta';
     const severity = isDeployed ? 'warning' : 'information';
-    for (const clashes of checksOf(one, other)) {
-      for (const refusal of clashes(one.topology, other.topology, name)) {
-        if (isOwn(refusal, one, other))
-          return toFinding({ code: 'tiup/cross-cluster-conflict', severity }, refusal);
+    for (const findClashes of checksOf(current, other)) {
+      for (const violation of findClashes(current.topology, other.topology, name)) {
+        if (isReportable(violation, current, other))
+          return toFinding({ code: 'tiup/cross-cluster-conflict', severity }, violation);
       }
     }
   }
@@ -45,21 +49,25 @@ function firstClash(one: Known, others: Iterable<Known>): Finding | undefined {
 }
 
 /**
- * Returns whether the clash is reported in this cluster's file. A clash of a scale-out file's base is reported in the base. A
- * scale-out file without a base may extend the other cluster, and then both share the exporters of a machine.
+ * Returns whether a clash should be reported for `current`. It must lie in that cluster's own file, and not in its
+ * base. A clash of the monitoring exporters (section `monitored`) does not count for a scale-out file without a base,
+ * because that file may extend the other cluster, and then both share the exporters.
  */
-function isOwn({ at, args }: Violation, one: Known, other: Known): boolean {
-  const ofMachine = args?.section === 'monitored';
-  return at.block.path === one.cluster.path && !(ofMachine && isLone(one, other));
+function isReportable({ at, args }: Violation, current: ClusterFootprint, other: ClusterFootprint): boolean {
+  const isExporterClash = args?.section === 'monitored';
+  return at.block.path === current.cluster.path && !(isExporterClash && involvesFragment(current, other));
 }
 
 /** Returns the checks for a pair. A scale-out file without a base has unknown directories, so only ports count. */
-function checksOf(one: Known, other: Known): readonly (typeof crossClusterPorts)[] {
-  return isLone(one, other)
+function checksOf(current: ClusterFootprint, other: ClusterFootprint): readonly (typeof crossClusterPorts)[] {
+  return involvesFragment(current, other)
     ? [crossClusterPorts]
     : [crossClusterPorts, crossClusterDirs, crossClusterNesting];
 }
 
-function isLone(one: Known, other: Known): boolean {
-  return one.cluster.fragment || other.cluster.fragment;
+/**
+ * Returns whether either cluster is a scale-out file without a base. Such files are the only fragments compared here.
+ */
+function involvesFragment(current: ClusterFootprint, other: ClusterFootprint): boolean {
+  return current.cluster.fragment || other.cluster.fragment;
 }

@@ -1,4 +1,7 @@
-/** Adds errors in a cluster's files, and unreadable files, to an answer, so that the answer has no tick. */
+/**
+ * Adds the errors in a cluster's files to the verdict of an answer, so that an answer on faulty or unreadable files
+ * never gets a tick. The deployer is TiUP or Kubernetes.
+ */
 
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
@@ -13,7 +16,7 @@ import { clusterErrors } from './analyse';
 
 const messages = {
   refusedOne: { ...tr('1 error: {deployer} refuses this file'), short: tr('1 error: cannot deploy') },
-  refused: {
+  refusedSeveral: {
     ...tr('{count} errors: {deployer} refuses this file'),
     short: tr('{count} errors: cannot deploy'),
   },
@@ -21,7 +24,10 @@ const messages = {
   several: { ...tr('{headline}; the files have {count} errors'), short: tr('{count} errors to fix first') },
 };
 
-/** The families of errors that the deployer itself rejects. Other errors appear when the servers start, or later. */
+/**
+ * Matches the codes of the errors that the deployer itself rejects. Other errors appear when the servers start, or
+ * later.
+ */
 const refusedCodes = /^(?:yaml|tiup|operator)\//;
 
 /** Returns the outcome with a `files` condition added if the cluster's files have errors or cannot be read. */
@@ -40,19 +46,26 @@ export function errorsFirst(
   const isRefused = errors.some(
     ({ code, at }) => refusedCodes.test(code) && filesOf(cluster).includes(at.block.path),
   );
+  // An outcome lists `nowCondition` only if some data is offline now.
   const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
-  const [unread] = unreadFiles(cluster, workspace);
-  if (unread !== undefined && !isRefused) {
-    // An unreadable file takes the headline unless data is offline, because it may cause the other unknowns.
-    const check = { what: 'files', trouble: trouble('unknown', unreadHeadline(unread)) };
-    return rendered(withCheck(outcome, check, !isOffline), language);
+  const [unreadableFile] = unreadFiles(cluster, workspace);
+  if (unreadableFile !== undefined && !isRefused) {
+    // A `trouble` is the mark and the headline of a condition that does not hold. If other conditions are unknown
+    // too, the unreadable file gets the headline, because it may be their cause. Only data that is offline now is
+    // more urgent.
+    const filesCondition = { what: 'files', trouble: trouble('unknown', unreadHeadline(unreadableFile)) };
+    return rendered(withCheck(outcome, filesCondition, !isOffline), language);
   }
   if (errors.length === 0) return outcome;
-  const [one, several] = isRefused
-    ? [messages.refusedOne, messages.refused]
+  const [singular, plural] = isRefused
+    ? [messages.refusedOne, messages.refusedSeveral]
     : [messages.one, messages.several];
-  const found = trouble(isRefused ? 'failed' : 'warning', message(errors.length === 1 ? one : several, args));
-  return rendered(withCheck(outcome, { what: 'files', trouble: found }, isRefused && !isOffline), language);
+  const filesTrouble = trouble(
+    isRefused ? 'failed' : 'warning',
+    message(errors.length === 1 ? singular : plural, args),
+  );
+  const winsHeadlineOnTie = isRefused && !isOffline;
+  return rendered(withCheck(outcome, { what: 'files', trouble: filesTrouble }, winsHeadlineOnTie), language);
 }
 
 /** Applies `errorsFirst` to the outcome of an answer, and adds the number of errors. */
@@ -62,7 +75,9 @@ export function withErrors<Result extends Warned>(
   workspace: Workspace,
   language: Language,
 ): Result {
-  const errors = clusterErrors(cluster, workspace).length;
+  const errorCount = clusterErrors(cluster, workspace).length;
   const outcome = errorsFirst(result.outcome, cluster, workspace, language);
-  return outcome === result.outcome ? result : { ...result, outcome, ...(errors > 0 && { errors }) };
+  return outcome === result.outcome
+    ? result
+    : { ...result, outcome, ...(errorCount > 0 && { errors: errorCount }) };
 }

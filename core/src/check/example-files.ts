@@ -4,10 +4,12 @@ import type { Example } from './read-page';
 
 /** Returns the input files of an example. `text` is the wrong or the right version of its main file. */
 export function exampleFiles(example: Example, text: string): readonly InputFile[] {
-  const all = [[example.path, text] as const, ...Object.entries(example.beside)];
-  return all.map(([path, held]) => ({
+  // `beside` has the texts of the example's other files, such as a plan, by name.
+  const pathsAndTexts = [[example.path, text] as const, ...Object.entries(example.beside)];
+  return pathsAndTexts.map(([path, fileText]) => ({
     path,
-    text: held,
+    text: fileText,
+    // The files in the folder `state/` are dumps.
     ...(path.startsWith('state/') ? { state: true } : {}),
   }));
 }

@@ -1,3 +1,5 @@
+/** Applies all safe fixes, for `check --fix`. It works in rounds: each analyses the files anew and applies some fixes. */
+
 import { render } from '../base/messages/message';
 import { composeChanges, type FileChange } from '../base/text/edit/checked-edits';
 import type { FixedResult } from '../model/results/results';
@@ -17,14 +19,14 @@ export interface FixedFiles {
 }
 
 /** The limit on rounds. One fix may enable another, but two fixes that undo each other must not loop forever. */
-const roundsMax = 10;
+const maxRounds = 10;
 
 /** Applies the safe fixes of all files until none is left, as "fix all" does in the editor. A second run changes nothing. */
 export function fixAll(files: readonly InputFile[], options: AnalysisOptions): FixedFiles {
   const fixed: FixedResult[] = [];
   const changes: FileChange[] = [];
   let current = files;
-  for (let round = 0; round < roundsMax; round++) {
+  for (let round = 0; round < maxRounds; round++) {
     const next = fixOnce(current, options);
     if (next.fixed.length === 0) break;
     fixed.push(...next.fixed);
@@ -36,12 +38,14 @@ export function fixAll(files: readonly InputFile[], options: AnalysisOptions): F
 
 function fixOnce(files: readonly InputFile[], options: AnalysisOptions): FixedFiles {
   const analysis = analyse(files, options);
-  const safe = safeFixes([...analysis.byFile.values()].flat(), analysis);
-  const mending = safe.filter(({ fix }) => fix.edits.every(({ at }) => at.from < at.to));
-  // Apply replacements before insertions, because a misspelt key may be the key that is reported missing.
-  let chosen = mending.length > 0 ? mending : safe;
+  const candidates = safeFixes([...analysis.byFile.values()].flat(), analysis);
+  const replacingFixes = candidates.filter(({ fix }) => fix.edits.every(({ at }) => at.from < at.to));
+  // Fixes that insert text wait until a round has no fix that only replaces text. The reason is that correcting a
+  // misspelt key may supply the key that another fix would insert.
+  let chosen = replacingFixes.length > 0 ? replacingFixes : candidates;
   let checked = checkFixes(chosen, analysis);
-  // Each fix is valid alone, but two may add the same key. Fixes that are dropped here return in the next round.
+  // Each fix is valid alone, but two may add the same key. Halve the list until it passes. The dropped fixes return
+  // in the next round.
   while (!checked.ok) {
     chosen = chosen.slice(0, chosen.length >> 1);
     checked = checkFixes(chosen, analysis);

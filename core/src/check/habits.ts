@@ -10,48 +10,55 @@ import { message, tr } from '../base/messages/message';
 import { haveOverlap, identityOf, type Splice, splicesOf } from '../base/text/edit/splice';
 
 /** The fewest equal findings that are joined. Two are still easy to read, and each keeps its own underline. */
-const placesLeast = 3;
+const minPlaces = 3;
 
-const everywhere = tr('{fix}, and likewise in {count} more places');
+const fixForAllTitle = tr('{fix}, and likewise in {count} more places');
 
 /**
  * Returns the findings of one file with each habit joined at its first place. The other places become related places, and each
  * fix covers all of them. `findings` must be in the order of their places.
  */
 export function withHabitsJoined(findings: readonly Finding[]): Finding[] {
-  const groups = groupBy(findings, (finding) => habitOf(finding) ?? finding);
+  const groups = groupBy(findings, (finding) => habitKeyOf(finding) ?? finding);
   return findings.flatMap((finding) => {
-    const group = groups.get(habitOf(finding) ?? finding) ?? [];
-    if (group.length < placesLeast) return [finding];
-    return group[0] === finding ? [joined(finding, group.slice(1))] : [];
+    const group = groups.get(habitKeyOf(finding) ?? finding) ?? [];
+    if (group.length < minPlaces) return [finding];
+    return group[0] === finding ? [joinFindings(finding, group.slice(1))] : [];
   });
 }
 
 /**
- * Returns a key that is equal for findings with the same message. Returns undefined for a finding with related
- * places, such as two equal names, because one fix does not suit all pairs. A rule opts in by setting `perPlace`.
+ * Returns a key that is equal for findings with the same message, apart from the arguments that `perPlace` lists. A
+ * finding with related places, such as one about two equal names, normally gets no key and is never joined, because
+ * one fix does not suit all such pairs. If its rule sets `perPlace`, it is joined all the same.
  */
-const habitOf = remembered(({ code, severity, message, related, upstreamPath, perPlace }: Finding) => {
+const habitKeyOf = remembered(({ code, severity, message, related, upstreamPath, perPlace }: Finding) => {
   if (related.length > 0 && perPlace === undefined) return undefined;
-  const shared = Object.entries(message.args).filter(([name]) => !perPlace?.includes(name));
-  return JSON.stringify([code, severity, upstreamPath, message.template.en, shared]);
+  const sharedArguments = Object.entries(message.args).filter(([name]) => !perPlace?.includes(name));
+  return JSON.stringify([code, severity, upstreamPath, message.template.en, sharedArguments]);
 });
 
-function joined(first: Finding, others: readonly Finding[]): Finding {
+function joinFindings(first: Finding, others: readonly Finding[]): Finding {
   const { template, args } = first.message;
-  // The count stays out of the arguments, because baselines store a hash of them.
-  const counted = tr('{template} The same holds in {count} more places.', { template, count: others.length });
+  // The count goes into the template and not into the arguments. Baselines of accepted findings store a hash of the
+  // arguments, and that hash must not change with the count.
+  const templateWithCount = tr('{template} The same holds in {count} more places.', {
+    template,
+    count: others.length,
+  });
   const repeats = others.map(({ at, message }) => ({ at, message, isRepeat: true }) as const);
-  const kinds = groupBy(
+  // Fixes correspond to each other if they have the same position in their finding, the same safety and the same
+  // title.
+  const correspondingFixes = groupBy(
     [first, ...others].flatMap(({ fixes }) => fixes.map((fix, position) => ({ fix, position }))),
     ({ fix, position }) => `${position} ${fix.safe} ${fix.title.template.en}`,
   );
   const alsoAt = others.map(({ at }) => at);
   return {
     ...first,
-    message: message(counted, args),
+    message: message(templateWithCount, args),
     related: [...first.related, ...repeats],
-    fixes: [...kinds.values()].map(([head, ...rest]) =>
+    fixes: [...correspondingFixes.values()].map(([head, ...rest]) =>
       fixForAll(
         head.fix,
         rest.map(({ fix }) => fix),
@@ -61,16 +68,22 @@ function joined(first: Finding, others: readonly Finding[]): Finding {
   };
 }
 
-/** Returns one fix with the edits of all the fixes. Returns `first` alone if edits clash or a fix is deferred. */
+/**
+ * Returns one fix with the edits of all the fixes, to be offered also at the places `alsoAt`. Returns `first` alone
+ * if edits clash, or if a fix is deferred, which means that its edits are costly to compute.
+ */
 function fixForAll(first: Fix, others: readonly Fix[], alsoAt: NonNullable<Fix['alsoAt']>): Fix {
-  const all = [first, ...others];
-  if (others.length === 0 || all.some(({ isDeferred }) => isDeferred)) return first;
-  const edits = all.flatMap((fix) => fix.edits);
+  const fixes = [first, ...others];
+  if (others.length === 0 || fixes.some(({ isDeferred }) => isDeferred)) return first;
+  const edits = fixes.flatMap((fix) => fix.edits);
+  // The distinct replacements in each file, sorted by position.
   const splices = [...groupBy(edits, ({ at }) => at.block.path).values()].map(splicesOf);
   if (splices.some(mayClash)) return first;
-  // One edit may mend all places, such as a setting in `server_configs`.
-  const isOneEdit = splices.flat().length === new Set(first.edits.map(identityOf)).size;
-  const title = isOneEdit ? first.title : message(everywhere, { fix: first.title, count: others.length });
+  // One edit may correct all places, such as a setting in `server_configs`. The title then mentions no other places.
+  const firstFixCoversAll = splices.flat().length === new Set(first.edits.map(identityOf)).size;
+  const title = firstFixCoversAll
+    ? first.title
+    : message(fixForAllTitle, { fix: first.title, count: others.length });
   return { title, safe: first.safe, edits, alsoAt: [...(first.alsoAt ?? []), ...alsoAt] };
 }
 

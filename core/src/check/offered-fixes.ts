@@ -1,4 +1,7 @@
-/** Decides which fixes of an analysis may be offered, by trying their edits on its files. */
+/**
+ * Decides which fixes of an analysis may be offered. `checkEdits` applies their edits to copies of the files, and
+ * refuses edits that would cause damage.
+ */
 
 import { append, groupBy } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
@@ -17,7 +20,7 @@ export interface ChosenFix {
 /** Returns the file changes that the fixes make together, or the reason why they cannot be applied. */
 export function checkFixes(chosen: readonly ChosenFix[], analysis: Analysis): Result<FileChange[]> {
   return checkEdits(
-    chosen.flatMap((one) => editsFor(one, analysis)),
+    chosen.flatMap((chosenFix) => editsFor(chosenFix, analysis)),
     analysis.files.map(({ parsed }) => parsed),
   );
 }
@@ -25,19 +28,19 @@ export function checkFixes(chosen: readonly ChosenFix[], analysis: Analysis): Re
 /** Returns the checked edits of each fix that can be made by itself. A fix that is refused has no entry. */
 export function offeredEdits(chosen: readonly ChosenFix[], analysis: Analysis): Map<Fix, readonly Edit[]> {
   const offered = new Map<Fix, readonly Edit[]>();
-  // A trial parses the whole file, and a file can have a thousand fixes. So fixes are tried in groups, and a refused
-  // group is split in half.
+  // Each check parses the whole file, and a file can have a thousand fixes. So fixes are tried in groups, and a
+  // refused group is split in half.
   const tryTogether = (group: readonly ChosenFix[]): void => {
     const checked = checkFixes(group, analysis);
-    const [only] = group;
-    if (only !== undefined && group.length === 1) {
+    const [first] = group;
+    if (first !== undefined && group.length === 1) {
       if (checked.ok)
         offered.set(
-          only.fix,
+          first.fix,
           checked.result.flatMap(({ edits }) => edits),
         );
     } else if (checked.ok && isUnaltered(checked.result, group)) {
-      for (const { fix } of group) offered.set(fix, distinct(fix.edits));
+      for (const { fix } of group) offered.set(fix, distinctEdits(fix.edits));
     } else {
       tryTogether(group.slice(0, group.length >> 1));
       tryTogether(group.slice(group.length >> 1));
@@ -55,31 +58,40 @@ export function fixesOf(findings: readonly Finding[]): ChosenFix[] {
   return findings.flatMap((finding) => finding.fixes.map((fix) => ({ finding, fix })));
 }
 
-/** Returns true if the checked changes contain every edit of the group unchanged. */
+/**
+ * Returns true if the checked changes contain every edit of the group unchanged. The check may rewrite an edit, and
+ * it is then unknown which fix the new edit belongs to.
+ */
 function isUnaltered(changes: readonly FileChange[], group: readonly ChosenFix[]): boolean {
-  const made = new Set(changes.flatMap(({ edits }) => edits.map(identityOf)));
-  return group.every(({ fix }) => fix.edits.every((edit) => made.has(identityOf(edit))));
+  const checkedEdits = new Set(changes.flatMap(({ edits }) => edits.map(identityOf)));
+  return group.every(({ fix }) => fix.edits.every((edit) => checkedEdits.has(identityOf(edit))));
 }
 
-function distinct(edits: readonly Edit[]): Edit[] {
+function distinctEdits(edits: readonly Edit[]): Edit[] {
   return [...new Map(edits.map((edit) => [identityOf(edit), edit])).values()];
 }
 
 /**
  * Returns the edits of a fix, plus the equal edits of the rule's other findings. Instances that share a value through
- * a YAML anchor each have a finding on that value, and it may change only if all of them request the edit.
+ * a YAML anchor each have a finding on that value. `checkEdits` lets the shared value change only if it gets the edit
+ * from every one of them.
  */
 function editsFor({ finding, fix }: ChosenFix, analysis: Analysis): readonly Edit[] {
-  const asked = editsByRule(analysis);
-  return fix.edits.flatMap((edit) => asked.get(`${finding.code} ${identityOf(edit)}`) ?? [edit]);
+  const equalEdits = editsByRule(analysis);
+  return fix.edits.flatMap((edit) => equalEdits.get(`${finding.code} ${identityOf(edit)}`) ?? [edit]);
 }
 
-const editsByRule = remembered(({ unsorted }: Analysis) => {
-  const asked = new Map<string, Edit[]>();
-  for (const { code, fixes } of unsorted) {
+/**
+ * Groups the edits of all fixes by rule and by the change that they make. Deferred fixes are left out, because their
+ * edits are too slow to compute here.
+ */
+const editsByRule = remembered(({ allFindings }: Analysis) => {
+  const equalEdits = new Map<string, Edit[]>();
+  for (const { code, fixes } of allFindings) {
     for (const fix of fixes) {
-      for (const edit of fix.isDeferred ? [] : fix.edits) append(asked, `${code} ${identityOf(edit)}`, edit);
+      for (const edit of fix.isDeferred ? [] : fix.edits)
+        append(equalEdits, `${code} ${identityOf(edit)}`, edit);
     }
   }
-  return asked;
+  return equalEdits;
 });

@@ -1,4 +1,7 @@
-/** Prints the page of a rule for `explain` and the editor, with the example's findings and how to silence them. */
+/**
+ * Prints the documentation page of a rule, for the `explain` command and the editor. The page has a wrong and a right
+ * example, the findings in the wrong example, and how to silence the rule.
+ */
 import { type Language, message, render, type Template, tr, translate } from '../base/messages/message';
 import { punctuation } from '../base/messages/punctuation';
 import { LineIndex } from '../base/text/tree/lines';
@@ -29,31 +32,33 @@ const headings = {
   silence: tr('Silence it'),
 };
 
-const same = tr('{path}, with the same {files} next to it:');
+const sameOtherFiles = tr('{path}, with the same {files} next to it:');
 
-const silenced = tr('Put this comment on the line above:');
+const silenceByComment = tr('Put this comment on the line above:');
 
-const ignored = tr('JSON has no comments. Add this to the `.regionwise.yaml` of the folder or of one above:');
+const silenceBySettings = tr(
+  'JSON has no comments. Add this to the `.regionwise.yaml` of the folder or of one above:',
+);
 
 /** Returns the whole page as Markdown. */
 export function printPage(rule: RulePage, language: Language): string {
   const findings = findingsOf(rule);
   const fixes = [
-    ...new Set(findings.flatMap((found) => found.fixes.map(({ title }) => render(title, language)))),
+    ...new Set(findings.flatMap((finding) => finding.fixes.map(({ title }) => render(title, language)))),
   ];
   const parts = [
     `# ${translate(rule.title, language)}`,
     `\`${rule.code}\` · ${severityName(rule.severity, language)}`,
     rule.why,
     `## ${translate(headings.bad, language)}`,
-    ...filesOf(rule, rule.example.bad),
+    ...exampleBlocks(rule, rule.example.bad),
     `${translate(headings.says, language)}`,
-    fenced('text', findings.map((found) => line(rule, found, language)).join('\n')),
+    fenced('text', findings.map((finding) => formatFinding(rule, finding, language)).join('\n')),
   ];
   if (fixes.length > 0) {
     parts.push(translate(headings.fixes, language), fixes.map((title) => `- ${title}`).join('\n'));
   }
-  parts.push(`## ${translate(headings.good, language)}`, ...goodFileOf(rule, language));
+  parts.push(`## ${translate(headings.good, language)}`, ...correctedExampleBlocks(rule, language));
   const { liveCheck } = rule;
   if (liveCheck !== undefined)
     parts.push(`## ${translate(headings.live, language)}`, fenced(liveCheck.language, liveCheck.text));
@@ -61,59 +66,68 @@ export function printPage(rule: RulePage, language: Language): string {
     `## ${translate(headings.sources, language)}`,
     rule.sources.map((source) => `- ${source}`).join('\n'),
     `## ${translate(headings.silence, language)}`,
-    ...silencing(rule, language),
+    ...silencingParagraphs(rule, language),
   );
   return `${parts.join('\n\n')}\n`;
 }
 
 /** Returns the paragraphs on silencing the rule: with a comment, or in the settings file for JSON. */
-function silencing({ code, example }: RulePage, language: Language): string[] {
+function silencingParagraphs({ code, example }: RulePage, language: Language): string[] {
   const { path } = example;
   if (path.endsWith('.json'))
-    return [translate(ignored, language), fenced('yaml', `ignore:\n  - code: ${code}\n    path: ${path}\n`)];
-  const [sign, kind] = path.endsWith('.sql') ? ['--', 'sql'] : ['#', 'yaml'];
-  return [translate(silenced, language), fenced(kind, `${sign} regionwise-disable-next-line ${code}`)];
+    return [
+      translate(silenceBySettings, language),
+      fenced('yaml', `ignore:\n  - code: ${code}\n    path: ${path}\n`),
+    ];
+  const [commentPrefix, syntax] = path.endsWith('.sql') ? ['--', 'sql'] : ['#', 'yaml'];
+  return [
+    translate(silenceByComment, language),
+    fenced(syntax, `${commentPrefix} regionwise-disable-next-line ${code}`),
+  ];
 }
 
-/** Returns the example's files as code blocks. If there are several, each is preceded by its name. */
-function filesOf({ example }: RulePage, text: string): string[] {
-  const beside = Object.entries(example.beside);
-  const main = fenced(kindOf(example.path), text);
-  if (beside.length === 0) return [main];
-  const named = (path: string, block: string) => [`\`${path}\`:`, block];
+/**
+ * Returns the example's files as code blocks, with `text` as the main file. If the example has other files
+ * (`beside`), each block is preceded by its file name.
+ */
+function exampleBlocks({ example }: RulePage, text: string): string[] {
+  const otherFiles = Object.entries(example.beside);
+  const main = fenced(syntaxOf(example.path), text);
+  if (otherFiles.length === 0) return [main];
+  const withFileName = (path: string, block: string) => [`\`${path}\`:`, block];
   return [
-    ...named(example.path, main),
-    ...beside.flatMap(([path, other]) => named(path, fenced(kindOf(path), other))),
+    ...withFileName(example.path, main),
+    ...otherFiles.flatMap(([path, otherText]) => withFileName(path, fenced(syntaxOf(path), otherText))),
   ];
 }
 
 /** Returns the corrected file as a code block. The other files are unchanged, so they are only named. */
-function goodFileOf({ example }: RulePage, language: Language): string[] {
+function correctedExampleBlocks({ example }: RulePage, language: Language): string[] {
   const { path } = example;
-  const main = fenced(kindOf(path), example.good);
-  const beside = Object.keys(example.beside).map((name) => `\`${name}\``);
-  if (beside.length === 0) return [main];
-  const files = beside.join(punctuation(language).comma);
-  return [render(message(same, { path: `\`${path}\``, files }), language), main];
+  const main = fenced(syntaxOf(path), example.good);
+  const otherFiles = Object.keys(example.beside).map((name) => `\`${name}\``);
+  if (otherFiles.length === 0) return [main];
+  const files = otherFiles.join(punctuation(language).comma);
+  return [render(message(sameOtherFiles, { path: `\`${path}\``, files }), language), main];
 }
 
-function kindOf(path: string): string {
+function syntaxOf(path: string): string {
   return /\.(json|sql)$/.exec(path)?.[1] ?? 'yaml';
 }
 
 /** Returns the findings with the page's code in the wrong version of the example. */
 function findingsOf({ code, example }: RulePage): readonly Finding[] {
   const { byFile } = analyse(exampleFiles(example, example.bad), { language: 'en' });
-  return (byFile.get(example.path) ?? []).filter((found) => found.code === code);
+  return (byFile.get(example.path) ?? []).filter((finding) => finding.code === code);
 }
 
 /** Formats a finding as `12:9 error …`. Lines and columns start at 1. */
-function line({ example }: RulePage, found: Finding, language: Language): string {
-  const { line: row, character } = new LineIndex(example.bad).position(absolute(found.at).from);
-  const severity = severityName(found.severity, language);
-  return `${row + 1}:${character + 1} ${severity}${punctuation(language).colon}${render(found.message, language)}`;
+function formatFinding({ example }: RulePage, finding: Finding, language: Language): string {
+  const { line, character } = new LineIndex(example.bad).position(absolute(finding.at).from);
+  const severity = severityName(finding.severity, language);
+  return `${line + 1}:${character + 1} ${severity}${punctuation(language).colon}${render(finding.message, language)}`;
 }
 
-function fenced(language: string, text: string): string {
-  return `\`\`\`${language}\n${text.replace(/\n$/, '')}\n\`\`\``;
+function fenced(syntax: string, text: string): string {
+  return `\`\`\`${syntax}\n${text.replace(/\n$/, '')}\n\`\`\``;
 }

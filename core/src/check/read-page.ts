@@ -1,4 +1,7 @@
-/** Reads the Markdown page of a code. The pages are in `docs/rules`, and CONTRIBUTING.md describes their form. */
+/**
+ * Reads the Markdown page that documents a rule. The pages are in `docs/rules`, and CONTRIBUTING.md describes their
+ * form.
+ */
 import type { Described } from '../base/findings/described';
 
 export interface Example {
@@ -34,20 +37,20 @@ export function readPage(
   english: string,
   translated = english,
 ): RulePage {
-  const [bad, ...beside] = blocksOf(section(english, 'Wrong'));
+  const [bad, ...otherBlocks] = blocksOf(section(english, 'Wrong'));
   const [good] = blocksOf(section(english, 'Right'));
   const [introduction = ''] = translated.split('\n## ', 1);
   return {
     code,
     severity,
     title,
-    // The first two paragraphs repeat the title, the code and the severity.
+    // The first two paragraphs only repeat the title, the code and the severity, so they are skipped.
     why: introduction.trimEnd().split('\n\n').slice(2).join('\n\n'),
     example: {
       path: bad?.path ?? 'topology.yaml',
       bad: bad?.text ?? '',
       good: good?.text ?? '',
-      beside: Object.fromEntries(beside.map(({ path = '', text }) => [path, text])),
+      beside: Object.fromEntries(otherBlocks.map(({ path = '', text }) => [path, text])),
     },
     liveCheck: blocksOf(section(english, 'On a running cluster'))[0],
     sources: section(english, 'Sources').match(/(?<=^- ).+/gm) ?? [],
@@ -59,6 +62,7 @@ function section(page: string, heading: string): string {
   return page.split('\n## ').find((part) => part.startsWith(`${heading}\n`)) ?? '';
 }
 
+/** Returns the fenced code blocks of a Markdown text. */
 function blocksOf(markdown: string): CodeBlock[] {
   const blocks = markdown.matchAll(/^(?:`([^`\n]+)`:\n\n)?```(\w+)\n(.*?)^```$/gms);
   return [...blocks].map(([, path, language = '', text = '']) => ({ path, language, text }));

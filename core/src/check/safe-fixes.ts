@@ -4,8 +4,8 @@ import type { Analysis } from './analyse';
 import { type ChosenFix, offeredEdits } from './offered-fixes';
 
 /**
- * Returns the safe fixes of the findings that pass their check and can be made together. Of two fixes that change the same
- * text, or add text at the same place, the first is taken.
+ * Returns those of the findings' safe fixes that can be applied together. Fixes whose edits would damage a file are
+ * left out. Of two fixes that change the same text, or add text at the same place, the first is taken.
  */
 export function safeFixes(findings: readonly Finding[], analysis: Analysis): ChosenFix[] {
   const candidates = findings.flatMap((finding) => {
@@ -13,25 +13,27 @@ export function safeFixes(findings: readonly Finding[], analysis: Analysis): Cho
     return fix === undefined ? [] : [{ finding, fix }];
   });
   const offered = offeredEdits(candidates, analysis);
-  const place = (edit: Edit) => ({ path: edit.at.block.path, ...absolute(edit.at) });
-  const taken: ReturnType<typeof place>[] = [];
+  const fileRangeOf = (edit: Edit) => ({ path: edit.at.block.path, ...absolute(edit.at) });
+  const takenRanges: ReturnType<typeof fileRangeOf>[] = [];
   return candidates.filter(({ fix }) => {
-    const places = offered.get(fix)?.map(place);
-    if (places === undefined) return false;
-    if (places.some((one) => taken.some((other) => one.path === other.path && meet(one, other))))
+    const ranges = offered.get(fix)?.map(fileRangeOf);
+    if (ranges === undefined) return false;
+    if (ranges.some((one) => takenRanges.some((other) => one.path === other.path && conflicts(one, other))))
       return false;
-    taken.push(...places);
+    takenRanges.push(...ranges);
     return true;
   });
 }
 
-interface Stretch {
+interface OffsetRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** Returns true if the order of two edits matters: the ranges overlap, or an insertion touches the other range. */
-function meet(one: Stretch, other: Stretch): boolean {
-  const adds = one.from === one.to || other.from === other.to;
-  return adds ? one.from <= other.to && other.from <= one.to : one.from < other.to && other.from < one.to;
+function conflicts(one: OffsetRange, other: OffsetRange): boolean {
+  const hasInsertion = one.from === one.to || other.from === other.to;
+  return hasInsertion
+    ? one.from <= other.to && other.from <= one.to
+    : one.from < other.to && other.from < one.to;
 }

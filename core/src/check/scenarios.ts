@@ -1,4 +1,7 @@
-/** Resolves scenarios against the topologies that they name, and reports what cannot be simulated. */
+/**
+ * Resolves scenarios against the topologies that they name, and reports what cannot be simulated. The result is a
+ * script: the scenario's events as steps that refer to the nodes of the cluster.
+ */
 
 import type { Finding } from '../base/findings/finding';
 import { newFinding } from '../base/findings/finding';
@@ -13,7 +16,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import type { Sourced } from '../input/cluster/source';
 import { exceededLimits } from '../input/formats/count-limits';
-import { scriptCodes } from '../input/formats/scenario/codes';
+import { scenarioTopologyCodes } from '../input/formats/scenario/codes';
 import { scenarioCodes } from '../input/formats/scenario/read';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { schemaError } from '../input/formats/schema/messages';
@@ -23,7 +26,7 @@ import { scenarioScript, type Target } from '../simulator/simulation/script/scen
 import type { Script } from '../simulator/simulation/script/script';
 import type { InputFile } from '../workspace/files';
 import { resolvePath } from '../workspace/paths';
-import { plannedBy } from '../workspace/plans';
+import { withPlanApplied } from '../workspace/plans';
 import { unanswerable } from '../workspace/unanswerable';
 import { type AnalysedFile, analyseFile, type Workspace } from '../workspace/workspace';
 
@@ -43,62 +46,72 @@ export interface RunnableScenario {
 
 /** Returns the scenario in a file, or undefined. A quick text test avoids parsing other kinds of files. */
 export function scenarioIn({ path, text, state }: InputFile): Scenario | undefined {
-  const mayBe =
+  const mayBeScenario =
     state !== true && /\btopology["']?\s*[:：]/.test(text) && /\b(?:events|expect|until|writes)\b/.test(text);
-  return mayBe ? analyseFile(path, text).read.scenario : undefined;
+  return mayBeScenario ? analyseFile(path, text).read.scenario : undefined;
 }
 
 /** Returns the findings of a scenario file that depend on its topology. Other files have none. */
 export function scenarioFindings(file: AnalysedFile, workspace: Workspace): readonly Finding[] {
-  return opened(file, workspace, undefined).findings;
+  return resolveScenario(file, workspace, undefined).findings;
 }
 
 /**
  * Returns the scenario at `path`, resolved against `cluster` or else the cluster that it names. On failure, returns
- * the first error with its line. `writes` has the effect of `writes: plan` in the scenario.
+ * the first error with its line. If `simulatesWrites` is true, the plan's writes continue during the simulation, as
+ * if the scenario said `writes: plan`.
  */
 export function runnableScenario(
   workspace: Workspace,
   path: string,
   cluster?: Cluster,
-  writes = false,
+  simulatesWrites = false,
 ): Result<RunnableScenario> {
-  const none = refused(messages.noScenario, { path });
-  const file = workspace.files.find((each) => each.path === path);
-  if (file === undefined) return none;
-  const { value, findings } = opened(file, workspace, cluster, writes);
+  const notAScenario = refused(messages.noScenario, { path });
+  const file = workspace.files.find((candidate) => candidate.path === path);
+  if (file === undefined) return notAScenario;
+  const { value: runnable, findings } = resolveScenario(file, workspace, cluster, simulatesWrites);
   const error = [...file.parsed.problems.map(syntaxFinding), ...file.read.findings, ...findings].find(
-    ({ severity, code }) => severity === 'error' || code === scriptCodes.noFile.code,
+    ({ severity, code }) => severity === 'error' || code === scenarioTopologyCodes.noFile.code,
   );
   if (error !== undefined)
-    return refused(messages.atLine, { path, line: linesOf(file)(error.at) + 1, problem: error.message });
-  if (value === undefined || (value.script.steps.length === 0 && !value.script.writing?.isPlanned))
-    return none;
-  const problem = unanswerable(value.cluster, workspace);
-  return problem === undefined ? { ok: true, result: value } : { ok: false, problem };
+    return refused(messages.atLine, {
+      path,
+      line: lineFinderFor(file)(error.at) + 1,
+      problem: error.message,
+    });
+  if (runnable === undefined) return notAScenario;
+  // `writing.isPlanned` means that the plan's writes go on, which can be simulated even without steps.
+  const hasNothingToSimulate = runnable.script.steps.length === 0 && !runnable.script.writing?.isPlanned;
+  if (hasNothingToSimulate) return notAScenario;
+  const problem = unanswerable(runnable.cluster, workspace);
+  return problem === undefined ? { ok: true, result: runnable } : { ok: false, problem };
 }
 
-function linesOf({ parsed }: AnalysedFile): (place: Place) => number {
+/** Returns a function that gives the zero-based line of a place in the file. */
+function lineFinderFor({ parsed }: AnalysedFile): (place: Place) => number {
   const lines = new LineIndex(parsed.text);
   return (place) => lines.position(absolute(place).from).line;
 }
 
-function opened(
+/** Resolves a scenario against its topologies. `value` is absent if one of them is missing or exceeds a limit. */
+function resolveScenario(
   file: AnalysedFile,
   workspace: Workspace,
-  given: Cluster | undefined,
-  writes = false,
+  clusterOverride: Cluster | undefined,
+  simulatesWrites = false,
 ): { readonly value?: RunnableScenario; readonly findings: readonly Finding[] } {
   const { scenario } = file.read;
   if (scenario?.topology === undefined) return { findings: [] };
-  const { code, severity } = scriptCodes.noFile;
-  const missing = ({ value, at = scenario.place }: Sourced<string>) => ({
+  const { code, severity } = scenarioTopologyCodes.noFile;
+  const fileNotFound = ({ value, at = scenario.place }: Sourced<string>) => ({
     findings: [newFinding(code, severity, at, messages.noFile, { args: { file: value } })],
   });
-  const cluster = given ?? clusterIn(workspace, resolvePath(file.path, scenario.topology.value));
-  if (cluster === undefined) return missing(scenario.topology);
+  const cluster = clusterOverride ?? clusterIn(workspace, resolvePath(file.path, scenario.topology.value));
+  if (cluster === undefined) return fileNotFound(scenario.topology);
   const tooLarge = limitFindings(cluster, scenario.topology.at ?? scenario.place);
   if (tooLarge.length > 0) return { findings: tooLarge };
+  // An operation (`do`) may name a second topology file, as a scale-out does. Its target is the resulting cluster.
   const targets = new Map<string, Target>();
   for (const event of scenario.events) {
     if (event.kind !== 'do' || event.topology === undefined) continue;
@@ -106,14 +119,14 @@ function opened(
     const findings = limitFindings(clusterIn(workspace, path), event.topology.at ?? scenario.place);
     if (findings.length > 0) return { findings };
     const target = targetOf(workspace, cluster, path);
-    if (target === undefined) return missing(event.topology);
+    if (target === undefined) return fileNotFound(event.topology);
     targets.set(event.topology.value, target);
   }
   const described = describeCluster(cluster, workspace.plans.get(cluster));
   const { script, findings } = scenarioScript(scenario, described, {
     targets,
-    lineOf: linesOf(file),
-    writes,
+    lineOf: lineFinderFor(file),
+    writes: simulatesWrites,
   });
   return { value: { script, cluster }, findings };
 }
@@ -124,30 +137,38 @@ function limitFindings(cluster: Cluster | undefined, at: Place): Finding[] {
 }
 
 function clusterIn({ clusters }: Workspace, path: string): Cluster | undefined {
-  const whole = clusters.filter(({ fragment }) => !fragment);
+  const completeClusters = clusters.filter(({ fragment }) => !fragment);
   return (
-    whole.find((cluster) => cluster.path === path) ?? whole.find((cluster) => filesOf(cluster).includes(path))
+    completeClusters.find((cluster) => cluster.path === path) ??
+    completeClusters.find((cluster) => filesOf(cluster).includes(path))
   );
 }
 
-/** Returns the cluster that an event's topology file describes. Without a plan of its own, it uses that of `base`. */
+/**
+ * Returns the cluster as it is after an event has applied the topology file at `path` to `base`. The file either adds
+ * nodes to `base` or describes the whole cluster. If the file has no plan of its own, the plan of `base` is used.
+ */
 function targetOf(workspace: Workspace, base: Cluster, path: string): Target | undefined {
-  const file = workspace.files.find((each) => each.path === path);
-  const [own] = file?.read.clusters ?? [];
+  const file = workspace.files.find((candidate) => candidate.path === path);
+  const [fileCluster] = file?.read.clusters ?? [];
   if (
-    own === undefined ||
+    fileCluster === undefined ||
     file?.parsed.problems.some((problem) => syntaxFinding(problem).severity === 'error')
   )
     return undefined;
-  const isAddition = own.kind === 'tiup-scale-out' || (!own.fragment && own.missing.includes('pd_servers'));
-  const found = clusterIn(workspace, path);
-  const whole = isAddition
-    ? joinScaleOut(own, base.running?.written ?? base)
-    : (found?.running?.written ?? found);
-  if (whole === undefined) return undefined;
-  const plan = (found && workspace.plans.get(found)) ?? workspace.plans.get(base);
+  // A topology without PD can only be a list of nodes to add.
+  const isAddition =
+    fileCluster.kind === 'tiup-scale-out' ||
+    (!fileCluster.fragment && fileCluster.missing.includes('pd_servers'));
+  const workspaceCluster = clusterIn(workspace, path);
+  // `running.written` is a cluster as its files describe it, without the dumps.
+  const resultingCluster = isAddition
+    ? joinScaleOut(fileCluster, base.running?.written ?? base)
+    : (workspaceCluster?.running?.written ?? workspaceCluster);
+  if (resultingCluster === undefined) return undefined;
+  const plan = (workspaceCluster && workspace.plans.get(workspaceCluster)) ?? workspace.plans.get(base);
   return {
-    cluster: describeCluster(plan === undefined ? whole : plannedBy(whole, plan)),
-    listed: new Set((isAddition ? own : whole).instances.map(({ id }) => id)),
+    cluster: describeCluster(plan === undefined ? resultingCluster : withPlanApplied(resultingCluster, plan)),
+    listed: new Set((isAddition ? fileCluster : resultingCluster).instances.map(({ id }) => id)),
   };
 }

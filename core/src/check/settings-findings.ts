@@ -1,4 +1,7 @@
-/** Checks the parts of a `.regionwise.yaml` that depend on the date or on the list of rules. */
+/**
+ * Checks the `ignore` entries of a `.regionwise.yaml`, each of which silences a rule's code, against the date and the
+ * list of rules.
+ */
 
 import type { Finding } from '../base/findings/finding';
 import { newFinding } from '../base/findings/finding';
@@ -8,7 +11,7 @@ import { messages, schemaError } from '../input/formats/schema/messages';
 import { settingsCodes } from '../input/formats/settings/read';
 import type { Ignore } from '../input/formats/settings/settings';
 import { documented } from '../rules/documented';
-import { hasEnded, type SettingsByPath } from '../workspace/settings';
+import { hasExpired, type SettingsByPath } from '../workspace/settings';
 
 const expired = tr(
   'This entry ended on {date}, and {code} is reported again. Remove the entry, or give it a new date.',
@@ -17,23 +20,25 @@ const expired = tr(
 /** Returns findings for `ignore` entries that have expired or that name an unknown code. */
 export function settingsFindings(settings: SettingsByPath, today: string | undefined): Finding[] {
   return [...settings.values()].flatMap(({ ignore }) =>
-    ignore.flatMap((entry) => [...endedFinding(entry, today), ...codeFinding(entry)]),
+    ignore.flatMap((entry) => [...expiryFindings(entry, today), ...unknownCodeFindings(entry)]),
   );
 }
 
-function endedFinding(entry: Ignore, today: string | undefined): Finding[] {
+function expiryFindings(entry: Ignore, today: string | undefined): Finding[] {
   const { until, code } = entry;
-  if (until === undefined || !hasEnded(entry, today)) return [];
+  if (until === undefined || !hasExpired(entry, today)) return [];
   const { at, date } = until;
   return [newFinding('settings/expired', 'information', at, expired, { args: { date, code } })];
 }
 
-function codeFinding({ code, codeAt }: Ignore): Finding[] {
+/** Reports a code that is neither documented nor a pattern such as `tiup/*`, and suggests a similar one. */
+function unknownCodeFindings({ code, codeAt }: Ignore): Finding[] {
   const codes = documented.map((known) => known.code);
-  const families = [...new Set(codes.map((known) => `${known.split('/')[0]}/*`))];
-  if (codes.includes(code) || families.includes(code)) return [];
+  const familyPatterns = [...new Set(codes.map((known) => `${known.split('/')[0]}/*`))];
+  if (codes.includes(code) || familyPatterns.includes(code)) return [];
+  // The message expects a list of the valid values. There are too many codes, so it gets the command that lists them.
   const known = '`regionwise explain`';
-  const near = nearest(code, [...codes, ...families]);
+  const near = nearest(code, [...codes, ...familyPatterns]);
   if (near === undefined)
     return [schemaError(settingsCodes.value, codeAt, messages.badWord.plain, { text: code, known })];
   return [schemaError(settingsCodes.value, codeAt, messages.badWord.near, { text: code, known, near })];

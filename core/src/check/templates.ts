@@ -1,13 +1,15 @@
+/** Recognizes the findings that are false alarms because the file still has template expressions or placeholders. */
+
 import type { Finding } from '../base/findings/finding';
 import type { Arguments } from '../base/messages/message';
 import { absolute } from '../base/text/tree/place';
-import { isAddressPlaceholder } from '../base/text/yaml/blanks';
-import { isGenerated, isTemplate } from '../base/text/yaml/templates';
+import { isAddressPlaceholder } from '../base/text/yaml/address-placeholder';
+import { hasTemplateControlFlow, isTemplate } from '../base/text/yaml/templates';
 import { templateIn } from '../workspace/unfilled';
 import type { AnalysedFile } from '../workspace/workspace';
 
-/** The codes about duplicate or missing keys, which cannot be judged if a template adds or removes lines. */
-const ofPresence = new Set([
+/** The codes of findings about duplicate or missing keys. They are unreliable if a template adds or removes lines. */
+const keyPresenceCodes = new Set([
   'yaml/duplicate-key',
   'operator/required',
   'operator/replicas',
@@ -16,23 +18,27 @@ const ofPresence = new Set([
 ]);
 
 /**
- * Returns a test for findings that depend on values that a template engine fills in. These values are unknown, so
- * such findings are dropped: `{{ user }}` is not an invalid name, and two `{{ host }}` need not be one machine.
+ * Returns a test for findings that depend on values that are yet to be filled in. The caller drops such findings:
+ * `{{ user }}` is not an invalid name, and two `{{ host }}` need not be one machine.
  */
 export function dependsOnTemplate(file: AnalysedFile): (finding: Finding) => boolean {
-  if (templateIn(file) === undefined) return file.read.kind.startsWith('tiup') ? dependsOnBlank : () => false;
+  if (templateIn(file) === undefined)
+    return file.read.kind.startsWith('tiup') ? dependsOnPlaceholder : () => false;
   const { text } = file.parsed;
-  const generated = isGenerated(text);
+  const hasControlFlow = hasTemplateControlFlow(text);
   return ({ code, at, message }) => {
-    if (generated && ofPresence.has(code)) return true;
+    if (hasControlFlow && keyPresenceCodes.has(code)) return true;
     if (code.startsWith('yaml/')) return false;
     const { from, to } = absolute(at);
-    return isTemplate(text.slice(from, to)) || namesTemplate(message.args);
+    return isTemplate(text.slice(from, to)) || mentionsTemplateExpression(message.args);
   };
 }
 
-/** Returns true if a finding is about a placeholder such as `<ip>`. Two equal placeholders are not one machine. */
-function dependsOnBlank({ code, at, message: { args } }: Finding): boolean {
+/**
+ * Returns true if a finding is about a placeholder such as `<ip>`, which is not a real address. The exception is
+ * `tiup/blank-address`, which reports the placeholder itself.
+ */
+function dependsOnPlaceholder({ code, at, message: { args } }: Finding): boolean {
   if (code === 'tiup/blank-address') return false;
   if (isAddressPlaceholder(at.block.text.slice(at.from, at.to))) return true;
   return Object.values(args).some(
@@ -40,8 +46,9 @@ function dependsOnBlank({ code, at, message: { args } }: Finding): boolean {
   );
 }
 
-function namesTemplate(args: Arguments): boolean {
+/** Returns whether an argument of a message, or of a nested message, contains a template expression. */
+function mentionsTemplateExpression(args: Arguments): boolean {
   return Object.values(args).some((value) =>
-    typeof value === 'object' ? namesTemplate(value.args) : isTemplate(String(value)),
+    typeof value === 'object' ? mentionsTemplateExpression(value.args) : isTemplate(String(value)),
   );
 }

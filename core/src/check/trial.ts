@@ -1,4 +1,7 @@
-/** Tries the edits of a fix on the files of a cluster. */
+/**
+ * Runs trials. A trial applies the edits of a fix to copies of a cluster's files, so that a rule can see what the fix
+ * does.
+ */
 
 import { checkEdits } from '../base/text/edit/checked-edits';
 import type { Cluster } from '../input/cluster/cluster';
@@ -11,47 +14,53 @@ import { filesAbout } from '../workspace/files-about';
 import { openWorkspace, type VersionOptions, type Workspace } from '../workspace/workspace';
 
 /**
- * Returns a function that applies edits to copies of the files and describes the resulting cluster. That function
- * returns undefined if the edits fail or add an error. `workspace` must come from `files` and `versions`.
+ * Returns a function that runs a trial and describes the resulting cluster. That function returns undefined if the
+ * edits fail or add an error. `workspace` must have been opened with the same `files` and `versionOptions`.
  */
 export function trialOf(
   cluster: Cluster,
   workspace: Workspace,
   files: readonly InputFile[],
-  versions: VersionOptions,
+  versionOptions: VersionOptions,
 ): Trial {
   return (edits) => {
-    const own = ownPaths(cluster, workspace);
+    const relevantPaths = relevantPathsOf(cluster, workspace);
     const checked = checkEdits(
       edits,
       workspace.files.map(({ parsed }) => parsed),
     );
     if (!checked.ok) return undefined;
-    const opened = openWorkspace(
+    const editedWorkspace = openWorkspace(
       changedFiles(trialFiles(cluster, workspace, files), checked.result),
-      versions,
+      versionOptions,
     );
-    const after = opened.clusters.find(({ path, name }) => path === cluster.path && name === cluster.name);
-    if (after === undefined) return undefined;
-    const known = new Set(errorsOf(cluster, workspace, own));
-    const isSound = errorsOf(after, opened, own).every((code) => known.has(code));
-    return isSound ? describeCluster(after, opened.plans.get(after)) : undefined;
+    const editedCluster = editedWorkspace.clusters.find(
+      ({ path, name }) => path === cluster.path && name === cluster.name,
+    );
+    if (editedCluster === undefined) return undefined;
+    const errorsBefore = new Set(errorsOf(cluster, workspace, relevantPaths));
+    const addsNoError = errorsOf(editedCluster, editedWorkspace, relevantPaths).every((code) =>
+      errorsBefore.has(code),
+    );
+    return addsNoError ? describeCluster(editedCluster, editedWorkspace.plans.get(editedCluster)) : undefined;
   };
 }
 
-/** Returns the files that a trial must read again. They include the cluster's plan, even if it is still empty. */
+/** Returns the files that a trial must read again. They include the cluster's plan, even if the plan is still empty. */
 export function trialFiles(
   cluster: Cluster,
   workspace: Workspace,
   files: readonly InputFile[],
 ): readonly InputFile[] {
-  // Other clusters on the same machines, and the base of a scale-out file, are described in other files.
+  // A cluster has `tenants` if other clusters share its machines. Those clusters, and the topology that a scale-out
+  // file extends, are described in other files, so all files are needed.
   if (cluster.tenants !== undefined || cluster.kind === 'tiup-scale-out') return files;
-  const own = ownPaths(cluster, workspace);
-  return files.filter(({ path }) => own.has(path));
+  const relevantPaths = relevantPathsOf(cluster, workspace);
+  return files.filter(({ path }) => relevantPaths.has(path));
 }
 
-function ownPaths(cluster: Cluster, workspace: Workspace): ReadonlySet<string> {
+/** Returns the paths of the cluster's files, of its plan, and of all settings files. */
+function relevantPathsOf(cluster: Cluster, workspace: Workspace): ReadonlySet<string> {
   return new Set([...filesAbout(cluster, workspace), planPath(cluster.path), ...workspace.settings.keys()]);
 }
 
@@ -61,13 +70,13 @@ function errorsOf(
   { files, clusters, plans }: Workspace,
   paths: ReadonlySet<string>,
 ): string[] {
-  const own = files.filter(({ path }) => paths.has(path));
+  const relevantFiles = files.filter(({ path }) => paths.has(path));
   const findings = [
-    ...own.flatMap(({ read }) => read.findings),
+    ...relevantFiles.flatMap(({ read }) => read.findings),
     ...runRulesOn(cluster, { clusters, plan: plans.get(cluster) }),
   ];
   return [
-    ...own.flatMap(({ parsed }) => parsed.problems.map(({ code }) => code)),
+    ...relevantFiles.flatMap(({ parsed }) => parsed.problems.map(({ code }) => code)),
     ...findings.flatMap(({ code, severity }) => (severity === 'error' ? [code] : [])),
   ];
 }

@@ -14,23 +14,24 @@ import type { InputFile } from '../workspace/files';
 import { unreadParts } from '../workspace/unread';
 import { openWorkspace, type VersionOptions, type Workspace } from '../workspace/workspace';
 
-export interface AnswerOptions<Early = never> extends VersionOptions {
+/** The options of every command. `Preview` is the type of the early result that `onStep` may receive. */
+export interface AnswerOptions<Preview = never> extends VersionOptions {
   readonly language: Language;
   /** The name or path of the cluster to use, if the files hold several. */
   readonly cluster?: string | undefined;
-  /** A callback that runs every few milliseconds during long work. */
-  readonly onStep?: OnStep<Early>;
+  /** A callback that runs every few milliseconds during a long computation. */
+  readonly onStep?: OnStep<Preview>;
 }
 
 /** The chosen cluster of some files, with its plan. */
-export interface Opened {
+export interface OpenedCluster {
   readonly workspace: Workspace;
   readonly cluster: Cluster;
   readonly plan: Plan | undefined;
 }
 
 /** Reads the files, and returns their only cluster or the one that the options name. */
-export function openCluster(files: readonly InputFile[], options: AnswerOptions): Result<Opened> {
+export function openCluster(files: readonly InputFile[], options: AnswerOptions): Result<OpenedCluster> {
   const workspace = openWorkspace(files, options);
   const chosen = chooseCluster(workspace, options.cluster);
   if (!chosen.ok) return chosen;
@@ -41,29 +42,35 @@ export function openCluster(files: readonly InputFile[], options: AnswerOptions)
 }
 
 /**
- * Runs `ask` on the chosen cluster of the files. Parts of the files that were ignored are listed in `warnings`. An
- * unreadable dump makes the call fail, because the remaining files could give the opposite answer.
+ * Runs `command` on the chosen cluster of the files. Parts of the files that were ignored are listed in the result's
+ * `warnings`. An unreadable dump makes the call fail, because the remaining files could give the opposite answer.
  */
 export function answerFrom<T extends Warned>(
   files: readonly InputFile[],
   options: AnswerOptions,
-  ask: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
+  command: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
 ): Result<T> {
   const opened = openCluster(files, options);
-  return opened.ok ? answerOn(opened.result.workspace, opened.result.cluster, options.language, ask) : opened;
+  return opened.ok
+    ? answerOn(opened.result.workspace, opened.result.cluster, options.language, command)
+    : opened;
 }
 
-/** Runs `ask` on a cluster that has passed `unanswerable`, and adds the errors and warnings of its files. */
+/**
+ * Runs `command` on a cluster that was chosen already, and adds the errors and warnings of its files to the result.
+ * The caller must have checked with `unanswerable` that the cluster can be modelled.
+ */
 export function answerOn<T extends Warned>(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
-  ask: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
+  command: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
 ): Result<T> {
-  const answer = ask(cluster, workspace.plans.get(cluster));
+  const answer = command(cluster, workspace.plans.get(cluster));
   if (!answer.ok) {
-    const own = workspace.files.filter(({ path }) => filesOf(cluster).includes(path));
-    return { ok: false, problem: syntaxRefusal(own) ?? answer.problem };
+    const clusterFiles = workspace.files.filter(({ path }) => filesOf(cluster).includes(path));
+    // If a file has a syntax error, report that error instead, because it is the likely cause of the problem.
+    return { ok: false, problem: syntaxRefusal(clusterFiles) ?? answer.problem };
   }
   const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
   const result = withErrors(answer.result, cluster, workspace, language);

@@ -1,38 +1,45 @@
-/** Gives the change planner a way to read and check the intermediate states of a change. */
+/**
+ * Lets the planner of the `change` command parse and check each state that a cluster passes through during a change.
+ * A change has two sides: today's cluster and the wanted cluster.
+ */
 
 import type { Checker } from '../answers/change/judge/files';
 import type { Side, Sides } from '../answers/change/sides';
 import type { Cluster } from '../input/cluster/cluster';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
-import { plannedBy } from '../workspace/plans';
+import { withPlanApplied } from '../workspace/plans';
 import { openWorkspace } from '../workspace/workspace';
 
 /**
- * The codes whose errors depend only on the deployer's files. Most rules on labels, replicas and placement depend on
- * the current state of PD and TiDB, so the actions and `survive` judge those instead.
+ * Matches the rule codes whose errors depend only on the topology or the manifests. Most rules on labels, replicas
+ * and placement are left out. They depend on the live state of PD and TiDB, so the actions and `survive` judge those.
  */
-const ofFiles =
+const fileErrorCodes =
   /^(?:tiup|k8s|config|tikv|resources)\/|^tiflash\/(?!replicas-exceed-nodes)|^pd\/\w+-majority|^labels\/machine-split/;
 
-/** The codes whose warnings count as well, because a machine runs out of memory or a setting is ignored. */
-const withWarnings =
+/** Matches the rule codes whose warnings count as well, because a machine runs out of memory or a setting is ignored. */
+const seriousWarningCodes =
   /^(?:resources\/(?:block-caches|cache-beyond-limit|memory-on-machine|usage-limit)|k8s\/block-cache|config\/(?:removed|not-yet))$/;
 
-/** Returns a checker that reads and checks a state, with the hardware from the plans of both sides. */
+/** Returns the functions that parse the text of a state into a cluster, and that list the findings on that cluster. */
 export function checkerOf({ today, wanted }: Sides): Checker {
   const rules = catalogue.filter(
-    ({ code, severity }) => withWarnings.test(code) || (severity === 'error' && ofFiles.test(code)),
+    ({ code, severity }) =>
+      seriousWarningCodes.test(code) || (severity === 'error' && fileErrorCodes.test(code)),
   );
   return {
-    read: (text, value) => {
+    read: (text, versionOfState) => {
+      // `shown` has the node states from pasted output, and `tenants` the other clusters on the same machines. The
+      // text describes neither, so both are taken from today's cluster.
       const { kubernetes, name, version, shown, tenants } = today.cluster;
       const { clusters } = openWorkspace([{ path: 'topology.yaml', text }]);
       const cluster = clusters.find((one) => one.name === name) ?? clusters[0];
       return (
         cluster && {
-          ...onMachines(cluster, today, wanted),
-          version: kubernetes === undefined ? { ...version, value } : cluster.version,
+          ...withPlannedHardware(cluster, today, wanted),
+          // A manifest states its own version, and a topology does not.
+          version: kubernetes === undefined ? { ...version, value: versionOfState } : cluster.version,
           shown,
           ...(tenants && { tenants }),
         }
@@ -40,18 +47,22 @@ export function checkerOf({ today, wanted }: Sides): Checker {
     },
     findings: (cluster) =>
       runRulesOn(cluster, { clusters: [cluster], plan: today.plan }, rules).filter(
-        ({ code, severity }) => severity === 'error' || (severity === 'warning' && withWarnings.test(code)),
+        ({ code, severity }) =>
+          severity === 'error' || (severity === 'warning' && seriousWarningCodes.test(code)),
       ),
   };
 }
 
-/** Adds hardware to the cluster: from today's plan for machines that leave, and from the wanted plan otherwise. */
-function onMachines(cluster: Cluster, today: Side, wanted: Side): Cluster {
-  const planned = ({ plan }: Side) => (plan === undefined ? cluster : plannedBy(cluster, plan));
-  const [old, now] = [planned(today), planned(wanted)];
-  const staying = new Set(wanted.cluster.instances.map(({ host }) => host?.value));
-  const instances = now.instances.map((one, at) =>
-    staying.has(one.host?.value) ? one : (old.instances[at] ?? one),
+/**
+ * Adds the hardware from the plans. The machines that stay get it from the wanted plan, and the machines that are
+ * removed get it from today's plan.
+ */
+function withPlannedHardware(cluster: Cluster, today: Side, wanted: Side): Cluster {
+  const withPlanOf = ({ plan }: Side) => (plan === undefined ? cluster : withPlanApplied(cluster, plan));
+  const [withTodaysPlan, withWantedPlan] = [withPlanOf(today), withPlanOf(wanted)];
+  const stayingHosts = new Set(wanted.cluster.instances.map(({ host }) => host?.value));
+  const instances = withWantedPlan.instances.map((one, index) =>
+    stayingHosts.has(one.host?.value) ? one : (withTodaysPlan.instances[index] ?? one),
   );
-  return { ...now, instances };
+  return { ...withWantedPlan, instances };
 }

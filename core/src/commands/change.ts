@@ -1,6 +1,10 @@
-/** Implements `change`: compares today's files with the wanted files, and plans the steps between them. */
+/**
+ * Implements the `change` command. It compares two sides, today's files and the wanted files, and has the planner
+ * write a runbook: the steps between them. A refusal stops the change, and a risk is only reported. Drift is a
+ * difference between today's files and the dumps of the running cluster.
+ */
 
-import { type ChangeRequest, planning } from '../answers/change/plan';
+import { type ChangeRequest, planningChange } from '../answers/change/plan';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
 import { withDriftedNodes, withoutDrift } from '../answers/change/running/drift';
 import { withUnfinishedUpgrade } from '../answers/change/running/store-versions';
@@ -18,7 +22,7 @@ import { absolute } from '../base/text/tree/place';
 import { errorsFirst } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
-import { withPodsKept } from '../input/formats/operator/domains';
+import { withTodaysPodLocations } from '../input/formats/operator/domains';
 import { withMonitors } from '../input/formats/operator/monitors';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
@@ -26,19 +30,19 @@ import type { ChangeResult } from '../model/results/change-result';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
 import type { InputFile } from '../workspace/files';
-import { plannedBy } from '../workspace/plans';
+import { withPlanApplied } from '../workspace/plans';
 import { unreadParts } from '../workspace/unread';
 import type { Workspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
-import { type Opened, openCluster } from './answer';
+import { type OpenedCluster, openCluster } from './answer';
 import { checkerOf } from './change-checker';
 
 const messages = {
-  broken: tr('{path}, line {line}: {problem} No plan is made from half a file.'),
-  others: tr(
+  syntaxError: tr('{path}, line {line}: {problem} No plan is made from half a file.'),
+  differentClusters: tr(
     '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster. If every machine is replaced, give its name with --cluster-name.',
   ),
-  namesakes: tr(
+  ambiguousPod: tr(
     'Two namespaces have a Pod {pod} in only one of {from} and {to}. Regionwise cannot plan how TidbClusters of one name gain or lose such Pods. Scale them by hand, then plan the rest.',
   ),
   noVersion: tr(
@@ -50,16 +54,16 @@ const messages = {
   drift: tr('Drift, which this plan does not correct unless the new file asks for it: {what}'),
 };
 
-const invalid: RefusalKind = {
+const invalidWantedFile: RefusalKind = {
   reason: tr('{problem}'),
   instead: tr('Correct the new file first. `regionwise check` shows the place.'),
 };
 
-/** The families whose new errors are only risks, because the planner judges survival and capacity itself. */
-const judgedByPlan = /^(?:labels|pd|replicas|resources|plan|k8s|state|tidb|tikv)\//;
+/** Matches the rule codes whose new errors are only risks, because the planner judges survival and capacity itself. */
+const codesJudgedByPlanner = /^(?:labels|pd|replicas|resources|plan|k8s|state|tidb|tikv)\//;
 
-/** The families whose new warnings are risks, because a step may not have the intended effect. */
-const aboutSettings = /^(?:config|tikv|policies|placement-rules)\//;
+/** Matches the rule codes whose new warnings are risks, because a step may not have the intended effect. */
+const settingCodes = /^(?:config|tikv|policies|placement-rules)\//;
 
 export interface ChangeFiles {
   /** The files of each side, with their plans and dumps. Dumps describe today's cluster, whichever side has them. */
@@ -69,9 +73,13 @@ export interface ChangeFiles {
   readonly isFromDumps?: boolean;
 }
 
-interface Both {
-  readonly today: Opened;
-  readonly wanted: Opened;
+/**
+ * `today` and `wanted` are the two sides as their files were read. `sides` has them in the form that the planner
+ * takes.
+ */
+interface OpenedSides {
+  readonly today: OpenedCluster;
+  readonly wanted: OpenedCluster;
   readonly sides: Sides;
 }
 
@@ -88,15 +96,15 @@ export function* changing(
   files: ChangeFiles,
   options: AnswerOptions,
 ): Generator<unknown, Result<ChangeResult>> {
-  const both = openBoth(files, options);
+  const both = openBothSides(files, options);
   if (!both.ok) return both;
   const { today, wanted, sides } = both.result;
   const { language } = options;
-  const planned = yield* planning(sides, {
+  const runbook = yield* planningChange(sides, {
     ...runbookRequest(both.result, language),
-    lineOf: linesOf(wanted.workspace),
+    lineOf: lineFinder(wanted.workspace),
   });
-  if (!planned.ok) return planned;
+  if (!runbook.ok) return runbook;
   const warnings = [
     ...new Set(
       [today, wanted]
@@ -107,103 +115,123 @@ export function* changing(
   return {
     ok: true,
     result: {
-      ...planned.result,
-      outcome: planned.result.ok
-        ? errorsFirst(planned.result.outcome, wanted.cluster, wanted.workspace, language)
-        : planned.result.outcome,
+      ...runbook.result,
+      outcome: runbook.result.ok
+        ? errorsFirst(runbook.result.outcome, wanted.cluster, wanted.workspace, language)
+        : runbook.result.outcome,
       ...(warnings.length === 0 ? {} : { warnings }),
     },
   };
 }
 
-/** Returns the request for `writingRunbook`, with the checks that need the readers and the rules. */
+/**
+ * Returns the functions that run the rules of the `check` command for the planner, which cannot import them. The
+ * member `check` looks for new errors in the wanted files, and `checker` examines the intermediate states.
+ */
 export function runbookRequest(
-  { today, wanted, sides }: Both,
+  { today, wanted, sides }: OpenedSides,
   language: Language,
 ): Omit<ChangeRequest, 'lineOf'> {
-  return { language, check: newErrors(today, wanted, sides), checker: checkerOf(sides) };
+  return { language, check: newErrorReporter(today, wanted, sides), checker: checkerOf(sides) };
 }
 
 /** Opens both sides without planning. Fails if they are not two comparable states of one cluster. */
-export function openBoth(files: ChangeFiles, options: AnswerOptions): Result<Both> {
+export function openBothSides(files: ChangeFiles, options: AnswerOptions): Result<OpenedSides> {
   const isDump = ({ state }: InputFile) => state === true;
-  const { clusterVersion: _, ...ofWanted } = options;
-  const today = open(
+  // `clusterVersion` is today's version, so it must not apply to the wanted side.
+  const { clusterVersion: _, ...wantedOptions } = options;
+  const today = openSide(
     [...files.today, ...(files.today.some(isDump) ? [] : files.wanted.filter(isDump))],
     options,
   );
   if (!today.ok) return today;
-  const wanted = open(
+  const wanted = openSide(
     files.wanted.filter((file) => !isDump(file)),
-    ofWanted,
+    wantedOptions,
   );
   if (!wanted.ok) return wanted;
   const sides = sidesOf(today.result, wanted.result, files.isFromDumps === true);
-  const problem = mismatch(sides.today.cluster, sides.wanted.cluster);
+  const problem = comparisonProblem(sides.today.cluster, sides.wanted.cluster);
   return problem === undefined
     ? { ok: true, result: { today: today.result, wanted: wanted.result, sides } }
     : { ok: false, problem };
 }
 
-function open(files: readonly InputFile[], options: AnswerOptions): Result<Opened> {
+/** Opens one side. Fails if a file of the cluster or a dump has a syntax error. */
+function openSide(files: readonly InputFile[], options: AnswerOptions): Result<OpenedCluster> {
   const opened = openCluster(files, options);
   if (!opened.ok) return opened;
   const { workspace, cluster } = opened.result;
   const error = firstSyntaxError(
     workspace.files.filter(({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'pd-json'),
   );
-  return error === undefined ? opened : refused(messages.broken, error);
+  return error === undefined ? opened : refused(messages.syntaxError, error);
 }
 
-function linesOf({ files }: Workspace) {
-  const indexes = new Map<string, LineIndex>();
+/** Returns a function that converts a place in the workspace's files to a path and a line. */
+function lineFinder({ files }: Workspace) {
+  const lineIndexCache = new Map<string, LineIndex>();
   return (place: Place) => {
     const { path } = place.block;
-    const file = files.find((one) => one.path === path);
+    const file = files.find((candidate) => candidate.path === path);
     if (file === undefined) return undefined;
-    const index = indexes.get(path) ?? new LineIndex(file.parsed.text);
-    indexes.set(path, index);
+    const index = lineIndexCache.get(path) ?? new LineIndex(file.parsed.text);
+    lineIndexCache.set(path, index);
     return { path, line: index.position(absolute(place).from).line };
   };
 }
 
 /**
- * Describes both sides. A side without a plan uses the other's. The wanted plan gives both sides their objectives and
- * workload, but today's side keeps its own tables.
+ * Builds the two sides for the planner. A side without a plan uses the other side's plan. The wanted plan gives both
+ * sides their objectives and workload, but today's side keeps its own tables.
  */
-function sidesOf(today: Opened, wanted: Opened, isFromDumps: boolean): Sides {
-  const side = (own: Opened, cluster: Cluster, plan: Plan | undefined, running = cluster): Side => ({
-    ...{ cluster: withMonitors(cluster, filesBeside(own)), plan, hasOwnPlan: own.plan !== undefined },
-    description: describeCluster(running, plan),
+function sidesOf(today: OpenedCluster, wanted: OpenedCluster, isFromDumps: boolean): Sides {
+  const toSide = (
+    opened: OpenedCluster,
+    cluster: Cluster,
+    plan: Plan | undefined,
+    clusterToDescribe = cluster,
+  ): Side => ({
+    ...{ cluster: withMonitors(cluster, filesBeside(opened)), plan, hasOwnPlan: opened.plan !== undefined },
+    description: describeCluster(clusterToDescribe, plan),
   });
-  const planned = ({ cluster, plan }: Opened, other: Opened) =>
+  // Returns a side's cluster. If it has neither a plan nor dumps, the other side's plan is applied to it.
+  const withBorrowedPlan = ({ cluster, plan }: OpenedCluster, other: OpenedCluster) =>
     plan !== undefined || other.plan === undefined || cluster.running !== undefined
       ? cluster
       : {
-          ...plannedBy(cluster, other.plan),
+          ...withPlanApplied(cluster, other.plan),
           ...(cluster.version.origin === 'default' ? {} : { version: cluster.version }),
         };
-  const [old, now] = [today.plan ?? wanted.plan, wanted.plan ?? today.plan];
-  const current = old &&
-    now && {
-      ...old,
-      objectives: now.objectives,
-      observed: { ...old.observed, ...now.observed },
-      workload: { ...old.workload, ...now.workload, tables: old.workload.tables },
+  const [oldPlan, wantedPlan] = [today.plan ?? wanted.plan, wanted.plan ?? today.plan];
+  const todaysPlan = oldPlan &&
+    wantedPlan && {
+      ...oldPlan,
+      objectives: wantedPlan.objectives,
+      observed: { ...oldPlan.observed, ...wantedPlan.observed },
+      workload: { ...oldPlan.workload, ...wantedPlan.workload, tables: oldPlan.workload.tables },
     };
-  const dumped = withUnfinishedUpgrade(planned(today, wanted));
-  const before = isFromDumps ? withoutDrift(dumped) : dumped;
-  const written = withPodsKept(planned(wanted, today), before, now?.sites ?? []);
+  const runningCluster = withUnfinishedUpgrade(withBorrowedPlan(today, wanted));
+  const before = isFromDumps ? withoutDrift(runningCluster) : runningCluster;
+  // Each Pod stays in today's location, unless the wanted plan moves it.
+  const wantedCluster = withTodaysPodLocations(
+    withBorrowedPlan(wanted, today),
+    before,
+    wantedPlan?.sites ?? [],
+  );
+  // Wanted files that state no version keep today's.
   const after =
-    wanted.cluster.version.origin === 'default' ? { ...written, version: before.version } : written;
+    wanted.cluster.version.origin === 'default'
+      ? { ...wantedCluster, version: before.version }
+      : wantedCluster;
   return {
-    today: side(today, before, current),
-    wanted: side(wanted, after, now, withDriftedNodes(after, before)),
+    today: toSide(today, before, todaysPlan),
+    wanted: toSide(wanted, after, wantedPlan, withDriftedNodes(after, before)),
   };
 }
 
 /** Returns the cluster's own files and the files that describe no cluster, such as manifests of monitors. */
-function filesBeside({ workspace, cluster }: Opened): ParsedFile[] {
+function filesBeside({ workspace, cluster }: OpenedCluster): ParsedFile[] {
   return workspace.files
     .filter(({ path, read }) => read.clusters.length === 0 || filesOf(cluster).includes(path))
     .map(({ parsed }) => parsed);
@@ -215,34 +243,41 @@ function nameOf({ kubernetes, path, name }: Cluster): string {
     : `${path} (${kubernetes.namespace ? `${kubernetes.namespace}/` : ''}${name})`;
 }
 
-function mismatch(before: Cluster, after: Cluster): Message | undefined {
+/** Returns why no change can be planned between two clusters, or undefined if one can. */
+function comparisonProblem(before: Cluster, after: Cluster): Message | undefined {
   const paths = { from: before.path, to: after.path };
   const ids = new Set(before.instances.map(({ id }) => id));
   const namespaces = new Set([before, after].flatMap(({ kubernetes }) => kubernetes?.namespace || []));
-  const isSame =
+  // Two TiUP topologies are the same cluster if they share an instance or have the same name. On Kubernetes, the
+  // kind, the name and any stated namespace must match.
+  const isSameCluster =
     (before.kubernetes ?? after.kubernetes) === undefined
       ? after.instances.some(({ id }) => ids.has(id)) ||
         (before.tiupName !== undefined && before.tiupName === after.tiupName)
       : before.kind === after.kind && before.name === after.name && namespaces.size <= 1;
-  if (!isSame) return message(messages.others, { from: nameOf(before), to: nameOf(after) });
+  if (!isSameCluster) return message(messages.differentClusters, { from: nameOf(before), to: nameOf(after) });
   const pod = renamedPod(before, after) ?? renamedPod(after, before);
-  if (pod !== undefined) return message(messages.namesakes, { ...paths, pod });
+  if (pod !== undefined) return message(messages.ambiguousPod, { ...paths, pod });
   const versions = [before.version.value, after.version.value];
   if (before.version.origin === 'default' && after.version.origin !== 'default')
     return message(messages.noVersion, { ...paths, version: after.version.value });
-  const version =
+  // An upgrade needs two known versions. Any patch release of a known minor version counts as known.
+  const unknownVersion =
     versions[0] === versions[1]
       ? undefined
       : versions.find(
-          (one) =>
-            parseVersion(one) === undefined || !atLeast(newestLts, one.replace(/^(v?\d+\.\d+).*/, '$1.0')),
+          (version) =>
+            parseVersion(version) === undefined ||
+            !atLeast(newestLts, version.replace(/^(v?\d+\.\d+).*/, '$1.0')),
         );
-  return version === undefined ? undefined : message(messages.unknownVersion, { version, newest: newestLts });
+  return unknownVersion === undefined
+    ? undefined
+    : message(messages.unknownVersion, { version: unknownVersion, newest: newestLts });
 }
 
 /**
- * Returns the id of a Pod that has a namespace suffix only in `other`. An id gains the suffix if another namespace
- * has a Pod of the same name, and the planner would mistake the Pod for a new one.
+ * Returns the id of a Pod that `other` lists as `id.namespace`. An id gains that suffix if another namespace has a
+ * Pod of the same name. The planner would then mistake the Pod for a new one.
  */
 function renamedPod({ instances, kubernetes }: Cluster, other: Cluster): string | undefined {
   if (kubernetes === undefined) return undefined;
@@ -250,10 +285,13 @@ function renamedPod({ instances, kubernetes }: Cluster, other: Cluster): string 
   return instances.find(({ id, namespace = kubernetes.namespace }) => ids.has(`${id}.${namespace}`))?.id;
 }
 
-/** Returns a phase that turns each new error in the wanted files into a refusal or a risk. Drift becomes a risk. */
-function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
+/**
+ * Returns a function that adds each new error of the wanted files to the runbook, as a refusal or a risk. It also
+ * adds drift in settings and labels as a risk.
+ */
+function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Sides): Phase {
   // The rules run without the plan, because its observations are about today's nodes.
-  const errorsOf = ({ workspace }: Opened, { cluster }: Side) =>
+  const seriousFindingsOf = ({ workspace }: OpenedCluster, { cluster }: Side) =>
     [
       ...workspace.files
         .filter(({ path, read }) => filesOf(cluster).includes(path) || (read.sql ?? read.rules) !== undefined)
@@ -261,24 +299,28 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
       ...runRulesOn(cluster, { clusters: [cluster], plan: undefined }),
     ]
       .filter(
-        ({ severity, code }) => severity === 'error' || (severity === 'warning' && aboutSettings.test(code)),
+        ({ severity, code }) => severity === 'error' || (severity === 'warning' && settingCodes.test(code)),
       )
-      .map((finding) => workspace.files.reduce((one, { parsed }) => withoutSecrets(one, parsed), finding));
-  return (book) => {
+      .map((finding) =>
+        workspace.files.reduce((masked, { parsed }) => withoutSecrets(masked, parsed), finding),
+      );
+  return (runbook) => {
     const drifts = runRulesOn(
       today.cluster,
       { clusters: [] },
       catalogue.filter(({ code }) => /^state\/drift-(?:setting|labels)$/.test(code)),
     );
-    book.risks.push(...drifts.map(({ message: what }) => message(messages.drift, { what })));
-    const errors = book.refusals.length === 0 ? errorsOf(wanted, sides.wanted) : [];
-    const known = errors.length === 0 ? [] : errorsOf(today, sides.today);
-    const count = (all: typeof errors, code: string) => all.filter((one) => one.code === code).length;
-    for (const { code, severity, message: problem, at } of errors.filter(
-      (one) => count(errors, one.code) > count(known, one.code),
+    runbook.risks.push(...drifts.map(({ message: what }) => message(messages.drift, { what })));
+    const wantedFindings = runbook.refusals.length === 0 ? seriousFindingsOf(wanted, sides.wanted) : [];
+    const todaysFindings = wantedFindings.length === 0 ? [] : seriousFindingsOf(today, sides.today);
+    const countOf = (findings: typeof wantedFindings, code: string) =>
+      findings.filter((finding) => finding.code === code).length;
+    // A finding counts as new if the wanted files have more findings of its code than today's files.
+    for (const { code, severity, message: problem, at } of wantedFindings.filter(
+      (finding) => countOf(wantedFindings, finding.code) > countOf(todaysFindings, finding.code),
     )) {
-      if (severity === 'warning' || judgedByPlan.test(code)) book.risks.push(problem);
-      else book.refuse(invalid, code, { problem }, at);
+      if (severity === 'warning' || codesJudgedByPlanner.test(code)) runbook.risks.push(problem);
+      else runbook.refuse(invalidWantedFile, code, { problem }, at);
     }
   };
 }

@@ -1,5 +1,10 @@
+/**
+ * Implements the `collect` command, which prints the shell commands that save the dumps of a running cluster. A
+ * `CommandTarget` has the names and addresses that those shell commands need.
+ */
+
 import { dumpCommands } from '../answers/diagnosis/advice/collect';
-import { type Subject, subjectOf } from '../answers/diagnosis/advice/subject';
+import { type CommandTarget, commandTargetOf } from '../answers/diagnosis/advice/command-target';
 import { translate } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { describeCluster } from '../model/description/describe';
@@ -9,36 +14,36 @@ import type { AnswerOptions } from './answer';
 import { openCluster } from './answer';
 
 export interface CollectOptions extends AnswerOptions {
-  /** The folder to which the commands write the dumps. */
+  /** The folder to which the shell commands write the dumps. */
   readonly folder: string;
 }
 
-/** The subject if no files are given. Its names are empty, for the user to fill in. */
-const anyCluster: Subject = { platform: 'tiup', cluster: '', version: '', pdFailed: [] };
+/** The stand-in if no files are given. Its names are empty, for the user to fill in, and it has no failed PD. */
+const anyCluster: CommandTarget = { platform: 'tiup', cluster: '', version: '', pdFailed: [] };
 
-/** Returns the commands that fill a folder for `--state`. Without files, they suit any TiUP cluster. */
+/** Returns the shell commands that fill a folder for `--state`. Without files, they suit any TiUP cluster. */
 export function collect(files: readonly InputFile[], options: CollectOptions): Result<CollectResult> {
   if (files.length === 0) return { ok: true, result: resultFor(anyCluster, options) };
   const opened = openCluster(files, options);
   if (!opened.ok) return opened;
   const { cluster, plan } = opened.result;
-  const subject = subjectOf(describeCluster(cluster, plan), []);
-  return { ok: true, result: { ...resultFor(subject, options), cluster: cluster.name, path: cluster.path } };
+  const target = commandTargetOf(describeCluster(cluster, plan), []);
+  return { ok: true, result: { ...resultFor(target, options), cluster: cluster.name, path: cluster.path } };
 }
 
 function resultFor(
-  subject: Subject,
+  target: CommandTarget,
   { folder, language, clusterVersion, clusterName }: CollectOptions,
 ): CollectResult {
-  const known = {
-    ...subject,
-    version: clusterVersion ?? subject.version,
-    cluster: subject.cluster || (clusterName ?? ''),
+  const targetWithOptions = {
+    ...target,
+    version: clusterVersion ?? target.version,
+    cluster: target.cluster || (clusterName ?? ''),
   };
   return {
     schema: 'regionwise/collect/1',
     folder,
-    dumps: dumpCommands(known, folder).map(({ about, ...dump }) => ({
+    dumps: dumpCommands(targetWithOptions, folder).map(({ about, ...dump }) => ({
       ...dump,
       about: translate(about, language),
     })),

@@ -1,6 +1,6 @@
-/** Exports the commands. Each takes files and returns a result. `library` checks the public functions' arguments. */
+/** Exports the commands, each of which takes files and returns a result, and the helpers that their callers share. */
 
-export { type ChangeFiles, changing, openBoth } from './change';
+export { type ChangeFiles, changing, openBothSides } from './change';
 export { collect } from './collect';
 export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';
 export { maxHorizonMonths } from './library/validate';

@@ -8,15 +8,16 @@ import type { FixResult } from '../model/results/results';
 import type { Need } from '../model/results/size-result';
 import { moreNodesFix } from '../rules/plan/more-nodes';
 
-/** The checked edits of *Add to topology*, both as file changes and as a fix in the user's language. */
+/** The edits of the *Add to topology* button in two forms: as a fix in the user's language, and as changes to files. */
 export interface OrderFix {
   readonly fix: FixResult;
   readonly changes: readonly FileChange[];
 }
 
 /**
- * Returns the edits that add the nodes that `size` asks for. Pass `needs` to avoid computing them again. Returns
- * undefined if there is nothing to add, or if the edits cannot be applied to the files.
+ * Returns the edits that add the nodes that the `size` command says to buy. `needs` are its orders; pass them to
+ * avoid computing them again. Returns undefined if there is nothing to add, or if the edits cannot be applied to the
+ * files.
  */
 export function orderFix(
   cluster: Cluster,
@@ -25,13 +26,13 @@ export function orderFix(
 ): OrderFix | undefined {
   const described = describeCluster(cluster, analysis.plans.get(cluster));
   const fix = moreNodesFix(described, needs ?? ordersOf(described), analysis.clusters);
-  const checked =
+  const checkedChanges =
     fix &&
     checkEdits(
       fix.edits,
       analysis.files.map(({ parsed }) => parsed),
     );
-  if (fix === undefined || !checked?.ok) return undefined;
-  const edits = checked.result.flatMap((change) => change.edits);
-  return { fix: toFixResult({ ...fix, edits }, analysis), changes: checked.result };
+  if (fix === undefined || !checkedChanges?.ok) return undefined;
+  const edits = checkedChanges.result.flatMap((change) => change.edits);
+  return { fix: toFixResult({ ...fix, edits }, analysis), changes: checkedChanges.result };
 }

@@ -1,7 +1,10 @@
-/** Computes the overall verdict on a cluster, which the first lens, the side bar and the report's overview show. */
+/**
+ * Computes the overall verdict on a cluster, which the first lens, the side bar and the report's overview show. Its
+ * `topic` names the part of the report that explains it.
+ */
 
 import { judgedOutcome } from '../answers/objectives/judgement';
-import { judgingObjectives, type ObjectiveJudgement } from '../answers/objectives/objectives';
+import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/objectives/objectives';
 import { quickSize } from '../answers/size/quick-size';
 import { survivalOutcome } from '../answers/survive/survive';
 import { type Language, message, tr } from '../base/messages/message';
@@ -36,7 +39,10 @@ export interface VerdictParts {
   readonly objectives: readonly ObjectiveVerdict[];
 }
 
-/** Returns the worst of survival, capacity, the objectives and the errors of `check`. A tie goes to the first. */
+/**
+ * Returns the worst of the verdicts on survival, capacity, the objectives and the errors of `check`. Of equally bad
+ * verdicts, the earliest in that list wins.
+ */
 export function overallVerdict(
   parts: VerdictParts,
   cluster: Cluster,
@@ -44,26 +50,31 @@ export function overallVerdict(
   language: Language,
 ): OverallVerdict {
   const survival = errorsFirst(parts.survival, cluster, workspace, language);
-  const files = survival.conditions.find(({ what }) => what === 'files');
-  const count = clusterErrors(cluster, workspace).length;
-  const errors = rendered<Headline>(
-    headlineOf('failed', message(count === 1 ? messages.error : messages.errors, { count })),
+  // `errorsFirst` has added this condition if the files have errors or cannot be read.
+  const filesCondition = survival.conditions.find(({ what }) => what === 'files');
+  const errorCount = clusterErrors(cluster, workspace).length;
+  const errorsHeadline = rendered<Headline>(
+    headlineOf('failed', message(errorCount === 1 ? messages.error : messages.errors, { count: errorCount })),
     language,
   );
   // Objectives are ignored if the files have errors, because their verdicts would be unreliable.
-  const others: OverallVerdict[] = [
+  const otherVerdicts: OverallVerdict[] = [
     ...(parts.capacity ? [{ ...parts.capacity, topic: 'capacity' as const }] : []),
-    ...(files === undefined ? parts.objectives : []),
-    ...(files?.status === 'warning' ? [{ ...errors, topic: 'findings' as const }] : []),
+    ...(filesCondition === undefined ? parts.objectives : []),
+    ...(filesCondition?.status === 'warning' ? [{ ...errorsHeadline, topic: 'findings' as const }] : []),
   ];
-  const { status, headline, short, topic } = others.reduce(
+  const { status, headline, short, topic } = otherVerdicts.reduce(
     (worst, one) => (isWorse(one.status, worst.status) ? one : worst),
+    // If `errorsFirst` replaced the headline, the verdict is about the errors.
     { ...survival, topic: survival.headline === parts.survival.headline ? 'failures' : 'findings' },
   );
   return { status, headline, ...(short !== undefined && { short }), topic };
 }
 
-/** Computes the parts of the verdict without full reports. At depth `sample`, `objectives.rto` is not simulated. */
+/**
+ * Computes the parts of the verdict without full reports. The depth `sample` is faster, because it runs no simulation
+ * for the recovery time (`objectives.rto`).
+ */
 export function* judgingParts(
   cluster: Description,
   depth: 'sample' | 'simulation',
@@ -72,22 +83,26 @@ export function* judgingParts(
   const { language } = options;
   const survival = yield* survivalOutcome(cluster, language);
   const capacity = capacityVerdict(cluster, quickSize(cluster, options), language);
-  const judged = yield* judgingObjectives(cluster, 0, { depth });
+  const currentMonth = 0;
+  const judgements = yield* judgingObjectives(cluster, currentMonth, { depth });
   return {
     survival,
     capacity,
-    objectives: judged.map((one) => objectiveVerdict(cluster, one, survival, language)),
+    objectives: judgements.map((one) => objectiveVerdict(cluster, one, survival, language)),
   };
 }
 
-/** Returns the verdict of `size`. If `size` found no sufficient number of nodes, the verdict is a failure. */
+/** Returns the verdict of the `size` command. It is a failure if the command found no sufficient number of nodes. */
 export function sizeVerdict(size: Result<{ outcome: AnswerOutcome }>, language: Language): AnswerOutcome {
   if (size.ok) return size.result.outcome;
   const outcome = verdictOf([{ what: 'nodes', trouble: trouble('failed', size.problem) }], []);
   return rendered<AnswerOutcome>(outcome, language);
 }
 
-/** Returns the part of `size` in the overall verdict. Without a workload, an unknown capacity is not reported. */
+/**
+ * Returns the verdict on capacity that enters the overall verdict. Without a workload, an unknown capacity is
+ * expected, so only a warning among its conditions is returned.
+ */
 export function capacityVerdict(
   { demand }: Description,
   size: Result<{ outcome: AnswerOutcome }>,
@@ -101,32 +116,34 @@ export function capacityVerdict(
 }
 
 /**
- * Returns the verdict on one objective. A met objective has no tick if `check` has a finding on its line. A met
- * `objectives.survive` takes the verdict of `survive`.
+ * Returns the verdict on one objective. An objective that is met today gets only a warning if `check` reports on its
+ * line in the plan that headroom or growth will break it. If `objectives.survive` is met, its verdict is `survival`.
  */
 export function objectiveVerdict(
   cluster: Description,
-  judgement: ObjectiveJudgement,
+  judgement: NamedObjectiveJudgement,
   survival: AnswerOutcome,
   language: Language,
 ): ObjectiveVerdict {
   const { plan } = cluster.demand.subject;
-  const { objective: key, status, message: said } = judgement;
-  const missed = missedOnSameLine(cluster, judgement);
-  if (missed !== undefined) {
-    const why = missed.message;
-    const general = missed.cause === 'capacity' ? [message(messages.runsShort, { why })] : [];
+  const { objective: key, status, message: judgementText } = judgement;
+  const laterMiss = missedOnSameLine(cluster, judgement);
+  if (laterMiss !== undefined) {
+    const why = laterMiss.message;
+    const capacitySummary = laterMiss.cause === 'capacity' ? [message(messages.runsShort, { why })] : [];
     const outcome = verdictOf(
-      [{ what: `objectives.${key}`, trouble: trouble('warning', why, ...general) }],
+      [{ what: `objectives.${key}`, trouble: trouble('warning', why, ...capacitySummary) }],
       [],
     );
-    const sentence = general[0] ?? why;
+    const sentence = capacitySummary[0] ?? why;
     return rendered<ObjectiveVerdict>({ ...outcome, key, topic: 'capacity', sentence }, language);
   }
   if (key === 'survive' && status === 'met' && plan?.objectives.survive?.unit !== 'nothing')
     return { ...survival, key, topic: 'failures', sentence: survival.headline };
   const topic = ['survive', 'rpo', 'rto'].includes(key) ? 'failures' : 'capacity';
   const goalMs = key === 'rto' && status === 'met' ? plan?.objectives.rto?.value.mid : undefined;
-  const sentence = goalMs ? message(messages.withGoal, { said, goal: printDuration(goalMs) }) : said;
+  const sentence = goalMs
+    ? message(messages.withGoal, { said: judgementText, goal: printDuration(goalMs) })
+    : judgementText;
   return rendered<ObjectiveVerdict>({ ...judgedOutcome(judgement, key), key, topic, sentence }, language);
 }

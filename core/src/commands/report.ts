@@ -1,3 +1,5 @@
+/** Collects the data of a report: the findings of the files, and the answers of the commands for each cluster. */
+
 import { judgingObjectives } from '../answers/objectives/objectives';
 import { noSpareStore } from '../answers/size/listed';
 import { surviving } from '../answers/survive/survive';
@@ -17,7 +19,7 @@ import type { ClusterReport, MadeBy, ReportData } from '../model/results/report'
 import type { CheckedFile, Warned } from '../model/results/results';
 import { topologyOf } from '../model/results/topology';
 import { filesAbout } from '../workspace/files-about';
-import { withJoining, withoutLaterStates } from '../workspace/joining';
+import { withoutLaterStates, withScenarioInstances } from '../workspace/joining';
 import { unanswerable } from '../workspace/unanswerable';
 import { unreadFiles } from '../workspace/unread-files';
 import { orderFix } from './order-fix';
@@ -27,7 +29,10 @@ import { sizeDescribed } from './size';
 export interface ReportOptions {
   readonly title: string;
   readonly madeBy: MadeBy;
-  /** The path of a cluster to show even if it is only a later state in a scenario. */
+  /**
+   * The path of a cluster that must be shown. A cluster is otherwise left out if it is only a later state of another,
+   * such as the target of a scenario's operation.
+   */
   readonly about?: string;
 }
 
@@ -42,76 +47,99 @@ export function* reporting(
   { about, ...options }: ReportOptions,
 ): Generator<unknown, ReportData> {
   const { language } = analysis;
-  const given = analysis.files.filter(({ companion }) => !companion);
-  const asked = analysis.clusters.filter(({ path }) => given.some((file) => file.path === path));
-  const kept = new Set(withoutLaterStates(asked, analysis));
-  const subjects = analysis.clusters.flatMap((cluster) => {
-    if (asked.includes(cluster) && !kept.has(cluster) && cluster.path !== about) return [];
-    const own = filesOf(cluster).find((path) => given.some((file) => file.path === path));
-    const path = own ?? given.find((file) => runsOn(cluster, file.path, analysis))?.path;
-    // A cluster without a requested file was read only as the base of another file.
+  // `companion` flags a file that the user did not request, and that is read only for the sake of another.
+  const requestedFiles = analysis.files.filter(({ companion }) => !companion);
+  const requestedClusters = analysis.clusters.filter(({ path }) =>
+    requestedFiles.some((file) => file.path === path),
+  );
+  // The clusters to report, each with the requested file under which it is shown (`path`) and all files about it
+  // (`paths`). A later state of another cluster is left out, unless `about` names it.
+  const initialStates = new Set(withoutLaterStates(requestedClusters, analysis));
+  const reportedClusters = analysis.clusters.flatMap((cluster) => {
+    if (requestedClusters.includes(cluster) && !initialStates.has(cluster) && cluster.path !== about)
+      return [];
+    const requestedPath = filesOf(cluster).find((path) => requestedFiles.some((file) => file.path === path));
+    const path =
+      requestedPath ?? requestedFiles.find((file) => isTargetOfScenario(cluster, file.path, analysis))?.path;
+    // A cluster without a requested file was read only because another file builds on it, so it is left out.
     return path === undefined ? [] : [{ cluster, path, paths: filesAbout(cluster, analysis) }];
   });
-  const { files } = toCheckResult(withFindingsOf(new Set(subjects.flatMap(({ paths }) => paths)), analysis));
+  const { files } = toCheckResult(
+    withFindingsOf(new Set(reportedClusters.flatMap(({ paths }) => paths)), analysis),
+  );
   const clusters: ClusterReport[] = [];
-  const scenarios = given.flatMap(({ read }) => read.scenario ?? []);
-  for (const { cluster, path, paths } of subjects) {
-    const file = files.find((one) => one.path === path);
+  const scenarios = requestedFiles.flatMap(({ read }) => read.scenario ?? []);
+  for (const { cluster, path, paths } of reportedClusters) {
+    const file = files.find((checked) => checked.path === path);
     if (file === undefined) continue;
-    const grown = scenarios.flatMap((scenario) => {
-      const whole = withJoining(cluster, scenario, analysis);
-      return whole.instances.length > cluster.instances.length
-        ? [[scenario.path, topologyOf(whole, analysis.lines)] as const]
+    // For each scenario that adds nodes, the topology that includes these nodes.
+    const scaledOutTopologies = scenarios.flatMap((scenario) => {
+      const scaledOutCluster = withScenarioInstances(cluster, scenario, analysis);
+      return scaledOutCluster.instances.length > cluster.instances.length
+        ? [[scenario.path, topologyOf(scaledOutCluster, analysis.lines)] as const]
         : [];
     });
     const otherFiles = files.filter(
-      (one) => one !== file && paths.includes(one.path) && one.findings.length > 0,
+      (other) => other !== file && paths.includes(other.path) && other.findings.length > 0,
     );
-    const made = { ...(yield* clusterReport(cluster, file, analysis)), otherFiles };
-    clusters.push(grown.length === 0 ? made : { ...made, scaledOut: Object.fromEntries(grown) });
+    const section = { ...(yield* clusterReport(cluster, file, analysis)), otherFiles };
+    clusters.push(
+      scaledOutTopologies.length === 0
+        ? section
+        : { ...section, scaledOut: Object.fromEntries(scaledOutTopologies) },
+    );
   }
-  const stated = new Set(
+  const coveredPaths = new Set(
     clusters.flatMap(({ file, otherFiles }) => [file, ...otherFiles].map(({ path }) => path)),
   );
-  const otherFiles = files.filter(({ path, findings }) => !stated.has(path) && findings.length > 0);
+  const otherFiles = files.filter(({ path, findings }) => !coveredPaths.has(path) && findings.length > 0);
   return { language, ...options, clusters, otherFiles };
 }
 
-function runsOn(cluster: Cluster, scenario: string, analysis: Analysis): boolean {
-  const found = runnableScenario(analysis, scenario);
-  return found.ok && found.result.cluster === cluster;
+function isTargetOfScenario(cluster: Cluster, scenarioPath: string, analysis: Analysis): boolean {
+  const runnable = runnableScenario(analysis, scenarioPath);
+  return runnable.ok && runnable.result.cluster === cluster;
 }
 
+/** Returns the report's section on one cluster. A cluster that cannot be modelled gets only its topology and findings. */
 function* clusterReport(
   cluster: Cluster,
   file: CheckedFile,
   analysis: Analysis,
 ): Generator<unknown, Omit<ClusterReport, 'otherFiles'>> {
   const { language, lines, plans, today } = analysis;
-  const asked = { language, alone: true };
-  const template = unanswerable(cluster, analysis);
-  const isUnknown = cluster.fragment || template !== undefined;
-  const size = isUnknown ? undefined : sizeDescribed(cluster, plans.get(cluster), language, { today });
-  const described = isUnknown ? undefined : describeCluster(cluster, plans.get(cluster));
-  const checked = <Result extends Warned>(result: Result) => withErrors(result, cluster, analysis, language);
+  // `alone` adds the loss of each single location and process, for the drawing.
+  const surviveOptions = { language, alone: true };
+  const unanswerableReason = unanswerable(cluster, analysis);
+  const isUnanswerable = cluster.fragment || unanswerableReason !== undefined;
+  const size = isUnanswerable ? undefined : sizeDescribed(cluster, plans.get(cluster), language, { today });
+  const described = isUnanswerable ? undefined : describeCluster(cluster, plans.get(cluster));
+  const withFileErrors = <Result extends Warned>(result: Result) =>
+    withErrors(result, cluster, analysis, language);
   const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
-  const survival = described && (yield* surviving(described, asked));
-  const survive = survival && checked(survival);
-  const hasWholeFiles = survive?.errors === undefined && unreadFiles(cluster, analysis).length === 0;
-  const judged = described && hasWholeFiles ? yield* judgingObjectives(described, 0) : [];
-  const parts = described &&
-    survival &&
+  // The result of `survive`, before the errors in the files are added to it.
+  const bareSurvive = described && (yield* surviving(described, surviveOptions));
+  const survive = bareSurvive && withFileErrors(bareSurvive);
+  const hasValidFiles = survive?.errors === undefined && unreadFiles(cluster, analysis).length === 0;
+  const judgements = described && hasValidFiles ? yield* judgingObjectives(described, 0) : [];
+  const verdictParts = described &&
+    bareSurvive &&
     size && {
-      survival: survival.outcome,
+      survival: bareSurvive.outcome,
       capacity: capacityVerdict(described, size, language),
-      objectives: judged.map((one) => objectiveVerdict(described, one, survival.outcome, language)),
+      objectives: judgements.map((judgement) =>
+        objectiveVerdict(described, judgement, bareSurvive.outcome, language),
+      ),
     };
-  // Offer the new nodes only if the headline still asks for them. Errors that stop a deployment replace it.
-  const isOrdered = size?.ok && checked(size.result).outcome.headline.includes(size.result.outcome.headline);
-  const order = isOrdered ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;
-  const noSpare = described && noSpareStore(described);
+  // Offer to add nodes only if the headline is still that of the `size` command. Errors that stop a deployment
+  // replace that headline.
+  const keepsSizeHeadline =
+    size?.ok && withFileErrors(size.result).outcome.headline.includes(size.result.outcome.headline);
+  const order = keepsSizeHeadline ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;
+  const noSpareWarning = described && noSpareStore(described);
   return {
     id: clusterId(cluster),
+    // The arguments that select this cluster on the command line.
     input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],
     name: cluster.name,
     path: filesOf(cluster).includes(file.path) ? file.path : cluster.path,
@@ -120,14 +148,14 @@ function* clusterReport(
     ...(cluster.version.origin === 'default' && { isVersionAssumed: true }),
     topology: topologyOf(cluster, lines),
     ...(described && { seen: seenNodes(cluster, described) }),
-    ...(template === undefined ? {} : { unfilled: render(template, language) }),
-    ...(size?.ok === true ? { size: checked(size.result) } : {}),
+    ...(unanswerableReason === undefined ? {} : { unfilled: render(unanswerableReason, language) }),
+    ...(size?.ok === true ? { size: withFileErrors(size.result) } : {}),
     ...(described && { chips: chipsOf({ cluster, plan: plans.get(cluster) }, language) }),
     ...(order && { order }),
-    ...(noSpare && { noSpare: render(noSpare, language) }),
+    ...(noSpareWarning && { noSpare: render(noSpareWarning, language) }),
     survive,
-    ...(parts && { overall: overallVerdict(parts, cluster, analysis, language) }),
-    ...(parts && judged.length > 0 && { objectives: parts.objectives }),
+    ...(verdictParts && { overall: overallVerdict(verdictParts, cluster, analysis, language) }),
+    ...(verdictParts && judgements.length > 0 && { objectives: verdictParts.objectives }),
     file,
   };
 }

@@ -1,3 +1,5 @@
+/** Implements the `simulate` command, for one failure or for a scenario file. */
+
 import { type FailureRequest, simulating, simulatingScript } from '../answers/simulate/simulate';
 import type { Language } from '../base/messages/message';
 import type { Result } from '../base/result';
@@ -26,14 +28,17 @@ export function simulate(
 export interface ScenarioRequest extends AnswerOptions<SimulateResult> {
   /** The path of the scenario among the files. */
   readonly scenario: string;
-  /** The seed. Like `untilMs`, it overrides the scenario's value. */
+  /** The random seed. This field and `untilMs` override the values in the scenario. */
   readonly seed?: number;
   readonly untilMs?: number;
-  /** True to act as if the scenario had `writes: plan`. */
+  /** True to simulate the plan's writes and growth, as if the scenario had `writes: plan`. */
   readonly writes?: boolean;
 }
 
-/** Simulates a scenario on the cluster that the caller chose or passed, or else on the one that it names. */
+/**
+ * Simulates a scenario. It runs on the cluster that the caller selected or passed as a file, or else on the cluster
+ * that the scenario names.
+ */
 export function simulateScenario(
   files: readonly InputFile[],
   request: ScenarioRequest,
@@ -41,36 +46,41 @@ export function simulateScenario(
   const workspace = openWorkspace(files, request);
   const chosen = chooseCluster(workspace, request.cluster);
   if (!chosen.ok && request.cluster !== undefined) return chosen;
-  const isGiven =
+  // `companion` flags a file that was read only because another file, here the scenario, refers to it.
+  const isChosenByCaller =
     chosen.ok &&
     (request.cluster !== undefined ||
       files.some(({ path, companion }) => path === chosen.result.path && companion !== true));
-  const found = runnableScenario(
+  const runnable = runnableScenario(
     workspace,
     request.scenario,
-    isGiven ? chosen.result : undefined,
+    isChosenByCaller ? chosen.result : undefined,
     request.writes,
   );
-  if (!found.ok) return found;
-  const { script, cluster } = found.result;
+  if (!runnable.ok) return runnable;
+  const { script, cluster } = runnable.result;
   const { seed = script.seed, untilMs = script.untilMs } = request;
   const steps = simulatingScript({ ...script, seed, untilMs }, request.language);
   return toEnd(simulatingOn(workspace, cluster, request.language, steps), request.onStep);
 }
 
-/** Runs a simulation, and adds the errors and warnings of the files to both its preview and its result. */
+/**
+ * Runs the steps of a simulation, and adds the errors and warnings of the files to its result. A step may be a
+ * `Preview`, which is an early result, and it gets them too.
+ */
 export function* simulatingOn(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
   steps: Steps<Result<SimulateResult>>,
 ): Steps<Result<SimulateResult>> {
-  const finish = (answer: Result<SimulateResult>) => answerOn(workspace, cluster, language, () => answer);
-  return finish(
+  const withFileErrors = (answer: Result<SimulateResult>) =>
+    answerOn(workspace, cluster, language, () => answer);
+  return withFileErrors(
     yield* mapProgress(steps, (step) => {
       if (!(step instanceof Preview)) return step;
-      const early = finish({ ok: true, result: step.result });
-      return early.ok ? new Preview(early.result) : undefined;
+      const preview = withFileErrors({ ok: true, result: step.result });
+      return preview.ok ? new Preview(preview.result) : undefined;
     }),
   );
 }

@@ -1,3 +1,5 @@
+/** Implements the `size` command: what a cluster holds, and how many nodes it needs. */
+
 import { type SizeOptions, sizeCluster } from '../answers/size/size';
 import type { Language } from '../base/messages/message';
 import type { Result } from '../base/result';
@@ -10,15 +12,15 @@ import type { SizeResult } from '../model/results/size-result';
 import type { InputFile } from '../workspace/files';
 import { type AnswerOptions, answerFrom } from './answer';
 
-type Outlook = Pick<SizeOptions, 'horizon' | 'today'>;
+type TimeOptions = Pick<SizeOptions, 'horizon' | 'today'>;
 
-export interface SizeAsked extends AnswerOptions, Outlook {}
+export interface SizeCommandOptions extends AnswerOptions, TimeOptions {}
 
 /**
- * Runs the library's `size`: what one cluster holds and needs. It uses the plan next to the topology
- * (`topology.plan.yaml` for `topology.yaml`) if that plan is among the files.
+ * Runs the `size` command for a caller of the library. It uses the plan next to the topology (`topology.plan.yaml` for
+ * `topology.yaml`) if that plan is among the files.
  */
-export function size(files: readonly InputFile[], options: SizeAsked): Result<SizeResult> {
+export function size(files: readonly InputFile[], options: SizeCommandOptions): Result<SizeResult> {
   return answerFrom(files, options, (cluster, plan) =>
     sizeDescribed(cluster, plan, options.language, options),
   );
@@ -27,7 +29,7 @@ export function size(files: readonly InputFile[], options: SizeAsked): Result<Si
 /** Returns the result of `size` with its chips, the assumptions that the plan could settle. */
 export function sizeWithChips(
   files: readonly InputFile[],
-  options: SizeAsked,
+  options: SizeCommandOptions,
 ): Result<SizeResult & { readonly chips: readonly Chip[] }> {
   return answerFrom(files, options, (cluster, plan) => {
     const answer = sizeDescribed(cluster, plan, options.language, options);
@@ -42,7 +44,7 @@ export function sizeDescribed(
   cluster: Cluster,
   plan: Plan | undefined,
   language: Language,
-  outlook: Outlook = {},
+  timeOptions: TimeOptions = {},
 ): Result<SizeResult> {
-  return sizeCluster(describeCluster(cluster, plan), { ...outlook, language });
+  return sizeCluster(describeCluster(cluster, plan), { ...timeOptions, language });
 }

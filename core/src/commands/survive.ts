@@ -14,9 +14,11 @@ export function survive(
 ): Result<SurviveResult> {
   return answerFrom(files, options, (cluster, plan) => {
     const described = describeCluster(cluster, plan);
-    const isAsked = options.require !== undefined || (options.down ?? []).length > 0;
-    const asked = isAsked ? safetyQuestion(described, options) : undefined;
-    if (asked?.ok === false) return asked;
-    return { ok: true, result: toEnd(surviving(described, options, asked?.result), options.onStep) };
+    // The safety question asks whether the cluster survives the loss of one more failure domain. `options.require`
+    // names the level of that domain, and `options.down` lists the domains that are already lost.
+    const hasSafetyQuestion = options.require !== undefined || (options.down ?? []).length > 0;
+    const question = hasSafetyQuestion ? safetyQuestion(described, options) : undefined;
+    if (question?.ok === false) return question;
+    return { ok: true, result: toEnd(surviving(described, options, question?.result), options.onStep) };
   });
 }

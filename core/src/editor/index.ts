@@ -3,14 +3,18 @@
 export { commentCompletions } from './completion/comments';
 export { topologyCompletions } from './completion/complete';
 export { type Completion, withoutTabStops } from './completion/offer';
-export { completionsAt } from './completion/own-files';
-export { hasOnlyComments, isEmptyTopologyFile, wholeTopologies } from './completion/whole-topologies';
+export { planOrScenarioCompletions } from './completion/own-files';
+export {
+  hasOnlyComments,
+  isEmptyTopologyFile,
+  starterTopologyCompletions,
+} from './completion/whole-topologies';
 export { configParagraphs } from './context/config-text';
 export { contextAt, looksLikeNewTopology } from './context/context-at';
 export { shareHints } from './hints/shares';
 export { hoverContextAt } from './hover/context';
 export { topologyHover } from './hover/hover';
-export { type Hover, hoverAt } from './hover/own-files';
+export { type Hover, planOrScenarioHover } from './hover/own-files';
 export { figureParagraphs, memoryHover } from './hover/sizing';
 export { storeRestrictions } from './hover/store-restrictions';
 export { type Derivation, derivationOf } from './hover/survival-derivation';
@@ -19,7 +23,7 @@ export type { LensSafeCount } from './lenses/figure';
 export { lensSafeCounts, type SizeRow, sizeLenses } from './lenses/size';
 export { whyNoTopology } from './look-alike';
 export { outcomeLines } from './outcomes/outcome-lines';
-export { scenarioMarks } from './outcomes/scenario-marks';
+export { scenarioAnnotations } from './outcomes/scenario-marks';
 export { planHover } from './plan/formulas';
 export { planOffers } from './plan/offers';
 export { planValueHover } from './plan/values';

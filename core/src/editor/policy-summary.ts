@@ -19,44 +19,54 @@ const messages = {
 export function policySummary(policy: PlacementPolicy, language: Language): readonly string[] {
   const rules = policy.rules.map(({ rule }) => rule);
   if (rules.length === 0) return [];
-  const voters = sum(rules, 'voter');
-  const learners = sum(rules, 'learner');
-  const head = message(messages.head, {
+  const voters = countPeers(rules, 'voter');
+  const learners = countPeers(rules, 'learner');
+  const headline = message(messages.head, {
     name: policy.name,
     voters,
     learners: learners === 0 ? message(messages.none) : message(messages.learners, { learners }),
   });
-  const lines = [head, ...rules.map(ruleWords), ...losses(rules, voters)];
+  const lines = [headline, ...rules.map(ruleWords), ...lossVerdicts(rules, voters)];
   return lines.map((line) => render(line, language));
 }
 
-function sum(rules: readonly Rule[], role: 'voter' | 'learner'): number {
+function countPeers(rules: readonly Rule[], role: 'voter' | 'learner'): number {
   return rules.reduce((total, rule) => total + (peerRoleOf(rule.role) === role ? rule.count : 0), 0);
 }
 
-/** Judges the loss of each location in the constraints, from the fewest and the most voters that it can hold. */
-function losses(rules: readonly Rule[], voters: number): Message[] {
-  const spare = spareMembers(voters);
-  const voting = rules.filter(({ role }) => role !== 'learner');
-  const places = new Map<string, { readonly key: string; readonly value: string }>();
-  for (const { labelConstraints } of voting) {
+/**
+ * Says for each location in the constraints whether the quorum survives the loss of that location. The answer follows
+ * from the minimum and maximum number of voters that the location can hold.
+ */
+function lossVerdicts(rules: readonly Rule[], voters: number): Message[] {
+  const tolerableLosses = spareMembers(voters);
+  const voterRules = rules.filter(({ role }) => role !== 'learner');
+  const locations = new Map<string, { readonly key: string; readonly value: string }>();
+  for (const { labelConstraints } of voterRules) {
     for (const { key, op, values } of labelConstraints) {
       if (op !== 'in') continue;
-      for (const value of values) places.set(`${key}=${value}`, { key, value });
+      for (const value of values) locations.set(`${key}=${value}`, { key, value });
     }
   }
-  return [...places].map(([place, { key, value }]) => {
-    const held = voting.map((rule) => range(rule, key, value));
-    const least = held.reduce((total, { low }) => total + low, 0);
-    const most = held.reduce((total, { high }) => total + high, 0);
-    if (most <= spare) return message(messages.survives, { place });
-    return message(least > spare ? messages.fails : messages.depends, { place });
+  return [...locations].map(([location, { key, value }]) => {
+    const voterRanges = voterRules.map((rule) => votersInLocation(rule, key, value));
+    const minVoters = voterRanges.reduce((total, { low }) => total + low, 0);
+    const maxVoters = voterRanges.reduce((total, { high }) => total + high, 0);
+    if (maxVoters <= tolerableLosses) return message(messages.survives, { place: location });
+    return message(minVoters > tolerableLosses ? messages.fails : messages.depends, { place: location });
   });
 }
 
-function range({ count, labelConstraints }: Rule, key: string, value: string): { low: number; high: number } {
-  const own = labelConstraints.filter((constraint) => constraint.key === key);
-  if (own.some(({ op, values }) => (op === 'in') !== values.includes(value))) return { low: 0, high: 0 };
-  const isPinned = own.some(({ op, values }) => op === 'in' && values.length === 1);
+/** Returns the minimum and maximum number of voters that a rule puts on stores with the label `key=value`. */
+function votersInLocation(
+  { count, labelConstraints }: Rule,
+  key: string,
+  value: string,
+): { low: number; high: number } {
+  const constraintsOnKey = labelConstraints.filter((constraint) => constraint.key === key);
+  // An `in` constraint excludes the value by omitting it, and any other constraint by listing it.
+  const isExcluded = constraintsOnKey.some(({ op, values }) => (op === 'in') !== values.includes(value));
+  if (isExcluded) return { low: 0, high: 0 };
+  const isPinned = constraintsOnKey.some(({ op, values }) => op === 'in' && values.length === 1);
   return { low: isPinned ? count : 0, high: count };
 }

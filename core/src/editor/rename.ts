@@ -1,4 +1,8 @@
-/** Checks that a name can be renamed everywhere. A partial rename would break the rules and policies that use it. */
+/**
+ * Checks that a name, such as a label key or value, can be renamed everywhere. A partial rename would break the
+ * placement rules and policies that use it. A word is one occurrence of a label key or value in a file of rules or
+ * policies.
+ */
 
 import { syntaxFindings } from '../base/findings/syntax';
 import { type Message, message, tr } from '../base/messages/message';
@@ -10,50 +14,56 @@ import { sameFolder } from '../workspace/paths';
 import type { AnalysedFile, Workspace } from '../workspace/workspace';
 
 const messages = {
-  fixed: tr(
+  spelledDifferently: tr(
     '“{name}” on line {line} of {path} cannot be renamed, because it is spelled differently there. Change that first.',
   ),
   reserved: tr('TiFlash sets the label “engine” and its values itself, and PD looks for these names.'),
-  faulty: tr('{path} uses “{name}” and has errors, so that not every use can be found. Correct them first.'),
-  whose: tr(
+  hasErrors: tr(
+    '{path} uses “{name}” and has errors, so that not every use can be found. Correct them first.',
+  ),
+  unknownCluster: tr(
     '{path} uses “{name}” too, and it is not known for which cluster. Add a comment with base=FILE there, or keep only one topology in the folder.',
   ),
 } as const;
 
 /**
- * Returns the reason why a rename is refused, or undefined. `all` lists the name's uses in the cluster, including
- * `here`.
+ * Returns the reason why a rename is refused, or undefined. `allUses` lists the name's uses in the cluster, including
+ * `useAtCursor`.
  */
 export function renameRefusal(
-  here: NameUse,
-  all: readonly NameUse[],
+  useAtCursor: NameUse,
+  allUses: readonly NameUse[],
   cluster: Cluster,
   { files, clusters }: Workspace,
 ): Message | undefined {
-  const { name } = here;
-  const ofTiFlash = here.kind === 'label-key' ? name : here.of;
-  if (ofTiFlash?.toLowerCase() === 'engine') return message(messages.reserved);
-  const fixed = all.find((use) => nameWithin(use) === undefined);
-  if (fixed !== undefined) return message(messages.fixed, { name, ...placeOf(fixed, files) });
-  if (here.kind !== 'label-key' && here.kind !== 'label-value') return undefined;
-  const taken = new Set(clusters.flatMap(labelWordsOf).map(({ at }) => at));
+  const { name } = useAtCursor;
+  // For a label value, `of` is its key.
+  const labelKey = useAtCursor.kind === 'label-key' ? name : useAtCursor.of;
+  if (labelKey?.toLowerCase() === 'engine') return message(messages.reserved);
+  const differentlySpelled = allUses.find((use) => nameWithin(use) === undefined);
+  if (differentlySpelled !== undefined)
+    return message(messages.spelledDifferently, { name, ...pathAndLineOf(differentlySpelled, files) });
+  if (useAtCursor.kind !== 'label-key' && useAtCursor.kind !== 'label-value') return undefined;
+  // Check the files of rules and policies in the cluster's folder. Refuse if a file uses the name but belongs to no
+  // cluster, or if it has errors that may hide a use.
+  const placesOwnedByClusters = new Set(clusters.flatMap(labelWordsOf).map(({ at }) => at));
   for (const file of files.filter(({ path }) => sameFolder(path, cluster.path))) {
     const words = file.read.rules?.words ?? file.read.sql?.words;
     if (words === undefined) continue;
     const { path } = file;
-    const isOpen = words.some(
-      (word) => !taken.has(word.at) && toUse(word).some((use) => sameName(use, here)),
+    const hasUseWithoutCluster = words.some(
+      (word) => !placesOwnedByClusters.has(word.at) && toUse(word).some((use) => sameName(use, useAtCursor)),
     );
-    if (isOpen) return message(messages.whose, { path, name });
-    const places = words.map(({ at }) => absolute(at));
-    if (hasErrors(file) && isElsewhere(name, file.parsed.text, places)) {
-      return message(messages.faulty, { path, name });
+    if (hasUseWithoutCluster) return message(messages.unknownCluster, { path, name });
+    const wordRanges = words.map(({ at }) => absolute(at));
+    if (hasErrors(file) && occursOutside(name, file.parsed.text, wordRanges)) {
+      return message(messages.hasErrors, { path, name });
     }
   }
   return undefined;
 }
 
-function placeOf({ at }: NameUse, files: readonly AnalysedFile[]): Message['args'] {
+function pathAndLineOf({ at }: NameUse, files: readonly AnalysedFile[]): Message['args'] {
   const { path } = at.block;
   const text = files.find((file) => file.path === path)?.parsed.text ?? '';
   return { path, line: new LineIndex(text).position(absolute(at).from).line + 1 };
@@ -63,16 +73,17 @@ function hasErrors({ parsed, read }: AnalysedFile): boolean {
   return [...syntaxFindings(parsed), ...read.findings].some(({ severity }) => severity === 'error');
 }
 
-/** Returns true if the text contains the name as a whole word outside `places`. */
-function isElsewhere(
+/** Returns true if the text contains the name as a whole word outside `ranges`. */
+function occursOutside(
   name: string,
   text: string,
-  places: readonly { readonly from: number; readonly to: number }[],
+  ranges: readonly { readonly from: number; readonly to: number }[],
 ): boolean {
-  const word = /[\w.]/;
-  for (let at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
-    const isWord = !word.test(text[at - 1] ?? '') && !word.test(text[at + name.length] ?? '');
-    if (isWord && !places.some(({ from, to }) => from <= at && at < to)) return true;
+  const nameCharacter = /[\w.]/;
+  for (let index = text.indexOf(name); index >= 0; index = text.indexOf(name, index + 1)) {
+    const isWholeWord =
+      !nameCharacter.test(text[index - 1] ?? '') && !nameCharacter.test(text[index + name.length] ?? '');
+    if (isWholeWord && !ranges.some(({ from, to }) => from <= index && index < to)) return true;
   }
   return false;
 }

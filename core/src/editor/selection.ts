@@ -1,9 +1,12 @@
 /** Computes the ranges for expanding a selection: token, pair, instance, section and file. */
 
 import type { ParsedFile, Place } from '../base/text/tree/node';
-import { holds, stepsTo } from './context/path-at';
+import { containsOffset, stepsTo } from './context/path-at';
 
-/** Returns the places that contain an offset, the largest first. */
+/**
+ * Returns the places that contain an offset, the largest first: the YAML document, its root, and each pair and value
+ * on the way down.
+ */
 export function placesAround(parsed: ParsedFile, offset: number): readonly Place[] {
   return parsed.documents
     .flatMap(({ root, place }) => [
@@ -11,5 +14,5 @@ export function placesAround(parsed: ParsedFile, offset: number): readonly Place
       root,
       ...stepsTo(root, offset).flatMap(({ pair, node }) => [pair, node ?? pair?.key]),
     ])
-    .filter((place): place is Place => place !== undefined && holds(place, offset));
+    .filter((place): place is Place => place !== undefined && containsOffset(place, offset));
 }

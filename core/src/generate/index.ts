@@ -1,11 +1,12 @@
 /**
- * Writes the files of a cluster: from a workload (`design`), from a few answers (`new`), or from a running cluster
- * (`import`). `plan` asks for what the plan of a cluster lacks, and `what-if` writes other values into its files.
+ * Exports the code that writes a cluster's files. `design/` writes them from a workload, `new/` from a few answers,
+ * and `import/` from a running cluster. `plan/` asks the user for the keys that a plan lacks, and `what-if/` writes
+ * other values into the files.
  */
 
 export { answerPlan } from './design/answer-fields';
 export { costMessage } from './design/attempt';
-export { relativeCosts } from './design/catalogue';
+export { relativeCostsNote } from './design/catalogue';
 export { countedStart } from './design/counted-start';
 export { costingObjectives, type Designed, designing } from './design/design';
 export { sizeFlags } from './design/wish';
@@ -23,7 +24,7 @@ export {
   bulkLoad,
   bulkLoadLines,
   growthLines,
-  missingKey,
+  missingKeyForWrites,
   tableNames,
   writeTitles,
 } from './new/write-drafts';

@@ -1,6 +1,6 @@
 /**
- * Reads one file or one pasted text into a cluster, a plan or a scenario. The schemas of TiUP, TiDB Operator and the
- * servers' configuration are here too.
+ * Exports the code that reads a file or a pasted text into a cluster, a plan or a scenario, and the help for
+ * configuration keys.
  */
 
 export type { Cluster, DocumentKind, Instance, Replication, Section } from './cluster/cluster';
@@ -10,18 +10,18 @@ export { isMachineLevel } from './cluster/level-names';
 export type { Origin, Sourced } from './cluster/source';
 export { configHelp } from './config/help';
 export { findPath } from './formats/keys';
-export { contentOf, type DumpKind, jsonStart } from './formats/pd/kind';
+export { type DumpKind, dumpKindByContent, jsonStart } from './formats/pd/kind';
 export { isBrokenPlan, withPlanKey } from './formats/plan/edit';
 export { builtInCatalogues, environments } from './formats/plan/keys/catalogue';
 export type { Plan } from './formats/plan/plan';
 export { type JudgedObjective, judgedObjectives } from './formats/plan/plan';
-export { scriptCodes } from './formats/scenario/codes';
+export { scenarioTopologyCodes } from './formats/scenario/codes';
 export { scenarioTree } from './formats/scenario/keys';
 export type { Scenario } from './formats/scenario/scenario';
 export { isSettings } from './formats/settings/read';
 export { mayBeOurs } from './formats/sniff';
-export { insteadOf } from './import/instead';
-export type { ImportedDump, Inventory, Read } from './import/inventory';
+export { adviceForUnreadableFile } from './import/instead';
+export type { ImportedDump, ImportResult, Inventory } from './import/inventory';
 export { asPartial, type MeasureOptions, measureCluster } from './import/prometheus/measure';
 export { fitsQuery, queryPath, readReply } from './import/prometheus/query';
 export { looksPasted, readPasted } from './import/read';

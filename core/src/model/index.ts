@@ -1,6 +1,6 @@
 /**
- * Models a running cluster: its description, the demand of its workload, and whether its nodes can carry that demand.
- * `results` has the types of all JSON output.
+ * Exports the model of a running cluster: its description, the demand of its workload, and whether its nodes can
+ * carry that demand. The folder `results` has the types of all JSON output, and helpers to display it.
  */
 
 export { type Description, describeCluster } from './description/describe';

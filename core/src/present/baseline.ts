@@ -1,7 +1,10 @@
 /**
- * Implements baselines. A baseline lists the findings that a project has accepted, so that only new ones count. An
- * entry has a file, a code and two hashes: the fingerprint of the message and the anchor of the place. It has no line
- * number and no text of the file, because lines move and files may hold secrets.
+ * Implements baselines. A baseline lists the findings that a project has accepted, so that only new findings count.
+ *
+ * An entry has a file, a code and two hashes. The *fingerprint* hashes the message, and the *anchor* identifies the
+ * place. An entry has no line number and no text of the file, because lines move and files may hold secrets.
+ *
+ * A finding that repeats at several places is reported once, but each of its occurrences is matched separately.
  */
 import { groupBy } from '../base/collections/maps';
 import type { BaselineEntry, CheckResult, FindingResult } from '../model/results/results';
@@ -18,13 +21,13 @@ export interface Baseline {
 export type BaselinePath = (path: string) => string;
 
 /** Returns all findings of a result as a baseline. The entries are sorted, so that two baselines can be compared. */
-export function baselineOf(result: CheckResult, within: BaselinePath): Baseline {
+export function baselineOf(result: CheckResult, toBaselinePath: BaselinePath): Baseline {
   const entries = new Map<string, BaselineEntry>();
   for (const file of result.files) {
-    for (const finding of file.findings.flatMap(placesOf)) {
-      const entry = entryOf(within(file.path), finding);
-      const known = entries.get(keyOf(entry));
-      entries.set(keyOf(entry), { ...entry, count: (known?.count ?? 0) + 1 });
+    for (const finding of file.findings.flatMap(splitOccurrences)) {
+      const entry = entryOf(toBaselinePath(file.path), finding);
+      const existing = entries.get(keyOf(entry));
+      entries.set(keyOf(entry), { ...entry, count: (existing?.count ?? 0) + 1 });
     }
   }
   const keys = [...entries.keys()].sort();
@@ -32,22 +35,30 @@ export function baselineOf(result: CheckResult, within: BaselinePath): Baseline 
 }
 
 /**
- * The codes whose messages only quote the file, with the same arguments in every release. For these, a different
- * fingerprint is a different finding. If such a message changes, the test of released baselines fails: remove its
- * code.
+ * Matches the codes whose messages only quote the file, so that their fingerprints are the same in every release of
+ * Regionwise. For these codes, a different fingerprint means a different finding. If such a message is changed, the
+ * test of released baselines fails, and the message's code must be removed here.
  */
 const stableCodes =
   /^(?:tiup\/(?!cross-cluster)|json\/|yaml\/duplicate-key$|labels\/value-pattern$)|\/unknown-(?:key|field)$/;
 
-/** The codes whose findings have changed both their line and their message since a release. */
+/**
+ * The codes whose findings have changed both their line and their message since an earlier release of Regionwise.
+ * Neither hash matches a baseline from that release.
+ */
 const movedCodes = new Set(['resources/block-caches', 'resources/memory-on-machine']);
 
+/** One way to pair findings with entries: they match if their keys are equal. `applies` selects the entries to try. */
 interface Matcher {
   readonly key: (entry: BaselineEntry) => string;
   readonly applies: (entry: BaselineEntry) => boolean;
 }
 
-/** The matchers from strictest to loosest, so that a new finding cannot use up the entry of an unchanged one. */
+/**
+ * The matchers from strictest to loosest, so that a new finding cannot use up the entry of an unchanged finding. Each
+ * compares the file and the code. The first also compares both hashes, the second only the fingerprint, the third only
+ * the anchor, and the last neither.
+ */
 const matchers: readonly Matcher[] = [
   { key: keyOf, applies: () => true },
   { key: (entry) => keyOf({ ...entry, anchor: '' }), applies: () => true },
@@ -60,63 +71,73 @@ const matchers: readonly Matcher[] = [
 ];
 
 /**
- * Returns the result without the findings in the baseline. If there are more than an entry counts, the first ones are
- * treated as known. `stale` lists the unmatched entries of files that were checked or no longer exist.
+ * Returns the result without the findings in the baseline. If more findings match an entry than its `count`, only the
+ * first ones are removed. `stale` lists the unmatched entries of files that were checked or no longer exist.
  */
-export function withoutKnown(
+export function withoutBaselineFindings(
   result: CheckResult,
   baseline: Baseline,
-  within: BaselinePath,
-  isGone: (path: string) => boolean,
+  toBaselinePath: BaselinePath,
+  isFileGone: (path: string) => boolean,
 ): CheckResult {
-  const left = baseline.findings.map((entry) => ({ ...entry }));
-  // Match each place of a joined finding separately, so that a new place is reported even if the others are known.
+  const remainingEntries = baseline.findings.map((entry) => ({ ...entry }));
+  // Each occurrence is matched separately, so that a new one is reported even if the others are known.
   const known = new Set<FindingResult>();
-  const placed = result.files.map((file) => ({ file, habits: file.findings.map(placesOf) }));
+  const splitFiles = result.files.map((file) => ({
+    file,
+    occurrencesByFinding: file.findings.map(splitOccurrences),
+  }));
   for (const { key, applies } of matchers) {
     const candidates = groupBy(
-      left.filter((entry) => entry.count > 0 && applies(entry)),
+      remainingEntries.filter((entry) => entry.count > 0 && applies(entry)),
       key,
     );
-    for (const { file, habits } of placed) {
-      const path = within(file.path);
-      for (const place of habits.flat().filter((one) => !known.has(one))) {
-        const entry = candidates.get(key(entryOf(path, place)))?.find(({ count }) => count > 0);
+    for (const { file, occurrencesByFinding } of splitFiles) {
+      const path = toBaselinePath(file.path);
+      for (const occurrence of occurrencesByFinding.flat().filter((candidate) => !known.has(candidate))) {
+        const entry = candidates.get(key(entryOf(path, occurrence)))?.find(({ count }) => count > 0);
         if (entry === undefined) continue;
         entry.count--;
-        known.add(place);
+        known.add(occurrence);
       }
     }
   }
-  const files = placed.map(({ file, habits }) => ({
+  const files = splitFiles.map(({ file, occurrencesByFinding }) => ({
     ...file,
-    findings: habits.flatMap((places) => findingOf(places.filter((place) => !known.has(place)))),
+    findings: occurrencesByFinding.flatMap((occurrences) =>
+      joinOccurrences(occurrences.filter((occurrence) => !known.has(occurrence))),
+    ),
   }));
-  const checked = new Set(result.files.map(({ path }) => within(path)));
-  const stale = left.filter(({ path }) => checked.has(path) || isGone(path)).filter(({ count }) => count > 0);
+  const checked = new Set(result.files.map(({ path }) => toBaselinePath(path)));
+  const stale = remainingEntries
+    .filter(({ path }) => checked.has(path) || isFileGone(path))
+    .filter(({ count }) => count > 0);
   const silenced = result.summary.silenced + known.size;
   const summary = { ...result.summary, ...countBySeverity(files), silenced };
   return { ...result, files, summary, baseline: { known: known.size, stale } };
 }
 
-/** Splits a finding that was joined from repeats into one finding for each place. */
-function placesOf(finding: FindingResult): FindingResult[] {
+/** Splits a finding into one finding for each occurrence. The further occurrences are its related places with `repeat`. */
+function splitOccurrences(finding: FindingResult): FindingResult[] {
   const repeats = finding.related.flatMap(({ range, message, repeat }) =>
     repeat ? { ...finding, range, message, ...repeat } : [],
   );
   return [finding, ...repeats];
 }
 
-/** Joins results of `placesOf` into one finding again. Returns an empty list if there are none. */
-function findingOf([first, ...others]: readonly FindingResult[]): FindingResult[] {
+/** Joins results of `splitOccurrences` into one finding again. Returns an empty list if there are none. */
+function joinOccurrences([first, ...others]: readonly FindingResult[]): FindingResult[] {
   if (first === undefined) return [];
   const ranges = new Set(others.map(({ range }) => range));
-  // Related places that are not repeats explain the original first place. Drop them if that place was removed.
-  const isMoved = first.related.some(({ range }) => range === first.range);
+  // Related places that are not repeats explain the original first occurrence, so they are dropped if it was removed.
+  // In that case `first` is a repeat, and its range is among the related places.
+  const wasOriginalRemoved = first.related.some(({ range }) => range === first.range);
   return [
     {
       ...first,
-      related: first.related.filter(({ range, repeat }) => (repeat ? ranges.has(range) : !isMoved)),
+      related: first.related.filter(({ range, repeat }) =>
+        repeat ? ranges.has(range) : !wasOriginalRemoved,
+      ),
     },
   ];
 }
@@ -132,8 +153,8 @@ function keyOf({ path, code, fingerprint, anchor }: BaselineEntry): string {
 /** Parses a baseline. Returns undefined if the text is not a valid baseline. */
 export function readBaseline(text: string): Baseline | undefined {
   try {
-    const read: unknown = JSON.parse(text);
-    return isBaseline(read) ? read : undefined;
+    const parsed: unknown = JSON.parse(text);
+    return isBaseline(parsed) ? parsed : undefined;
   } catch {
     return undefined;
   }

@@ -1,4 +1,4 @@
-/** Renders a change plan as a Markdown checklist for the editor and pull requests. The terminal shares its headings. */
+/** Renders the result of the `change` command as a Markdown checklist, for the editor and for pull requests. */
 
 import { escapeMarkdown } from '../base/messages/markdown';
 import { type Language, render, tr, trAs, translate } from '../base/messages/message';
@@ -9,7 +9,8 @@ import type { ChangedLine, ChangeResult, ChangeStep } from '../model/results/cha
 import type { Summary } from './summary';
 import { codeBlock, summaryMarkdown } from './summary-markdown';
 
-export const changeWords = {
+/** The headings of the checklist. The output in the terminal uses them too. */
+export const changeHeadings = {
   title: tr('Change plan'),
   before: trAs('precondition', 'Before'),
   run: tr('Run'),
@@ -26,18 +27,18 @@ export const changeWords = {
   assumptions: tr('Assumptions'),
 };
 
-function timeOf({ low, mid, high }: Interval, language: Language): string {
-  const time = (minutes: number) => render(printDuration(minutes * 60_000), language);
-  return `${time(mid)} (${time(low)} – ${time(high)})`;
+function printMinutesRange({ low, mid, high }: Interval, language: Language): string {
+  const printMinutes = (minutes: number) => render(printDuration(minutes * 60_000), language);
+  return `${printMinutes(mid)} (${printMinutes(low)} – ${printMinutes(high)})`;
 }
 
 /** Returns a step's duration, impact, risk if skipped and rollback, as pairs of a heading and a text. */
 export function stepFacts(step: ChangeStep, language: Language): (readonly [string, string])[] {
-  const { time, limit, meanwhile, ifSkipped, undo } = changeWords;
+  const { time, limit, meanwhile, ifSkipped, undo } = changeHeadings;
   return [
     [
       translate(time, language),
-      timeOf(step.minutes, language) + translate(limit, language) + step.bottleneck,
+      printMinutesRange(step.minutes, language) + translate(limit, language) + step.bottleneck,
     ],
     [translate(meanwhile, language), step.effect.sentence],
     [translate(ifSkipped, language), step.ifSkipped],
@@ -45,46 +46,47 @@ export function stepFacts(step: ChangeStep, language: Language): (readonly [stri
   ];
 }
 
-/** The most links to file lines that one step shows. */
-export const linksMost = 6;
+/** The maximum number of links to file lines that one step shows. */
+export const maxLinksPerStep = 6;
 
-/** Renders the plan as Markdown. `addressOf` returns the link target for a file's path. */
+/** Renders the checklist as Markdown. `linkTargetOf` returns the link target for a file's path. */
 export function changeDocument(
   result: ChangeResult,
   summary: Summary,
   language: Language,
-  addressOf: (path: string) => string,
+  linkTargetOf: (path: string) => string,
 ): string {
   const labelled = (label: string, text: string) =>
     `**${label}**${punctuation(language).colon}${escapeMarkdown(text)}`;
-  const word = (key: keyof typeof changeWords) => translate(changeWords[key], language);
+  const heading = (key: keyof typeof changeHeadings) => translate(changeHeadings[key], language);
   const links = (lines: readonly ChangedLine[]) =>
     lines
-      .slice(0, linksMost)
+      .slice(0, maxLinksPerStep)
       .map(
         ({ path, line }) =>
-          `[${escapeMarkdown(path.split('/').at(-1) ?? path)}:${line + 1}](<${addressOf(path)}#L${line + 1}>)`,
+          `[${escapeMarkdown(path.split('/').at(-1) ?? path)}:${line + 1}](<${linkTargetOf(path)}#L${line + 1}>)`,
       )
       .join(' · ');
-  const list = (title: string, items: readonly string[]) =>
+  const listSection = (title: string, items: readonly string[]) =>
     items.length === 0 ? [] : [`## ${title}`, items.map((item) => `- ${escapeMarkdown(item)}`).join('\n')];
-  const stepBlocks = (step: ChangeStep) => {
-    const boxes = [
-      ...step.before.map((text) => `- [ ] ${labelled(word('before'), text)}`),
-      `- [ ] **${word('run')}**`,
+  const markdownOfStep = (step: ChangeStep) => {
+    const checklistLines = [
+      ...step.before.map((text) => `- [ ] ${labelled(heading('before'), text)}`),
+      `- [ ] **${heading('run')}**`,
       ...codeBlock(step.commands)
         .split('\n')
         .map((line) => `  ${line}`),
-      `- [ ] ${labelled(word('waitFor'), step.waitFor)}`,
+      `- [ ] ${labelled(heading('waitFor'), step.waitFor)}`,
     ];
     return [
       `## ${step.n}. ${escapeMarkdown(step.title)}`,
       links(step.lines),
-      boxes.join('  \n'),
+      // In Markdown, two spaces before a line break keep the break.
+      checklistLines.join('  \n'),
       ...result.rollback
         .filter(({ n }) => n === step.n)
         .map(({ commands }) =>
-          [`<details><summary>${word('undo')}</summary>`, '', codeBlock(commands), '', '</details>'].join(
+          [`<details><summary>${heading('undo')}</summary>`, '', codeBlock(commands), '', '</details>'].join(
             '\n',
           ),
         ),
@@ -93,19 +95,19 @@ export function changeDocument(
         .join('  \n'),
     ];
   };
-  const blocks = [
-    `# ${word('title')}${punctuation(language).colon}${escapeMarkdown(`${result.from} → ${result.to}`)}`,
+  const paragraphs = [
+    `# ${heading('title')}${punctuation(language).colon}${escapeMarkdown(`${result.from} → ${result.to}`)}`,
     summaryMarkdown(summary, { language }),
     ...result.refused.flatMap(({ subject, reason, instead, lines }) => [
-      `## ${word('refused')}${punctuation(language).colon}${escapeMarkdown(subject)}`,
+      `## ${heading('refused')}${punctuation(language).colon}${escapeMarkdown(subject)}`,
       links(lines),
       escapeMarkdown(reason),
-      labelled(word('instead'), instead),
+      labelled(heading('instead'), instead),
     ]),
-    ...list(word('risks'), [...(result.warnings ?? []), ...result.risks]),
-    ...(result.setup.length === 0 ? [] : [`## ${word('setup')}`, codeBlock(result.setup)]),
-    ...result.steps.flatMap(stepBlocks),
-    ...list(word('assumptions'), result.assumptions),
+    ...listSection(heading('risks'), [...(result.warnings ?? []), ...result.risks]),
+    ...(result.setup.length === 0 ? [] : [`## ${heading('setup')}`, codeBlock(result.setup)]),
+    ...result.steps.flatMap(markdownOfStep),
+    ...listSection(heading('assumptions'), result.assumptions),
   ];
-  return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
+  return `${paragraphs.filter((paragraph) => paragraph !== '').join('\n\n')}\n`;
 }

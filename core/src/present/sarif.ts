@@ -1,8 +1,10 @@
+/** Converts the findings of the `check` command to SARIF, the format that code scanning services read. */
+
 import type { Severity } from '../base/findings/finding';
 import type { Range } from '../base/text/tree/lines';
 import type { CheckResult, FindingResult, FixResult } from '../model/results/results';
 
-/** The description of a rule that SARIF needs. */
+/** What SARIF needs to know about one of Regionwise's rules. */
 export interface SarifRule {
   readonly code: string;
   readonly severity: Severity;
@@ -18,7 +20,7 @@ export interface SarifTool {
   readonly rules: readonly SarifRule[];
 }
 
-const levels: Readonly<Record<Severity, string>> = {
+const sarifLevels: Readonly<Record<Severity, string>> = {
   error: 'error',
   warning: 'warning',
   information: 'note',
@@ -27,7 +29,7 @@ const levels: Readonly<Record<Severity, string>> = {
 
 /** Converts the findings to a SARIF 2.1.0 log, ready for `JSON.stringify`. */
 export function sarif(result: CheckResult, tool: SarifTool): object {
-  const indexes = new Map(tool.rules.map(({ code }, index) => [code, index]));
+  const ruleIndexByCode = new Map(tool.rules.map(({ code }, index) => [code, index]));
   return {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',
@@ -43,9 +45,9 @@ export function sarif(result: CheckResult, tool: SarifTool): object {
           },
         },
         columnKind: 'utf16CodeUnits',
-        artifacts: result.files.map(({ path }) => ({ location: artifact(path) })),
+        artifacts: result.files.map(({ path }) => ({ location: artifactLocationOf(path) })),
         results: result.files.flatMap(({ path, findings }) =>
-          findings.map((finding) => resultOf(path, finding, indexes)),
+          findings.map((finding) => resultOf(path, finding, ruleIndexByCode)),
         ),
       },
     ],
@@ -57,27 +59,31 @@ function ruleOf({ code, severity, title, why, helpUri }: SarifRule): object {
     id: code,
     shortDescription: { text: title },
     fullDescription: { text: why },
-    defaultConfiguration: { level: levels[severity] },
+    defaultConfiguration: { level: sarifLevels[severity] },
     ...(helpUri === undefined ? {} : { helpUri }),
   };
 }
 
-function resultOf(path: string, finding: FindingResult, indexes: ReadonlyMap<string, number>): object {
-  const ruleIndex = indexes.get(finding.code);
+function resultOf(
+  path: string,
+  finding: FindingResult,
+  ruleIndexByCode: ReadonlyMap<string, number>,
+): object {
+  const ruleIndex = ruleIndexByCode.get(finding.code);
   // SARIF does not allow a fix without edits.
   const fixes = finding.fixes.filter(({ edits }) => edits.length > 0);
   return {
     ruleId: finding.code,
     ...(ruleIndex === undefined ? {} : { ruleIndex }),
-    level: levels[finding.severity],
+    level: sarifLevels[finding.severity],
     message: { text: finding.message },
-    locations: [{ physicalLocation: physical(path, finding.range) }],
+    locations: [{ physicalLocation: physicalLocationOf(path, finding.range) }],
     ...(finding.related.length === 0
       ? {}
       : {
           relatedLocations: finding.related.map((related, id) => ({
             id,
-            physicalLocation: physical(related.path, related.range),
+            physicalLocation: physicalLocationOf(related.path, related.range),
             message: { text: related.message },
           })),
         }),
@@ -91,20 +97,26 @@ function fixOf({ title, edits }: FixResult): object {
   return {
     description: { text: title },
     artifactChanges: paths.map((path) => ({
-      artifactLocation: artifact(path),
+      artifactLocation: artifactLocationOf(path),
       replacements: edits
         .filter((edit) => edit.path === path)
-        .map(({ range, newText }) => ({ deletedRegion: region(range), insertedContent: { text: newText } })),
+        .map(({ range, newText }) => ({
+          deletedRegion: sarifRegionOf(range),
+          insertedContent: { text: newText },
+        })),
     })),
   };
 }
 
-function physical(path: string, range: Range): object {
-  return { artifactLocation: artifact(path), region: region(range) };
+function physicalLocationOf(path: string, range: Range): object {
+  return { artifactLocation: artifactLocationOf(path), region: sarifRegionOf(range) };
 }
 
-/** Converts a range to a SARIF region, which counts from 1. In both, the end column is exclusive. */
-function region({ start, end }: Range): object {
+/**
+ * Converts a range to a SARIF region, which is a range of text with lines and columns from 1. In both, the end column
+ * is exclusive.
+ */
+function sarifRegionOf({ start, end }: Range): object {
   return {
     startLine: start.line + 1,
     startColumn: start.character + 1,
@@ -113,8 +125,8 @@ function region({ start, end }: Range): object {
   };
 }
 
-/** Returns a file's location as a relative reference, or as a `file:` URI for a Windows drive or share. */
-function artifact(path: string): object {
+/** Returns a file's location as a relative reference. A path on a Windows drive or network share becomes a `file:` URI. */
+function artifactLocationOf(path: string): object {
   const drive = /^[a-z]:(?=\/)/i.exec(path)?.[0] ?? '';
   const encoded = path.slice(drive.length).split('/').map(encodeURIComponent).join('/');
   if (drive !== '') return { uri: `file:///${drive}${encoded}` };

@@ -13,47 +13,53 @@ const messages = {
 };
 
 /**
- * Renders the headline, table, figures, notes and next steps. `all` adds the subject and the sections. Each section
- * is folded in a `<details>` element, which a hover cannot show.
+ * Renders the headline, table, figures, notes and next steps. With `showsAll`, it adds the line that names the
+ * cluster, and the sections. Each section is folded in a `<details>` element, which a hover cannot show, so
+ * `showsAll` does not suit a hover.
  */
 export function summaryMarkdown(
   summary: Summary,
-  { language, all = false }: { readonly language: Language; readonly all?: boolean },
+  { language, showsAll = false }: { readonly language: Language; readonly showsAll?: boolean },
 ): string {
   const { outcome, explanation = '', subject, diff = [], figures, table, notes, next, sections } = summary;
   const { colon } = punctuation(language);
-  return paragraphs([
+  return joinParagraphs([
     `**${inlineMarkdown(formatOutcome(outcome))}**`,
     inlineMarkdown(explanation),
-    all ? inlineMarkdown(subject.join(' · ')) : '',
+    showsAll ? inlineMarkdown(subject.join(' · ')) : '',
     codeBlock(
       diff.map(({ text }) => sanitizeLine(text)),
       'diff',
     ),
-    // Tables in a hover have no cell padding, so add a gap.
-    table === undefined ? '' : tableMarkdown(table, language, all ? '' : '&emsp;'),
-    figures.map((one) => `- ${inlineMarkdown(one.label)}${colon}${cellMarkdown(one, language)}`).join('\n'),
+    // Without `showsAll`, the Markdown may be shown in a hover. Tables have no cell padding there, so a gap is added.
+    table === undefined ? '' : tableMarkdown(table, language, showsAll ? '' : '&emsp;'),
+    figures
+      .map((figure) => `- ${inlineMarkdown(figure.label)}${colon}${cellMarkdown(figure, language)}`)
+      .join('\n'),
     ...notes.map((note) => cellMarkdown(note, language)),
-    ...next.map((step, at) => stepMarkdown(step, at === 0 ? messages.next : messages.later, language)),
-    ...(all ? sections.map((section) => sectionMarkdown(section, language)) : []),
+    ...next.map((step, index) => stepMarkdown(step, index === 0 ? messages.next : messages.later, language)),
+    ...(showsAll ? sections.map((section) => sectionMarkdown(section, language)) : []),
   ]);
 }
 
-/** Escapes a text to one line in which only `code` is markup, so that a name from a file cannot inject Markdown. */
+/**
+ * Returns a text as one line of Markdown. Code spans in backticks are kept and all other markup is escaped, so that a
+ * name from a file cannot inject Markdown.
+ */
 export function inlineMarkdown(text: string): string {
-  return sanitizeLine(text).replace(/`[^`|]+`|[\\`*_~[\]<>|#]/g, (found) =>
-    found.length > 1 ? found : `\\${found}`,
+  return sanitizeLine(text).replace(/`[^`|]+`|[\\`*_~[\]<>|#]/g, (match) =>
+    match.length > 1 ? match : `\\${match}`,
   );
 }
 
 /** Returns the lines as a code block. The fence is longer than any run of backticks in them. */
-export function codeBlock(commands: readonly string[], syntax = 'sh'): string {
-  const text = sanitize(commands.join('\n'));
+export function codeBlock(lines: readonly string[], syntax = 'sh'): string {
+  const text = sanitize(lines.join('\n'));
   const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
-  return commands.length === 0 ? '' : `${fence}${syntax}\n${text}\n${fence}`;
+  return lines.length === 0 ? '' : `${fence}${syntax}\n${text}\n${fence}`;
 }
 
-function paragraphs(texts: readonly string[]): string {
+function joinParagraphs(texts: readonly string[]): string {
   return texts.filter((text) => text !== '').join('\n\n');
 }
 
@@ -64,12 +70,12 @@ function cellMarkdown(cell: Cell, language: Language): string {
 
 /** Renders a table. `gap` is added before each separator between cells. */
 export function tableMarkdown({ columns, rows }: Table, language: Language, gap = ''): string {
-  const line = (cells: readonly Cell[]) =>
+  const rowMarkdown = (cells: readonly Cell[]) =>
     `| ${cells.map((cell) => cellMarkdown(cell, language)).join(`${gap} | `)} |`;
   return [
-    line(columns.map(({ title }) => title)),
+    rowMarkdown(columns.map(({ title }) => title)),
     `| ${columns.map(({ align }) => (align === 'right' ? '--:' : ':--')).join(' | ')} |`,
-    ...rows.map(line),
+    ...rows.map(rowMarkdown),
   ].join('\n');
 }
 
@@ -78,9 +84,10 @@ function stepMarkdown(
   label: Template,
   language: Language,
 ): string {
-  const { colon, sentence } = punctuation(language);
-  const text = unless === undefined ? title : title + sentence + unless;
-  return paragraphs([
+  const { colon, sentence: sentenceSeparator } = punctuation(language);
+  // `unless` is a sentence that says when not to take the step.
+  const text = unless === undefined ? title : title + sentenceSeparator + unless;
+  return joinParagraphs([
     `**${translate(label, language)}**${colon}${inlineMarkdown(text)}`,
     codeBlock([...setup, ...commands]),
   ]);
@@ -88,7 +95,7 @@ function stepMarkdown(
 
 function sectionMarkdown({ title, text = '', items = [], table }: Section, language: Language): string {
   const heading = sanitizeLine(title).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
-  return paragraphs([
+  return joinParagraphs([
     `<details><summary>${heading}</summary>`,
     inlineMarkdown(text),
     items.flatMap((item) => itemLines(item, '', language)).join('\n'),
@@ -98,6 +105,8 @@ function sectionMarkdown({ title, text = '', items = [], table }: Section, langu
 }
 
 function itemLines(item: ListItem, indent: string, language: Language): string[] {
-  const inner = (toValue(item).items ?? []).flatMap((one) => itemLines(one, `${indent}  `, language));
-  return [`${indent}- ${cellMarkdown(item, language)}`, ...inner];
+  const nestedLines = (toValue(item).items ?? []).flatMap((child) =>
+    itemLines(child, `${indent}  `, language),
+  );
+  return [`${indent}- ${cellMarkdown(item, language)}`, ...nestedLines];
 }

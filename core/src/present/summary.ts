@@ -1,13 +1,17 @@
-/** Defines the summary, an answer prepared for reading. The terminal, the report and Markdown render it unchanged. */
+/**
+ * Defines the summary: the answer of a command, prepared for reading. The terminal, the HTML report and Markdown all
+ * show the same summary.
+ */
 
 import type { NextStep } from '../model/results/next-step';
 import type { Headline, OutcomeStatus } from '../model/results/outcome';
 
 export interface Summary {
+  /** The verdict: a mark and a headline. */
   readonly outcome: Headline;
   /** The reason for the headline, shown directly below it. */
   readonly explanation?: string | undefined;
-  /** A few short parts that name the subject of the answer: the cluster first, and the path of its file last. */
+  /** A few short texts that say what the answer is about: the cluster first, and the path of its file last. */
   readonly subject: readonly string[];
   /** The differences of a change, as lines that begin with `+`, `-` or `~`. */
   readonly diff?: readonly Value[];
@@ -19,7 +23,7 @@ export interface Summary {
   /** Sentences that are always shown because they explain the headline or could reverse it, the most important first. */
   readonly notes: readonly Value[];
   readonly next: readonly NextStep[];
-  /** The remaining details. A page folds them, and the terminal shows them only with `--all`. */
+  /** The remaining details. The report folds them, and the terminal shows them only with `--all`. */
   readonly sections: readonly Section[];
 }
 
@@ -29,9 +33,9 @@ export interface Value {
   readonly status?: OutcomeStatus | undefined;
   /** A remark that is shown in a fainter colour. */
   readonly note?: string | undefined;
-  /** True if the text only qualifies the answer. A page may fold such a text away. */
+  /** True if the text only qualifies the answer. The report may fold such a text away. */
   readonly isCaveat?: boolean;
-  /** The file and the line, starting at 0, that a page links the text to. */
+  /** The file and the line, starting at 0, that the report links the text to. */
   readonly source?: { readonly path: string; readonly line: number } | undefined;
 }
 
@@ -55,7 +59,10 @@ export interface Section {
   /** An id that is the same in every language, such as `events` or `assumptions`. Several sections may share an id. */
   readonly id: string;
   readonly title: string;
-  /** A phrase such as `8 events`, for the sentence that lists the folded sections. */
+  /**
+   * A phrase such as `8 events`. It stands for this section in the sentence that tells the user which details are
+   * folded away.
+   */
   readonly contents?: string;
   readonly text?: string;
   readonly items?: readonly ListItem[];

@@ -1,4 +1,4 @@
-/** Exports every rule, and nothing else. `catalogue.ts` makes the list from it. */
+/** Exports every rule, and nothing else, because `catalogue.ts` treats each export of this file as a rule. */
 
 export { badUnit } from './config/bad-unit';
 export { bootstrapOnly } from './config/bootstrap-only';
@@ -147,14 +147,14 @@ export { storeNotUp } from './state/store-not-up';
 export { onePlace } from './tidb/one-place';
 export { zoneLabel } from './tidb/zone-label';
 export { besideTiKV } from './tiflash/beside-tikv';
-export { cache } from './tiflash/cache';
+export { computeNodeCache } from './tiflash/cache';
 export { cacheBeyondDisk } from './tiflash/cache-beyond-disk';
 export { dirsVsClaims } from './tiflash/dirs-vs-claims';
 export { diskTooSmall } from './tiflash/disk-too-small';
 export { manyTables } from './tiflash/many-tables';
 export { misplacedLabels } from './tiflash/misplaced-labels';
 export { mixedArchitectures } from './tiflash/mixed-architectures';
-export { mode } from './tiflash/mode';
+export { unknownTiflashMode } from './tiflash/mode';
 export { noComputeHours } from './tiflash/no-compute-hours';
 export { noComputeNode } from './tiflash/no-compute-node';
 export { noWriteNode } from './tiflash/no-write-node';

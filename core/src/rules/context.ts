@@ -1,3 +1,5 @@
+/** Defines the context that every rule receives together with the cluster. */
+
 import { once } from '../base/collections/remembered';
 import { type Groups, rememberedGroups } from '../base/collections/remembered-groups';
 import type { Edit } from '../base/findings/finding';
@@ -7,32 +9,36 @@ import type { Plan } from '../input/formats/plan/plan';
 import type { EffectiveTopology } from '../input/formats/tiup/effective';
 import { topologyOf } from '../input/formats/tiup/of-cluster';
 import type { Description } from '../model/description/describe';
-import { type Located, type Locations, locate, locationsOf } from './locations';
+import { type LocatedStore, type Locations, locate, locationsOf } from './locations';
 import { type RuleStore, ruleStoresOf } from './placement-stores';
 
-/** Describes the cluster after the edits, or returns undefined if they add an error. Too slow to run on each keystroke. */
+/**
+ * A function that tries edits on copies of the files. It returns the description of the edited cluster, or undefined
+ * if the edits add an error. It is too slow to run on each keystroke.
+ */
 export type Trial = (edits: readonly Edit[]) => Description | undefined;
 
-/** The indexes over a cluster that many rules share. Each is built at most once in a run. */
+/** The lookups in a cluster that many rules share. Each is computed at most once in a run. */
 export interface RuleContext {
   readonly tikv: readonly Instance[];
+  /** The instances, grouped by the address of their machine. */
   readonly byHost: Groups<Instance>;
   readonly ofRole: (role: Instance['role']) => readonly Instance[];
   /** The TiKV stores, grouped by their location labels. */
   readonly locations: Locations;
   /** Returns the stores of a role with their label value for each level. */
-  readonly located: (role: 'tikv' | 'tiflash') => readonly Located[];
+  readonly locatedStores: (role: 'tikv' | 'tiflash') => readonly LocatedStore[];
   /** Returns the stores in the form that placement rules are matched against. */
   readonly ruleStores: () => readonly RuleStore[];
   /** Returns the location of an instance. PD and TiDB take that of the stores on their machine. */
-  readonly standing: (instance: Instance) => InstanceLocation;
+  readonly locationOf: (instance: Instance) => InstanceLocation;
   /** Returns the topology with TiUP's defaults filled in. On Kubernetes it has no instances. */
   readonly topology: () => EffectiveTopology;
   /** All clusters of this run, for rules across clusters. */
   readonly clusters: readonly Cluster[];
   /** The plan beside the cluster's file. */
   readonly plan: Plan | undefined;
-  /** Tries edits on copies of the files. Undefined if the files are not available. */
+  /** Tries the edits of a fix. Undefined if the files are not available. */
   readonly tryEdits: Trial | undefined;
 }
 
@@ -50,15 +56,15 @@ export function ruleContext(
   const ofRole = (role: Instance['role']) => byRole.get(role) ?? [];
   const tikv = ofRole('tikv');
   const locations = locationsOf(cluster, tikv);
-  const tiflash = once(() => ofRole('tiflash').map((instance) => locate(instance, locations.levels)));
+  const locatedTiFlash = once(() => ofRole('tiflash').map((instance) => locate(instance, locations.levels)));
   return {
     tikv,
     byHost,
     ofRole,
     locations,
-    located: (role) => (role === 'tikv' ? locations.stores : tiflash()),
+    locatedStores: (role) => (role === 'tikv' ? locations.stores : locatedTiFlash()),
     ruleStores: once(() => ruleStoresOf(cluster)),
-    standing: (instance) => locateInstance(instance, cluster.replication.locationLabels.value, byHost),
+    locationOf: (instance) => locateInstance(instance, cluster.replication.locationLabels.value, byHost),
     topology: once(() => topologyOf(cluster)),
     clusters,
     plan,

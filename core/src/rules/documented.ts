@@ -1,3 +1,5 @@
+/** Lists the code, severity and title of every kind of finding that has a page in the documentation. */
+
 import type { Described } from '../base/findings/described';
 import { syntaxCodes } from '../base/findings/syntax-codes';
 import { tr } from '../base/messages/message';
@@ -27,6 +29,7 @@ export const documented: readonly Described[] = [
   ...syntaxCodes,
 ];
 
+/** Returns the severity and title of a code, or undefined if the code is unknown. */
 export function describedBy(code: string): Described | undefined {
   return documented.find((candidate) => candidate.code === code);
 }

@@ -9,18 +9,18 @@ import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 import { sharedConfig } from '../input/config/component-maps';
 import { setShared } from './set-shared';
 
-/** Returns the place of a label's own key, such as `zone` in `server.labels.zone: z1`. */
+/** Returns the place of the last part of a label's dotted key, such as `zone` in `server.labels.zone: z1`. */
 export function keyPlace(label: Label): Place {
   const { block, from, to } = label.keyAt;
   const start = block.text.slice(from, to).lastIndexOf(label.key);
   return start < 0 ? label.keyAt : { block, from: from + start, to: from + start + label.key.length };
 }
 
-export function renameKey(label: Label, newKey: string): Edit {
+export function renameLabelKey(label: Label, newKey: string): Edit {
   return { at: keyPlace(label), newText: newKey };
 }
 
-export function setValue(label: Label, newValue: string): Edit {
+export function setLabelValue(label: Label, newValue: string): Edit {
   return replaceWord(label.valueAt, label.value, newValue);
 }
 
@@ -29,19 +29,21 @@ export function replaceWord(at: Place, oldName: string, newName: string): Edit {
   const { block, from, to } = at;
   const written = block.text.slice(from, to);
   const start = written === oldName || oldName === '' ? -1 : written.indexOf(oldName);
+  // Replace the whole scalar if the name has nothing around it or is not found, or if the new name may need quotes.
   if (start < 0 || !/^[-\w./]*$/.test(newName)) return { at, newText: stringText(newName) };
   return { at: { block, from: from + start, to: from + start + oldName.length }, newText: newName };
 }
 
 /** Returns edits that add labels to a store. Returns none if its configuration is shared through an alias. */
 export function addLabels(store: Instance, labels: Readonly<Record<string, string>>): readonly Edit[] {
-  const node = store.node?.kind === 'map' ? store.node : undefined;
-  const home = store.role === 'tiflash' ? 'learner_config' : 'config';
-  const pair = node?.pairs.find(({ key }) => key.text === home);
-  if (node === undefined) return [];
-  if (pair === undefined) return insertKey(node, home, { 'server.labels': labels });
+  const storeMap = store.node?.kind === 'map' ? store.node : undefined;
+  const configField = store.role === 'tiflash' ? 'learner_config' : 'config';
+  const pair = storeMap?.pairs.find(({ key }) => key.text === configField);
+  if (storeMap === undefined) return [];
+  if (pair === undefined) return insertKey(storeMap, configField, { 'server.labels': labels });
   const config = pair.value;
-  if (config === undefined) return setPath(node, [home, 'server.labels'], labels);
+  if (config === undefined) return setPath(storeMap, [configField, 'server.labels'], labels);
+  // An alias, or a merge key (`<<`), shares the configuration with other stores.
   if (config.kind !== 'map' || find(config, '<<') !== undefined) return [];
   return addToConfig(config, labels);
 }
@@ -60,30 +62,33 @@ function addToConfig(config: MapNode, labels: Readonly<Record<string, string>>):
   return insertKey(config, 'server.labels', labels);
 }
 
+/** Returns edits that add labels to the map at `path`. The map is created if it is missing. */
 function addToMap(
   config: MapNode,
   path: readonly string[],
   labels: Readonly<Record<string, string>>,
 ): readonly Edit[] {
-  let at: MapNode | undefined = config;
+  let map: MapNode | undefined = config;
   for (const key of path) {
-    const value: MapNode['pairs'][number]['value'] = at?.pairs.find((pair) => pair.key.text === key)?.value;
+    const value: MapNode['pairs'][number]['value'] = map?.pairs.find((pair) => pair.key.text === key)?.value;
     if (value === undefined) return setPath(config, path, labels);
-    at = value.kind === 'map' ? value : undefined;
+    map = value.kind === 'map' ? value : undefined;
   }
-  return at === undefined ? [] : Object.entries(labels).flatMap(([key, value]) => insertKey(at, key, value));
+  return map === undefined
+    ? []
+    : Object.entries(labels).flatMap(([key, value]) => insertKey(map, key, value));
 }
 
 /** Returns edits that set `replication.location-labels` in TiUP's `server_configs.pd`, creating that if necessary. */
 export function setLocationLabels(cluster: Cluster, levels: readonly string[]): readonly Edit[] {
   const root = asMap(cluster.root);
   if (root === undefined) return [];
-  const nested = mapAt(sharedConfig(cluster, 'pd'), 'replication') !== undefined;
-  const path = nested ? ['replication', 'location-labels'] : ['replication.location-labels'];
+  const isNested = mapAt(sharedConfig(cluster, 'pd'), 'replication') !== undefined;
+  const path = isNested ? ['replication', 'location-labels'] : ['replication.location-labels'];
   return setShared(root, 'pd', path, levels);
 }
 
-/** Returns edits that append a finest level to the list of location labels. */
+/** Returns edits that append a level to the list of location labels, where it becomes the finest level. */
 export function appendLevel(list: MapNode['pairs'][number]['value'], level: string): readonly Edit[] {
   return list?.kind === 'sequence' ? insertItem(list, level) : [];
 }

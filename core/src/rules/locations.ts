@@ -11,14 +11,14 @@ import type { Place } from '../base/text/tree/node';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 import { partName } from '../model/results/names';
 
-/** One location label. */
+/** One entry of PD's `location-labels`, such as `zone`. */
 export interface Level {
   readonly name: string;
   readonly at: Place;
 }
 
 /** A store with its label for each level. A missing label is undefined. */
-export interface Located {
+export interface LocatedStore {
   readonly instance: Instance;
   readonly labels: readonly (Label | undefined)[];
   /** The key of the store's domain at each level, up to its first missing label: the lower-case values, one per line. */
@@ -27,14 +27,15 @@ export interface Located {
 
 /** The stores of one failure domain. A domain is identified by its whole path, such as `zone=z1/rack=r1`. */
 export interface Domain {
+  /** The index of the domain's level, from 0 for the coarsest. */
   readonly level: number;
-  readonly stores: readonly [Located, ...Located[]];
+  readonly stores: readonly [LocatedStore, ...LocatedStore[]];
 }
 
 /** A cluster's levels and TiKV stores. */
 export interface Locations {
   readonly levels: readonly Level[];
-  readonly stores: readonly Located[];
+  readonly stores: readonly LocatedStore[];
   /** True if every store has a value for every level, so that `domains` covers all stores. */
   readonly complete: boolean;
   /** Returns the domains of a level in file order. Stores without a value at or above that level are in no domain. */
@@ -43,10 +44,14 @@ export interface Locations {
 
 export function locationsOf(cluster: Cluster, stores: readonly Instance[]): Locations {
   const levels = levelsOf(cluster);
-  const names = levels.map(({ name }) => name).join('\n');
-  const all = eachLocated(stores, names, (instance) => located(instance, names));
-  const complete = !eachComplete(all, '', ({ labels }) => !labels.includes(undefined)).includes(false);
-  return { levels, stores: all, complete, domains: (level) => domainsOf(all, level) };
+  const levelsKey = levels.map(({ name }) => name).join('\n');
+  const locatedStores = cachedLocations(stores, levelsKey, (instance) => locateByKey(instance, levelsKey));
+  const complete = !cachedCompleteness(
+    locatedStores,
+    '',
+    ({ labels }) => !labels.includes(undefined),
+  ).includes(false);
+  return { levels, stores: locatedStores, complete, domains: (level) => domainsOf(locatedStores, level) };
 }
 
 /** Returns the label that PD finds for a key: the first match ignoring case. Returns undefined if its value is empty. */
@@ -59,11 +64,16 @@ export function labelOf(instance: Instance, key: string): Label | undefined {
   return found === undefined || found.value === '' ? undefined : found;
 }
 
-const eachComplete = rememberedEach<Located, boolean>();
-const eachLocated = rememberedEach<Instance, Located>();
+/** These two functions map a list like `Array.map`, and reuse the results for the items that are unchanged. */
+const cachedCompleteness = rememberedEach<LocatedStore, boolean>();
+const cachedLocations = rememberedEach<Instance, LocatedStore>();
 
-const located = remembered((instance: Instance, levels): Located => {
-  const labels = levels === '' ? [] : levels.split('\n').map((level) => labelOf(instance, level));
+/**
+ * Returns a store with its labels. `levelsKey` has one level name on each line. It is a string instead of a list, so
+ * that it can be a cache key.
+ */
+const locateByKey = remembered((instance: Instance, levelsKey): LocatedStore => {
+  const labels = levelsKey === '' ? [] : levelsKey.split('\n').map((level) => labelOf(instance, level));
   const domainKeys: string[] = [];
   for (const label of labels) {
     if (label === undefined) break;
@@ -73,18 +83,18 @@ const located = remembered((instance: Instance, levels): Located => {
   return { instance, labels, domainKeys };
 });
 
-export function locate(instance: Instance, levels: readonly Level[]): Located {
-  return located(instance, levels.map(({ name }) => name).join('\n'));
+export function locate(instance: Instance, levels: readonly Level[]): LocatedStore {
+  return locateByKey(instance, levels.map(({ name }) => name).join('\n'));
 }
 
-/** A level with its failure domains. */
-export interface TopLevel extends Level {
+/** A level with its index among the levels, and its failure domains. */
+export interface LevelWithDomains extends Level {
   readonly index: number;
   readonly domains: readonly Domain[];
 }
 
-/** Returns the first level that splits the stores. At coarser levels, all stores are in one domain. */
-export function topLevel({ levels, domains }: Locations): TopLevel | undefined {
+/** Returns the coarsest level that has several domains. */
+export function firstSplittingLevel({ levels, domains }: Locations): LevelWithDomains | undefined {
   const index = levels.findIndex((_, level) => domains(level).length > 1);
   const level = levels[index];
   return level && { index, domains: domains(index), ...level };
@@ -106,10 +116,10 @@ export function domainPlace({ level, stores: [first] }: Domain): Place {
 
 /** Groups the stores by host address. Pods have no address and are left out. */
 export function byMachine(stores: readonly Instance[]): readonly Group<Instance>[] {
-  return machines(stores).all;
+  return groupByHost(stores).all;
 }
 
-const machines = rememberedGroups(({ host }: Instance) => host?.value);
+const groupByHost = rememberedGroups(({ host }: Instance) => host?.value);
 
 /** Returns the levels without repetitions, which have no effect in PD. */
 function levelsOf(cluster: Cluster): Level[] {
@@ -126,15 +136,16 @@ function levelsOf(cluster: Cluster): Level[] {
 }
 
 /** Returns the failure domains of a level, in the order of the stores. The result is cached for each list of stores. */
-export function domainsOf(stores: readonly Located[], level: number): readonly Domain[] {
-  return cached(madeOf(stores), level, () => grouped(stores, level));
+export function domainsOf(stores: readonly LocatedStore[], level: number): readonly Domain[] {
+  return cached(domainsCacheOf(stores), level, () => groupIntoDomains(stores, level));
 }
 
-const madeOf = remembered((_: readonly Located[]) => new Map<number, readonly Domain[]>());
+const domainsCacheOf = remembered((_: readonly LocatedStore[]) => new Map<number, readonly Domain[]>());
 
-const groupsByLevel: Record<number, (stores: readonly Located[]) => Groups<Located>> = {};
+/** One grouping function for each level, because each of them caches its last result. */
+const groupersByLevel: Record<number, (stores: readonly LocatedStore[]) => Groups<LocatedStore>> = {};
 
-function grouped(all: readonly Located[], level: number): readonly Domain[] {
-  groupsByLevel[level] ??= rememberedGroups(({ domainKeys }) => domainKeys[level]);
-  return groupsByLevel[level](all).all.map((stores) => ({ level, stores }));
+function groupIntoDomains(locatedStores: readonly LocatedStore[], level: number): readonly Domain[] {
+  groupersByLevel[level] ??= rememberedGroups(({ domainKeys }) => domainKeys[level]);
+  return groupersByLevel[level](locatedStores).all.map((stores) => ({ level, stores }));
 }

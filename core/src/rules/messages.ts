@@ -1,4 +1,7 @@
-/** Provides helpers that build the related places and the fixes of a violation. */
+/**
+ * Builds the related places and the fixes of a violation. A related place is another position that the finding points
+ * to, with a short message. Most functions for fixes return a list of zero or one fix.
+ */
 import type { Edit, Fix, Related } from '../base/findings/finding';
 import { type Arguments, message, type Template, tr } from '../base/messages/message';
 import { setPath } from '../base/text/edit/edit';
@@ -6,7 +9,7 @@ import { removeBranch } from '../base/text/edit/remove-branch';
 import type { MapNode, Place } from '../base/text/tree/node';
 import { find } from '../base/text/tree/walk';
 
-/** Returns a related place of a finding. Returns undefined, which the runner drops, if `at` is undefined. */
+/** Returns a related place. Returns undefined if `at` is undefined, and the finding then leaves it out. */
 export function related(
   at: Place | undefined,
   template: Template,
@@ -15,15 +18,21 @@ export function related(
   return at && { at, message: message(template, args) };
 }
 
-/** The most related places that are listed. The message gives the total. */
-const relatedMax = 8;
+/** The largest number of related places in one list. The finding's own message gives the total. */
+const maxRelated = 8;
 
 /** Returns the related places of the first few items. */
-export function relatedAll<T>(items: readonly T[], relate: (item: T) => Related | undefined): Related[] {
-  return items.slice(0, relatedMax).flatMap((item) => relate(item) ?? []);
+export function relatedForFirstFew<T>(
+  items: readonly T[],
+  relate: (item: T) => Related | undefined,
+): Related[] {
+  return items.slice(0, maxRelated).flatMap((item) => relate(item) ?? []);
 }
 
-/** Returns a fix that changes only what the finding asks for. Without edits, the list is empty. */
+/**
+ * Returns a safe fix: one that changes only what the finding asks for, and needs no decision. Without edits, the list
+ * is empty.
+ */
 export function safeFix(template: Template, args: Arguments, edits: readonly Edit[]): Fix[] {
   return edits.length === 0 ? [] : [{ title: message(template, args), safe: true, edits }];
 }
@@ -47,9 +56,9 @@ export function deferredFix(template: Template, makeEdits: () => readonly Edit[]
   };
 }
 
-/** Returns a fix that writes another value. Pass `safeFix` if no other value can be meant. */
-export function valueFix(at: Place, value: string, make: typeof safeFix = choiceFix): Fix[] {
-  return make(tr('Change it to {value}'), { value }, [{ at, newText: value }]);
+/** Returns a fix that writes another value. Pass `safeFix` as `makeFix` if no other value can be meant. */
+export function valueFix(at: Place, value: string, makeFix: typeof safeFix = choiceFix): Fix[] {
+  return makeFix(tr('Change it to {value}'), { value }, [{ at, newText: value }]);
 }
 
 /** Returns a fix that removes a key from a map, if the map has it and can be edited. */
@@ -65,7 +74,7 @@ export function settingFix(map: MapNode, path: readonly string[], value: string 
 
 /** Joins values as `z1, z2, z3`. A long list is cut off, with the number of omitted values. */
 export function listed(values: readonly string[]): string {
-  const most = 6;
-  const shown = values.slice(0, most).join(', ');
-  return values.length > most ? `${shown}, … (+${values.length - most})` : shown;
+  const maxListed = 6;
+  const joined = values.slice(0, maxListed).join(', ');
+  return values.length > maxListed ? `${joined}, … (+${values.length - maxListed})` : joined;
 }

@@ -1,65 +1,72 @@
+/**
+ * Runs many checks over a list in one pass, and caches the results for each item. A keystroke changes one item of a
+ * thousand, so only that item is checked again.
+ */
+
 import { rememberedEach } from '../base/collections/remembered';
 import type { Violation } from './rule';
 
-type Judge<Item> = (item: Item) => Iterable<Violation>;
+type ItemCheck<Item> = (item: Item) => Iterable<Violation>;
 
-/** The violations or the exception of one judge for one item. Empty results are not stored. */
-type Judged = { readonly judge: number } & (
+/** The violations or the exception of one check for one item. A check that finds nothing has no result. */
+type CheckResult = { readonly checkIndex: number } & (
   | { readonly violations: readonly Violation[] }
   | { readonly thrown: unknown }
 );
 
 /**
- * Returns a function that registers judges, which are rules that check one item of a list at a time. One pass over a
- * list serves all judges. Results are cached for each item, because a keystroke changes one item of a thousand. An
- * exception is rethrown only in the rule of the judge that threw it.
+ * Returns a function that registers checks. That function takes a check of one item, and returns a check of a whole
+ * list. The first check that runs on a list also computes the results of all other registered checks. If a check
+ * throws, the exception is stored, and is rethrown only when that check's own results are read.
  */
 export function perItemChecks<Item extends object>() {
-  const judges: Judge<Item>[] = [];
-  const kept = new WeakMap<Item, readonly Judged[]>();
-  const each = rememberedEach<Item, readonly Judged[]>();
-  const swept = new WeakMap<readonly Item[], readonly (readonly Judged[])[]>();
+  const checks: ItemCheck<Item>[] = [];
+  const itemCache = new WeakMap<Item, readonly CheckResult[]>();
+  const cachedForEachItem = rememberedEach<Item, readonly CheckResult[]>();
+  const listCache = new WeakMap<readonly Item[], readonly (readonly CheckResult[])[]>();
 
-  function resultsOfItem(item: Item): readonly Judged[] {
-    const before = kept.get(item);
-    if (before !== undefined) return before;
-    const heard = judges.map((judge, at) => runJudge(judge, at, item)).filter((each) => each !== undefined);
-    const stated = heard.length === 0 ? nothing : heard;
-    kept.set(item, stated);
-    return stated;
+  function resultsOfItem(item: Item): readonly CheckResult[] {
+    const cachedResults = itemCache.get(item);
+    if (cachedResults !== undefined) return cachedResults;
+    const results = checks
+      .map((check, checkIndex) => runCheck(check, checkIndex, item))
+      .filter((result) => result !== undefined);
+    const storedResults = results.length === 0 ? noResults : results;
+    itemCache.set(item, storedResults);
+    return storedResults;
   }
 
-  function sweep(items: readonly Item[]): readonly (readonly Judged[])[] {
-    const before = swept.get(items);
-    if (before !== undefined) return before;
-    const byJudge: Judged[][] = judges.map(() => []);
-    for (const all of each(items, judges.length, resultsOfItem)) {
-      for (const stated of all) byJudge[stated.judge]?.push(stated);
+  function resultsOfList(items: readonly Item[]): readonly (readonly CheckResult[])[] {
+    const cachedResults = listCache.get(items);
+    if (cachedResults !== undefined) return cachedResults;
+    const resultsByCheck: CheckResult[][] = checks.map(() => []);
+    for (const itemResults of cachedForEachItem(items, checks.length, resultsOfItem)) {
+      for (const result of itemResults) resultsByCheck[result.checkIndex]?.push(result);
     }
-    swept.set(items, byJudge);
-    return byJudge;
+    listCache.set(items, resultsByCheck);
+    return resultsByCheck;
   }
 
-  return (judge: Judge<Item>): ((items: readonly Item[]) => Iterable<Violation>) => {
-    const at = judges.push(judge) - 1;
+  return (check: ItemCheck<Item>): ((items: readonly Item[]) => Iterable<Violation>) => {
+    const checkIndex = checks.push(check) - 1;
     return function* (items) {
-      for (const stated of sweep(items)[at] ?? []) {
-        if ('thrown' in stated) throw stated.thrown;
-        yield* stated.violations;
+      for (const result of resultsOfList(items)[checkIndex] ?? []) {
+        if ('thrown' in result) throw result.thrown;
+        yield* result.violations;
       }
     };
   };
 }
 
 /** An empty list that the items without results share. */
-const nothing: readonly Judged[] = [];
+const noResults: readonly CheckResult[] = [];
 
-function runJudge<Item>(judge: Judge<Item>, at: number, item: Item): Judged | undefined {
+function runCheck<Item>(check: ItemCheck<Item>, checkIndex: number, item: Item): CheckResult | undefined {
   let violations: Violation[] | undefined;
   try {
-    for (const violation of judge(item)) violations = [...(violations ?? []), violation];
+    for (const violation of check(item)) violations = [...(violations ?? []), violation];
   } catch (thrown) {
-    return { judge: at, thrown };
+    return { checkIndex, thrown };
   }
-  return violations === undefined ? undefined : { judge: at, violations };
+  return violations === undefined ? undefined : { checkIndex, violations };
 }

@@ -1,7 +1,7 @@
 /**
- * Finds the isolation that a custom placement rule loses. PD's `location-labels` apply only to the default rule, and
- * every other rule has its own. Source: tikv/pd pkg/schedule/placement/fit.go; pingcap/tidb
- * pkg/ddl/placement/bundle.go, newLocationLabelsFromSurvivalPreferences.
+ * Finds a level on which a custom placement rule does not keep its peers apart. PD's `location-labels` apply only to
+ * the default rule. Every other rule has its own list, and loses the levels that this list omits. Source: tikv/pd
+ * pkg/schedule/placement/fit.go; pingcap/tidb pkg/ddl/placement/bundle.go, newLocationLabelsFromSurvivalPreferences.
  */
 
 import { groupBy } from '../base/collections/maps';
@@ -18,20 +18,25 @@ export interface LostLevel {
   readonly places: number;
 }
 
-/** Returns the coarsest lost level. Returns undefined for learners, and for a rule with a single peer. */
+/**
+ * Returns the coarsest level that the rule omits although it could separate the peers. Returns undefined for
+ * learners, and for a rule with a single peer.
+ */
 export function lostLevel(cluster: Cluster, rule: Rule, context: RuleContext): LostLevel | undefined {
   if (rule.role === 'learner' || rule.count < 2) return undefined;
-  const kept = new Set(rule.locationLabels.map((label) => label.toLowerCase()));
+  const ruleLevels = new Set(rule.locationLabels.map((label) => label.toLowerCase()));
   const levels = cluster.replication.locationLabels.value.filter((level) => level !== '');
   const stores = storesFor(rule, context.ruleStores());
   for (const [index, level] of levels.entries()) {
     // The rule already separates its peers by this level.
-    if (kept.has(level.toLowerCase())) continue;
-    // Stores without a value form one domain together.
+    if (ruleLevels.has(level.toLowerCase())) continue;
+    // Group the stores by their values down to this level. Stores without a value form one domain together.
     const path = levels.slice(0, index + 1);
     const domains = groupBy(stores, ({ instance }) =>
       path.map((key) => labelValue(instance, key).toLowerCase()).join('\n'),
     );
+    // The level matters only if there are several domains, and some domain has several stores. Otherwise every choice
+    // of stores separates the peers equally well.
     if (domains.size > 1 && domains.size < stores.length) return { level, places: domains.size };
   }
   return undefined;

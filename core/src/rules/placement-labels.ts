@@ -1,4 +1,8 @@
-/** Reports labels in constraints that no store has, for both PD's rule files and placement policies. */
+/**
+ * Reports the labels that placement rules ask for and that no store has, for both PD's rule files and placement
+ * policies. A rule names labels in its constraints, which select stores, and in its location labels, which keep peers
+ * apart.
+ */
 
 import { remembered } from '../base/collections/remembered';
 import { nearest } from '../base/findings/nearest';
@@ -17,11 +21,11 @@ const messages = {
   keyNowhere: tr('No store has a label {key}, so {effect}. The labels are {known}.'),
   valueNowhere: tr('No store has {key}={value}, so {effect}. There is {known}.'),
   valueCase: tr('No store has {key}={value}; {near} differs in case, which counts here. So {effect}.'),
-  noStore: tr('these peers are placed nowhere'),
-  fewer: tr('this value finds nothing'),
-  nothing: tr('this excludes nothing'),
+  placedNowhere: tr('these peers are placed nowhere'),
+  valueMatchesNothing: tr('this value finds nothing'),
+  excludesNothing: tr('this excludes nothing'),
   none: tr('none'),
-  preference: tr('replicas are not kept apart by it'),
+  notKeptApart: tr('replicas are not kept apart by it'),
   write: tr('Write {near}'),
 };
 
@@ -32,17 +36,17 @@ type KnownLabels = ReadonlyMap<string, { readonly key: string; readonly values: 
 export function* unknownLabels(cluster: Cluster, context: RuleContext, kind: SetKind): Generator<Violation> {
   const sets = ruleSets(cluster, kind);
   if (sets.length === 0 || context.tikv.length === 0) return;
-  const known = knownLabels(context.ruleStores());
+  const storeLabels = knownLabels(context.ruleStores());
   for (const { rules } of sets) {
-    const implied = new Set<string>();
-    for (const written of rules) {
-      for (const [index, constraint] of written.rule.labelConstraints.entries()) {
-        const places = written.constraints[index];
-        if (places !== undefined) yield* checkConstraint(constraint, places, known, implied);
+    const reportedKeys = new Set<string>();
+    for (const writtenRule of rules) {
+      for (const [index, constraint] of writtenRule.rule.labelConstraints.entries()) {
+        const places = writtenRule.constraints[index];
+        if (places !== undefined) yield* checkConstraint(constraint, places, storeLabels, reportedKeys);
       }
-      const levels = written.locationLabels.map((at, index) => ({
+      const levels = writtenRule.locationLabels.map((at, index) => ({
         at,
-        text: written.rule.locationLabels[index] ?? '',
+        text: writtenRule.rule.locationLabels[index] ?? '',
       }));
       yield* unknownLevels(levels, context.ruleStores());
     }
@@ -51,77 +55,85 @@ export function* unknownLabels(cluster: Cluster, context: RuleContext, kind: Set
 
 /** Returns true if a rule matches no store because of a label that `unknownLabels` reports. */
 export function hasUnknownLabel({ rule }: WrittenRule, stores: readonly RuleStore[]): boolean {
-  const known = knownLabels(stores);
+  const storeLabels = knownLabels(stores);
   return rule.labelConstraints.some(({ key, op, values }) => {
-    const found = known.get(key.toLowerCase());
-    if (op === 'in') return !values.some((value) => found?.values.has(value) === true);
-    return op === 'exists' && found === undefined;
+    const label = storeLabels.get(key.toLowerCase());
+    if (op === 'in') return !values.some((value) => label?.values.has(value) === true);
+    return op === 'exists' && label === undefined;
   });
 }
 
 const knownLabels = remembered((stores: readonly RuleStore[]): KnownLabels => {
-  const known = new Map<string, { key: string; values: Set<string> }>();
+  const storeLabels = new Map<string, { key: string; values: Set<string> }>();
   for (const { store } of stores) {
     for (const { key, value } of store.labels) {
       if (value === '') continue;
-      const found = known.get(key.toLowerCase());
-      if (found === undefined) known.set(key.toLowerCase(), { key, values: new Set([value]) });
-      else found.values.add(value);
+      const label = storeLabels.get(key.toLowerCase());
+      if (label === undefined) storeLabels.set(key.toLowerCase(), { key, values: new Set([value]) });
+      else label.values.add(value);
     }
   }
-  return known;
+  return storeLabels;
 });
 
-/** Reports a constraint's unknown key or values. `implied` collects reported keys, so an implicit key is reported once. */
+/**
+ * Reports a constraint's unknown key or values. A key that the source text implies but does not spell out (see
+ * `isKeyWritten`) is reported only once. `reportedKeys` has the keys that were already reported.
+ */
 function* checkConstraint(
   { key, op, values }: LabelConstraint,
   places: ConstraintPlaces,
-  known: KnownLabels,
-  implied: Set<string>,
+  storeLabels: KnownLabels,
+  reportedKeys: Set<string>,
 ): Generator<Violation> {
   if (op === 'notExists') return;
   // A missing TiFlash is not a typo: TiFlash may be added later, and TiDB writes these rules itself.
   if (key === 'engine' && values.every((value) => value.startsWith('tiflash'))) return;
-  const found = known.get(key.toLowerCase());
-  if (found === undefined) {
-    const isNew = isWritten(key, places) || !implied.has(key);
-    if (isNew) yield unknownKey(key, places, known, op === 'notIn');
-    implied.add(key);
+  const label = storeLabels.get(key.toLowerCase());
+  if (label === undefined) {
+    const shouldReport = isKeyWritten(key, places) || !reportedKeys.has(key);
+    if (shouldReport) yield unknownKey(key, places, storeLabels, op === 'notIn');
+    reportedKeys.add(key);
     return;
   }
-  const missing = values.filter((value) => !found.values.has(value));
-  const isLost = op === 'in' && missing.length === values.length;
+  const unknownValues = values.filter((value) => !label.values.has(value));
+  const matchesNoStore = op === 'in' && unknownValues.length === values.length;
   for (const [index, value] of values.entries()) {
     const at = places.values[index];
-    if (at === undefined || found.values.has(value)) continue;
-    yield unknownValue({ key: found.key, value, at, isLost, isExclusion: op === 'notIn' }, [...found.values]);
+    if (at === undefined || label.values.has(value)) continue;
+    yield unknownValue({ key: label.key, value, at, matchesNoStore, isExclusion: op === 'notIn' }, [
+      ...label.values,
+    ]);
   }
 }
 
 function unknownKey(
   key: string,
   places: ConstraintPlaces,
-  known: KnownLabels,
+  storeLabels: KnownLabels,
   isExclusion: boolean,
 ): Violation {
-  const names = [...known.values()].map((label) => label.key);
-  const near = isWritten(key, places) ? nearest(key, names) : undefined;
+  const names = [...storeLabels.values()].map((label) => label.key);
+  const suggestion = isKeyWritten(key, places) ? nearest(key, names) : undefined;
   return {
     at: places.key,
     template: messages.keyNowhere,
     args: {
       key,
-      effect: message(isExclusion ? messages.nothing : messages.noStore),
+      effect: message(isExclusion ? messages.excludesNothing : messages.placedNowhere),
       known: names.length === 0 ? message(messages.none) : listed(names),
     },
-    fixes: near === undefined ? [] : write(places.key, near),
+    fixes: suggestion === undefined ? [] : suggestionFix(places.key, suggestion),
     severity: isExclusion ? 'warning' : 'error',
   };
 }
 
-/** Returns true if the key is in the source text. PRIMARY_REGION and REGIONS give only values, and imply the key. */
-function isWritten(key: string, { key: at, values: [first] }: ConstraintPlaces): boolean {
-  return at !== first && at.from !== first?.from && at.to - at.from >= key.length;
+/**
+ * Returns true if the key is in the source text. The policy options PRIMARY_REGION and REGIONS give only values and
+ * imply the key. An implied key has the place of the first value, or a place that is shorter than the key's name.
+ */
+function isKeyWritten(key: string, { key: at, values: [firstValuePlace] }: ConstraintPlaces): boolean {
+  return at !== firstValuePlace && at.from !== firstValuePlace?.from && at.to - at.from >= key.length;
 }
 
 interface UnknownValue {
@@ -129,23 +141,28 @@ interface UnknownValue {
   readonly value: string;
   readonly at: Place;
   /** True if no store has any of the constraint's values. */
-  readonly isLost: boolean;
+  readonly matchesNoStore: boolean;
+  /** True for a `notIn` constraint. */
   readonly isExclusion: boolean;
 }
 
 function unknownValue(
-  { key, value, at, isLost, isExclusion }: UnknownValue,
+  { key, value, at, matchesNoStore, isExclusion }: UnknownValue,
   values: readonly string[],
 ): Violation {
   const sameButForCase = values.find((other) => other.toLowerCase() === value.toLowerCase());
-  const near = sameButForCase ?? nearest(value, values);
-  const effect = isExclusion ? messages.nothing : isLost ? messages.noStore : messages.fewer;
+  const suggestion = sameButForCase ?? nearest(value, values);
+  const effect = isExclusion
+    ? messages.excludesNothing
+    : matchesNoStore
+      ? messages.placedNowhere
+      : messages.valueMatchesNothing;
   return {
     at,
     template: sameButForCase === undefined ? messages.valueNowhere : messages.valueCase,
-    args: { key, value, near: near ?? '', effect: message(effect), known: listed(values) },
-    fixes: near === undefined ? [] : write(at, near),
-    severity: isLost ? 'error' : 'warning',
+    args: { key, value, near: suggestion ?? '', effect: message(effect), known: listed(values) },
+    fixes: suggestion === undefined ? [] : suggestionFix(at, suggestion),
+    severity: matchesNoStore ? 'error' : 'warning',
   };
 }
 
@@ -155,28 +172,32 @@ export function* unknownLevels(
   stores: readonly RuleStore[],
   template: Template = messages.keyNowhere,
 ): Generator<Violation> {
-  const known = knownLabels(stores);
+  const storeLabels = knownLabels(stores);
   for (const { text: key, at } of levels) {
-    if (known.has(key.toLowerCase())) continue;
+    if (storeLabels.has(key.toLowerCase())) continue;
     // Do not suggest `engine`: all stores of a rule have the same engine, so it separates nothing.
-    const names = [...known.values()].map((label) => label.key).filter((name) => !name.startsWith('engine'));
-    const near = nearest(key, names);
+    const names = [...storeLabels.values()]
+      .map((label) => label.key)
+      .filter((name) => !name.startsWith('engine'));
+    const suggestion = nearest(key, names);
     yield {
       at,
       severity: 'warning',
       template,
       args: {
         key,
-        effect: message(messages.preference),
+        effect: message(messages.notKeptApart),
         known: names.length === 0 ? message(messages.none) : listed(names),
       },
-      fixes: near === undefined ? [] : write(at, near),
+      fixes: suggestion === undefined ? [] : suggestionFix(at, suggestion),
     };
   }
 }
 
 /** Returns a fix that writes the suggested name, keeping the quotes in JSON. */
-function write(at: Place, near: string) {
+function suggestionFix(at: Place, suggestion: string) {
   const isQuoted = at.block.text[at.from] === '"';
-  return choiceFix(messages.write, { near }, [{ at, newText: isQuoted ? JSON.stringify(near) : near }]);
+  return choiceFix(messages.write, { near: suggestion }, [
+    { at, newText: isQuoted ? JSON.stringify(suggestion) : suggestion },
+  ]);
 }

@@ -6,27 +6,28 @@ import { ruleSets, type SetKind } from './placement-sets';
 import type { Violation } from './rule';
 
 const messages = {
-  off: tr(
+  offInFile: tr(
     'enable-placement-rules is false in {path}: PD refuses these. Remove the setting there; it is on by default.',
   ),
-  running: tr(
+  offInRunningPd: tr(
     'PD has placement rules switched off, and refuses these. Switch them on with `pd-ctl config placement-rules enable`.',
   ),
   setting: tr('It is switched off here.'),
 } as const;
 
-/** Reports one violation for each file, because PD rejects everything in it. */
+/** Reports one violation for each file, because PD rejects every rule or policy in the file. */
 export function* rulesOff(cluster: Cluster, kind: SetKind): Generator<Violation> {
   const { enablePlacementRules } = cluster.replication;
   if (enablePlacementRules.value || enablePlacementRules.at === undefined) return;
-  const seen = new Set<string>();
+  const reportedFiles = new Set<string>();
   for (const { policy, rules } of ruleSets(cluster, kind)) {
     const at = policy?.at ?? rules[0]?.at;
-    if (at === undefined || seen.has(at.block.path)) continue;
-    seen.add(at.block.path);
+    if (at === undefined || reportedFiles.has(at.block.path)) continue;
+    reportedFiles.add(at.block.path);
     yield {
       at,
-      template: enablePlacementRules.origin === 'state' ? messages.running : messages.off,
+      // The origin `state` means that the value comes from a dump of the running PD.
+      template: enablePlacementRules.origin === 'state' ? messages.offInRunningPd : messages.offInFile,
       args: { path: enablePlacementRules.at.block.path },
       related: [related(enablePlacementRules.at, messages.setting)],
     };

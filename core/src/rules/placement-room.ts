@@ -5,11 +5,11 @@ import type { WrittenRule } from '../input/cluster/placement';
 import type { RuleContext } from './context';
 import { hasUnknownLabel } from './placement-labels';
 import { type RuleSet, ruleSets, type SetKind } from './placement-sets';
-import { keptByExclusiveLabel, type RuleStore, storesFor } from './placement-stores';
+import { excludedByExclusiveLabel, type RuleStore, storesFor } from './placement-stores';
 import type { Violation } from './rule';
 
 const messages = {
-  few: tr(
+  tooFewStores: tr(
     'The rule asks for {count} peers, and {found} of {stores} stores can hold one: {missing} can never be placed, and PD treats such Regions as unhealthy.',
   ),
   exclusive: tr(
@@ -20,59 +20,80 @@ const messages = {
   ),
 } as const;
 
-/** Reports each rule that too few stores match, or else a policy whose rules do not fit together. */
+/**
+ * Reports each rule that too few stores match. If every rule of a policy has enough stores on its own, it checks
+ * whether they also have enough together.
+ */
 export function* tooFewStores(cluster: Cluster, context: RuleContext, kind: SetKind): Generator<Violation> {
   const sets = ruleSets(cluster, kind);
   if (context.tikv.length === 0 || sets.length === 0) return;
   const stores = context.ruleStores();
   for (const set of sets) {
-    const asked = set.rules.filter((written) => isJudged(written, stores));
-    const found = asked.map(({ rule }) => storesFor(rule, stores));
-    let isAlone = false;
-    for (const [index, { rule, countAt }] of asked.entries()) {
-      const room = found[index]?.length ?? 0;
-      if (room >= rule.count) continue;
-      isAlone = true;
-      const args = { count: rule.count, found: room, stores: stores.length, missing: rule.count - room };
-      const [kept] = keptByExclusiveLabel(rule, stores);
-      if (kept === undefined) yield { at: countAt, template: messages.few, args };
-      else yield { at: countAt, template: messages.exclusive, args: { ...args, ...kept } };
+    const checkedRules = set.rules.filter((written) => shouldCheck(written, stores));
+    const storesByRule = checkedRules.map(({ rule }) => storesFor(rule, stores));
+    let hasReportedRule = false;
+    for (const [index, { rule, countAt }] of checkedRules.entries()) {
+      const matchingCount = storesByRule[index]?.length ?? 0;
+      if (matchingCount >= rule.count) continue;
+      hasReportedRule = true;
+      const args = {
+        count: rule.count,
+        found: matchingCount,
+        stores: stores.length,
+        missing: rule.count - matchingCount,
+      };
+      // A store with an exclusive label may be used only by rules that name that label. The message explains this.
+      const [excludedStore] = excludedByExclusiveLabel(rule, stores);
+      if (excludedStore === undefined) yield { at: countAt, template: messages.tooFewStores, args };
+      else yield { at: countAt, template: messages.exclusive, args: { ...args, ...excludedStore } };
     }
-    if (!isAlone && asked.length === set.rules.length) yield* together(set, found);
+    if (!hasReportedRule && checkedRules.length === set.rules.length)
+      yield* checkRulesTogether(set, storesByRule);
   }
 }
 
-/** Returns false for TiFlash's rules, whose nodes may be added later, and for rules already reported for unknown labels. */
-function isJudged(written: WrittenRule, stores: readonly RuleStore[]): boolean {
+/**
+ * Returns true if the rule should be checked. TiFlash's rules are skipped, because TiFlash may be added later. A rule
+ * that is already reported for an unknown label is skipped too.
+ */
+function shouldCheck(written: WrittenRule, stores: readonly RuleStore[]): boolean {
   const isTiFlash = written.rule.labelConstraints.some(({ key }) => key === 'engine');
   return !isTiFlash && !hasUnknownLabel(written, stores);
 }
 
-/** Checks the rules of a policy together. Rules in a file may be for different Regions, so they are skipped. */
-function* together(
+/**
+ * Checks that all peers of a policy can each have their own store. A rule file is skipped, because its rules may be
+ * for different Regions.
+ */
+function* checkRulesTogether(
   { policy, rules }: RuleSet,
-  found: readonly (readonly RuleStore[])[],
+  storesByRule: readonly (readonly RuleStore[])[],
 ): Generator<Violation> {
   if (policy === undefined || rules.length < 2) return;
-  const wanted = rules.flatMap(({ rule }, index) =>
-    Array.from({ length: rule.count }, () => (found[index] ?? []).map(({ store }) => store.id)),
+  const storeIdsByPeer = rules.flatMap(({ rule }, index) =>
+    Array.from({ length: rule.count }, () => (storesByRule[index] ?? []).map(({ store }) => store.id)),
   );
-  const placed = mostPlaced(wanted);
-  if (placed === wanted.length) return;
-  yield { at: policy.at, template: messages.together, args: { count: wanted.length, found: placed } };
+  const placeableCount = maxPlaceablePeers(storeIdsByPeer);
+  if (placeableCount === storeIdsByPeer.length) return;
+  yield {
+    at: policy.at,
+    template: messages.together,
+    args: { count: storeIdsByPeer.length, found: placeableCount },
+  };
 }
 
 /** Returns how many peers can each have their own store: a maximum matching, found by augmenting paths. */
-function mostPlaced(wanted: readonly (readonly number[])[]): number {
-  const peerOf = new Map<number, number>();
-  const place = (peer: number, tried: Set<number>): boolean =>
-    (wanted[peer] ?? []).some((store) => {
+function maxPlaceablePeers(storeIdsByPeer: readonly (readonly number[])[]): number {
+  const peerByStore = new Map<number, number>();
+  // Finds a store for a peer. A store that is taken can be used if its peer can move to another store.
+  const assignStore = (peer: number, tried: Set<number>): boolean =>
+    (storeIdsByPeer[peer] ?? []).some((store) => {
       if (tried.has(store)) return false;
       tried.add(store);
-      const holder = peerOf.get(store);
-      if (holder !== undefined && !place(holder, tried)) return false;
-      peerOf.set(store, peer);
+      const holder = peerByStore.get(store);
+      if (holder !== undefined && !assignStore(holder, tried)) return false;
+      peerByStore.set(store, peer);
       return true;
     });
-  return wanted.filter((_, peer) => place(peer, new Set())).length;
+  return storeIdsByPeer.filter((_, peer) => assignStore(peer, new Set())).length;
 }

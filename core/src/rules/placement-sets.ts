@@ -18,7 +18,7 @@ export function ruleSets({ placement }: Cluster, kind: SetKind): readonly RuleSe
     : placement.ruleFiles.map(({ rules }) => ({ rules }));
 }
 
-/** Returns the rules of all files of PD's rules. */
-export function writtenRules({ placement }: Cluster): readonly WrittenRule[] {
+/** Returns the placement rules of all rule files. The rules of policies are not included. */
+export function rulesOfRuleFiles({ placement }: Cluster): readonly WrittenRule[] {
   return placement?.ruleFiles.flatMap(({ rules }) => rules) ?? [];
 }

@@ -10,27 +10,32 @@ import { asRunning } from '../input/cluster/as-running';
 import type { Cluster, Instance } from '../input/cluster/cluster';
 import { holdsRegions, storeLabels } from '../model/description/stores';
 
+/** An instance, and the same instance as a store of PD, of which only the id and the labels are filled in. */
 export interface RuleStore {
   readonly instance: Instance;
   readonly store: Store;
 }
 
 /**
- * Returns the TiKV and TiFlash stores, with TiFlash's own `engine` label. Compute Nodes hold no Regions and are left
- * out. With dumps, the labels are PD's, and stores that have left or are leaving are left out.
+ * Returns the TiKV and TiFlash stores, including the `engine` label that TiFlash gives itself. Compute Nodes hold no
+ * Regions and are left out. If there are dumps, the labels come from them, and stores that have left or are leaving
+ * the cluster are left out.
  */
 export function ruleStoresOf(cluster: Cluster): readonly RuleStore[] {
-  const runningOf = (instance: Instance) => cluster.running?.storeOf.get(instance);
+  const dumpedStoreOf = (instance: Instance) => cluster.running?.storeOf.get(instance);
   return asRunning(cluster)
-    .instances.filter((instance) => holdsRegions(instance) && runningOf(instance)?.state !== 'Offline')
+    .instances.filter((instance) => holdsRegions(instance) && dumpedStoreOf(instance)?.state !== 'Offline')
     .map((instance, index) => ({
       instance,
-      store: { ...blankStore, id: index + 1, labels: storeLabels(instance, runningOf(instance)) },
+      store: { ...blankStore, id: index + 1, labels: storeLabels(instance, dumpedStoreOf(instance)) },
     }));
 }
 
-/** Returns the stores that a rule cannot use because of an exclusive label, each with that label. */
-export function keptByExclusiveLabel(
+/**
+ * Returns the stores that a rule cannot use because they have an exclusive label. A store with such a label matches
+ * only the rules that name the label. The results are message arguments: `kept` is the id of the excluded store.
+ */
+export function excludedByExclusiveLabel(
   rule: Rule,
   stores: readonly RuleStore[],
 ): readonly { readonly kept: string; readonly label: string }[] {
@@ -43,11 +48,11 @@ export function keptByExclusiveLabel(
 }
 
 /** The matching stores, cached by store list and constraints, because thousands of tables may share one policy. */
-const matches = remembered((_: readonly RuleStore[]) => new Map<string, readonly RuleStore[]>());
+const matchCacheOf = remembered((_: readonly RuleStore[]) => new Map<string, readonly RuleStore[]>());
 
 /** Returns the stores that a rule may use, in file order. */
 export function storesFor(rule: Rule, stores: readonly RuleStore[]): readonly RuleStore[] {
-  return cached(matches(stores), JSON.stringify(rule.labelConstraints), () =>
+  return cached(matchCacheOf(stores), JSON.stringify(rule.labelConstraints), () =>
     stores.filter(({ store }) => matchesConstraints(store, rule.labelConstraints)),
   );
 }

@@ -8,37 +8,52 @@ import type { RuleContext } from './context';
 
 /**
  * A rule is data plus one pure function. Its severity means:
- * - error: the deployer, TiDB Operator, the API server or a server rejects the file, or it cannot work as written, or
- * a single failure loses service or data although the plan or the labels say that it must not.
+ * - error: the deployer, TiDB Operator, the API server or a server rejects the file, or the file cannot work as
+ *   written, or a single failure loses service or data although the plan or the labels say that it must not.
  * - warning: the cluster runs, but under a named condition it breaks or a setting has no effect.
  * - information: advice, or a finding that depends on a guess.
  * - hint: a cosmetic issue.
  */
 export interface Rule extends Described {
-  /** True if the rule needs no whole cluster, and also runs on a fragment such as a scale-out file or a single group. */
+  /**
+   * True if the rule does not need a whole cluster, and so also runs on a fragment, such as a scale-out file or a
+   * single group of TiDB Operator 2.
+   */
   readonly onFragments?: boolean;
-  /** The only components that the rule reads. It then also runs on TiDB Operator 2 groups that include all of them. */
+  /**
+   * The only roles that the rule reads. If this is set, the rule also runs on a TiDB Operator 2 fragment that has a
+   * group for each of them.
+   */
   readonly needs?: readonly Role[];
-  /** The facts that the rule depends on. The rule is skipped if one of them is unknown. */
+  /**
+   * The facts about the cluster that the rule depends on, such as `storeLabels`. The rule is skipped if one of them
+   * is unknown.
+   */
   readonly facts?: readonly Fact[];
   /**
-   * The message arguments that only say where a fault is, such as a store's address. Findings that differ only in
-   * these are joined into one (`check/habits.ts`), so their fixes must work when all are applied together.
+   * The names of the message arguments that only say where a fault is, such as a store's address. Findings that
+   * differ only in these arguments are joined into one, so their fixes must work when all are applied together.
    */
   readonly perPlace?: readonly string[];
   readonly check: (cluster: Cluster, context: RuleContext) => Iterable<Violation>;
 }
 
-/** A fault that a rule reports. The runner adds the code and the default severity. */
+/** A fault that a rule reports. `run.ts` turns it into a finding by adding the rule's code and severity. */
 export interface Violation {
   readonly at: Place;
   readonly template: Template;
   readonly args?: Arguments;
+  /** Other places that the finding points to. Undefined items are dropped. */
   readonly related?: readonly (Related | undefined)[];
   readonly fixes?: readonly Fix[];
-  /** Overrides the rule's severity. Use it only to lower the severity, in cases that the rule's page describes. */
+  /**
+   * Overrides the rule's severity. Use it only to lower the severity, in cases that the rule's page in `docs/rules`
+   * describes.
+   */
   readonly severity?: Severity;
+  /** A key for what the finding is about, usually the rule's code. The JSON result passes it on. */
   readonly topic?: string;
+  /** The path of the faulty value, as TiDB Operator or the Kubernetes API server spells it in its own errors. */
   readonly upstreamPath?: string;
   readonly tags?: Finding['tags'];
 }

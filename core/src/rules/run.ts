@@ -1,3 +1,5 @@
+/** Runs the rules on a cluster, and turns their violations into findings. */
+
 import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
@@ -27,15 +29,22 @@ export function runRulesOn(
   rules: readonly Rule[] = catalogue,
 ): Finding[] {
   const findings: Finding[] = [];
-  const contextOf = remembered((one: Cluster) => ruleContext(one, clusters, plan, tryEdits));
+  const contextOf = remembered((variant: Cluster) => ruleContext(variant, clusters, plan, tryEdits));
   const isTooLarge = exceededLimits(cluster).length > 0;
   const standings = standingsOf(cluster);
   for (const rule of rules) {
     if (rule.facts?.some((fact) => standings[fact] === 'unknown')) continue;
+    // On a cluster that exceeds Regionwise's size limits, only the rule that reports this runs.
     if (isTooLarge && rule !== beyondLimit) continue;
-    if (cluster.fragment && rule.onFragments !== true && !hasAll(cluster, rule.needs)) continue;
+    // A rule runs on a fragment only if it allows fragments, or if the fragment has all roles that the rule reads
+    // (`needs`).
+    if (cluster.fragment && rule.onFragments !== true && !hasGroupsFor(cluster, rule.needs)) continue;
     try {
-      findings.push(...withVersionCheckedFixes(cluster, (one) => runOne(rule, one, contextOf(one))));
+      // If the cluster's version is uncertain, the rule also runs on a variant of the cluster with the oldest known
+      // version. That shows whether a fix is safe in that version too.
+      findings.push(
+        ...withVersionCheckedFixes(cluster, (variant) => runRule(rule, variant, contextOf(variant))),
+      );
     } catch (thrown) {
       findings.push(ruleFailed(rule.code, thrown, cluster.place));
     }
@@ -44,18 +53,19 @@ export function runRulesOn(
 }
 
 /** Returns true if a TiDB Operator 2 fragment has a group for each of the components in `needs`. */
-function hasAll(cluster: Cluster, needs: Rule['needs']): boolean {
+function hasGroupsFor(cluster: Cluster, needs: Rule['needs']): boolean {
   if (cluster.kind !== 'operator-v2' || needs === undefined) return false;
   return needs.every((role) => cluster.kubernetes?.podSets.some((set) => set.role === role));
 }
 
-function runOne(rule: Rule, cluster: Cluster, context: RuleContext): Finding[] {
+function runRule(rule: Rule, cluster: Cluster, context: RuleContext): Finding[] {
   const findings: Finding[] = [];
-  for (const found of rule.check(cluster, context)) {
-    const before = findingCache.get(found);
-    // A cached violation maps to the same finding object each time, so later caches can use its identity.
-    const finding = before?.rule === rule ? before.finding : toFinding(rule, found);
-    if (before?.finding !== finding) findingCache.set(found, { rule, finding });
+  for (const violation of rule.check(cluster, context)) {
+    const cachedEntry = findingCache.get(violation);
+    // Some rules return the same violation object on every run. It then gets the same finding object too, so that
+    // later steps can cache by identity.
+    const finding = cachedEntry?.rule === rule ? cachedEntry.finding : toFinding(rule, violation);
+    if (cachedEntry?.finding !== finding) findingCache.set(violation, { rule, finding });
     findings.push(finding);
   }
   return findings;
@@ -64,28 +74,28 @@ function runOne(rule: Rule, cluster: Cluster, context: RuleContext): Finding[] {
 const findingCache = new WeakMap<Violation, { readonly rule: Rule; readonly finding: Finding }>();
 
 /** Returns the finding that a violation of this rule becomes. */
-export function toFinding(rule: Pick<Rule, 'code' | 'severity' | 'perPlace'>, found: Violation): Finding {
+export function toFinding(rule: Pick<Rule, 'code' | 'severity' | 'perPlace'>, violation: Violation): Finding {
   return {
     code: rule.code,
-    severity: found.severity ?? rule.severity,
-    message: message(found.template, found.args),
-    at: found.at,
-    related: found.related?.filter((one) => one !== undefined) ?? [],
-    fixes: found.fixes ?? [],
-    ...(found.upstreamPath === undefined ? {} : { upstreamPath: found.upstreamPath }),
+    severity: violation.severity ?? rule.severity,
+    message: message(violation.template, violation.args),
+    at: violation.at,
+    related: violation.related?.filter((entry) => entry !== undefined) ?? [],
+    fixes: violation.fixes ?? [],
+    ...(violation.upstreamPath === undefined ? {} : { upstreamPath: violation.upstreamPath }),
     ...(rule.perPlace === undefined ? {} : { perPlace: rule.perPlace }),
-    ...(found.topic === undefined ? {} : { topic: found.topic }),
-    ...(found.tags === undefined ? {} : { tags: found.tags }),
+    ...(violation.topic === undefined ? {} : { topic: violation.topic }),
+    ...(violation.tags === undefined ? {} : { tags: violation.tags }),
   };
 }
 
-const messages = tr(
+const ruleFailedMessage = tr(
   'The rule {code} failed on this file and was skipped; all other findings are valid. This is a fault of Regionwise, please report it with the file ({reason}).',
 );
 
 /** Returns the finding for a rule that threw, placed at the start of the cluster. */
 function ruleFailed(code: string, thrown: unknown, { block, from }: Place): Finding {
   const reason = (thrown instanceof Error ? thrown.message : String(thrown)).split('\n', 1)[0] ?? '';
-  const violation = { at: { block, from, to: from }, template: messages, args: { code, reason } };
+  const violation = { at: { block, from, to: from }, template: ruleFailedMessage, args: { code, reason } };
   return toFinding({ code: 'internal/rule-failed', severity: 'information' }, violation);
 }

@@ -1,4 +1,4 @@
-/** Looks up the settings of components, for rules on keys that the cluster model does not have. */
+/** Looks up settings in the configuration maps of the files, for rules that need a key for which `Cluster` has no field. */
 
 import { cached } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
@@ -13,24 +13,28 @@ import type { RuleContext } from './context';
 
 /** Returns the distinct configuration maps of a component, those of single instances first. */
 export function configMaps(cluster: Cluster, context: RuleContext, role: Role): readonly MapNode[] {
-  return cached(mapsByRole(context), role, () => componentMaps(cluster, role, context.ofRole(role)));
+  return cached(mapsCacheOf(context), role, () => componentMaps(cluster, role, context.ofRole(role)));
 }
 
 /** The cached maps for each context. A context belongs to one run over one cluster. */
-const mapsByRole = remembered((_: RuleContext) => new Map<Role, readonly MapNode[]>());
+const mapsCacheOf = remembered((_: RuleContext) => new Map<Role, readonly MapNode[]>());
 
-/** Returns every place that sets a key of a component, whether it is dotted or nested. */
+/** Returns each pair that sets the dotted key `path` for a role, whether the file writes the key dotted or nested. */
 export function findSetting(
   cluster: Cluster,
   context: RuleContext,
   role: Role,
   path: string,
 ): readonly Found[] {
-  const all = cached(settingsByRole(context), role, () => settingsIn(configMaps(cluster, context, role)));
-  return all.keys.has(path) ? cached(all.found, path, () => withKey(all.maps, path)) : [];
+  const settings = cached(settingsCacheOf(context), role, () =>
+    settingsIn(configMaps(cluster, context, role)),
+  );
+  return settings.keys.has(path)
+    ? cached(settings.lookupCache, path, () => pairsWithKey(settings.maps, path))
+    : [];
 }
 
-function withKey(maps: readonly Keyed[], path: string): Found[] {
+function pairsWithKey(maps: readonly MapEntries[], path: string): Found[] {
   const found: Found[] = [];
   for (const { entries } of maps) {
     for (const { key, pair } of entries) if (key === path) found.push({ pair, value: pair.value });
@@ -38,33 +42,40 @@ function withKey(maps: readonly Keyed[], path: string): Found[] {
   return found;
 }
 
-const settingsByRole = remembered((_: RuleContext) => new Map<Role, Settings>());
+const settingsCacheOf = remembered((_: RuleContext) => new Map<Role, Settings>());
 
 /** The settings in a component's maps, with a cache of the lookups so far. */
 interface Settings {
-  readonly maps: readonly Keyed[];
-  /** The keys of all maps. Most of the keys that rules ask for are not set, so this test comes first. */
+  readonly maps: readonly MapEntries[];
+  /** The keys of all maps. Most keys that rules ask for are not set, and this set shows that without a search. */
   readonly keys: ReadonlySet<string>;
-  readonly found: Map<string, readonly Found[]>;
+  readonly lookupCache: Map<string, readonly Found[]>;
 }
 
-/** The entries of a map. `shape` is their keys as one string, which most instances of a component share. */
-interface Keyed {
+/**
+ * The entries (keys with their values) of one map. `shape` is all its keys as one string. Most instances of a
+ * component have the same shape, so each shape's keys are collected only once.
+ */
+interface MapEntries {
   readonly entries: readonly ConfigEntry[];
   readonly shape: string;
 }
 
-const eachKeyed = rememberedEach<MapNode, Keyed>();
+/**
+ * Maps a list of configuration maps, and reuses the results for unchanged maps. The extra cache key is not needed
+ * here.
+ */
+const cachedForEachMap = rememberedEach<MapNode, MapEntries>();
 
 function settingsIn(maps: readonly MapNode[]): Settings {
-  const keyed = eachKeyed(maps, '', (map) => {
+  const entriesOfMaps = cachedForEachMap(maps, '', (map) => {
     const entries = configEntries(map);
     return { entries, shape: entries.map(({ key }) => key).join('\n') };
   });
-  const shapes = new Map<string, Keyed>();
-  for (const one of keyed) shapes.set(one.shape, one);
-  const keys = new Set([...shapes.values()].flatMap(({ entries }) => entries.map(({ key }) => key)));
-  return { maps: keyed, keys, found: new Map() };
+  const exampleByShape = new Map<string, MapEntries>();
+  for (const mapEntries of entriesOfMaps) exampleByShape.set(mapEntries.shape, mapEntries);
+  const keys = new Set([...exampleByShape.values()].flatMap(({ entries }) => entries.map(({ key }) => key)));
+  return { maps: entriesOfMaps, keys, lookupCache: new Map() };
 }
 
 /** Returns a setting of one instance: its own, or else the one in `server_configs`. */

@@ -10,18 +10,24 @@ import type { Cluster } from '../input/cluster/cluster';
  * Returns one rule's findings. If the version is assumed or unknown, the rule runs again for the oldest known
  * release. A safe fix that is not offered for that release depends on the version, so it is no longer marked as safe.
  */
-export function withVersionCheckedFixes(cluster: Cluster, run: (cluster: Cluster) => Finding[]): Finding[] {
-  const findings = run(cluster);
+export function withVersionCheckedFixes(
+  cluster: Cluster,
+  runRule: (cluster: Cluster) => Finding[],
+): Finding[] {
+  const findings = runRule(cluster);
   const { origin, value } = cluster.version;
   if (!findings.some(({ fixes }) => fixes.some(({ safe }) => safe))) return findings;
   if (origin !== 'default' && isKnownRelease(value)) return findings;
-  const everywhere = new Set(
-    run(asOldest(cluster)).flatMap(({ fixes }) => fixes.filter(({ safe }) => safe).map(textOf)),
+  const safeInOldest = new Set(
+    runRule(asOldest(cluster)).flatMap(({ fixes }) => fixes.filter(({ safe }) => safe).map(editsKey)),
   );
-  const isDoubtful = (fix: Fix) => fix.safe && !everywhere.has(textOf(fix));
+  const dependsOnVersion = (fix: Fix) => fix.safe && !safeInOldest.has(editsKey(fix));
   return findings.map((finding) =>
-    finding.fixes.some(isDoubtful)
-      ? { ...finding, fixes: finding.fixes.map((fix) => (isDoubtful(fix) ? { ...fix, safe: false } : fix)) }
+    finding.fixes.some(dependsOnVersion)
+      ? {
+          ...finding,
+          fixes: finding.fixes.map((fix) => (dependsOnVersion(fix) ? { ...fix, safe: false } : fix)),
+        }
       : finding,
   );
 }
@@ -31,6 +37,6 @@ const asOldest = remembered(
 );
 
 /** Returns a text that is equal for fixes with equal edits. */
-function textOf({ edits }: Fix): string {
+function editsKey({ edits }: Fix): string {
   return JSON.stringify(edits.map(({ at, newText }) => [at.block.path, absolute(at), newText]));
 }

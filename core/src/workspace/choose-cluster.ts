@@ -1,12 +1,17 @@
+/**
+ * Chooses the cluster that a command is about, or explains why there is none. In a file, `companion` means that the
+ * user did not request it, and that it is read only for the sake of another file.
+ */
+
 import { emptyRefusal, syntaxRefusal } from '../base/findings/broken-text';
 import { tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { refused } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
-import { insteadOf } from '../input/import/instead';
+import { adviceForUnreadableFile } from '../input/import/instead';
 import { withoutLaterStates } from './joining';
 import { unanswerable } from './unanswerable';
-import { unread } from './unread';
+import { unreadTopologyProblem } from './unread';
 import type { Workspace } from './workspace';
 
 const messages = {
@@ -19,54 +24,64 @@ const messages = {
 } as const;
 
 /** The most cluster names that a message lists. */
-const namesMax = 20;
+const maxListedNames = 20;
 
-/** Returns the requested clusters that are complete. Omits clusters that were read only as the base of another. */
+/** Returns the requested clusters that are not fragments. */
 export function wholeClusters(workspace: Workspace): readonly Cluster[] {
-  return askedFor(workspace).filter(({ fragment }) => !fragment);
+  return requestedClusters(workspace).filter(({ fragment }) => !fragment);
 }
 
-/** Returns the cluster that a command is about, chosen by name or path. If several match, the problem lists them. */
+/** Returns the only cluster, or the one with the given name or path. If several match, the problem lists them. */
 export function chooseCluster(workspace: Workspace, name: string | undefined): Result<Cluster> {
   const clusters = wholeClusters(workspace);
-  const [part] = askedFor(workspace);
-  if (clusters.length === 0 && part !== undefined) {
-    const args = { path: part.path, missing: part.missing.join(', ') };
-    const own = workspace.files.filter(({ path }) => path === part.path);
-    const problem = unanswerable(part, workspace) ?? syntaxRefusal(own);
+  const [firstFragment] = requestedClusters(workspace);
+  if (clusters.length === 0 && firstFragment !== undefined) {
+    const args = { path: firstFragment.path, missing: firstFragment.missing.join(', ') };
+    const fragmentFiles = workspace.files.filter(({ path }) => path === firstFragment.path);
+    const problem = unanswerable(firstFragment, workspace) ?? syntaxRefusal(fragmentFiles);
     return problem === undefined ? refused(messages.fragment, args) : { ok: false, problem };
   }
   if (clusters.length === 0) {
-    const [instead] = workspace.files.flatMap(({ path, parsed }) => insteadOf(path, parsed.text) ?? []);
-    const given = workspace.files.filter(({ companion }) => !companion);
-    const problem = unread(workspace) ?? instead ?? syntaxRefusal(given) ?? emptyRefusal(given);
+    // `adviceForUnreadableFile` recognises Helm values or a list of Pods, and says what to pass instead.
+    const [wrongFileAdvice] = workspace.files.flatMap(
+      ({ path, parsed }) => adviceForUnreadableFile(path, parsed.text) ?? [],
+    );
+    const requestedFiles = workspace.files.filter(({ companion }) => !companion);
+    const problem =
+      unreadTopologyProblem(workspace) ??
+      wrongFileAdvice ??
+      syntaxRefusal(requestedFiles) ??
+      emptyRefusal(requestedFiles);
     return problem === undefined ? refused(messages.none) : { ok: false, problem };
   }
-  const fitting = withoutLaterStates(
+  const matching = withoutLaterStates(
     clusters.filter((cluster) => name === undefined || cluster.name === name || cluster.path === name),
     workspace,
   );
-  const [first, second] = fitting;
-  if (first === undefined) return refused(messages.unknown, { name: name ?? '', names: listed(clusters) });
-  if (second !== undefined) return refused(messages.several, { names: listed(fitting) });
+  const [first, second] = matching;
+  if (first === undefined) return refused(messages.unknown, { name: name ?? '', names: nameList(clusters) });
+  if (second !== undefined) return refused(messages.several, { names: nameList(matching) });
   const problem = unanswerable(first, workspace);
   return problem === undefined ? { ok: true, result: first } : { ok: false, problem };
 }
 
-/** Returns the clusters of the given files or, if those are only a plan, rules or a part, the clusters found beside them. */
-function askedFor({ files, clusters }: Workspace): readonly Cluster[] {
-  const companions = new Set(files.filter(({ companion }) => companion).map(({ path }) => path));
-  const given = clusters.filter(({ path }) => !companions.has(path));
-  return given.length > 0 ? given : clusters;
+/**
+ * Returns the clusters of the requested files. If those have none, as with a plan alone, returns the clusters of the
+ * files that were read with them.
+ */
+function requestedClusters({ files, clusters }: Workspace): readonly Cluster[] {
+  const unrequestedPaths = new Set(files.filter(({ companion }) => companion).map(({ path }) => path));
+  const requested = clusters.filter(({ path }) => !unrequestedPaths.has(path));
+  return requested.length > 0 ? requested : clusters;
 }
 
 /** Lists the clusters' names, with the path if a name is ambiguous. */
-function listed(clusters: readonly Cluster[]): string {
+function nameList(clusters: readonly Cluster[]): string {
   const names = clusters.map(({ name, path }) => {
-    const twin = clusters.filter((other) => other.name === name).length > 1;
-    return twin ? `${name} (${path})` : name;
+    const isAmbiguous = clusters.filter((other) => other.name === name).length > 1;
+    return isAmbiguous ? `${name} (${path})` : name;
   });
-  const shown = [...new Set(names)];
-  const hidden = shown.length - namesMax;
-  return shown.slice(0, namesMax).join(', ') + (hidden > 0 ? `, … (+${hidden})` : '');
+  const uniqueNames = [...new Set(names)];
+  const omittedCount = uniqueNames.length - maxListedNames;
+  return uniqueNames.slice(0, maxListedNames).join(', ') + (omittedCount > 0 ? `, … (+${omittedCount})` : '');
 }

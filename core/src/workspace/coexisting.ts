@@ -6,15 +6,18 @@ import type { Cluster } from '../input/cluster/cluster';
 import { type EffectiveTopology, hostOf, idOf, machineOf } from '../input/formats/tiup/effective';
 import { topologyOf } from '../input/formats/tiup/of-cluster';
 
-/** A cluster with the sets of its machines and instances. */
-export interface Known {
+/**
+ * A cluster with the machines that it occupies. Each of its `ids` names one instance by its section, such as
+ * `tikv_servers`, and its address and port.
+ */
+export interface ClusterFootprint {
   readonly cluster: Cluster;
   readonly topology: EffectiveTopology;
   readonly machines: ReadonlySet<string>;
   readonly ids: ReadonlySet<string>;
 }
 
-export const knownOf = remembered((cluster: Cluster): Known => {
+export const footprintOf = remembered((cluster: Cluster): ClusterFootprint => {
   const topology = topologyOf(cluster);
   return {
     cluster,
@@ -24,40 +27,45 @@ export const knownOf = remembered((cluster: Cluster): Known => {
   };
 });
 
-/** Returns the clusters in `onMachine` that share a machine with `one` and are not another version of it. */
+/** Returns the clusters that share a machine with `footprint`, except for variants of the same cluster. */
 export function clustersSharingMachines(
-  one: Known,
-  onMachine: ReadonlyMap<string, readonly Known[]>,
-): Set<Known> {
-  const found = new Set([...one.machines].flatMap((machine) => onMachine.get(machine) ?? []));
-  for (const other of found) if (isVariant(one, other)) found.delete(other);
-  return found;
+  footprint: ClusterFootprint,
+  clustersByMachine: ReadonlyMap<string, readonly ClusterFootprint[]>,
+): Set<ClusterFootprint> {
+  const sharing = new Set([...footprint.machines].flatMap((machine) => clustersByMachine.get(machine) ?? []));
+  for (const other of sharing) if (isVariant(footprint, other)) sharing.delete(other);
+  return sharing;
 }
 
-/** Returns true for two versions of one cluster: they have the same name, or share at least half of the instances. */
-function isVariant(one: Known, other: Known): boolean {
+/**
+ * Returns true for two variants of one cluster: they have the same name, or share at least half of the smaller one's
+ * instances.
+ */
+function isVariant(one: ClusterFootprint, other: ClusterFootprint): boolean {
   if (one.cluster.name === other.cluster.name) return true;
-  const shared = [...one.ids].filter((id) => other.ids.has(id)).length;
-  return shared * 2 >= Math.min(one.ids.size, other.ids.size);
+  const sharedCount = [...one.ids].filter((id) => other.ids.has(id)).length;
+  return sharedCount * 2 >= Math.min(one.ids.size, other.ids.size);
 }
 
 /** Returns, for each cluster, the other clusters that share a machine with it and do not need the same ports. */
 export function coexisting(clusters: readonly Cluster[]): ReadonlyMap<Cluster, readonly Cluster[]> {
-  const whole = clusters.filter(
+  const tiupClusters = clusters.filter(
     ({ kind, fragment }) => (kind === 'tiup' || kind === 'tiup-meta') && !fragment,
   );
-  if (whole.length < 2) return new Map();
-  const known = whole.map((cluster) => knownOf(cluster));
-  const onMachine = new Map<string, Known[]>();
-  for (const one of known) for (const machine of one.machines) append(onMachine, machine, one);
-  const clash = (one: Known, other: Known) => [...one.ids].some((id) => other.ids.has(id));
+  if (tiupClusters.length < 2) return new Map();
+  const footprints = tiupClusters.map((cluster) => footprintOf(cluster));
+  const clustersByMachine = new Map<string, ClusterFootprint[]>();
+  for (const footprint of footprints)
+    for (const machine of footprint.machines) append(clustersByMachine, machine, footprint);
+  const sharePort = (one: ClusterFootprint, other: ClusterFootprint) =>
+    [...one.ids].some((id) => other.ids.has(id));
   return new Map(
-    known.flatMap((one) => {
-      const others: Known[] = [];
-      // Of several versions of a neighbouring cluster, only one can run.
-      for (const other of clustersSharingMachines(one, onMachine))
-        if (![one, ...others].some((kept) => clash(kept, other))) others.push(other);
-      return others.length === 0 ? [] : [[one.cluster, others.map(({ cluster }) => cluster)]];
+    footprints.flatMap((footprint) => {
+      const others: ClusterFootprint[] = [];
+      // Clusters that need the same port cannot run together, so only the first of them is kept.
+      for (const other of clustersSharingMachines(footprint, clustersByMachine))
+        if (![footprint, ...others].some((accepted) => sharePort(accepted, other))) others.push(other);
+      return others.length === 0 ? [] : [[footprint.cluster, others.map(({ cluster }) => cluster)]];
     }),
   );
 }

@@ -7,13 +7,14 @@ import type { AnalysedFile, Workspace } from './workspace';
 
 /** Returns the paths of all files of a cluster: its topology files, plan, rules, policies and dumps. */
 export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspace): string[] {
-  const own = [...filesOf(cluster), plans.get(cluster)?.path];
-  const dumped = cluster.running?.state.place.block.path;
-  // Unreadable dumps also belong to the topology beside them.
-  const state = dumped === undefined ? resolvePath(cluster.path, 'state') : folderOf(dumped);
+  const topologyAndPlanPaths = [...filesOf(cluster), plans.get(cluster)?.path];
+  const dumpPath = cluster.running?.state.place.block.path;
+  // If no dump could be read, the cluster's dumps are those in the folder named `state` beside its topology.
+  const dumpFolder = dumpPath === undefined ? resolvePath(cluster.path, 'state') : folderOf(dumpPath);
   const belongs = ({ path, parsed, read, dump }: AnalysedFile) => {
-    if (dump !== undefined) return folderOf(path) === state;
-    if (read.rules === undefined && read.sql === undefined) return own.includes(path);
+    if (dump !== undefined) return folderOf(path) === dumpFolder;
+    if (read.rules === undefined && read.sql === undefined) return topologyAndPlanPaths.includes(path);
+    // A file of rules or policies belongs to the cluster that its `base=` comment names, or else to the only cluster.
     return clusterFor(clusters, path, baseDirective(parsed)?.value) === cluster;
   };
   return files.filter(belongs).map(({ path }) => path);

@@ -1,3 +1,5 @@
+/** Defines the input files of a run, and helpers for editing them and for their `base=` comments. */
+
 import { type Finding, newFinding } from '../base/findings/finding';
 import type { Message, Template } from '../base/messages/message';
 import type { FileChange } from '../base/text/edit/checked-edits';
@@ -12,13 +14,19 @@ export interface InputFile {
   readonly text: string;
   /** The complete text, if `text` is only its beginning. Dumps of Regions need it, since they may have gigabytes. */
   readonly whole?: LongText;
-  /** Set if the file is read only because another file needs it, such as a scale-out file's base. It gets no findings. */
+  /**
+   * Set if the file is read only because another file needs it, such as the topology that a scale-out file extends.
+   * It gets no findings.
+   */
   readonly companion?: true;
-  /** Set if the file was found in a folder and not named. It is never imported, and is skipped silently if unrecognised. */
+  /**
+   * Set if the file was found in a folder, and the user did not name it. It is never treated as pasted output, and is
+   * skipped silently if it is not recognised.
+   */
   readonly inFolder?: true;
-  /** Set if the file is in the folder of dumps that `--state` names. */
+  /** Set if the file is a dump, from the folder that `--state` names or from a folder named `state`. */
   readonly state?: true;
-  /** The nodes that the file lists, if it is pasted output beside a topology. */
+  /** The nodes that the file lists, if it is pasted output, such as that of `tiup cluster display`, beside a topology. */
   readonly nodes?: readonly ImportedNode[];
   /** The encoding of the file, if it is not UTF-8. */
   readonly encoding?: string;
@@ -46,7 +54,7 @@ export function changedFiles(files: readonly InputFile[], changes: readonly File
   ];
 }
 
-/** Returns the comment `# regionwise: base=FILE` of a file. */
+/** Returns a file's comment `# regionwise: base=FILE`, which names the file that it extends or belongs to. */
 export function baseDirective({ directives }: ParsedFile): Directive | undefined {
   return directives.find(({ name }) => name === 'base');
 }

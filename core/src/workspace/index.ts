@@ -1,28 +1,28 @@
-/** Turns a set of files into clusters. It joins each topology with its plan, dumps, policies and overlays. */
+/** Turns a set of files into clusters. It joins each topology with its plan, dumps, policies and scale-out files. */
 
 export type { Governed, InputFile } from './files';
 export { filesAbout } from './files-about';
-export { withJoining } from './joining';
-export { isNameFor, type NameUse, namesAround, nameWithin, renamedText, sameName } from './names';
+export { withScenarioInstances } from './joining';
+export { isValidNameFor, type NameUse, namesAround, nameWithin, renamedText, sameName } from './names';
 export {
-  belonging,
   isDumpName,
   isLocalYaml,
   isPlanName,
   isScenarioName,
   isWorthReading,
+  maxRelatedFiles,
   mayBelong,
-  neighboursMost,
   neighboursOf,
+  relatedByContent,
   topologiesOf,
   toReadWith,
   withNeighbours,
 } from './neighbours';
 export { resolvePath, sameFolder } from './paths';
 export { planPath } from './plans';
-export { type SettingsByPath, settingsAmong, settled } from './settings';
+export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
 export { unanswerable } from './unanswerable';
-export { unfilled } from './unfilled';
+export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';
 export { refusingFile, unreadFiles, unreadHeadline } from './unread-files';
 export { type AnalysedFile, analyseFile } from './workspace';

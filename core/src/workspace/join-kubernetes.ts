@@ -6,36 +6,45 @@ import { withDomains } from '../input/formats/operator/domains';
 import { joinGroups } from '../input/formats/operator/groups/cluster';
 import { baseOf, joinParts } from '../input/formats/operator/join';
 
-/** Joins the clusters. `before` has the paths of files with an earlier state, which never join the present state. */
-export function joinKubernetes(clusters: readonly Cluster[], before: ReadonlySet<string>): Cluster[] {
+/**
+ * Joins the manifests of each cluster. `earlierPaths` are the files that describe an earlier state of a cluster,
+ * because another file names them as its base. They are joined only with one another, never with the present state.
+ */
+export function joinKubernetes(clusters: readonly Cluster[], earlierPaths: ReadonlySet<string>): Cluster[] {
   const onKubernetes = clusters.filter(({ kubernetes }) => kubernetes !== undefined);
-  const present = onKubernetes.filter(({ path }) => !before.has(path));
-  const past = onKubernetes.filter(({ path }) => before.has(path));
+  const present = onKubernetes.filter(({ path }) => !earlierPaths.has(path));
+  const past = onKubernetes.filter(({ path }) => earlierPaths.has(path));
   return [
     ...clusters.filter(({ kubernetes }) => kubernetes === undefined),
-    ...[present, past].flatMap((states) => joinOperatorV2(joinTidbClusters(states)).map(withDomains)),
+    // `withDomains` gives the Pods the location labels that follow from the joined manifests.
+    ...[present, past].flatMap((manifests) => joinOperatorV2(joinTidbClusters(manifests)).map(withDomains)),
   ];
 }
 
-/** Joins the groups of one Operator v2 cluster across files. Files with the same group are alternatives and stay apart. */
+/**
+ * Joins the files of one Operator v2 cluster, which may each have some of its groups, such as a TiKVGroup. Files that
+ * define the same object are alternative versions, and stay separate.
+ */
 function joinOperatorV2(clusters: readonly Cluster[]): Cluster[] {
   const byName = groupBy(
     clusters.filter(({ kind }) => kind === 'operator-v2'),
     ({ kubernetes, name }) => `${kubernetes?.namespace ?? ''}/${name}`,
   );
-  const joined = new Map<Cluster, Cluster | undefined>();
+  // The first part is replaced by the joined cluster, and the others by nothing.
+  const replacements = new Map<Cluster, Cluster | undefined>();
   for (const parts of byName.values()) {
-    if (parts.length < 2 || describeSame(parts)) continue;
-    for (const part of parts) joined.set(part, undefined);
-    joined.set(parts[0], joinGroups(parts));
+    if (parts.length < 2 || defineSameObject(parts)) continue;
+    for (const part of parts) replacements.set(part, undefined);
+    replacements.set(parts[0], joinGroups(parts));
   }
   return clusters.flatMap((cluster) => {
-    const whole = joined.has(cluster) ? joined.get(cluster) : cluster;
-    return whole === undefined ? [] : [whole];
+    const replacement = replacements.has(cluster) ? replacements.get(cluster) : cluster;
+    return replacement === undefined ? [] : [replacement];
   });
 }
 
-function describeSame(parts: readonly Cluster[]): boolean {
+/** Returns true if two parts define the same group, or both define the `Cluster` object, which is a part's `root`. */
+function defineSameObject(parts: readonly Cluster[]): boolean {
   const names = parts.flatMap(({ root, sections }) => [
     ...(root === undefined ? [] : ['Cluster']),
     ...sections.map(({ name }) => name),
@@ -43,10 +52,14 @@ function describeSame(parts: readonly Cluster[]): boolean {
   return new Set(names).size < names.length;
 }
 
+/**
+ * Merges each TidbCluster into the TidbCluster that its `spec.cluster` names, which `baseOf` finds. The result has
+ * one cluster for each TidbCluster that joins no other.
+ */
 function joinTidbClusters(clusters: readonly Cluster[]): Cluster[] {
-  const partsOf = groupBy(clusters, (cluster) => baseOf(cluster, clusters));
-  return (partsOf.get(undefined) ?? []).map((cluster) => {
-    const parts = partsOf.get(cluster);
+  const partsByBase = groupBy(clusters, (cluster) => baseOf(cluster, clusters));
+  return (partsByBase.get(undefined) ?? []).map((cluster) => {
+    const parts = partsByBase.get(cluster);
     return parts === undefined ? cluster : joinParts(cluster, parts);
   });
 }

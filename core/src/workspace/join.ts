@@ -1,4 +1,7 @@
-/** Joins the documents that together describe one cluster. */
+/**
+ * Joins the documents that together describe one cluster. The base of a file is the file that it builds on. A file
+ * can name its base in a directive, which is a comment such as `# regionwise: base=FILE`.
+ */
 
 import type { Finding } from '../base/findings/finding';
 import { tr } from '../base/messages/message';
@@ -11,6 +14,7 @@ import { joinKubernetes } from './join-kubernetes';
 import { withPatches } from './overlays';
 import { resolvePath, sameFolder } from './paths';
 
+/** A file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
 export interface ReadFile {
   readonly parsed: ParsedFile;
   readonly read: ReadResult;
@@ -41,10 +45,11 @@ export function joinClusters(files: readonly ReadFile[]): Joined {
       clusters.push(base === undefined ? cluster : joinScaleOut(cluster, base));
     }
   }
+  // `withPatches` turns each manifest that only patches another into a fragment.
   return { clusters: withPatches(joinKubernetes(clusters, basesOf(files))), findings };
 }
 
-/** Returns the paths that other files name as their base. Those files describe an earlier state. */
+/** Returns the paths that other files name as their base. A base describes an earlier state of its cluster. */
 function basesOf(files: readonly ReadFile[]): ReadonlySet<string> {
   const paths = files.flatMap(({ parsed: { path, directives } }) =>
     directives.filter(({ name }) => name === 'base').map(({ value }) => resolvePath(path, value)),
@@ -52,20 +57,23 @@ function basesOf(files: readonly ReadFile[]): ReadonlySet<string> {
   return new Set(paths);
 }
 
-/** Returns the cluster that the directive names, or else the folder's only whole topology. One with PD is preferred. */
+/**
+ * Returns the base of a scale-out file: the topology that the directive names, or else the only one in the same
+ * folder. Topologies that lack no section are preferred. Returns undefined unless exactly one remains.
+ */
 function findBase(
   file: ReadFile,
   files: readonly ReadFile[],
   directive: Directive | undefined,
 ): Cluster | undefined {
-  const wanted = directive === undefined ? undefined : resolvePath(file.parsed.path, directive.value);
+  const basePath = directive === undefined ? undefined : resolvePath(file.parsed.path, directive.value);
   const candidates = files.filter(({ parsed }) =>
-    wanted === undefined ? sameFolder(parsed.path, file.parsed.path) : parsed.path === wanted,
+    basePath === undefined ? sameFolder(parsed.path, file.parsed.path) : parsed.path === basePath,
   );
-  const whole = candidates
+  const topologies = candidates
     .flatMap(({ read }) => read.clusters)
     .filter(({ kind, fragment }) => (kind === 'tiup' || kind === 'tiup-meta') && !fragment);
-  const complete = whole.filter(({ missing }) => missing.length === 0);
-  const best = complete.length > 0 ? complete : whole;
+  const complete = topologies.filter(({ missing }) => missing.length === 0);
+  const best = complete.length > 0 ? complete : topologies;
   return best.length === 1 ? best[0] : undefined;
 }

@@ -8,26 +8,35 @@ import { scenarioTargets } from './scenario-targets';
 import type { Workspace } from './workspace';
 
 /**
- * Returns the clusters without those that are only a later state of another: the target of a scenario's operation, or
- * a scale-out file that was read as a companion. A cluster that a scenario starts from is always kept.
+ * Returns the clusters without those that are only a later state of another. A later state is a topology that a
+ * scenario's operation names, or a scale-out file that the user did not request (`companion`). A cluster that a
+ * scenario starts from is always kept.
  */
 export function withoutLaterStates(clusters: readonly Cluster[], { files }: Workspace): readonly Cluster[] {
   if (clusters.length < 2) return clusters;
   const scenarios = files.flatMap(({ read }) => read.scenario ?? []);
-  const starts = scenarios.flatMap(({ path, topology }) =>
+  const startPaths = scenarios.flatMap(({ path, topology }) =>
     topology ? resolvePath(path, topology.value) : [],
   );
   const targets = new Set(scenarioTargets(scenarios, clusters).map(({ target }) => target));
-  const isBeside = ({ kind, path }: Cluster) =>
+  const isUnrequestedScaleOut = ({ kind, path }: Cluster) =>
     kind === 'tiup-scale-out' && files.some((file) => file.companion && file.path === path);
   return clusters.filter(
     (cluster) =>
-      !(targets.has(cluster) || isBeside(cluster)) || starts.some((path) => isDescribedIn(cluster, path)),
+      !(targets.has(cluster) || isUnrequestedScaleOut(cluster)) ||
+      startPaths.some((path) => isDescribedIn(cluster, path)),
   );
 }
 
-/** Returns the cluster with the instances that a scenario adds, appended after its own. */
-export function withJoining(cluster: Cluster, { path, events }: Scenario, { clusters }: Workspace): Cluster {
+/**
+ * Returns the cluster with the instances that a scenario adds, appended after its own. They come from the topologies
+ * that its operations name, which are the events of the kind `do`.
+ */
+export function withScenarioInstances(
+  cluster: Cluster,
+  { path, events }: Scenario,
+  { clusters }: Workspace,
+): Cluster {
   const ids = new Set(cluster.instances.map(({ id }) => id));
   const instances = [...cluster.instances];
   for (const event of events) {

@@ -1,4 +1,4 @@
-/** Compares Kubernetes manifests with the earlier version that `# regionwise: base=FILE` names. */
+/** Checks the update of Kubernetes manifests from their base: the earlier version that `# regionwise: base=FILE` names. */
 
 import type { Finding } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
@@ -24,26 +24,28 @@ export function kubernetesUpdates(files: readonly ReadFile[]): Finding[] {
   for (const { parsed, read } of files) {
     if (read.kind !== 'tidbcluster' && read.kind !== 'operator-v2') continue;
     for (const directive of parsed.directives.filter(({ name }) => name === 'base')) {
-      const wanted = resolvePath(parsed.path, directive.value);
-      const base = files.find((file) => file.parsed.path === wanted);
+      const basePath = resolvePath(parsed.path, directive.value);
+      const base = files.find((file) => file.parsed.path === basePath);
       const pairs = base === undefined ? [] : pairsOf(parsed, base.parsed);
       if (pairs.length === 0) findings.push(baseNotFound(directive, messages.noBase));
-      for (const [root, old] of pairs) {
-        findings.push(...judgeUpdate(root, old).map((finding) => inPresent(finding, root)));
+      for (const [root, baseRoot] of pairs) {
+        findings.push(...judgeUpdate(root, baseRoot).map((finding) => movedToPresentFile(finding, root)));
       }
     }
   }
   return findings;
 }
 
+/** Returns a pair of root YAML maps for each object that both files have: the present one, and the one in the base. */
 function pairsOf(present: ParsedFile, base: ParsedFile): (readonly [MapNode, MapNode])[] {
-  const before = new Map(objectsOf(base).map((root) => [identityOf(root), root]));
+  const baseObjects = new Map(objectsOf(base).map((root) => [identityOf(root), root]));
   return objectsOf(present).flatMap((root) => {
-    const old = before.get(identityOf(root));
-    return old === undefined ? [] : [[root, old] as const];
+    const baseRoot = baseObjects.get(identityOf(root));
+    return baseRoot === undefined ? [] : [[root, baseRoot] as const];
   });
 }
 
+/** Returns the root YAML maps of a file's TidbClusters and of its Operator v2 objects. */
 function objectsOf(parsed: ParsedFile): MapNode[] {
   const tidbClusters = parsed.documents.flatMap(({ root }) => detectTidbClusters(root));
   return [...tidbClusters, ...groupObjects(parsed).map(({ root }) => root)];
@@ -55,10 +57,10 @@ function identityOf(root: MapNode): string {
 }
 
 /** Moves a finding from the base file to the present object, because findings in the base are not shown. */
-function inPresent(finding: Finding, root: MapNode): Finding {
+function movedToPresentFile(finding: Finding, root: MapNode): Finding {
   const { at } = finding;
-  const spec = find(root, 'spec')?.key ?? find(root, 'kind')?.key;
-  if (at.block.path === root.block.path || spec === undefined) return finding;
-  const { block, from, to } = spec;
+  const anchorKey = find(root, 'spec')?.key ?? find(root, 'kind')?.key;
+  if (at.block.path === root.block.path || anchorKey === undefined) return finding;
+  const { block, from, to } = anchorKey;
   return { ...finding, at: { block, from, to }, related: [{ at, message: message(messages.before) }] };
 }

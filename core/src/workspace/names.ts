@@ -1,4 +1,7 @@
-/** Finds the names in a cluster's files and all their uses, for navigation and renaming in editors. */
+/**
+ * Finds the names of hosts, labels and PD members in a cluster's files, and all their uses, for navigation and
+ * renaming in editors.
+ */
 
 import { doubleQuoted, stringText } from '../base/text/edit/render';
 import type { Place } from '../base/text/tree/node';
@@ -18,12 +21,12 @@ export type NameKind = 'host' | 'label-key' | 'label-value' | 'pd-member';
 export interface NameUse {
   readonly kind: NameKind;
   readonly name: string;
-  /** For a label value, the label's key. `h1` of `host` and `h1` of `rack` are different names. */
+  /** For a label value, the label's key. The `h1` in `host=h1` and the `h1` in `rack=h1` are different names. */
   readonly of?: string;
   readonly at: Place;
   /** True if this occurrence defines the name, and false if it only uses it. */
   readonly defines: boolean;
-  /** Set if a rename must not add quotes around the name. */
+  /** Set if a rename must not add quotes around the name, as inside an SQL string. */
   readonly bare?: true;
 }
 
@@ -31,7 +34,7 @@ export interface NameUse {
 function namesOf(cluster: Cluster, plan: Plan | undefined): NameUse[] {
   const uses = [
     ...planHosts(plan),
-    ...levels(cluster),
+    ...levelNames(cluster),
     ...storeLabels(cluster),
     ...instanceNames(cluster),
     ...labelProperties(cluster),
@@ -40,36 +43,40 @@ function namesOf(cluster: Cluster, plan: Plan | undefined): NameUse[] {
   return eachPlaceOnce(uses);
 }
 
-/** Returns the labels that the rules, policies and TiFlash replicas of a cluster name. */
+/** Returns the label keys and values that the rules, policies and TiFlash replicas of a cluster mention. */
 export function labelWordsOf({ placement, tiflashStatements = [] }: Cluster): LabelWord[] {
   return [...(placement?.words ?? []), ...tiflashWords(tiflashStatements)];
 }
 
-/** Returns the occurrences of names in a cluster and in the scale-out files or base that belong to it. */
+/**
+ * Returns the occurrences of names in a cluster, in its scale-out files and, for a scale-out file, in the topology
+ * that it extends.
+ */
 export function namesAround(cluster: Cluster, { clusters, plans }: Workspace): NameUse[] {
-  const own = namesOf(cluster, plans.get(cluster));
-  const paths = new Set(own.map(({ at }) => at.block.path));
-  const extending = clusters.filter(
+  const ownUses = namesOf(cluster, plans.get(cluster));
+  const paths = new Set(ownUses.map(({ at }) => at.block.path));
+  const candidates = clusters.filter(
     (other) => other !== cluster && [other, cluster].some(({ kind }) => kind === 'tiup-scale-out'),
   );
-  const others = extending
+  // A scale-out file is read together with its topology, so related clusters have occurrences in a common file.
+  const relatedUses = candidates
     .map((other) => namesOf(other, plans.get(other)))
     .filter((uses) => uses.some(({ at }) => paths.has(at.block.path)));
-  return eachPlaceOnce([...own, ...others.flat()]);
+  return eachPlaceOnce([...ownUses, ...relatedUses.flat()]);
 }
 
 function eachPlaceOnce(uses: readonly NameUse[]): NameUse[] {
-  const places = new Set<string>();
+  const seenPlaces = new Set<string>();
   return uses.filter(({ at }) => {
     const { from, to } = absolute(at);
     const place = `${at.block.path} ${from} ${to}`;
-    if (places.has(place)) return false;
-    places.add(place);
+    if (seenPlaces.has(place)) return false;
+    seenPlaces.add(place);
     return true;
   });
 }
 
-/** Returns true if two occurrences have the same name. As in PD, only label keys are compared without case. */
+/** Returns true if two occurrences have the same name. As in PD, case is ignored only in label keys. */
 export function sameName(one: NameUse, other: NameUse): boolean {
   if (one.kind !== other.kind || one.of?.toLowerCase() !== other.of?.toLowerCase()) return false;
   if (one.kind === 'label-key') return one.name.toLowerCase() === other.name.toLowerCase();
@@ -85,7 +92,7 @@ function planHosts(plan: Plan | undefined): NameUse[] {
   return [...(plan?.hosts ?? [])].map(([name, { key }]) => ({ kind: 'host', name, at: key, defines: true }));
 }
 
-function levels({ replication }: Cluster): NameUse[] {
+function levelNames({ replication }: Cluster): NameUse[] {
   const { locationLabels, locationLabelPlaces, isolationLevel } = replication;
   const keys = locationLabels.value.flatMap((name, index): NameUse[] => {
     const at = locationLabelPlaces[index];
@@ -95,7 +102,10 @@ function levels({ replication }: Cluster): NameUse[] {
   return at === undefined || name === '' ? keys : [...keys, { kind: 'label-key', name, at, defines: false }];
 }
 
-/** Returns the Node labels that TiDB Operator 1 copies to the stores. */
+/**
+ * Returns the keys in `spec.tikv.storeLabels`: the labels of Kubernetes Nodes that TiDB Operator v1 copies to the
+ * stores.
+ */
 function storeLabels({ root }: Cluster): NameUse[] {
   const tikv = mapAt(asMap(root), 'spec', 'tikv');
   const items = itemsAt(tikv, 'storeLabels');
@@ -106,7 +116,7 @@ function storeLabels({ root }: Cluster): NameUse[] {
   });
 }
 
-/** Yields the labels in PD's `label-property`, which keeps leaders off the stores with a label. */
+/** Yields the labels in PD's setting `label-property`, which keeps leaders off the stores that have a given label. */
 function* labelProperties(cluster: Cluster): Iterable<NameUse> {
   for (const { component, map } of configMapsOf(cluster)) {
     if (component !== 'pd') continue;
@@ -136,37 +146,43 @@ function* instanceNames({ instances }: Cluster): Iterable<NameUse> {
 }
 
 /** The names of each kind that PD, DNS and YAML all accept, and that need no escaping inside quotes. */
-const allowed: Readonly<Record<NameKind, RegExp>> = {
+const validNamePatterns: Readonly<Record<NameKind, RegExp>> = {
   host: /^[\w.:-]+$/,
   'label-key': /^\$?[A-Za-z0-9](?:[\w./-]*[A-Za-z0-9])?$/,
   'label-value': /^[\w./-]+$/,
   'pd-member': /^[\w.-]+$/,
 };
 
-export function isNameFor(kind: NameKind, name: string): boolean {
-  return allowed[kind].test(name);
+export function isValidNameFor(kind: NameKind, name: string): boolean {
+  return validNamePatterns[kind].test(name);
 }
 
-/** Returns the place of the name itself, without quotes and without the prefix of a dotted key. */
+/**
+ * Returns the place of the name itself, without quotes and without the prefix of a dotted key. Returns undefined if
+ * the occurrence has any other text around the name.
+ */
 export function nameWithin({ name, at }: NameUse): Place | undefined {
   const raw = at.block.text.slice(at.from, at.to);
   const index = raw.lastIndexOf(name);
   if (name === '' || index < 0) return undefined;
-  const isWhole =
+  // Before the name, allow a quote and a prefix such as `server.labels.`. After the name, allow only a quote.
+  const hasOnlyQuotesOrPrefix =
     /^["']?(?:[\w-]+\.)*$/.test(raw.slice(0, index)) && /^["']?$/.test(raw.slice(index + name.length));
-  return isWhole ? { block: at.block, from: at.from + index, to: at.from + index + name.length } : undefined;
+  return hasOnlyQuotesOrPrefix
+    ? { block: at.block, from: at.from + index, to: at.from + index + name.length }
+    : undefined;
 }
 
 /** Returns the text of an occurrence with a new name, quoted if necessary. Undefined if the name is not found in it. */
 export function renamedText(use: NameUse, newName: string): string | undefined {
-  const within = nameWithin(use);
-  if (within === undefined) return undefined;
+  const namePlace = nameWithin(use);
+  if (namePlace === undefined) return undefined;
   const { block, from, to } = use.at;
-  const [before, after] = [block.text.slice(from, within.from), block.text.slice(within.to, to)];
+  const [before, after] = [block.text.slice(from, namePlace.from), block.text.slice(namePlace.to, to)];
   const text = before + newName + after;
   if (use.bare) return text;
   if (/^["']/.test(before)) return text;
-  // The name is a bare TOML key.
+  // A following `=` means that the name is an unquoted TOML key, so TOML's rules for quoting apply instead of YAML's.
   if (/^\s*=/.test(block.text.slice(to))) return /^[\w.-]+$/.test(text) ? text : doubleQuoted(text);
   return stringText(text);
 }

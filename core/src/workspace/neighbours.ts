@@ -1,4 +1,8 @@
-/** Decides which files belong to a given file. The command line and the editor share it, and so read the same cluster. */
+/**
+ * Decides which files belong to a given file. The command line and the editor share this code, and so read the same
+ * cluster. Some files belong by their names, and others by their content. A file's base is the file that it builds
+ * on. The file can name its base in a directive, which is a comment such as `# regionwise: base=FILE`.
+ */
 
 import type { Directive } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
@@ -21,7 +25,7 @@ export interface Neighbour {
 }
 
 /** The dumps that are read beside a topology. The dump of Regions is large, and is read only with `--state`. */
-const dumps = [
+const dumpNames = [
   'store',
   'config',
   'replication',
@@ -34,11 +38,11 @@ const dumps = [
   'grant-leader',
 ].map((name) => `state/${name}.json`);
 
-/** The most files in a folder that are searched for related files. A larger folder is read only if it is named itself. */
-export const neighboursMost = 100;
+/** The most files in a folder that are searched for related files. A larger folder is read only if the user names it. */
+export const maxRelatedFiles = 100;
 
-/** A longer file is assumed to be generated, and is not read as a related file. */
-const charactersMost = 1024 * 1024;
+/** The maximum length of a related file. A longer file is assumed to be generated, and is not read. */
+const maxCharacters = 1024 * 1024;
 
 const planName = /\.plan\.ya?ml$/i;
 
@@ -52,30 +56,34 @@ export function isScenarioName(path: string): boolean {
 
 /** Returns true if the path is that of a pd-ctl dump in a `state` folder. */
 export function isDumpName(path: string): boolean {
-  return dumps.some((name) => path === name || path.endsWith(`/${name}`));
+  return dumpNames.some((name) => path === name || path.endsWith(`/${name}`));
 }
 
 /**
  * Returns the files that belong to a file by name:
- * - for a topology: its plan, its scenario, and the dumps in the folder `state` beside it;
- * - for a file with `# regionwise: base=FILE`: that base and its plan;
- * - for a plan: its topology and those dumps;
- * - for rules and policies: their topology.
+ * - to a topology: its plan, its scenario, and the dumps in the folder `state`;
+ * - to a plan: its topology and those dumps;
+ * - to a file of rules or policies: `topology.yaml` or `topology.yml`.
+ *
+ * If a file other than a plan names a base, that base and its plan replace the dumps or the default topology.
  */
 export function neighboursOf(path: string, directives: readonly Directive[]): readonly Neighbour[] {
-  const own = path.slice(path.lastIndexOf('/') + 1);
-  const unnamed = (names: readonly string[]) => names.map((name) => ({ name, named: false }));
-  if (isPlanName(own))
-    return unnamed([...['.yaml', '.yml'].map((end) => own.replace(planName, end)), ...dumps]);
-  const named = basesOf(directives);
-  const bases = [...named.map((name) => ({ name, named: true })), ...unnamed(named.map(planPath))];
-  const namesBase = directives.some(({ name }) => name === 'base');
-  if (isPlacementName(own)) return namesBase ? bases : unnamed(['topology.yaml', 'topology.yml']);
-  const stem = own.replace(/\.ya?ml$/i, '');
-  return [...unnamed([planPath(own), `${stem}.scenario.yaml`]), ...(namesBase ? bases : unnamed(dumps))];
+  const fileName = path.slice(path.lastIndexOf('/') + 1);
+  const implied = (names: readonly string[]) => names.map((name) => ({ name, named: false }));
+  if (isPlanName(fileName))
+    return implied([...['.yaml', '.yml'].map((end) => fileName.replace(planName, end)), ...dumpNames]);
+  const baseNames = basesOf(directives);
+  const bases = [...baseNames.map((name) => ({ name, named: true })), ...implied(baseNames.map(planPath))];
+  const hasBaseDirective = directives.some(({ name }) => name === 'base');
+  if (isPlacementName(fileName)) return hasBaseDirective ? bases : implied(['topology.yaml', 'topology.yml']);
+  const stem = fileName.replace(/\.ya?ml$/i, '');
+  return [
+    ...implied([planPath(fileName), `${stem}.scenario.yaml`]),
+    ...(hasBaseDirective ? bases : implied(dumpNames)),
+  ];
 }
 
-/** Returns the topologies that a scenario names. Their related files belong to the scenario too. */
+/** Returns the topologies that a scenario or its operations (`do`) name. Their related files belong to the scenario too. */
 export function topologiesOf({ topology, events }: Scenario): readonly string[] {
   const named = [topology, ...events.map((event) => (event.kind === 'do' ? event.topology : undefined))];
   return [...new Set(named.flatMap((name) => name?.value ?? []).map(withSlashes))].filter(isLocalYaml);
@@ -92,6 +100,7 @@ export function isLocalYaml(name: string): boolean {
   return /^(?!\/\/)[^:]+\.ya?ml$/i.test(withSlashes(name));
 }
 
+/** Returns true if a file may hold placement rules, which are JSON, or placement policies, which are SQL. */
 function isPlacementName(name: string): boolean {
   return /\.(?:json|sql)$/i.test(name);
 }
@@ -104,80 +113,98 @@ export function mayBelong(name: string): boolean {
 
 /** Returns true if a file's text may be a plan, a topology, a scale-out file, a manifest, rules or policies. */
 export function isWorthReading(name: string, text: string): boolean {
-  if (text.length > charactersMost) return false;
+  if (text.length > maxCharacters) return false;
   if (isPlacementName(name)) return mayBeOurs(name, text);
   return isPlanName(name) || mayBeManifest(text) || /\b[a-z]+_servers["']?[ \t]*:/.test(text);
 }
 
 /**
- * Returns the other files of the folder that concern the cluster of `own`: its other manifests, its TidbMonitor, the
- * base of a scale-out file, rules and policies, their plans, and the scale-out files that add machines from those
- * plans.
+ * Returns the other files of the folder that concern the cluster of `mainFile`, judging by their content:
+ * - the cluster's other manifests, its TidbMonitor, and the base of a scale-out file;
+ * - the plans of those files;
+ * - the cluster's rules and policies;
+ * - the scale-out files that add machines from the plans.
  */
-export function belonging<F extends ReadFile>(own: ReadFile, others: readonly F[]): readonly F[] {
-  const beside = others.filter(({ parsed }) => sameFolder(parsed.path, own.parsed.path));
-  const clusters = clustersFor(own, beside);
-  const placement = placementFor(own, beside, clusters);
-  const plans = new Set(clusters.map(planOf));
-  const additions = additionsFor([own, ...clusters], beside);
-  return beside.filter(
+export function relatedByContent<F extends ReadFile>(mainFile: ReadFile, others: readonly F[]): readonly F[] {
+  const siblings = others.filter(({ parsed }) => sameFolder(parsed.path, mainFile.parsed.path));
+  const clusterFiles = clusterFilesFor(mainFile, siblings);
+  const placementFiles = placementFor(mainFile, siblings, clusterFiles);
+  const planPaths = new Set(clusterFiles.map(lowerCasePlanPath));
+  const scaleOutFiles = scaleOutFilesFor([mainFile, ...clusterFiles], siblings);
+  return siblings.filter(
     (file) =>
-      [clusters, placement, additions].some((files) => files.includes(file)) ||
-      plans.has(file.parsed.path.toLowerCase()),
+      [clusterFiles, placementFiles, scaleOutFiles].some((files) => files.includes(file)) ||
+      planPaths.has(file.parsed.path.toLowerCase()),
   );
 }
 
-/** Returns the scale-out files that add a machine that is in the plans of `joined`, but not in their topologies. */
-function additionsFor<F extends ReadFile>(joined: readonly ReadFile[], beside: readonly F[]): readonly F[] {
-  const additions = beside.filter(({ read }) => read.kind === 'tiup-scale-out');
-  if (additions.length === 0) return [];
-  const plans = new Set(joined.map(planOf));
-  const present = new Set(joined.flatMap(hostsOf));
-  const planned = [...joined, ...beside].flatMap(({ parsed, read: { plan } }) =>
-    plan !== undefined && plans.has(parsed.path.toLowerCase()) ? [...plan.hosts.keys()] : [],
+/**
+ * Returns the scale-out files that add a planned machine: one that is in the plans of `clusterFiles`, but not yet in
+ * their topologies.
+ */
+function scaleOutFilesFor<F extends ReadFile>(
+  clusterFiles: readonly ReadFile[],
+  siblings: readonly F[],
+): readonly F[] {
+  const scaleOutFiles = siblings.filter(({ read }) => read.kind === 'tiup-scale-out');
+  if (scaleOutFiles.length === 0) return [];
+  const planPaths = new Set(clusterFiles.map(lowerCasePlanPath));
+  const presentHosts = new Set(clusterFiles.flatMap(hostsOf));
+  const plannedHosts = [...clusterFiles, ...siblings].flatMap(({ parsed, read: { plan } }) =>
+    plan !== undefined && planPaths.has(parsed.path.toLowerCase()) ? [...plan.hosts.keys()] : [],
   );
-  const awaited = new Set(planned.filter((host) => !present.has(host)));
-  return additions.filter((file) => hostsOf(file).some((host) => awaited.has(host)));
+  const hostsToAdd = new Set(plannedHosts.filter((host) => !presentHosts.has(host)));
+  return scaleOutFiles.filter((file) => hostsOf(file).some((host) => hostsToAdd.has(host)));
 }
 
 function hostsOf({ read }: ReadFile): string[] {
   return read.clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? []));
 }
 
-/** Returns the files that describe the same cluster as `own` or, if it has none, the cluster that it refers to. */
-function clustersFor<F extends ReadFile>(own: ReadFile, beside: readonly F[]): readonly F[] {
-  const { kind, clusters } = own.read;
-  if (baseDirective(own.parsed) !== undefined) return [];
-  if (kind === 'tiup-scale-out' || isPlacement(own)) return beside.filter(describesCluster);
-  const seeds =
-    kind === 'plan' ? beside.filter((file) => planOf(file) === own.parsed.path.toLowerCase()) : [];
-  const watched = beside
+/**
+ * Returns the files that describe the same cluster as `mainFile`. If `mainFile` describes no cluster, returns the
+ * files of the cluster that it refers to. Returns no files if `mainFile` names a base, because `neighboursOf` finds
+ * the base.
+ */
+function clusterFilesFor<F extends ReadFile>(mainFile: ReadFile, siblings: readonly F[]): readonly F[] {
+  const { kind, clusters } = mainFile.read;
+  if (baseDirective(mainFile.parsed) !== undefined) return [];
+  if (kind === 'tiup-scale-out' || isPlacement(mainFile)) return siblings.filter(describesCluster);
+  const topologiesOfPlan =
+    kind === 'plan'
+      ? siblings.filter((file) => lowerCasePlanPath(file) === mainFile.parsed.path.toLowerCase())
+      : [];
+  // If the main file has a TidbMonitor, it refers to the clusters that the monitor watches.
+  const watched = siblings
     .flatMap(({ read }) => read.clusters)
-    .filter((one) => hasPrometheusOf(one, own.parsed));
-  const about = [...clusters, ...watched, ...seeds.flatMap(({ read }) => read.clusters)];
-  const names = clusterNames(about);
-  return beside.filter(
+    .filter((one) => hasPrometheusOf(one, mainFile.parsed));
+  const ownClusters = [...clusters, ...watched, ...topologiesOfPlan.flatMap(({ read }) => read.clusters)];
+  const names = clusterNames(ownClusters);
+  return siblings.filter(
     (file) =>
-      seeds.includes(file) ||
+      topologiesOfPlan.includes(file) ||
       [...clusterNames(file.read.clusters)].some((name) => names.has(name)) ||
-      about.some((cluster) => hasPrometheusOf(cluster, file.parsed)),
+      ownClusters.some((cluster) => hasPrometheusOf(cluster, file.parsed)),
   );
 }
 
-/** Returns the rule and policy files of a cluster: those that name it as their base, or have no base if it is alone. */
+/**
+ * Returns the rule and policy files of a cluster. A file with a base must name one of the cluster's files. A file
+ * without a base counts if the folder has no other cluster, or if `mainFile` itself has rules or policies.
+ */
 function placementFor<F extends ReadFile>(
-  own: ReadFile,
-  beside: readonly F[],
-  joined: readonly F[],
+  mainFile: ReadFile,
+  siblings: readonly F[],
+  clusterFiles: readonly F[],
 ): readonly F[] {
-  const isAlone = beside.every((file) => joined.includes(file) || !describesCluster(file));
-  const about = new Set([own, ...joined].map(({ parsed }) => parsed.path));
-  return beside.filter((file) => {
+  const isOnlyCluster = siblings.every((file) => clusterFiles.includes(file) || !describesCluster(file));
+  const clusterPaths = new Set([mainFile, ...clusterFiles].map(({ parsed }) => parsed.path));
+  return siblings.filter((file) => {
     if (!isPlacement(file)) return false;
     const base = baseDirective(file.parsed);
     return base === undefined
-      ? isAlone || isPlacement(own)
-      : about.has(resolvePath(file.parsed.path, base.value));
+      ? isOnlyCluster || isPlacement(mainFile)
+      : clusterPaths.has(resolvePath(file.parsed.path, base.value));
   });
 }
 
@@ -190,43 +217,46 @@ function isPlacement({ read }: ReadFile): boolean {
   return read.rules !== undefined || read.sql !== undefined;
 }
 
-function planOf({ parsed }: ReadFile): string {
+function lowerCasePlanPath({ parsed }: ReadFile): string {
   return planPath(parsed.path).toLowerCase();
 }
 
 /** Returns the files of a folder to read with `path`. In a large folder, those are only the file itself and its plan. */
 export function toReadWith<F extends { readonly path: string }>(path: string, folder: readonly F[]): F[] {
-  const fitting = folder.filter((file) => file.path === path || mayBelong(file.path));
-  return fitting.filter(
-    (file) => fitting.length <= neighboursMost || [path, planPath(path)].includes(file.path),
+  const candidates = folder.filter((file) => file.path === path || mayBelong(file.path));
+  return candidates.filter(
+    (file) => candidates.length <= maxRelatedFiles || [path, planPath(path)].includes(file.path),
   );
 }
 
 /**
- * Returns the names that join a file's Kubernetes clusters with those of other files: their own, and that of a
- * TidbCluster whose PD they share. Files with no name in common are unrelated.
+ * Returns the names by which Kubernetes clusters are matched across files: each cluster's own name, and the name of
+ * the TidbCluster whose PD it joins. Files with no name in common are unrelated.
  */
 function clusterNames(clusters: readonly Cluster[]): ReadonlySet<string> {
   return new Set(
     clusters.flatMap(({ kind, name, kubernetes }) => {
       if (kubernetes === undefined) return [];
       const { namespace, joins } = kubernetes;
-      const own = `${kind} ${namespace}/${name}`;
-      return joins === undefined ? [own] : [own, `${kind} ${joins.namespace}/${joins.name.value}`];
+      const ownName = `${kind} ${namespace}/${name}`;
+      return joins === undefined ? [ownName] : [ownName, `${kind} ${joins.namespace}/${joins.name.value}`];
     }),
   );
 }
 
-/** Returns the file at `path` and the files of the folder that belong to it. Empty if the folder lacks that file. */
+/**
+ * Returns the file at `path` and the files of the folder that belong to it. The latter get the flag `companion`,
+ * which here means that the user did not request them. Returns no files if the folder has no file at `path`.
+ */
 export function withNeighbours(path: string, folder: readonly InputFile[]): InputFile[] {
   const file = folder.find((one) => one.path === path);
   if (file === undefined) return [];
-  const own = analyseFile(path, file.text);
+  const mainFile = analyseFile(path, file.text);
   const others = folder.filter((one) => one !== file && isWorthReading(one.path, one.text));
   const paths = new Set([
-    ...neighboursOf(path, own.parsed.directives).map(({ name }) => resolvePath(path, name)),
-    ...belonging(
-      own,
+    ...neighboursOf(path, mainFile.parsed.directives).map(({ name }) => resolvePath(path, name)),
+    ...relatedByContent(
+      mainFile,
       others.map((one) => analyseFile(one.path, one.text)),
     ).map((one) => one.path),
   ]);

@@ -9,23 +9,26 @@ export function sameFolder(one: string, other: string): boolean {
   return folderOf(one) === folderOf(other);
 }
 
-/** Returns a path that a file names with `/` in place of the backslashes of Windows. */
+/** Replaces the backslashes of a Windows path by `/`. */
 export function withSlashes(path: string): string {
   return path.replaceAll('\\', '/');
 }
 
-/** Matches a root that `..` cannot leave: a share such as `//nas/ops/`, a drive such as `D:/`, or `/`. */
+/** Matches a root that `..` cannot leave: a network share such as `//nas/ops/`, a drive such as `D:/`, or `/`. */
 const rootPattern = /^(?:\/\/[^/]+\/[^/]+\/|[a-z]:\/|\/)/i;
 
-/** Resolves `written`, which may have backslashes, from the file `from`: `a/b.yaml` and `../c.yaml` give `c.yaml`. */
-export function resolvePath(from: string, written: string): string {
-  const relative = withSlashes(written);
-  if (rootPattern.test(relative)) return relative;
+/**
+ * Resolves `target` relative to the folder of the file `from`. For example, `a/b.yaml` and `../c.yaml` give `c.yaml`.
+ * `target` may have backslashes.
+ */
+export function resolvePath(from: string, target: string): string {
+  const slashedTarget = withSlashes(target);
+  if (rootPattern.test(slashedTarget)) return slashedTarget;
   const root = rootPattern.exec(from)?.[0] ?? '';
   const parts = folderOf(from.slice(root.length))
     .split('/')
     .filter((part) => part !== '');
-  for (const part of relative.split('/')) {
+  for (const part of slashedTarget.split('/')) {
     if (part === '' || part === '.') continue;
     if (part !== '..') parts.push(part);
     else if (parts.length > 0 && parts.at(-1) !== '..') parts.pop();

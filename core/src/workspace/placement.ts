@@ -1,4 +1,7 @@
-/** Attaches placement rules and policies to the cluster that they apply to. */
+/**
+ * Attaches placement rules and policies to the cluster that they apply to. Their file can name that cluster's
+ * topology as its base, in the comment `# regionwise: base=FILE`.
+ */
 
 import type { Finding } from '../base/findings/finding';
 import { tr } from '../base/messages/message';
@@ -24,52 +27,60 @@ export interface PlacedClusters {
 
 /** Adds to every cluster its rules, policies and TiFlash replicas. */
 export function applyPlacement(clusters: readonly Cluster[], files: readonly ReadFile[]): PlacedClusters {
-  const found = new Map<Cluster, Placement>();
-  const tiflash = new Map<Cluster, readonly TiflashStatement[]>();
+  const placementByCluster = new Map<Cluster, Placement>();
+  const tiflashByCluster = new Map<Cluster, readonly TiflashStatement[]>();
   const findings: Finding[] = [];
   for (const { parsed, read } of files) {
     const { rules, sql } = read;
     if (rules === undefined && sql === undefined) continue;
     const base = baseDirective(parsed);
     const cluster = clusterFor(clusters, parsed.path, base?.value);
-    const isRaw = cluster !== undefined && pdSetting(cluster, 'pd-server.key-type') === 'raw';
-    // Skip the key check for a dump, whose rules PD has already accepted.
-    if (rules !== undefined && rules.isDump !== true && !isRaw) findings.push(...bareKeyFindings(rules));
+    const acceptsRawKeys = cluster !== undefined && pdSetting(cluster, 'pd-server.key-type') === 'raw';
+    // PD rejects start and end keys that are not encoded, unless it accepts raw keys. The rules of a dump need no
+    // check, because PD has accepted them already.
+    if (rules !== undefined && rules.isDump !== true && !acceptsRawKeys)
+      findings.push(...bareKeyFindings(rules));
     if (cluster === undefined) {
       if (base !== undefined) findings.push(baseNotFound(base, noBase));
       continue;
     }
-    if (sql?.tiflash.length) tiflash.set(cluster, [...(tiflash.get(cluster) ?? []), ...sql.tiflash]);
+    if (sql?.tiflash.length)
+      tiflashByCluster.set(cluster, [...(tiflashByCluster.get(cluster) ?? []), ...sql.tiflash]);
     if (sql?.hasPolicies === false) continue;
-    const { ruleFiles, policies, attachments, words } = found.get(cluster) ?? noPlacement;
-    found.set(cluster, {
+    const { ruleFiles, policies, attachments, words } = placementByCluster.get(cluster) ?? noPlacement;
+    placementByCluster.set(cluster, {
       ruleFiles: rules === undefined ? ruleFiles : [...ruleFiles, rules],
       policies: sql === undefined ? policies : [...policies, ...sql.policies],
       attachments: [...attachments, ...(sql?.attachments ?? [])],
+      // `words` are the label keys and values that the user's files mention, so a dump adds none.
       words: rules?.isDump === true ? words : [...words, ...(rules?.words ?? []), ...(sql?.words ?? [])],
     });
   }
   const placed = clusters.map((cluster) => {
-    const [placement, tiflashStatements] = [found.get(cluster), tiflash.get(cluster)];
+    const [placement, tiflashStatements] = [placementByCluster.get(cluster), tiflashByCluster.get(cluster)];
     if (placement === undefined && tiflashStatements === undefined) return cluster;
     return { ...cluster, ...(placement && { placement }), ...(tiflashStatements && { tiflashStatements }) };
   });
   return { clusters: placed, findings };
 }
 
-/** Returns the cluster that `base` names. Otherwise returns the folder's only cluster or, if it has none, the run's. */
+/**
+ * Returns the cluster that the file at `path` applies to: the one that `base` names, or else the only one in its
+ * folder. If the folder has none, returns the only cluster of all.
+ */
 export function clusterFor(
   clusters: readonly Cluster[],
   path: string,
   base: string | undefined,
 ): Cluster | undefined {
-  const whole = clusters.filter(({ fragment, kind }) => !fragment && kind !== 'tiup-scale-out');
-  const wanted = base === undefined ? undefined : resolvePath(path, base);
-  if (wanted !== undefined) return only(whole.filter((cluster) => cluster.path === wanted));
-  const beside = whole.filter((cluster) => sameFolder(cluster.path, path));
-  return only(beside.length === 0 ? whole : beside);
+  const wholeClusters = clusters.filter(({ fragment, kind }) => !fragment && kind !== 'tiup-scale-out');
+  const basePath = base === undefined ? undefined : resolvePath(path, base);
+  if (basePath !== undefined)
+    return soleCluster(wholeClusters.filter((cluster) => cluster.path === basePath));
+  const inSameFolder = wholeClusters.filter((cluster) => sameFolder(cluster.path, path));
+  return soleCluster(inSameFolder.length === 0 ? wholeClusters : inSameFolder);
 }
 
-function only(clusters: readonly Cluster[]): Cluster | undefined {
+function soleCluster(clusters: readonly Cluster[]): Cluster | undefined {
   return clusters.length === 1 ? clusters[0] : undefined;
 }

@@ -1,4 +1,7 @@
-/** Attaches plans to the clusters that they describe. */
+/**
+ * Attaches plans to the clusters that they describe. The base of a scale-out file is the topology that it extends.
+ * The cluster of a scale-out file has the YAML `root` of its base, so `root.block.path` is the path of the base.
+ */
 
 import type { Finding } from '../base/findings/finding';
 import { newFinding } from '../base/findings/finding';
@@ -31,7 +34,7 @@ import type { Scenario } from '../input/formats/scenario/scenario';
 import { scenarioTargets } from './scenario-targets';
 
 /** A plan with the file that it was read from. */
-export interface PlanAtHand {
+export interface PlanWithPath {
   readonly path: string;
   readonly plan: Plan;
 }
@@ -44,7 +47,7 @@ export interface PlannedClusters {
 }
 
 const messages = {
-  idleSites: tr(
+  unusedSites: tr(
     '`sites` places no node here. It applies to Pods that a manifest spreads by zone with maxSkew 1 without naming the zones. PD’s location labels must include the zone.',
   ),
   unknownHost: tr('{topology} has no instance on {host}{near}.'),
@@ -54,65 +57,75 @@ const messages = {
 
 export { planPath };
 
-/** Applies each plan to its cluster, and reports planned hosts that no topology has, counting those that scenarios add. */
+/**
+ * Applies each plan to its cluster. Reports the hosts of a plan that have no instance, neither today nor after a
+ * scale-out file or a scenario.
+ */
 export function applyPlans(
   clusters: readonly Cluster[],
-  plans: readonly PlanAtHand[],
+  plans: readonly PlanWithPath[],
   scenarios: readonly Scenario[],
 ): PlannedClusters {
-  const found = new Map<Cluster, Plan>();
-  const byPath = new Map(plans.map(({ path, plan }) => [path.toLowerCase(), plan]));
-  const planned = clusters.map((cluster) => {
-    const [plan] = filesOf(cluster).flatMap((path) => byPath.get(planPath(path).toLowerCase()) ?? []);
+  const planByCluster = new Map<Cluster, Plan>();
+  const planByPath = new Map(plans.map(({ path, plan }) => [path.toLowerCase(), plan]));
+  const plannedClusters = clusters.map((cluster) => {
+    const [plan] = filesOf(cluster).flatMap((path) => planByPath.get(planPath(path).toLowerCase()) ?? []);
     if (plan === undefined) {
-      // A scale-out file takes only the hardware from its base's plan, whose observations were made with fewer
-      // stores.
-      const ofBase =
+      // A scale-out file gets the hardware from its base's plan. That plan is not recorded in `planByCluster`,
+      // because the plan's measurements were made with fewer stores.
+      const basePlan =
         cluster.kind === 'tiup-scale-out'
-          ? byPath.get(planPath(cluster.root?.block.path ?? '').toLowerCase())
+          ? planByPath.get(planPath(cluster.root?.block.path ?? '').toLowerCase())
           : undefined;
-      return ofBase === undefined ? cluster : plannedBy(cluster, ofBase);
+      return basePlan === undefined ? cluster : withPlanApplied(cluster, basePlan);
     }
-    const made = plannedBy(cluster, plan);
-    found.set(made, withFullLevel(plan, cluster));
-    return made;
+    const plannedCluster = withPlanApplied(cluster, plan);
+    planByCluster.set(plannedCluster, withFullLevel(plan, cluster));
+    return plannedCluster;
   });
   const findings = plans.flatMap(({ plan }) => {
-    const users = planned.filter((cluster) => found.get(cluster)?.path === plan.path);
-    if (users.length === 0) return [];
+    const clustersOfPlan = plannedClusters.filter(
+      (cluster) => planByCluster.get(cluster)?.path === plan.path,
+    );
+    if (clustersOfPlan.length === 0) return [];
     return [
-      ...unknownHosts(plan, [...users, ...laterStates(users, planned, scenarios)]),
-      ...idleSites(plan, users),
+      ...unknownHosts(plan, [...clustersOfPlan, ...laterStates(clustersOfPlan, plannedClusters, scenarios)]),
+      ...unusedSitesFindings(plan, clustersOfPlan),
     ];
   });
-  return { clusters: planned, plans: found, findings };
+  return { clusters: plannedClusters, plans: planByCluster, findings };
 }
 
 /** Returns the later states of these clusters, from scale-out files and scenarios. The plan also covers their machines. */
 function laterStates(
-  users: readonly Cluster[],
-  all: readonly Cluster[],
+  clustersOfPlan: readonly Cluster[],
+  allClusters: readonly Cluster[],
   scenarios: readonly Scenario[],
 ): Cluster[] {
-  const paths = new Set(users.map(({ path }) => path));
+  const paths = new Set(clustersOfPlan.map(({ path }) => path));
   return [
-    ...all.filter(({ kind, root }) => kind === 'tiup-scale-out' && paths.has(root?.block.path ?? '')),
-    ...scenarioTargets(scenarios, all).flatMap(({ base, target }) => (users.includes(base) ? [target] : [])),
+    ...allClusters.filter(({ kind, root }) => kind === 'tiup-scale-out' && paths.has(root?.block.path ?? '')),
+    ...scenarioTargets(scenarios, allClusters).flatMap(({ base, target }) =>
+      clustersOfPlan.includes(base) ? [target] : [],
+    ),
   ];
 }
 
 /** Returns the cluster with the version, the hardware and the locations of a plan. */
-export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
+export function withPlanApplied(cluster: Cluster, plan: Plan): Cluster {
   const instances = cluster.instances.map((instance) => {
-    // The plan lists a Pod under its name.
-    const isPlaced = instance.role === 'tiflash' || instance.host === undefined;
-    const host = isPlaced ? plan.hosts.get(instance.host?.value ?? instance.id) : undefined;
+    // Only TiFlash and Pods get `plannedDomains`. A Pod has no host, so the plan lists it under its name.
+    const takesPlannedDomains = instance.role === 'tiflash' || instance.host === undefined;
+    const host = takesPlannedDomains ? plan.hosts.get(instance.host?.value ?? instance.id) : undefined;
     return host === undefined ? instance : { ...instance, plannedDomains: labelsOf(host) };
   });
   return withPlan(withSites({ ...cluster, instances }, plan.sites), hardwareOf(withFullLevel(plan, cluster)));
 }
 
-/** Returns the plan with `objectives.survive` spelled as the cluster spells that level. */
+/**
+ * Returns the plan with the level in `objectives.survive` expanded to the cluster's name for it, such as
+ * `topology.kubernetes.io/zone` for `zone`.
+ */
 function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
   const { survive } = plan.objectives;
   if (survive === undefined) return plan;
@@ -121,33 +134,41 @@ function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
   return { ...plan, objectives: { ...plan.objectives, survive: { ...survive, value } } };
 }
 
-function idleSites({ root, path }: Plan, users: readonly Cluster[]): Finding[] {
+/** Returns a finding if the plan's key `sites`, which lists the zones of the Kubernetes Nodes, gives no Pod a label. */
+function unusedSitesFindings({ root, path }: Plan, clustersOfPlan: readonly Cluster[]): Finding[] {
   const at = find(root, 'sites')?.key;
-  // A manifest may name the zones, but only the plan knows their regions.
+  // A label comes from `sites` if its value is written in the plan. A region label always counts as coming from
+  // `sites`: a manifest may name the zones, but only the plan knows their regions.
   const isFromSite = ({ key, where, valueAt }: Label) =>
     where === 'scheduling' && (valueAt.block.path === path || isRegionKey(key));
-  const isUsed = users.some(({ instances }) => instances.some(({ labels }) => labels.some(isFromSite)));
+  const isUsed = clustersOfPlan.some(({ instances }) =>
+    instances.some(({ labels }) => labels.some(isFromSite)),
+  );
   if (at === undefined || isUsed) return [];
-  return [newFinding('plan/idle-key', 'information', at, messages.idleSites)];
+  return [newFinding('plan/idle-key', 'information', at, messages.unusedSites)];
 }
 
-function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {
-  const hosts = new Set(users.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? [])));
-  const topology = users[0]?.path.split('/').at(-1) ?? '';
+function unknownHosts(plan: Plan, clustersOfPlan: readonly Cluster[]): Finding[] {
+  const hosts = new Set(
+    clustersOfPlan.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? [])),
+  );
+  const topology = clustersOfPlan[0]?.path.split('/').at(-1) ?? '';
   return [...plan.hosts].flatMap(([host, { key }]): Finding[] => {
     if (hosts.has(host) || hosts.size === 0) return [];
-    const near = nearest(host, [...hosts]);
-    const template = withParts(messages.unknownHost, { near: near === undefined ? '' : messages.near });
+    const nearestHost = nearest(host, [...hosts]);
+    const template = withParts(messages.unknownHost, {
+      near: nearestHost === undefined ? '' : messages.near,
+    });
     const fix = {
-      title: message(messages.rename, { host, near: near ?? '' }),
+      title: message(messages.rename, { host, near: nearestHost ?? '' }),
       safe: false,
-      edits: [{ at: key, newText: near ?? '' }],
+      edits: [{ at: key, newText: nearestHost ?? '' }],
     };
-    const args = { topology, host, near: near ?? '' };
+    const args = { topology, host, near: nearestHost ?? '' };
     return [
       newFinding('plan/unknown-host', 'error', key, template, {
         args,
-        fixes: near === undefined ? [] : [fix],
+        fixes: nearestHost === undefined ? [] : [fix],
       }),
     ];
   });
@@ -156,7 +177,7 @@ function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {
 /** Converts the plan's hardware to the types of the cluster model. */
 function hardwareOf(plan: Plan): PlannedHardware {
   const { version, workload, objectives } = plan;
-  const other = plan.hardware.get('default');
+  const defaultHardware = plan.hardware.get('default');
   const roles = [...plan.hardware].filter(([role]) => role !== 'default');
   return {
     ...(version === undefined ? {} : { version }),
@@ -164,7 +185,7 @@ function hardwareOf(plan: Plan): PlannedHardware {
     ...(workload.replicaRead === undefined ? {} : { replicaRead: workload.replicaRead }),
     hosts: new Map([...plan.hosts].map(([address, host]) => [address, plannedHost(host, labelsOf(host))])),
     byRole: new Map(roles.map(([role, hardware]) => [role, plannedHost(hardware, [])])),
-    ...(other === undefined ? {} : { otherHosts: plannedHost(other, []) }),
+    ...(defaultHardware === undefined ? {} : { otherHosts: plannedHost(defaultHardware, []) }),
   };
 }
 
@@ -174,6 +195,7 @@ function labelsOf({ labels }: HostPlan): PlannedHost['labels'] {
 
 function plannedHost(hardware: Hardware, labels: PlannedHost['labels']): PlannedHost {
   const { cpu, memory, disks, numa } = hardware;
+  // An item of `disks` may state only a speed, without a size or a path.
   const speed = speedAlone(hardware);
   return {
     labels,

@@ -11,16 +11,21 @@ export interface ScenarioTarget {
   readonly target: Cluster;
 }
 
-/** Returns the clusters that `scaleOut` and `apply` name in these scenarios, if their files are among `clusters`. */
+/**
+ * Returns the clusters that the operations of these scenarios name. An operation is an event of the kind `do`, such
+ * as `scaleOut` or `apply`. Only the clusters in `clusters` are found.
+ */
 export function scenarioTargets(
   scenarios: readonly Scenario[],
   clusters: readonly Cluster[],
 ): ScenarioTarget[] {
   return scenarios.flatMap(({ path, topology, events }) => {
-    const named = (name: string | undefined) =>
+    const clustersInFile = (name: string | undefined) =>
       name === undefined ? [] : clusters.filter((cluster) => isDescribedIn(cluster, resolvePath(path, name)));
-    const targets = events.flatMap((event) => (event.kind === 'do' ? named(event.topology?.value) : []));
-    return named(topology?.value).flatMap((base) =>
+    const targets = events.flatMap((event) =>
+      event.kind === 'do' ? clustersInFile(event.topology?.value) : [],
+    );
+    return clustersInFile(topology?.value).flatMap((base) =>
       targets.flatMap((target) => (target === base ? [] : [{ base, target }])),
     );
   });

@@ -1,4 +1,9 @@
-/** Applies the settings files of folders, and decides which findings they silence. */
+/**
+ * Applies Regionwise's settings files, and decides which findings their `ignore` entries silence. A `Governed` links
+ * a checked file to one settings file that applies to it. `by` is the path of the settings file, and `within` is the
+ * checked file's path relative to the folder of the settings file.
+ */
+
 import { parseFile } from '../base/text/parse';
 import { isSettings, readSettings } from '../input/formats/settings/read';
 import type { Ignore, Settings } from '../input/formats/settings/settings';
@@ -9,7 +14,7 @@ import type { Silenced } from './suppress';
 /** The parsed settings files, by path. */
 export type SettingsByPath = ReadonlyMap<string, Settings>;
 
-/** Returns the settings among the files of a run. The caller needs them for its language and its exit code. */
+/** Parses the settings files among `files`. A caller needs them early, to choose the language and the exit code. */
 export function settingsAmong(files: readonly InputFile[]): SettingsByPath {
   return new Map(
     files
@@ -18,7 +23,10 @@ export function settingsAmong(files: readonly InputFile[]): SettingsByPath {
   );
 }
 
-/** Returns a predicate for the findings that a file's settings silence. Without `today` (`2027-06-30`), none expire. */
+/**
+ * Returns a predicate for the findings that a file's settings silence. `today` is a date such as `2027-06-30`.
+ * Without it, no `ignore` entry expires.
+ */
 export function silencedBySettings(
   governed: readonly Governed[],
   settings: SettingsByPath,
@@ -26,7 +34,7 @@ export function silencedBySettings(
 ): Silenced {
   const entries = governed.flatMap(({ by, within }) =>
     (settings.get(by)?.ignore ?? []).filter(
-      (entry) => !hasEnded(entry, today) && (entry.path === undefined || matchesPath(entry.path, within)),
+      (entry) => !hasExpired(entry, today) && (entry.path === undefined || matchesPath(entry.path, within)),
     ),
   );
   if (entries.length === 0) return () => false;
@@ -34,21 +42,21 @@ export function silencedBySettings(
 }
 
 /** Returns a value from the nearest settings file that defines it. */
-export function settled<T>(
+export function nearestSetting<T>(
   governed: readonly Governed[],
   settings: SettingsByPath,
-  of: (settings: Settings) => T | undefined,
+  pick: (settings: Settings) => T | undefined,
 ): T | undefined {
   for (const { by } of governed) {
-    const found = settings.get(by);
-    const value = found === undefined ? undefined : of(found);
+    const fileSettings = settings.get(by);
+    const value = fileSettings === undefined ? undefined : pick(fileSettings);
     if (value !== undefined) return value;
   }
   return undefined;
 }
 
 /** Returns true if an ignore entry has expired. The dates are in ISO format, so they compare as text. */
-export function hasEnded({ until }: Ignore, today: string | undefined): boolean {
+export function hasExpired({ until }: Ignore, today: string | undefined): boolean {
   return until !== undefined && today !== undefined && until.date < today;
 }
 

@@ -15,44 +15,57 @@ import type { PlannedClusters } from './plans';
 /** Applies the dumps to their clusters. All dumps in one folder describe the same cluster. */
 export function applyState(planned: PlannedClusters, dumps: readonly Dump[]): PlannedClusters {
   const folders = groupBy(dumps, ({ path }) => folderOf(path));
-  return [...folders].reduce((before, [folder, theirs]) => applyOne(before, folder, theirs), planned);
+  return [...folders].reduce(
+    (result, [folder, folderDumps]) => applyFolder(result, folder, folderDumps),
+    planned,
+  );
 }
 
-/** Returns the whole clusters whose `state` folder is `folder`. Its dumps then apply to no other cluster. */
+/**
+ * Returns the clusters whose topology is next to `folder`, if that folder is named `state`. Fragments are left out.
+ * The folder's dumps then apply to no other cluster.
+ */
 export function clustersBeside(folder: string, clusters: readonly Cluster[]): Cluster[] {
   return clusters.filter(({ path, fragment }) => !fragment && folder === resolvePath(path, 'state'));
 }
 
-function applyOne(planned: PlannedClusters, folder: string, dumps: readonly Dump[]): PlannedClusters {
+/** Applies the dumps of one folder. Reports them if they match no cluster. */
+function applyFolder(planned: PlannedClusters, folder: string, dumps: readonly Dump[]): PlannedClusters {
   const { state, findings } = stateOf(dumps);
   if (state === undefined) return { ...planned, findings: [...planned.findings, ...findings] };
-  const whole = planned.clusters.filter(({ fragment }) => !fragment);
-  const beside = clustersBeside(folder, whole);
-  const candidates = beside.length > 0 ? beside : whole;
-  // A scale-out file does not take the dumps away from its base.
-  const bases = candidates.filter(({ kind }) => kind !== 'tiup-scale-out');
-  const theirs = new Set([
-    ...clustersOf(candidates, state),
-    ...(bases.length < candidates.length ? clustersOf(bases, state) : []),
+  const wholeClusters = planned.clusters.filter(({ fragment }) => !fragment);
+  const adjacentClusters = clustersBeside(folder, wholeClusters);
+  const candidates = adjacentClusters.length > 0 ? adjacentClusters : wholeClusters;
+  // A scale-out file includes the topology that it extends, and may match more stores. That topology must still get
+  // the dumps, so the best match is also sought without the scale-out files.
+  const withoutScaleOuts = candidates.filter(({ kind }) => kind !== 'tiup-scale-out');
+  const matchedClusters = new Set([
+    ...bestMatches(candidates, state),
+    ...(withoutScaleOuts.length < candidates.length ? bestMatches(withoutScaleOuts, state) : []),
   ]);
   const plans = new Map(planned.plans);
   const clusters = planned.clusters.map((cluster) => {
-    if (!theirs.has(cluster)) return cluster;
+    if (!matchedClusters.has(cluster)) return cluster;
     const running = withState(cluster, state);
     const plan = planned.plans.get(cluster);
     if (plan !== undefined) plans.set(running, plan);
     return running;
   });
-  const args = { count: whole.length };
-  const stray = newFinding(dumpCode.noCluster, 'warning', state.place, messages.noCluster, { args });
-  const others = theirs.size > 0 || whole.length === 0 ? [] : [stray];
-  return { clusters, plans, findings: [...planned.findings, ...findings, ...others] };
+  const args = { count: wholeClusters.length };
+  const noClusterFinding = newFinding(dumpCode.noCluster, 'warning', state.place, messages.noCluster, {
+    args,
+  });
+  const matchFindings = matchedClusters.size > 0 || wholeClusters.length === 0 ? [] : [noClusterFinding];
+  return { clusters, plans, findings: [...planned.findings, ...findings, ...matchFindings] };
 }
 
-/** Returns the clusters that match the most dumped stores. If no stores are dumped, returns the only cluster, if any. */
-function clustersOf(clusters: readonly Cluster[], { stores }: RunningState): readonly Cluster[] {
+/**
+ * Returns the clusters that have the largest number of the dumped stores. Without a dump of the stores, a cluster
+ * matches only if it is the only one.
+ */
+function bestMatches(clusters: readonly Cluster[], { stores }: RunningState): readonly Cluster[] {
   if (stores === undefined) return clusters.length === 1 ? clusters : [];
-  const matches = clusters.map((cluster) => matchStores(cluster, stores).storeOf.size);
-  const most = Math.max(0, ...matches);
-  return most === 0 ? [] : clusters.filter((_, index) => matches[index] === most);
+  const matchCounts = clusters.map((cluster) => matchStores(cluster, stores).storeOf.size);
+  const maxCount = Math.max(0, ...matchCounts);
+  return maxCount === 0 ? [] : clusters.filter((_, index) => matchCounts[index] === maxCount);
 }

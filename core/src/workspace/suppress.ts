@@ -6,24 +6,25 @@ import type { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
 
-/** Returns true if a finding is silenced in its file. A comment without a code silences all findings. */
+/** A predicate that is true if a finding is silenced in its file. */
 export type Silenced = (finding: Finding) => boolean;
 
+/** Returns the predicate for a file. A comment may list several codes. A comment without a code silences every code. */
 export function readSuppressions(parsed: ParsedFile, lines: LineIndex): Silenced {
-  const wholeFile: string[][] = [];
-  const byLine = new Map<number, string[][]>();
+  const codeListsOfFile: string[][] = [];
+  const codeListsByLine = new Map<number, string[][]>();
   for (const directive of parsed.directives) {
     const codes = directive.value.split(/[\s,]+/).filter((code) => code !== '');
-    if (directive.name === 'disable-file') wholeFile.push(codes);
+    if (directive.name === 'disable-file') codeListsOfFile.push(codes);
     if (directive.name !== 'disable-next-line') continue;
     const line = nextLine(parsed.text, lines, lines.position(absolute(directive).from).line);
-    append(byLine, line, codes);
+    append(codeListsByLine, line, codes);
   }
-  if (wholeFile.length === 0 && byLine.size === 0) return () => false;
+  if (codeListsOfFile.length === 0 && codeListsByLine.size === 0) return () => false;
   return (finding) => {
     const line = lines.position(absolute(finding.at).from).line;
-    const lists = [...wholeFile, ...(byLine.get(line) ?? [])];
-    return lists.some((codes) => codes.length === 0 || codes.includes(finding.code));
+    const codeLists = [...codeListsOfFile, ...(codeListsByLine.get(line) ?? [])];
+    return codeLists.some((codes) => codes.length === 0 || codes.includes(finding.code));
   };
 }
 

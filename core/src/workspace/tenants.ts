@@ -9,7 +9,7 @@ import { describeCluster } from '../model/description/describe';
 import { componentOf } from '../model/sizing/components';
 import { idleNeeds } from '../model/sizing/memory/process-needs';
 import { coexisting } from './coexisting';
-import { type PlannedClusters, plannedBy } from './plans';
+import { type PlannedClusters, withPlanApplied } from './plans';
 
 /** Adds to each cluster with a plan the cores and the memory that other clusters use on its machines. */
 export function withTenants(planned: PlannedClusters): PlannedClusters {
@@ -19,22 +19,22 @@ export function withTenants(planned: PlannedClusters): PlannedClusters {
   const clusters = planned.clusters.map((cluster) => {
     const [others, plan] = [coexistingClusters.get(cluster), planned.plans.get(cluster)];
     if (others === undefined || plan === undefined) return cluster;
-    // The machines are the same, so this plan also gives the hardware of a cluster that has no plan.
-    const taken = others.flatMap((other) =>
-      takenBy(planned.plans.has(other) ? other : plannedBy(other, plan), planned.plans.get(other)),
+    // A tenant without a plan takes its hardware from this cluster's plan, because the machines are the same.
+    const usages = others.flatMap((other) =>
+      usagesOf(planned.plans.has(other) ? other : withPlanApplied(other, plan), planned.plans.get(other)),
     );
-    const byHost = groupBy(taken, ({ host }) => host);
-    const tenants = new Map([...byHost].map(([host, own]) => [host, totalOf(own)]));
-    const shared = { ...cluster, tenants };
+    const byHost = groupBy(usages, ({ host }) => host);
+    const tenants = new Map([...byHost].map(([host, hostUsages]) => [host, totalOf(hostUsages)]));
+    const clusterWithTenants = { ...cluster, tenants };
     plans.delete(cluster);
-    plans.set(shared, plan);
-    return shared;
+    plans.set(clusterWithTenants, plan);
+    return clusterWithTenants;
   });
   return { ...planned, clusters, plans };
 }
 
-function totalOf(all: readonly Tenants[]): Tenants {
-  const total = (what: keyof Tenants) => sum(all.map((one) => one[what]));
+function totalOf(usages: readonly Tenants[]): Tenants {
+  const total = (field: keyof Tenants) => sum(usages.map((one) => one[field]));
   return {
     busyCores: total('busyCores'),
     memoryBytes: total('memoryBytes'),
@@ -44,21 +44,24 @@ function totalOf(all: readonly Tenants[]): Tenants {
   };
 }
 
-/** Returns the resources of each process of a cluster. A component's busy cores are divided equally among its processes. */
-function takenBy(cluster: Cluster, plan: Plan | undefined): (Tenants & { readonly host: string })[] {
+/**
+ * Returns the resources that each process of a cluster uses today. A component's busy cores are divided equally among
+ * its processes. A cluster that is too large to model counts as using nothing.
+ */
+function usagesOf(cluster: Cluster, plan: Plan | undefined): (Tenants & { readonly host: string })[] {
   if (exceededLimits(cluster).length > 0) return [];
   const { demand } = describeCluster(cluster, plan);
-  const needs = idleNeeds(cluster, plan);
+  const idleMemory = idleNeeds(cluster, plan);
   return [...groupBy(cluster.instances, componentOf)].flatMap(([component, nodes]) => {
     const cpu = demand.works.find((work) => work.component === component && work.resource === 'cpu');
     const busyCores = (cpu?.amount({ month: 0, end: 'mid' }, demand.subject.stores) ?? 0) / nodes.length;
     return nodes.map((node) => ({
       host: node.host?.value ?? '',
       busyCores,
-      memoryBytes: needs.get(node)?.bytes ?? 0,
-      memoryLimitBytes: needs.get(node)?.limitBytes ?? 0,
+      memoryBytes: idleMemory.get(node)?.bytes ?? 0,
+      memoryLimitBytes: idleMemory.get(node)?.limitBytes ?? 0,
       stores: Number(component === 'tikv'),
-      cacheBytes: needs.get(node)?.cacheBytes ?? 0,
+      cacheBytes: idleMemory.get(node)?.cacheBytes ?? 0,
     }));
   });
 }

@@ -1,7 +1,7 @@
 import { type Message, message, tr } from '../base/messages/message';
 import { type Cluster, isTiKV } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
-import { unfilled } from './unfilled';
+import { templateRefusal } from './unfilled';
 import { refusingFile } from './unread-files';
 import type { Workspace } from './workspace';
 
@@ -10,13 +10,14 @@ const noStores = tr(
 );
 
 /**
- * Returns why a cluster cannot be modelled: its plan or a dump cannot be read, its stores were not seen, it is still
- * a template, or one of its counts is above a limit.
+ * Returns why a cluster cannot be modelled, or undefined if it can. The reasons are: its plan or a dump cannot be
+ * read, it was imported from output without stores, it is still a template, or one of its counts is above a limit.
  */
 export function unanswerable(cluster: Cluster, workspace: Workspace): Message | undefined {
-  const unread = refusingFile(cluster, workspace);
-  if (unread !== undefined) return unread.reason;
+  const unreadFile = refusingFile(cluster, workspace);
+  if (unreadFile !== undefined) return unreadFile.reason;
+  // `shown.unseen` lists the facts that the imported output lacked.
   if (cluster.shown?.unseen.has('store-labels') && !cluster.instances.some(isTiKV))
     return message(noStores, { path: cluster.path });
-  return unfilled(cluster, workspace) ?? exceededLimits(cluster)[0]?.message;
+  return templateRefusal(cluster, workspace) ?? exceededLimits(cluster)[0]?.message;
 }

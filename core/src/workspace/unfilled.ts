@@ -1,13 +1,13 @@
-/** Detects templates that have not been rendered, whose cluster therefore cannot be known. */
+/** Detects files that are unrendered templates, such as Helm charts. Their placeholders may hide what the cluster is. */
 
 import { type Message, message, tr } from '../base/messages/message';
 import type { YamlNode } from '../base/text/tree/node';
-import { isGenerated } from '../base/text/yaml/templates';
+import { hasTemplateControlFlow } from '../base/text/yaml/templates';
 import type { Cluster } from '../input/cluster/cluster';
 import type { AnalysedFile, Workspace } from './workspace';
 
 /** The keys whose values affect neither what the cluster survives nor what it needs. */
-const harmless = new Set([
+const irrelevantKeys = new Set([
   'metadata',
   'user',
   'group',
@@ -28,35 +28,41 @@ const harmless = new Set([
   'env',
 ]);
 
-const messages = tr(
+const templateProblem = tr(
   '{path} is a template, and `{found}` has no value yet. Use the rendered file instead. You can pipe it in, as in `helm template . | regionwise survive -`.',
 );
 
-/** Returns the message arguments that show a file to be a template: the number of placeholders, and the first of them. */
+/**
+ * Returns the message arguments that describe a template file: the number of its placeholders, and the first
+ * placeholder. Returns undefined if the file is not a template.
+ */
 export function templateIn({ parsed, read }: AnalysedFile): Message['args'] | undefined {
   const problem = parsed.problems.find(({ code }) => code === 'yaml/template');
   return problem?.args ?? read.findings.find(({ code }) => code === 'yaml/template')?.message.args;
 }
 
-/** Returns a refusal if a placeholder hides the cluster's shape, locations or settings, or else undefined. */
-export function unfilled(cluster: Cluster, { files }: Workspace): Message | undefined {
+/** Returns an error message if a placeholder hides the cluster's shape, locations or settings, or else undefined. */
+export function templateRefusal(cluster: Cluster, { files }: Workspace): Message | undefined {
   const file = files.find(({ path }) => path === cluster.path);
-  const found = file === undefined ? undefined : templateIn(file);
-  if (file === undefined || found === undefined) return undefined;
+  const placeholderArgs = file === undefined ? undefined : templateIn(file);
+  if (file === undefined || placeholderArgs === undefined) return undefined;
   const roots = [cluster.root, ...(cluster.parts ?? []).map(({ root }) => root)];
-  const decides = isGenerated(file.parsed.text) || roots.some((root) => hasTemplate(root));
-  return decides ? message(messages, { ...found, path: file.path }) : undefined;
+  // `hasTemplateControlFlow` detects a template loop or condition, which leaves the number of instances unknown.
+  const hidesCluster =
+    hasTemplateControlFlow(file.parsed.text) || roots.some((root) => hasRelevantPlaceholder(root));
+  return hidesCluster ? message(templateProblem, { ...placeholderArgs, path: file.path }) : undefined;
 }
 
-function hasTemplate(node: YamlNode | undefined): boolean {
+function hasRelevantPlaceholder(node: YamlNode | undefined): boolean {
   switch (node?.kind) {
     case 'scalar':
       return node.template === true;
     case 'sequence':
-      return node.items.some(hasTemplate);
+      return node.items.some(hasRelevantPlaceholder);
     case 'map':
       return node.pairs.some(
-        ({ key, value }) => key.template === true || (!harmless.has(key.text) && hasTemplate(value)),
+        ({ key, value }) =>
+          key.template === true || (!irrelevantKeys.has(key.text) && hasRelevantPlaceholder(value)),
       );
     default:
       return false;

@@ -1,6 +1,9 @@
 /**
- * Lists the plans and dumps that exist but cannot be read. The refusal of a command, the condition `files` of a
- * verdict and the finding at the topology all come from this one list.
+ * Lists the plans and dumps that exist but cannot be read. The list decides whether a command refuses to answer,
+ * whether a verdict's condition on the files holds, and which findings the topology gets.
+ *
+ * A file's `companion` flag means that the user did not request the file. Its `unreadable` field is the reason why
+ * its text could not be loaded.
  */
 
 import { remembered } from '../base/collections/remembered';
@@ -20,7 +23,7 @@ export interface UnreadFile {
   readonly file: AnalysedFile;
   /** A sentence with the path of the file and the cause. */
   readonly reason: Message;
-  /** True if no answer is given at all. Otherwise the answer is made without the unread part, and gets no tick. */
+  /** True if the commands refuse to answer. Otherwise they answer without the unread part, and give no tick. */
   readonly refuses: boolean;
   readonly code: Finding['code'];
   readonly severity: Finding['severity'];
@@ -35,13 +38,16 @@ const messages = {
   ),
 };
 
-/** Returns the unread plans and dumps of a cluster. Those that refuse every answer come first. */
+/** Returns the unread plans and dumps of a cluster. Those that make the commands refuse to answer come first. */
 export function unreadFiles(cluster: Cluster, { files, clusters }: Workspace): readonly UnreadFile[] {
   return unreadAmong(files).filter(({ file: { path } }) => {
     if (isPlanName(path))
-      return plannedFiles(cluster).some((own) => planPath(own).toLowerCase() === path.toLowerCase());
-    const beside = clustersBeside(folderOf(path), clusters);
-    return beside.length === 0 || beside.some((one) => one.path === cluster.path);
+      return plannedFiles(cluster).some(
+        (clusterPath) => planPath(clusterPath).toLowerCase() === path.toLowerCase(),
+      );
+    // A dump belongs to the clusters next to its folder or, if there are none, to every cluster.
+    const adjacentClusters = clustersBeside(folderOf(path), clusters);
+    return adjacentClusters.length === 0 || adjacentClusters.some((one) => one.path === cluster.path);
   });
 }
 
@@ -55,7 +61,10 @@ export function unreadHeadline({ file }: UnreadFile): Message {
   return message(messages.headline, { name: nameOf(file.path) });
 }
 
-/** Reports an unread file at the first section of its topology, unless the file itself can show a finding. */
+/**
+ * Returns the findings for unread files. A file that was not requested, not loaded or not recognised cannot show a
+ * finding itself, so it is reported at the first section of its topology.
+ */
 export function unreadFindings(workspace: Workspace): Finding[] {
   return workspace.clusters.flatMap((cluster) =>
     unreadFiles(cluster, workspace).flatMap(({ file, code, severity, reason }) => {
@@ -65,7 +74,8 @@ export function unreadFindings(workspace: Workspace): Finding[] {
         const at = cluster.sections.find(({ key }) => isIn(key, cluster.path))?.key ?? cluster.place;
         return { ...finding, message: reason, at };
       }
-      // The readers of dumps and of YAML have reported all other cases.
+      // Errors in dumps and in YAML syntax were reported when the file was read. That leaves a file that is named
+      // like a plan and is not one. It is reported on its first line.
       const { text, problems } = parsed;
       if (!isPlanName(path) || (read.kind !== 'none' && problems.length > 0)) return [];
       const at = { block: { path, text, start: 0 }, from: 0, to: Math.max(1, text.search(/[\r\n]|$/)) };
@@ -92,24 +102,27 @@ const unreadAmong = remembered((files: readonly AnalysedFile[]): readonly Unread
 /** Returns the plan as unread if it cannot be used. A plan that is empty, or has only comments, is valid. */
 function unreadPlan(file: AnalysedFile): UnreadFile[] {
   const { path, parsed, read, unreadable } = file;
-  const plan = { file, code: 'plan/not-a-plan' };
-  if (unreadable !== undefined) return [{ ...plan, reason: unreadable, refuses: true, severity: 'error' }];
-  if (read.plan === undefined && /^[ \t]*[^#\s]/m.test(parsed.text))
-    return [{ ...plan, reason: message(messages.noPlan, { path }), refuses: false, severity: 'warning' }];
+  const common = { file, code: 'plan/not-a-plan' };
+  if (unreadable !== undefined) return [{ ...common, reason: unreadable, refuses: true, severity: 'error' }];
+  const hasContent = /^[ \t]*[^#\s]/m.test(parsed.text);
+  if (read.plan === undefined && hasContent)
+    return [{ ...common, reason: message(messages.noPlan, { path }), refuses: false, severity: 'warning' }];
   const reason = syntaxRefusal([file]);
-  return reason === undefined ? [] : [{ ...plan, reason, refuses: false, severity: 'error' }];
+  return reason === undefined ? [] : [{ ...common, reason, refuses: false, severity: 'error' }];
 }
 
 function unreadDump(file: AnalysedFile, files: readonly AnalysedFile[]): UnreadFile[] {
   const { path, dump, unreadable, companion } = file;
-  // A dump of rules that was found in a folder, or is open in the editor, has been read as a file of rules.
-  const broken = unreadable ?? (isDumpName(path) ? syntaxRefusal([file]) : undefined);
-  if (broken !== undefined)
-    return [{ file, reason: broken, refuses: true, code: dumpCode.broken, severity: 'error' }];
+  // A dump of rules that was found in a folder, or is open in the editor, is parsed as an ordinary file and has no
+  // `dump`. It is therefore recognised by its name, and checked for syntax errors.
+  const loadProblem = unreadable ?? (isDumpName(path) ? syntaxRefusal([file]) : undefined);
+  if (loadProblem !== undefined)
+    return [{ file, reason: loadProblem, refuses: true, code: dumpCode.broken, severity: 'error' }];
   if (dump === undefined) return [];
   const fault = dump.findings.find(({ severity }) => severity === 'error') ?? dump.findings[0];
   if (dump.contents !== undefined || fault === undefined) return [];
-  // A folder `state` without any dump may belong to another program, whose JSON only shares a dump's name.
+  // A dump that was not requested is ignored if it is JSON that pd-ctl does not print (`isForeign`), and its folder
+  // has no real dump. The folder may belong to another program.
   const hasDumps = files.some((other) => other.dump?.contents && sameFolder(other.path, path));
   if (companion && dump.isForeign && !hasDumps) return [];
   const { code, severity } = fault;

@@ -16,14 +16,14 @@ import type { AnalysedFile, Workspace } from './workspace';
 
 const messages = {
   unread: tr('{path} cannot be read. {reason}'),
-  one: tr(
+  oneError: tr(
     '{path} has an error on line {line}, and this answer uses only the rest. `regionwise check` shows the error.',
   ),
-  syntax: tr('{path} has an error on line {line}, and this answer uses only the rest. {problem}'),
-  syntaxFirst: tr(
+  oneSyntaxError: tr('{path} has an error on line {line}, and this answer uses only the rest. {problem}'),
+  severalWithSyntaxError: tr(
     '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. {problem}',
   ),
-  several: tr(
+  severalErrors: tr(
     '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. `regionwise check` shows the errors.',
   ),
   patch: tr(
@@ -32,8 +32,11 @@ const messages = {
   refused: tr('{written} is not a value of {key}. PD’s default, {counted}, is used instead.'),
 };
 
-/** Returns a message for a file that looks like a topology but is too large, too deeply nested or not text. */
-export function unread({ files }: Workspace): Message | undefined {
+/**
+ * Returns a message for a requested file that looks like a topology but is too large, too deeply nested or not text.
+ * A file with the flag `companion` was not requested, and is skipped.
+ */
+export function unreadTopologyProblem({ files }: Workspace): Message | undefined {
   for (const { path, parsed, read, companion } of files) {
     const [problem] = parsed.problems;
     if (companion || read.kind === 'none' || read.clusters.length > 0 || problem === undefined) continue;
@@ -43,7 +46,10 @@ export function unread({ files }: Workspace): Message | undefined {
   return undefined;
 }
 
-/** Returns messages about what an answer omits because the cluster's files have errors of syntax or structure. */
+/**
+ * Returns messages about what an answer omits: patches of the cluster's manifest, unusable plans and dumps, parts of
+ * files with errors, and settings that PD rejects.
+ */
 export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
   const { files, findings, clusters } = workspace;
   const paths = new Set([
@@ -52,40 +58,47 @@ export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
     ...(cluster.placement?.ruleFiles ?? []).map(({ path }) => path),
     ...filesOf(cluster).map(planPath),
   ]);
-  // A plan with a syntax error is used in part, and `errorsOf` describes it.
-  const unused = unreadFiles(cluster, workspace).filter(({ file }) => file.read.plan === undefined);
+  // A plan with a syntax error is still used in part, so it is left to `errorMessagesOf`.
+  const unusedFiles = unreadFiles(cluster, workspace).filter(({ file }) => file.read.plan === undefined);
   const patches = clusters.filter(
     (part) => part !== cluster && part.kind === 'tidbcluster' && part.fragment && isSameObject(part, cluster),
   );
   return [
     ...patches.map(({ path, name }) => message(messages.patch, { path, name })),
-    ...unused.map(({ reason }) => reason),
+    ...unusedFiles.map(({ reason }) => reason),
     ...files
       .filter((file) => paths.has(file.path) || file.dump?.contents !== undefined)
-      .filter((file) => !unused.some((one) => one.file === file))
-      .flatMap((file) => errorsOf(file, findings)),
+      .filter((file) => !unusedFiles.some((unused) => unused.file === file))
+      .flatMap((file) => errorMessagesOf(file, findings)),
     ...cluster.replication.refused.map((setting) => message(messages.refused, { ...setting })),
   ];
 }
 
-function errorsOf(file: AnalysedFile, others: readonly Finding[]): Message[] {
+/** Returns one message that sums up a file's errors, or none. `workspaceFindings` may have more errors in the file. */
+function errorMessagesOf(file: AnalysedFile, workspaceFindings: readonly Finding[]): Message[] {
   const { path, parsed, read } = file;
   const lines = () => new LineIndex(parsed.text, parsed.whole);
-  // A manifest imported by an earlier release has no volumes and silences that finding. It is still read completely.
+  // Do not count the error about missing volumes if a comment silences it. Manifests that older versions of
+  // Regionwise imported have no volumes and such a comment, but nothing in them is left unread.
   const isExcused = (finding: Finding) =>
     finding.code === 'operator/storage-request' && readSuppressions(parsed, lines())(finding);
   const errors = [
     ...parsed.problems.map(syntaxFinding),
     ...read.findings.filter((finding) => !isExcused(finding)),
-    ...others.filter(({ at }) => isIn(at, path)),
+    ...workspaceFindings.filter(({ at }) => isIn(at, path)),
   ].filter(({ severity }) => severity === 'error');
-  const [first] = errors.map(({ at }) => absolute(at).from).sort((a, b) => a - b);
-  if (first === undefined) return [];
+  const [firstOffset] = errors.map(({ at }) => absolute(at).from).sort((a, b) => a - b);
+  if (firstOffset === undefined) return [];
   // Show the syntax error, because the other errors may only follow from it.
-  const syntax = firstSyntaxError([file]);
+  const syntaxError = firstSyntaxError([file]);
   const count = errors.length;
-  if (syntax !== undefined)
-    return [message(count === 1 ? messages.syntax : messages.syntaxFirst, { ...syntax, count })];
-  const args = { path, count, line: lines().position(first).line + 1 };
-  return [message(count === 1 ? messages.one : messages.several, args)];
+  if (syntaxError !== undefined)
+    return [
+      message(count === 1 ? messages.oneSyntaxError : messages.severalWithSyntaxError, {
+        ...syntaxError,
+        count,
+      }),
+    ];
+  const args = { path, count, line: lines().position(firstOffset).line + 1 };
+  return [message(count === 1 ? messages.oneError : messages.severalErrors, args)];
 }

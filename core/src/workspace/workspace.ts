@@ -21,23 +21,25 @@ import { kubernetesUpdates } from './kubernetes-updates';
 import { folderOf } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans } from './plans';
-import { type SettingsByPath, settled } from './settings';
+import { nearestSetting, type SettingsByPath } from './settings';
 import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
 import { withTenants } from './tenants';
 
-/** The analysis of a single file: its contents, and the errors in its syntax and structure. */
+/** A single file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
 export interface AnalysedFile {
   readonly path: string;
   readonly parsed: ParsedFile;
   readonly read: ReadResult;
+  /** True if the user did not request the file, and it is read only because another file needs it. */
   readonly companion: boolean;
+  /** The settings files that apply to this file, nearest first. */
   readonly governed: readonly Governed[];
   /** The encoding of the file, if it is not UTF-8. */
   readonly encoding: string | undefined;
   /** Why the caller could not read the file. Its text is empty then. */
   readonly unreadable?: Message | undefined;
-  /** The dump. Only files of `--state` have one. */
+  /** The parsed dump. Only a file that was passed as a dump has one. */
   readonly dump?: Dump;
 }
 
@@ -52,20 +54,17 @@ export interface Workspace {
   readonly findings: readonly Finding[];
 }
 
-/** A version and a name that override the files, and a fallback version for files that state none. */
+/** A cluster version and a cluster name that override the files, and a fallback version for files that state none. */
 export interface VersionOptions {
-  /** `--cluster-version`. */
+  /** The value of `--cluster-version`. */
   readonly clusterVersion?: string;
-  /** `--cluster-name`. */
+  /** The value of `--cluster-name`. */
   readonly clusterName?: string | undefined;
-  /** The fallback version, from the workspace's settings. */
+  /** The fallback version, from a settings file. */
   readonly defaultVersion?: string;
 }
 
-/**
- * Parses and reads one file. Pass the last result for the same path as `previous` to reuse the nodes and the readings
- * of unchanged blocks.
- */
+/** Parses and reads one file. Pass the last result for the same path as `previous` to reuse the work on unchanged blocks. */
 export function analyseFile(path: string, text: string, previous?: AnalysedFile): AnalysedFile {
   if (previous !== undefined && previous.dump === undefined && previous.parsed.text === text)
     return { ...previous, companion: false, governed: [], encoding: undefined };
@@ -79,17 +78,20 @@ function readRuleDump(path: string, root: YamlNode): ReadRules | undefined {
   return shape === undefined ? undefined : readRules(path, root, shape);
 }
 
-/** Reads a file of `--state`. It bypasses the readers of topologies, because it may have gigabytes. */
+/**
+ * Reads a dump without the YAML parser, because a dump may be gigabytes long. `whole` is the complete text if `text`
+ * is only its beginning.
+ */
 function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile): AnalysedFile {
   if (previous?.dump !== undefined && previous.parsed.text === text && whole === undefined) return previous;
-  const parts = { documents: [], problems: [], directives: [] };
-  const parsed: ParsedFile = { path, text, ...(whole === undefined ? {} : { whole }), ...parts };
+  const emptySyntax = { documents: [], problems: [], directives: [] };
+  const parsed: ParsedFile = { path, text, ...(whole === undefined ? {} : { whole }), ...emptySyntax };
   const dump = readDump(path, text, whole);
-  const isOurs = dump.contents !== undefined || dump.findings.length > 0;
+  const isRecognised = dump.contents !== undefined || dump.findings.length > 0;
   const { contents } = dump;
   const rules = contents?.kind === 'rules' ? readRuleDump(path, contents.root) : undefined;
   const read: ReadResult = {
-    kind: isOurs ? 'pd-json' : 'none',
+    kind: isRecognised ? 'pd-json' : 'none',
     clusters: [],
     findings: [...dump.findings, ...(rules?.findings ?? [])],
     ...(rules === undefined ? {} : { rules: { ...rules.file, isDump: true as const } }),
@@ -98,19 +100,23 @@ function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile):
 }
 
 function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
+  // `state` is set for a dump.
   return file.state === true ? analyseDump(file, previous) : analyseFile(file.path, file.text, previous);
 }
 
-/** Reads all files and groups their clusters. The order of the files is kept. */
+/**
+ * Reads all files and builds their clusters. The order of the files is kept. `previous` is an earlier workspace,
+ * whose unchanged files are reused.
+ */
 export function openWorkspace(
   files: readonly InputFile[],
   options: VersionOptions = {},
   previous?: Workspace,
-  watch = new Stopwatch(),
+  stopwatch = new Stopwatch(),
 ): Workspace {
-  const before = new Map(previous?.files.map((file) => [file.path, file]));
+  const previousByPath = new Map(previous?.files.map((file) => [file.path, file]));
   const analysed = files.map((file) => {
-    const read = watch.time(file.path, () => readInput(file, before.get(file.path)));
+    const read = stopwatch.time(file.path, () => readInput(file, previousByPath.get(file.path)));
     return {
       ...read,
       companion: file.companion === true,
@@ -120,7 +126,7 @@ export function openWorkspace(
     };
   });
   const joined = joinClusters(analysed);
-  const atHand = analysed.flatMap(({ path, read }) =>
+  const planFiles = analysed.flatMap(({ path, read }) =>
     read.plan === undefined ? [] : [{ path, plan: read.plan }],
   );
   const settings = new Map(
@@ -128,30 +134,36 @@ export function openWorkspace(
       read.settings === undefined ? [] : [[path, read.settings] as const],
     ),
   );
-  const governed = new Map(analysed.map((file) => [file.path, file.governed]));
-  const texts = analysed.map(({ parsed }) => parsed);
-  const watched = joined.clusters.map((cluster) => withPrometheus(cluster, texts));
-  const versioned = watched.map((cluster) => {
-    const own = settled(governed.get(cluster.path) ?? [], settings, (set) => set.clusterVersion);
+  const settingsFilesByPath = new Map(analysed.map((file) => [file.path, file.governed]));
+  const parsedFiles = analysed.map(({ parsed }) => parsed);
+  const withMonitoring = joined.clusters.map((cluster) => withPrometheus(cluster, parsedFiles));
+  const versioned = withMonitoring.map((cluster) => {
+    const versionInSettings = nearestSetting(
+      settingsFilesByPath.get(cluster.path) ?? [],
+      settings,
+      (fileSettings) => fileSettings.clusterVersion,
+    );
     return withVersion(
       withShownStates(
         options.clusterName === undefined ? cluster : { ...cluster, tiupName: options.clusterName },
         files,
       ),
-      own === undefined ? options : { ...options, defaultVersion: own },
+      versionInSettings === undefined ? options : { ...options, defaultVersion: versionInSettings },
     );
   });
   const dumps = analysed.flatMap(({ dump }) => (dump === undefined ? [] : [dump]));
-  const replaced = new Set(
+  // A folder may have several dumps of the placement rules, of which only the best is used.
+  const supersededDumps = new Set(
     [...groupBy(dumps, ({ path }) => folderOf(path)).values()].flatMap(replacedRuleDumps),
   );
   const scenarios = analysed.flatMap(({ read }) => read.scenario ?? []);
-  const placed = applyPlacement(
+  const withPlacement = applyPlacement(
     versioned,
-    analysed.filter(({ dump }) => dump === undefined || !replaced.has(dump)),
+    analysed.filter(({ dump }) => dump === undefined || !supersededDumps.has(dump)),
   );
+  // Apply the plans, then the load of other clusters on the same machines (tenants), and then the dumps.
   const { clusters, plans, findings } = applyState(
-    withTenants(applyPlans(placed.clusters, atHand, scenarios)),
+    withTenants(applyPlans(withPlacement.clusters, planFiles, scenarios)),
     dumps,
   );
   return {
@@ -159,7 +171,7 @@ export function openWorkspace(
     clusters,
     plans,
     settings,
-    findings: [...joined.findings, ...placed.findings, ...kubernetesUpdates(analysed), ...findings],
+    findings: [...joined.findings, ...withPlacement.findings, ...kubernetesUpdates(analysed), ...findings],
   };
 }
 
@@ -174,23 +186,30 @@ function withVersion(cluster: Cluster, options: VersionOptions): Cluster {
   return cluster;
 }
 
-/** Returns the cluster with the worst state that any file reports for each of its nodes. Ignores unknown nodes. */
+/**
+ * Records in `cluster.shown` what pasted output, such as that of `tiup cluster display`, says of the nodes:
+ * - the worst state of each node that is not up,
+ * - the PD leader,
+ * - the roles of which the output lists every node.
+ *
+ * A node that the cluster lacks is ignored. Only a file of pasted output has `nodes`.
+ */
 function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster {
   const outputs = files.filter(({ nodes }) => nodes !== undefined);
   if (outputs.length === 0) return cluster;
   const states = new Map(cluster.shown?.states);
-  const seen = new Set<string>();
+  const seenIds = new Set<string>();
   let pdLeader = cluster.shown?.pdLeader;
   for (const { path, text, nodes = [] } of outputs) {
-    const find = instanceFinder(
+    const findInstance = instanceFinder(
       cluster,
       nodes.filter(({ state }) => state !== undefined),
     );
     for (const node of nodes) {
       const { address, state: word = '' } = node;
-      const [id, state] = [find(node)?.id, stateOfWord(word)];
+      const [id, state] = [findInstance(node)?.id, stateOfWord(word)];
       if (id === undefined || state === undefined || state === 'Tombstone') continue;
-      seen.add(id);
+      seenIds.add(id);
       if (node.isLeader) pdLeader = id;
       if (!isWorse(state, states.get(id)?.state ?? 'Up')) continue;
       const from = text.indexOf(address);
@@ -202,10 +221,14 @@ function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster
       states.set(id, { state, word, at });
     }
   }
-  if (seen.size === 0) return cluster;
-  const roles = [...groupBy(cluster.instances, ({ role }) => role)].flatMap(([role, own]) =>
-    own.every(({ id }) => seen.has(id)) ? role : [],
+  if (seenIds.size === 0) return cluster;
+  const fullySeenRoles = [...groupBy(cluster.instances, ({ role }) => role)].flatMap(([role, instances]) =>
+    instances.every(({ id }) => seenIds.has(id)) ? role : [],
   );
+  // `unseen` lists what the output of an imported cluster did not show. It is kept unchanged.
   const { unseen = new Set([]), seenRoles = [] } = cluster.shown ?? {};
-  return { ...cluster, shown: { unseen, seenRoles: new Set([...seenRoles, ...roles]), states, pdLeader } };
+  return {
+    ...cluster,
+    shown: { unseen, seenRoles: new Set([...seenRoles, ...fullySeenRoles]), states, pdLeader },
+  };
 }

@@ -6,7 +6,7 @@ import { analyse } from '#core/check/analyse';
 import { check } from '#core/check/check';
 import { exampleFiles } from '#core/check/example-files';
 import type { Example } from '#core/check/read-page';
-import { baselineOf, withoutKnown } from '#core/present/baseline';
+import { baselineOf, withoutBaselineFindings } from '#core/present/baseline';
 import { catalogue } from '#core/rules/catalogue';
 import { pagesOf } from '../examples/pages';
 
@@ -43,7 +43,7 @@ describe('a repeated mistake gives one finding', () => {
   describe('with a baseline', () => {
     const against = (before: string, now: string) => {
       const baseline = baselineOf(checked(before), (path) => path);
-      const result = withoutKnown(
+      const result = withoutBaselineFindings(
         checked(now),
         baseline,
         (path) => path,

@@ -5,7 +5,7 @@ import { describeCluster } from '#core/model/description/describe';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { zoneUnknown } from '#core/rules/labels/zone-unknown';
 import type { InputFile } from '#core/workspace/files';
-import { pageOf } from '#server/rule-pages/page-of';
+import { rulePageOf } from '#server/rule-pages/page-of';
 import { edited } from '../check/harm';
 import { tidbCluster } from '../examples/tidb-cluster';
 
@@ -15,7 +15,7 @@ const filesOf = (text: string, plan?: string) => [
 ];
 const findings = (files: readonly InputFile[]) =>
   [...analyse(files, { language: 'en' }).byFile.values()].flat();
-const topology = `${pageOf(zoneUnknown, 'en').example.bad}tiflash_servers:\n  - host: 10.0.1.9\n`;
+const topology = `${rulePageOf(zoneUnknown, 'en').example.bad}tiflash_servers:\n  - host: 10.0.1.9\n`;
 const unknown = zoneUnknown.code;
 
 /** The roles that fail for certain; undefined if the expression is refused. */

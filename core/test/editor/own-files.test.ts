@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { parseFile } from '#core/base/text/parse';
-import { completionsAt } from '#core/editor/completion/own-files';
+import { planOrScenarioCompletions } from '#core/editor/completion/own-files';
 import { cursorAt } from '#core/editor/cursor/find';
-import { hoverAt } from '#core/editor/hover/own-files';
+import { planOrScenarioHover } from '#core/editor/hover/own-files';
 import { planCompletions, planHover } from '#core/editor/plan/formulas';
 import { planTree } from '#core/input/formats/plan/keys';
 import { scenarioTree } from '#core/input/formats/scenario/keys';
@@ -52,7 +52,7 @@ describe('the cursor in a plan', () => {
 describe('completion', () => {
   const labels = (marked: string, tree = planTree) => {
     const { text, offset } = at(marked);
-    return completionsAt(text, offset, tree, 'en').map(({ label }) => label);
+    return planOrScenarioCompletions(text, offset, tree, 'en').map(({ label }) => label);
   };
 
   it('offers keys that are not there yet', () => {
@@ -113,7 +113,7 @@ describe('completion', () => {
 
   it('replaces what was typed of the word', () => {
     const { text, offset } = at('workload:\n  data: 500 G|');
-    const [first] = completionsAt(text, offset, planTree, 'zh-cn');
+    const [first] = planOrScenarioCompletions(text, offset, planTree, 'zh-cn');
     assert.ok(first !== undefined);
     assert.equal(text.slice(first.from, first.to), '500 G');
     assert.equal(first.newText, '500 GB');
@@ -124,7 +124,7 @@ describe('completion', () => {
 describe('hover', () => {
   const hover = (marked: string, language: 'en' | 'zh-cn' = 'en') => {
     const { text, offset } = at(marked);
-    return hoverAt(parseFile('a.plan.yaml', text), offset, planTree, language)?.lines;
+    return planOrScenarioHover(parseFile('a.plan.yaml', text), offset, planTree, language)?.paragraphs;
   };
 
   it('explains a key, and gives a size in decimal and binary units', () => {
@@ -141,7 +141,7 @@ describe('hover', () => {
 
   it('explains a formula', () => {
     const { text, offset } = at('formulas: {gc_life|_time: 1 h}\n');
-    const lines = planHover(parseFile('a.plan.yaml', text), offset, 'en')?.lines;
+    const lines = planHover(parseFile('a.plan.yaml', text), offset, 'en')?.paragraphs;
     assert.deepEqual(lines, [
       '**gc_life_time** (s): Life time of old versions',
       '`10 min`',

@@ -3,7 +3,7 @@ import { fingerprint } from '#core/base/findings/fingerprint';
 import { message } from '#core/base/messages/message';
 import { parseFile } from '#core/base/text/parse';
 import type { CheckResult } from '#core/model/results/results';
-import { baselineOf, readBaseline, withoutKnown } from '#core/present/baseline';
+import { baselineOf, readBaseline, withoutBaselineFindings } from '#core/present/baseline';
 
 const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } };
 const summary = { files: 1, errors: 0, warnings: 0, information: 0, hints: 0, silenced: 1, ms: 0 };
@@ -57,7 +57,7 @@ describe('a baseline', () => {
       const same = (path: string) => path;
       const baseline = baselineOf(result(...known), same);
       assert.deepEqual(readBaseline(JSON.stringify(baseline)), baseline);
-      const left = withoutKnown(result(...now), baseline, same, (path) => path === 'gone');
+      const left = withoutBaselineFindings(result(...now), baseline, same, (path) => path === 'gone');
       assert.deepEqual(codes(left), told);
       const entries = left.baseline?.stale.map(
         (entry) => `${entry.count} ${entry.code}${entry.fingerprint} ${entry.path}`,

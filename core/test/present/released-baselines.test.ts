@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { check } from '#core/check/check';
 import { exampleFiles } from '#core/check/example-files';
 import type { CheckResult } from '#core/model/results/results';
-import { type Baseline, withoutKnown } from '#core/present/baseline';
+import { type Baseline, withoutBaselineFindings } from '#core/present/baseline';
 import { catalogue } from '#core/rules/catalogue';
 import { pagesOf } from '../examples/pages';
 
@@ -27,7 +27,7 @@ describe('a baseline of a released version', () => {
       const baseline: Baseline = JSON.parse(
         readFileSync(join(import.meta.dirname, 'testdata', `${commit}.baseline`), 'utf8'),
       );
-      const left = withoutKnown(
+      const left = withoutBaselineFindings(
         result,
         baseline,
         (path) => path,

@@ -35,7 +35,7 @@ describe('a summary as Markdown', () => {
   });
 
   it('folds the rest', () => {
-    assert.deepEqual(summaryMarkdown(summary, { language: 'en', all: true }).split('\n\n').slice(1), [
+    assert.deepEqual(summaryMarkdown(summary, { language: 'en', showsAll: true }).split('\n\n').slice(1), [
       'orders · orders.yaml',
       ...inView(''),
       '<details><summary>Events &lt;8></summary>',

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { belonging, neighboursOf } from '#core/workspace/neighbours';
+import { neighboursOf, relatedByContent } from '#core/workspace/neighbours';
 import { analyseFile } from '#core/workspace/workspace';
 
 const topology = 'pd_servers: [{ host: 10.0.0.1 }]\ntikv_servers: [{ host: 10.0.0.2 }]\n';
@@ -67,7 +67,7 @@ describe('which files belong to another one', () => {
       assert.ok(own);
       const others = files.filter((file) => file !== own);
       assert.deepEqual(
-        belonging(own, others).map((file) => file.path),
+        relatedByContent(own, others).map((file) => file.path),
         expected,
       );
     });

@@ -14,47 +14,58 @@ import {
 } from '../../../server/src/protocol/clusters';
 import { settingsSection } from '../../../server/src/protocol/requests';
 import type { Session } from '../client';
-import { isOurs } from '../documents';
+import { isSupportedDocument } from '../documents';
 import type { Outcomes } from '../outcomes';
 import { looksLikeTopology, topologyFiles } from './workspace-clusters';
 
-/** The debounce delay between a file change and the next request. */
-const restMs = 400;
+/** The debounce delay between a file change and the next request to the language server. */
+const debounceMs = 400;
 
 /**
  * The additional delay before scenarios are simulated. They are slow, so they start only after all verdicts have
  * arrived.
  */
-const scenarioRestMs = 1500;
+const scenarioDelayMs = 1500;
 
 /** A file that looks like a topology. */
 export interface ClusterFile {
   readonly uri: Uri;
+  /**
+   * The server's latest list of the file's clusters. It has their verdicts only if the request set `withTrees`, which
+   * asks for the rows that the view shows below each cluster.
+   */
   answer?: ClustersAnswer;
   /** The URIs of the files that the answer depends on. */
-  reads: ReadonlySet<string>;
+  dependencyUris: ReadonlySet<string>;
   /** True if the answer has the verdicts for the current texts. */
   isCurrent: boolean;
-  /** The cached verdicts on the file's scenarios. A simulation keeps them, and a file change discards them. */
+  /**
+   * The cached verdicts on the file's scenarios. They stay valid when a displayed simulation changes, but not when a
+   * file does.
+   */
   judged?: JudgedScenarios | undefined;
 }
 
-/** Tracks the clusters of the workspace. File changes are observed only between calls of `follow` and `rest`. */
+/**
+ * Tracks the clusters of the workspace for the side bar view. It watches files only between `startWatching` and
+ * `stopWatching`.
+ */
 export class ClusterFiles {
   /** True once the workspace has been searched and the clusters of each file have been requested. */
   isListed = false;
   private readonly files = new Map<string, ClusterFile>();
   /** The changed files that must be checked again for whether they are topologies. */
-  private readonly touched = new Map<string, Uri>();
+  private readonly changedUris = new Map<string, Uri>();
   private needsSearch = true;
   private listeners: Disposable | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  private running: CancellationTokenSource | undefined;
+  /** Cancels the update that is scheduled or in progress. */
+  private updateCancellation: CancellationTokenSource | undefined;
 
   constructor(
     private readonly session: Session,
     private readonly outcomes: Outcomes,
-    private readonly changed: () => void,
+    private readonly onChange: () => void,
   ) {}
 
   /** Returns all topology files, sorted by path. */
@@ -62,125 +73,135 @@ export class ClusterFiles {
     return [...this.files.values()].sort((one, other) => one.uri.path.localeCompare(other.uri.path));
   }
 
-  follow(): void {
+  startWatching(): void {
     if (this.listeners !== undefined) return;
     const watcher = workspace.createFileSystemWatcher('**/*.{yaml,yml,json,sql}');
-    // A deleted folder is reported without its files.
+    // A deleted folder is reported without its files, so a second watcher reports only deletions, of any path.
     const deletions = workspace.createFileSystemWatcher('**', true, true);
-    const saved = (uri: Uri) => this.touch(uri, (file) => isNear(file.uri, uri));
-    const edited = (document: TextDocument) => {
-      if (isOurs(document)) this.touch(document.uri);
+    // A change on disk also outdates the topologies near the file, because a new file is not yet a dependency of any
+    // answer.
+    const onDiskChange = (uri: Uri) => this.onFileChanged(uri, (file) => isNear(file.uri, uri));
+    const onEdit = (document: TextDocument) => {
+      if (isSupportedDocument(document)) this.onFileChanged(document.uri);
     };
     this.listeners = Disposable.from(
       watcher,
       deletions,
-      watcher.onDidCreate(saved),
-      watcher.onDidChange(saved),
-      watcher.onDidDelete(saved),
+      watcher.onDidCreate(onDiskChange),
+      watcher.onDidChange(onDiskChange),
+      watcher.onDidDelete(onDiskChange),
       deletions.onDidDelete((folder) => {
-        const reads = this.all().flatMap((file) => [...file.reads]);
-        if (reads.some((uri) => uri.startsWith(`${folder}/`))) this.renew();
+        const dependencyUris = this.all().flatMap((file) => [...file.dependencyUris]);
+        if (dependencyUris.some((uri) => uri.startsWith(`${folder}/`))) this.refreshAll();
       }),
       workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-        if (contentChanges.length > 0) edited(document);
+        if (contentChanges.length > 0) onEdit(document);
       }),
       workspace.onDidOpenTextDocument((document) => {
-        if (!this.files.has(document.uri.toString())) edited(document);
+        if (!this.files.has(document.uri.toString())) onEdit(document);
       }),
-      workspace.onDidCloseTextDocument(edited),
-      workspace.onDidRenameFiles(() => this.renew()),
-      workspace.onDidChangeWorkspaceFolders(() => this.renew()),
+      workspace.onDidCloseTextDocument(onEdit),
+      workspace.onDidRenameFiles(() => this.refreshAll()),
+      workspace.onDidChangeWorkspaceFolders(() => this.refreshAll()),
       workspace.onDidChangeConfiguration((change) => {
-        if (change.affectsConfiguration(settingsSection)) this.renew();
+        if (change.affectsConfiguration(settingsSection)) this.refreshAll();
       }),
-      this.outcomes.onDidChange((uri) => this.outdate((file) => file.reads.has(uri.toString()), 0)),
+      this.outcomes.onDidChange((uri) => this.outdate((file) => file.dependencyUris.has(uri.toString()), 0)),
     );
-    this.renew(0);
+    this.refreshAll(0);
   }
 
-  rest(): void {
+  stopWatching(): void {
     this.listeners?.dispose();
     this.listeners = undefined;
-    this.stop();
+    this.cancelUpdate();
   }
 
-  private renew(waitMs = restMs): void {
+  /** Searches the workspace again, and requests all answers anew. */
+  private refreshAll(waitMs = debounceMs): void {
     this.needsSearch = true;
     for (const file of this.files.values()) file.judged = undefined;
     this.outdate(() => true, waitMs);
   }
 
-  private touch(uri: Uri, isHit = (_: ClusterFile) => false): void {
+  /** Handles a changed file. It outdates the answers that depend on it, and those that `isAlsoAffected` accepts. */
+  private onFileChanged(uri: Uri, isAlsoAffected = (_: ClusterFile) => false): void {
     const key = uri.toString();
-    this.touched.set(key, uri);
-    const isOutdated = (file: ClusterFile) => file.reads.has(key) || isHit(file);
-    this.outdate(isOutdated, restMs);
+    this.changedUris.set(key, uri);
+    const isOutdated = (file: ClusterFile) => file.dependencyUris.has(key) || isAlsoAffected(file);
+    this.outdate(isOutdated, debounceMs);
     for (const file of this.files.values()) if (isOutdated(file)) file.judged = undefined;
   }
 
-  private outdate(isHit: (file: ClusterFile) => boolean, waitMs: number): void {
-    const hit = [...this.files.values()].filter((file) => file.isCurrent && isHit(file));
-    for (const file of hit) file.isCurrent = false;
-    if (hit.length > 0) this.changed();
-    this.stop();
-    const running = new CancellationTokenSource();
-    this.running = running;
-    this.timer = setTimeout(() => void this.update(running.token), waitMs);
+  /** Flags the answers of the affected files as outdated, and schedules an update. */
+  private outdate(isAffected: (file: ClusterFile) => boolean, waitMs: number): void {
+    const affectedFiles = [...this.files.values()].filter((file) => file.isCurrent && isAffected(file));
+    for (const file of affectedFiles) file.isCurrent = false;
+    if (affectedFiles.length > 0) this.onChange();
+    this.cancelUpdate();
+    const cancellation = new CancellationTokenSource();
+    this.updateCancellation = cancellation;
+    this.timer = setTimeout(() => void this.update(cancellation.token), waitMs);
   }
 
-  private stop(): void {
+  private cancelUpdate(): void {
     clearTimeout(this.timer);
-    this.running?.cancel();
+    this.updateCancellation?.cancel();
   }
 
   /**
-   * Requests the cluster names first, then the verdicts one at a time, so that the editor's other requests are not
-   * blocked.
+   * Requests the cluster names of all files first, and then the verdicts file by file, so that the editor's other
+   * requests are not blocked.
    */
   private async update(token: CancellationToken): Promise<void> {
     await this.search(token);
-    for (const file of this.all()) if (file.answer === undefined) await this.ask(file, {}, token);
+    for (const file of this.all()) if (file.answer === undefined) await this.requestClusters(file, {}, token);
     if (token.isCancellationRequested) return;
     this.isListed = true;
-    this.changed();
-    const open = new Set(workspace.textDocuments.map(({ uri }) => uri.toString()));
+    this.onChange();
+    const openUris = new Set(workspace.textDocuments.map(({ uri }) => uri.toString()));
     const outdated = this.all().filter(({ isCurrent }) => !isCurrent);
-    const openFirst = [...outdated.filter(({ uri }) => open.has(uri.toString())), ...outdated];
-    for (const file of new Set(openFirst)) await this.ask(file, { withTrees: true }, token);
+    const openFirst = [...outdated.filter(({ uri }) => openUris.has(uri.toString())), ...outdated];
+    for (const file of new Set(openFirst)) await this.requestClusters(file, { withTrees: true }, token);
     if (!token.isCancellationRequested)
-      this.timer = setTimeout(() => void this.judgeScenarios(token), scenarioRestMs);
+      this.timer = setTimeout(() => void this.judgeScenarios(token), scenarioDelayMs);
   }
 
+  /** Requests the verdicts of the scenarios that have none yet. */
   private async judgeScenarios(token: CancellationToken): Promise<void> {
     for (const file of this.all())
-      if (file.answer?.hasUnjudged) await this.ask(file, { withTrees: true, judgesScenarios: true }, token);
+      if (file.answer?.hasUnjudged)
+        await this.requestClusters(file, { withTrees: true, judgesScenarios: true }, token);
   }
 
+  /** Adds the files that look like topologies, and removes those that no longer do. */
   private async search(token: CancellationToken): Promise<void> {
-    const known = this.needsSearch ? this.all().map(({ uri }) => uri) : [];
-    const doubtful = [...known, ...this.touched.values()];
-    const found = this.needsSearch ? await topologyFiles() : [];
-    const looks = await Promise.all(doubtful.map(looksLikeTopology));
+    const knownUris = this.needsSearch ? this.all().map(({ uri }) => uri) : [];
+    const urisToCheck = [...knownUris, ...this.changedUris.values()];
+    const searchResults = this.needsSearch ? await topologyFiles() : [];
+    const isTopology = await Promise.all(urisToCheck.map(looksLikeTopology));
     if (token.isCancellationRequested) return;
-    for (const uri of doubtful.filter((_, at) => !looks[at])) this.files.delete(uri.toString());
-    for (const uri of [...found, ...doubtful.filter((_, at) => looks[at])]) {
+    for (const uri of urisToCheck.filter((_, index) => !isTopology[index])) this.files.delete(uri.toString());
+    for (const uri of [...searchResults, ...urisToCheck.filter((_, index) => isTopology[index])]) {
       const key = uri.toString();
-      if (!this.files.has(key)) this.files.set(key, { uri, reads: new Set([key]), isCurrent: false });
+      if (!this.files.has(key))
+        this.files.set(key, { uri, dependencyUris: new Set([key]), isCurrent: false });
     }
     this.needsSearch = false;
-    this.touched.clear();
+    this.changedUris.clear();
   }
 
-  private async ask(
+  /** Requests the clusters of one file. `withTrees` also requests their verdicts and the rows below them. */
+  private async requestClusters(
     file: ClusterFile,
-    depth: Pick<ClustersParams, 'withTrees' | 'judgesScenarios'>,
+    detail: Pick<ClustersParams, 'withTrees' | 'judgesScenarios'>,
     token: CancellationToken,
   ): Promise<void> {
     if (token.isCancellationRequested) return;
     const uri = file.uri.toString();
     const params: ClustersParams = {
       uri,
-      ...depth,
+      ...detail,
       simulated: this.outcomes.simulated(),
       judged: file.judged,
     };
@@ -188,25 +209,32 @@ export class ClusterFiles {
       .request<ClustersAnswer>(clustersRequest, params, token)
       .catch((error: unknown): ClustersAnswer => {
         if (!token.isCancellationRequested) this.session.output.error(String(error));
-        // Keep the cluster names, but drop their verdicts.
+        // After a failure, keep the cluster names, but drop their trees with the verdicts.
         return { files: {}, clusters: file.answer?.clusters.map(({ tree: _, ...named }) => named) ?? [] };
       });
     if (token.isCancellationRequested) return;
     file.answer = answer;
-    file.reads = new Set([uri, ...Object.values(answer.files).map((one) => Uri.parse(one).toString())]);
+    file.dependencyUris = new Set([
+      uri,
+      ...Object.values(answer.files).map((fileUri) => Uri.parse(fileUri).toString()),
+    ]);
     file.judged = answer.judged;
-    file.isCurrent = depth.withTrees === true;
-    this.changed();
+    file.isCurrent = detail.withTrees === true;
+    this.onChange();
   }
 }
 
 /**
- * Returns true if a file may belong to a topology: it is in the same folder or a direct subfolder, or is a settings
- * file above.
+ * Returns true if a file may belong to a topology: it is in the same folder or a direct subfolder, or it is a
+ * settings file in a folder above.
  */
 function isNear(topology: Uri, file: Uri): boolean {
   const folderOf = (path: string) => path.slice(0, path.lastIndexOf('/'));
-  const [own, other] = [folderOf(topology.path), folderOf(file.path)];
+  const [topologyFolder, fileFolder] = [folderOf(topology.path), folderOf(file.path)];
   const isSettings = /\/\.regionwise\.ya?ml$/.test(file.path);
-  return own === other || own === folderOf(other) || (isSettings && own.startsWith(`${other}/`));
+  return (
+    topologyFolder === fileFolder ||
+    topologyFolder === folderOf(fileFolder) ||
+    (isSettings && topologyFolder.startsWith(`${fileFolder}/`))
+  );
 }

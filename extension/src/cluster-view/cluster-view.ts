@@ -9,7 +9,7 @@ import { clusterRows, type Row, rowCommands, rowsBelow, treeItem } from './rows'
 const viewId = 'regionwise.clusters';
 
 /** The context key that is set if the workspace has no cluster. The view then offers ways to create one. */
-const emptyKey = 'regionwise.noClusters';
+const noClustersContextKey = 'regionwise.noClusters';
 
 /** The side bar view of the workspace's clusters. It sends requests only while it is visible. */
 export class ClusterView implements Disposable {
@@ -33,56 +33,60 @@ export class ClusterView implements Disposable {
       this.roots = roots;
       const isEmpty = this.roots.length === 0;
       view.message = isEmpty && !this.files.isListed ? l10n.t('Looking for clusters…') : '';
-      void editorCommands.executeCommand('setContext', emptyKey, isEmpty && this.files.isListed);
+      void editorCommands.executeCommand('setContext', noClustersContextKey, isEmpty && this.files.isListed);
       this.changes.fire(undefined);
     };
     this.files = new ClusterFiles(session, outcomes, redraw);
-    const follow = () => (view.visible ? this.files.follow() : this.files.rest());
+    const watchWhileVisible = () => (view.visible ? this.files.startWatching() : this.files.stopWatching());
     this.subscription = Disposable.from(
       view,
       this.changes,
-      view.onDidChangeVisibility(follow),
+      view.onDidChangeVisibility(watchWhileVisible),
       editorCommands.registerCommand(rowCommands.goTo, goTo),
-      editorCommands.registerCommand(rowCommands.fail, fail),
+      editorCommands.registerCommand(rowCommands.fail, simulateFailureOf),
       editorCommands.registerCommand(rowCommands.simulate, async (row: Row) => {
         await goTo(row);
         await editorCommands.executeCommand(commands.playScenario, uriOf(row));
       }),
     );
     redraw();
-    follow();
+    watchWhileVisible();
   }
 
   dispose(): void {
-    this.files.rest();
+    this.files.stopWatching();
     this.subscription.dispose();
   }
 
   /**
-   * Redraws only the changed clusters, because a click on a row is lost during its redraw. Returns false if the list
-   * differs.
+   * Redraws only the changed clusters, because a click on a row is lost during its redraw. Returns false, and does
+   * nothing, if the list of clusters itself has changed.
    */
   private replaceInPlace(roots: readonly Row[]): boolean {
-    if (roots.length !== this.roots.length || roots.some(({ id }, at) => id !== this.roots[at]?.id))
+    if (roots.length !== this.roots.length || roots.some(({ id }, index) => id !== this.roots[index]?.id))
       return false;
-    const changed = this.roots.flatMap((row, at) => {
-      const now = roots[at];
+    const changed = this.roots.flatMap((row, index) => {
+      const newRow = roots[index];
       const isSame =
-        now?.cluster === row.cluster && JSON.stringify(now.content) === JSON.stringify(row.content);
-      return isSame ? [] : [Object.assign(row, now)];
+        newRow?.cluster === row.cluster && JSON.stringify(newRow.content) === JSON.stringify(row.content);
+      return isSame ? [] : [Object.assign(row, newRow)];
     });
     if (changed.length > 0) this.changes.fire(changed);
     return true;
   }
 }
 
-/** Adds the row's part to the simulated failure. For a cluster row, the command asks what should fail. */
-async function fail(row: Row): Promise<void> {
+/**
+ * Adds what the row stands for, such as a zone or a machine, to the simulated failure. For the row of a cluster, the
+ * command asks what should fail.
+ */
+async function simulateFailureOf(row: Row): Promise<void> {
   const { uri, cluster } = row.cluster;
   await goTo(row);
   await editorCommands.executeCommand(commands.simulateFailure, uri, row.content.fail, cluster);
 }
 
+/** Returns the URI of the file that defines what the row stands for, or else that of the cluster's topology. */
 function uriOf({ file, cluster, content: { at } }: Row): string {
   return (at && file.answer?.files[at.path]) ?? cluster.uri;
 }

@@ -1,3 +1,5 @@
+/** Builds the rows of the side bar view of clusters. The language server describes them as a tree of `TreeRow`. */
+
 import { l10n, ThemeColor, ThemeIcon, TreeItem, TreeItemCollapsibleState } from 'vscode';
 import type { TreeRow, WorkspaceCluster } from '../../../server/src/protocol/clusters';
 import { commands } from '../../../server/src/protocol/requests';
@@ -15,9 +17,14 @@ export interface Row {
   readonly id: string;
   readonly file: ClusterFile;
   readonly cluster: WorkspaceCluster;
+  /**
+   * What the row shows, with its children. Its `at` is the position in a file, `fail` names what to fail in a
+   * simulation, and `tab` is the tab of the report that it opens.
+   */
   readonly content: TreeRow;
 }
 
+/** The icon and the theme colour of each mark. */
 const statusIcons = {
   ok: ['check', 'testing.iconPassed'],
   warning: ['warning', 'list.warningForeground'],
@@ -25,6 +32,7 @@ const statusIcons = {
   unknown: ['question', 'descriptionForeground'],
 } as const;
 
+/** The icon of a row without a mark. */
 const kindIcons: Readonly<Record<TreeRow['kind'], string>> = {
   cluster: 'question',
   verdict: 'question',
@@ -37,32 +45,41 @@ const kindIcons: Readonly<Record<TreeRow['kind'], string>> = {
 
 /** Returns a row for each cluster. Clusters with the same name also show their paths. */
 export function clusterRows(files: readonly ClusterFile[]): Row[] {
-  const all = files.flatMap((file) => (file.answer?.clusters ?? []).map((cluster) => ({ file, cluster })));
-  return all.map(({ file, cluster }) => {
+  const clusters = files.flatMap((file) =>
+    (file.answer?.clusters ?? []).map((cluster) => ({ file, cluster })),
+  );
+  return clusters.map(({ file, cluster }) => {
     const { uri, name, path, tree } = cluster;
-    const hasNamesake = all.some((other) => other.cluster !== cluster && other.cluster.name === name);
+    const hasNamesake = clusters.some((other) => other.cluster !== cluster && other.cluster.name === name);
+    // `cluster.cluster` is the cluster's name within a file that has several.
     const label = hasNamesake ? `${cluster.cluster ?? name} (${path})` : name;
-    const failed = l10n.t('No verdict. The log of Regionwise has the cause.');
+    const noVerdictText = l10n.t('No verdict. The log of Regionwise has the cause.');
     const content: TreeRow =
       tree !== undefined && file.isCurrent
         ? { ...tree, label }
-        : { kind: 'cluster', label, detail: file.isCurrent ? failed : '…', children: tree?.children ?? [] };
+        : {
+            kind: 'cluster',
+            label,
+            detail: file.isCurrent ? noVerdictText : '…',
+            children: tree?.children ?? [],
+          };
     return { id: `${uri} ${file.answer?.clusters.indexOf(cluster)}`, file, cluster, content };
   });
 }
 
+/** Returns the children of a row. Their ids count equal labels, to stay unique. */
 export function rowsBelow(parent: Row): Row[] {
-  const seen = new Map<string, number>();
+  const countByLabel = new Map<string, number>();
   return parent.content.children.map((content) => {
-    const count = (seen.get(content.label) ?? 0) + 1;
-    seen.set(content.label, count);
+    const count = (countByLabel.get(content.label) ?? 0) + 1;
+    countByLabel.set(content.label, count);
     return { ...parent, id: `${parent.id}/${count} ${content.label}`, content };
   });
 }
 
-/** Returns the tree item of a row. `isAlone` is true if the workspace has one cluster, which is then expanded. */
-export function treeItem(row: Row, isAlone: boolean): TreeItem {
-  const { kind, label, detail, verdict, fail, at, tab, children } = row.content;
+/** Returns the tree item of a row. `isOnlyCluster` is true if the workspace has one cluster, which is then expanded. */
+export function treeItem(row: Row, isOnlyCluster: boolean): TreeItem {
+  const { kind, label, detail, verdict, fail, at: position, tab, children } = row.content;
   const isCluster = kind === 'cluster';
   const item = new TreeItem(label);
   item.id = row.id;
@@ -76,12 +93,13 @@ export function treeItem(row: Row, isAlone: boolean): TreeItem {
     .filter(Boolean)
     .join('\n');
   item.iconPath = iconOf(row);
+  // The menus in package.json choose the row's buttons by these words.
   item.contextValue = [
     ...(isCluster || fail !== undefined ? ['fail'] : []),
-    ...(isCluster || at !== undefined ? ['goTo'] : []),
+    ...(isCluster || position !== undefined ? ['goTo'] : []),
     ...(kind === 'scenario' ? ['simulate'] : []),
   ].join(' ');
-  if (isCluster && isAlone) item.collapsibleState = TreeItemCollapsibleState.Expanded;
+  if (isCluster && isOnlyCluster) item.collapsibleState = TreeItemCollapsibleState.Expanded;
   else if (isCluster || children.length > 0) item.collapsibleState = TreeItemCollapsibleState.Collapsed;
   else if (tab)
     item.command = { title: label, command: commands.showReport, arguments: [row.cluster.uri, tab] };

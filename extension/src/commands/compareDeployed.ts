@@ -12,29 +12,35 @@ import type { AppliedEdit } from '../../webview/acts/applied-edit';
 import type { ChangePanels } from '../../webview/change-panels';
 import type { Session } from '../client';
 
-/** Runs *Compare with the Deployed Version…*, which opens the change plan from that version to the editor's text. */
+/**
+ * Runs *Compare with the Deployed Version…*, which opens the steps that lead from that version to the editor's text.
+ * The user picks the version, unless `deployedArgument` names it.
+ */
 export async function compareDeployed(
   session: Session,
   panels: ChangePanels,
   uri: Uri,
-  given: unknown,
+  deployedArgument: unknown,
 ): Promise<void> {
-  const deployed = readDeployed(given) ?? (await pickDeployed(session, uri));
+  const deployed = readDeployed(deployedArgument) ?? (await pickDeployed(session, uri));
   if (deployed !== undefined) await showChangePlan(session, panels, { uri: uri.toString(), deployed });
 }
 
-/** Plans a change and opens its page, or shows the problem. `edit` is the edit that has just made the change, if any. */
+/**
+ * Asks the server for the steps of a change, and opens their page or shows the problem. `edit` is the text edit that
+ * has just made the change, if any. The page then offers to undo it.
+ */
 export async function showChangePlan(
   session: Session,
   panels: ChangePanels,
   params: RolloutParams,
   edit?: AppliedEdit,
 ): Promise<void> {
-  const asked: RolloutParams = { ...params, offersUndo: edit !== undefined };
+  const requestParams: RolloutParams = { ...params, offersUndo: edit !== undefined };
   const answer = await session.requestWithProgress<ChangeAnswer | null>(
     l10n.t('Planning the change'),
     changeRequest,
-    asked,
+    requestParams,
   );
   if (answer === null) return;
   if ('problem' in answer) await window.showErrorMessage(answer.problem);
@@ -43,20 +49,24 @@ export async function showChangePlan(
 
 async function pickDeployed(session: Session, uri: Uri): Promise<Deployed | undefined> {
   const { choices } = await session.request<DeployedAnswer>(deployedRequest, { uri: uri.toString() });
-  const others = [
+  const manualItems = [
     { label: l10n.t('A revision of git…'), source: 'revision' },
     { label: l10n.t('A file…'), description: '~/.tiup/storage/cluster/clusters/…/meta.yaml', source: 'file' },
     { label: l10n.t('A folder with dumps of PD…'), description: 'store.json, config.json', source: 'dumps' },
   ] as const;
-  const found = choices.map(({ label, detail, deployed }) => ({ label, description: detail, deployed }));
-  const picked = await window.showQuickPick([...found, ...others], {
+  const detectedItems = choices.map(({ label, detail, deployed }) => ({
+    label,
+    description: detail,
+    deployed,
+  }));
+  const picked = await window.showQuickPick([...detectedItems, ...manualItems], {
     placeHolder: l10n.t('Where is the deployed version?'),
   });
   if (picked === undefined || 'deployed' in picked) return picked?.deployed;
-  return readDeployed({ kind: picked.source, at: await askWhere(picked.source, uri) });
+  return readDeployed({ kind: picked.source, at: await askForRevisionOrPath(picked.source, uri) });
 }
 
-async function askWhere(kind: Deployed['kind'], uri: Uri): Promise<string | undefined> {
+async function askForRevisionOrPath(kind: Deployed['kind'], uri: Uri): Promise<string | undefined> {
   if (kind === 'revision')
     return (
       await window.showInputBox({

@@ -1,9 +1,12 @@
-/** This module shows the messages of a command that cannot continue, with buttons for what to do next. */
+/**
+ * Shows the messages of a command that cannot continue, with buttons for what to do next. The functions return
+ * undefined, so that a command can show a message and return no result in one statement.
+ */
 import { commands as editorCommands, l10n, type Uri, window, workspace } from 'vscode';
 import { commands } from '../../../server/src/protocol/requests';
 import { showLogCommand } from '../status';
 
-/** The commands that only the extension implements, and not the server. */
+/** The ids of four commands that only the extension implements. The language server does not know them. */
 export const importCommand = 'regionwise.importClipboard';
 export const sampleCommand = 'regionwise.openSample';
 export const whatIfCommand = 'regionwise.openWhatIf';
@@ -19,14 +22,14 @@ export function offerFirstCluster(message: string): undefined {
 }
 
 /** Shows an error with buttons that open the log and restart the server. */
-export function offerLog(message: string): undefined {
+export function showErrorWithLogButton(message: string): undefined {
   return offer(window.showErrorMessage, message, [
     { title: l10n.t('Show Log'), command: showLogCommand },
     { title: l10n.t('Restart Language Server'), command: restartCommand },
   ]);
 }
 
-/** Shows the error that VS Code refused to create or change a file. */
+/** Shows an error message for a file that VS Code refused to create or change. */
 export function showNotWritten(file: Uri): undefined {
   const name = workspace.asRelativePath(file);
   void window.showErrorMessage(

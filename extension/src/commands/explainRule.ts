@@ -1,3 +1,5 @@
+/** Implements the command *Explain Rule*, which shows the documentation page of a rule in a Markdown preview. */
+
 import {
   type Diagnostic,
   type Disposable,
@@ -27,7 +29,7 @@ export function registerRulePages(session: Session): Disposable {
   });
 }
 
-/** Shows the page of a rule. Without a code, the user picks one. */
+/** Shows the page of the rule whose code is `argument`. Without a code, the user picks a rule. */
 export async function explainRule(argument: unknown): Promise<void> {
   const code = typeof argument === 'string' && argument !== '' ? argument : await pickCode();
   if (code === undefined) return;
@@ -36,19 +38,25 @@ export async function explainRule(argument: unknown): Promise<void> {
 }
 
 /**
- * Asks for a code from the active document, nearest to the cursor first. Without findings there, offers those of all
- * files.
+ * Asks the user to pick a rule code from the findings of the active document, nearest to the cursor first. If it has
+ * none, offers those of all files.
  */
 async function pickCode(): Promise<string | undefined> {
   const editor = window.activeTextEditor;
-  const isOurs = ({ source }: Diagnostic) => source === 'regionwise';
+  const isFromRegionwise = ({ source }: Diagnostic) => source === 'regionwise';
   const line = editor?.selection.active.line ?? 0;
-  const here = (editor === undefined ? [] : languages.getDiagnostics(editor.document.uri))
-    .filter(isOurs)
-    .sort((a, b) => distance(a, line) - distance(b, line));
-  const found = here.length > 0 ? here : languages.getDiagnostics().flatMap(([, all]) => all.filter(isOurs));
-  const first = new Map(found.map((diagnostic) => [codeOf(diagnostic), diagnostic] as const).reverse());
-  const items = [...first].reverse().map(([label, { message }]) => ({ label, detail: message }));
+  const activeDiagnostics = (editor === undefined ? [] : languages.getDiagnostics(editor.document.uri))
+    .filter(isFromRegionwise)
+    .sort((a, b) => lineDistance(a, line) - lineDistance(b, line));
+  const diagnostics =
+    activeDiagnostics.length > 0
+      ? activeDiagnostics
+      : languages.getDiagnostics().flatMap(([, fileDiagnostics]) => fileDiagnostics.filter(isFromRegionwise));
+  // A Map keeps the last value of a key, so the list is reversed to keep the first finding of each code.
+  const firstByCode = new Map(
+    diagnostics.map((diagnostic) => [codeOf(diagnostic), diagnostic] as const).reverse(),
+  );
+  const items = [...firstByCode].reverse().map(([label, { message }]) => ({ label, detail: message }));
   if (items.length === 0)
     return window.showInputBox({
       prompt: l10n.t('The open files have no findings. Type the code of a rule.'),
@@ -60,7 +68,7 @@ async function pickCode(): Promise<string | undefined> {
   return picked?.label;
 }
 
-function distance({ range }: Diagnostic, line: number): number {
+function lineDistance({ range }: Diagnostic, line: number): number {
   return range.start.line <= line && line <= range.end.line ? 0 : Math.abs(range.start.line - line);
 }
 

@@ -13,8 +13,9 @@ import { uriArgument } from '../documents';
 import { createFile, exists, folderOf } from '../new-files';
 
 /**
- * Runs *Import from Clipboard*, which adds the copied output to the open imported cluster. Output from another
- * cluster goes into new files, and never overwrites any. A page then lists what is still missing.
+ * Runs *Import from Clipboard*. If the copied output belongs to the cluster in the open file, it is added to that
+ * cluster's files. Otherwise it goes into new files, which never overwrite any. A page then lists what is still
+ * missing.
  */
 export async function importClipboard(
   session: Session,
@@ -26,8 +27,8 @@ export async function importClipboard(
     void window.showWarningMessage(l10n.t('The clipboard is empty. Copy the output of a command first.'));
     return;
   }
-  const open = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
-  const params: ImportParams = { text, ...(open && { into: open.toString() }) };
+  const openUri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
+  const params: ImportParams = { text, ...(openUri && { into: openUri.toString() }) };
   const answer = await session.request<ImportAnswer | null>(importRequest, params);
   if (answer === null || 'problem' in answer) {
     void window.showErrorMessage(
@@ -35,13 +36,18 @@ export async function importClipboard(
     );
     return;
   }
-  const isAddition = answer.isAddition === true && open !== undefined;
-  const cluster = isAddition ? await addTo(open, answer.files) : await create(answer.files, answer.name);
-  if (cluster !== undefined) panel.show(answer.page, cluster);
+  const isAddition = answer.isAddition === true && openUri !== undefined;
+  const clusterUri = isAddition
+    ? await addToCluster(openUri, answer.files)
+    : await createCluster(answer.files, answer.name);
+  if (clusterUri !== undefined) panel.show(answer.page, clusterUri);
 }
 
-/** Writes the files of a new cluster, into a folder with the cluster's name if that is free. Returns the main file. */
-async function create(given: readonly NewFile[], name = ''): Promise<Uri | undefined> {
+/**
+ * Writes the files of a new cluster, into a folder with the cluster's name if that is free. Returns the URI of the
+ * first file, which is the main one.
+ */
+async function createCluster(newFiles: readonly NewFile[], name = ''): Promise<Uri | undefined> {
   const folder = folderOf(window.activeTextEditor?.document);
   // A new plan must not be placed beside an unrelated topology or `state` folder, because they would be read
   // together.
@@ -52,40 +58,43 @@ async function create(given: readonly NewFile[], name = ''): Promise<Uri | undef
         ((await exists(folder, 'topology.yaml')) || (await exists(folder, 'state')))));
   const hasOwnFolder = folder !== undefined && /^\w[\w.-]*$/.test(name) && !(await exists(folder, name));
   const files = hasOwnFolder
-    ? given.map((file) => ({ ...file, name: `${name}/${file.name}` }))
-    : await withFreePaths(given, isTaken);
-  let first: Uri | undefined;
-  // Create the first file last, so that its companion files already exist and it ends up as the active editor.
+    ? newFiles.map((file) => ({ ...file, name: `${name}/${file.name}` }))
+    : await withFreePaths(newFiles, isTaken);
+  let firstFileUri: Uri | undefined;
+  // Create the first file last, so that its neighbours already exist and it ends up as the active editor.
   for (const file of [...files].reverse()) {
     const document = await createFile(file, folder);
     if (document.isUntitled || file.name.endsWith('.yaml'))
       await window.showTextDocument(document, { preview: false });
-    first = document.uri;
+    firstFileUri = document.uri;
   }
-  return first;
+  return firstFileUri;
 }
 
-/** Changes the files beside `open` in one undoable edit. A file that had unsaved edits is not saved. */
-async function addTo(open: Uri, files: readonly ChangedFile[]): Promise<Uri | undefined> {
+/**
+ * Applies the changes to the files beside `openUri` in one undoable edit, and saves those that had no unsaved edits.
+ * Fails if a file no longer has the text `before`, from which the server started.
+ */
+async function addToCluster(openUri: Uri, files: readonly ChangedFile[]): Promise<Uri | undefined> {
   const edit = new WorkspaceEdit();
   const toSave = [];
   for (const { name, text, before } of files) {
-    const uri = Uri.joinPath(open, '..', name);
+    const uri = Uri.joinPath(openUri, '..', name);
     if (before === undefined) {
       edit.createFile(uri, { overwrite: false, contents: new TextEncoder().encode(text) });
       continue;
     }
     const document = await workspace.openTextDocument(uri);
-    if (document.getText() !== before) return refuse();
+    if (document.getText() !== before) return showWriteError();
     edit.replace(uri, new Range(0, 0, document.lineCount, 0), text);
     if (!document.isDirty) toSave.push(document);
   }
-  if (files.length > 0 && !(await workspace.applyEdit(edit))) return refuse();
+  if (files.length > 0 && !(await workspace.applyEdit(edit))) return showWriteError();
   for (const document of toSave) await document.save();
-  return open;
+  return openUri;
 }
 
-function refuse(): undefined {
+function showWriteError(): undefined {
   void window.showErrorMessage(
     l10n.t('A file of the cluster has changed or cannot be written. Import again.'),
   );

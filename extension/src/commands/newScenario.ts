@@ -13,6 +13,7 @@ export async function newScenario(session: Session, uri: Uri): Promise<void> {
     );
     return;
   }
+  // A draft is the text of a scenario that the server proposes for this cluster.
   const items = answer.drafts.map((draft) => ({ label: draft.label, description: draft.detail, draft }));
   const picked = await window.showQuickPick(items, {
     placeHolder: l10n.t('What happens in the scenario?'),
@@ -23,7 +24,7 @@ export async function newScenario(session: Session, uri: Uri): Promise<void> {
   const target = Uri.parse(picked.draft.uri);
   const edit = new WorkspaceEdit();
   if (target.toString() === document.uri.toString()) {
-    // Append the draft below any existing comments.
+    // The open file is the empty scenario. It may have comments, so append the draft below them.
     const end = document.positionAt(document.getText().length);
     edit.insert(target, end, (end.character > 0 ? '\n' : '') + text);
   } else edit.createFile(target, { contents: new TextEncoder().encode(text), overwrite: false });

@@ -1,3 +1,5 @@
+/** Implements the commands *New Topology…* and *Design…*. A design is a topology that Regionwise proposes. */
+
 import {
   commands as editorCommands,
   l10n,
@@ -24,12 +26,12 @@ import { detectIn } from '../detect-in';
 import { uriArgument } from '../documents';
 import { createFile, exists, folderOf } from '../new-files';
 import { offerFirstCluster } from './errorMessages';
-import { pick } from './pick';
+import { pickChoice } from './pick';
 
 /** The target of the new files: a folder and, optionally, an empty document that becomes the topology. */
 interface Destination {
   readonly folder: Uri | undefined;
-  readonly empty: TextDocument | undefined;
+  readonly emptyDocument: TextDocument | undefined;
 }
 
 /**
@@ -37,79 +39,97 @@ interface Destination {
  * a file.
  */
 export async function newTopology(session: Session, argument: unknown): Promise<void> {
-  const open = await documentOf(argument);
-  const empty =
-    open?.languageId === 'yaml' && detect(open.getText(), nameOf(open.uri)) === 'empty' ? open : undefined;
-  const folder = folderOf(open);
+  const openDocument = await documentOf(argument);
+  const emptyDocument =
+    openDocument?.languageId === 'yaml' &&
+    detect(openDocument.getText(), fileNameOf(openDocument.uri)) === 'empty'
+      ? openDocument
+      : undefined;
+  const folder = folderOf(openDocument);
   const entries = folder === undefined ? [] : await workspace.fs.readDirectory(folder);
-  const name = savedName(empty);
+  const name = savedName(emptyDocument);
   const params = { taken: entries.map(([entry]) => entry), ...(name === undefined ? {} : { name }) };
-  await begin(session, params, { folder, empty });
+  await runWizard(session, params, { folder, emptyDocument });
 }
 
 /**
  * Runs *Design…*, which shows the designs for a plan and writes the chosen design. If no plan is open, the user first
- * picks a plan.
+ * picks one.
  */
 export async function design(session: Session, argument: unknown): Promise<void> {
-  const open = await documentOf(argument);
-  const isPlan = open !== undefined && (argument !== undefined || detectIn(open) === 'plan');
-  const plan = isPlan ? open : await pickPlan();
+  const openDocument = await documentOf(argument);
+  const isPlan = openDocument !== undefined && (argument !== undefined || detectIn(openDocument) === 'plan');
+  const plan = isPlan ? openDocument : await pickPlan();
   if (plan !== undefined)
-    await begin(session, { plan: plan.uri.toString() }, { folder: folderOf(plan), empty: undefined });
+    await runWizard(
+      session,
+      { plan: plan.uri.toString() },
+      { folder: folderOf(plan), emptyDocument: undefined },
+    );
 }
 
 async function pickPlan(): Promise<TextDocument | undefined> {
-  const found = await workspace.findFiles('**/*.plan.{yaml,yml}', '**/node_modules/**');
-  if (found.length === 0)
+  const planUris = await workspace.findFiles('**/*.plan.{yaml,yml}', '**/node_modules/**');
+  if (planUris.length === 0)
     return offerFirstCluster(
       l10n.t('This workspace has no plan. New Topology… designs a cluster without one.'),
     );
-  const plans = found.map((uri) => ({ label: workspace.asRelativePath(uri), detail: '', uri }));
+  const plans = planUris.map((uri) => ({ label: workspace.asRelativePath(uri), detail: '', uri }));
   plans.sort((a, b) => a.label.localeCompare(b.label));
-  const picked = await pick(l10n.t('Design a cluster for which plan?'), plans);
+  const picked = await pickChoice(l10n.t('Design a cluster for which plan?'), plans);
   return picked && workspace.openTextDocument(picked.uri);
 }
 
-async function begin(
+/** Asks the server's questions. Their result is either finished files, or a wish for which the user chooses a design. */
+async function runWizard(
   session: Session,
   params: Partial<NewTopologyParams>,
-  place: Destination,
+  destination: Destination,
 ): Promise<void> {
-  const last = await askAll<Exclude<WizardAnswer, { question: unknown }>>((answers) =>
+  const result = await askAll<Exclude<WizardAnswer, { question: unknown }>>((answers) =>
     session.request<WizardAnswer>(newTopologyRequest, { ...params, design: true, answers }),
   );
-  if (last === undefined) return;
-  if ('files' in last) return void (await write(last.files, place));
-  const chosen = await chooseDesign(session, last.wish);
-  const topology = chosen && (await write(await freePaths(chosen.files, place), place));
-  if (chosen === undefined || topology === undefined) return;
+  if (result === undefined) return;
+  if ('files' in result) return void (await writeFiles(result.files, destination));
+  const chosenDesign = await chooseDesign(session, result.wish);
+  const topology =
+    chosenDesign && (await writeFiles(await renameToFreePaths(chosenDesign.files, destination), destination));
+  if (chosenDesign === undefined || topology === undefined) return;
   await editorCommands.executeCommand(commands.showReport, topology.uri);
-  void window.showInformationMessage(chosen.next);
+  // `next` tells the user what to do next.
+  void window.showInformationMessage(chosenDesign.next);
 }
 
-/** Creates and opens the files. Returns the topology. */
-async function write(files: readonly NewFile[], place: Destination): Promise<TextDocument | undefined> {
+/** Creates and opens the files, of which the first is the topology. Returns its document. */
+async function writeFiles(
+  files: readonly NewFile[],
+  destination: Destination,
+): Promise<TextDocument | undefined> {
   const [topology, ...others] = files;
   if (topology === undefined) return undefined;
   const show = (document: TextDocument) =>
     window.showTextDocument(document, { preview: false, viewColumn: ViewColumn.Active });
   // Create the topology last, so that its plan and other files already exist and it ends up as the active editor.
-  for (const file of others) await show(await createFile(file, place.folder));
-  const { empty } = place;
-  const fills =
-    empty !== undefined && isEmpty(empty) && (empty.isUntitled || topology.name === savedName(empty));
-  const editor = await show(fills ? await fill(empty, topology) : await createFile(topology, place.folder));
+  for (const file of others) await show(await createFile(file, destination.folder));
+  const { emptyDocument } = destination;
+  const fillsEmptyDocument =
+    emptyDocument !== undefined &&
+    isEmpty(emptyDocument) &&
+    (emptyDocument.isUntitled || topology.name === savedName(emptyDocument));
+  const editor = await show(
+    fillsEmptyDocument ? await fill(emptyDocument, topology) : await createFile(topology, destination.folder),
+  );
   return editor.document;
 }
 
-async function freePaths(files: readonly NewFile[], { folder, empty }: Destination) {
+/** Renames the files as needed, so that they overwrite nothing except the empty document. */
+async function renameToFreePaths(files: readonly NewFile[], { folder, emptyDocument }: Destination) {
   if (folder === undefined) return files;
-  // Check again that the document is empty, because the user may have typed while the designs page was open.
+  // Check again that the document is empty, because the user may have typed in it while choosing a design.
   return withFreePaths(
     files,
     (path) => exists(folder, path),
-    empty && isEmpty(empty) ? savedName(empty) : undefined,
+    emptyDocument && isEmpty(emptyDocument) ? savedName(emptyDocument) : undefined,
   );
 }
 
@@ -120,8 +140,8 @@ async function documentOf(argument: unknown): Promise<TextDocument | undefined> 
 
 async function fill(document: TextDocument, file: NewFile): Promise<TextDocument> {
   const edit = new WorkspaceEdit();
-  const all = new Range(document.positionAt(0), document.positionAt(document.getText().length));
-  edit.replace(document.uri, all, file.text);
+  const wholeRange = new Range(document.positionAt(0), document.positionAt(document.getText().length));
+  edit.replace(document.uri, wholeRange, file.text);
   // If VS Code refuses the edit, open the text in an untitled document so that it is not lost.
   return (await workspace.applyEdit(edit)) ? document : createFile(file, undefined);
 }
@@ -131,9 +151,9 @@ function isEmpty(document: TextDocument): boolean {
 }
 
 function savedName(document: TextDocument | undefined): string | undefined {
-  return document === undefined || document.isUntitled ? undefined : nameOf(document.uri);
+  return document === undefined || document.isUntitled ? undefined : fileNameOf(document.uri);
 }
 
-function nameOf({ path }: Uri): string {
+function fileNameOf({ path }: Uri): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }

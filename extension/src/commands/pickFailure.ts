@@ -1,4 +1,8 @@
-/** This module asks the questions of *Simulate Failure…*. The texts come from the server, in `regionwise.language`. */
+/**
+ * Asks the questions of *Simulate Failure…*. A part is something that can fail, such as a zone, a machine or an
+ * instance. The server's `menu` lists the parts, and has all texts in `words`, in the language of the setting
+ * `regionwise.language`.
+ */
 import { type QuickPick, type QuickPickItem, QuickPickItemKind, window } from 'vscode';
 import {
   clustersIn,
@@ -6,52 +10,60 @@ import {
   type FailurePart,
   kindsFor,
 } from '../../../server/src/protocol/failure-menu';
-import { readFailure } from '../../../server/src/protocol/read-failure';
+import { runFromArguments } from '../../../server/src/protocol/read-failure';
 import type { Shown } from '../../../server/src/protocol/requests';
 import { downIn, isDown, type Part, runWith } from '../../webview/drawing/down';
-import { asText } from './pick';
+import { escapeIcons } from './pick';
 
 interface Row extends QuickPickItem {
+  /** The part that this row takes down. */
   readonly part?: FailurePart;
   /** A part that is down. Choosing this row brings the part back. */
-  readonly back?: Part;
+  readonly partToRestore?: Part;
+  /** A failure that the user typed, such as `zone=z1`. */
   readonly typed?: string;
+  /** The list that this row opens: one for choosing several parts, or that of the scenarios. */
   readonly leadsTo?: 'several' | 'scenarios';
 }
 
 /**
- * Asks what should fail and returns the resulting run. One click adds a part to the failure `shown`, or brings a part
- * back. A separate row leads to several parts and the kind of failure. `title` names the topology, which may not be
- * visible. Returns `'nothing'` if the last part is brought back, and undefined if the user cancels.
+ * Asks what should fail. Picking a part adds it to the failure in `displayedRun`, or brings the part back if it is
+ * down. A separate row lets the user choose several parts and how they fail. `title` names the topology, whose file
+ * may not be visible. The result is one of:
+ * - the run to simulate;
+ * - `'nothing'`, if the last down part is brought back;
+ * - `'scenarios'`, if the user asks for the list of scenarios;
+ * - undefined, if the user cancels.
  */
 export async function pickFailure(
   menu: FailureMenu,
   title: string,
-  wanted: unknown,
-  shown: Shown | undefined,
+  wantedCluster: unknown,
+  displayedRun: Shown | undefined,
 ): Promise<Shown | 'scenarios' | 'nothing' | undefined> {
   const { words } = menu;
   const options = { title, ignoreFocusOut: true };
+  // The list is empty if the file has only one cluster.
   const clusters = clustersIn(menu);
   const cluster =
     clusters.length === 0
       ? undefined
-      : (clusters.find((id) => id === (wanted ?? menu.down[0]?.cluster)) ??
+      : (clusters.find((id) => id === (wantedCluster ?? menu.down[0]?.cluster)) ??
         (await window.showQuickPick(clusters, { ...options, placeHolder: words.whichCluster })));
   if (cluster === undefined && clusters.length > 0) return undefined;
   const parts = menu.parts.filter((part) => part.cluster === cluster);
   const down = downIn(menu, cluster);
-  const running = parts.filter((part) => !isDown(part, down));
-  const first = await pickOne(title, words, down, rowsOf(running));
-  if (first?.back !== undefined) {
-    const fail = down.filter((part) => part !== first.back).map(({ path }) => path);
-    return fail.length === 0 ? 'nothing' : { ...shown, fail };
+  const runningParts = parts.filter((part) => !isDown(part, down));
+  const pickedRow = await pickOne(title, words, down, rowsOf(runningParts));
+  if (pickedRow?.partToRestore !== undefined) {
+    const fail = down.filter((part) => part !== pickedRow.partToRestore).map(({ path }) => path);
+    return fail.length === 0 ? 'nothing' : { ...displayedRun, fail };
   }
-  if (first?.leadsTo === undefined) {
-    const added = readFailure(first?.part?.path ?? first?.typed, cluster);
-    return added && runWith(menu, shown, added);
+  if (pickedRow?.leadsTo === undefined) {
+    const added = runFromArguments(pickedRow?.part?.path ?? pickedRow?.typed, cluster);
+    return added && runWith(menu, displayedRun, added);
   }
-  if (first.leadsTo === 'scenarios') return 'scenarios';
+  if (pickedRow.leadsTo === 'scenarios') return 'scenarios';
   const failed = await pickSeveral(title, words, rowsOf(parts), down);
   if (failed === undefined) return undefined;
   const kinds = kindsFor(menu, failed).map(({ how, label, detail }) => ({ how, label, description: detail }));
@@ -61,14 +73,15 @@ export async function pickFailure(
     placeHolder: words.how,
   });
   const paths = failed.map(({ path }) => path);
-  return kind && readFailure(paths, cluster, kind.how);
+  return kind && runFromArguments(paths, cluster, kind.how);
 }
 
+/** Returns a row for each part, with a heading wherever a new group begins. */
 function rowsOf(parts: readonly FailurePart[]): Row[] {
-  return parts.flatMap((part, at): Row[] => {
-    const row = { label: asText(part.label), description: asText(part.detail), part };
+  return parts.flatMap((part, index): Row[] => {
+    const row = { label: escapeIcons(part.label), description: escapeIcons(part.detail), part };
     const heading = { label: part.group, kind: QuickPickItemKind.Separator };
-    return part.group === parts[at - 1]?.group ? [row] : [heading, row];
+    return part.group === parts[index - 1]?.group ? [row] : [heading, row];
   });
 }
 
@@ -76,23 +89,25 @@ function pickOne(
   title: string,
   words: FailureMenu['words'],
   down: FailureMenu['down'],
-  parts: readonly Row[],
+  partRows: readonly Row[],
 ): Promise<Row | undefined> {
-  const back = down.map((part) => ({
-    label: `$(close) ${asText(part.label)}`,
+  const restoreRows = down.map((part) => ({
+    label: `$(close) ${escapeIcons(part.label)}`,
     description: words.bringBack,
-    back: part,
+    partToRestore: part,
   }));
   const rows: readonly Row[] = [
     { label: words.several, leadsTo: 'several' },
     { label: words.scenarios, description: words.scenariosDetail, leadsTo: 'scenarios' },
-    ...(back.length === 0 ? [] : [{ label: words.down, kind: QuickPickItemKind.Separator }, ...back]),
-    ...parts,
+    ...(restoreRows.length === 0
+      ? []
+      : [{ label: words.down, kind: QuickPickItemKind.Separator }, ...restoreRows]),
+    ...partRows,
   ];
-  const list = createList(title, back.length === 0 ? words.whatFails : words.whatElse, rows);
+  const list = createList(title, restoreRows.length === 0 ? words.whatFails : words.whatElse, rows);
   list.onDidChangeValue((value) => {
     const typed = value.trim();
-    const row = { label: asText(typed), description: words.asTyped, alwaysShow: true, typed };
+    const row = { label: escapeIcons(typed), description: words.asTyped, alwaysShow: true, typed };
     if (typed.includes('=')) list.items = [row];
     else if (list.items.length !== rows.length) list.items = rows;
   });
@@ -107,10 +122,12 @@ function pickSeveral(
 ): Promise<FailurePart[] | undefined> {
   const list = createList(title, words.whichParts, rows);
   list.canSelectMany = true;
-  // The rows are ordered coarse to fine, so a zone that is down is selected instead of its machines.
-  const ticked: FailurePart[] = [];
-  for (const { part } of rows) if (part && isDown(part, down) && !isDown(part, ticked)) ticked.push(part);
-  list.selectedItems = rows.filter(({ part }) => part && ticked.includes(part));
+  // Preselect the parts that are down. Larger parts come first, so a zone that is down is selected instead of its
+  // machines.
+  const preselected: FailurePart[] = [];
+  for (const { part } of rows)
+    if (part && isDown(part, down) && !isDown(part, preselected)) preselected.push(part);
+  list.selectedItems = rows.filter(({ part }) => part && preselected.includes(part));
   return show(list, () => {
     const rows = list.selectedItems.length > 0 ? list.selectedItems : list.activeItems;
     const parts = rows.flatMap(({ part }) => part ?? []);
@@ -121,23 +138,26 @@ function pickSeveral(
 }
 
 function createList(title: string, placeholder: string, items: readonly Row[]): QuickPick<Row> {
-  // Keep the list open when it loses the focus, because a report takes the focus back between two questions.
+  // Keep the list open when it loses the focus, because an open report may take the focus between two questions.
   const settings = { title, placeholder, items, matchOnDescription: true, ignoreFocusOut: true };
   return Object.assign(window.createQuickPick<Row>(), settings);
 }
 
-/** Shows a list until `accepted` returns an answer or the user closes the list. */
-function show<Answer>(list: QuickPick<Row>, accepted: () => Answer | undefined): Promise<Answer | undefined> {
+/** Shows a list until the user accepts it and `readAnswer` returns an answer, or until the user closes it. */
+function show<Answer>(
+  list: QuickPick<Row>,
+  readAnswer: () => Answer | undefined,
+): Promise<Answer | undefined> {
   return new Promise((resolve) => {
-    const end = (answer: Answer | undefined) => {
+    const finish = (answer: Answer | undefined) => {
       resolve(answer);
       list.dispose();
     };
     list.onDidAccept(() => {
-      const answer = accepted();
-      if (answer !== undefined) end(answer);
+      const answer = readAnswer();
+      if (answer !== undefined) finish(answer);
     });
-    list.onDidHide(() => end(undefined));
+    list.onDidHide(() => finish(undefined));
     list.show();
   });
 }

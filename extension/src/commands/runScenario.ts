@@ -6,12 +6,19 @@ import {
   type ScenariosAnswer,
   scenariosRequest,
 } from '../../../server/src/protocol/requests';
-import { readShown } from '../../webview/messages';
+import { readDisplayedRun } from '../../webview/messages';
 import { type SimulationServices, simulate } from '../simulate';
-import { pick } from './pick';
+import { pickChoice } from './pick';
 
-/** Runs *Simulate Scenario…* for a scenario file, or for one picked for a topology. `beside` is a run to compare it with. */
-export async function runScenario(services: SimulationServices, uri: Uri, beside?: unknown): Promise<void> {
+/**
+ * Runs *Simulate Scenario…*. If `uri` is a topology, the user picks one of its scenarios. If `compareWith` is a
+ * simulation run, it is shown together with the run that the user picks.
+ */
+export async function runScenario(
+  services: SimulationServices,
+  uri: Uri,
+  compareWith?: unknown,
+): Promise<void> {
   const params = { uri: uri.toString() };
   const answer = await services.session.request<ScenariosAnswer>(scenariosRequest, params);
   if (answer.scenarios.length === 0)
@@ -19,18 +26,19 @@ export async function runScenario(services: SimulationServices, uri: Uri, beside
       uri,
       (await services.session.request<DomainsAnswer>(domainsRequest, params)).problem,
     );
-  const shown = readShown(beside);
-  const scenario = await pick(
-    shown === undefined ? l10n.t('Which scenario?') : l10n.t('Compare with what?'),
+  const baseRun = readDisplayedRun(compareWith);
+  const scenario = await pickChoice(
+    baseRun === undefined ? l10n.t('Which scenario?') : l10n.t('Compare with what?'),
     answer.scenarios,
   );
-  const picked = scenario && (await pick(scenario.label, scenario.runs));
+  const picked = scenario && (await pickChoice(scenario.label, scenario.runs));
   if (scenario === undefined || picked === undefined) return;
+  // Ask for the values that the picked run still lacks.
   const run = await completeRun(picked.run, scenario, ({ title, choices: [value = ''] }) =>
     window.showInputBox({ title: scenario.label, prompt: title, value, ignoreFocusOut: true }),
   );
   if (run !== undefined)
-    await simulate(services, uri, shown === undefined ? run : { ...shown, compared: run });
+    await simulate(services, uri, baseRun === undefined ? run : { ...baseRun, compared: run });
 }
 
 /** Warns that a file has nothing to simulate, using the server's `problem` if there is one. */

@@ -1,6 +1,6 @@
 import { type Uri, workspace } from 'vscode';
 import type { MenuAnswer, MenuParams } from '../../../server/src/protocol/failure-menu';
-import { readFailure } from '../../../server/src/protocol/read-failure';
+import { runFromArguments } from '../../../server/src/protocol/read-failure';
 import { domainsRequest } from '../../../server/src/protocol/requests';
 import { runWith } from '../../webview/drawing/down';
 import { type SimulationServices, simulate } from '../simulate';
@@ -8,8 +8,9 @@ import { pickFailure } from './pickFailure';
 import { runScenario, showNothingToSimulate } from './runScenario';
 
 /**
- * *Simulate Failure…*: adds a part to what is down in the simulation, as a click in the drawing does. It asks for the part
- * unless `fail` names it. Then it draws the outcome on the lines and opens the report.
+ * Runs *Simulate Failure…*. It adds a part, such as a zone or a machine, to what is down in the displayed simulation.
+ * The user picks the part from the server's menu, unless `fail` names it. The outcome is then drawn into the editor,
+ * and the report opens.
  */
 export async function simulateFailure(
   services: SimulationServices,
@@ -17,15 +18,18 @@ export async function simulateFailure(
   fail?: unknown,
   cluster?: unknown,
 ): Promise<void> {
-  const given = readFailure(fail, cluster);
-  const shown = services.outcomes.downIn(uri);
-  if (given !== undefined && shown === undefined) return simulate(services, uri, given);
-  const params: MenuParams = { uri: uri.toString(), shown };
+  const requestedFailure = runFromArguments(fail, cluster);
+  const displayedFailure = services.outcomes.extendableFailureOf(uri);
+  if (requestedFailure !== undefined && displayedFailure === undefined)
+    return simulate(services, uri, requestedFailure);
+  const params: MenuParams = { uri: uri.toString(), shown: displayedFailure };
   const { menu, problem } = await services.session.request<MenuAnswer>(domainsRequest, params);
   if (menu === undefined) return showNothingToSimulate(uri, problem);
-  if (given !== undefined) return simulate(services, uri, runWith(menu, shown, given));
-  const picked = await pickFailure(menu, workspace.asRelativePath(uri), cluster, shown);
+  if (requestedFailure !== undefined)
+    return simulate(services, uri, runWith(menu, displayedFailure, requestedFailure));
+  const picked = await pickFailure(menu, workspace.asRelativePath(uri), cluster, displayedFailure);
   if (picked === 'scenarios') await runScenario(services, uri);
+  // `nothing` means that the user has brought back the last part that was down.
   else if (picked === 'nothing') await services.reports.clear(uri);
   else if (picked !== undefined) await simulate(services, uri, picked);
 }

@@ -4,83 +4,91 @@ import type { Session } from '../client';
 import { workspaceClusters } from '../cluster-view/workspace-clusters';
 import type { Detected } from '../detect';
 import { detectIn } from '../detect-in';
-import { isOurs, reopen, uriArgument } from '../documents';
+import { isSupportedDocument, reopen, uriArgument } from '../documents';
 import { offerFirstCluster } from './errorMessages';
-import { asText } from './pick';
+import { escapeIcons } from './pick';
 
 /** The time for which the status bar names a topology that was chosen automatically. */
 const noticeMs = 8000;
 
-const ofOneCluster: readonly Detected[] = ['tiup', 'operator', 'plan', 'scenario'];
+/** The kinds of file that belong to a particular cluster. */
+const clusterFileKinds: readonly Detected[] = ['tiup', 'operator', 'plan', 'scenario'];
 
 /** Finds the topology that a command applies to, whichever editor or page has the focus. */
 export class TopologyFinder implements Disposable {
   /** The topology, plan or scenario that last had the focus or was last used by a command. */
-  private last: Uri | undefined;
+  private lastFile: Uri | undefined;
   private readonly subscription: Disposable;
 
   constructor(
     private readonly session: Session,
     /** Returns the topology of the page that has the focus. */
-    private readonly ofActivePage: () => Uri | undefined,
+    private readonly topologyOfActivePage: () => Uri | undefined,
   ) {
-    this.see(window.activeTextEditor?.document);
-    this.subscription = window.onDidChangeActiveTextEditor((editor) => this.see(editor?.document));
+    this.rememberIfClusterFile(window.activeTextEditor?.document);
+    this.subscription = window.onDidChangeActiveTextEditor((editor) =>
+      this.rememberIfClusterFile(editor?.document),
+    );
   }
 
   /**
-   * Returns the topology of the argument, the active page, the active editor, the last file or the workspace, in that
-   * order. If the file is of the kind `alsoTakes`, returns that file instead. Returns undefined if the user cancels
-   * or no topology exists.
+   * Returns the first topology found from: the argument, the active page, the active editor, the last file, the
+   * workspace. If the named or active file is of the kind `otherFileKind`, returns that file itself. Returns
+   * undefined if the user cancels or no topology exists.
    */
-  async find(argument: unknown, alsoTakes?: Detected): Promise<Uri | undefined> {
-    const named = uriArgument(argument) ?? this.ofActivePage();
-    const own =
-      named === undefined ? window.activeTextEditor?.document : await workspace.openTextDocument(named);
-    const kind = kindOf(own);
-    // Do not fall back to the last cluster for an explicitly named file, or for a plan without a topology.
-    const otherwise = () =>
-      named !== undefined || ofOneCluster.includes(kind) ? this.ask(own) : this.recall();
-    const found =
-      kind === alsoTakes ? own?.uri : ((await topologyOf(this.session, own)) ?? (await otherwise()));
-    if (found === undefined) return undefined;
+  async find(argument: unknown, otherFileKind?: Detected): Promise<Uri | undefined> {
+    const namedUri = uriArgument(argument) ?? this.topologyOfActivePage();
+    const document =
+      namedUri === undefined ? window.activeTextEditor?.document : await workspace.openTextDocument(namedUri);
+    const kind = kindOf(document);
+    // If the document belongs to no topology, fall back on the topology that was last used. Ask the user instead if
+    // the document was named explicitly or is a plan or scenario, because the last topology may be the wrong one.
+    const fallback = () =>
+      namedUri !== undefined || clusterFileKinds.includes(kind)
+        ? this.ask(document)
+        : this.lastTopologyOrAsk();
+    const target =
+      kind === otherFileKind
+        ? document?.uri
+        : ((await topologyOf(this.session, document)) ?? (await fallback()));
+    if (target === undefined) return undefined;
     // Open the document, because the server answers only for open documents.
-    await workspace.openTextDocument(found);
-    this.last = found;
-    return found;
+    await workspace.openTextDocument(target);
+    this.lastFile = target;
+    return target;
   }
 
   /** Returns the topology of the active page or editor, or the last one if no text editor is active. Never asks the user. */
   async withoutAsking(): Promise<Uri | undefined> {
     const editor = window.activeTextEditor;
     return (
-      this.ofActivePage() ??
+      this.topologyOfActivePage() ??
       (editor === undefined ? this.lastTopology() : topologyOf(this.session, editor.document))
     );
   }
 
   private async lastTopology(): Promise<Uri | undefined> {
-    return topologyOf(this.session, this.last && (await reopen(this.last).catch(() => undefined)));
+    return topologyOf(this.session, this.lastFile && (await reopen(this.lastFile).catch(() => undefined)));
   }
 
   dispose(): void {
     this.subscription.dispose();
   }
 
-  private see(document: TextDocument | undefined): void {
-    if (ofOneCluster.includes(kindOf(document))) this.last = document?.uri;
+  private rememberIfClusterFile(document: TextDocument | undefined): void {
+    if (clusterFileKinds.includes(kindOf(document))) this.lastFile = document?.uri;
   }
 
-  private async recall(): Promise<Uri | undefined> {
-    const last = await this.lastTopology();
-    if (last === undefined) return this.ask();
-    window.setStatusBarMessage(asText(`Regionwise: ${workspace.asRelativePath(last)}`), noticeMs);
-    return last;
+  private async lastTopologyOrAsk(): Promise<Uri | undefined> {
+    const topology = await this.lastTopology();
+    if (topology === undefined) return this.ask();
+    window.setStatusBarMessage(escapeIcons(`Regionwise: ${workspace.asRelativePath(topology)}`), noticeMs);
+    return topology;
   }
 
   /**
-   * Asks the user for a cluster. The only cluster is chosen without asking, unless `orphan` is given, which is an
-   * active file that belongs to no topology.
+   * Asks the user for a cluster. `orphan` is the current file, if it belongs to no topology. Without an orphan, a
+   * single cluster is chosen without asking.
    */
   private async ask(orphan?: TextDocument): Promise<Uri | undefined> {
     const progress = { location: ProgressLocation.Window, title: l10n.t('Looking for clusters…') };
@@ -88,7 +96,11 @@ export class TopologyFinder implements Disposable {
     const items = [...new Set(clusters.map(({ uri }) => uri))].map((file) => {
       const uri = Uri.parse(file);
       const names = clusters.filter((cluster) => cluster.uri === file).map(({ name }) => name);
-      return { label: asText(names.join(', ')), description: asText(workspace.asRelativePath(uri)), uri };
+      return {
+        label: escapeIcons(names.join(', ')),
+        description: escapeIcons(workspace.asRelativePath(uri)),
+        uri,
+      };
     });
     if (items.length === 0)
       return offerFirstCluster(
@@ -112,7 +124,7 @@ export async function topologyOf(
   session: Session,
   document: TextDocument | undefined,
 ): Promise<Uri | undefined> {
-  if (document === undefined || !isOurs(document)) return undefined;
+  if (document === undefined || !isSupportedDocument(document)) return undefined;
   // Return even an unreadable topology, so that the command reports the problem instead of using another cluster.
   if (['tiup', 'operator'].includes(detectIn(document))) return document.uri;
   const answer = await session.request<TopologyAnswer>(topologyRequest, { uri: document.uri.toString() });
@@ -120,5 +132,5 @@ export async function topologyOf(
 }
 
 function kindOf(document: TextDocument | undefined): Detected {
-  return document?.languageId === 'yaml' && isOurs(document) ? detectIn(document) : 'none';
+  return document?.languageId === 'yaml' && isSupportedDocument(document) ? detectIn(document) : 'none';
 }

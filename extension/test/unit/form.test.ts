@@ -26,18 +26,18 @@ function hosted(kept: Inputs = {}) {
       },
       load: () => void state.pages++,
       post: () => undefined,
-      keep: (inputs) => Object.assign(state, { kept: inputs }),
+      storeUnwritten: (inputs) => Object.assign(state, { kept: inputs }),
       save: async () => Boolean(Object.assign(state, { saved: state.plan })),
       close: () => Object.assign(state, { isClosed: true }),
     },
     kept,
   );
   const type = (inputs: Inputs) => {
-    host.hear({ type: 'inputs', serial: 1, inputs });
+    host.handleMessage({ type: 'inputs', serial: 1, inputs });
     return host.flush();
   };
   const save = async () => {
-    host.hear({ type: 'save' });
+    host.handleMessage({ type: 'save' });
     await new Promise((resolve) => setImmediate(resolve));
   };
   return { host, state, type, save };
@@ -74,7 +74,7 @@ describe('the host of the form', () => {
   ] as const)
     it(`saves what was typed a moment ago, and ${isClosed ? 'closes' : 'stays for what it cannot read'}`, async () => {
       const { host, state, save } = hosted();
-      host.hear({ type: 'inputs', serial: 1, inputs: { a: '1', b } });
+      host.handleMessage({ type: 'inputs', serial: 1, inputs: { a: '1', b } });
       await save();
       assert.deepEqual([state.saved, state.isClosed], [saved, isClosed]);
     });

@@ -51,34 +51,34 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
           update.notice?.sentence,
         ].flatMap((mark) => mark ?? []);
       },
-      explain: (error) => String(error ?? 'no cluster'),
+      explainMissingReport: (error) => String(error ?? 'no cluster'),
       showNothing: (sentence) => {
         [html, marks] = ['', [sentence]];
       },
       draw: () => undefined,
-      hear: () => undefined,
+      handleMessage: () => undefined,
       isVisible: () => isVisible,
     },
     { run: async () => ++edits > 0 },
   );
   const click = (add: string[], remove: string[]) => {
     clicks += 1;
-    host.hear({ type: 'down', cluster: 'c', isFirst: false, add, remove });
+    host.handleMessage({ type: 'down', cluster: 'c', isFirst: false, add, remove });
   };
   const gestures: Readonly<Record<string, (word: string) => unknown>> = {
     open: (uri) => void host.show(uri),
     lens: () => void host.show(host.uri, { shown: host.shown, tab: 'findings' }),
     menu: (fail) => void host.simulate({ fail }),
-    ready: (uri) => host.hear({ type: 'ready', uri }),
+    ready: (uri) => host.handleMessage({ type: 'ready', uri }),
     fail: (part) => click([part], []),
     back: (part) => click([], [part]),
-    fix: () => host.hear({ type: 'act', action: { kind: 'ask' } }),
+    fix: () => host.handleMessage({ type: 'act', action: { kind: 'ask' } }),
     type: () => ++edits && host.edited(),
     status: () => host.refreshSoon(),
     pause: () => waiting?.(),
     sight: (word) => {
       isVisible = word === 'on';
-      host.catchUp();
+      host.refreshIfDue();
     },
     verdict: () => verdicts.shift()?.(),
     last: (kind) => answer(open.pop(), kind),

@@ -9,7 +9,7 @@ const plain: Style = {
   severity: { error: asIs, warning: asIs, information: asIs, hint: asIs },
   good: asIs,
   bad: asIs,
-  doubtful: asIs,
+  warning: asIs,
   status: () => String,
   strong: asIs,
   faint: asIs,

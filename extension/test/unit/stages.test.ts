@@ -12,7 +12,7 @@ function staged() {
   );
   const move = (...serials: number[]) => {
     for (const serial of serials)
-      requests.follow({ type: 'inputs', serial, inputs: { data: String(serial) } });
+      requests.handleInputs({ type: 'inputs', serial, inputs: { data: String(serial) } });
   };
   const answer = async (count: number, problem?: string) => {
     for (let done = 0; done < count; done++) {

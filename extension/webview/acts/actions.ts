@@ -1,4 +1,7 @@
-/** This module handles the buttons of a report that change files, for both VS Code and the playground. */
+/**
+ * Handles the buttons of a report that change files, for both VS Code and the playground, which is the web version.
+ * An action here is what such a button does.
+ */
 
 import type {
   ActionEdit,
@@ -29,28 +32,38 @@ export function isMadeFor(
   document: { readonly version: number; getText(): string },
 ): boolean {
   if (version !== null) return document.version === version;
-  const withPlainEnds = (whole: string) => whole.replace(/\r\n?/g, '\n');
-  return text !== undefined && withPlainEnds(document.getText()) === withPlainEnds(text);
+  const withLfEndings = (content: string) => content.replace(/\r\n?/g, '\n');
+  return text !== undefined && withLfEndings(document.getText()) === withLfEndings(text);
 }
 
 /** The operations that VS Code and the playground each implement in their own way. */
 export interface ActionHost {
-  /** Sends `regionwise/reportAction`. If the request fails, the answer is a message. */
+  /**
+   * Sends `regionwise/reportAction`, which asks the language server for the edit of an action. If the request fails,
+   * the answer has a `message` for the user.
+   */
   request(params: ReportActionParams): Promise<ReportActionAnswer>;
-  /** Opens the sizing form, with the focus on the fields of `keys`. */
+  /** Opens the form that asks for the values of the plan, with the focus on the fields for the plan's `keys`. */
   openForm(uri: string, cluster: string | undefined, keys: readonly string[] | undefined): void;
-  /** Applies all changes as one undoable step, or none of them. Returns `outdated` if a text has changed meanwhile. */
+  /**
+   * Applies all changes as one undoable step, or none of them. Returns `outdated` if a text has changed meanwhile.
+   * `words` has the texts for notifying the user.
+   */
   apply(changes: readonly FileChange[], words: ActionEdit['words']): Promise<'done' | 'outdated' | 'refused'>;
   show(message: string): void;
-  /** Sends `regionwise/change`, and shows its page or its problem. */
+  /** Sends `regionwise/change`, and shows the page with the steps of the change, or its problem. */
   showChangePlan(params: RolloutParams): Promise<void>;
 }
 
-/** The maximum number of attempts to apply an edit that keystrokes keep outdating. */
-const attemptsMost = 3;
+/**
+ * The maximum number of attempts to apply an edit. An attempt fails if the user types while the server computes the
+ * edit.
+ */
+const maxAttempts = 3;
 
 export class Actions {
-  private readonly underWay = new Set<string>();
+  /** The requests in progress, as JSON, so that a second click on the same button is ignored. */
+  private readonly pendingRequests = new Set<string>();
 
   constructor(private readonly host: ActionHost) {}
 
@@ -62,12 +75,12 @@ export class Actions {
     }
     const params = { uri, action, ...(cluster !== undefined && { cluster }) };
     const key = JSON.stringify(params);
-    if (this.underWay.has(key)) return false;
-    this.underWay.add(key);
+    if (this.pendingRequests.has(key)) return false;
+    this.pendingRequests.add(key);
     try {
       return await this.carryOut(params);
     } finally {
-      this.underWay.delete(key);
+      this.pendingRequests.delete(key);
     }
   }
 
@@ -77,9 +90,10 @@ export class Actions {
     for (let attempt = 1; 'edit' in answer; attempt++) {
       const { words, rollout }: ActionEdit = answer;
       const outcome = await host.apply(changesOf(answer), words);
+      // `rollout` is set if the edit must also be applied to the running cluster.
       if (outcome === 'done' && rollout !== undefined) void host.showChangePlan({ uri: params.uri, rollout });
       if (outcome === 'done') return true;
-      const isWorthRepeating = outcome === 'outdated' && attempt < attemptsMost;
+      const isWorthRepeating = outcome === 'outdated' && attempt < maxAttempts;
       answer = isWorthRepeating ? await host.request(params) : { message: words.refused };
     }
     if ('message' in answer) host.show(answer.message);
@@ -89,10 +103,11 @@ export class Actions {
 
 /** Splits an edit into the change for each file. */
 export function changesOf({ edit: { documentChanges }, closedTexts }: ActionEdit): FileChange[] {
-  const created = documentChanges.flatMap((change) => ('kind' in change ? change.uri : []));
+  // Only the creation of a file has a `kind`. The other entries are text edits.
+  const createdUris = documentChanges.flatMap((change) => ('kind' in change ? change.uri : []));
   return documentChanges.flatMap((change) => {
     if ('kind' in change) return [];
     const { uri, version } = change.textDocument;
-    return { uri, version, isNew: created.includes(uri), text: closedTexts[uri], edits: change.edits };
+    return { uri, version, isNew: createdUris.includes(uri), text: closedTexts[uri], edits: change.edits };
   });
 }

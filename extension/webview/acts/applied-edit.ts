@@ -1,37 +1,44 @@
 import { EventEmitter, Range, type Uri, WorkspaceEdit, window, workspace } from 'vscode';
 
 /** A changed file. `before` is undefined if the file is new. */
-export interface Changed {
+export interface EditedFile {
   readonly uri: Uri;
   readonly before: string | undefined;
   readonly after: string;
-  /** True if the extension saved the file, because no editor shows it and it had no unsaved changes. */
+  /** True if the extension saved the file, which it does if no editor shows the file and it had no unsaved changes. */
   readonly isSaved: boolean;
 }
 
-/** The applied edit of a button. Both its notification and its change plan can undo it. */
+/**
+ * An edit that a button of the report has applied. The user can undo it from its notification, or from the page with
+ * the steps of the change.
+ */
 export class AppliedEdit {
   isUndone = false;
-  private readonly undone = new EventEmitter<void>();
-  readonly onUndone = this.undone.event;
+  private readonly undoneEmitter = new EventEmitter<void>();
+  readonly onUndone = this.undoneEmitter.event;
 
   constructor(
-    private readonly changed: readonly Changed[],
+    private readonly editedFiles: readonly EditedFile[],
     /** The warning to show if the edit cannot be undone because the files have been edited since. */
-    private readonly refusal: string,
+    private readonly cannotUndoWarning: string,
   ) {}
 
   async undo(): Promise<void> {
     if (this.isUndone) return;
-    if (!(await this.restore())) return void window.showWarningMessage(this.refusal);
+    if (!(await this.restore())) return void window.showWarningMessage(this.cannotUndoWarning);
     this.isUndone = true;
-    this.undone.fire();
+    this.undoneEmitter.fire();
   }
 
+  /** Restores the old texts. Returns false if a file has been edited since, or if VS Code refuses. */
   private async restore(): Promise<boolean> {
     // Reopen the documents, because VS Code eventually closes a document that no editor shows.
     const files = await Promise.all(
-      this.changed.map(async (one) => ({ ...one, document: await workspace.openTextDocument(one.uri) })),
+      this.editedFiles.map(async (file) => ({
+        ...file,
+        document: await workspace.openTextDocument(file.uri),
+      })),
     );
     if (files.some(({ document, after }) => document.getText() !== after)) return false;
     const edit = new WorkspaceEdit();

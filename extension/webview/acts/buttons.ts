@@ -1,34 +1,39 @@
-/** This module runs inside the page. It posts the action of a button with `data-act` to the host. */
+/**
+ * Runs inside the report's page. When the user clicks a button with `data-act`, it posts the button's action to the
+ * extension.
+ */
 import { swapEvent } from '../../../server/src/protocol/page-events';
 import { type ActMessage, readAct } from './message';
 
-const chips = '.assumed';
+const chipSelector = '.assumed';
 
 export function connectActs(post: (message: ActMessage) => void): void {
-  let chip: HTMLElement | undefined;
+  let clickedChip: HTMLElement | undefined;
   document.addEventListener('click', (event) => {
     const button = buttonOf(event);
-    chip = button?.matches(chips) ? button : undefined;
+    clickedChip = button?.matches(chipSelector) ? button : undefined;
     // Ignore the second click of a double click, because another button may have moved under the pointer.
     if (button === null || event.detail > 1) return;
     const { act = 'null', cluster } = button.dataset;
     const message = readAct({ action: JSON.parse(act), cluster });
     if (message !== undefined) post(message);
   });
-  // Restore the chip's focus, which the page loses while the chip's question is open.
+  // A click on a chip opens a question outside the page, which takes the focus. When the page is focused again, give
+  // the focus back to the chip.
   window.addEventListener('focus', () => {
-    if (document.activeElement === document.body) chip?.focus({ preventScroll: true });
+    if (document.activeElement === document.body) clickedChip?.focus({ preventScroll: true });
   });
-  // When an answered chip disappears, focus the next chip. Never focus the next fix, because a second Enter would
-  // apply it.
+  // A newer report has been swapped in. If that removed the clicked chip, focus the first remaining chip. This is not
+  // done for the buttons of fixes, because a second Enter would then apply another fix.
   document.addEventListener(swapEvent, () => {
-    if (chip?.isConnected !== false) return;
-    chip = undefined;
+    if (clickedChip?.isConnected !== false) return;
+    clickedChip = undefined;
     if (document.hasFocus() && document.activeElement === document.body)
       document
-        .querySelector<HTMLElement>(`.cluster.open .panel.open ${chips}`)
+        .querySelector<HTMLElement>(`.cluster.open .panel.open ${chipSelector}`)
         ?.focus({ preventScroll: true });
   });
+  // Holding Enter down must not repeat the action.
   document.addEventListener('keydown', (event) => {
     if (event.repeat && event.key === 'Enter' && buttonOf(event) !== null) event.preventDefault();
   });

@@ -1,4 +1,4 @@
-/** This module applies the edit of a report's button in VS Code. */
+/** Applies the edit of a report's button in VS Code. `words` are the server's texts for the notification about the edit. */
 
 import {
   commands as editorCommands,
@@ -21,10 +21,10 @@ import { showChangePlan } from '../../src/commands/compareDeployed';
 import { reopen } from '../../src/documents';
 import type { ChangePanels } from '../change-panels';
 import { type ActionHost, type FileChange, isMadeFor } from './actions';
-import { AppliedEdit, type Changed } from './applied-edit';
+import { AppliedEdit, type EditedFile } from './applied-edit';
 
-export function editorHost(session: Session, changes: ChangePanels): ActionHost {
-  let latest: AppliedEdit | undefined;
+export function editorHost(session: Session, changePanels: ChangePanels): ActionHost {
+  let latestEdit: AppliedEdit | undefined;
   return {
     request: async (params) => {
       await reopen(Uri.parse(params.uri));
@@ -34,36 +34,41 @@ export function editorHost(session: Session, changes: ChangePanels): ActionHost 
     openForm: (uri, cluster, keys) =>
       void editorCommands.executeCommand(commands.sizeCluster, uri, keys, cluster),
     apply: async (files, words) => {
-      const changed = await applyChanges(files, true);
-      if (typeof changed === 'string') return changed;
-      latest = new AppliedEdit(changed, words.notUndone);
-      void offerUndo(changed, latest, words);
+      const editedFiles = await applyChanges(files, true);
+      // A string is the reason why nothing was changed.
+      if (typeof editedFiles === 'string') return editedFiles;
+      latestEdit = new AppliedEdit(editedFiles, words.notUndone);
+      void offerUndo(editedFiles, latestEdit, words);
       return 'done';
     },
-    showChangePlan: (params) => showChangePlan(session, changes, params, latest),
+    showChangePlan: (params) => showChangePlan(session, changePanels, params, latestEdit),
     show: (message) => void window.showInformationMessage(message),
   };
 }
 
-/** Applies all changes as one step, or none of them. With `savesUnseen`, also saves the files that no editor shows. */
+/**
+ * Applies all changes as one step, or none of them. With `savesHiddenFiles`, also saves the files that no editor
+ * shows, unless they had unsaved edits. Returns `outdated` if a text has changed since the edits were made.
+ */
 export async function applyChanges(
   changes: readonly FileChange[],
-  savesUnseen: boolean,
-): Promise<Changed[] | 'outdated' | 'refused'> {
+  savesHiddenFiles: boolean,
+): Promise<EditedFile[] | 'outdated' | 'refused'> {
   const files = await Promise.all(
     changes.map(async (change) => {
       const uri = Uri.parse(change.uri);
-      const old = change.isNew ? undefined : await workspace.openTextDocument(uri);
+      const oldDocument = change.isNew ? undefined : await workspace.openTextDocument(uri);
       return {
         ...change,
         uri,
-        old,
-        before: old?.getText(),
-        isSaved: savesUnseen && old?.isDirty === false && !editorOf(uri),
+        oldDocument,
+        before: oldDocument?.getText(),
+        isSaved: savesHiddenFiles && oldDocument?.isDirty === false && !editorOf(uri),
       };
     }),
   );
-  if (files.some((file) => file.old !== undefined && !isMadeFor(file, file.old))) return 'outdated';
+  if (files.some((file) => file.oldDocument !== undefined && !isMadeFor(file, file.oldDocument)))
+    return 'outdated';
   const edit = new WorkspaceEdit();
   for (const { uri, isNew, edits } of files) {
     const contents = new TextEncoder().encode(edits.map(({ newText }) => newText).join(''));
@@ -72,27 +77,34 @@ export async function applyChanges(
   }
   if (!(await workspace.applyEdit(edit))) return 'refused';
   return Promise.all(
-    files.map(async ({ uri, before, isSaved, edits: [first] }): Promise<Changed> => {
+    files.map(async ({ uri, before, isSaved, edits: [firstEdit] }): Promise<EditedFile> => {
       const document = await workspace.openTextDocument(uri);
-      if (first !== undefined) editorOf(uri)?.revealRange(toRange(first.range));
+      if (firstEdit !== undefined) editorOf(uri)?.revealRange(toRange(firstEdit.range));
       if (isSaved) await document.save();
       return { uri, before, after: document.getText(), isSaved };
     }),
   );
 }
 
-/** Shows a notification with *Undo*, because the focus stays in the report, from which Ctrl+Z does not reach the files. */
+/**
+ * Shows a notification with an *Undo* button. The button is needed because the focus stays in the report, where
+ * Ctrl+Z does not affect the files.
+ */
 async function offerUndo(
-  changed: readonly Changed[],
+  editedFiles: readonly EditedFile[],
   edit: AppliedEdit,
   words: ActionEdit['words'],
 ): Promise<void> {
-  const unseen = changed.find(({ uri }) => editorOf(uri) === undefined);
+  const hiddenFile = editedFiles.find(({ uri }) => editorOf(uri) === undefined);
   const text = [words.done, words.note].join(' ').trim();
-  const chosen = await window.showInformationMessage(text, ...(unseen ? [words.open] : []), words.undo);
-  if (unseen !== undefined && chosen === words.open)
-    await window.showTextDocument(unseen.uri, { viewColumn: ViewColumn.One, preview: false });
-  if (chosen === words.undo) await edit.undo();
+  const clickedButton = await window.showInformationMessage(
+    text,
+    ...(hiddenFile ? [words.open] : []),
+    words.undo,
+  );
+  if (hiddenFile !== undefined && clickedButton === words.open)
+    await window.showTextDocument(hiddenFile.uri, { viewColumn: ViewColumn.One, preview: false });
+  if (clickedButton === words.undo) await edit.undo();
 }
 
 function editorOf(uri: Uri) {

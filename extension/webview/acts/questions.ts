@@ -1,4 +1,7 @@
-/** This module asks the language server's questions in sequence. VS Code and the playground each supply their own dialog. */
+/**
+ * Asks the language server's questions in sequence. VS Code and the playground, which is the web version, each supply
+ * their own dialog.
+ */
 import type { TopologyQuestion } from '../../../server/src/protocol/requests';
 
 /** The answer with which the user returns to the previous question. */
@@ -10,31 +13,39 @@ export type Ask = (
   problemOf: (typed: string) => Promise<string | undefined>,
 ) => Promise<string | typeof goBack | undefined>;
 
-type Asking = { readonly question: TopologyQuestion };
+type QuestionStep = { readonly question: TopologyQuestion };
 
 /** Returns the next question for these answers, or the final result. */
-export type Next<Last> = (answers: Readonly<Record<string, string>>) => Promise<Asking | Last>;
+export type NextStep<Result> = (answers: Readonly<Record<string, string>>) => Promise<QuestionStep | Result>;
 
-/** Asks questions until `next` has no more, and returns its final result. Returns undefined if the user cancels. */
-export async function askEach<Last extends object>(next: Next<Last>, ask: Ask): Promise<Last | undefined> {
-  const given: [id: string, value: string][] = [];
+/**
+ * Asks questions until `nextStep` returns a final result instead of a question, and returns that. Returns undefined
+ * if the user cancels.
+ */
+export async function askEach<Result extends object>(
+  nextStep: NextStep<Result>,
+  ask: Ask,
+): Promise<Result | undefined> {
+  const answers: [id: string, value: string][] = [];
   for (;;) {
-    const step = await next(Object.fromEntries(given));
-    if (!isAsking(step)) return step;
+    const step = await nextStep(Object.fromEntries(answers));
+    if (!isQuestionStep(step)) return step;
     const { id } = step.question;
     // The server repeats a question whose answer it refused, so drop that answer and all later ones.
-    const at = given.findIndex(([other]) => other === id);
-    if (at >= 0) given.splice(at);
+    const answerIndex = answers.findIndex(([other]) => other === id);
+    if (answerIndex >= 0) answers.splice(answerIndex);
     const value = await ask(step.question, async (typed) => {
-      const tried = await next({ ...Object.fromEntries(given), [id]: typed });
-      return isAsking(tried) && tried.question.id === id ? tried.question.problem : undefined;
+      const trialStep = await nextStep({ ...Object.fromEntries(answers), [id]: typed });
+      return isQuestionStep(trialStep) && trialStep.question.id === id
+        ? trialStep.question.problem
+        : undefined;
     });
     if (value === undefined) return undefined;
-    if (value === goBack) given.pop();
-    else given.push([id, value]);
+    if (value === goBack) answers.pop();
+    else answers.push([id, value]);
   }
 }
 
-function isAsking(step: object): step is Asking {
+function isQuestionStep(step: object): step is QuestionStep {
   return 'question' in step;
 }

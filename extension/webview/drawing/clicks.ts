@@ -1,50 +1,58 @@
 /**
- * This module runs inside the report's page. A click in a drawing fails or restores a part, and the host sends the
- * answer.
+ * Runs inside the report's page, and handles clicks in the drawing of a cluster. A click fails or restores a part,
+ * such as a zone, a machine or an instance. The extension then answers with a new report.
  */
 import { on, prepare } from '../../../server/src/protocol/page-events';
 import type { DownMessage } from '../messages';
-import { turnTo } from '../swap/turn-to';
+import { openReportTab } from '../swap/open-tab';
 import { afterClick, isDown, type Part } from './down';
 
 /** The parts that are down in each cluster, according to the last answer and the clicks since then. */
-const downIn = new WeakMap<Element, readonly Part[]>();
+const downPartsByCluster = new WeakMap<Element, readonly Part[]>();
 
-/** Makes the drawings clickable. The drawing of a scenario or an operation keeps its popups for single failures instead. */
+/**
+ * Makes the drawings clickable. `prepare` calls its function for each element that matches the selector, now and in
+ * later reports. `on` handles an event for all matching elements.
+ */
 export function connectClicks(send: (message: DownMessage, clicked: HTMLElement) => void): void {
   prepare('.cluster', (cluster) => {
-    const chips = all<HTMLButtonElement>(cluster, '.down [data-part-down]');
-    const down = chips.map(partOf);
-    downIn.set(cluster, down);
-    for (const chip of chips) chip.disabled = false;
-    for (const drawing of all(cluster, '.topology[data-cluster]')) {
+    // `.down` lists the failed parts, each as a button that restores it.
+    const restoreButtons = queryAll<HTMLButtonElement>(cluster, '.down [data-part-down]');
+    const down = restoreButtons.map(partOf);
+    downPartsByCluster.set(cluster, down);
+    for (const restoreButton of restoreButtons) restoreButton.disabled = false;
+    for (const drawing of queryAll(cluster, '.topology[data-cluster]')) {
+      // Skip the simulation of a scenario or an operation, which has no `.down` list. Its drawing does not become
+      // clickable, and keeps its popups for single failures.
       if (drawing.closest('.simulation')?.querySelector('.down') === null) continue;
       drawing.classList.add('live');
-      press(drawing, showsDown(drawing) ? down : []);
+      setPressedButtons(drawing, showsSimulation(drawing) ? down : []);
     }
   });
   on('click', '.topology.live [data-fail], [data-part-down]', (button) => {
     const [cluster, drawing] = [button.closest('.cluster'), button.closest('.topology')];
-    const drawings = all(cluster, '.topology.live');
-    const id = drawings[0]?.dataset.cluster;
-    if (cluster === null || id === undefined) return;
-    const [part, down = []] = [partOf(button), downIn.get(cluster)];
-    if (drawing !== null && !showsDown(drawing) && isDown(part, down)) return turnTo('failures');
-    // Safari does not focus a button on a click.
+    const drawings = queryAll(cluster, '.topology.live');
+    const clusterId = drawings[0]?.dataset.cluster;
+    if (cluster === null || clusterId === undefined) return;
+    const [part, down = []] = [partOf(button), downPartsByCluster.get(cluster)];
+    // If the part is already down, open the *Failures* tab, because the overview's drawing does not show that.
+    if (drawing !== null && !showsSimulation(drawing) && isDown(part, down)) return openReportTab('failures');
+    // Focus the button explicitly, because Safari does not do so on a click.
     button.focus({ preventScroll: true });
-    const after =
+    // A button outside a drawing is in the list of failed parts, and restores its part.
+    const downAfterClick =
       drawing === null
         ? down.filter(({ path }) => path !== part.path)
-        : afterClick(part, down, all(drawing, '[data-fail]').map(partOf));
-    const [add, remove] = [pathsOnlyIn(after, down), pathsOnlyIn(down, after)];
-    send({ type: 'down', cluster: id, isFirst: down.length === 0, add, remove }, button);
-    downIn.set(cluster, after);
-    for (const each of drawings) drawAhead(each, after);
+        : afterClick(part, down, queryAll(drawing, '[data-fail]').map(partOf));
+    const [add, remove] = [pathsOnlyIn(downAfterClick, down), pathsOnlyIn(down, downAfterClick)];
+    send({ type: 'down', cluster: clusterId, isFirst: down.length === 0, add, remove }, button);
+    downPartsByCluster.set(cluster, downAfterClick);
+    for (const liveDrawing of drawings) previewFailure(liveDrawing, downAfterClick);
   });
 }
 
 /** Returns true if a drawing shows the simulated failure. The overview's drawing shows the real state instead. */
-function showsDown(drawing: Element): boolean {
+function showsSimulation(drawing: Element): boolean {
   return drawing.matches('.simulation *, .choosing');
 }
 
@@ -52,22 +60,24 @@ function pathsOnlyIn(parts: readonly Part[], others: readonly Part[]): string[] 
   return parts.map(({ path }) => path).filter((path) => !others.some((other) => other.path === path));
 }
 
-function drawAhead(drawing: HTMLElement, down: readonly Part[]): void {
+/** Shows the failed parts in a drawing at once, before the new report arrives. */
+function previewFailure(drawing: HTMLElement, down: readonly Part[]): void {
   drawing.classList.add('choosing');
-  const falling = new Set(down.flatMap(({ nodes }) => nodes));
-  for (const node of all(drawing, '[data-node]'))
-    node.classList.toggle('falls', falling.has(node.dataset.node ?? ''));
-  press(drawing, down);
+  const failedNodes = new Set(down.flatMap(({ nodes }) => nodes));
+  for (const node of queryAll(drawing, '[data-node]'))
+    node.classList.toggle('falls', failedNodes.has(node.dataset.node ?? ''));
+  setPressedButtons(drawing, down);
 }
 
-function press(drawing: HTMLElement, down: readonly Part[]): void {
-  for (const button of all(drawing, '[data-fail]')) button.ariaPressed = String(isDown(partOf(button), down));
+function setPressedButtons(drawing: HTMLElement, down: readonly Part[]): void {
+  for (const button of queryAll(drawing, '[data-fail]'))
+    button.ariaPressed = String(isDown(partOf(button), down));
 }
 
 function partOf({ dataset }: HTMLElement): Part {
   return { path: dataset.fail ?? dataset.partDown ?? '', nodes: dataset.nodes?.split(' ') ?? [] };
 }
 
-function all<Found extends HTMLElement>(scope: Element | null, selector: string): Found[] {
+function queryAll<Found extends HTMLElement>(scope: Element | null, selector: string): Found[] {
   return [...(scope?.querySelectorAll<Found>(selector) ?? [])];
 }

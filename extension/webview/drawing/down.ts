@@ -1,4 +1,8 @@
-/** This module computes which parts are down after a click in the drawing, in the list of failures or in the side bar. */
+/**
+ * Computes which parts are down after a click in the drawing, in the list of failures or in the side bar. A run says
+ * what to simulate, and its `fail` lists the paths of the failed parts. The menu is the server's list of all parts
+ * and of those that are down.
+ */
 import type { FailureMenu } from '../../../server/src/protocol/failure-menu';
 import type { Run, Shown } from '../../../server/src/protocol/requests';
 import { failedParts } from '../../../server/src/protocol/run-name';
@@ -18,19 +22,23 @@ export function isDown(part: Part, down: readonly Part[]): boolean {
 }
 
 /**
- * Returns the parts that are down after a click. A newly failed part replaces the parts inside it. If a part is
- * restored inside a larger failed part, the remainder stays down, expressed as the largest parts of `all` that fit.
+ * Returns the parts that are down after a click, which toggles the clicked part. A newly failed part replaces the
+ * parts inside it. If a part is restored inside a larger failed part, the remainder stays down, expressed as the
+ * largest of `allParts` that fit.
  */
-export function afterClick(clicked: Part, down: readonly Part[], all: readonly Part[]): Part[] {
+export function afterClick(clicked: Part, down: readonly Part[], allParts: readonly Part[]): Part[] {
   if (!isDown(clicked, down)) return [...down.filter((part) => !isDown(part, [clicked])), clicked];
-  const isHit = ({ nodes }: Part) => nodes.some((node) => clicked.nodes.includes(node));
-  const staying = down.filter((part) => !isHit(part));
-  for (const part of all.toSorted((a, b) => b.nodes.length - a.nodes.length))
-    if (!isHit(part) && isDown(part, down) && !isDown(part, staying)) staying.push(part);
-  return staying;
+  const overlapsClicked = ({ nodes }: Part) => nodes.some((node) => clicked.nodes.includes(node));
+  const stillDown = down.filter((part) => !overlapsClicked(part));
+  for (const part of allParts.toSorted((a, b) => b.nodes.length - a.nodes.length))
+    if (!overlapsClicked(part) && isDown(part, down) && !isDown(part, stillDown)) stillDown.push(part);
+  return stillDown;
 }
 
-/** Returns the parts of the menu that are down in this cluster. */
+/**
+ * Returns the parts that are down in `cluster`, and the down parts that name no cluster. If `cluster` is undefined,
+ * it returns all parts that are down.
+ */
 export function downIn(
   { down }: Pick<FailureMenu, 'down'>,
   cluster: string | undefined,
@@ -41,30 +49,32 @@ export function downIn(
 /** Returns the displayed run plus the parts of `added`. If `added` is in another cluster, it starts a new run. */
 export function runWith(
   menu: Pick<FailureMenu, 'parts' | 'down'>,
-  shown: Shown | undefined,
+  displayedRun: Shown | undefined,
   added: Run,
 ): Shown {
   let down: readonly Part[] = downIn(menu, added.cluster);
   if (down.length === 0) return added;
   const parts = menu.parts.filter(({ cluster }) => cluster === menu.down[0]?.cluster);
   for (const path of failedParts(added)) {
-    // A typed path may be spelled differently from the menu's paths.
+    // A typed path may be spelled differently from the menu's paths. It then becomes a part of its own, which
+    // overlaps no other.
     const part = parts.find((one) => one.path === path) ?? { path, nodes: [path] };
     if (!isDown(part, down)) down = afterClick(part, down, []);
   }
-  return { ...shown, fail: [...new Set(down.map(({ path }) => path))] };
+  return { ...displayedRun, fail: [...new Set(down.map(({ path }) => path))] };
 }
 
 /**
- * Returns the run after a click, or undefined if no part is left down. The page sends a difference rather than a
- * list, because a page from an earlier answer may not reflect every click.
+ * Returns the run after a click, or undefined if no part is left down. `isFirst` is true if nothing was down in the
+ * cluster. The page sends the added and removed paths rather than a full list, because it may not yet reflect every
+ * click.
  */
 export function runAfter(
-  shown: Shown | undefined,
+  displayedRun: Shown | undefined,
   { cluster, isFirst, add, remove }: DownMessage,
 ): Shown | undefined {
-  const before = isFirst || shown?.fail === undefined ? { cluster } : shown;
-  const kept = failedParts(before).filter((path) => !remove.includes(path));
-  const fail = [...new Set([...kept, ...add])];
-  return fail.length === 0 ? undefined : { ...before, fail };
+  const baseRun = isFirst || displayedRun?.fail === undefined ? { cluster } : displayedRun;
+  const remainingPaths = failedParts(baseRun).filter((path) => !remove.includes(path));
+  const fail = [...new Set([...remainingPaths, ...add])];
+  return fail.length === 0 ? undefined : { ...baseRun, fail };
 }

@@ -1,4 +1,4 @@
-/** This module runs inside the page of a form. It focuses the field that the form was opened for. */
+/** Runs inside the page of a form. It focuses the field that the form was opened for, whose id is in `data-focus`. */
 
 export function connectFocus(): void {
   const id = document.querySelector<HTMLElement>('[data-focus]')?.dataset.focus;

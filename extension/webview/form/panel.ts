@@ -11,7 +11,7 @@ import {
 } from 'vscode';
 import { type PlanFormAnswer, planFormRequest } from '../../../server/src/protocol/plan-form';
 import type { Session } from '../../src/client';
-import { isOurs, reopen } from '../../src/documents';
+import { isSupportedDocument, reopen } from '../../src/documents';
 import { applyChanges } from '../acts/editor-host';
 import { readMessage, readState } from '../messages';
 import { showPage } from '../show-page';
@@ -19,11 +19,14 @@ import { FormHost, type Inputs } from './host';
 
 const viewType = 'regionwise.form';
 
-const options = { enableScripts: true, localResourceRoots: [] };
+const webviewOptions = { enableScripts: true, localResourceRoots: [] };
 
 interface OpenForm {
-  /** The topology's URI and the cluster's id, as JSON. The page saves it in its state, for a reload. */
-  readonly subject: string;
+  /**
+   * Identifies the form: a JSON list of the topology's URI and the cluster's id. The page saves it as the `uri` of
+   * its state, for a reload.
+   */
+  readonly formId: string;
   readonly topology: Uri;
   readonly host: FormHost;
   panel: WebviewPanel | undefined;
@@ -35,7 +38,7 @@ export class FormPanel implements WebviewPanelSerializer {
 
   constructor(
     private readonly session: Session,
-    private readonly kept: Memento,
+    private readonly storage: Memento,
   ) {}
 
   /** Registers the serializer with which VS Code restores the form after a reload. */
@@ -50,9 +53,10 @@ export class FormPanel implements WebviewPanelSerializer {
 
   /** Opens the form of a topology. `keys` is one plan key or a list of them, and selects the fields to focus. */
   async open(topology: Uri, keys: unknown, cluster: unknown): Promise<void> {
-    const subject = JSON.stringify([topology.toString(), ...(typeof cluster === 'string' ? [cluster] : [])]);
-    if (this.form?.subject !== subject) this.form?.panel?.dispose();
-    if (this.form?.subject !== subject) this.form = this.start(subject);
+    const formId = JSON.stringify([topology.toString(), ...(typeof cluster === 'string' ? [cluster] : [])]);
+    // Close the form of another cluster, and start one for this cluster.
+    if (this.form?.formId !== formId) this.form?.panel?.dispose();
+    if (this.form?.formId !== formId) this.form = this.createForm(formId);
     const { host, panel } = this.form;
     panel?.reveal();
     const problem = await host.show([keys].flat().filter((key) => typeof key === 'string'));
@@ -60,25 +64,26 @@ export class FormPanel implements WebviewPanelSerializer {
   }
 
   async deserializeWebviewPanel(panel: WebviewPanel, state: unknown): Promise<void> {
-    const subject = readState(state)?.uri;
-    if (subject === undefined || this.form !== undefined) return void panel.dispose();
-    panel.webview.options = options;
-    this.form = this.start(subject);
-    this.adopt(this.form, panel);
+    const formId = readState(state)?.uri;
+    if (formId === undefined || this.form !== undefined) return void panel.dispose();
+    panel.webview.options = webviewOptions;
+    this.form = this.createForm(formId);
+    this.attach(this.form, panel);
     if ((await this.form.host.show()) !== undefined) panel.dispose();
   }
 
-  private start(subject: string): OpenForm {
-    const [uri = '', cluster]: string[] = JSON.parse(subject);
+  private createForm(formId: string): OpenForm {
+    const [uri = '', cluster]: string[] = JSON.parse(formId);
     const topology = Uri.parse(uri);
-    // A lens names no cluster and a chip does, so the unwritten inputs are stored by topology.
-    const key = `${viewType}:${uri}`;
+    // The key under which the inputs that are not yet in the plan are stored. It omits the cluster, because the same
+    // form may be opened with a cluster's id (from a chip) or without one (from a lens).
+    const storageKey = `${viewType}:${uri}`;
     const host: FormHost = new FormHost(
       {
         request: async (params) => {
           await reopen(topology);
-          const asked = { ...params, uri, cluster };
-          const answer = await this.session.request<PlanFormAnswer | null>(planFormRequest, asked);
+          const requestParams = { ...params, uri, cluster };
+          const answer = await this.session.request<PlanFormAnswer | null>(planFormRequest, requestParams);
           return answer ?? { message: l10n.t('The request failed. The log says why.') };
         },
         apply: async (changes) => {
@@ -87,39 +92,42 @@ export class FormPanel implements WebviewPanelSerializer {
         },
         load: ({ title, html }) => {
           if (this.form !== form) return;
-          // If the report is active, reuse its column, because three columns would be too narrow.
+          // Without an active text editor, a page such as the report is active. Reuse its column, because three
+          // columns would be too narrow.
           const column = window.activeTextEditor ? ViewColumn.Beside : ViewColumn.Active;
-          const own = { ...options, retainContextWhenHidden: true };
+          const panelOptions = { ...webviewOptions, retainContextWhenHidden: true };
           const panel =
-            form.panel ?? this.adopt(form, window.createWebviewPanel(viewType, title, column, own));
-          showPage(panel.webview, html, subject);
+            form.panel ?? this.attach(form, window.createWebviewPanel(viewType, title, column, panelOptions));
+          showPage(panel.webview, html, formId);
         },
         post: (update) => void form.panel?.webview.postMessage(update),
-        keep: (inputs) => void this.kept.update(key, Object.keys(inputs).length === 0 ? undefined : inputs),
+        storeUnwritten: (inputs) =>
+          void this.storage.update(storageKey, Object.keys(inputs).length === 0 ? undefined : inputs),
         save: async (plan) => {
           const document = await workspace.openTextDocument(Uri.parse(plan));
           return !document.isDirty || document.save();
         },
         close: () => form.panel?.dispose(),
       },
-      this.kept.get<Inputs>(key, {}),
+      this.storage.get<Inputs>(storageKey, {}),
     );
-    const form: OpenForm = { subject, topology, host, panel: undefined };
+    const form: OpenForm = { formId, topology, host, panel: undefined };
     return form;
   }
 
-  private adopt(form: OpenForm, panel: WebviewPanel): WebviewPanel {
+  /** Connects a new or restored panel to a form. */
+  private attach(form: OpenForm, panel: WebviewPanel): WebviewPanel {
     const { host } = form;
     form.panel = panel;
-    panel.webview.onDidReceiveMessage((value: unknown) => {
-      const message = readMessage(value);
-      if (message !== undefined) host.hear(message);
+    panel.webview.onDidReceiveMessage((rawMessage: unknown) => {
+      const message = readMessage(rawMessage);
+      if (message !== undefined) host.handleMessage(message);
     });
-    const edits = workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-      if (contentChanges.length > 0 && isOurs(document)) host.refreshSoon();
+    const editListener = workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      if (contentChanges.length > 0 && isSupportedDocument(document)) host.refreshSoon();
     });
     panel.onDidDispose(() => {
-      edits.dispose();
+      editListener.dispose();
       form.panel = undefined;
       if (this.form === form) this.form = undefined;
       void host.flush();

@@ -1,99 +1,111 @@
-/** This module runs inside the page. It handles the controls of *What if*: sliders, − and + buttons, *Reset* and *Apply*. */
+/**
+ * Runs inside the report's page, and handles the controls of *What if*: sliders, − and + buttons, *Reset* and
+ * *Apply*. A control moves along a list of steps, and `at` is the index of its current step. A control's `present` is
+ * its value in the files, or null if the files give no value or several. A form holds the controls of one cluster.
+ */
 import { on } from '../../../server/src/protocol/page-events';
 import type { Control, WhatIfAction } from '../../../server/src/protocol/what-if';
-import { type Chosen, choose, controlPosition, isPresent } from './steps';
+import { type ChosenSteps, choose, controlPosition, isValueInFiles } from './steps';
 
 /** Stores the values that the user has chosen. They outlive the controls, which are redrawn from the files after an edit. */
 export class Controls {
   /** The chosen values, by the id of the cluster. */
-  private readonly chosen = new Map<string, Chosen>();
+  private readonly choicesByCluster = new Map<string, ChosenSteps>();
 
   constructor(onChange: (form: HTMLElement) => void) {
-    const set = (element: HTMLElement, change: (chosen: Chosen) => Chosen) => {
+    const updateChoices = (element: HTMLElement, change: (chosen: ChosenSteps) => ChosenSteps) => {
       const form = element.closest<HTMLElement>('[data-inputs]');
       if (form === null || element.ariaDisabled === 'true') return;
-      this.chosen.set(clusterOf(form), change(this.of(form)));
+      this.choicesByCluster.set(clusterOf(form), change(this.choicesOf(form)));
       onChange(form);
       this.show(form);
     };
     on('input', '[data-control] input', (slider) => {
       const control = controlOf(slider);
       const at = Number((slider as HTMLInputElement).value);
-      set(slider, (chosen) => choose(control, chosen, at));
+      updateChoices(slider, (chosen) => choose(control, chosen, at));
     });
     on('click', '[data-control] [data-step]', (button) => {
       const control = controlOf(button);
-      set(button, (chosen) => {
+      updateChoices(button, (chosen) => {
         const { at, isSet } = controlPosition(control, chosen);
+        // If the control has no value yet (`isSet` is false), the first click chooses its starting step.
         return choose(control, chosen, isSet ? at + Number(button.dataset.step) : at);
       });
     });
-    on('click', '[data-reset]', (button) => set(button, () => ({})));
+    on('click', '[data-reset]', (button) => updateChoices(button, () => ({})));
   }
 
   /** Returns the chosen values of a form, in the format of `regionwise/whatIf`. */
   valuesOf(form: HTMLElement): Record<string, string> {
     return Object.fromEntries(
-      Object.entries(this.of(form)).map(([name, { value }]) => [name, String(value)]),
+      Object.entries(this.choicesOf(form)).map(([name, { value }]) => [name, String(value)]),
     );
   }
 
-  /** Shows the chosen values in the controls. A value that the files now have, as after *Apply*, is no longer a choice. */
+  /** Shows the chosen values in the controls. Drops a choice that equals the value in the files, as after *Apply*. */
   show(form: HTMLElement): void {
     const elements = [...form.querySelectorAll<HTMLElement>('[data-control]')];
     if (elements.length === 0) return;
     const controls = elements.map(controlOf);
-    const open = Object.entries(this.of(form)).filter(([name, step]) =>
-      controls.some((control) => control.name === name && !isPresent(control, step)),
+    const pendingChoices = Object.entries(this.choicesOf(form)).filter(([name, step]) =>
+      controls.some((control) => control.name === name && !isValueInFiles(control, step)),
     );
-    const chosen = Object.fromEntries(open);
-    this.chosen.set(clusterOf(form), chosen);
+    const chosen = Object.fromEntries(pendingChoices);
+    this.choicesByCluster.set(clusterOf(form), chosen);
     for (const element of elements) showControl(element, chosen);
-    const canApply = open.length > 0 && form.querySelector('[data-part][inert]') === null;
+    // A result that is outdated is inert, and cannot be applied.
+    const canApply = pendingChoices.length > 0 && form.querySelector('[data-part][inert]') === null;
     const action: WhatIfAction = { kind: 'what-if', wanted: this.valuesOf(form) };
-    form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(open.length === 0));
+    form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(pendingChoices.length === 0));
     const apply = form.querySelector('[data-apply]');
     apply?.setAttribute('aria-disabled', String(!canApply));
     if (canApply) apply?.setAttribute('data-act', JSON.stringify(action));
     else apply?.removeAttribute('data-act');
   }
 
-  private of(form: HTMLElement): Chosen {
-    return this.chosen.get(clusterOf(form)) ?? {};
+  private choicesOf(form: HTMLElement): ChosenSteps {
+    return this.choicesByCluster.get(clusterOf(form)) ?? {};
   }
 }
 
-function showControl(element: HTMLElement, chosen: Chosen): void {
+function showControl(element: HTMLElement, chosen: ChosenSteps): void {
   const control = controlOf(element);
-  const { steps, at, isSet, before } = controlPosition(control, chosen);
-  const text = chosen[control.name]?.text;
-  element.classList.toggle('moved', text !== undefined);
+  const { steps, at, isSet, before: oldValueText } = controlPosition(control, chosen);
+  const chosenText = chosen[control.name]?.text;
+  element.classList.toggle('moved', chosenText !== undefined);
   element.classList.toggle('unset', control.present === null);
-  const reading = element.querySelector('.reading');
-  // Write only if the text differs, because a screen reader announces each change of an `output`.
+  const valueLabel = element.querySelector('.reading');
+  // A moved control reads “old → new”. Write only if the text differs, because a screen reader announces each change
+  // of an `output` element.
   if (
-    reading !== null &&
-    reading.textContent !== (text === undefined ? control.shown : `${before} → ${text}`)
+    valueLabel !== null &&
+    valueLabel.textContent !== (chosenText === undefined ? control.shown : `${oldValueText} → ${chosenText}`)
   ) {
-    const old = Object.assign(document.createElement('s'), { textContent: `${before} → ` });
-    reading.replaceChildren(...(text === undefined ? [control.shown] : [old, text]));
+    const struckOldValue = Object.assign(document.createElement('s'), { textContent: `${oldValueText} → ` });
+    valueLabel.replaceChildren(
+      ...(chosenText === undefined ? [control.shown] : [struckOldValue, chosenText]),
+    );
   }
+  // Disable a − or + button that would move beyond the first or last step.
   for (const button of element.querySelectorAll<HTMLElement>('[data-step]'))
     button.ariaDisabled = String(steps[isSet ? at + Number(button.dataset.step) : at] === undefined);
   const slider = element.querySelector('input');
   if (slider === null) return;
-  const last = Math.max(1, steps.length - 1);
-  const was = element.closest<HTMLElement>('[data-was]')?.dataset.was ?? '';
-  Object.assign(slider, { max: String(last), value: String(at) });
+  const lastIndex = Math.max(1, steps.length - 1);
+  // The translated template with which a screen reader announces a moved slider.
+  const announcement = element.closest<HTMLElement>('[data-was]')?.dataset.was ?? '';
+  Object.assign(slider, { max: String(lastIndex), value: String(at) });
   slider.ariaValueText =
-    text === undefined
+    chosenText === undefined
       ? control.presentText
-      : was.replace('{text}', text).replace('{present}', control.presentText);
+      : announcement.replace('{text}', chosenText).replace('{present}', control.presentText);
+  // `--from` and `--to` give the style sheet the positions of the old and the new value, as fractions of the slider.
   slider.style.setProperty(
     '--from',
-    String(steps.findIndex(({ value }) => value === control.present) / last),
+    String(steps.findIndex(({ value }) => value === control.present) / lastIndex),
   );
-  slider.style.setProperty('--to', String(at / last));
+  slider.style.setProperty('--to', String(at / lastIndex));
 }
 
 function controlOf(element: HTMLElement): Control {

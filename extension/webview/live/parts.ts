@@ -1,30 +1,34 @@
-/** This module runs inside a live page. It updates the page's `data-part` elements from an answer, matching them by id. */
+/**
+ * Runs inside a page whose form requests new results as the user types. A part is a `data-part` element: the result,
+ * the status line or the controls. This module updates the parts from an answer, matching them by id.
+ */
 import { morphChildren } from '../swap/morph';
 
 /** The HTML last given to each part. Applying the same HTML again would undo what a script has drawn in the part. */
-const given = new WeakMap<Element, string>();
+const appliedHtml = new WeakMap<Element, string>();
 
 /**
- * Updates one part. If `fresh` is `inert`, the old content stays and is marked stale. `isLast` is true for the final
- * answer.
+ * Updates a part from its new version `fresh`. If `fresh` is `inert`, the old content stays and becomes inert too.
+ * `isLatest` is true for the answer to the latest request.
  */
-export function replacePart(fresh: Element, isLast: boolean): void {
+export function replacePart(fresh: Element, isLatest: boolean): void {
   const part = document.getElementById(fresh.id);
   if (part === null) return;
-  if (isLast) part.ariaBusy = null;
-  // Each answer restarts the delay before the part fades, so the bars do not flicker during a drag.
+  if (isLatest) part.ariaBusy = null;
+  // An answer to an older request leaves the part busy, but restarts the delay after which a busy part fades. The
+  // part then does not flicker while a slider is dragged.
   else for (const animation of part.getAnimations()) animation.currentTime = 0;
   part.inert = fresh.hasAttribute('inert');
   const { innerHTML } = fresh;
-  if (part.inert || given.get(part) === innerHTML) return;
-  given.set(part, innerHTML);
-  const focused = part.contains(document.activeElement)
+  if (part.inert || appliedHtml.get(part) === innerHTML) return;
+  appliedHtml.set(part, innerHTML);
+  const focusedId = part.contains(document.activeElement)
     ? document.activeElement?.closest('[id]')?.id
     : undefined;
-  // Keep the element itself, so that a screen reader announces a changed status.
+  // Update the children and keep the element itself, so that a screen reader announces a changed status.
   morphChildren(part, fresh);
-  if (focused !== undefined && !part.contains(document.activeElement))
-    document.getElementById(focused)?.focus({ preventScroll: true });
+  if (focusedId !== undefined && !part.contains(document.activeElement))
+    document.getElementById(focusedId)?.focus({ preventScroll: true });
 }
 
 /** Marks the parts whose figures are still pending. A busy part fades after a short delay. */
@@ -38,19 +42,22 @@ export function showStatus(form: Element, text: string): void {
   for (const part of form.querySelectorAll<HTMLElement>('[data-part=result]')) part.inert = true;
   const status = form.querySelector('[data-part=status]');
   if (status === null) return;
-  given.delete(status);
+  appliedHtml.delete(status);
   status.replaceChildren(Object.assign(document.createElement('span'), { textContent: text }));
 }
 
 /** Runs `change` and keeps the controls at their position on the screen, because the pointer may be on one of them. */
 export function keepControlsInPlace(form: Element, change: () => void): void {
   const controls = form.querySelector('[data-part=controls]');
-  const above = controls?.previousElementSibling;
-  const before = controls?.matches(':hover, :focus-within') ? controls.getBoundingClientRect() : undefined;
-  // Keep the height of the part above, because scrolling cannot compensate for shrinking at the top of the page.
-  if (above instanceof HTMLElement)
-    above.style.minHeight = before ? `${above.getBoundingClientRect().height}px` : '';
+  const elementAbove = controls?.previousElementSibling;
+  const rectBefore = controls?.matches(':hover, :focus-within')
+    ? controls.getBoundingClientRect()
+    : undefined;
+  // Keep the height of the element above the controls. If it shrank while the page is scrolled to its top, scrolling
+  // could not compensate.
+  if (elementAbove instanceof HTMLElement)
+    elementAbove.style.minHeight = rectBefore ? `${elementAbove.getBoundingClientRect().height}px` : '';
   change();
-  if (controls && before)
-    scrollBy({ top: controls.getBoundingClientRect().top - before.top, behavior: 'instant' });
+  if (controls && rectBefore)
+    scrollBy({ top: controls.getBoundingClientRect().top - rectBefore.top, behavior: 'instant' });
 }

@@ -1,65 +1,75 @@
+/**
+ * Computes the results of *What if* in three stages, from quick to slow: the bars that show how full each resource
+ * is, then the verdict, and last the whole page with the safe node counts. The last stage is requested as
+ * `undefined`.
+ */
+
 import type { WhatIfAnswer, WhatIfStage } from '../../../server/src/protocol/what-if';
 import type { InputsMessage, PageUpdate } from '../messages';
 
 /**
- * The debounce delays of the slow stages. The server cannot interrupt such a stage promptly, so none starts during a
- * drag.
+ * The debounce delays of the slow stages. The server cannot interrupt such a stage promptly, so none should start
+ * while a slider is dragged.
  */
-const restMs = { verdict: 120, safeCounts: 400 };
+const debounceMs = { verdict: 120, safeCounts: 400 };
 
-type AskStage = (
+type RequestStage = (
   message: InputsMessage,
   stage: WhatIfStage | undefined,
   signal: AbortSignal,
 ) => Promise<WhatIfAnswer>;
 
-/** Answers the controls of the tab *Capacity* in stages: the bars, then the verdict, and last the safe counts. */
+/** Requests the stages for the values of the controls, and posts each answer to the page. */
 export class StagedRequests {
-  private running = new AbortController();
+  private runningRequest = new AbortController();
+  /** The stage in progress. Undefined during the last stage, and while idle. */
   private stage: WhatIfStage | undefined;
   /** The newest values that arrived while the bars were being computed. */
-  private next: InputsMessage | undefined;
+  private waitingMessage: InputsMessage | undefined;
 
   constructor(
-    private readonly ask: AskStage,
+    private readonly requestStage: RequestStage,
     private readonly post: (update: PageUpdate) => void,
   ) {}
 
   /**
-   * Handles new values. A running `bars` stage finishes first, so that bars appear during a drag. A later stage is
-   * cancelled.
+   * Handles new values. A running `bars` stage finishes first, so that bars appear while a slider is dragged. A later
+   * stage is cancelled. If the values arrive during the `verdict` stage, the user is taken to be dragging.
    */
-  follow(message: InputsMessage): void {
-    if (this.stage === 'bars') this.next = message;
+  handleInputs(message: InputsMessage): void {
+    if (this.stage === 'bars') this.waitingMessage = message;
     else void this.answer(message, this.stage === 'verdict');
   }
 
   /** Cancels the running request, and discards the waiting values. */
   cancel(): void {
-    this.running.abort();
-    [this.running, this.stage, this.next] = [new AbortController(), undefined, undefined];
+    this.runningRequest.abort();
+    [this.runningRequest, this.stage, this.waitingMessage] = [new AbortController(), undefined, undefined];
   }
 
   private async answer(message: InputsMessage, isDrag: boolean): Promise<void> {
     this.cancel();
-    const { signal } = this.running;
+    const { signal } = this.runningRequest;
     /** Runs one stage, and returns true if the next stage should follow. */
-    const show = async (stage: WhatIfStage | undefined, waitMs = 0): Promise<boolean> => {
+    const runStage = async (stage: WhatIfStage | undefined, waitMs = 0): Promise<boolean> => {
       this.stage = stage;
       if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, waitMs));
       if (signal.aborted) return false;
-      const answer = await this.ask(message, stage, signal).catch((error: { readonly message?: string }) => ({
-        problem: error.message ?? String(error),
-      }));
+      const answer = await this.requestStage(message, stage, signal).catch(
+        (error: { readonly message?: string }) => ({
+          problem: error.message ?? String(error),
+        }),
+      );
       if (signal.aborted) return false;
       this.post({ serial: message.serial, ...answer });
       this.stage = undefined;
-      if (this.next !== undefined) void this.answer(this.next, true);
+      if (this.waitingMessage !== undefined) void this.answer(this.waitingMessage, true);
       return !signal.aborted && 'html' in answer;
     };
-    // Without changed values, skip the early stages, because the page already has the bars of the files.
-    if (Object.keys(message.inputs).length === 0) await show(undefined, isDrag ? restMs.verdict : 0);
-    else if ((await show('bars')) && (await show('verdict', isDrag ? restMs.verdict : 0)))
-      await show(undefined, restMs.safeCounts);
+    // Without changed values, skip the early stages, because the page already has the bars for the values in the
+    // files.
+    if (Object.keys(message.inputs).length === 0) await runStage(undefined, isDrag ? debounceMs.verdict : 0);
+    else if ((await runStage('bars')) && (await runStage('verdict', isDrag ? debounceMs.verdict : 0)))
+      await runStage(undefined, debounceMs.safeCounts);
   }
 }

@@ -1,4 +1,7 @@
-/** This module runs inside the page. It updates an element with minimal DOM changes, to keep the focus, scroll and hover. */
+/**
+ * Runs inside a webview's page. It updates an element with minimal DOM changes, to keep the focus, the scroll
+ * position and the hover state.
+ */
 
 /**
  * Makes `old` match `fresh`. Reused elements keep their open state and user input. An element with `data-kept` is
@@ -13,36 +16,38 @@ export function morph(old: Element, fresh: Element): void {
   morphChildren(old, fresh);
 }
 
+/** Makes the children of `old` match those of `fresh`. An old child with the same key as a new one is reused as its twin. */
 export function morphChildren(old: Element, fresh: Element): void {
-  const wanted = childrenByKey(fresh);
-  const twins = new Map<Node, Element>();
+  const freshByKey = childrenByKey(fresh);
+  const oldTwinOf = new Map<Node, Element>();
   for (const [key, child] of childrenByKey(old)) {
-    const twin = wanted.get(key);
+    const twin = freshByKey.get(key);
     if (twin === undefined) child.remove();
-    else twins.set(twin, child);
+    else oldTwinOf.set(twin, child);
   }
-  let at: ChildNode | null = old.firstChild;
-  const drop = (node: ChildNode) => {
+  let cursor: ChildNode | null = old.firstChild;
+  const removeAndAdvance = (node: ChildNode) => {
     const next = node.nextSibling;
     node.remove();
     return next;
   };
   for (const child of [...fresh.childNodes]) {
-    const twin = twins.get(child);
-    // Moving an element would make it lose the focus, so remove the text nodes before it instead.
-    while (twin !== undefined && at instanceof Text) at = drop(at);
-    if (at !== null && (at === twin || (at instanceof Text && at.isEqualNode(child)))) at = at.nextSibling;
-    else old.insertBefore(twin ?? child, at);
+    const twin = oldTwinOf.get(child);
+    // Moving a reused element would make it lose the focus, so remove the text nodes before it instead.
+    while (twin !== undefined && cursor instanceof Text) cursor = removeAndAdvance(cursor);
+    if (cursor !== null && (cursor === twin || (cursor instanceof Text && cursor.isEqualNode(child))))
+      cursor = cursor.nextSibling;
+    else old.insertBefore(twin ?? child, cursor);
     if (twin !== undefined && child instanceof Element) morph(twin, child);
   }
-  while (at !== null) at = drop(at);
+  while (cursor !== null) cursor = removeAndAdvance(cursor);
 }
 
 /**
  * The attributes that identify an element. They include a button's action, so the focus never moves to a different
  * action.
  */
-const identities = [
+const identifyingAttributes = [
   'id',
   'name',
   'data-fail',
@@ -54,15 +59,15 @@ const identities = [
 ];
 
 /**
- * Returns the children by key, numbering those of the same kind. Only the first class counts, because scripts append
- * classes.
+ * Returns the children by a key, which consists of the tag, the first class, the identifying attributes and a counter
+ * for equal ones. Only the first class counts, because scripts append classes.
  */
 function childrenByKey(parent: Element): Map<string, Element> {
   const counts = new Map<string, number>();
   const children = new Map<string, Element>();
   for (let child = parent.firstElementChild; child !== null; child = child.nextElementSibling) {
     let kind = `${child.localName}.${child.getAttribute('class')?.split(' ', 1)[0] ?? ''}`;
-    for (const name of identities) kind += ` ${child.getAttribute(name) ?? ''}`;
+    for (const name of identifyingAttributes) kind += ` ${child.getAttribute(name) ?? ''}`;
     const count = counts.get(kind) ?? 0;
     counts.set(kind, count + 1);
     children.set(`${kind} ${count}`, child);

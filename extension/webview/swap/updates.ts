@@ -1,60 +1,66 @@
-/** This module runs inside the report's page. It applies the updates that the host sends. */
+/**
+ * Runs inside the report's page, and applies the updates that the extension sends. An update may have a whole new
+ * report, or an `early` headline for a simulation that is still running.
+ */
 import type { LossVerdict } from '../../../server/src/protocol/loss-verdict';
 import { swapEvent } from '../../../server/src/protocol/page-events';
 import { connectClicks } from '../drawing/clicks';
-import { holdPlace } from '../drawing/place';
+import { holdScrollPosition } from '../drawing/scroll-position';
 import type { PageMessage, ReportUpdate } from '../messages';
 import { mainOf, morph } from './morph';
-import { turnTo } from './turn-to';
+import { openReportTab } from './open-tab';
 
-/** Sends the clicks in the drawing to the host, and shows each answer that accounts for all clicks so far. */
+/** Sends the clicks in the cluster's drawing to the extension, and shows each update that accounts for all clicks so far. */
 export function connectUpdates(uri: string, send: (message: PageMessage) => void): void {
-  let clicks = 0;
-  /** The element of the last click, until its answer arrives. */
+  let clickCount = 0;
+  /** The element of the last click, until the new report arrives. */
   let clicked: HTMLElement | undefined;
   connectClicks((message, button) => {
-    [clicks, clicked] = [clicks + 1, button];
+    [clickCount, clicked] = [clickCount + 1, button];
     send(message);
     document.querySelector('.verdict.early')?.classList.remove('early');
     if (!document.querySelector('main[data-stale]')) showStatus({ stale: 'run' });
   });
   window.addEventListener('message', ({ data }: MessageEvent<ReportUpdate | null>) => {
-    if (data?.type !== 'report' || data.uri !== uri || data.clicks !== clicks) return;
+    if (data?.type !== 'report' || data.uri !== uri || data.clicks !== clickCount) return;
     const { html, tab, early } = data;
     if (early !== undefined && clicked?.checkVisibility()) showHeadline(early, clicked);
     if (html !== undefined) {
-      // The user may have switched to another tab since the click.
+      // Keep the clicked element at its screen position, unless a tab is to be opened or the user has switched to
+      // another tab since the click.
       swap(html, tab === undefined && clicked?.checkVisibility() ? clicked : undefined);
       clicked = undefined;
     }
     showStatus(data);
-    if (tab !== undefined) turnTo(tab);
+    if (tab !== undefined) openReportTab(tab);
   });
   send({ type: 'ready', uri });
 }
 
-/** Replaces the displayed headline. The rest of the page stays faded until the full answer arrives. */
+/** Replaces the displayed headline. The rest of the page stays faded until the new report arrives. */
 function showHeadline({ status, mark, headline }: LossVerdict, clicked: HTMLElement): void {
   const verdict = clicked.closest('.panel')?.querySelector('.verdict');
-  const [sign, words] = verdict?.children ?? [];
-  if (!verdict || sign === undefined || words === undefined) return;
-  const returnToPlace = clicked.matches('[data-fail]') ? holdPlace(clicked) : undefined;
-  Object.assign(sign, { className: `sign ${status}`, textContent: mark });
-  words.textContent = headline;
+  const [markElement, headlineElement] = verdict?.children ?? [];
+  if (!verdict || markElement === undefined || headlineElement === undefined) return;
+  const restorePosition = clicked.matches('[data-fail]') ? holdScrollPosition(clicked) : undefined;
+  Object.assign(markElement, { className: `sign ${status}`, textContent: mark });
+  headlineElement.textContent = headline;
   verdict.classList.add('early');
-  returnToPlace?.();
+  restorePosition?.();
 }
 
+/** Replaces the page's content by that of `html`, and keeps the focus and the screen position of the clicked element. */
 function swap(html: string, clicked: HTMLElement | undefined): void {
   const [main, fresh] = [document.querySelector('main'), mainOf(html)];
   if (main === null || fresh === null) return;
   const hadFocus = document.hasFocus() && main.contains(document.activeElement);
-  const returnToPlace = clicked && holdPlace(clicked);
+  const restorePosition = clicked && holdScrollPosition(clicked);
   morph(main, fresh);
   document.documentElement.lang = /<html lang="([\w-]+)"/.exec(html)?.[1] ?? '';
   document.dispatchEvent(new Event(swapEvent));
-  if (clicked && main.querySelector('.panel:not(.open) .simulation')) turnTo('failures');
-  returnToPlace?.();
+  // If the click has produced a simulation in a tab that is not open, switch to that tab.
+  if (clicked && main.querySelector('.panel:not(.open) .simulation')) openReportTab('failures');
+  restorePosition?.();
   if (hadFocus && !main.contains(document.activeElement))
     main.querySelector<HTMLElement>('.cluster.open [aria-selected=true]')?.focus({ preventScroll: true });
 }
@@ -62,21 +68,21 @@ function swap(html: string, clicked: HTMLElement | undefined): void {
 /** Fades stale content, and shows the notice if there is one. */
 export function showStatus({ stale, notice }: Pick<ReportUpdate, 'stale' | 'notice'>): void {
   const main = document.querySelector('main');
-  const bar = main?.querySelector('.notice');
-  if (!main || !bar) return;
+  const noticeBar = main?.querySelector('.notice');
+  if (!main || !noticeBar) return;
   main.ariaBusy = stale !== undefined && notice === undefined ? 'true' : null;
   if (stale === undefined) delete main.dataset.stale;
   else main.dataset.stale = stale;
-  const line = notice && noticeLine(notice);
-  // Skip an unchanged line, because a screen reader would announce it again.
-  if (line === undefined) bar.replaceChildren();
-  else if (!line.isEqualNode(bar.firstChild)) bar.replaceChildren(line);
+  const element = notice && noticeElement(notice);
+  // Skip an unchanged notice, because a screen reader would announce it again.
+  if (element === undefined) noticeBar.replaceChildren();
+  else if (!element.isEqualNode(noticeBar.firstChild)) noticeBar.replaceChildren(element);
 }
 
-/** Returns the element for a notice. A notice with a position becomes a link to that line. */
-function noticeLine({ sentence, ...place }: NonNullable<ReportUpdate['notice']>): HTMLElement {
-  const line = document.createElement('line' in place ? 'button' : 'span');
-  Object.assign(line.dataset, place);
-  line.textContent = sentence;
-  return line;
+/** Returns the element for a notice. A notice with a position in a file becomes a link to that line. */
+function noticeElement({ sentence, ...sourcePosition }: NonNullable<ReportUpdate['notice']>): HTMLElement {
+  const element = document.createElement('line' in sourcePosition ? 'button' : 'span');
+  Object.assign(element.dataset, sourcePosition);
+  element.textContent = sentence;
+  return element;
 }

@@ -1,9 +1,12 @@
+/** This module splits the arguments of a command into flags and operands, and validates the values of the flags. */
+
 import { parseArgs } from 'node:util';
 import { message, nearest } from '#core/base';
 import { type Flag, type FlagValues, type Refusal, refuse } from './command';
-import { words } from './messages';
+import { cliMessages } from './messages';
 
 export interface Arguments {
+  /** The arguments that are neither flags nor their values, such as paths. */
   readonly operands: readonly string[];
   readonly flags: FlagValues;
 }
@@ -14,23 +17,24 @@ export function readArguments(
   flags: readonly Flag[],
   argv: readonly string[],
 ): Arguments | Refusal {
+  // The values of each flag, by its name. A switch has no value and is recorded as `true`.
   const values = new Map<string, (string | true)[]>();
   const operands: string[] = [];
-  for (const token of tokens(flags, argv)) {
+  for (const token of tokenize(flags, argv)) {
     if (token.kind === 'positional') operands.push(token.value);
     if (token.kind !== 'option') continue;
     const flag = flags.find(({ name }) => name === token.name);
-    if (flag === undefined) return unknown(command, token.rawName, flags);
-    const slip = check(flag, token.rawName, token.value, token.inlineValue === true);
-    if (slip !== undefined) return slip;
-    const given = [...(values.get(flag.name) ?? []), token.value ?? (true as const)];
-    values.set(flag.name, flag.joined ? [given.join(',')] : given);
+    if (flag === undefined) return refuseUnknownFlag(command, token.rawName, flags);
+    const refusal = refuseInvalidValue(flag, token.rawName, token.value, token.inlineValue === true);
+    if (refusal !== undefined) return refusal;
+    const flagValues = [...(values.get(flag.name) ?? []), token.value ?? (true as const)];
+    values.set(flag.name, flag.isCommaList ? [flagValues.join(',')] : flagValues);
   }
-  return { operands, flags: lookup(values) };
+  return { operands, flags: toFlagValues(values) };
 }
 
 /** Splits the arguments into tokens. Strict mode is off, so that the caller can report errors in the user's language. */
-function tokens(flags: readonly Flag[], argv: readonly string[]) {
+function tokenize(flags: readonly Flag[], argv: readonly string[]) {
   const options = Object.fromEntries(
     flags.map(({ name, short, type }) => [
       name,
@@ -40,38 +44,47 @@ function tokens(flags: readonly Flag[], argv: readonly string[]) {
   return parseArgs({ args: [...argv], options, strict: false, allowPositionals: true, tokens: true }).tokens;
 }
 
-function unknown(command: string, flag: string, flags: readonly Flag[]): Refusal {
-  const listed = flags.filter(({ hidden }) => hidden !== true).map(({ name }) => name);
-  const near = nearest(flag.replace(/^-+/, ''), listed);
-  if (near === undefined) return refuse(message(words.unknownFlag, { flag, command }));
-  return refuse(message(words.unknownFlagNear, { flag, near: `--${near}` }));
+function refuseUnknownFlag(command: string, flag: string, flags: readonly Flag[]): Refusal {
+  const visibleNames = flags.filter(({ hidden }) => hidden !== true).map(({ name }) => name);
+  const similarName = nearest(flag.replace(/^-+/, ''), visibleNames);
+  if (similarName === undefined) return refuse(message(cliMessages.unknownFlag, { flag, command }));
+  return refuse(message(cliMessages.unknownFlagNear, { flag, near: `--${similarName}` }));
 }
 
-function check(flag: Flag, name: string, value: string | undefined, inline: boolean): Refusal | undefined {
+function refuseInvalidValue(
+  flag: Flag,
+  typedName: string,
+  value: string | undefined,
+  isAfterEqualsSign: boolean,
+): Refusal | undefined {
   if (flag.type === 'switch') {
-    return value === undefined ? undefined : refuse(message(words.surplusValue, { flag: name, value }));
+    return value === undefined
+      ? undefined
+      : refuse(message(cliMessages.surplusValue, { flag: typedName, value }));
   }
   // In `--format --lang en`, the next flag is not a value. A value that starts with `--` must follow an `=`.
-  if (value === undefined || value === '' || (!inline && value.startsWith('--'))) {
-    const values = flag.values?.join(', ') ?? flag.placeholder ?? 'N';
-    return refuse(message(words.missingValue, { flag: name, values }));
+  if (value === undefined || value === '' || (!isAfterEqualsSign && value.startsWith('--'))) {
+    const expected = flag.values?.join(', ') ?? flag.placeholder ?? 'N';
+    return refuse(message(cliMessages.missingValue, { flag: typedName, values: expected }));
   }
   if (flag.values !== undefined && !flag.values.includes(value)) {
-    return refuse(message(words.wrongValue, { flag: name, value, values: flag.values.join(', ') }));
+    return refuse(
+      message(cliMessages.wrongValue, { flag: typedName, value, values: flag.values.join(', ') }),
+    );
   }
   if (flag.type === 'number' && !/^[1-9]\d{0,8}$/.test(value)) {
-    return refuse(message(words.wrongNumber, { flag: name, value }));
+    return refuse(message(cliMessages.wrongNumber, { flag: typedName, value }));
   }
   return undefined;
 }
 
-function lookup(values: ReadonlyMap<string, readonly (string | true)[]>): FlagValues {
-  const all = (name: string) => (values.get(name) ?? []).filter((value) => value !== true);
-  const text = (name: string) => all(name).at(-1);
+function toFlagValues(values: ReadonlyMap<string, readonly (string | true)[]>): FlagValues {
+  const allValues = (name: string) => (values.get(name) ?? []).filter((value) => value !== true);
+  const lastValue = (name: string) => allValues(name).at(-1);
   return {
     has: (name) => values.has(name),
-    text,
-    number: (name) => (text(name) === undefined ? undefined : Number(text(name))),
-    all,
+    text: lastValue,
+    number: (name) => (lastValue(name) === undefined ? undefined : Number(lastValue(name))),
+    all: allValues,
   };
 }

@@ -1,13 +1,16 @@
 import { message, parseVersion } from '#core/base';
 import { type FlagValues, type Refusal, refuse } from './command';
-import { words } from './messages';
+import { cliMessages } from './messages';
 
-/** Returns `--cluster-version` as an option of the core. Accepts `v8.5.0`, `8.5.0` and `nightly`. */
-export function clusterVersion(flags: FlagValues): { readonly clusterVersion?: string } | Refusal {
-  const value = flags.text('cluster-version');
-  if (value === undefined) return {};
-  if (value !== 'nightly' && parseVersion(value) === undefined) {
-    return refuse(message(words.wrongVersion, { flag: '--cluster-version', value }));
+/**
+ * Returns the value of `--cluster-version` as an object to spread into the library's options. Accepts `v8.5.0`,
+ * `8.5.0` and `nightly`.
+ */
+export function readClusterVersionFlag(flags: FlagValues): { readonly clusterVersion?: string } | Refusal {
+  const version = flags.text('cluster-version');
+  if (version === undefined) return {};
+  if (version !== 'nightly' && parseVersion(version) === undefined) {
+    return refuse(message(cliMessages.wrongVersion, { flag: '--cluster-version', value: version }));
   }
-  return { clusterVersion: /^\d/.test(value) ? `v${value}` : value };
+  return { clusterVersion: /^\d/.test(version) ? `v${version}` : version };
 }

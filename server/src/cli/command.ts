@@ -1,3 +1,8 @@
+/**
+ * This module defines the types that all commands share: their flags, their invocation and their way to refuse bad
+ * input.
+ */
+
 import type { Language, Message, Template } from '#core/base';
 import type { ExitCode } from './exit';
 import type { Style } from './style';
@@ -6,6 +11,7 @@ import type { Terminal } from './terminal';
 /** The definition of one flag. Parsing, validation and help are all derived from it. */
 export interface Flag {
   readonly name: string;
+  /** The one-letter form, such as `o` for `-o`. */
   readonly short?: string;
   /** A `switch` takes no value. A `number` is an integer of at least 1. */
   readonly type: 'switch' | 'text' | 'number';
@@ -16,7 +22,8 @@ export interface Flag {
   /** The word that the help shows for the value, such as `FILE`. */
   readonly placeholder?: string;
   /** True if the value is a comma-separated list, and repeating the flag extends the list. */
-  readonly joined?: true;
+  readonly isCommaList?: true;
+  /** The description in the help. */
   readonly about: Template;
   /** True if the flag works but is not listed in the help. */
   readonly hidden?: boolean;
@@ -24,15 +31,18 @@ export interface Flag {
 
 /** One invocation of a command, with its validated arguments. */
 export interface Call {
+  /** The operands. For most commands, they are paths. */
   readonly paths: readonly string[];
   readonly flags: FlagValues;
   readonly language: Language;
+  /** The functions that colour the output. */
   readonly style: Style;
   readonly terminal: Terminal;
   /** Reports an input that the answer left out. The message is printed after the answer, and the exit code becomes 2. */
-  readonly miss: (message: Message) => void;
+  readonly reportSkippedInput: (message: Message) => void;
 }
 
+/** The values of the flags, by name without the dashes. `text` and `number` return the last value that was given. */
 export interface FlagValues {
   readonly has: (name: string) => boolean;
   readonly text: (name: string) => string | undefined;
@@ -41,19 +51,24 @@ export interface FlagValues {
   readonly all: (name: string) => readonly string[];
 }
 
+/** The definition of one command, such as `check`. */
 export interface Command {
   readonly name: string;
   /** The text after the command's name in the usage line. */
   readonly operands: string;
+  /** The one-line description in the help. */
   readonly about: Template;
   /** The example invocations that the help shows below the flags. */
   readonly examples: readonly { readonly line: string; readonly about: Template }[];
   readonly flags: readonly Flag[];
-  /** The meanings of the exit codes 0 and 1. A command without `findings` never exits with 1. */
+  /**
+   * The help texts for the exit codes 0 (`clean`) and 1 (`findings`). A command that has no text for 1 never exits
+   * with 1.
+   */
   readonly exits: { readonly clean: Template; readonly findings?: Template };
   /** True if the help does not list the command. */
   readonly hidden?: boolean;
-  /** Runs the command. The caller prints a refusal on standard error and exits with code 2. */
+  /** Runs the command. If it returns a refusal, the caller prints that on standard error and exits with code 2. */
   readonly run: (call: Call) => Promise<ExitCode | Refusal>;
 }
 
@@ -63,8 +78,8 @@ export interface Refusal {
   readonly refused: Message | string;
 }
 
-export function refuse(refused: Message | string): Refusal {
-  return { refused };
+export function refuse(reason: Message | string): Refusal {
+  return { refused: reason };
 }
 
 export function isRefusal(value: unknown): value is Refusal {

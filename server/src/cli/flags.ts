@@ -1,3 +1,5 @@
+/** This module defines the flags that several commands share, and the flags of `check`. */
+
 import { commaList, composed, joinList, languages, tr } from '#core/base';
 import { severities } from '#core/model';
 import type { Flag } from './command';
@@ -36,6 +38,7 @@ export const versionFlag: Flag = {
   about: tr('print the version'),
 };
 
+/** Returns a `--format` flag that allows these values. The first one is the default. */
 export function formatFlag(...values: string[]): Flag {
   return {
     name: 'format',

@@ -4,7 +4,7 @@ import type { Command, Flag } from './command';
 import { commonFlags, versionFlag } from './flags';
 import type { Style } from './style';
 
-const words = {
+const helpMessages = {
   purpose: tr('Finds the mistakes in the topology of a TiDB cluster, and says what the cluster survives.'),
   usage: tr('Usage'),
   commands: tr('Commands'),
@@ -18,25 +18,29 @@ const words = {
 } as const;
 
 /** The maximum width of a help line in columns, unless a single word is longer. */
-const lineColumns = 110;
+const maxLineWidth = 110;
 
 /** Returns the text of `regionwise --help`. */
 export function programHelp(commands: readonly Command[], style: Style, language: Language): string {
-  const shown = commands.filter(({ hidden }) => hidden !== true);
+  const visibleCommands = commands.filter(({ hidden }) => hidden !== true);
   const lines = [
-    translate(words.purpose, language),
+    translate(helpMessages.purpose, language),
     '',
-    `${style.strong(translate(words.usage, language))}  regionwise COMMAND [FLAGS] [PATH…]`,
+    `${style.strong(translate(helpMessages.usage, language))}  regionwise COMMAND [FLAGS] [PATH…]`,
     '',
-    style.strong(translate(words.commands, language)),
-    ...columns(shown.map(({ name, operands, about }) => [`${name} ${operands}`, translate(about, language)])),
+    style.strong(translate(helpMessages.commands, language)),
+    ...twoColumnLines(
+      visibleCommands.map(({ name, operands, about }) => [`${name} ${operands}`, translate(about, language)]),
+    ),
     '',
-    style.strong(translate(words.flags, language)),
-    ...columns([...commonFlags, versionFlag].map((flag) => [spell(flag), translate(flag.about, language)])),
+    style.strong(translate(helpMessages.flags, language)),
+    ...twoColumnLines(
+      [...commonFlags, versionFlag].map((flag) => [flagSyntax(flag), translate(flag.about, language)]),
+    ),
     '',
-    ...exitCodes(words, style, language),
+    ...exitCodeLines(helpMessages, style, language),
     '',
-    translate(words.more, language),
+    translate(helpMessages.more, language),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -47,37 +51,39 @@ export function commandHelp(command: Command, style: Style, language: Language):
   const lines = [
     translate(command.about, language),
     '',
-    `${style.strong(translate(words.usage, language))}  regionwise ${command.name} [FLAGS] ${command.operands}`.trimEnd(),
+    `${style.strong(translate(helpMessages.usage, language))}  regionwise ${command.name} [FLAGS] ${command.operands}`.trimEnd(),
     '',
-    style.strong(translate(words.flags, language)),
-    ...columns(flags.map((flag) => [spell(flag), translate(flag.about, language)])),
-    ...(command.examples.length === 0 ? [] : ['', style.strong(translate(words.examples, language))]),
+    style.strong(translate(helpMessages.flags, language)),
+    ...twoColumnLines(flags.map((flag) => [flagSyntax(flag), translate(flag.about, language)])),
+    ...(command.examples.length === 0 ? [] : ['', style.strong(translate(helpMessages.examples, language))]),
     ...command.examples.flatMap(({ line, about }) => [`  ${line}`, `      ${translate(about, language)}`]),
     '',
-    ...exitCodes(command.exits, style, language),
+    ...exitCodeLines(command.exits, style, language),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function exitCodes({ clean, findings }: Command['exits'], style: Style, language: Language): string[] {
+function exitCodeLines({ clean, findings }: Command['exits'], style: Style, language: Language): string[] {
   const rows = [
     ['0', translate(clean, language)],
     ...(findings === undefined ? [] : [['1', translate(findings, language)] as const]),
-    ['2', translate(words.unusable, language)],
+    ['2', translate(helpMessages.unusable, language)],
   ] as const;
-  return [style.strong(translate(words.codes, language)), ...columns(rows)];
+  return [style.strong(translate(helpMessages.codes, language)), ...twoColumnLines(rows)];
 }
 
-export function spell({ name, short, placeholder }: Flag): string {
+/** Returns a flag as the help shows it, such as `-o, --output DIR`. */
+export function flagSyntax({ name, short, placeholder }: Flag): string {
   const long = `--${name}${placeholder === undefined ? '' : ` ${placeholder}`}`;
   return short === undefined ? long : `-${short}, ${long}`;
 }
 
-function columns(rows: readonly (readonly [string, string])[]): string[] {
-  const first = Math.max(0, ...rows.map(([left]) => width(left)));
+/** Lays out pairs as two indented columns, and wraps the right one. The indent and the gap take 4 characters. */
+function twoColumnLines(rows: readonly (readonly [string, string])[]): string[] {
+  const leftWidth = Math.max(0, ...rows.map(([left]) => width(left)));
   return rows.flatMap(([left, right]) =>
-    wrapped(right, lineColumns - first - 4).map(
-      (line, index) => `  ${padEnd(index === 0 ? left : '', first)}  ${line}`,
+    wrapped(right, maxLineWidth - leftWidth - 4).map(
+      (line, index) => `  ${padEnd(index === 0 ? left : '', leftWidth)}  ${line}`,
     ),
   );
 }

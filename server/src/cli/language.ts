@@ -8,11 +8,11 @@ export function languageOf(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
 ): Language {
-  const at = argv.findLastIndex((word) => word === '--lang' || word.startsWith('--lang='));
-  const word = argv[at] ?? '';
-  const asked = word === '--lang' ? argv[at + 1] : word.slice('--lang='.length);
-  const known = languages.find((language) => language === asked?.toLowerCase());
-  if (known !== undefined) return known;
+  const flagIndex = argv.findLastIndex((word) => word === '--lang' || word.startsWith('--lang='));
+  const flag = argv[flagIndex] ?? '';
+  const flagValue = flag === '--lang' ? argv[flagIndex + 1] : flag.slice('--lang='.length);
+  const flagLanguage = languages.find((language) => language === flagValue?.toLowerCase());
+  if (flagLanguage !== undefined) return flagLanguage;
   // As in POSIX, the first variable that is set and not empty decides.
   const locale = env.LC_ALL || env.LC_MESSAGES || env.LANG || '';
   return languageOfTag(locale);

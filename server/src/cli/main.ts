@@ -1,36 +1,41 @@
+/** This is the entry point of the command line. It connects the commands to the real process, and reports crashes. */
+
 import { type Message, message, render } from '#core/base';
-import { reasonOf } from '../files/read-text';
+import { errorCodeOrMessage } from '../files/read-text';
 import { exitCode } from './exit';
 import { languageOf } from './language';
-import { words } from './messages';
+import { cliMessages } from './messages';
 import { run } from './run';
 import { processTerminal } from './terminal';
 
 const argv = process.argv.slice(2);
 
-const terminal = processTerminal((error) => fail(message(words.outputBroken, { reason: reasonOf(error) })));
+/** The callback runs if standard output cannot be written. */
+const terminal = processTerminal((error) =>
+  reportFailure(message(cliMessages.outputBroken, { reason: errorCodeOrMessage(error) })),
+);
 
 /**
  * Records an exit code, keeping the highest. `process.exit` is avoided because it drops output still buffered for a
  * pipe.
  */
-function end(code: number): void {
+function raiseExitCode(code: number): void {
   process.exitCode = Math.max(Number(process.exitCode ?? exitCode.clean), code);
 }
 
-function fail(message: Message): void {
+function reportFailure(message: Message): void {
   terminal.err(`regionwise: ${render(message, languageOf(argv, process.env))}\n`);
-  end(exitCode.unusable);
+  raiseExitCode(exitCode.unusable);
 }
 
 /** Reports an unexpected error with exit code 2. Prints the stack trace only if `REGIONWISE_DEBUG` is set. */
-function crashed(error: unknown): void {
+function reportCrash(error: unknown): void {
   const reason = error instanceof Error ? error.message : String(error);
-  fail(message(words.crashed, { reason }));
+  reportFailure(message(cliMessages.crashed, { reason }));
   if (process.env.REGIONWISE_DEBUG && error instanceof Error) terminal.err(`${error.stack}\n`);
 }
 
-process.on('uncaughtException', crashed);
-process.on('unhandledRejection', crashed);
+process.on('uncaughtException', reportCrash);
+process.on('unhandledRejection', reportCrash);
 
-run(argv, terminal).then(end, crashed);
+run(argv, terminal).then(raiseExitCode, reportCrash);

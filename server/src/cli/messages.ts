@@ -2,7 +2,7 @@ import { tr } from '#core/base';
 import { fileMessages } from '../files/input-file';
 
 /** The messages about the arguments and the input of the command line. */
-export const words = {
+export const cliMessages = {
   unknownFlag: tr('unknown flag {flag}. `regionwise help {command}` lists the flags.'),
   unknownFlagNear: tr('unknown flag {flag}. Did you mean {near}?'),
   unknownCommand: tr('unknown command "{command}". `regionwise --help` lists the commands.'),
@@ -30,10 +30,10 @@ export const words = {
   emptyFolder: tr('{path}: no *.yaml or *.yml file in this folder'),
   noRule: tr('there is no page for "{code}". `regionwise explain` lists the codes that have one.'),
   noRuleNear: tr('there is no page for "{code}". Did you mean {near}?'),
-  surplus: tr('one {what} at a time, got {count}'),
+  tooManyOperands: tr('one {what} at a time, got {count}'),
   noCluster: tr('{path}: no topology of a TiDB cluster here'),
   cannotWrite: tr('{path}: cannot be written ({reason})'),
-  isThere: tr('{path} already exists and was not changed. Choose another name.'),
+  alreadyExists: tr('{path} already exists and was not changed. Choose another name.'),
   written: tr('{path}: written'),
   wrongAnswer: tr('{flag}: {problem}'),
   newWithPath: tr('`new` reads no file. To write one: regionwise new --output {path}'),
@@ -45,12 +45,12 @@ export const words = {
   baselineStale: tr('{baseline}: no longer found: {count} × {code} in {path}. --write-baseline removes it'),
   stdinFilenameAlone: tr('--stdin-filename says what standard input is: add `-`'),
   dryRunAlone: tr('--dry-run shows what --fix would change: give both'),
-  fixMixes: tr('with --fix, use standard input (`-`) alone: its fixed text is printed'),
+  fixWithStdinAndFiles: tr('with --fix, use standard input (`-`) alone: its fixed text is printed'),
   notReplaceable: tr(
     '{path}: not fixed, because it is not an ordinary file. Pipe it in: regionwise check --fix -',
   ),
   changedMeanwhile: tr('{path}: not fixed, as it changed while it was checked. Run it again.'),
-  notText: tr(
+  notUtf8: tr(
     '{path}: not fixed, because it contains bytes that are not UTF-8 and would be lost. Save it as UTF-8 first.',
   ),
   crashed: tr(

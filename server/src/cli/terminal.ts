@@ -1,5 +1,5 @@
 import { fstatSync, writeFileSync } from 'node:fs';
-import { reasonOf } from '../files/read-text';
+import { errorCodeOrMessage } from '../files/read-text';
 import { today } from '../today';
 import { readStream } from './files/bounded';
 import { printable } from './text/colour';
@@ -10,42 +10,44 @@ export interface Terminal {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** True if standard output is an interactive terminal. */
   readonly interactive: boolean;
+  /** The width of the terminal, in characters. */
   readonly columns: number;
-  /** Print to standard output and standard error. Control characters from a user's files or names are made harmless. */
+  /** Prints to standard output. Control characters from a user's files or names are made harmless. */
   readonly out: (text: string) => void;
+  /** Prints to standard error, in the same way as `out`. */
   readonly err: (text: string) => void;
   /** Prints the text of a file. The text is unchanged unless standard output is a terminal. */
-  readonly copy: (text: string) => void;
-  /** Reads standard input. Returns undefined if it has more than `bytesMost` bytes. */
-  readonly readStdin: (bytesMost: number) => Promise<Uint8Array | undefined>;
+  readonly printFileText: (text: string) => void;
+  /** Reads standard input. Returns undefined if it has more than `maxBytes` bytes. */
+  readonly readStdin: (maxBytes: number) => Promise<Uint8Array | undefined>;
   /** Returns the local date, such as `2027-06-30`. */
   readonly today: () => string;
   /** Returns the milliseconds since an arbitrary fixed moment. */
   readonly nowMs: () => number;
 }
 
-/** Returns the terminal of this process. `failed` is called once if a write to standard output fails. */
-export function processTerminal(failed: (error: unknown) => void): Terminal {
-  const print = printer(process.stdout, failed);
-  // An error on standard error cannot be reported anywhere.
-  const complain = printer(process.stderr, () => undefined);
+/** Returns the terminal of this process. `onWriteError` is called once if a write to standard output fails. */
+export function processTerminal(onWriteError: (error: unknown) => void): Terminal {
+  const writeStdout = createWriter(process.stdout, onWriteError);
+  // Ignore a failed write to standard error, because there is nowhere to report it.
+  const writeStderr = createWriter(process.stderr, () => undefined);
   const interactive = process.stdout.isTTY === true;
   return {
     cwd: process.cwd(),
     env: process.env,
     interactive,
     columns: process.stdout.columns ?? 120,
-    out: (text) => print(printable(text)),
-    err: (text) => complain(printable(text)),
-    copy: (text) => print(interactive ? printable(text.replaceAll('\r\n', '\n')) : text),
-    readStdin: (bytesMost) => readStream(process.stdin, bytesMost),
+    out: (text) => writeStdout(printable(text)),
+    err: (text) => writeStderr(printable(text)),
+    printFileText: (text) => writeStdout(interactive ? printable(text.replaceAll('\r\n', '\n')) : text),
+    readStdin: (maxBytes) => readStream(process.stdin, maxBytes),
     today,
     nowMs: () => performance.now(),
   };
 }
 
 /** Returns whether a descriptor leads to a plain file. On Windows, `fstat` fails for some pipes and devices. */
-function isOpenFile(descriptor: number): boolean {
+function isRegularFile(descriptor: number): boolean {
   try {
     return fstatSync(descriptor).isFile();
   } catch {
@@ -54,21 +56,21 @@ function isOpenFile(descriptor: number): boolean {
 }
 
 /** Returns a function that writes to a stream until a write fails. A closed pipe (`| head`) is not a failure. */
-function printer(
+function createWriter(
   stream: NodeJS.WriteStream & { readonly fd: number },
-  failed: (error: unknown) => void,
+  onWriteError: (error: unknown) => void,
 ): (text: string) => void {
   let isClosed = false;
   const close = (error: unknown) => {
-    if (!isClosed && reasonOf(error) !== 'EPIPE') failed(error);
+    if (!isClosed && errorCodeOrMessage(error) !== 'EPIPE') onWriteError(error);
     isClosed = true;
   };
   stream.on('error', close);
-  const isFile = isOpenFile(stream.fd);
+  const isFile = isRegularFile(stream.fd);
   return (text) => {
     if (isClosed) return;
     try {
-      // On a nearly full disk, the stream would write only a part and report success.
+      // Bypass the stream for a file. On a nearly full disk, the stream would write only a part and report success.
       if (isFile) writeFileSync(stream.fd, text);
       else stream.write(text);
     } catch (error) {

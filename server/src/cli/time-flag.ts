@@ -1,11 +1,13 @@
+/** This module parses the flags whose value is a duration, such as `--horizon 3y`. */
+
 import { type Message, message, parseQuantity, type Template, tr, translate } from '#core/base';
 import { maxHorizonMonths } from '#core/commands';
 import { type Call, type Flag, isRefusal, type Refusal, refuse } from './command';
 
 const messages = {
   notATime: tr('--{flag} is a time like {example}, not "{value}"{near}'),
-  near: tr('. Did you mean {near}?'),
-  horizon: tr('18 months or 3y'),
+  didYouMean: tr('. Did you mean {near}?'),
+  horizonExample: tr('18 months or 3y'),
   tooFar: tr('--horizon is at most 20 years'),
 } as const;
 
@@ -19,34 +21,37 @@ export const horizonFlag: Flag = {
 };
 
 /** Returns `--horizon` in months, rounded up, or undefined if the flag is absent. */
-export function horizonOf(call: Call): number | Refusal | undefined {
-  const time = timeOf(call, 'horizon', messages.horizon);
-  if (time === undefined || isRefusal(time)) return time;
-  const months = Math.ceil(time / monthMs - 1e-9);
+export function readHorizonFlag(call: Call): number | Refusal | undefined {
+  const durationMs = readDurationFlag(call, 'horizon', messages.horizonExample);
+  if (durationMs === undefined || isRefusal(durationMs)) return durationMs;
+  // Subtract a tiny amount, so that a floating-point error does not add a month.
+  const months = Math.ceil(durationMs / monthMs - 1e-9);
   return months > maxHorizonMonths ? refuse(message(messages.tooFar)) : months;
 }
 
 /** Returns the duration of a flag in milliseconds, or undefined if the flag is absent. */
-export function timeOf(
+export function readDurationFlag(
   { flags, language }: Pick<Call, 'flags' | 'language'>,
   flag: string,
   example: Template = tr('45min or 6 h'),
 ): number | Refusal | undefined {
   const value = flags.text(flag);
   if (value === undefined) return undefined;
+  // A quantity may be a range. `mid` is its middle value.
   const parsed = parseQuantity(value, 'duration');
   if (parsed.ok && parsed.value.mid >= 0) return parsed.value.mid;
-  const near = parsed.ok ? undefined : parsed.problem.suggestions[0];
-  return refuse(notATime(flag, value, near, translate(example, language), language));
+  const suggestion = parsed.ok ? undefined : parsed.problem.suggestions[0];
+  return refuse(notATimeMessage(flag, value, suggestion, translate(example, language), language));
 }
 
-function notATime(
+function notATimeMessage(
   flag: string,
   value: string,
-  near: string | undefined,
+  suggestion: string | undefined,
   example: string,
   language: Call['language'],
 ): Message {
-  const hint = near === undefined ? '' : translate(messages.near, language).replace('{near}', near);
+  const hint =
+    suggestion === undefined ? '' : translate(messages.didYouMean, language).replace('{near}', suggestion);
   return message(messages.notATime, { flag, value, example, near: hint });
 }

@@ -1,12 +1,12 @@
 /** This module detects the encoding of a file and decodes it. */
 
 /** An encoding that has no byte order mark, and that the deployment tools cannot read. */
-export type Legacy = 'GB18030' | 'UTF-16';
+export type LegacyEncoding = 'GB18030' | 'UTF-16';
 
 export interface Decoded {
   readonly text: string;
   /** The guessed encoding, if the bytes are not UTF-8 and have no byte order mark. */
-  readonly encoding?: Legacy;
+  readonly encoding?: LegacyEncoding;
 }
 
 /**
@@ -18,30 +18,30 @@ export function decodeText(bytes: Uint8Array): Decoded {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return { text: new TextDecoder('utf-16le').decode(bytes) };
   if (first === 0xfe && second === 0xff) return { text: new TextDecoder('utf-16be').decode(bytes) };
-  // A text file begins with an ASCII character, and UTF-16 pairs that character with a zero byte.
-  const utf16 = (order: string): Decoded => ({
-    text: new TextDecoder(order).decode(bytes),
+  // Detect UTF-16 without a mark: a text file begins with an ASCII character, which UTF-16 pairs with a zero byte.
+  const asUtf16 = (encodingName: string): Decoded => ({
+    text: new TextDecoder(encodingName).decode(bytes),
     encoding: 'UTF-16',
   });
-  if (first === 0 && isLetter(second)) return utf16('utf-16be');
-  if (isLetter(first) && second === 0) return utf16('utf-16le');
-  const text = strictly('utf-8', bytes);
+  if (first === 0 && isAsciiText(second)) return asUtf16('utf-16be');
+  if (isAsciiText(first) && second === 0) return asUtf16('utf-16le');
+  const text = decodeIfValid('utf-8', bytes);
   if (text !== undefined) return { text };
-  const chinese = looksChinese(bytes) ? strictly('gb18030', bytes) : undefined;
-  return chinese === undefined
+  const chineseText = looksChinese(bytes) ? decodeIfValid('gb18030', bytes) : undefined;
+  return chineseText === undefined
     ? { text: new TextDecoder('utf-8').decode(bytes) }
-    : { text: chinese, encoding: 'GB18030' };
+    : { text: chineseText, encoding: 'GB18030' };
 }
 
 export function decode(bytes: Uint8Array): string {
   return decodeText(bytes).text;
 }
 
-function isLetter(byte: number | undefined): boolean {
+function isAsciiText(byte: number | undefined): boolean {
   return byte !== undefined && byte > 8 && byte < 127;
 }
 
-function strictly(encoding: string, bytes: Uint8Array): string | undefined {
+function decodeIfValid(encoding: string, bytes: Uint8Array): string | undefined {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
@@ -50,18 +50,19 @@ function strictly(encoding: string, bytes: Uint8Array): string | undefined {
 }
 
 /**
- * Returns true if most non-ASCII bytes form pairs that encode common Chinese characters. In a European code page,
- * such a byte is followed by an ASCII letter, and GB18030 would decode that pair as a rare character.
+ * Returns true if most non-ASCII bytes form pairs that encode common Chinese characters in GB18030. This rules out
+ * European code pages: there a non-ASCII byte is followed by an ASCII letter, and GB18030 would decode that pair as a
+ * rare character.
  */
 function looksChinese(bytes: Uint8Array): boolean {
-  let common = 0;
-  let rare = 0;
-  for (let at = 0; at < bytes.length; at++) {
-    const lead = bytes[at] ?? 0;
-    if (lead < 0x80) continue;
-    const trail = bytes[++at] ?? 0;
-    if (lead >= 0xa1 && lead <= 0xf7 && trail >= 0xa1) common++;
-    else rare++;
+  let commonPairs = 0;
+  let rarePairs = 0;
+  for (let index = 0; index < bytes.length; index++) {
+    const leadByte = bytes[index] ?? 0;
+    if (leadByte < 0x80) continue;
+    const trailByte = bytes[++index] ?? 0;
+    if (leadByte >= 0xa1 && leadByte <= 0xf7 && trailByte >= 0xa1) commonPairs++;
+    else rarePairs++;
   }
-  return common > rare;
+  return commonPairs > rarePairs;
 }

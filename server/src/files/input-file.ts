@@ -1,4 +1,7 @@
-/** This module converts the result of `readText` into an input file for the core. */
+/**
+ * This module converts the result of reading a file (`FileRead`) into an input file for the library, or into an error
+ * message.
+ */
 
 import { limits, type Message, message, tr } from '#core/base';
 import { type InputFile, isDumpName, isPlanName } from '#core/workspace';
@@ -6,8 +9,8 @@ import type { FileRead, Unreadable } from './read-text';
 
 const mebibyte = 1024 * 1024;
 
-/** The size limit of a dump. Only a dump of Regions can be longer, and `--state` reads that dump in pieces. */
-export const dumpBytesMost = 64 * mebibyte;
+/** The size limit of a dump. Only a dump of Regions may be larger, because `--state` reads that dump in chunks. */
+export const maxDumpBytes = 64 * mebibyte;
 
 export const fileMessages = {
   unreadable: tr('{path}: cannot be read ({reason})'),
@@ -16,29 +19,33 @@ export const fileMessages = {
 };
 
 /** Returns the size up to which a file beside a topology is read. */
-export function bytesMostOf(path: string): number {
-  return isDumpName(path) ? dumpBytesMost : limits.fileLength;
+export function maxBytesOf(path: string): number {
+  return isDumpName(path) ? maxDumpBytes : limits.fileLength;
 }
 
 /**
- * Returns a file that was found beside another. A plan or a dump that cannot be read is kept with the reason, because the
- * answer would be wrong without it. Any other unreadable file is left out.
+ * Returns the input file for a file that was read because it belongs to another one. A plan or a dump that cannot be
+ * read is kept with the reason, because the answer would be wrong without it. Any other unreadable file is left out.
  */
-export function companionFile(path: string, read: FileRead | undefined): InputFile | undefined {
+export function toRelatedFile(path: string, read: FileRead | undefined): InputFile | undefined {
   if (read === undefined) return undefined;
   if ('text' in read) return { path, ...read };
   if (!isPlanName(path) && !isDumpName(path)) return undefined;
-  return { path, text: '', unreadable: whyUnreadable(path, read, bytesMostOf(path)) };
+  return { path, text: '', unreadable: whyUnreadable(path, read, maxBytesOf(path)) };
 }
 
-/** Returns the message that names an unreadable file and the cause. `bytesMost` is the size limit that applied. */
-export function whyUnreadable(path: string, { unreadable, bytes }: Unreadable, bytesMost: number): Message {
-  if (bytes !== undefined)
+/** Returns the message that names an unreadable file and the cause. `maxBytes` is the size limit that applied. */
+export function whyUnreadable(
+  path: string,
+  { unreadable: errorCode, bytes: oversizedBytes }: Unreadable,
+  maxBytes: number,
+): Message {
+  if (oversizedBytes !== undefined)
     return message(fileMessages.tooLarge, {
       path,
-      size: Math.ceil(bytes / mebibyte),
-      limit: bytesMost / mebibyte,
+      size: Math.ceil(oversizedBytes / mebibyte),
+      limit: maxBytes / mebibyte,
     });
-  const template = unreadable === 'EISDIR' ? fileMessages.folder : fileMessages.unreadable;
-  return message(template, { path, reason: unreadable });
+  const template = errorCode === 'EISDIR' ? fileMessages.folder : fileMessages.unreadable;
+  return message(template, { path, reason: errorCode });
 }

@@ -4,9 +4,10 @@ import type { Disk } from './read-text';
 /** The `Disk` that uses Node's file system, with absolute paths. */
 export const nodeDisk: Disk<string> = {
   stat: async (path) => {
-    const info = await stat(path).catch(() => lstat(path));
-    if (info.isDirectory()) return { kind: 'folder', bytes: 0 };
-    return { kind: info.isFile() || info.isSymbolicLink() ? 'file' : 'other', bytes: info.size };
+    // `stat` fails for a dangling link. `lstat` then describes the link itself, which counts as a file.
+    const stats = await stat(path).catch(() => lstat(path));
+    if (stats.isDirectory()) return { kind: 'folder', bytes: 0 };
+    return { kind: stats.isFile() || stats.isSymbolicLink() ? 'file' : 'other', bytes: stats.size };
   },
   read: (path) => readFile(path),
 };

@@ -5,11 +5,11 @@
 
 import { type Decoded, decodeText } from './decode';
 
-/** The file system operations that the reader needs. `At` identifies a file. Errors have a `code` such as `EACCES`. */
-export interface Disk<At> {
+/** The file system operations that `readText` needs. `FileId` is a path or a URI. Errors have a `code` such as `EACCES`. */
+export interface Disk<FileId> {
   /** Returns the kind and size of an entry. A dangling link counts as a file. `other` is a pipe, a socket or a device. */
-  stat(at: At): Promise<{ readonly kind: 'file' | 'folder' | 'other'; readonly bytes: number }>;
-  read(at: At): Promise<Uint8Array>;
+  stat(file: FileId): Promise<{ readonly kind: 'file' | 'folder' | 'other'; readonly bytes: number }>;
+  read(file: FileId): Promise<Uint8Array>;
 }
 
 /** A file that exists but cannot be read. */
@@ -22,28 +22,32 @@ export interface Unreadable {
 
 export type FileRead = Decoded | Unreadable;
 
-const noSuchFile = ['ENOENT', 'ENOTDIR', 'ENAMETOOLONG'];
+const missingFileCodes = ['ENOENT', 'ENOTDIR', 'ENAMETOOLONG'];
 
 /**
  * Reads and decodes a file, and never throws. Returns undefined if the file does not exist. A pipe or a device counts
  * as missing, because reading it may never end.
  */
-export async function readText<At>(disk: Disk<At>, at: At, bytesMost: number): Promise<FileRead | undefined> {
+export async function readText<FileId>(
+  disk: Disk<FileId>,
+  file: FileId,
+  maxBytes: number,
+): Promise<FileRead | undefined> {
   let exists = false;
   try {
-    const { kind, bytes } = await disk.stat(at);
+    const { kind, bytes } = await disk.stat(file);
     exists = true;
     if (kind === 'other') return undefined;
     if (kind === 'folder') return { unreadable: 'EISDIR' };
-    return bytes > bytesMost ? { unreadable: 'EFBIG', bytes } : decodeText(await disk.read(at));
+    return bytes > maxBytes ? { unreadable: 'EFBIG', bytes } : decodeText(await disk.read(file));
   } catch (error) {
-    const unreadable = reasonOf(error);
-    return !exists && noSuchFile.includes(unreadable) ? undefined : { unreadable };
+    const errorCode = errorCodeOrMessage(error);
+    return !exists && missingFileCodes.includes(errorCode) ? undefined : { unreadable: errorCode };
   }
 }
 
 /** Returns the system's error code, such as `EACCES`, or else the error's message. */
-export function reasonOf(error: unknown): string {
+export function errorCodeOrMessage(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return 'code' in error && typeof error.code === 'string' ? error.code : error.message;
 }

@@ -27,13 +27,16 @@ export function open(): ServerRuntime {
   };
 }
 
+/** The timers and threads that the server uses. A browser has no file system and no git. */
 const host: ServerRuntime['host'] = {
+  // Wait two turns of the event loop, so that the connection handles a queued message first.
   defer: (task) => setTimeout(() => setTimeout(task, 0), 0),
   after: (delayMs, task) => setTimeout(task, delayMs),
   nowMs: () => performance.now(),
-  startThread: (hear, onEnd) => {
+  startThread: (onMessage, onEnd) => {
+    // The worker loads this same script, and the URL's fragment makes it run as the worker.
     const worker = new Worker(`${self.location.href}#${workerName}`);
-    worker.onmessage = ({ data }) => hear(data);
+    worker.onmessage = ({ data }) => onMessage(data);
     worker.onerror = ({ message }) => onEnd(message);
     return { post: (message) => worker.postMessage(message), end: () => worker.terminate() };
   },

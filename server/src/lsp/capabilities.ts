@@ -27,6 +27,7 @@ export function capabilities(client: Client): ServerCapabilities {
     workspaceSymbolProvider: true,
     workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
     documentSymbolProvider: { label: 'Regionwise' },
+    // A client that runs the commands itself has registered them already, and would refuse a second registration.
     ...(client.runsCommands ? {} : { executeCommandProvider: { commands: Object.values(commands) } }),
     ...(client.pullsDiagnostics
       ? {

@@ -6,12 +6,14 @@ import { CompletionItemTag, InsertTextMode } from './protocol-values';
 /** The client's capabilities that affect the server's answers. */
 export interface Client {
   /**
-   * True if the client pulls diagnostics and supports refresh requests. A client without refresh, such as Neovim
-   * 0.11, is sent diagnostics instead, because it would miss the effect of a plan's edit on the topology.
+   * True if the client pulls diagnostics and lets the server ask it to pull again. A client that cannot be asked,
+   * such as Neovim 0.11, would not update a topology after an edit of its plan, so the server pushes diagnostics to
+   * it.
    */
   readonly pullsDiagnostics: boolean;
   readonly refreshesCodeLenses: boolean;
   readonly refreshesInlayHints: boolean;
+  /** True if the client answers `workspace/configuration`. */
   readonly hasConfiguration: boolean;
   /** True if the server must register to be notified of changed settings. */
   readonly registersSettings: boolean;
@@ -29,6 +31,7 @@ export interface Client {
   readonly isUntrusted: boolean;
   /** True if the client can open a file on request, in the editor or in a browser. */
   readonly showsDocuments: boolean;
+  /** True if the client can fetch an action's edit later, with `codeAction/resolve`. */
   readonly resolvesCodeActionEdits: boolean;
   readonly hasVersionedEdits: boolean;
   /** True if a workspace edit may create a file. */
@@ -36,7 +39,7 @@ export interface Client {
   readonly hasRelatedInformation: boolean;
   readonly hasHierarchicalSymbols: boolean;
   readonly completion: CompletionClient;
-  /** The location of the client's own copy of the rule pages, or undefined if it has none. */
+  /** The URL prefix of the client's own copy of the rules' documentation, or undefined if it has none. */
   readonly rulePages: string | undefined;
   /** True if the client reports added and removed workspace folders. */
   readonly sendsFolders: boolean;
@@ -58,10 +61,11 @@ export interface CompletionClient {
   readonly hasLabelDetails: boolean;
 }
 
+/** Extracts the client's capabilities from the `initialize` request. */
 export function readClient(params: InitializeParams): Client {
   const { workspace, textDocument, window } = params.capabilities;
   const options = readOptions(params.initializationOptions);
-  const watching = workspace?.didChangeWatchedFiles;
+  const watchCapabilities = workspace?.didChangeWatchedFiles;
   return {
     pullsDiagnostics:
       textDocument?.diagnostic !== undefined && workspace?.diagnostics?.refreshSupport === true,
@@ -69,8 +73,9 @@ export function readClient(params: InitializeParams): Client {
     refreshesInlayHints: workspace?.inlayHint?.refreshSupport === true,
     hasConfiguration: workspace?.configuration === true,
     registersSettings: workspace?.didChangeConfiguration?.dynamicRegistration === true,
-    watchesFiles: watching?.dynamicRegistration === true,
-    watchesFolders: watching?.dynamicRegistration === true && watching.relativePatternSupport === true,
+    watchesFiles: watchCapabilities?.dynamicRegistration === true,
+    watchesFolders:
+      watchCapabilities?.dynamicRegistration === true && watchCapabilities.relativePatternSupport === true,
     readsFiles: options.readsFiles === true,
     listsFolders: options.listsFolders === true,
     runsCommands: options.runsCommands === true,
@@ -103,18 +108,18 @@ function readCompletion(completion: CompletionClientCapabilities | undefined): C
 }
 
 /** Validates the client's initialization options. An option of the wrong type is ignored. */
-function readOptions(given: unknown): InitializationOptions {
-  if (typeof given !== 'object' || given === null) return {};
-  const text = (name: string): string | undefined => {
-    const value: unknown = Reflect.get(given, name);
+function readOptions(rawOptions: unknown): InitializationOptions {
+  if (typeof rawOptions !== 'object' || rawOptions === null) return {};
+  const stringOption = (name: string): string | undefined => {
+    const value: unknown = Reflect.get(rawOptions, name);
     return typeof value === 'string' ? value : undefined;
   };
-  const [language, rulePages] = [text('language'), text('rulePages')];
+  const [language, rulePages] = [stringOption('language'), stringOption('rulePages')];
   return {
-    readsFiles: Reflect.get(given, 'readsFiles') === true,
-    listsFolders: Reflect.get(given, 'listsFolders') === true,
-    runsCommands: Reflect.get(given, 'runsCommands') === true,
-    untrusted: Reflect.get(given, 'untrusted') === true,
+    readsFiles: Reflect.get(rawOptions, 'readsFiles') === true,
+    listsFolders: Reflect.get(rawOptions, 'listsFolders') === true,
+    runsCommands: Reflect.get(rawOptions, 'runsCommands') === true,
+    untrusted: Reflect.get(rawOptions, 'untrusted') === true,
     ...(language === undefined ? {} : { language }),
     ...(rulePages === undefined ? {} : { rulePages }),
   };

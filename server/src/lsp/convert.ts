@@ -1,3 +1,5 @@
+/** This module converts between the core's places and paths and LSP's ranges and URIs, and compares LSP ranges. */
+
 import type { Position, Range } from 'vscode-languageserver';
 import { absolute, type LineIndex, type Place } from '#core/base';
 
@@ -17,7 +19,7 @@ export function touches(one: Range, other: Range): boolean {
 }
 
 /** Returns the smallest range that contains both ranges. */
-export function hull(one: Range, other: Range): Range {
+export function enclosingRange(one: Range, other: Range): Range {
   return {
     start: isBefore(other.start, one.start) ? other.start : one.start,
     end: isBefore(one.end, other.end) ? other.end : one.end,
@@ -25,15 +27,17 @@ export function hull(one: Range, other: Range): Range {
 }
 
 /**
- * Returns the path that the core uses for a URI: decoded, with `/`, and relative to the workspace folder. The reverse
- * is always a lookup among the known documents, so that the original spelling of the URI is kept.
+ * Returns the path that the core uses for a URI: decoded, with `/`, and relative to the workspace folder. There is no
+ * inverse function. To get a URI, look the path up among the known documents, which keeps the client's spelling.
  */
 export function toPath(uri: string, folders: readonly string[]): string {
   const folder = folders.find((candidate) => uri.startsWith(`${candidate}/`));
   // With several workspace folders, the path includes the folder's name, so that two files cannot share a path.
-  const from = folders.length > 1 ? folder?.lastIndexOf('/') : folder?.length;
+  const prefixLength = folders.length > 1 ? folder?.lastIndexOf('/') : folder?.length;
   try {
-    return decodeURIComponent(from === undefined ? new URL(uri).pathname : uri.slice(from + 1));
+    return decodeURIComponent(
+      prefixLength === undefined ? new URL(uri).pathname : uri.slice(prefixLength + 1),
+    );
   } catch {
     return uri;
   }

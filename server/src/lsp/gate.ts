@@ -1,4 +1,4 @@
-/** This module delays a request until the plan, the dumps and the other files of its document have been read. */
+/** This module delays a request until the other files of its document, such as the plan and the dumps, have been read. */
 
 import type { CancellationToken } from 'vscode-languageserver';
 import type { Session } from './session';
@@ -18,7 +18,7 @@ export const editingMethods: ReadonlySet<string> = new Set([
 ]);
 
 /** The fields in which a request may name its document and position. Lenses and code actions use `data`. */
-interface Addressed {
+interface RequestTarget {
   readonly textDocument?: { readonly uri?: string };
   readonly uri?: string;
   readonly data?: { readonly uri?: string };
@@ -27,25 +27,31 @@ interface Addressed {
 }
 
 /**
- * Wraps a request handler so that it waits for the files of its document, or of all open documents if it names none.
- * If the request has a position and the text changes during the wait, `outdated` gives the answer instead.
+ * Wraps a request handler so that it waits for the files of its document, or of all open documents if the request
+ * names no document. If the request has a position and the text changes during the wait, `answerIfOutdated` gives the
+ * answer instead.
  */
-export function gated<P, R>(
+export function waitingForFiles<P, R>(
   session: Session,
   method: string,
-  outdated: (params: P) => R,
+  answerIfOutdated: (params: P) => R,
   handle: Handler<P, R>,
 ): (params: P, token: CancellationToken) => Promise<R> {
   const { documents } = session;
   return async (params, token) => {
-    const { textDocument, uri, data, position, range }: Addressed = params ?? {};
-    const named = textDocument?.uri ?? uri ?? data?.uri;
-    const own = named === undefined ? documents.all() : [documents.get(named) ?? []].flat();
-    const revision = own[0]?.revision;
-    if (editingMethods.has(method)) for (const document of own) documents.readAgain(document);
-    const waiting = own.filter((document) => documents.awaitsFiles(document));
-    if (waiting.length > 0) await Promise.all(waiting.map((document) => documents.settled(document)));
-    const isAboutPlace = textDocument !== undefined && (position ?? range) !== undefined;
-    return isAboutPlace && own[0]?.revision !== revision ? outdated(params) : handle(session, params, token);
+    const { textDocument, uri, data, position, range }: RequestTarget = params ?? {};
+    const documentUri = textDocument?.uri ?? uri ?? data?.uri;
+    const targetDocuments =
+      documentUri === undefined ? documents.all() : [documents.get(documentUri) ?? []].flat();
+    const revisionBeforeWait = targetDocuments[0]?.revision;
+    if (editingMethods.has(method))
+      for (const document of targetDocuments) documents.rereadEditableFiles(document);
+    const loadingDocuments = targetDocuments.filter((document) => documents.startLoading(document));
+    if (loadingDocuments.length > 0)
+      await Promise.all(loadingDocuments.map((document) => documents.readWhenLoaded(document)));
+    const hasPosition = textDocument !== undefined && (position ?? range) !== undefined;
+    return hasPosition && targetDocuments[0]?.revision !== revisionBeforeWait
+      ? answerIfOutdated(params)
+      : handle(session, params, token);
   };
 }

@@ -12,24 +12,27 @@ export interface Host {
   readonly nowMs: () => number;
   /** Returns the local date, such as `2027-06-30`. */
   readonly today: () => string;
-  /** Reads a file if the client cannot. Absent without a file system. */
-  readonly readFile?: (uri: string, bytesMost: number) => Promise<FileRead | undefined>;
-  /** Lists the files of a folder if the client cannot. */
+  /** Reads a file. The server uses this if the client cannot read files. Absent without a file system. */
+  readonly readFile?: (uri: string, maxBytes: number) => Promise<FileRead | undefined>;
+  /** Lists the files of a folder. The server uses this if the client cannot read files. */
   readonly listFolder?: (uri: string) => Promise<readonly string[] | undefined>;
   /**
-   * Watches a folder if the client does not read files, until the returned function is called. Never keeps the server
-   * alive.
+   * Watches a folder until the returned function is called. The server uses this if the client cannot read files. A
+   * watcher never keeps the server's process alive.
    */
-  readonly watchFolder?: (uri: string, changed: (uri: string) => void) => (() => void) | undefined;
-  /** Writes a page to a temporary file that only the user can read. Absent without a file system. */
+  readonly watchFolder?: (uri: string, onChanged: (uri: string) => void) => (() => void) | undefined;
+  /**
+   * Writes a generated page, such as a report, to a temporary file that only the user can read. Absent without a file
+   * system.
+   */
   readonly writePage?: (name: string, text: string) => Promise<WrittenPage>;
   /** Returns a git reader for the folder at a `file:` URI. Absent if the runtime cannot start programs. */
   readonly gitIn?: (uri: string) => Git;
   /**
-   * Starts a worker. `onEnd` receives the reason why the worker ended or failed to start, and may be called more than
-   * once.
+   * Starts a worker thread. `onEnd` receives the reason why the thread ended or failed to start, and may be called
+   * more than once.
    */
-  readonly startThread?: (hear: (message: FromWorker) => void, onEnd: (why: string) => void) => Thread;
+  readonly startThread?: (onMessage: (message: FromWorker) => void, onEnd: (why: string) => void) => Thread;
 }
 
 export interface WrittenPage {

@@ -3,7 +3,10 @@ import { ErrorCodes, ResponseError } from './protocol-values';
 
 type MessageStrategy = NonNullable<ConnectionOptions['messageStrategy']>;
 
-/** The internal method to which a request is redirected if it arrives in the wrong phase. */
+/**
+ * The internal method to which a request is redirected if it arrives before `initialize` or after `shutdown`, or
+ * repeats `initialize`.
+ */
 const refusedRequest = '$/regionwise/refused';
 
 interface RefusedParams {
@@ -17,12 +20,12 @@ interface RefusedParams {
  */
 export function lifeCycle(): MessageStrategy {
   let phase: 'begins' | 'runs' | 'ends' = 'begins';
-  const refusal = (method: string): RefusedParams | undefined => {
+  const refusalFor = (method: string): RefusedParams | undefined => {
     if (phase === 'ends') return { code: ErrorCodes.InvalidRequest, reason: 'the server is shutting down' };
-    const begins = method === 'initialize';
-    if (phase === 'begins' && !begins)
+    const isInitialize = method === 'initialize';
+    if (phase === 'begins' && !isInitialize)
       return { code: ErrorCodes.ServerNotInitialized, reason: 'initialize comes first' };
-    if (phase === 'runs' && begins)
+    if (phase === 'runs' && isInitialize)
       return { code: ErrorCodes.InvalidRequest, reason: 'initialize may be sent only once' };
     return undefined;
   };
@@ -31,14 +34,16 @@ export function lifeCycle(): MessageStrategy {
       // A message without a method is a response to a request from the server.
       if (!('method' in message) || message.method === 'exit') return next(message);
       const method = String(message.method);
-      const params = refusal(method);
-      if (params === undefined) {
+      const refusal = refusalFor(method);
+      if (refusal === undefined) {
         if (method === 'initialize') phase = 'runs';
         if (method === 'shutdown') phase = 'ends';
         return next(message);
       }
       const isRequest = 'id' in message;
-      return isRequest ? next(Object.assign({}, message, { method: refusedRequest, params })) : undefined;
+      return isRequest
+        ? next(Object.assign({}, message, { method: refusedRequest, params: refusal }))
+        : undefined;
     },
   };
 }

@@ -1,3 +1,5 @@
+/** This is the entry point of both the language server and its worker, the thread that runs slow jobs. */
+
 import { today } from '../today';
 import { serve } from './server';
 import { workerName } from './work/messages';
@@ -9,9 +11,10 @@ const inNode = typeof process === 'object' && process.versions?.node !== undefin
 declare const self: { readonly location: { readonly hash: string } };
 const isWorker = inNode ? process.argv.includes(workerName) : self.location.hash === `#${workerName}`;
 
-/** This is the entry point of both the server and its worker. Each loads only the transport for its runtime. */
+/** Start the worker or the server. Each loads only the transport for its runtime. */
 if (isWorker) {
-  // The program is passed in: the bundler keeps all the code that an `import()` reaches, used or not.
+  // `WorkerProgram` is imported statically and passed in. If the transports imported it, the bundler would keep all
+  // the code that it can reach, used or not.
   void (inNode ? import('./work/node') : import('./work/browser')).then(({ work }) => work(WorkerProgram));
 } else {
   void (inNode ? import('./node') : import('./browser')).then(({ open }) => {

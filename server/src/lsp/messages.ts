@@ -87,8 +87,8 @@ export const progressTexts = {
   failure: tr('Simulating the failure of {fail}'),
 };
 
-/** The name of each kind of work, for use inside a sentence. */
-export const workTexts = {
+/** The name of each background job. It fills `{what}` in `outOfMemory` and `workLost`. */
+export const jobTexts = {
   whatIf: tr('the what-if'),
   tree: tr('the cluster view'),
   verdict: tr('the verdict'),
@@ -105,7 +105,7 @@ export const workTexts = {
   difference: tr('the comparison with the deployed version'),
 };
 
-/** The text for each origin of an effective value. */
+/** The text that says where a setting's effective value comes from. It fills `{origin}` in `inForce`. */
 export const originTexts: Readonly<Record<Origin, Template>> = {
   file: tr('line {line}'),
   global: tr('the global section'),

@@ -14,26 +14,28 @@ import { workerName } from './work/messages';
 
 /** Returns the connection and the host for a server that runs as a process, with `--stdio` or VS Code's `--node-ipc`. */
 export function open(): ServerRuntime {
+  // Without arguments, default to standard input and output. The LSP library reads the transport from the arguments.
   if (process.argv.length < 3) process.argv.push('--stdio');
   return { connection: createConnection({ messageStrategy: lifeCycle() }), host };
 }
 
+/** The timers, files, git and threads that the server uses. */
 const host: ServerRuntime['host'] = {
   // Wait two turns of the event loop, because the connection handles a queued message in the first turn.
   defer: (task) => setImmediate(() => setImmediate(task)),
   after: (delayMs, task) => setTimeout(task, delayMs),
   nowMs: () => performance.now(),
-  readFile: async (uri, bytesMost) =>
-    uri.startsWith('file:') ? readText(nodeDisk, fileURLToPath(uri), bytesMost) : undefined,
+  readFile: async (uri, maxBytes) =>
+    uri.startsWith('file:') ? readText(nodeDisk, fileURLToPath(uri), maxBytes) : undefined,
   listFolder: async (uri) => {
     if (!uri.startsWith('file:')) return undefined;
     const entries = await readdir(fileURLToPath(uri), { withFileTypes: true });
     return entries.filter((entry) => !entry.isDirectory()).map(({ name }) => name);
   },
-  watchFolder: (uri, changed) => {
+  watchFolder: (uri, onChanged) => {
     try {
       const watcher = watch(fileURLToPath(uri), { persistent: false }, (_, name) => {
-        if (name !== null) changed(new URL(encodeURIComponent(name), uri).href);
+        if (name !== null) onChanged(new URL(encodeURIComponent(name), uri).href);
       });
       // An error means that the folder no longer exists.
       watcher.on('error', () => watcher.close());
@@ -43,15 +45,15 @@ const host: ServerRuntime['host'] = {
     }
   },
   writePage: async (name, text) => {
-    pages ??= mkdtemp(join(tmpdir(), 'regionwise-'));
-    const path = join(await pages, name);
+    pageFolder ??= mkdtemp(join(tmpdir(), 'regionwise-'));
+    const path = join(await pageFolder, name);
     await writeFile(path, text);
     return { uri: pathToFileURL(path).href, path };
   },
   gitIn: (uri) => new Git(fileURLToPath(uri), true),
-  startThread: (hear, onEnd) => {
+  startThread: (onMessage, onEnd) => {
     const worker = new Worker(join(__dirname, '../server/bin/server.cjs'), { argv: [workerName] });
-    worker.on('message', hear);
+    worker.on('message', onMessage);
     worker.on('error', ({ message }) => onEnd(message));
     worker.on('exit', (code) => onEnd(`exit code ${code}`));
     // A busy worker must not keep the process alive after the client has gone.
@@ -61,4 +63,4 @@ const host: ServerRuntime['host'] = {
 };
 
 /** The temporary folder for this server's pages. It is never deleted, because a browser may still show a page. */
-let pages: Promise<string> | undefined;
+let pageFolder: Promise<string> | undefined;

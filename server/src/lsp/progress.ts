@@ -2,10 +2,10 @@ import type { CancellationToken } from 'vscode-languageserver';
 import type { WorkDone } from '../protocol/requests';
 import { CancellationTokenSource } from './protocol-values';
 import type { Session } from './session';
-import type { OnShare } from './work/slices';
+import type { OnProgress } from './work/slices';
 
 /** The delay before the server starts its own progress notification. */
-const quietMs = 400;
+const ownProgressDelayMs = 400;
 
 export interface ProgressRequest {
   readonly title: string;
@@ -15,34 +15,36 @@ export interface ProgressRequest {
 }
 
 /**
- * Runs `run` and reports its progress to the client. If the request has no progress token, the server creates a
- * cancellable one. The token passed to `run` is cancelled if either the request or the progress is.
+ * Calls `run` and reports its progress to the client. `run` passes the completed fraction to its callback, and the
+ * result's headline once that is known. If the request has no progress token, the server starts a progress
+ * notification of its own, which the user can cancel. The token passed to `run` is cancelled if the client cancels
+ * the request or the user cancels the notification.
  */
 export async function withProgress<T>(
   { connection, host }: Session,
   { title, params, token }: ProgressRequest,
-  run: (token: CancellationToken, onShare: OnShare) => Promise<T>,
+  run: (token: CancellationToken, onProgress: OnProgress) => Promise<T>,
 ): Promise<T> {
-  const source = new CancellationTokenSource();
-  const listeners = [token.onCancellationRequested(() => source.cancel())];
+  const cancellation = new CancellationTokenSource();
+  const listeners = [token.onCancellationRequested(() => cancellation.cancel())];
   let percent = 0;
   let headline: string | undefined;
-  let isOver = false;
+  let isFinished = false;
   let reporter: ReturnType<typeof connection.window.attachWorkDoneProgress> | undefined;
-  const begin = (made: typeof reporter) => {
-    reporter = made;
+  const begin = (newReporter: typeof reporter) => {
+    reporter = newReporter;
     reporter?.begin(title, percent, headline, true);
-    if (isOver) reporter?.done();
+    if (isFinished) reporter?.done();
   };
   if (params.workDoneToken !== undefined) {
     begin(connection.window.attachWorkDoneProgress(params.workDoneToken));
   } else {
-    host.after(quietMs, () => {
-      if (isOver) return;
+    host.after(ownProgressDelayMs, () => {
+      if (isFinished) return;
       connection.window.createWorkDoneProgress().then(
-        (made) => {
-          listeners.push(made.token.onCancellationRequested(() => source.cancel()));
-          begin(made);
+        (newReporter) => {
+          listeners.push(newReporter.token.onCancellationRequested(() => cancellation.cancel()));
+          begin(newReporter);
         },
         // Ignore the error from a client that does not support progress.
         () => {},
@@ -50,17 +52,17 @@ export async function withProgress<T>(
     });
   }
   try {
-    return await run(source.token, (share, early) => {
-      const reached = Math.floor(share * 100);
-      if (reached <= percent && early === undefined) return;
-      [percent, headline] = [Math.max(percent, reached), early ?? headline];
+    return await run(cancellation.token, (fraction, newHeadline) => {
+      const newPercent = Math.floor(fraction * 100);
+      if (newPercent <= percent && newHeadline === undefined) return;
+      [percent, headline] = [Math.max(percent, newPercent), newHeadline ?? headline];
       if (headline === undefined) reporter?.report(percent);
       else reporter?.report(percent, headline);
     });
   } finally {
-    isOver = true;
+    isFinished = true;
     reporter?.done();
     for (const listener of listeners) listener.dispose();
-    source.dispose();
+    cancellation.dispose();
   }
 }

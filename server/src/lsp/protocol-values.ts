@@ -1,6 +1,6 @@
 /**
- * This module re-exports the runtime values of the LSP library. The bundler copies the whole library for each file
- * that imports a value from it, which would slow the start.
+ * This module re-exports the runtime values of the LSP library. Other files import them from here. The bundler copies
+ * the whole library for each file that imports a value from it directly, which would slow the server's start.
  */
 export {
   CancellationTokenSource,

@@ -1,9 +1,15 @@
 import { documented } from '#core/rules';
 import type { Client } from './client';
 
-const codes = new Set(documented.map(({ code }) => code));
+const documentedCodes = new Set(documented.map(({ code }) => code));
 
-/** Returns the address of a code's page in the client, if the client shows such pages and the code has one. */
-export function rulePage(code: string, { rulePages }: Pick<Client, 'rulePages'>): string | undefined {
-  return rulePages === undefined || !codes.has(code) ? undefined : `${rulePages}${code}.md`;
+/**
+ * Returns the URL of the documentation for a finding's code. Returns undefined if the client ships no such pages, or
+ * the code has none.
+ */
+export function rulePageUrlOf(
+  code: string,
+  { rulePages: urlPrefix }: Pick<Client, 'rulePages'>,
+): string | undefined {
+  return urlPrefix === undefined || !documentedCodes.has(code) ? undefined : `${urlPrefix}${code}.md`;
 }

@@ -1,3 +1,8 @@
+/**
+ * This module connects the language server to its client: it creates the session, and registers a handler for every
+ * notification and request.
+ */
+
 import type {
   Connection,
   InitializeParams,
@@ -43,15 +48,16 @@ import { version } from '../version';
 import { capabilities } from './capabilities';
 import { readClient } from './client';
 import { noDiagnostics, pullDiagnostics } from './diagnostics/pull-diagnostics';
-import { Companions } from './documents/companions';
 import { deployedChoices } from './documents/deployed';
 import { Documents } from './documents/documents';
 import { fileReader, folderLister, folderWatcher } from './documents/file-reader';
-import { Folders } from './documents/folders';
+import { FolderListingCache } from './documents/folders';
 import { readOpenFolders } from './documents/open-folders';
+import { RelatedFileCache } from './documents/related-files';
 import { Watchers } from './documents/watchers';
-import { gated, type Handler } from './gate';
-import { FailureLog, guarded } from './guard';
+import { type ServerEvent, wake } from './events';
+import { type Handler, waitingForFiles } from './gate';
+import { catchingErrors, ErrorLog } from './guard';
 import type { Host } from './host';
 import { hover } from './hover/hover';
 import { codeLenses, resolveCodeLens } from './lenses/code-lens';
@@ -75,9 +81,9 @@ import {
   type ResponseError,
 } from './protocol-values';
 import { reportAction } from './requests/actions/report-action';
-import { changePlan } from './requests/change-plan';
+import { answerChange } from './requests/change-plan';
 import { clusters, noClusters } from './requests/clusters';
-import { design } from './requests/design';
+import { answerDesign } from './requests/design';
 import { expectations } from './requests/expectations';
 import { explain } from './requests/explain';
 import { failureChoices } from './requests/failure-choices';
@@ -91,22 +97,21 @@ import { planQuestions } from './requests/plan-questions';
 import { report } from './requests/report';
 import { saveScenario } from './requests/save-scenario';
 import { scenarioChoices } from './requests/scenario-choices';
-import { simulateFailure } from './requests/simulate';
-import { topology } from './requests/topology';
+import { answerSimulate } from './requests/simulate';
+import { findTopology } from './requests/topology';
 import { whatIf } from './requests/what-if';
 import type { Session } from './session';
 import { SettingsCache } from './settings';
-import { type Wakeup, wake } from './wakeups';
-import { warmUpAhead } from './warm-up';
-import { LongWork } from './work/long-work';
-import { reportLoss } from './work/loss';
+import { warmUpWhenIdle } from './warm-up';
+import { JobRunner } from './work/job-runner';
+import { reportLostJobs } from './work/lost-jobs';
 
 /** Serves one client until its connection ends. This code runs unchanged in Node and in a browser. */
 export function serve(connection: Connection, host: Host): void {
   connection.onInitialize((params) => {
     const session = newSession(connection, host, params);
-    listenTo(session);
-    answer(session);
+    registerNotificationHandlers(session);
+    registerRequestHandlers(session);
     const result: InitializeResult = {
       capabilities: capabilities(session.client),
       serverInfo: { name: 'regionwise', version },
@@ -119,151 +124,168 @@ export function serve(connection: Connection, host: Host): void {
 
 function newSession(connection: Connection, host: Host, params: InitializeParams): Session {
   const client = readClient(params);
-  const companions = new Companions(host, fileReader({ client, connection, host }), (neighbour) =>
+  const relatedFiles = new RelatedFileCache(host, fileReader({ client, connection, host }), (neighbour) =>
     wake(session, { kind: 'companion-changed', neighbour }),
   );
-  const folders = new Folders(host, folderLister({ client, connection, host }), (folder, leftOut) =>
-    wake(session, { kind: 'folder-listed', folder, leftOut }),
+  const folderListings = new FolderListingCache(
+    host,
+    folderLister({ client, connection, host }),
+    (folder, skippedCount) => wake(session, { kind: 'folder-listed', folder, leftOut: skippedCount }),
   );
   const watchFolder = folderWatcher({ client, connection, host });
   const session: Session = {
     connection,
     host,
     client,
-    log: new FailureLog(connection.console),
-    companions,
-    folders,
-    documents: new Documents(companions, folders, readOpenFolders(params), host.today),
+    log: new ErrorLog(connection.console),
+    relatedFiles,
+    folderListings,
+    documents: new Documents(relatedFiles, folderListings, readOpenFolders(params), host.today),
     watchers:
       watchFolder &&
       new Watchers(host, watchFolder, (uris) => wake(session, { kind: 'files-changed', uris })),
     settings: new SettingsCache(client.hasConfiguration ? connection.workspace : undefined),
-    longWork: new LongWork(host, (why, lost) => reportLoss(session, why, lost)),
+    jobRunner: new JobRunner(host, (why, lostJobs) => reportLostJobs(session, why, lostJobs)),
     isTrusted: !client.isUntrusted,
-    clientPulls: false,
-    pushed: new Set(),
-    isWarm: false,
+    hasClientPulled: false,
+    pushedUris: new Set(),
+    hasStartedWarmUp: false,
     statusSent: new Map(),
   };
   return session;
 }
 
-function listenTo(session: Session): void {
+/** Passes each notification of the client to `dispatchEvent`. */
+function registerNotificationHandlers(session: Session): void {
   const { connection } = session;
-  const on = (wakeup: Wakeup) => wake(session, wakeup);
-  connection.onDidOpenTextDocument((params) => on({ kind: 'opened', params }));
-  connection.onDidChangeTextDocument((params) => on({ kind: 'edited', params }));
-  connection.onDidCloseTextDocument((params) => on({ kind: 'closed', params }));
-  connection.onDidChangeConfiguration(() => on({ kind: 'settings-changed' }));
+  const dispatch = (event: ServerEvent) => wake(session, event);
+  connection.onDidOpenTextDocument((params) => dispatch({ kind: 'opened', params }));
+  connection.onDidChangeTextDocument((params) => dispatch({ kind: 'edited', params }));
+  connection.onDidCloseTextDocument((params) => dispatch({ kind: 'closed', params }));
+  connection.onDidChangeConfiguration(() => dispatch({ kind: 'settings-changed' }));
   connection.onDidChangeWatchedFiles(({ changes }) =>
-    on({ kind: 'files-changed', uris: changes.map(({ uri }) => uri) }),
+    dispatch({ kind: 'files-changed', uris: changes.map(({ uri }) => uri) }),
   );
-  connection.onNotification(trustNotification, () => on({ kind: 'trusted' }));
+  connection.onNotification(trustNotification, () => dispatch({ kind: 'trusted' }));
   connection.onInitialized(() => {
     if (session.client.sendsFolders)
-      connection.workspace.onDidChangeWorkspaceFolders((change) => on({ kind: 'folders-changed', change }));
+      connection.workspace.onDidChangeWorkspaceFolders((change) =>
+        dispatch({ kind: 'folders-changed', change }),
+      );
     registerForChanges(session);
-    warmUpAhead(session);
+    warmUpWhenIdle(session);
   });
 }
 
 /**
- * Registers all request handlers. Each is wrapped by `gated`, which waits for files, and `guarded`, which catches
- * errors.
+ * Registers all request handlers. Each first waits for the files of its document, and gives a fallback answer if it
+ * throws.
  */
-function answer(session: Session): void {
+function registerRequestHandlers(session: Session): void {
   const { connection, log } = session;
-  const by = <P, R, E = void>(name: string, otherwise: (params: P) => R, handle: Handler<P, R>) =>
-    guarded<P, R, E>(log, name, otherwise, gated(session, name, otherwise, handle));
-  connection.onHover(by('hover', nothing, hover));
-  connection.onCompletion(by('completion', nothing, completions));
-  connection.onCompletionResolve(by('completionItem/resolve', same, resolveCompletion));
-  connection.onCodeLens(by('codeLens', nothing, codeLenses));
-  connection.onCodeLensResolve(by('codeLens/resolve', same, resolveCodeLens));
-  connection.languages.inlayHint.on(by('inlayHint', nothing, inlayHints));
-  connection.onCodeAction(by('codeAction', nothing, codeActions));
-  connection.onCodeActionResolve(by('codeAction/resolve', same, resolveCodeAction));
-  connection.onDefinition(by('definition', nothing, definition));
-  connection.onReferences(by('references', nothing, references));
-  connection.onDocumentHighlight(by('documentHighlight', nothing, documentHighlights));
-  connection.onSelectionRanges(by('selectionRange', nothing, selectionRanges));
-  connection.onDocumentLinks(by('documentLink', nothing, documentLinks));
+  const wrap = <P, R, E = void>(name: string, fallback: (params: P) => R, handle: Handler<P, R>) =>
+    catchingErrors<P, R, E>(log, name, fallback, waitingForFiles(session, name, fallback, handle));
+  connection.onHover(wrap('hover', nullAnswer, hover));
+  connection.onCompletion(wrap('completion', nullAnswer, completions));
+  connection.onCompletionResolve(wrap('completionItem/resolve', unchangedItem, resolveCompletion));
+  connection.onCodeLens(wrap('codeLens', nullAnswer, codeLenses));
+  connection.onCodeLensResolve(wrap('codeLens/resolve', unchangedItem, resolveCodeLens));
+  connection.languages.inlayHint.on(wrap('inlayHint', nullAnswer, inlayHints));
+  connection.onCodeAction(wrap('codeAction', nullAnswer, codeActions));
+  connection.onCodeActionResolve(wrap('codeAction/resolve', unchangedItem, resolveCodeAction));
+  connection.onDefinition(wrap('definition', nullAnswer, definition));
+  connection.onReferences(wrap('references', nullAnswer, references));
+  connection.onDocumentHighlight(wrap('documentHighlight', nullAnswer, documentHighlights));
+  connection.onSelectionRanges(wrap('selectionRange', nullAnswer, selectionRanges));
+  connection.onDocumentLinks(wrap('documentLink', nullAnswer, documentLinks));
   connection.onPrepareRename(
-    by<PrepareRenameParams, { range: Range; placeholder: string } | ResponseError<void> | null>(
+    wrap<PrepareRenameParams, { range: Range; placeholder: string } | ResponseError<void> | null>(
       'prepareRename',
-      nothing,
+      nullAnswer,
       prepareRename,
     ),
   );
   connection.onRenameRequest(
-    by<RenameParams, WorkspaceEdit | ResponseError<void> | null>('rename', nothing, rename),
+    wrap<RenameParams, WorkspaceEdit | ResponseError<void> | null>('rename', nullAnswer, rename),
   );
-  connection.onWorkspaceSymbol(by('workspace/symbol', nothing, workspaceSymbols));
-  connection.onDocumentSymbol(by('documentSymbol', nothing, documentSymbols));
-  connection.onExecuteCommand(by('executeCommand', nothing, executeCommand));
-  connection.languages.diagnostics.on(by('diagnostic', noDiagnostics, pullDiagnostics));
-  connection.onRequest(reportRequest, by(reportRequest, nothing, report));
+  connection.onWorkspaceSymbol(wrap('workspace/symbol', nullAnswer, workspaceSymbols));
+  connection.onDocumentSymbol(wrap('documentSymbol', nullAnswer, documentSymbols));
+  connection.onExecuteCommand(wrap('executeCommand', nullAnswer, executeCommand));
+  connection.languages.diagnostics.on(wrap('diagnostic', noDiagnostics, pullDiagnostics));
+  connection.onRequest(reportRequest, wrap(reportRequest, nullAnswer, report));
   connection.onRequest(
     clustersRequest,
-    by(clustersRequest, () => noClusters, clusters),
+    wrap(clustersRequest, () => noClusters, clusters),
   );
-  connection.onRequest<TopologyAnswer, void>(topologyRequest, by(topologyRequest, nothing, topology));
-  connection.onRequest(explainRequest, by(explainRequest, nothing, explain));
+  connection.onRequest<TopologyAnswer, void>(
+    topologyRequest,
+    wrap(topologyRequest, nullAnswer, findTopology),
+  );
+  connection.onRequest(explainRequest, wrap(explainRequest, nullAnswer, explain));
   connection.onRequest(
     domainsRequest,
-    by(domainsRequest, (): DomainsAnswer => ({ domains: [] }), failureChoices),
+    wrap(domainsRequest, (): DomainsAnswer => ({ domains: [] }), failureChoices),
   );
   connection.onRequest<ScenariosAnswer, void>(
     scenariosRequest,
-    by(scenariosRequest, (): ScenariosAnswer => ({ scenarios: [] }), scenarioChoices),
+    wrap(scenariosRequest, (): ScenariosAnswer => ({ scenarios: [] }), scenarioChoices),
   );
   connection.onRequest(
     expectationsRequest,
-    by(expectationsRequest, (): ExpectationsAnswer => ({ expectations: [] }), expectations),
+    wrap(expectationsRequest, (): ExpectationsAnswer => ({ expectations: [] }), expectations),
   );
   connection.onRequest(
     deployedRequest,
-    by(deployedRequest, (): DeployedAnswer => ({ choices: [] }), deployedChoices),
+    wrap(deployedRequest, (): DeployedAnswer => ({ choices: [] }), deployedChoices),
   );
-  connection.onRequest<ChangeAnswer | null, void>(changeRequest, by(changeRequest, nothing, changePlan));
+  connection.onRequest<ChangeAnswer | null, void>(
+    changeRequest,
+    wrap(changeRequest, nullAnswer, answerChange),
+  );
   connection.onRequest<NewScenarioAnswer, void>(
     newScenarioRequest,
-    by(newScenarioRequest, (): NewScenarioAnswer => ({ drafts: [] }), newScenario),
+    wrap(newScenarioRequest, (): NewScenarioAnswer => ({ drafts: [] }), newScenario),
   );
   connection.onRequest<SaveScenarioAnswer | null, void>(
     saveScenarioRequest,
-    by(saveScenarioRequest, nothing, saveScenario),
+    wrap(saveScenarioRequest, nullAnswer, saveScenario),
   );
   connection.onRequest<ReportActionAnswer | null, void>(
     reportActionRequest,
-    by(reportActionRequest, nothing, reportAction),
+    wrap(reportActionRequest, nullAnswer, reportAction),
   );
-  connection.onRequest<PlanFormAnswer | null, void>(planFormRequest, by(planFormRequest, nothing, planForm));
-  connection.onRequest(newPlanRequest, by(newPlanRequest, nothing, newPlan));
+  connection.onRequest<PlanFormAnswer | null, void>(
+    planFormRequest,
+    wrap(planFormRequest, nullAnswer, planForm),
+  );
+  connection.onRequest(newPlanRequest, wrap(newPlanRequest, nullAnswer, newPlan));
   connection.onRequest<PlanQuestionsAnswer | null, void>(
     planQuestionsRequest,
-    by(planQuestionsRequest, nothing, planQuestions),
+    wrap(planQuestionsRequest, nullAnswer, planQuestions),
   );
   connection.onRequest<SimulateAnswer | null, void>(
     simulateRequest,
-    by(simulateRequest, nothing, simulateFailure),
+    wrap(simulateRequest, nullAnswer, answerSimulate),
   );
-  connection.onRequest(lossVerdictRequest, by(lossVerdictRequest, nothing, lossVerdict));
-  connection.onRequest<DesignAnswer | null, void>(designRequest, by(designRequest, nothing, design));
-  connection.onRequest<WhatIfAnswer | null, void>(whatIfRequest, by(whatIfRequest, nothing, whatIf));
-  connection.onRequest<ImportAnswer | null, void>(importRequest, by(importRequest, nothing, importText));
+  connection.onRequest(lossVerdictRequest, wrap(lossVerdictRequest, nullAnswer, lossVerdict));
+  connection.onRequest<DesignAnswer | null, void>(
+    designRequest,
+    wrap(designRequest, nullAnswer, answerDesign),
+  );
+  connection.onRequest<WhatIfAnswer | null, void>(whatIfRequest, wrap(whatIfRequest, nullAnswer, whatIf));
+  connection.onRequest<ImportAnswer | null, void>(importRequest, wrap(importRequest, nullAnswer, importText));
   connection.onRequest<WizardAnswer | null, void>(
     newTopologyRequest,
-    by(newTopologyRequest, nothing, newTopology),
+    wrap(newTopologyRequest, nullAnswer, newTopology),
   );
 }
 
-function nothing(): null {
+function nullAnswer(): null {
   return null;
 }
 
-function same<T>(asked: T): T {
-  return asked;
+function unchangedItem<T>(item: T): T {
+  return item;
 }
 
 /** Registers for notifications of changed settings and files, if the client supports dynamic registration. */

@@ -1,37 +1,40 @@
 import type { Connection } from 'vscode-languageserver';
 import { type Language, languages } from '#core/base';
 import type { Client } from './client';
-import type { Companions } from './documents/companions';
 import type { Documents } from './documents/documents';
-import type { Folders } from './documents/folders';
+import type { FolderListingCache } from './documents/folders';
+import type { RelatedFileCache } from './documents/related-files';
 import type { Watchers } from './documents/watchers';
-import type { FailureLog } from './guard';
+import type { ErrorLog } from './guard';
 import type { Host } from './host';
 import type { SettingsCache } from './settings';
-import type { LongWork } from './work/long-work';
+import type { JobRunner } from './work/job-runner';
 
 /** The state of the server for one connected client. */
 export interface Session {
   readonly connection: Connection;
+  /** The services of the runtime: timers, files, git and threads. */
   readonly host: Host;
   readonly client: Client;
-  readonly log: FailureLog;
+  readonly log: ErrorLog;
   readonly documents: Documents;
-  readonly companions: Companions;
-  readonly folders: Folders;
-  /** The folder watchers, or undefined if the side that reads the files cannot watch folders. */
+  /** The closed files that are analysed together with open documents, such as plans and dumps. */
+  readonly relatedFiles: RelatedFileCache;
+  readonly folderListings: FolderListingCache;
+  /** The folder watchers. Undefined if whoever reads the files, the client or the host, cannot watch folders. */
   readonly watchers: Watchers | undefined;
   readonly settings: SettingsCache;
-  readonly longWork: LongWork;
+  /** Runs slow jobs, such as simulations, on a worker thread. */
+  readonly jobRunner: JobRunner;
   /** True if the workspace is trusted, so that git may be run in it. */
   isTrusted: boolean;
-  /** True once the client has pulled diagnostics. From then on, the server never pushes them. */
-  clientPulls: boolean;
+  /** True once the client has requested (pulled) diagnostics. From then on, the server never sends (pushes) them unasked. */
+  hasClientPulled: boolean;
   /** The URIs of the documents for which the client shows pushed diagnostics. */
-  readonly pushed: Set<string>;
-  /** True once `warmUp` has started for a long file. */
-  isWarm: boolean;
-  /** The last status sent for each document, to avoid sending duplicates. */
+  readonly pushedUris: Set<string>;
+  /** True once the server has started to warm up the JIT compiler on a long file, which it does only once. */
+  hasStartedWarmUp: boolean;
+  /** The JSON of the last `regionwise/status` notification for each document, to avoid sending duplicates. */
   readonly statusSent: Map<string, string>;
 }
 
@@ -42,7 +45,7 @@ export function languageOf(session: Session, uri: string): Language {
 }
 
 /** Returns the language for a request without a document: that of the first open document, or else the editor's. */
-export function languageOfAll(session: Session): Language {
+export function sessionLanguage(session: Session): Language {
   const [first] = session.documents.all();
   return first === undefined ? session.client.language : languageOf(session, first.uri);
 }

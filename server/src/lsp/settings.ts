@@ -9,39 +9,44 @@ export const defaultSettings: Settings = { language: 'auto', codeLens: { enabled
  * and the document is analysed again if they differ.
  */
 export class SettingsCache {
-  private readonly known = new Map<string, Settings>();
+  private readonly byUri = new Map<string, Settings>();
 
   constructor(private readonly workspace: Pick<RemoteWorkspace, 'getConfiguration'> | undefined) {}
 
   of(uri: string): Settings {
-    return this.known.get(uri) ?? defaultSettings;
+    return this.byUri.get(uri) ?? defaultSettings;
   }
 
   /** Fetches a document's settings from the client. Returns true if they have changed. */
-  async learn(uri: string): Promise<boolean> {
+  async fetch(uri: string): Promise<boolean> {
     if (this.workspace === undefined) return false;
-    const given: unknown = await this.workspace.getConfiguration({ scopeUri: uri, section: settingsSection });
-    const before = JSON.stringify(this.of(uri));
-    const settings = readSettings(given);
-    this.known.set(uri, settings);
-    return JSON.stringify(settings) !== before;
+    const rawSettings: unknown = await this.workspace.getConfiguration({
+      scopeUri: uri,
+      section: settingsSection,
+    });
+    const previousJson = JSON.stringify(this.of(uri));
+    const settings = readSettings(rawSettings);
+    this.byUri.set(uri, settings);
+    return JSON.stringify(settings) !== previousJson;
   }
 
   forget(uri: string): void {
-    this.known.delete(uri);
+    this.byUri.delete(uri);
   }
 }
 
 /** Validates the client's settings. A value of the wrong type is replaced by its default. */
-export function readSettings(given: unknown): Settings {
-  const language = at(given, 'language');
-  const lens = at(at(given, 'codeLens'), 'enabled');
+export function readSettings(rawSettings: unknown): Settings {
+  const language = propertyOf(rawSettings, 'language');
+  const lensesEnabled = propertyOf(propertyOf(rawSettings, 'codeLens'), 'enabled');
   return {
     language: languages.find((known) => known === language) ?? defaultSettings.language,
-    codeLens: { enabled: typeof lens === 'boolean' ? lens : defaultSettings.codeLens.enabled },
+    codeLens: {
+      enabled: typeof lensesEnabled === 'boolean' ? lensesEnabled : defaultSettings.codeLens.enabled,
+    },
   };
 }
 
-function at(value: unknown, key: string): unknown {
+function propertyOf(value: unknown, key: string): unknown {
   return typeof value === 'object' && value !== null ? Reflect.get(value, key) : undefined;
 }

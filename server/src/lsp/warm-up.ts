@@ -1,12 +1,16 @@
+/** This module runs throwaway analyses, so that the JIT compiler has optimised the code before the user types. */
+
 import { type Analysis, analyse } from '#core/check';
 import { isLong } from './diagnostics/first-screen';
 import type { OpenDocument } from './documents/document';
 import type { Session } from './session';
 
-/** The number of analyses after which the JIT compiler reaches full speed, measured on 1,000 instances. */
-const roundsMost = 10;
+/**
+ * The number of analyses after which the JIT compiler reaches full speed, measured on a topology of 1,000 instances.
+ */
+const maxRounds = 10;
 
-/** The pause before each round, in which the server can answer the editor's first requests. */
+/** The pause before each of these analyses, in which the server can answer the editor's first requests. */
 const pauseMs = 30;
 
 /** The delay after the start before the server warms up, if no recognised file has been opened. */
@@ -36,16 +40,16 @@ tikv_servers:
 
 /**
  * Analyses a small topology once while the server is idle, which makes the user's first analysis 10 to 20 % faster.
- * The server is usually started by an unrelated YAML or JSON file. The warm-up is skipped if a recognised file is
- * already open.
+ * There is usually time for this, because the editor starts the server for any YAML or JSON file. The warm-up is
+ * skipped if a recognised file is already open.
  */
-export function warmUpAhead({ host, documents, log }: Session): void {
+export function warmUpWhenIdle({ host, documents, log }: Session): void {
   host.after(idleMs, () => {
     if (documents.all().some(({ kind }) => kind !== undefined && kind !== 'none')) return;
     try {
       analyse([{ path: 'ahead.yaml', text: smallTopology }], { language: 'en' });
-    } catch (failure) {
-      log.report('warm-up', failure);
+    } catch (error) {
+      log.report('warm-up', error);
     }
   });
 }
@@ -54,27 +58,27 @@ export function warmUpAhead({ host, documents, log }: Session): void {
  * Warms up the JIT compiler by analysing dummy edits of the first long file that is opened. Without this, the first
  * keystrokes in that file take five times as long as later ones. The first real edit stops the warm-up.
  */
-export function warmUp(session: Session, document: OpenDocument): void {
-  if (session.isWarm || !isLong(document.getText())) return;
-  session.isWarm = true;
+export function warmUpOnLongFile(session: Session, document: OpenDocument): void {
+  if (session.hasStartedWarmUp || !isLong(document.getText())) return;
+  session.hasStartedWarmUp = true;
   const { revision, path } = document;
   const text = document.getText();
   // Reuse the previous analysis, as a keystroke does. A second full copy would waste memory.
-  let previous: Analysis | undefined = document.latest?.analysis;
-  const round = (count: number): void => {
+  let previous: Analysis | undefined = document.latestReading?.analysis;
+  const runRound = (roundNumber: number): void => {
     if (document.revision !== revision || !session.documents.has(document)) return;
-    const edited = count % 2 === 0 ? text : `${text}#\n`;
+    const edited = roundNumber % 2 === 0 ? text : `${text}#\n`;
     const options = { language: 'en', ...(previous === undefined ? {} : { previous }) } as const;
     previous = analyse([{ path, text: edited }], options);
-    if (count < roundsMost) pauseBefore(count + 1);
+    if (roundNumber < maxRounds) scheduleRound(roundNumber + 1);
   };
-  const pauseBefore = (count: number): void =>
+  const scheduleRound = (roundNumber: number): void =>
     session.host.after(pauseMs, () => {
       try {
-        round(count);
-      } catch (failure) {
-        session.log.report('warm-up', failure);
+        runRound(roundNumber);
+      } catch (error) {
+        session.log.report('warm-up', error);
       }
     });
-  pauseBefore(0);
+  scheduleRound(0);
 }

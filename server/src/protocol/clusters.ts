@@ -1,3 +1,8 @@
+/**
+ * This module defines the request that fills the editor's side bar. Each cluster there has a *tree* of rows. A *part*
+ * is a row for something that can fail, such as a zone or a machine.
+ */
+
 import type { ReportTab } from './requests';
 import type { RunCaption } from './run-caption';
 
@@ -6,16 +11,23 @@ export const clustersRequest = 'regionwise/clusters';
 
 export interface ClustersParams {
   readonly uri: string;
-  /** True to also request the verdict and the parts of each cluster, which takes longer. */
+  /** True to also request the tree of each cluster, which takes longer. */
   readonly withTrees?: boolean;
+  /** The simulations that the client displays. The trees show their nodes as down. */
   readonly simulated?: readonly SimulatedDown[];
   /** The scenario verdicts of an earlier answer. Pass them only if no file has changed since. */
   readonly judged?: JudgedScenarios | undefined;
-  /** True to also simulate the scenarios that `judged` lacks, which is slowest. It requires `withTrees`. */
+  /**
+   * True to also simulate the scenarios that `judged` lacks, which is the slowest part of the request. It requires
+   * `withTrees`.
+   */
   readonly judgesScenarios?: boolean;
 }
 
-/** The verdict on each scenario, by path. `passes` agrees with the Test Explorer and with the exit code of `simulate`. */
+/**
+ * The verdict on each scenario, by path. `passes` is true if the `simulate` command would succeed. `verdict` is the
+ * headline, and `files` has the files that the verdict depends on.
+ */
 export type JudgedScenarios = Readonly<
   Record<
     string,
@@ -30,13 +42,18 @@ export type JudgedScenarios = Readonly<
 
 /** The nodes that are down at the end of a simulation that the client displays. */
 export interface SimulatedDown {
-  /** The document and the cluster, as in `SimulateParams`. */
+  /** The URI of the simulated document. */
   readonly uri: string;
+  /** The id or name of the simulated cluster, if the document has several. */
   readonly cluster?: string | undefined;
-  /** The ids of the instances that are down, as in `OutcomeLine`. */
+  /** The ids of the instances that are down. */
   readonly down: readonly string[];
-  /** The failed parts, in the syntax of `--fail`. Absent for a scenario, an operation, a partition or a disk fault. */
+  /**
+   * The failed parts, in the syntax of `--fail`. Absent for a scenario, an operation, a network partition or a disk
+   * fault.
+   */
   readonly fail?: readonly string[] | undefined;
+  /** The summary of the simulation, which replaces the cluster's verdict in the tree. */
   readonly caption?: RunCaption | undefined;
 }
 
@@ -52,7 +69,7 @@ export interface ClustersAnswer {
 
 export interface WorkspaceCluster {
   readonly uri: string;
-  /** The value for `Run.cluster`. Absent if the file has only one cluster. */
+  /** The id by which a request for a simulation selects this cluster. Absent if the file has only one cluster. */
   readonly cluster?: string;
   readonly name: string;
   /** The cluster's version, or an empty string if no file gives it. */
@@ -62,7 +79,7 @@ export interface WorkspaceCluster {
   readonly tree?: TreeRow;
 }
 
-/** A row of the side bar: a cluster, a verdict, a failure domain, a group or a scenario. */
+/** A row of the side bar. A `group` row is a heading for other rows. */
 export interface TreeRow {
   readonly kind: 'cluster' | 'verdict' | 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
   readonly label: string;
@@ -75,7 +92,10 @@ export interface TreeRow {
   readonly isSimulated?: boolean;
   /** For a `verdict` row (survival or capacity), the tab of the report that explains it. */
   readonly tab?: ReportTab;
-  /** The value for `Run.fail`. Absent if the row cannot fail or is already down. */
+  /**
+   * The value of `fail` in a request that simulates this part's failure. Absent if the row cannot fail or is already
+   * down.
+   */
   readonly fail?: string;
   /** The row's position in one of the answer's `files`. Lines and characters are counted from 0. */
   readonly at?: { readonly path: string; readonly line: number; readonly character: number };

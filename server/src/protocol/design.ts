@@ -1,7 +1,7 @@
 /** This module defines the request for designs, and chooses the paths for the files of a design. */
 import type { NewFile, ReportAnswer, TopologyQuestion, WorkDone } from './requests';
 
-/** Searches the designs for a plan, and writes no files. The answer is null if the search is cancelled. */
+/** Searches for designs that meet a plan, and writes no files. The answer is null if the search is cancelled. */
 export const designRequest = 'regionwise/design';
 
 /** The parameters of `regionwise/design`. Exactly one of `uri` and `plan` is set. */
@@ -13,8 +13,8 @@ export interface DesignParams extends WorkDone {
   /** `tiup`, the default, or `kubernetes`. */
   readonly platform?: string;
   /**
-   * The form values that the user has changed, by control name. If this is set, the page includes a form of the plan.
-   * If a value is invalid, the page shows a message and no designs.
+   * The values that the user has changed in the page's form, by field name. If this is set, the page includes a form
+   * for editing the plan. If a value is invalid, the page shows a message and no designs.
    */
   readonly inputs?: Readonly<Record<string, string>>;
   /** True to return only the form, without a search. It requires `inputs`. */
@@ -23,7 +23,10 @@ export interface DesignParams extends WorkDone {
   readonly partialResultToken?: string | number;
 }
 
-/** The answer of `regionwise/newTopology` with `design`: a question, the files, or parameters for `regionwise/design`. */
+/**
+ * The answer of `regionwise/newTopology` if its `design` option is set: the next question, the finished files, or the
+ * parameters (`wish`) to send to `regionwise/design`.
+ */
 export type WizardAnswer =
   | { readonly question: TopologyQuestion }
   | { readonly files: readonly NewFile[] }
@@ -57,18 +60,19 @@ export function chosenDesign(page: DesignPage | undefined, index: number): Chose
 }
 
 /**
- * Returns the files of a design with relative paths that overwrite nothing. The files are linked by name, so if one
- * name is taken, all move to a new folder: `cluster`, `cluster-2` and so on. `empty` names an existing empty file
- * that should become the topology.
+ * Returns the files of a design with relative paths that overwrite nothing. The files refer to each other by name, so
+ * if one name is taken, all move to a new folder: `cluster`, `cluster-2` and so on. `emptyFileName` names an existing
+ * empty file that should become the topology.
  */
 export async function withFreePaths(
   files: readonly NewFile[],
   exists: (path: string) => Promise<boolean>,
-  empty?: string,
+  emptyFileName?: string,
 ): Promise<readonly NewFile[]> {
   const areFree = async (paths: readonly string[]) => !(await Promise.all(paths.map(exists))).includes(true);
-  const beside = empty === undefined ? files : renamed(files, empty);
-  if (await areFree(beside.map(({ name }) => name).filter((name) => name !== empty))) return beside;
+  const inSameFolder = emptyFileName === undefined ? files : withTopologyName(files, emptyFileName);
+  if (await areFree(inSameFolder.map(({ name }) => name).filter((name) => name !== emptyFileName)))
+    return inSameFolder;
   for (let number = 1; ; number += 1) {
     const folder = number === 1 ? 'cluster' : `cluster-${number}`;
     const moved = files.map(({ name, text }) => ({ name: `${folder}/${name}`, text }));
@@ -77,9 +81,9 @@ export async function withFreePaths(
 }
 
 /** Renames the topology and its plan, also inside the texts, because their comments mention both names. */
-function renamed(files: readonly NewFile[], topology: string): NewFile[] {
-  const plan = `${topology.replace(/\.ya?ml$/i, '')}.plan.yaml`;
+function withTopologyName(files: readonly NewFile[], topologyName: string): NewFile[] {
+  const planName = `${topologyName.replace(/\.ya?ml$/i, '')}.plan.yaml`;
   const rename = (text: string) =>
-    text.replaceAll(/\btopology(\.plan)?\.yaml\b/g, (_, isPlan) => (isPlan ? plan : topology));
+    text.replaceAll(/\btopology(\.plan)?\.yaml\b/g, (_, isPlan) => (isPlan ? planName : topologyName));
   return files.map(({ name, text }) => ({ name: rename(name), text: rename(text) }));
 }

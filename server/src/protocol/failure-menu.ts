@@ -1,12 +1,15 @@
-/** This module defines the menu of *Simulate Failure…*. Its texts are in the language of the document. */
+/**
+ * This module defines the menu of *Simulate Failure…*. Its texts are in the language of the document. A *part* is
+ * something that can fail, such as a zone, a machine or a process.
+ */
 import type { DomainsAnswer, DomainsParams, Run } from './requests';
 
 export interface MenuParams extends DomainsParams {
-  /** The currently displayed failure. The menu lists its parts in `down`. */
+  /** The parameters of the simulation that the client displays. The menu lists its failed parts in `down`. */
   readonly shown?: Run | undefined;
 }
 
-/** The whole answer of `regionwise/domains`. */
+/** The answer of `regionwise/domains`, including the menu. */
 export interface MenuAnswer extends DomainsAnswer {
   /** The menu, or undefined if nothing can be simulated. */
   readonly menu?: FailureMenu;
@@ -19,6 +22,7 @@ export interface FailureMenu {
   readonly down: readonly Pick<FailurePart, 'path' | 'label' | 'nodes' | 'cluster'>[];
   /** The kinds of failure. The first is the default. */
   readonly kinds: readonly FailureKind[];
+  /** The translated prompts and labels of the menu. */
   readonly words: Readonly<Record<MenuWord, string>>;
 }
 
@@ -48,6 +52,7 @@ export interface FailurePart {
   readonly group: string;
   /** The ids of the nodes that fail with the part. */
   readonly nodes: readonly string[];
+  /** True if TiKV or TiFlash is among these nodes. */
   readonly hasStores: boolean;
   /** True for TiFlash's bucket on S3, which has only one kind of failure. */
   readonly isBucket?: true;
@@ -60,7 +65,10 @@ export interface FailureKind {
   readonly how: string;
   readonly label: string;
   readonly detail: string;
-  /** True for a disk fault, because only the disks of TiKV and TiFlash are simulated. */
+  /**
+   * True if the kind applies only to parts with stores. That holds for disk faults, because only the disks of TiKV
+   * and TiFlash are simulated.
+   */
   readonly needsStores: boolean;
 }
 

@@ -3,8 +3,8 @@
 import type { FileRead } from '../files/read-text';
 
 /**
- * Asks the client for a closed file that belongs to an open document, such as a topology's plan or a scale-out file's
- * base. The server sends it only if the client set `readsFiles`. The client reports later changes with
+ * Asks the client for a closed file that belongs to an open document, such as a topology's plan. The server sends
+ * this request only if the client set the initialization option `readsFiles`. The client reports later changes with
  * `workspace/didChangeWatchedFiles`.
  */
 export const readFileRequest = 'regionwise/readFile';
@@ -19,8 +19,8 @@ export interface ReadFileParams {
 export type ReadFileAnswer = FileRead | null;
 
 /**
- * Asks the client for the files in the folder of an open manifest, because several files may describe one cluster.
- * The server sends it only if the client set `listsFolders`.
+ * Asks the client for the files in the folder of an open document, because several files may describe one cluster.
+ * The server sends this request only if the client set the initialization option `listsFolders`.
  */
 export const listFolderRequest = 'regionwise/listFolder';
 

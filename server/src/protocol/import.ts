@@ -1,14 +1,17 @@
 /** This module defines the request that turns pasted output into files. */
 import type { NewFile } from './requests';
 
-/** Parses a schema or the output of TiUP, pd-ctl, kubectl or a SQL client. The server writes no files. */
+/** Parses a database schema, or the output of TiUP, pd-ctl, kubectl or a SQL client. The server writes no files. */
 export const importRequest = 'regionwise/import';
 
 export interface ImportParams {
   readonly text: string;
   /** True to receive null instead of a problem for unrecognised text. This suits a client that asks after every paste. */
   readonly quiet?: boolean;
-  /** The URI of a topology or a plan. If an import created it from the same cluster, the text is added to that import. */
+  /**
+   * The URI of a topology or a plan. If an earlier import of the same cluster created that file, the text is merged
+   * into that import's files.
+   */
   readonly into?: string;
 }
 
@@ -17,7 +20,10 @@ export interface ChangedFile extends NewFile {
   readonly before?: string;
 }
 
-/** A page that lists what was found and what is missing. The client must fill in `{{nonce}}`, as for a report. */
+/**
+ * A page that lists what was found and what is missing. The client must replace `{{nonce}}` with its Content Security
+ * Policy nonce.
+ */
 export interface ImportPage {
   readonly title: string;
   readonly html: string;
@@ -26,11 +32,14 @@ export interface ImportPage {
 export type ImportAnswer =
   | { readonly problem: string }
   | {
-      /** The topology comes first, or the plan if the text has no nodes. An addition lists only the files that change. */
+      /**
+       * The files to write. The topology comes first, or the plan if the text has no nodes. With `isAddition`, only
+       * changed files are listed.
+       */
       readonly files: readonly ChangedFile[];
       /** True if the text was added to the cluster of `into`. File names are then relative to that cluster's folder. */
       readonly isAddition?: true;
-      /** The name of the cluster, if the text has one. */
+      /** The name of the cluster, if the text gives a name. */
       readonly name?: string;
       /** Warnings for the user, such as which facts are missing and how to get them. */
       readonly warnings: readonly string[];

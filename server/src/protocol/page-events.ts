@@ -1,6 +1,7 @@
 /**
- * This module has event helpers for the scripts of a page: the report's own, and those that an editor adds. An editor
- * replaces ("swaps") parts of an open page, so scripts listen on the document and do not keep references to elements.
+ * This module has event functions for the scripts that run in a report page: the report's own, and those that an
+ * editor adds. An editor replaces ("swaps") parts of an open page, so scripts listen on the document and do not keep
+ * references to elements.
  */
 
 /** The event that the document receives after parts of the page have been replaced. */
@@ -10,19 +11,19 @@ export const swapEvent = 'swap';
 export function on<Type extends keyof DocumentEventMap>(
   type: Type,
   selector: string,
-  hear: (element: HTMLElement, event: DocumentEventMap[Type]) => void,
+  listener: (element: HTMLElement, event: DocumentEventMap[Type]) => void,
 ): void {
   document.addEventListener(type, (event) => {
     const element = event.target instanceof Element ? event.target.closest<HTMLElement>(selector) : null;
-    if (element !== null) hear(element, event);
+    if (element !== null) listener(element, event);
   });
 }
 
-/** Calls `each` for all matching elements, now and after every swap, because a swap discards a script's changes. */
-export function prepare(selector: string, each: (element: HTMLElement) => void): void {
-  const all = () => {
-    for (const element of document.querySelectorAll<HTMLElement>(selector)) each(element);
+/** Calls `setUp` for all matching elements, now and after every swap, because a swap discards a script's changes. */
+export function prepare(selector: string, setUp: (element: HTMLElement) => void): void {
+  const setUpAll = () => {
+    for (const element of document.querySelectorAll<HTMLElement>(selector)) setUp(element);
   };
-  all();
-  document.addEventListener(swapEvent, all);
+  setUpAll();
+  document.addEventListener(swapEvent, setUpAll);
 }

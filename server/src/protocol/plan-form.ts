@@ -4,8 +4,8 @@ import type { ActionEdit } from './report-action';
 
 /**
  * Requests the form for the plan of a document's cluster, and the edit that writes the form's inputs. The client
- * applies the edit and asks again. An answer without an edit has the verdict. The server writes no files and keeps no
- * state.
+ * applies the edit and asks again. Once no edit is left, the page also shows the cluster's verdict. The server writes
+ * no files and keeps no state.
  */
 export const planFormRequest = 'regionwise/planForm';
 
@@ -15,7 +15,10 @@ export interface PlanFormParams {
   readonly cluster?: string | undefined;
   /** The fields that the user has changed, by name. */
   readonly inputs?: Readonly<Record<string, string>>;
-  /** The `base` of the first answer. All inputs are written into this text, so a cleared input leaves no trace. */
+  /**
+   * The plan's text when the form was opened, as the first answer gave it in `base`. All inputs are written into this
+   * text, so a cleared input leaves no trace.
+   */
   readonly base?: string | undefined;
   /** The plan keys whose fields are highlighted. The first receives the focus. */
   readonly keys?: readonly string[] | undefined;
@@ -28,6 +31,7 @@ export interface PlanForm {
   readonly html: string;
   /** The current plan. Its text is empty if it does not exist yet. */
   readonly plan: { readonly uri: string; readonly text: string };
+  /** The text that the inputs were written into. The client sends it back with each later request. */
   readonly base: string;
   /** The plan's text with all valid inputs. `edit` produces this text, and is absent if the plan already has it. */
   readonly written: string;

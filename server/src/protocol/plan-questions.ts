@@ -1,11 +1,14 @@
-/** This module offers *Size this cluster…* as single questions, for clients that cannot show `regionwise/planForm`. */
+/**
+ * This module defines the request behind *Size this cluster…* that asks one question at a time. It is for clients
+ * that cannot show the form of `regionwise/planForm`.
+ */
 import type { TopologyQuestion } from './requests';
 
 /**
- * Requests the facts that the files of a document's cluster lack. The server returns the next unanswered question.
- * The client adds the answer to `answers` under the question's `id`, which is a plan key, and asks again. An invalid
- * answer returns the same question with a `problem`, so a client can validate text during typing. The server writes
- * no files and keeps no state.
+ * Requests the next question about a fact that the files of a document's cluster lack. The client adds the user's
+ * answer to `answers` under the question's `id`, which is a plan key, and sends the request again. For an invalid
+ * answer, the server returns the same question with a `problem`, so a client can validate text during typing. The
+ * server writes no files and keeps no state.
  */
 export const planQuestionsRequest = 'regionwise/planQuestions';
 
@@ -13,7 +16,7 @@ export interface PlanQuestionsParams {
   readonly uri: string;
   /** The answers so far, by question id. The answer `unknown` skips a question without writing a value. */
   readonly answers?: Readonly<Record<string, string>>;
-  /** If set, only these keys are asked for, such as `workload.data`, even if the plan already has them. */
+  /** The only keys to ask for, such as `workload.data`. They are asked for even if the plan already has them. */
   readonly keys?: readonly string[];
 }
 
@@ -27,7 +30,7 @@ export interface PlanEdit {
   readonly edit: { readonly range: Record<'start' | 'end', Position>; readonly newText: string };
 }
 
-/** The answer if there is nothing to write. The message gives the reason. */
+/** The server's response if there is nothing to write. The message gives the reason. */
 export interface PlanUnchanged {
   readonly message: string;
 }

@@ -5,8 +5,8 @@ import type { TopologyQuestion } from './requests';
 import type { Rollout, WhatIfAction } from './what-if';
 
 /**
- * Computes the effect of a report's button from the current texts. The server may first return questions, as for
- * `regionwise/planQuestions`. It writes no files and keeps no state.
+ * Computes the effect of a report's button from the current texts. The server may first return a question. The client
+ * then adds the user's answer to `answers`, and asks again. The server writes no files and keeps no state.
  */
 export const reportActionRequest = 'regionwise/reportAction';
 
@@ -15,14 +15,14 @@ export interface ReportActionParams {
   readonly uri: string;
   /** The id of one of the document's clusters. The default is the first. */
   readonly cluster?: string;
-  /** The JSON in the button's `data-act`. */
+  /** The JSON in the button's `data-act` attribute. */
   readonly action: ReportAction;
   readonly answers?: Readonly<Record<string, string>>;
 }
 
 export type ReportAction = FixAction | OrderAction | ZonesAction | AskAction | WhatIfAction;
 
-/** The action that applies a quick fix of a finding. */
+/** The action that applies a quick fix of a finding. `path` is the finding's file, and `code` is its rule code. */
 export interface FixAction {
   readonly kind: 'fix';
   readonly path: string;
@@ -31,7 +31,7 @@ export interface FixAction {
   readonly digest: string;
 }
 
-/** The action that adds the nodes that `size` recommends. */
+/** The action that adds the nodes that the `size` command recommends. */
 export interface OrderAction {
   readonly kind: 'order';
   /** A hash of the edits, which detects an outdated page. */
@@ -50,7 +50,7 @@ export interface AskAction {
   readonly keys?: readonly string[];
 }
 
-/** A question, an edit, or the reason why there is none. */
+/** A question, an edit, or a message that says why there is no edit. */
 export type ReportActionAnswer =
   | { readonly question: TopologyQuestion }
   | ActionEdit
@@ -64,12 +64,18 @@ export interface ActionEdit {
    * text.
    */
   readonly closedTexts: Readonly<Record<string, string>>;
-  /** The messages and button labels that the client shows afterwards, in the document's language. */
+  /**
+   * The texts that the client shows afterwards, in the document's language. `done` and `refused` say whether the edit
+   * was applied. `undo` and `open` label buttons, and `notUndone` says that undoing was not possible.
+   */
   readonly words: Readonly<Record<'done' | 'refused' | 'undo' | 'open' | 'notUndone', string>> & {
     /** A sentence about the edit's effect on the cluster, shown after `done`. */
     readonly note?: string;
   };
-  /** Set if the edit changes the cluster. After applying the edit, the client passes this to `regionwise/change`. */
+  /**
+   * Set if the edit changes the topology. After applying the edit, the client passes this to `regionwise/change` to
+   * get the steps that deploy it.
+   */
   readonly rollout?: Rollout;
 }
 

@@ -11,7 +11,7 @@ export interface ReportPage extends ReportAnswer {
 export interface BrokenFile {
   /** A sentence that names the file, the line and the error. */
   readonly sentence: string;
-  /** A key of the answer's `files`. */
+  /** The file's path. The answer's `files` maps it to a URI. */
   readonly path: string;
   /** The line, counted from 0. */
   readonly line: number;

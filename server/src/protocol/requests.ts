@@ -1,4 +1,7 @@
-/** This module defines the custom requests of the language server. The extension and other clients rely on these types. */
+/**
+ * This module defines the custom requests of the language server. The extension and other clients rely on these
+ * types. In a list of choices, `label` is the main text and `detail` is shown beside it.
+ */
 
 import type { RunCaption } from './run-caption';
 
@@ -14,7 +17,7 @@ export const reportTabs = ['overview', 'failures', 'capacity', 'findings'] as co
 
 export type ReportTab = (typeof reportTabs)[number];
 
-/** The place at which a report opens: a tab, or the expanded bill in the overview. */
+/** Where a report opens: on a tab, or on the overview with its table of costs (`bill`) expanded. */
 export type ReportPlace = ReportTab | 'bill';
 
 /** Validates a command's argument. Returns undefined if it is not the name of a tab. */
@@ -35,26 +38,31 @@ export interface ReportParams extends WorkDone {
  */
 export interface ReportAnswer {
   readonly title: string;
-  /** A complete page with inline styles and scripts. The client must fill in each `nonce="{{nonce}}"`. */
+  /**
+   * A complete page with inline styles and scripts. The client must replace `{{nonce}}` with its Content Security
+   * Policy nonce.
+   */
   readonly html: string;
   /** The URI for every `data-path` in the page. The client must not open any other file. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
-/** The notification that follows the analysis of an open document, for the language status item. */
+/** The notification that the server sends after it analyses an open document. The editor shows it in its status bar. */
 export const statusNotification = 'regionwise/status';
 
 export interface StatusParams {
   readonly uri: string;
   /** The kind of the document, or `none` if Regionwise does not recognise it. */
   readonly kind: string;
+  /** The TiDB version of the first cluster. */
   readonly version: string;
   readonly errors: number;
   readonly warnings: number;
+  /** The sentence that says what the first cluster survives. Empty until it has been computed. */
   readonly sentence: string;
   /** The overall verdict on the first cluster, with its mark. Absent until it has been computed. */
   readonly headline?: string;
-  /** The number of clusters that the file describes, alone or with other files, and the number of their TiKV stores. */
+  /** The number of clusters that the file describes, alone or with other files. `stores` counts their TiKV stores. */
   readonly clusters?: number;
   readonly stores?: number;
   /** The file name of the cluster's plan. */
@@ -109,7 +117,6 @@ export interface NewPlanParams {
 
 /** The draft of a plan. The answer is null if the document has no cluster or is untitled. */
 export interface NewPlanAnswer {
-  /** The URI of the plan. */
   readonly uri: string;
   /** The text to write. Absent if the file already exists. */
   readonly text?: string;
@@ -176,21 +183,22 @@ export const simulateRequest = 'regionwise/simulate';
 
 export interface SimulateParams extends WorkDone, Shown {
   readonly uri: string;
-  /** True to return only the verdict and `expect`, without the report. */
+  /** True to return only the verdict and the results of a scenario's expectations, without the report. */
   readonly withoutReport?: boolean;
 }
 
-/** The runs that a report shows: one run, or two side by side. */
+/** The simulations that a report shows: one, or two side by side. */
 export interface Shown extends Run {
   readonly compared?: Run;
 }
 
 export const runOperations = ['restart', 'scaleIn', 'growth', 'write'] as const;
 
-/** The description of one simulation. Exactly one of `fail`, `operation` and `scenario` is set. */
+/** The parameters of one simulation. Exactly one of `fail`, `operation` and `scenario` is set. */
 export interface Run {
-  /** The values of `--fail` and `--how`. The parts in a list fail at the same moment. */
+  /** What fails, as in `--fail`. The entries of a list fail at the same moment. */
   readonly fail?: string | readonly string[];
+  /** The kind of failure, as in `--how`. */
   readonly how?: string;
   /** True if the plan's writes continue during the failure. It requires `fail`. */
   readonly writes?: boolean;
@@ -200,7 +208,7 @@ export interface Run {
    */
   readonly operation?: (typeof runOperations)[number];
   readonly store?: string;
-  /** The parameters of `write`. They match `table`, `rate` and `for` of `do: write` in a scenario. */
+  /** The parameters of the operation `write`, a bulk load. A scenario file calls these three `table`, `rate` and `for`. */
   readonly table?: string;
   readonly rate?: string;
   readonly duration?: string;
@@ -221,8 +229,9 @@ export interface SimulateAnswer {
   /** The headline and the figures in one line, for a notification. */
   readonly summary?: string;
   readonly ok: boolean;
-  /** For a scenario: the URI of its topology, and the results of its expectations in file order. */
+  /** For a scenario, the URI of its topology. */
   readonly topology?: string;
+  /** For a scenario, its expectations in file order. `got` is what actually happened. */
   readonly expect?: readonly (ExpectationLine & { readonly got: string; readonly ok: boolean })[];
   /** The outcomes to draw on the lines of the instances and of the scenario. */
   readonly lines: readonly OutcomeLine[];
@@ -232,7 +241,7 @@ export interface SimulateAnswer {
   readonly files?: Readonly<Record<string, string>>;
 }
 
-/** The outcome that the editor draws after a line, which describes one instance or all Pods of a component. */
+/** A text that the editor draws after a line: what happened to an instance, a component's Pods or an expectation. */
 export interface OutcomeLine {
   /** The URI of the line's file. Absent if that is the request's document. */
   readonly uri?: string;
@@ -241,6 +250,10 @@ export interface OutcomeLine {
   readonly text: string;
   /** A longer text for the hover, in Markdown. */
   readonly hover: string;
+  /**
+   * Selects the colour. `filling` is a warning, `full` a severe warning, `grows` means more load, `same` is neutral,
+   * and `met` is a success.
+   */
   readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met';
   /** The ids of the line's instances that are down at the end. */
   readonly down?: readonly string[];
@@ -263,10 +276,7 @@ export interface DeployedAnswer {
   }[];
 }
 
-/**
- * Requests the change plan from a deployed version to a document's text. Its lenses then use that version until it is
- * closed.
- */
+/** Requests the steps from a deployed version to a document's text. While it is open, its lenses then use that version. */
 export const changeRequest = 'regionwise/change';
 
 export interface ChangeParams extends WorkDone {
@@ -277,7 +287,7 @@ export interface ChangeParams extends WorkDone {
 
 export type ChangeAnswer = { readonly problem: string } | ChangePlan;
 
-/** A change plan. The page and the Markdown have the same checkboxes, in the same order. */
+/** The steps of a change. The page and the Markdown have the same checkboxes, in the same order. */
 export interface ChangePlan extends ReportAnswer {
   readonly ok: boolean;
   readonly summary: string;
@@ -325,7 +335,7 @@ export interface TopologyQuestion {
   readonly hint?: string;
   /** The reason why the given answer is invalid. */
   readonly problem?: string;
-  /** The number of this question, counted from 1. */
+  /** The number of this question, counted from 1, out of `steps` questions. */
   readonly step: number;
   readonly steps: number;
 }
@@ -359,7 +369,7 @@ export const settingsSection = 'regionwise';
 
 /** The contents of the settings section, as the extension's manifest declares them. */
 export interface Settings {
-  /** `auto`, `en`, or the name of a catalogue, such as `zh-cn`. */
+  /** `auto`, `en`, or the name of a translation, such as `zh-cn`. */
   readonly language: string;
   readonly codeLens: { readonly enabled: boolean };
 }
@@ -375,8 +385,8 @@ export interface InitializationOptions {
   /** True if the client answers `regionwise/listFolder`. */
   readonly listsFolders?: boolean;
   /**
-   * True if the client runs `commands` itself. VS Code refuses a server that offers commands an extension has
-   * registered.
+   * True if the client runs `commands` itself. The server then does not offer them, because VS Code refuses duplicate
+   * commands.
    */
   readonly runsCommands?: boolean;
   /** True if the workspace is not trusted. The server then does not run git until it receives `regionwise/trust`. */

@@ -1,6 +1,9 @@
 import type { Run } from './requests';
 
-/** Returns a run in the spelling of a scenario file or the command line. The result is the same in every language. */
+/**
+ * Returns a name for a simulation: the name of its scenario file, or its parameters as the command line spells them.
+ * The name is the same in every language.
+ */
 export function runName({ fail, how, operation, store, table, writes, scenario }: Run): string {
   if (scenario !== undefined) return decodeURIComponent(scenario.slice(scenario.lastIndexOf('/') + 1));
   const parts = fail === undefined ? undefined : failedParts({ fail }).join(',');
@@ -9,13 +12,16 @@ export function runName({ fail, how, operation, store, table, writes, scenario }
     .join(' ');
 }
 
-/** Returns the distinct parts that fail in a run. Commas separate parts, as in `--fail`. */
+/** Returns the distinct parts that fail in a simulation, such as `zone=z1`. Commas separate parts, as in `--fail`. */
 export function failedParts({ fail = [] }: Run): string[] {
   const parts = [fail].flat().flatMap((text) => text.split(','));
   return [...new Set(parts.map((part) => part.trim()).filter((part) => part !== ''))];
 }
 
-/** Returns true if a run takes its parts down. A partition or a disk fault leaves them running. */
+/**
+ * Returns true if a simulation stops the processes of its failed parts. A network partition or a disk fault leaves
+ * them running.
+ */
 export function takesDown(run: Run): boolean {
   const { how = 'crash', operation, scenario } = run;
   const isFailure = (operation ?? scenario) === undefined && failedParts(run).length > 0;

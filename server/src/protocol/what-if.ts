@@ -1,4 +1,7 @@
-/** This module defines the request behind the controls of the *Capacity* tab, and the types for *Apply*. */
+/**
+ * This module defines the request behind the controls of *What if*, in the report's *Capacity* tab. It also has the
+ * types for the *Apply* button, which writes the tried values into the files.
+ */
 import type { ChangeParams } from './requests';
 
 /** Tries other values on copies of a cluster's files, and writes no files. The answer is null if it is cancelled. */
@@ -13,16 +16,25 @@ export interface WhatIfParams {
   /** The id of one of the document's clusters. The default is the first. */
   readonly cluster?: string | undefined;
   readonly wanted?: WantedValues;
-  /** The id of the report's `data-inputs` element. It is the prefix of the ids of that element's parts. */
+  /**
+   * The id of the page's element that has the controls, which is marked with `data-inputs`. The ids in the answer's
+   * HTML start with it.
+   */
   readonly form?: string | undefined;
   /** If set, only a part of the answer is computed, which is faster. */
   readonly stage?: WhatIfStage | undefined;
 }
 
-/** A partial answer. `bars` has only the budget bars. `verdict` has all parts, but without the safe node counts. */
+/**
+ * A partial answer. `bars` has only the budget bars. `verdict` has everything except the slow counts of nodes that
+ * are enough in most futures.
+ */
 export type WhatIfStage = 'bars' | 'verdict';
 
-/** The `data-part` elements that replace those in the report, or the reason why there are none. */
+/**
+ * The HTML elements that replace those with the same `data-part` attribute in the report, or the reason why there are
+ * none.
+ */
 export type WhatIfAnswer = { readonly html: string } | { readonly problem: string };
 
 /** The action of the *Apply* button. */
@@ -40,16 +52,19 @@ export interface EditedFile {
   readonly after: string;
 }
 
-/** One edit of a cluster's files. `cluster` is the cluster's name. */
+/** An edit that *Apply* made to a cluster's files, and that must still be deployed. `cluster` is the cluster's name. */
 export interface Rollout {
   readonly cluster: string;
   readonly edited: readonly EditedFile[];
-  /** Warnings to read before running the commands of the change plan. */
+  /** Warnings to read before running the commands that deploy the edit. */
   readonly warnings?: readonly string[];
 }
 
 export interface RolloutParams extends ChangeParams {
-  /** If set, `regionwise/change` plans this edit. No deployed version is needed, and the one that the lenses use is kept. */
+  /**
+   * If set, `regionwise/change` returns the steps for this edit. It then ignores the deployed version, and does not
+   * change which version the lenses compare with.
+   */
   readonly rollout?: Rollout;
   /** True to add a button to the page that asks the client to undo the edit. */
   readonly offersUndo?: boolean;
@@ -58,14 +73,15 @@ export interface RolloutParams extends ChangeParams {
 /** The JSON in the `data-control` attribute of a slider, or of a pair of − and + buttons. */
 export interface Control {
   readonly name: string;
-  /** The steps in ascending order. Empty if the value cannot be changed. */
+  /** The values that the control offers, in ascending order. Empty if the value cannot be changed. */
   readonly steps: readonly ControlStep[];
-  /** The index of the present value, or else of the step at which the control starts. */
+  /** The index in `steps` at which the control starts. It is that of the present value, if there is one. */
   readonly start: number;
   /** The value in the files. Null if they give no value, or several. */
   readonly present: number | null;
-  /** The present value as text for a screen reader (such as `unknown`) and for display (such as `?`). */
+  /** The present value as text for a screen reader, such as `unknown`. */
   readonly presentText: string;
+  /** The present value as it is displayed, such as `?`. */
   readonly shown: string;
 }
 

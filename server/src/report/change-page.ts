@@ -1,21 +1,24 @@
-/** This module draws a change plan as a page with checkboxes, for an editor. */
+/**
+ * This module draws the result of the `change` command as a page with a checkbox for each part of a step. An editor
+ * shows the page, reveals its `data-ask` buttons and handles their clicks.
+ */
 
 import { type Language, punctuation, type Template, tr, translate } from '#core/base';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model';
-import { changeSummary, changeWords, linksMost, stepFacts } from '#core/present';
+import { changeHeadings, changeSummary, maxLinksPerStep, stepFacts } from '#core/present';
 import { commandBlock, setupBlock } from './command';
 import { placeLink } from './links';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
 import { pageStyle } from './style';
-import { headline, tableBlock } from './summary';
+import { tableBlock, verdictHeading } from './summary';
 
-const words = {
-  ...changeWords,
+const messages = {
+  ...changeHeadings,
   undo: tr('Undo'),
   markdown: tr('Open as Markdown'),
   facts: tr('Time, impact and rollback'),
-  fixed: tr('This plan does not follow later edits. Regionwise runs none of its commands.'),
+  snapshotNote: tr('This plan does not follow later edits. Regionwise runs none of its commands.'),
 };
 
 const style = `
@@ -36,50 +39,54 @@ details { margin-top: 18px; }
 section details { margin: 8px 0 0 28px; border: 0; }
 `;
 
-/** Returns the whole page, with `{{nonce}}` unfilled. `offersUndo` adds a button that undoes the preceding edit. */
+/**
+ * Returns the whole page, with the placeholder `{{nonce}}` still to be filled in. `offersUndo` adds a button that
+ * undoes the edit that led to this change.
+ */
 export function changePage(result: ChangeResult, language: Language, offersUndo = false): string {
   const { setup, rollback, refused, steps, assumptions } = result;
   const { outcome, diff = [], table } = changeSummary(result, language);
   const view = { id: 'change', language };
-  const title = `${translate(words.title, language)} · ${result.from} → ${result.to}`;
+  const title = `${translate(messages.title, language)} · ${result.from} → ${result.to}`;
   const risks = [...(result.warnings ?? []), ...result.risks];
   const refusals = refused.map(
     ({ subject, reason, instead, lines }) =>
-      html`<section><h2>${translate(words.refused, language)} · ${subject}</h2>${links(lines)}<p>${prose(reason)}</p><p><b>${translate(words.instead, language)}</b>${punctuation(language).colon}${prose(instead)}</p></section>`,
+      html`<section><h2>${translate(messages.refused, language)} · ${subject}</h2>${changedLineLinks(lines)}<p>${prose(reason)}</p><p><b>${translate(messages.instead, language)}</b>${punctuation(language).colon}${prose(instead)}</p></section>`,
   );
   const body = html`<main>
-<header><h1>${title}</h1>${offersUndo ? html`<button type="button" class="again" data-ask="undo" hidden>${translate(words.undo, language)}</button>` : undefined}<button type="button" class="again" data-ask="markdown" hidden>${translate(words.markdown, language)}</button></header>
-${headline(outcome, 2)}
+<header><h1>${title}</h1>${offersUndo ? html`<button type="button" class="again" data-ask="undo" hidden>${translate(messages.undo, language)}</button>` : undefined}<button type="button" class="again" data-ask="markdown" hidden>${translate(messages.markdown, language)}</button></header>
+${verdictHeading(outcome, 2)}
 ${diff.length === 0 ? undefined : html`<ul class="diff">${diff.map(({ text, status }) => html`<li class="value ${status}">${text}</li>`)}</ul>`}
 ${table && tableBlock(table, view)}
-<p class="note">${translate(words.fixed, language)}</p>
+<p class="note">${translate(messages.snapshotNote, language)}</p>
 ${refusals}
-${risks.length === 0 ? undefined : html`<section><h2>${translate(words.risks, language)}</h2>${list(risks)}</section>`}
-${setup.length === 0 ? undefined : html`<section><h2>${translate(words.setup, language)}</h2>${setupBlock(setup, view)}</section>`}
-${steps.map((step) => stepSection(step, rollback.find(({ n }) => n === step.n)?.commands, language))}
-${assumptions.length === 0 ? undefined : html`<details><summary>${translate(words.assumptions, language)}</summary>${list(assumptions)}</details>`}
+${risks.length === 0 ? undefined : html`<section><h2>${translate(messages.risks, language)}</h2>${bulletList(risks)}</section>`}
+${setup.length === 0 ? undefined : html`<section><h2>${translate(messages.setup, language)}</h2>${setupBlock(setup, view)}</section>`}
+${steps.map((step) => stepSection(step, rollback.find(({ n: stepNumber }) => stepNumber === step.n)?.commands, language))}
+${assumptions.length === 0 ? undefined : html`<details><summary>${translate(messages.assumptions, language)}</summary>${bulletList(assumptions)}</details>`}
 </main>`;
   return wholePage(title, language, pageStyle + style, body);
 }
 
 function stepSection(step: ChangeStep, rollback: readonly string[] | undefined, language: Language): Markup {
-  const box = (label: Template, text = '') =>
+  const checkbox = (label: Template, text = '') =>
     html`<label><input type="checkbox"><span><b>${translate(label, language)}</b>${text && punctuation(language).colon + text}</span></label>`;
-  return html`<section><h2>${step.n}. ${step.title}</h2>${links(step.lines)}
-${step.before.map((text) => box(words.before, text))}
-${box(words.run)}${commandList(step.commands, language)}
-${box(words.waitFor, step.waitFor)}
-<details><summary>${translate(words.facts, language)}</summary><dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${commandList(rollback ?? [], language)}</details></section>`;
+  return html`<section><h2>${step.n}. ${step.title}</h2>${changedLineLinks(step.lines)}
+${step.before.map((text) => checkbox(messages.before, text))}
+${checkbox(messages.run)}${commandList(step.commands, language)}
+${checkbox(messages.waitFor, step.waitFor)}
+<details><summary>${translate(messages.facts, language)}</summary><dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${commandList(rollback ?? [], language)}</details></section>`;
 }
 
-function links(lines: readonly ChangedLine[]): Markup {
+/** Returns links to the first few changed lines of the files. */
+function changedLineLinks(lines: readonly ChangedLine[]): Markup {
   const link = ({ path, line }: ChangedLine) => {
     return html`${placeLink(path, { line, character: 0 }, {}, `${path.split('/').at(-1)}:${line + 1}`)} `;
   };
-  return html`<p>${lines.slice(0, linksMost).map(link)}</p>`;
+  return html`<p>${lines.slice(0, maxLinksPerStep).map(link)}</p>`;
 }
 
-function list(items: readonly string[]): Markup {
+function bulletList(items: readonly string[]): Markup {
   return html`<ul>${items.map((item) => html`<li>${prose(item)}</li>`)}</ul>`;
 }
 

@@ -5,15 +5,15 @@ import type { ClusterReport, Headline, TopologyNode } from '#core/model';
 import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacityView } from './acts/views';
 import { capacitySection, unsizedSection } from './capacity/section';
-import { drawing } from './drawing';
+import { drawCluster } from './drawing';
 import { failuresSection } from './failures';
 import { findingList, findingsOutcome } from './findings';
 import { placeLink, type View } from './links';
 import { html, type Markup } from './markup';
 import { overviewSection } from './overview/section';
-import { presentLook } from './present-look';
-import { instanceName } from './role-names';
-import { fold, headline } from './summary';
+import { realStateAppearance } from './present-look';
+import { instanceRoleName } from './role-names';
+import { collapsedSection, verdictHeading } from './summary';
 
 export const tabNames: Readonly<Record<ReportTab, Template>> = {
   overview: tr('Overview'),
@@ -33,39 +33,44 @@ const messages = {
   location: tr('Location'),
 };
 
-/** Returns the headline of each tab except the overview. */
-export function outcomesOf(
+/**
+ * Returns the headline of each tab except the overview. For a file with placeholders, the report's `unfilled` is a
+ * sentence on why there is no answer.
+ */
+export function tabHeadlinesOf(
   cluster: ClusterReport,
   language: Language,
 ): Record<Exclude<ReportTab, 'overview'>, Headline> {
   const { survive, size, unfilled, file, otherFiles } = cluster;
-  const unknown = (text: Template): Headline => ({
+  const unknownHeadline = (text: Template): Headline => ({
     status: 'unknown',
     headline: unfilled ?? translate(text, language),
   });
   return {
-    failures: survive?.outcome ?? unknown(messages.fragment),
-    capacity: size?.outcome ?? unknown(survive === undefined ? messages.fragment : messages.noSize),
+    failures: survive?.outcome ?? unknownHeadline(messages.fragment),
+    capacity: size?.outcome ?? unknownHeadline(survive === undefined ? messages.fragment : messages.noSize),
     findings: findingsOutcome([file, ...otherFiles], language),
   };
 }
 
-interface Placing {
+interface SectionState {
   /** The tab that is open. */
   readonly tab: ReportTab;
+  /** True if this cluster is the one that the page shows first. */
   readonly isOpen: boolean;
+  /** True if the report has no other cluster. */
   readonly isAlone: boolean;
 }
 
 export function clusterSection(
   cluster: ClusterReport,
   view: View,
-  { tab: open, isOpen, isAlone }: Placing,
+  { tab: openTab, isOpen, isAlone }: SectionState,
 ): Markup {
   const { id, language } = view;
   const { size } = cluster;
   const files = [cluster.file, ...cluster.otherFiles];
-  const outcomes = outcomesOf(cluster, language);
+  const outcomes = tabHeadlinesOf(cluster, language);
   const viewOf = (tab: ReportTab) => ({ ...view, id: `${id}-${tab}` });
   const panels: Readonly<Record<ReportTab, Markup>> = {
     overview: overviewSection(cluster, outcomes, clusterDrawing(cluster, view), view),
@@ -76,56 +81,61 @@ export function clusterSection(
       size !== undefined
         ? capacitySection(size, cluster, capacityView(cluster, viewOf('capacity')))
         : cluster.survive === undefined
-          ? headline(outcomes.capacity)
+          ? verdictHeading(outcomes.capacity)
           : unsizedSection(outcomes.capacity, viewOf('capacity')),
-    findings: html`${headline(outcomes.findings)}${findingList(files, view)}${instanceFold(cluster, view)}`,
+    findings: html`${verdictHeading(outcomes.findings)}${findingList(files, view)}${instancesSection(cluster, view)}`,
   };
-  const { length } = files.flatMap(({ findings }) => findings);
-  const count =
-    length === 0
+  const { length: findingCount } = files.flatMap(({ findings }) => findings);
+  const findingsBadge =
+    findingCount === 0
       ? undefined
-      : html` <span class="count ${outcomes.findings.status === 'ok' ? 'hint' : outcomes.findings.status}">${length}</span>`;
+      : html` <span class="count ${outcomes.findings.status === 'ok' ? 'hint' : outcomes.findings.status}">${findingCount}</span>`;
   const tabs = reportTabs.map(
     (tab) =>
-      html`<button type="button" role="tab" id="${id}-${tab}-tab" data-tab="${tab}" aria-controls="${id}-${tab}" aria-selected="${String(tab === open)}" tabindex="${tab === open ? 0 : -1}">${translate(tabNames[tab], language)}${tab === 'findings' ? count : undefined}</button>`,
+      html`<button type="button" role="tab" id="${id}-${tab}-tab" data-tab="${tab}" aria-controls="${id}-${tab}" aria-selected="${String(tab === openTab)}" tabindex="${tab === openTab ? 0 : -1}">${translate(tabNames[tab], language)}${tab === 'findings' ? findingsBadge : undefined}</button>`,
   );
   const bodies = reportTabs.map(
     (tab) =>
-      html`<div class="panel${tab === open ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"><p class="panel-title">${translate(tabNames[tab], language)}</p>${panels[tab]}</div>`,
+      html`<div class="panel${tab === openTab ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"><p class="panel-title">${translate(tabNames[tab], language)}</p>${panels[tab]}</div>`,
   );
-  const back = isAlone
+  const backLink = isAlone
     ? undefined
     : html`<a class="back" href="#clusters">← ${translate(messages.all, language)}</a>`;
-  return html`<section class="cluster${isOpen ? ' open' : ''}" id="${id}">${back}
+  return html`<section class="cluster${isOpen ? ' open' : ''}" id="${id}">${backLink}
 <header><h2>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && translate(messages.assumed, language)}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
 ${bodies}</section>`;
 }
 
 /** Returns a collapsed table of all instances, as a text version of the drawing. Each instance links to its line. */
-function instanceFold({ path, topology }: ClusterReport, view: View): Markup {
+function instancesSection({ path, topology }: ClusterReport, view: View): Markup {
   const { id, language } = view;
   const rows = instanceRows(topology, view);
-  const heads = [messages.instance, messages.role, messages.location].map(
+  const headerCells = [messages.instance, messages.role, messages.location].map(
     (head) => html`<th scope="col">${translate(head, language)}</th>`,
   );
-  const table = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`;
-  return fold(`${id}-instances`, translate(messages.instances, language), rows.length, table);
+  const table = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${headerCells}</tr></thead><tbody>${rows}</tbody></table>`;
+  return collapsedSection(`${id}-instances`, translate(messages.instances, language), rows.length, table);
 }
 
 function clusterDrawing(cluster: ClusterReport, view: View): Markup {
   const { id, topology, survive } = cluster;
-  return drawing(topology, survive?.alone ?? [], presentLook(cluster, view.language), {
+  // `survive.alone` has the effect of losing each single failure domain or process.
+  return drawCluster(topology, survive?.alone ?? [], realStateAppearance(cluster, view.language), {
     ...view,
     cluster: id,
   });
 }
 
-function instanceRows(node: TopologyNode, view: View, above = ''): Markup[] {
-  const location = node.kind === 'label' ? (node.domains[0] ?? above) : above;
+/**
+ * Returns a row for each instance below a node of the location tree. `parentLocation` is the location of the
+ * enclosing node.
+ */
+function instanceRows(node: TopologyNode, view: View, parentLocation = ''): Markup[] {
+  const location = node.kind === 'label' ? (node.domains[0] ?? parentLocation) : parentLocation;
   return [
     ...node.instances.map(
       (one) =>
-        html`<tr><th scope="row">${placeLink(one.path, one.at, view, one.id)}</th><td>${instanceName(one)}</td><td>${location}</td></tr>`,
+        html`<tr><th scope="row">${placeLink(one.path, one.at, view, one.id)}</th><td>${instanceRoleName(one)}</td><td>${location}</td></tr>`,
     ),
     ...node.children.flatMap((child) => instanceRows(child, view, location)),
   ];

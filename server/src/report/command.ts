@@ -1,3 +1,5 @@
+/** This module draws shell commands in a page, with their copy buttons and the fields for their variables. */
+
 import { type Language, type Template, tr, translate } from '#core/base';
 import { tabLink, type View } from './links';
 import { html, type Markup } from './markup';
@@ -17,7 +19,10 @@ const fieldLabels = {
   VERSION: tr('TiDB version'),
 };
 
-/** Returns the setup commands, with a field for each variable that they need. The page's script fills in the values. */
+/**
+ * Returns the commands that set shell variables for a procedure, with an input field for each variable. The page's
+ * script fills the typed values into the commands.
+ */
 export function setupBlock(setup: readonly string[], { language, hrefOf }: View): Markup | undefined {
   if (setup.length === 0) return undefined;
   const fields = Object.entries(fieldLabels)
@@ -26,20 +31,24 @@ export function setupBlock(setup: readonly string[], { language, hrefOf }: View)
       ([name, label]) =>
         html`<label>${translate(label, language)}<input type="text" data-variable="${name}" autocomplete="off" spellcheck="false"></label>`,
     );
-  // In an editor, drop the shell's error message, because the field already asks for the name.
+  // In an editor, drop the error message from `${CLUSTER:?message}`, because the field already asks for the name.
+  const isSavedPage = hrefOf !== undefined;
   const lines = setup.map((line) =>
-    hrefOf ? line : line.replace(/^(export CLUSTER="\$\{CLUSTER:\?).*/, '$1}"'),
+    isSavedPage ? line : line.replace(/^(export CLUSTER="\$\{CLUSTER:\?).*/, '$1}"'),
   );
   return html`${fields.length === 0 ? undefined : html`<div class="names scripted">${fields}</div>`}${commandBlock(lines.join('\n'), language)}`;
 }
 
-/** Returns the button that shows, in an editor, the answer of a `regionwise` command about the same cluster. */
+/**
+ * Returns the button that an editor shows instead of a `regionwise` command. If the command has `--fail`, the button
+ * simulates that failure. Otherwise it opens the tab with the command's answer.
+ */
 export function commandButton(command: string, view: View): Markup {
   const { language, cluster } = view;
-  const [, quoted, plain] = / --fail (?:'([^']*)'|(\S+))$/.exec(command) ?? [];
-  const fail = quoted ?? plain;
-  if (fail !== undefined)
-    return html`<button type="button" class="act" data-simulate="${fail}"${cluster && html` data-cluster="${cluster}"`} hidden>${translate(messages.simulate, language)}</button>`;
+  const [, quotedDomain, unquotedDomain] = / --fail (?:'([^']*)'|(\S+))$/.exec(command) ?? [];
+  const failedDomain = quotedDomain ?? unquotedDomain;
+  if (failedDomain !== undefined)
+    return html`<button type="button" class="act" data-simulate="${failedDomain}"${cluster && html` data-cluster="${cluster}"`} hidden>${translate(messages.simulate, language)}</button>`;
   const tab = command.startsWith('regionwise size') ? 'capacity' : 'findings';
   return tabLink(tab, `${translate(messages[tab], language)} ›`, view);
 }

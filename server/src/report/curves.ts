@@ -8,20 +8,20 @@ export type Shares = readonly { readonly tMs: number; readonly share: number }[]
 
 export interface Curve {
   readonly name: Template;
-  /** The CSS classes, as in `Series`. */
-  readonly look: string;
+  /** The CSS classes of the curve's line: a colour, and optionally `area` or `dashed`. */
+  readonly cssClasses: string;
   readonly sharesOf: (result: SimulateResult) => Shares;
 }
 
 export const failedRequests: Curve = {
   name: tr('Waiting or failed requests'),
-  look: 'failed area',
+  cssClasses: 'failed area',
   sharesOf: ({ client }) => client.errors,
 };
 
 export const missingCopies: Curve = {
   name: tr('Regions missing a copy'),
-  look: 'warning dashed',
+  cssClasses: 'warning dashed',
   sharesOf: ({ curve }) => curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })),
 };
 
@@ -31,33 +31,36 @@ export const missingCopies: Curve = {
  */
 export function diskShares({ curve, stores }: SimulateResult, tMs: number): number[] {
   const { usedShare = [] } = curve.findLast((point) => point.tMs <= tMs) ?? curve[0] ?? {};
-  const disks = stores.map(({ sharedDisk, address }) => sharedDisk ?? address);
-  const sums = new Map<string, number>();
-  const local = stores.map((store, at) => (isInS3(store) ? 0 : (usedShare[at] ?? 0)));
-  for (const [at, disk] of disks.entries()) sums.set(disk, (sums.get(disk) ?? 0) + (local[at] ?? 0));
-  return disks.map((disk) => sums.get(disk) ?? 0);
+  const diskIdByStore = stores.map(({ sharedDisk, address }) => sharedDisk ?? address);
+  const usedByDisk = new Map<string, number>();
+  const usedByStore = stores.map((store, index) => (isInS3(store) ? 0 : (usedShare[index] ?? 0)));
+  for (const [index, disk] of diskIdByStore.entries())
+    usedByDisk.set(disk, (usedByDisk.get(disk) ?? 0) + (usedByStore[index] ?? 0));
+  return diskIdByStore.map((disk) => usedByDisk.get(disk) ?? 0);
 }
 
 /** The curve of the fullest disk. It is empty if the amount of data or the size of a disk is only assumed. */
 export const fullestDisk: Curve = {
   name: tr('Fullest disk'),
-  look: 'information',
+  cssClasses: 'information',
   sharesOf: (result) => {
     if (!hasKnownDisks(result)) return [];
     const { curve, series, absences } = result;
+    // A simulation of writes has `series`, which records the fullest disk directly.
     const fullestAt = (tMs: number) =>
       series?.findLast((point) => point.tMs <= tMs)?.fullest ?? Math.max(0, ...diskShares(result, tMs));
-    // A scenario fills a disk with other files, which the samples do not count.
-    const filled = absences.filter(({ why }) => why === 'fullDisk');
+    // A scenario can fill a disk with other files, which the measured usage leaves out. Count that disk as full
+    // during such a period.
+    const fullDiskPeriods = absences.filter(({ why }) => why === 'fullDisk');
     const times = [
       ...(series ?? curve).map(({ tMs }) => tMs),
-      ...filled.flatMap(({ fromMs, toMs }) => [fromMs, toMs ?? fromMs]),
+      ...fullDiskPeriods.flatMap(({ fromMs, toMs }) => [fromMs, toMs ?? fromMs]),
     ];
     return times
       .sort((a, b) => a - b)
       .map((tMs) => ({
         tMs,
-        share: filled.some(({ fromMs, toMs }) => fromMs <= tMs && (toMs === null || tMs < toMs))
+        share: fullDiskPeriods.some(({ fromMs, toMs }) => fromMs <= tMs && (toMs === null || tMs < toMs))
           ? 1
           : fullestAt(tMs),
       }));
@@ -67,8 +70,9 @@ export const fullestDisk: Curve = {
 export const allCurves = [failedRequests, missingCopies, fullestDisk];
 
 /** The smallest change of a fraction that is visible in a chart. */
-const flatBelow = 0.002;
+const minVisibleChange = 0.002;
 
-export function changes(shares: Shares, least = flatBelow): boolean {
-  return shares.some(({ share }) => Math.abs(share - (shares[0]?.share ?? 0)) > least);
+/** Returns true if a curve ever differs from its first value by more than `minChange`. */
+export function hasVisibleChange(shares: Shares, minChange = minVisibleChange): boolean {
+  return shares.some(({ share }) => Math.abs(share - (shares[0]?.share ?? 0)) > minChange);
 }

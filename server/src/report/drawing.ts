@@ -1,15 +1,15 @@
 /**
- * This module draws a cluster with a card for each zone, a row for each rack and a square for each store. CSS does
- * the layout.
+ * This module draws a cluster from its tree of locations (`TopologyNode`), with a card for each zone, a row for each
+ * rack and a square for each store. CSS does the layout.
  */
 
 import { formatIn, groupBy, punctuation, tr, trAs, translate, withTerms } from '#core/base';
 import { isMachineLevel } from '#core/input';
 import { bucketPath, type LoneResult, partName, type TopologyInstance, type TopologyNode } from '#core/model';
-import { Choices } from './choice';
+import { FailureButtons } from './choice';
 import type { View } from './links';
 import { html, type Markup } from './markup';
-import { instanceName, roleName } from './role-names';
+import { instanceRoleName, roleName } from './role-names';
 
 const messages = {
   title: tr('The cluster'),
@@ -17,11 +17,11 @@ const messages = {
   unscheduled: tr('Pods'),
   machines: tr('Machines'),
   count: tr('{count} {role}'),
-  squares: tr('One square for each store.'),
-  filled: tr('One square for each store, filled as its disk is.'),
-  average: tr('One square for each store, filled as the average disk is.'),
-  alone: tr('Click a part to see what happens if only that part fails.'),
-  click: tr('Click a part to fail it, and again to bring it back.'),
+  squares: tr('Squares are stores.'),
+  filled: tr('Squares show the disk use of each store.'),
+  average: tr('Squares show the average disk use.'),
+  clickToPreview: tr('Click a part to see what happens if only that part fails.'),
+  clickToFail: tr('Click a part to fail it or bring it back.'),
   inS3: tr('{name} (data in S3)'),
   failed: trAs('failed', 'down'),
   impaired: tr('impaired or leaving'),
@@ -38,7 +38,8 @@ export type NodeState = (typeof nodeStates)[number];
 export const fillSteps = 20;
 
 /** The appearance of the instances in a drawing. */
-export interface Look {
+export interface DrawingAppearance {
+  /** The key of the message below the drawing, which says what the squares show. */
   readonly caption: 'squares' | 'filled' | 'average';
   /** Returns the fill level, from 0 to `fillSteps`, or undefined if it is unknown. */
   readonly fillOf: (instance: TopologyInstance) => number | undefined;
@@ -48,20 +49,26 @@ export interface Look {
   /** Returns the notes that an instance's tooltip shows after its name. */
   readonly notesOf?: (instance: TopologyInstance) => readonly string[];
   /** True if the states are real rather than simulated. Down nodes then stay down when the user fails another part. */
-  readonly isPresent?: true;
+  readonly showsRealState?: true;
+  /** The heading, in place of the default one. */
   readonly title?: Markup;
   /** The text for the S3 bucket, with its size, if TiFlash keeps its data in S3. */
   readonly bucket?: string | undefined;
   readonly bucketState?: NodeState | undefined;
 }
 
-interface DrawingContext extends Look, View {
-  readonly choices: Choices;
-  readonly numbers: ReadonlyMap<TopologyInstance, number>;
+interface DrawingContext extends DrawingAppearance, View {
+  /** Creates the attributes of the parts that the user can click to fail them. */
+  readonly failureButtons: FailureButtons;
+  /** The `data-node` number of each instance. */
+  readonly nodeNumbers: ReadonlyMap<TopologyInstance, number>;
 }
 
-/** The maximum number of machines with stores that a card names; more share one row. The second limit is for a sole card. */
-const [namedMost, namedAloneMost] = [4, 24];
+/**
+ * The maximum number of machines with stores that a card shows with their names. If there are more, they share one
+ * row without names. The second limit applies if the drawing has only one card.
+ */
+const [maxNamedMachines, maxNamedMachinesInOnlyCard] = [4, 24];
 
 /** The maximum number of instances per card at which cards stay side by side on a narrow page. */
 const fewPerCard = 8;
@@ -75,7 +82,7 @@ function isCrowded({ children }: TopologyNode): boolean {
 }
 
 /** Converts the used fraction of a disk to a fill level. A disk with any data has at least level 1. */
-export function fillStep(share: number): number {
+export function fillLevelOf(share: number): number {
   return share <= 0 ? 0 : Math.min(fillSteps, Math.max(1, Math.round(share * fillSteps)));
 }
 
@@ -84,49 +91,75 @@ export function instancesIn({ instances, children }: TopologyNode): TopologyInst
   return [...instances, ...children.flatMap(instancesIn)];
 }
 
-/** Returns the drawing of a cluster. Each part that has a result in `alone` is a button. */
-export function drawing(
+/**
+ * Returns the drawing of a cluster. `loneResults` say what happens if a single part fails. Each part that has such a
+ * result is a button.
+ */
+export function drawCluster(
   topology: TopologyNode,
-  alone: readonly LoneResult[],
-  look: Look,
+  loneResults: readonly LoneResult[],
+  appearance: DrawingAppearance,
   view: View & { readonly cluster: string },
 ): Markup {
   const format = formatIn(view.language);
   const instances = instancesIn(topology);
-  const choices = new Choices(alone, instances, view);
-  const pen: DrawingContext = {
-    ...look,
+  const failureButtons = new FailureButtons(loneResults, instances, view);
+  const context: DrawingContext = {
+    ...appearance,
     ...view,
-    choices,
-    numbers: new Map(instances.map((one, at) => [one, at])),
+    failureButtons,
+    nodeNumbers: new Map(instances.map((one, index) => [one, index])),
   };
   const machines = topology.children.filter(isMachine);
-  const isFew = machines.length <= namedMost;
-  const places = topology.children.filter((node) => isFew || !isMachine(node));
-  const cards = isFew ? places : [{ ...topology, children: machines }, ...places];
-  const drawn = cards.map((node) => card(node, cards.length === 1 ? namedAloneMost : namedMost, pen));
-  const key = (kind: string, state: NodeState | undefined, text: string) =>
+  // A machine without a location gets its own card. If there are many such machines, they share one card.
+  const hasFewMachines = machines.length <= maxNamedMachines;
+  const nodesWithOwnCard = topology.children.filter((node) => hasFewMachines || !isMachine(node));
+  const cards = hasFewMachines
+    ? nodesWithOwnCard
+    : [{ ...topology, children: machines }, ...nodesWithOwnCard];
+  const drawnCards = cards.map((node) =>
+    card(node, cards.length === 1 ? maxNamedMachinesInOnlyCard : maxNamedMachines, context),
+  );
+  const legendEntry = (kind: string, state: NodeState | undefined, text: string) =>
     html` <span class="key"><span class="store ${kind}" data-state="${state}"></span> ${text}</span>`;
   const tiflash = instances.filter(({ role }) => role === 'tiflash');
-  const keys = [
-    [...groupBy(tiflash, instanceName)].map(([name, [one]]) =>
-      key(classOf(one), undefined, one.tiflashMode === 'write' ? format(messages.inS3, { name }) : name),
+  const legend = [
+    [...groupBy(tiflash, instanceRoleName)].map(([name, [example]]) =>
+      legendEntry(
+        classOf(example),
+        undefined,
+        example.tiflashMode === 'write' ? format(messages.inS3, { name }) : name,
+      ),
     ),
-    look.states?.map((state) => key('tikv', state, format(messages[state]))),
+    appearance.states?.map((state) => legendEntry('tikv', state, format(messages[state]))),
   ];
-  const density = isCrowded(topology) ? ' many' : instances.length <= fewPerCard * cards.length ? ' few' : '';
+  const densityClass = isCrowded(topology)
+    ? ' many'
+    : instances.length <= fewPerCard * cards.length
+      ? ' few'
+      : '';
   const hint =
-    alone.length === 0
+    loneResults.length === 0
       ? undefined
-      : html` <span class="scripted if-saved">${format(messages.alone)}</span><span class="if-live">${format(messages.click)}</span>`;
-  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${alone.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${look.isPresent && html` data-present=""`}><div class="cards${density}">${drawn}</div>${bucket(pen)}${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
+      : html` <span class="scripted if-saved">${format(messages.clickToPreview)}</span><span class="if-live">${format(messages.clickToFail)}</span>`;
+  return html`<h4>${appearance.title ?? format(messages.title)}</h4><figure class="topology"${loneResults.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${appearance.showsRealState && html` data-present=""`}><div class="cards${densityClass}">${drawnCards}</div>${bucketElement(context)}${failureButtons.popup(view.cluster)}<figcaption>${format(messages[appearance.caption])}${hint}${legend}</figcaption></figure>`;
 }
 
-function bucket({ bucket: text, bucketState: state, choices, numbers }: DrawingContext): Markup | undefined {
+/** Returns the S3 bucket below the cards, or undefined if the cluster has none. */
+function bucketElement({
+  bucket: text,
+  bucketState: state,
+  failureButtons,
+  nodeNumbers,
+}: DrawingContext): Markup | undefined {
   if (text === undefined) return undefined;
   const title = partName(bucketPath);
-  const attributes = html`class="bucket" title="${title}" data-node="${numbers.size}"${state && html` data-state="${state}"`}`;
-  return part(attributes, choices.of(`${title} ${text}`, [bucketPath], []), html`<b>${title}</b> ${text}`);
+  const attributes = html`class="bucket" title="${title}" data-node="${nodeNumbers.size}"${state && html` data-state="${state}"`}`;
+  return partElement(
+    attributes,
+    failureButtons.attributesFor(`${title} ${text}`, [bucketPath], []),
+    html`<b>${title}</b> ${text}`,
+  );
 }
 
 function isMachine({ kind, level, children }: TopologyNode): boolean {
@@ -145,77 +178,89 @@ function storesFirst({ instances }: TopologyNode): TopologyInstance[] {
   return instances.toSorted((a, b) => Number(isStore(b)) - Number(isStore(a)));
 }
 
-function card(node: TopologyNode, namedUpTo: number, pen: DrawingContext): Markup {
-  const format = formatIn(pen.language);
-  const counts = [...groupBy(instancesIn(node), instanceName)].map(
-    ([role, { length }], at) =>
-      html`${at > 0 ? ' · ' : ''}<span class="unit">${format(messages.count, { count: length, role })}</span>`,
+/** Returns the card of a zone. It states the numbers of its instances only if they are too many to count by eye. */
+function card(node: TopologyNode, maxNamed: number, context: DrawingContext): Markup {
+  const format = formatIn(context.language);
+  const instances = instancesIn(node);
+  const counts = [...groupBy(instances, instanceRoleName)].map(
+    ([role, { length }], index) =>
+      html`${index > 0 ? ' · ' : ''}<span class="unit">${format(messages.count, { count: length, role })}</span>`,
   );
-  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}">${name(node, 'name', pen)}<small>${counts}</small><div class="rows">${rows(node, namedUpTo, pen)}</div></div>`;
+  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}">${locationLabel(node, 'name', context)}${instances.length > manyPerCard ? html`<small>${counts}</small>` : undefined}<div class="rows">${rowsOf(node, maxNamed, context)}</div></div>`;
 }
 
 /** Returns a row for each rack, then the machines. Machines without a store come last. */
-function rows(node: TopologyNode, namedUpTo: number, pen: DrawingContext): Markup {
+function rowsOf(node: TopologyNode, maxNamed: number, context: DrawingContext): Markup {
   const machines = node.children.filter(isMachine);
   const withStores = machines.filter(({ instances }) => instances.some(isStore));
-  const named = withStores.length <= namedUpTo ? withStores : [];
+  const namedMachines = withStores.length <= maxNamed ? withStores : [];
   const row = (child: TopologyNode) =>
-    html`<div class="row">${name(child, 'name', pen)}<div class="rows">${rows(child, 0, pen)}</div></div>`;
+    html`<div class="row">${locationLabel(child, 'name', context)}<div class="rows">${rowsOf(child, 0, context)}</div></div>`;
   const racks = node.children.filter((child) => !isMachine(child));
-  const own = [
+  const namedRows = [
     racks.map(row),
-    named.length === 0 ? undefined : html`<div class="named">${named.map(row)}</div>`,
+    namedMachines.length === 0 ? undefined : html`<div class="named">${namedMachines.map(row)}</div>`,
   ];
-  const rest = [
-    ...storesFirst(node).map((one) => square(one, pen)),
-    ...(named.length > 0 ? [] : withStores).map((one) => machine(one, pen)),
-
-    ...machines.filter((one) => !withStores.includes(one)).map((one) => machine(one, pen)),
+  const unnamedSquares = [
+    ...storesFirst(node).map((one) => square(one, context)),
+    ...(namedMachines.length > 0 ? [] : withStores).map((one) => machineSquares(one, context)),
+    ...machines.filter((one) => !withStores.includes(one)).map((one) => machineSquares(one, context)),
   ];
-  return html`${own}${rest.length === 0 ? undefined : html`<div class="squares">${rest}</div>`}`;
+  return html`${namedRows}${unnamedSquares.length === 0 ? undefined : html`<div class="squares">${unnamedSquares}</div>`}`;
 }
 
 /** Returns the squares of one machine, joined by a bar if there are several. */
-function machine(node: TopologyNode, pen: DrawingContext): Markup {
+function machineSquares(node: TopologyNode, context: DrawingContext): Markup {
   // If a machine has one instance, that instance's square also represents the machine.
-  const around = node.instances.length === 1 ? node.domains : [];
-  const squares = storesFirst(node).map((one) => square(one, pen, around));
+  const machineDomains = node.instances.length === 1 ? node.domains : [];
+  const squares = storesFirst(node).map((one) => square(one, context, machineDomains));
   return squares.length === 1
     ? html`${squares}`
-    : html`<div class="machine">${name(node, 'bar', pen)}${squares}</div>`;
+    : html`<div class="machine">${locationLabel(node, 'bar', context)}${squares}</div>`;
 }
 
-function name(node: TopologyNode, kind: 'name' | 'bar', pen: DrawingContext): Markup {
+/** Returns the label of a location: its name as text, or the bar that joins the squares of a machine. */
+function locationLabel(node: TopologyNode, kind: 'name' | 'bar', context: DrawingContext): Markup {
   const text =
     node.kind === 'label' || node.kind === 'machine'
       ? node.name
-      : translate(messages[node.kind === 'cluster' ? 'machines' : node.kind], pen.language);
+      : translate(messages[node.kind === 'cluster' ? 'machines' : node.kind], context.language);
   const title =
     node.kind === 'label'
-      ? withTerms(partName(`${node.level}=${text}`, { withLevel: true }), pen.language)
+      ? withTerms(partName(`${node.level}=${text}`, { withLevel: true }), context.language)
       : text;
-  const choice = pen.choices.of(title, node.domains, instancesIn(node));
-  return part(html`class="${kind}" title="${title}"`, choice, kind === 'name' ? text : '');
+  const buttonAttributes = context.failureButtons.attributesFor(title, node.domains, instancesIn(node));
+  return partElement(html`class="${kind}" title="${title}"`, buttonAttributes, kind === 'name' ? text : '');
 }
 
-function square(instance: TopologyInstance, pen: DrawingContext, around: readonly string[] = []): Markup {
+/** Returns the square of a store, or a small box with the role's name for any other instance. */
+function square(
+  instance: TopologyInstance,
+  context: DrawingContext,
+  machineDomains: readonly string[] = [],
+): Markup {
   const { role, id, domains } = instance;
-  const title = `${instanceName(instance)} ${id}`;
-  const notes = pen.notesOf?.(instance) ?? [];
-  const { comma, remark } = punctuation(pen.language);
+  const title = `${instanceRoleName(instance)} ${id}`;
+  const notes = context.notesOf?.(instance) ?? [];
+  const { comma, remark } = punctuation(context.language);
   const tooltip = notes.length === 0 ? title : title + remark(notes.join(comma));
-  const [fill, state] = [pen.fillOf(instance), pen.stateOf?.(instance)];
-  const looks = html`${fill === undefined ? undefined : html` data-fill="${fill}"`}${state && html` data-state="${state}"`}`;
-  const attributes = html`class="${isStore(instance) ? 'store' : 'chip'} ${classOf(instance)}" title="${tooltip}" data-node="${pen.numbers.get(instance)}"${looks}`;
-  return part(
+  const [fill, state] = [context.fillOf(instance), context.stateOf?.(instance)];
+  const stateAttributes = html`${fill === undefined ? undefined : html` data-fill="${fill}"`}${state && html` data-state="${state}"`}`;
+  const attributes = html`class="${isStore(instance) ? 'store' : 'chip'} ${classOf(instance)}" title="${tooltip}" data-node="${context.nodeNumbers.get(instance)}"${stateAttributes}`;
+  return partElement(
     attributes,
-    pen.choices.of(tooltip, [...domains, ...around], [instance]),
+    context.failureButtons.attributesFor(tooltip, [...domains, ...machineDomains], [instance]),
     isStore(instance) ? '' : roleName(role),
   );
 }
 
-function part(attributes: Markup, choice: Markup | undefined, text: Markup | string): Markup {
-  return choice === undefined
+/** Returns a part of the drawing: a button if the user can fail it, and otherwise a plain element. */
+function partElement(
+  attributes: Markup,
+  buttonAttributes: Markup | undefined,
+  text: Markup | string,
+): Markup {
+  return buttonAttributes === undefined
     ? html`<span ${attributes}>${text}</span>`
-    : html`<button type="button" ${attributes} ${choice}>${text}</button>`;
+    : html`<button type="button" ${attributes} ${buttonAttributes}>${text}</button>`;
 }

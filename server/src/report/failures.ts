@@ -6,39 +6,46 @@ import { surviveSummary } from '#core/present';
 import { failuresView } from './acts/views';
 import { withCaveatsFolded } from './caveats';
 import { comparisonSection } from './comparison';
-import { askButton, type View } from './links';
+import { editorRequestButton, type View } from './links';
 import { html, type Markup } from './markup';
 import { simulationSection } from './simulation';
-import { fold, headline, summaryBlock, tableBlock } from './summary';
+import { collapsedSection, summaryBlock, tableBlock, verdictHeading } from './summary';
 
-const otherFailures = tr('Other failures');
+const otherFailuresTitle = tr('Other failures');
 
-/** Returns the tab. `outcome` is its headline if the cluster has no answer, and `draw` draws the cluster's present state. */
+/**
+ * Returns the tab. `fallbackHeadline` is shown if the cluster has no answer, and `drawPresentState` draws the cluster
+ * without a simulated failure.
+ */
 export function failuresSection(
   cluster: ClusterReport,
-  outcome: Headline,
+  fallbackHeadline: Headline,
   view: View,
-  draw: () => Markup,
+  drawPresentState: () => Markup,
 ): Markup {
   const { id, language } = view;
-  const { survive, simulations = [], compared, input } = cluster;
+  const { survive, simulations = [], compared: comparedRun, input } = cluster;
   const summary = survive && surviveSummary(survive, { language, input });
-  const [first] = simulations;
-  if (first === undefined) {
-    if (summary === undefined) return headline(outcome);
-    const answer = summaryBlock(withCaveatsFolded(summary, view), failuresView(cluster, view), draw());
-    return html`<div class="survival"><div class="actions">${askButton('scenarios', language)}</div>${answer}</div>`;
+  const [firstRun] = simulations;
+  if (firstRun === undefined) {
+    if (summary === undefined) return verdictHeading(fallbackHeadline);
+    const answer = summaryBlock(
+      withCaveatsFolded(summary, view),
+      failuresView(cluster, view),
+      drawPresentState(),
+    );
+    return html`<div class="survival"><div class="actions">${editorRequestButton('scenarios', language)}</div>${answer}</div>`;
   }
-  const runs = simulations.map((run, at) =>
-    simulationSection(run, cluster, failuresView(cluster, { ...view, id: `${id}-run-${at + 1}` }, run)),
+  const runSections = simulations.map((run, index) =>
+    simulationSection(run, cluster, failuresView(cluster, { ...view, id: `${id}-run-${index + 1}` }, run)),
   );
-  const others =
+  const otherFailuresSection =
     summary?.table &&
-    fold(
+    collapsedSection(
       `${id}-others`,
-      translate(otherFailures, language),
+      translate(otherFailuresTitle, language),
       undefined,
       tableBlock(summary.table, view, 'answer'),
     );
-  return html`${compared && comparisonSection([first, compared], view)}${runs}${others}`;
+  return html`${comparedRun && comparisonSection([firstRun, comparedRun], view)}${runSections}${otherFailuresSection}`;
 }

@@ -1,3 +1,5 @@
+/** This module draws the findings of a cluster's files, with their links and fixes. */
+
 import { formatIn, type Language, punctuation, type Template, tr, translate } from '#core/base';
 import { severityName } from '#core/check';
 import {
@@ -9,7 +11,7 @@ import {
   severities,
 } from '#core/model';
 import { fixDigest } from './acts/fix-digest';
-import { actButton, placeLink, type View } from './links';
+import { actionButton, placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 
 const messages = {
@@ -29,12 +31,12 @@ const signs = { error: '✕', warning: '▲', information: 'i', hint: '·' } as 
 export function findingsOutcome(files: readonly CheckedFile[], language: Language): Headline {
   const format = formatIn(language);
   const { errors, warnings, information, hints } = countBySeverity(files);
-  const counted = (count: number, one: Template, many: Template) =>
+  const countText = (count: number, one: Template, many: Template) =>
     count === 0 ? [] : [format(count === 1 ? one : many, { count })];
   const parts = [
-    ...counted(errors, messages.error, messages.errors),
-    ...counted(warnings, messages.warning, messages.warnings),
-    ...counted(information + hints, messages.note, messages.notes),
+    ...countText(errors, messages.error, messages.errors),
+    ...countText(warnings, messages.warning, messages.warnings),
+    ...countText(information + hints, messages.note, messages.notes),
   ];
   return {
     status: errors > 0 ? 'failed' : warnings > 0 ? 'warning' : 'ok',
@@ -44,8 +46,8 @@ export function findingsOutcome(files: readonly CheckedFile[], language: Languag
 
 /** Returns the findings of all files with their paths, the worst first. */
 export function worstFirst(files: readonly CheckedFile[]): { path: string; finding: FindingResult }[] {
-  const all = files.flatMap(({ path, findings }) => findings.map((finding) => ({ path, finding })));
-  return severities.flatMap((severity) => all.filter(({ finding }) => finding.severity === severity));
+  const allFindings = files.flatMap(({ path, findings }) => findings.map((finding) => ({ path, finding })));
+  return severities.flatMap((severity) => allFindings.filter(({ finding }) => finding.severity === severity));
 }
 
 export function findingList(files: readonly CheckedFile[], view: View): Markup {
@@ -55,26 +57,31 @@ export function findingList(files: readonly CheckedFile[], view: View): Markup {
 function findingItem(path: string, finding: FindingResult, view: View): Markup {
   const { severity, code, message, range, related, fixes } = finding;
   const { language } = view;
-  const link = (other: (typeof related)[number]) => placeLink(other.path, other.range.start, view);
-  const repeats = related.filter(({ repeat }) => repeat).map((other) => html`${link(other)} `);
-  const others = [
+  const link = (relatedPlace: (typeof related)[number]) =>
+    placeLink(relatedPlace.path, relatedPlace.range.start, view);
+  // A related place with `repeat` is another occurrence of the same finding, so it needs only a link.
+  const repeatLinks = related
+    .filter(({ repeat }) => repeat)
+    .map((relatedPlace) => html`${link(relatedPlace)} `);
+  const relatedParagraphs = [
     ...related
       .filter(({ repeat }) => !repeat)
-      .map((other) => html`<p>${link(other)} ${prose(other.message)}</p>`),
-    ...(repeats.length === 0 ? [] : [html`<p>${repeats}</p>`]),
+      .map((relatedPlace) => html`<p>${link(relatedPlace)} ${prose(relatedPlace.message)}</p>`),
+    ...(repeatLinks.length === 0 ? [] : [html`<p>${repeatLinks}</p>`]),
   ];
   const buttons = fixes.flatMap((fix) => fixButton(path, finding, fix, view) ?? []);
-  const titles =
+  // A saved page has no buttons, so it lists the titles of the fixes.
+  const fixesMarkup =
     buttons.length > 0
       ? html`<p class="acts">${buttons}</p>`
       : fixes.map(
           ({ title }) =>
             html`<p>${translate(messages.fix, language)}${punctuation(language).colon}${prose(title)}</p>`,
         );
-  return html`<li><span class="sign ${severity}" role="img" aria-label="${severityName(severity, language)}">${signs[severity]}</span><div><p>${prose(message)}</p><p>${placeLink(path, range.start, view)} <code>${code}</code></p>${others}${titles}</div></li>`;
+  return html`<li><span class="sign ${severity}" role="img" aria-label="${severityName(severity, language)}">${signs[severity]}</span><div><p>${prose(message)}</p><p>${placeLink(path, range.start, view)} <code>${code}</code></p>${relatedParagraphs}${fixesMarkup}</div></li>`;
 }
 
-/** Returns the button of a quick fix, or undefined in a saved page. */
+/** Returns the button of a quick fix, or undefined in a page that is saved as a file. */
 export function fixButton(
   path: string,
   finding: FindingResult,
@@ -82,5 +89,9 @@ export function fixButton(
   view: View,
   label = prose(fix.title),
 ): Markup | undefined {
-  return actButton({ kind: 'fix', path, code: finding.code, digest: fixDigest(finding, fix) }, label, view);
+  return actionButton(
+    { kind: 'fix', path, code: finding.code, digest: fixDigest(finding, fix) },
+    label,
+    view,
+  );
 }

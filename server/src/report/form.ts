@@ -1,12 +1,12 @@
 /**
- * This module draws the form of a live page. When a value changes, the editor requests a new page and replaces the
- * `data-part` elements.
+ * This module draws the form of a live page, which is a page in an editor that follows the user's input. When a value
+ * changes, the editor requests a new page and replaces the `data-part` elements.
  */
 
 import type { AnswerField } from '#core/generate';
 import { html, type Markup, prose } from './markup';
 
-/** The styles of the controls in every form. */
+/** The styles of the controls in every form. `data-inputs` marks a form, and `.buttons` is a group of radio buttons. */
 export const controlStyle = `
 [data-inputs] :is(input[type=text], select) { height: 28px; padding: 0 7px; font: inherit; border-radius: 4px;
   border: 1px solid var(--vscode-checkbox-border, var(--faint)); background: var(--vscode-input-background, var(--bg)); color: var(--vscode-input-foreground, var(--fg)); }
@@ -19,6 +19,7 @@ export const controlStyle = `
 .buttons label:has(:checked) { background: color-mix(in srgb, var(--link) 16%, var(--bg)); box-shadow: inset 0 -2px var(--link); font-weight: 600; }
 `;
 
+/** The styles of a live page (`.live`), which has the form (`.inputs`) beside the result. A stale result is `inert`. */
 export const formStyle = `${controlStyle}
 .live { display: grid; grid-template-columns: 190px minmax(0, 1fr); gap: 0 24px; align-items: start; }
 .inputs { display: grid; gap: 7px 14px; align-items: start; margin-top: 24px; font-size: 13px; }
@@ -50,32 +51,35 @@ export interface LiveParts {
   readonly title: string;
   readonly fields: readonly AnswerField[];
   /** The status text that is shown between a change and its answer. */
-  readonly busy: string;
+  readonly busyText: string;
   readonly status?: Markup | undefined;
   /** The new result. If it is undefined, the page keeps the old result and marks it as stale. */
   readonly result: Markup | undefined;
 }
 
 /** Returns the form beside its result. */
-export function liveParts({ title, fields, busy, status, result }: LiveParts): Markup {
+export function liveParts({ title, fields, busyText, status, result }: LiveParts): Markup {
   const isStale = result === undefined;
-  return html`<div class="live" data-inputs="${busy}"><section class="inputs" aria-labelledby="inputs"><h2 id="inputs">${title}</h2>${fields.map(field)}</section>
+  return html`<div class="live" data-inputs="${busyText}"><section class="inputs" aria-labelledby="inputs"><h2 id="inputs">${title}</h2>${fields.map(labelledField)}</section>
 <div><p id="status" role="status" data-part="status">${status}</p><div id="result" data-part="result"${isStale ? html` inert` : undefined}>${result}</div></div></div>`;
 }
 
-function field(one: AnswerField): Markup {
-  const [id, noteId] = [fieldId(one), `${fieldId(one)}-note`];
-  const note = html`<div id="${noteId}" data-part="note">${fieldNotes([one])}</div>`;
-  return one.kind === 'switch'
-    ? html`<div><label class="switch">${control(one, noteId)}${one.title}</label>${note}</div>`
-    : html`<div><label for="${id}">${one.title}</label>${control(one, noteId)}${note}</div>`;
+function labelledField(field: AnswerField): Markup {
+  const [id, noteId] = [fieldId(field), `${fieldId(field)}-note`];
+  const note = html`<div id="${noteId}" data-part="note">${fieldNotes([field])}</div>`;
+  return field.kind === 'switch'
+    ? html`<div><label class="switch">${fieldControl(field, noteId)}${field.title}</label>${note}</div>`
+    : html`<div><label for="${id}">${field.title}</label>${fieldControl(field, noteId)}${note}</div>`;
 }
 
 export function fieldId({ id }: AnswerField): string {
   return `input-${id}`;
 }
 
-/** Returns the error messages of these fields, or else their hints. */
+/**
+ * Returns the error messages of these fields, or else their hints. A field without a hint shows the detail of its
+ * selected choice. A field's `suggested` is its current value.
+ */
 export function fieldNotes(fields: readonly AnswerField[]): Markup {
   const problems = new Set(fields.flatMap(({ problem }) => problem ?? []));
   if (problems.size > 0)
@@ -91,20 +95,21 @@ export function fieldNotes(fields: readonly AnswerField[]): Markup {
  * Returns the control of a field. `noteId` is the id of its description, and `name` labels a control that has no
  * `<label>`.
  */
-export function control(one: AnswerField, noteId: string, name?: string): Markup {
-  const { kind, suggested: value, choices, problem, example, isFixed } = one;
-  const id = fieldId(one);
-  const described = html`id="${id}" aria-describedby="${noteId}"${name && html` aria-label="${name}"`}`;
-  const own = html`${described} name="${one.id}" aria-invalid="${String(problem !== undefined)}"`;
-  if (kind === 'switch') return html`<input type="checkbox" role="switch" ${own}${value && html` checked`}>`;
+export function fieldControl(field: AnswerField, noteId: string, name?: string): Markup {
+  const { kind, suggested: value, choices, problem, example, isFixed: isReadOnly } = field;
+  const id = fieldId(field);
+  const commonAttributes = html`id="${id}" aria-describedby="${noteId}"${name && html` aria-label="${name}"`}`;
+  const inputAttributes = html`${commonAttributes} name="${field.id}" aria-invalid="${String(problem !== undefined)}"`;
+  if (kind === 'switch')
+    return html`<input type="checkbox" role="switch" ${inputAttributes}${value && html` checked`}>`;
   if (kind === 'text')
-    return html`<input type="text" ${own} value="${value}"${example && html` placeholder="${example}"`}${isFixed ? html` readonly` : undefined} autocomplete="off" spellcheck="false">`;
-  const options = choices.map(({ value: choice, label }, at) =>
+    return html`<input type="text" ${inputAttributes} value="${value}"${example && html` placeholder="${example}"`}${isReadOnly ? html` readonly` : undefined} autocomplete="off" spellcheck="false">`;
+  const options = choices.map(({ value: choice, label }, index) =>
     kind === 'choice'
       ? html`<option value="${choice}"${choice === value ? html` selected` : undefined}>${label}</option>`
-      : html`<label><input type="radio" id="${id}-${at}" name="${one.id}" value="${choice}"${choice === value ? html` checked` : undefined}>${label}</label>`,
+      : html`<label><input type="radio" id="${id}-${index}" name="${field.id}" value="${choice}"${choice === value ? html` checked` : undefined}>${label}</label>`,
   );
   return kind === 'choice'
-    ? html`<select ${own}>${options}</select>`
-    : html`<span class="buttons" role="radiogroup" ${described}>${options}</span>`;
+    ? html`<select ${inputAttributes}>${options}</select>`
+    : html`<span class="buttons" role="radiogroup" ${commonAttributes}>${options}</span>`;
 }

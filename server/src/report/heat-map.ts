@@ -1,10 +1,13 @@
-/** This module draws a heat map of the fraction of writes that each store leads, over time. */
+/**
+ * This module draws a heat map of the writes over time. A row shows the fraction of all writes that go to the Region
+ * leaders on one store.
+ */
 
 import { formatIn, type Language, printShare, render, tr } from '#core/base';
 import type { SimulateResult } from '#core/model';
-import { axis, type Tick } from './chart';
+import { type Tick, xAxisLabels } from './chart';
 import { html, type Markup } from './markup';
-import { positionOf } from './time-axis';
+import { axisPositionOf } from './time-axis';
 
 const messages = {
   title: tr('Share of the writes that each store leads'),
@@ -21,10 +24,11 @@ const shades = [
   { above: 0.5, opacity: 0.7 },
   { above: 0.75, opacity: 1 },
 ];
-const columns = 100;
-const rowsMost = 16;
+/** The number of time spans into which the axis is divided. */
+const columnCount = 100;
+const maxRows = 16;
 const rowPx = 15;
-const labelLetters = 15;
+const maxLabelLength = 15;
 
 export interface HeatRow {
   readonly name: string;
@@ -34,31 +38,33 @@ export interface HeatRow {
 
 /**
  * Returns a row for each TiKV store. With many stores, only the hottest have rows, and a last row has the maximum of
- * the rest.
+ * all other stores. `stops` are the times that the axis draws at equal distances.
  */
 export function heatRows(
   { series = [], stores }: SimulateResult,
   stops: readonly number[],
   language: Language,
 ): HeatRow[] {
-  const places = series.map(({ tMs }) => positionOf(stops, tMs) * columns);
-  const rows = stores.flatMap(({ role, address }, index) => {
+  // The position of each point of `series` on the axis, in columns.
+  const columnPositions = series.map(({ tMs }) => axisPositionOf(stops, tMs) * columnCount);
+  const rows = stores.flatMap(({ role, address }, storeIndex) => {
     if (role !== 'tikv') return [];
-    const shares = new Array<number>(columns).fill(0);
-    for (const [at, { leads }] of series.entries()) {
-      const [from = 0, to = from] = [places[at], places[at + 1]];
+    const shares = new Array<number>(columnCount).fill(0);
+    for (const [index, { leads: writeShareByStore }] of series.entries()) {
+      const [from = 0, to = from] = [columnPositions[index], columnPositions[index + 1]];
+      // A point lasts until the next one. The 1e-6 keeps a rounding error from adding a column.
       for (let column = Math.floor(from + 1e-6); column < to - 1e-6; column++)
-        shares[column] = Math.max(shares[column] ?? 0, leads[index] ?? 0);
+        shares[column] = Math.max(shares[column] ?? 0, writeShareByStore[storeIndex] ?? 0);
     }
     return [{ name: address, shares }];
   });
-  if (rows.length <= rowsMost) return rows;
-  const others = rows.toSorted((a, b) => peakOf(b) - peakOf(a)).slice(rowsMost - 1);
-  const shares = Array.from({ length: columns }, (_, at) =>
-    Math.max(...others.map((row) => row.shares[at] ?? 0)),
+  if (rows.length <= maxRows) return rows;
+  const coolestRows = rows.toSorted((a, b) => peakOf(b) - peakOf(a)).slice(maxRows - 1);
+  const shares = Array.from({ length: columnCount }, (_, index) =>
+    Math.max(...coolestRows.map((row) => row.shares[index] ?? 0)),
   );
-  const name = formatIn(language)(messages.others, { count: others.length });
-  return [...rows.filter((row) => !others.includes(row)), { name, shares }];
+  const name = formatIn(language)(messages.others, { count: coolestRows.length });
+  return [...rows.filter((row) => !coolestRows.includes(row)), { name, shares }];
 }
 
 /** Returns the heat map with its title and legend, on the same time axis as the curves. */
@@ -71,17 +77,21 @@ export function heatMap(
   const format = formatIn(language);
   const rows = heatRows(result, stops, language);
   const heightPx = rows.length * rowPx;
-  const peaks = rows.map((row) => format(messages.peak, { store: row.name, share: printShare(peakOf(row)) }));
-  const labels = labelsOf(rows.map(({ name }) => name)).map(
-    (label, at) => html`<text class="end" x="-8" y="${at * rowPx + 11}">${label}</text>`,
+  const peakTexts = rows.map((row) =>
+    format(messages.peak, { store: row.name, share: printShare(peakOf(row)) }),
   );
-  const cells = rows.map((row, at) => html`<g><title>${peaks[at]}</title>${stripes(row, at * rowPx)}</g>`);
-  const key = shades.map(
+  const labels = labelsOf(rows.map(({ name }) => name)).map(
+    (label, index) => html`<text class="end" x="-8" y="${index * rowPx + 11}">${label}</text>`,
+  );
+  const cells = rows.map(
+    (row, index) => html`<g><title>${peakTexts[index]}</title>${rectanglesOf(row, index * rowPx)}</g>`,
+  );
+  const legend = shades.map(
     ({ above, opacity }) =>
       html`<li><svg width="14" height="10" aria-hidden="true"><rect width="14" height="10" fill-opacity="${opacity}"/></svg> &gt; ${render(printShare(above), language)}</li>`,
   );
-  return html`<div class="heat"><h4>${format(messages.title)}</h4><ul class="legend">${key}</ul>
-<div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${[format(messages.title), ...peaks].join(' · ')}">${labels}<svg viewBox="0 0 ${columns} ${heightPx}" preserveAspectRatio="none">${cells}</svg>${axis(ticks, heightPx)}</svg></div></div>`;
+  return html`<div class="heat"><h4>${format(messages.title)}</h4><ul class="legend">${legend}</ul>
+<div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${[format(messages.title), ...peakTexts].join(' · ')}">${labels}<svg viewBox="0 0 ${columnCount} ${heightPx}" preserveAspectRatio="none">${cells}</svg>${xAxisLabels(ticks, heightPx)}</svg></div></div>`;
 }
 
 function peakOf({ shares }: HeatRow): number {
@@ -89,12 +99,12 @@ function peakOf({ shares }: HeatRow): number {
 }
 
 /** Returns the rectangles of a row. Adjacent columns with the same shade are merged. */
-function stripes({ shares }: HeatRow, topPx: number): Markup[] {
+function rectanglesOf({ shares }: HeatRow, topPx: number): Markup[] {
   const opacities = shares.map((share) => shades.findLast(({ above }) => share > above)?.opacity ?? 0);
-  const starts = opacities.flatMap((opacity, at) => (opacity === opacities[at - 1] ? [] : [at]));
-  return starts.map(
-    (from, at) =>
-      html`<rect x="${from}" y="${topPx}" width="${(starts[at + 1] ?? columns) - from}" height="${rowPx - 1}" fill-opacity="${opacities[from]}"/>`,
+  const runStarts = opacities.flatMap((opacity, index) => (opacity === opacities[index - 1] ? [] : [index]));
+  return runStarts.map(
+    (from, index) =>
+      html`<rect x="${from}" y="${topPx}" width="${(runStarts[index + 1] ?? columnCount) - from}" height="${rowPx - 1}" fill-opacity="${opacities[from]}"/>`,
   );
 }
 
@@ -102,6 +112,6 @@ function stripes({ shares }: HeatRow, topPx: number): Markup[] {
 function labelsOf(names: readonly string[]): string[] {
   const hosts = names.map((name) => name.replace(/:\d+$/, '').replace(/^([a-z][^.]*)\..*/i, '$1'));
   return (new Set(hosts).size === names.length ? hosts : names).map((name) =>
-    name.length > labelLetters ? `…${name.slice(1 - labelLetters)}` : name,
+    name.length > maxLabelLength ? `…${name.slice(1 - maxLabelLength)}` : name,
   );
 }

@@ -6,7 +6,7 @@ import { commandBlock } from './command';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
 import { pageStyle } from './style';
-import { headline, statusSign } from './summary';
+import { statusSign, verdictHeading } from './summary';
 
 export const importTitle = tr('Import');
 
@@ -15,7 +15,7 @@ const messages = {
   added: tr('Added to: {files}'),
   nothingNew: tr('The files have all of this already.'),
   missing: tr('Still missing'),
-  how: tr('Run a command, copy its output, and click Paste. The output is added to this cluster.'),
+  howToPaste: tr('Run a command, copy its output, and click Paste. The output is added to this cluster.'),
   copy: tr('Copy command'),
   paste: tr('Paste'),
   size: tr('Size this cluster…'),
@@ -28,26 +28,31 @@ const style = `
 .import-step { display: flex; gap: 8px; align-items: center; margin-top: 6px; }
 .import-step .command { flex: 1; min-width: 0; margin: 0; }`;
 
-/** Returns the whole page. `isAddition` is true if the files existed before. Only an editor shows the *Paste* buttons. */
+/**
+ * Returns the whole page. `isAddition` is true if the files existed before. The buttons with `data-ask` need an
+ * editor to handle them, and are hidden until the editor reveals them.
+ */
 export function importPage(result: ImportResult, isAddition: boolean, language: Language): string {
   const { outcome, files, warnings, missing } = result;
-  const where = files.length === 0 ? messages.nothingNew : isAddition ? messages.added : messages.written;
+  const filesMessage =
+    files.length === 0 ? messages.nothingNew : isAddition ? messages.added : messages.written;
   const list = (items: readonly Markup[]) =>
     items.length === 0 ? undefined : html`<ul class="import-list">${items}</ul>`;
-  const step = (command: string) =>
+  const commandWithPasteButton = (command: string) =>
     html`<div class="import-step">${commandBlock(command, language, messages.copy)}<button type="button" class="again" data-ask="paste" hidden>${translate(messages.paste, language)}</button></div>`;
-  const button = (ask: 'size' | 'designs') =>
+  const editorButton = (ask: 'size' | 'designs') =>
     html`<div class="import-step"><button type="button" class="again" data-ask="${ask}" hidden>${translate(messages[ask], language)}</button></div>`;
-  // For a `regionwise` command, the page shows a button instead of the command.
-  const isPasted = (command: string) => !command.startsWith('regionwise ');
-  const lacks = missing.map(
+  // The user runs a command and pastes its output. A `regionwise` command is the exception: the page shows a button
+  // in its place.
+  const needsPastedOutput = (command: string) => !command.startsWith('regionwise ');
+  const missingItems = missing.map(
     ({ what, command }) =>
-      html`<li><b>${what}</b>${isPasted(command) ? step(command) : button(command.startsWith('regionwise design') ? 'designs' : 'size')}</li>`,
+      html`<li><b>${what}</b>${needsPastedOutput(command) ? commandWithPasteButton(command) : editorButton(command.startsWith('regionwise design') ? 'designs' : 'size')}</li>`,
   );
-  const hasCommands = missing.some(({ command }) => isPasted(command));
-  const body = html`<main><h1 class="unseen">${translate(importTitle, language)}</h1>${headline(outcome)}
-<p><small>${translate(where, language).replace('{files}', () => files.join(', '))}</small></p>
+  const hasCommands = missing.some(({ command }) => needsPastedOutput(command));
+  const body = html`<main><h1 class="unseen">${translate(importTitle, language)}</h1>${verdictHeading(outcome)}
+<p><small>${translate(filesMessage, language).replace('{files}', () => files.join(', '))}</small></p>
 ${list(warnings.map((text) => html`<li>${statusSign('warning')} ${prose(text)}</li>`))}
-${lacks.length === 0 ? undefined : html`<h3>${translate(messages.missing, language)}</h3>`}${hasCommands ? html`<p>${translate(messages.how, language)}</p>` : undefined}${list(lacks)}</main>`;
+${missingItems.length === 0 ? undefined : html`<h3>${translate(messages.missing, language)}</h3>`}${hasCommands ? html`<p>${translate(messages.howToPaste, language)}</p>` : undefined}${list(missingItems)}</main>`;
   return wholePage(translate(importTitle, language), language, pageStyle + style, body);
 }

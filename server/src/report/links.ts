@@ -8,36 +8,39 @@ import { html, type Markup } from './markup';
 
 export interface Links {
   /**
-   * Returns the link to a file for a page that is opened in a browser, or undefined if the file cannot be linked. It
-   * is set only for such saved pages, because an editor creates its own links.
+   * Returns the link to a file, or undefined if the file cannot be linked. This function is set only for a saved
+   * page, which is written to a file and opened in a browser. It is undefined in an editor, which creates its own
+   * links.
    */
   readonly hrefOf?: (path: string) => string | undefined;
 }
 
 /** A failure domain that is down, with the ids of its nodes. */
 export interface DownPart {
+  /** The domain as `--fail` names it, such as `zone=z1`. */
   readonly path: string;
   /** The display name. */
   readonly name: string;
   readonly ids: readonly string[];
 }
 
-/** The context that every part of a page is drawn with. */
+/** The context with which a section of a page is drawn. */
 export interface View extends Links {
   readonly language: Language;
-  /** The parts that are down, if the page shows a simulated failure that the user can extend. */
+  /** The failure domains that are down, if the page shows a simulated failure that the user can extend. */
   readonly down?: readonly DownPart[] | undefined;
-  /** The id of the cluster that the part's buttons act on. */
+  /** The id of the cluster that the section's buttons act on. */
   readonly cluster?: string;
-  /** The assumptions of the part's answer that the user can replace with real values. */
+  /** The assumptions of the section's answer that the user can replace with real values. */
   readonly chips?: RankedChips | undefined;
-  /** A button to show beside the part's headline. */
+  /** A button to show beside the section's headline. */
   readonly button?: Markup | undefined;
-  /** The part's id, which is unique in the page. It is the prefix of the ids inside the part. */
+  /** The section's id, which is unique in the page. It is the prefix of the ids inside the section. */
   readonly id: string;
 }
 
-const asks = {
+/** The labels of the buttons that ask the editor to do something, by the value of their `data-ask` attribute. */
+const editorRequestLabels = {
   another: tr('Another failure…'),
   scenarios: tr('Scenarios…'),
   compare: tr('Compare with…'),
@@ -49,33 +52,37 @@ const asks = {
  * Returns a link to a place in a file. An editor jumps to `data-line`. A browser opens the file if `hrefOf` gives a
  * link.
  */
-export function placeLink(path: string, at: Position, { hrefOf }: Links, text?: string): Markup {
-  const label = text ?? `${path.split('/').at(-1)}:${at.line + 1}`;
-  const place = html`data-path="${path}" data-line="${at.line}" data-character="${at.character}"`;
-  if (hrefOf === undefined) return html`<button type="button" class="link" ${place}>${label}</button>`;
+export function placeLink(path: string, position: Position, { hrefOf }: Links, text?: string): Markup {
+  const label = text ?? `${path.split('/').at(-1)}:${position.line + 1}`;
+  const placeAttributes = html`data-path="${path}" data-line="${position.line}" data-character="${position.character}"`;
+  if (hrefOf === undefined)
+    return html`<button type="button" class="link" ${placeAttributes}>${label}</button>`;
   const href = hrefOf(path);
   if (href === undefined) return html`<code>${label}</code>`;
-  return html`<a href="${href}" class="link" ${place}>${label}</a>`;
+  return html`<a href="${href}" class="link" ${placeAttributes}>${label}</a>`;
 }
 
-/** Returns a link to another tab of the view's cluster. */
-export function tabLink(tab: ReportTab, label: Markup | string, { id }: View, kind = 'act'): Markup {
-  return html`<a class="${kind}" href="#${/^cluster-\d+/.exec(id)?.[0]}-${tab}">${label}</a>`;
+/**
+ * Returns a link to another tab of the view's cluster. The view's id begins with that of the cluster's section, such
+ * as `cluster-1`.
+ */
+export function tabLink(tab: ReportTab, label: Markup | string, { id }: View, cssClass = 'act'): Markup {
+  return html`<a class="${cssClass}" href="#${/^cluster-\d+/.exec(id)?.[0]}-${tab}">${label}</a>`;
 }
 
 /** Returns a hidden button that an editor reveals and handles. */
-export function askButton(ask: keyof typeof asks, language: Language): Markup {
-  return html`<button type="button" class="again" data-ask="${ask}" hidden>${translate(asks[ask], language)}</button>`;
+export function editorRequestButton(request: keyof typeof editorRequestLabels, language: Language): Markup {
+  return html`<button type="button" class="again" data-ask="${request}" hidden>${translate(editorRequestLabels[request], language)}</button>`;
 }
 
 /** Returns a button that changes files, or undefined in a saved page, which has no editor to make the change. */
-export function actButton(
+export function actionButton(
   action: ReportAction,
   label: Markup | string,
   { hrefOf, cluster }: View,
-  kind = 'act',
+  cssClass = 'act',
 ): Markup | undefined {
   if (hrefOf !== undefined) return undefined;
-  const of = cluster === undefined ? undefined : html` data-cluster="${cluster}"`;
-  return html`<button type="button" class="${kind}" data-act="${JSON.stringify(action)}"${of}>${label}</button>`;
+  const clusterAttribute = cluster === undefined ? undefined : html` data-cluster="${cluster}"`;
+  return html`<button type="button" class="${cssClass}" data-act="${JSON.stringify(action)}"${clusterAttribute}>${label}</button>`;
 }

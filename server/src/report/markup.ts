@@ -1,18 +1,20 @@
+/** This module builds HTML with escaping, and formats the sentences that a page shows. */
+
 import { sanitize } from '#core/base';
-import { namesOwnCommand, sentencesOf } from './sentences';
+import { mentionsCommandLine, sentencesOf } from './sentences';
 
 /** Text that is safe to insert as markup. Create it only with `html` or `trusted`, so that all other text is escaped. */
 export class Markup {
   constructor(readonly text: string) {}
 }
 
-type Piece = Markup | string | number | undefined | readonly Piece[];
+type Insertable = Markup | string | number | undefined | readonly Insertable[];
 
 /** Builds HTML or SVG from a tagged template. Every inserted value is escaped, unless it is `Markup`. */
-export function html(strings: TemplateStringsArray, ...values: readonly Piece[]): Markup {
+export function html(strings: TemplateStringsArray, ...values: readonly Insertable[]): Markup {
   let text = strings[0] ?? '';
-  values.forEach((value, at) => {
-    text += flatten(value) + (strings[at + 1] ?? '');
+  values.forEach((value, index) => {
+    text += flatten(value) + (strings[index + 1] ?? '');
   });
   return new Markup(text);
 }
@@ -22,32 +24,39 @@ export function trusted(text: string): Markup {
   return new Markup(text);
 }
 
-const amount =
+/** Matches a number with its unit, which must not be split across lines. */
+const amountPattern =
   /(month \d+|\d[\d,.]* (?:%|ms|s|min|h|days|months|cores|[kKMGTP]?i?B|秒|分钟|小时|天|核|个月)(?![A-Za-z]))/;
 
-/** Formats a sentence. Text between backticks becomes code, and a number is kept on one line with its unit. */
+/**
+ * Formats a text. Text between backticks becomes code, and a number is kept on one line with its unit. Sentences that
+ * name a `regionwise` command are wrapped in `<!--shell-->` comments, for `resolveShellSentences`.
+ */
 export function prose(text: string): Markup {
-  if (!namesOwnCommand(text)) return typeset(text);
-  return html`${sentencesOf(text).map((one) => (namesOwnCommand(one) ? html`<!--shell-->${typeset(one)}<!--/shell-->` : typeset(one)))}`;
+  if (!mentionsCommandLine(text)) return typeset(text);
+  return html`${sentencesOf(text).map((one) => (mentionsCommandLine(one) ? html`<!--shell-->${typeset(one)}<!--/shell-->` : typeset(one)))}`;
 }
 
 /**
- * Resolves the sentences that `prose` marked because they name `regionwise` commands. A saved page keeps them. An
- * editor's page drops them, along with list items and paragraphs that have no other sentence.
+ * Keeps or drops the sentences that `prose` marked because they name `regionwise` commands. A page that is saved as a
+ * file keeps them. An editor's page drops them, along with list items and paragraphs that have no other sentence.
  */
-export function settleOwnCommands(page: Markup, isSaved: boolean): Markup {
-  const sentences =
+export function resolveShellSentences(page: Markup, isSaved: boolean): Markup {
+  const markedSentences =
     /<(li|p)>(?:<!--shell-->(?:(?!<!--).)*<!--\/shell-->)+<\/\1>|<!--shell-->.*?<!--\/shell-->/gs;
-  return new Markup(page.text.replace(isSaved ? /<!--\/?shell-->/g : sentences, ''));
+  return new Markup(page.text.replace(isSaved ? /<!--\/?shell-->/g : markedSentences, ''));
 }
 
+/** Formats code and amounts. `split` puts the captured matches at the odd indexes. */
 function typeset(text: string): Markup {
-  const words = (part: string) =>
-    part.split(amount).map((piece, at) => (at % 2 === 0 ? piece : html`<span class="unit">${piece}</span>`));
-  return html`${text.split(/`([^`]+)`/).map((part, at) => (at % 2 === 0 ? words(part) : html`<code>${part}</code>`))}`;
+  const withUnbrokenAmounts = (part: string) =>
+    part
+      .split(amountPattern)
+      .map((piece, index) => (index % 2 === 0 ? piece : html`<span class="unit">${piece}</span>`));
+  return html`${text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 0 ? withUnbrokenAmounts(part) : html`<code>${part}</code>`))}`;
 }
 
-function flatten(value: Piece): string {
+function flatten(value: Insertable): string {
   if (value === undefined) return '';
   if (value instanceof Markup) return value.text;
   if (typeof value === 'string') return escapeText(value);
@@ -55,7 +64,10 @@ function flatten(value: Piece): string {
   return value.map(flatten).join('');
 }
 
-/** Escapes text for elements and quoted attributes. `{{` is escaped too, so that a user's text cannot receive the nonce. */
+/**
+ * Escapes text for elements and quoted attributes. `{{` is escaped too, so that a user's text cannot contain the
+ * placeholder `{{nonce}}`, which is later replaced with the page's nonce.
+ */
 export function escapeText(text: string): string {
   // This fast path matters because a large drawing has thousands of names and addresses.
   if (/^[\w .,:=/%()-]*$/.test(text)) return text;

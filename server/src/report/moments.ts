@@ -1,9 +1,11 @@
+/** This module computes what the timeline of a simulation shows at one point in time. */
+
 import { type Language, printShare, punctuation, render } from '#core/base';
 import { idsIn, isInS3, type SeenNode, type SimulateResult, type TopologyInstance } from '#core/model';
 import { eventSentence } from '#core/present';
-import { partNumbers } from './choice';
+import { nodeNumbersById } from './choice';
 import { diskShares, type Shares } from './curves';
-import { fillStep, type NodeState } from './drawing';
+import { fillLevelOf, type NodeState } from './drawing';
 import { timeLabel } from './time-axis';
 
 /** The state of the cluster at one position of the timeline's slider. */
@@ -13,18 +15,18 @@ export interface Moment {
   readonly text: string;
   /** The value of each curve. */
   readonly values: readonly string[];
-  /** The state of each instance and of S3, by `data-node` number. Healthy ones are omitted. */
+  /** The state of each instance and of S3, by its `data-node` number in the drawing. Healthy ones are omitted. */
   readonly states: Readonly<Record<number, NodeState>>;
-  /** The fill level of each instance as one base-36 digit, or `-` if it has none. */
+  /** How full the disk of each instance is, as one base-36 digit per instance, or `-` if that is unknown. */
   readonly fills: string;
 }
 
 /** The maximum number of events named for one moment. The table of events lists all. */
-const eventsMost = 2;
+const maxNamedEvents = 2;
 
 /**
- * Returns the moment `tMs` after the first event. `instances` are in drawing order. `seen` has the real states before
- * the run.
+ * Returns the moment `tMs` after the first event. `instances` are in drawing order. `realNodes` has the states of the
+ * real cluster before the run.
  */
 export function momentAt(
   tMs: number,
@@ -32,52 +34,59 @@ export function momentAt(
   curves: readonly Shares[],
   instances: readonly TopologyInstance[],
   language: Language,
-  seen: readonly SeenNode[] = [],
+  realNodes: readonly SeenNode[] = [],
 ): Moment {
   const { events, stores, absences, lowSpaceRatio } = result;
-  const signs = punctuation(language);
-  const used = diskShares(result, tMs);
-  const full = idsIn(
+  const punctuationMarks = punctuation(language);
+  const usedShareByStore = diskShares(result, tMs);
+  // An absence is a period in which a node is failed, impaired or outside the cluster.
+  const idsWithFullDisk = idsIn(
     absences.filter(({ why }) => why === 'fullDisk'),
     'impaired',
     tMs,
   );
   // Show no fill level if the amount of data or the disk's size is only assumed, or if the data is in S3.
-  const known = stores.flatMap((store, at) => {
-    const isFull = full.has(store.address);
+  const knownShares = stores.flatMap((store, index) => {
+    const isFull = idsWithFullDisk.has(store.address);
     return lowSpaceRatio === undefined || store.isCapacityAssumed || (isInS3(store) && !isFull)
       ? []
-      : [[store.address, isFull ? 1 : (used[at] ?? 0)] as const];
+      : [[store.address, isFull ? 1 : (usedShareByStore[index] ?? 0)] as const];
   });
-  const shares = new Map(known);
-  const conditions = (['failed', 'outside', 'impaired'] as const).map((state) => ({
+  const diskShareById = new Map(knownShares);
+  const idsByState = (['failed', 'outside', 'impaired'] as const).map((state) => ({
     state,
     ids: idsIn(absences, state, tMs),
   }));
   // A node that was down before stays down, until the simulation brings it back.
-  const back = new Set(absences.flatMap(({ id, toMs }) => (toMs !== null && toMs <= tMs ? id : [])));
-  const down = new Set(seen.flatMap(({ id, state }) => (state === 'down' && !back.has(id) ? id : [])));
-  conditions.unshift({ state: 'failed', ids: down });
-  const states = [...partNumbers(instances)].flatMap(([id, at]) => {
-    const isLow = (shares.get(id) ?? 0) >= (lowSpaceRatio ?? 1);
-    const state = conditions.find(({ ids }) => ids.has(id))?.state ?? (isLow ? 'low' : undefined);
-    return state === undefined ? [] : [[at, state] as const];
+  const returnedIds = new Set(absences.flatMap(({ id, toMs }) => (toMs !== null && toMs <= tMs ? id : [])));
+  const stillDownIds = new Set(
+    realNodes.flatMap(({ id, state }) => (state === 'down' && !returnedIds.has(id) ? id : [])),
+  );
+  idsByState.unshift({ state: 'failed', ids: stillDownIds });
+  // A node gets the first state in `idsByState` that lists it. Otherwise it is `low` if its disk is low on space.
+  const states = [...nodeNumbersById(instances)].flatMap(([id, index]) => {
+    const isLow = (diskShareById.get(id) ?? 0) >= (lowSpaceRatio ?? 1);
+    const state = idsByState.find(({ ids }) => ids.has(id))?.state ?? (isLow ? 'low' : undefined);
+    return state === undefined ? [] : [[index, state] as const];
   });
-  const lastMs = events.findLast((event) => event.tMs <= tMs)?.tMs;
-  const happened = events.filter((event) => event.tMs === lastMs).map(eventSentence);
-  const text = [...happened.slice(0, eventsMost), ...(happened.length > eventsMost ? ['…'] : [])].join(' · ');
+  const lastEventMs = events.findLast((event) => event.tMs <= tMs)?.tMs;
+  const eventTexts = events.filter((event) => event.tMs === lastEventMs).map(eventSentence);
+  const text = [
+    ...eventTexts.slice(0, maxNamedEvents),
+    ...(eventTexts.length > maxNamedEvents ? ['…'] : []),
+  ].join(' · ');
   return {
     time: timeLabel(tMs, result, language),
     text:
-      lastMs === undefined || lastMs === tMs
+      lastEventMs === undefined || lastEventMs === tMs
         ? text
-        : text + signs.remark(timeLabel(lastMs, result, language)),
-    values: curves.map((one) =>
-      render(printShare(one.findLast((each) => each.tMs <= tMs)?.share ?? 0), language),
+        : text + punctuationMarks.remark(timeLabel(lastEventMs, result, language)),
+    values: curves.map((curve) =>
+      render(printShare(curve.findLast((point) => point.tMs <= tMs)?.share ?? 0), language),
     ),
     states: Object.fromEntries(states),
     fills: instances
-      .map(({ id }) => (shares.has(id) ? fillStep(shares.get(id) ?? 0).toString(36) : '-'))
+      .map(({ id }) => (diskShareById.has(id) ? fillLevelOf(diskShareById.get(id) ?? 0).toString(36) : '-'))
       .join(''),
   };
 }

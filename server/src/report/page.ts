@@ -5,18 +5,21 @@
 import { type Language, tr, trAs, translate } from '#core/base';
 import type { ClusterReport, ReportData } from '#core/model';
 import type { ReportTab, Shown } from '../protocol/requests';
-import { clusterSection, outcomesOf, tabNames } from './cluster';
+import { clusterSection, tabHeadlinesOf, tabNames } from './cluster';
 import { findingList } from './findings';
 import type { Links, View } from './links';
-import { html, type Markup, prose, settleOwnCommands, trusted } from './markup';
+import { html, type Markup, prose, resolveShellSentences, trusted } from './markup';
 import { pageScript } from './script';
 import { pageStyle } from './style';
 import { statusSign } from './summary';
 
-/** The placeholder that the page's host replaces with a nonce. */
+/**
+ * The placeholder for the nonce, which the Content Security Policy requires on the page's style and script. Whoever
+ * shows or saves the page replaces it.
+ */
 export const noncePlaceholder = '{{nonce}}';
 
-const policy = [
+const contentSecurityPolicy = [
   "default-src 'none'",
   `style-src 'nonce-${noncePlaceholder}'`,
   `script-src 'nonce-${noncePlaceholder}'`,
@@ -35,39 +38,47 @@ export interface PageOptions extends Links, Pick<View, 'down'> {
   readonly tab?: ReportTab | undefined;
 }
 
-/** Returns the whole page, with `{{nonce}}` left for `withNonce`. `shown` lets an editor request the same runs again. */
-export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}, shown?: Shown): string {
+/**
+ * Returns the whole page, with `{{nonce}}` left for `withNonce`. `shownRuns` describes the simulations in the page,
+ * so that an editor can request them again.
+ */
+export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}, shownRuns?: Shown): string {
   const { language, clusters, otherFiles, madeBy } = data;
-  const isAlone = clusters.length === 1;
-  const simulated = clusters.findIndex(({ simulations }) => simulations?.length);
-  const open = simulated < 0 && (isAlone || tab !== undefined) ? 0 : simulated;
+  const hasOneCluster = clusters.length === 1;
+  const simulatedIndex = clusters.findIndex(({ simulations }) => simulations?.length);
+  // The index of the cluster that the page opens with, or -1 for the list of clusters.
+  const openIndex = simulatedIndex < 0 && (hasOneCluster || tab !== undefined) ? 0 : simulatedIndex;
   const viewOf = (id: string): View => ({ ...links, language, id });
-  const sections = clusters.map((cluster, at) =>
+  const sections = clusters.map((cluster, index) =>
     clusterSection(
-      isAlone ? { ...cluster, otherFiles: [...cluster.otherFiles, ...otherFiles] } : cluster,
-      { ...viewOf(`cluster-${at + 1}`), cluster: cluster.id },
+      hasOneCluster ? { ...cluster, otherFiles: [...cluster.otherFiles, ...otherFiles] } : cluster,
+      { ...viewOf(`cluster-${index + 1}`), cluster: cluster.id },
       {
-        tab: tab ?? (at === simulated ? 'failures' : 'overview'),
-        isOpen: at === open,
-        isAlone,
+        tab: tab ?? (index === simulatedIndex ? 'failures' : 'overview'),
+        isOpen: index === openIndex,
+        isAlone: hasOneCluster,
       },
     ),
   );
-  const others =
+  const otherFilesMarkup =
     otherFiles.length === 0
       ? undefined
       : html`<h2>${translate(messages.otherFiles, language)}</h2>${otherFiles.map((file) => html`<h3>${file.path}</h3>${findingList([file], viewOf('other'))}`)}`;
-  const list = html`<section class="cluster${open < 0 ? ' open' : ''}" id="clusters"><p class="verdict" aria-hidden="true">${data.title}</p>${clusterList(clusters, language)}${others}</section>`;
-  const body = html`<main${shown && html` data-shown="${JSON.stringify(shown)}"`}>
+  const listSection = html`<section class="cluster${openIndex < 0 ? ' open' : ''}" id="clusters"><p class="verdict" aria-hidden="true">${data.title}</p>${clusterList(clusters, language)}${otherFilesMarkup}</section>`;
+  const body = html`<main${shownRuns && html` data-shown="${JSON.stringify(shownRuns)}"`}>
 <h1 class="unseen">${data.title}</h1>
-${isAlone ? sections : html`${list}${sections}`}
+${hasOneCluster ? sections : html`${listSection}${sections}`}
 <p class="notice" role="status"></p>
 <footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`}</footer>
 </main>`;
-  return wholePage(data.title, language, pageStyle, body, links.hrefOf !== undefined);
+  const isSaved = links.hrefOf !== undefined;
+  return wholePage(data.title, language, pageStyle, body, isSaved);
 }
 
-/** Wraps a body in a complete HTML document. Only a saved page keeps the sentences that name `regionwise` commands. */
+/**
+ * Wraps a body in a complete HTML document. `isSaved` is true for a page that is written to a file. Only such a page
+ * keeps the sentences that name `regionwise` commands.
+ */
 export function wholePage(
   title: string,
   language: Language,
@@ -79,14 +90,14 @@ export function wholePage(
 <html lang="${translate(trAs('language tag of HTML', 'en'), language)}">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${trusted(policy)}">
+<meta http-equiv="Content-Security-Policy" content="${trusted(contentSecurityPolicy)}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>${title}</title>
 <style nonce="${trusted(noncePlaceholder)}">${trusted(style)}</style>
 </head>
 <body>
-${settleOwnCommands(body, isSaved)}
+${resolveShellSentences(body, isSaved)}
 <script nonce="${trusted(noncePlaceholder)}">${trusted(pageScript())}</script>
 </body>
 </html>
@@ -102,17 +113,17 @@ export function withNonce(page: string, nonce: string): string {
 /** Returns a table with a row for each cluster. Each of its three answers links to the matching tab. */
 function clusterList(clusters: readonly ClusterReport[], language: Language): Markup {
   const tabs = ['failures', 'capacity', 'findings'] as const;
-  const row = (cluster: ClusterReport, at: number) => {
-    const outcomes = outcomesOf(cluster, language);
+  const row = (cluster: ClusterReport, index: number) => {
+    const outcomes = tabHeadlinesOf(cluster, language);
     const cells = tabs.map(
       (tab) =>
-        html`<td data-column="${translate(tabNames[tab], language)}"><a class="${outcomes[tab].status}" href="#cluster-${at + 1}-${tab}">${statusSign(outcomes[tab].status)}<span>${prose(tab === 'capacity' && outcomes[tab].status === 'unknown' ? translate(messages.unknown, language) : outcomes[tab].headline)}</span></a></td>`,
+        html`<td data-column="${translate(tabNames[tab], language)}"><a class="${outcomes[tab].status}" href="#cluster-${index + 1}-${tab}">${statusSign(outcomes[tab].status)}<span>${prose(tab === 'capacity' && outcomes[tab].status === 'unknown' ? translate(messages.unknown, language) : outcomes[tab].headline)}</span></a></td>`,
     );
-    const isUnique = clusters.filter(({ name }) => name === cluster.name).length === 1;
-    return html`<tr><th scope="row"><a href="#cluster-${at + 1}-overview">${cluster.name}</a>${isUnique ? undefined : html`<small>${cluster.path.split('/').slice(-2).join('/')}</small>`}</th>${cells}</tr>`;
+    const hasUniqueName = clusters.filter(({ name }) => name === cluster.name).length === 1;
+    return html`<tr><th scope="row"><a href="#cluster-${index + 1}-overview">${cluster.name}</a>${hasUniqueName ? undefined : html`<small>${cluster.path.split('/').slice(-2).join('/')}</small>`}</th>${cells}</tr>`;
   };
-  const heads = [messages.cluster, ...tabs.map((tab) => tabNames[tab])].map(
+  const headerCells = [messages.cluster, ...tabs.map((tab) => tabNames[tab])].map(
     (head) => html`<th scope="col">${translate(head, language)}</th>`,
   );
-  return html`<table class="answer clusters"><thead><tr>${heads}</tr></thead><tbody>${clusters.map(row)}</tbody></table>`;
+  return html`<table class="answer clusters"><thead><tr>${headerCells}</tr></thead><tbody>${clusters.map(row)}</tbody></table>`;
 }

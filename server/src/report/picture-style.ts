@@ -1,28 +1,43 @@
-import { height, rooms } from './chart';
+import { axisWidthsPx, defaultPlotHeightPx } from './chart';
 import { fillSteps } from './drawing';
 
-const fills = Array.from(
+/** One rule for each level to which a store's square can be filled. */
+const fillRules = Array.from(
   { length: fillSteps + 1 },
   (_, step) => `[data-fill="${step}"] { --fill: ${(100 * step) / fillSteps}%; }`,
 );
 
-const roomRules = rooms
+/** A chart has several sets of axis labels (`.room-N`). These rules show the set that fits the chart's width. */
+const axisLabelRules = axisWidthsPx
   .map(
-    (px, at) =>
-      `@container (min-width: ${px}px) { .chart .room-${at - 1} { display: none; } .chart .room-${at} { display: inline; } }`,
+    (minWidthPx, index) =>
+      `@container (min-width: ${minWidthPx}px) { .chart .room-${index - 1} { display: none; } .chart .room-${index} { display: inline; } }`,
   )
   .slice(1);
 
-/** Selects a drawing that shows its failed nodes. A simulated failure is hidden while the user previews another one. */
-const withFailed = '.topology:is([data-present], :not(.choosing))';
+/**
+ * Selects a drawing that shows its failed nodes. A drawing of the real state (`data-present`) always does. A
+ * simulated failure is hidden while the user previews another one (`.choosing`).
+ */
+const drawingWithFailures = '.topology:is([data-present], :not(.choosing))';
 
-/** The styles of the drawing and the charts. */
+/**
+ * The styles of the cluster drawing (`.topology`) and the charts. In the drawing, a `.card` is a zone, a `.row` is a
+ * rack or a `.named` machine, a `.store` is the square of a store, and a `.chip` is any other instance. A `.bar`
+ * joins the squares of one machine, and `.bucket` is S3. `.few` and `.many` say how many instances the cards have.
+ * `.falls` marks the nodes of a previewed failure, `.down` lists the simulated failures, and `.key` is an entry of
+ * the legend. `.live` is a drawing in an editor, and `.if-live` and `.if-saved` are the hints for an editor and for a
+ * saved page. `data-stale=run` marks an outdated simulation, whose verdict may already be new (`.early`). Among the
+ * charts, `.written` has those of a simulation of writes, `.sides` puts two runs side by side, `.heat` is the heat
+ * map, and `.moment` describes the slider's position. `--role` is the colour of an instance, and `--tone` is the
+ * colour of a status.
+ */
 export const pictureStyle = `
 .topology { position: relative; }
 .cards { display: flex; flex-wrap: wrap; gap: 10px; }
 .card { flex: 1 1 150px; min-width: 0; padding: 8px 12px 12px; border: 1px solid color-mix(in srgb, var(--fg) 24%, var(--bg)); border-radius: 8px; }
 .card.unplaced { flex-basis: 100%; border: 1px dashed var(--faint); }
-.card > small { display: block; margin-bottom: 8px; font-size: 12px; }
+.card > small { font-size: 12px; }
 .bucket { --role: var(--purple); display: block; width: 100%; box-sizing: border-box; margin-top: 8px; padding: 5px 12px; border: 1px solid color-mix(in srgb, var(--role) 45%, var(--bg)); border-radius: 8px;
   background: color-mix(in srgb, var(--role) 6%, var(--bg)); font-size: 13px; text-align: center; }
 .bucket b { margin-right: 6px; }
@@ -45,7 +60,6 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .many { gap: 6px; }
 .many .card { flex-basis: 100%; padding: 2px 10px 4px; }
 .many .card > .name { display: inline-block; width: auto; margin-right: 8px; }
-.many .card > small { display: inline; }
 .many .card > .rows { display: flex; flex-wrap: wrap; gap: 0 16px; }
 .many .card > .rows > .row { display: flex; gap: 2px; }
 .many .row > .name { flex: none; max-width: 120px; }
@@ -64,16 +78,16 @@ button.bar:hover { background: var(--link); }
 .store.compute { background: none; }
 .store.compute::after { content: "C"; font-weight: 650; }
 button:is(.store, .chip, .bucket):hover { border-color: var(--fg); }
-${fills.join('\n')}
+${fillRules.join('\n')}
 [data-state=low] { --role: var(--yellow); }
 .store[data-state=low]::after { content: "!"; color: var(--bg); font-weight: 700; }
 [data-state=impaired] { --role: var(--yellow); border: 2px dotted var(--role); }
 [data-state=outside] { border: 1px dashed var(--faint); background: none; }
-${withFailed} [data-state=failed], .key [data-state=failed], .falls { --role: var(--red); --fill: 0%; }
-${withFailed} .store[data-state=failed]::after, .store.falls::after { content: "✕"; color: var(--red); }
-${withFailed} .bucket[data-state=failed]::before, .bucket.falls::before { content: "✕ "; color: var(--red); }
-${withFailed} .chip[data-state=failed], .chip.falls { text-decoration: line-through; background: color-mix(in srgb, var(--red) 14%, var(--bg)); }
-${withFailed} .card:has([data-state=failed]):not(:has([data-node]:not([data-state=failed], [data-state=outside]))),
+${drawingWithFailures} [data-state=failed], .key [data-state=failed], .falls { --role: var(--red); --fill: 0%; }
+${drawingWithFailures} .store[data-state=failed]::after, .store.falls::after { content: "✕"; color: var(--red); }
+${drawingWithFailures} .bucket[data-state=failed]::before, .bucket.falls::before { content: "✕ "; color: var(--red); }
+${drawingWithFailures} .chip[data-state=failed], .chip.falls { text-decoration: line-through; background: color-mix(in srgb, var(--red) 14%, var(--bg)); }
+${drawingWithFailures} .card:has([data-state=failed]):not(:has([data-node]:not([data-state=failed], [data-state=outside]))),
 .card:has(> [aria-expanded=true]) { border-color: var(--red); background: color-mix(in srgb, var(--red) 4%, var(--bg)); }
 .topology figcaption { margin-top: 8px; font-size: 12px; }
 .topology:not(.live) .if-live, .live .if-saved { display: none; }
@@ -113,11 +127,11 @@ h4 + .legend { margin-top: 0; }
 .chart .dashed { stroke-dasharray: 5 4; stroke-width: 1.3; }
 .chart :is(.limit, .line-label) text { fill: color-mix(in srgb, var(--tone) 88%, var(--fg)); stroke: var(--bg); stroke-width: 3; paint-order: stroke; }
 .chart [class^=room-]:where(:not(.room-0)) { display: none; }
-${roomRules.join('\n')}
-.chart input { position: absolute; top: -6px; left: -12px; width: calc(100% + 24px); height: ${height + 14}px; margin: 0; background: none; appearance: none; cursor: ew-resize; touch-action: pan-y;
-  --thumb: radial-gradient(circle at 12px ${height + 6}px, var(--link) 6.5px, transparent 7.5px), linear-gradient(var(--link), var(--link)) 11px 0 / 2px ${height + 6}px no-repeat; }
-.chart input::-webkit-slider-thumb { appearance: none; width: 24px; height: ${height + 14}px; border: 0; background: var(--thumb); box-shadow: none; }
-.chart input::-moz-range-thumb { width: 24px; height: ${height + 14}px; border: 0; border-radius: 0; background: var(--thumb); }
+${axisLabelRules.join('\n')}
+.chart input { position: absolute; top: -6px; left: -12px; width: calc(100% + 24px); height: ${defaultPlotHeightPx + 14}px; margin: 0; background: none; appearance: none; cursor: ew-resize; touch-action: pan-y;
+  --thumb: radial-gradient(circle at 12px ${defaultPlotHeightPx + 6}px, var(--link) 6.5px, transparent 7.5px), linear-gradient(var(--link), var(--link)) 11px 0 / 2px ${defaultPlotHeightPx + 6}px no-repeat; }
+.chart input::-webkit-slider-thumb { appearance: none; width: 24px; height: ${defaultPlotHeightPx + 14}px; border: 0; background: var(--thumb); box-shadow: none; }
+.chart input::-moz-range-thumb { width: 24px; height: ${defaultPlotHeightPx + 14}px; border: 0; border-radius: 0; background: var(--thumb); }
 .written .chart { margin-left: 100px; }
 .sides { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(400px, 100%), 1fr)); gap: 0 24px; }
 .heat rect { fill: var(--red); shape-rendering: crispEdges; }

@@ -1,9 +1,12 @@
-/** This module draws the page of *Size this cluster…*: a row for each figure, and the verdict at the bottom. */
+/**
+ * This module draws the editor's page *Size this cluster…*, a form that edits the plan. It has a row for each value,
+ * and the verdict at the bottom.
+ */
 
 import { formatIn, type Language, tr } from '#core/base';
 import type { AnswerField } from '#core/generate';
 import { type OutcomeStatus, statusMarks } from '#core/model';
-import { control, controlStyle, fieldId, fieldNotes } from './form';
+import { controlStyle, fieldControl, fieldId, fieldNotes } from './form';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
 import { pageStyle } from './style';
@@ -16,10 +19,14 @@ const messages = {
   more: tr('More: other machines, zones, kinds of queries, measured CPU and memory'),
   copy: tr('Copy the SQL'),
   copied: tr('Copied'),
-  refused: tr('“{label}” cannot be read, so it is not in the plan.'),
+  invalidField: tr('“{label}” cannot be read, so it is not in the plan.'),
   save: tr('Save the plan'),
 };
 
+/**
+ * The styles of the form (`.sizing`). A `.field` is a row, which is highlighted if it is `.asked`. `.entry` holds the
+ * row's controls, and `.foot` is the bar with the verdict.
+ */
 const style = `${controlStyle}
 html { scroll-padding: 60px 0 110px; }
 main { max-width: 760px; padding: 18px 20px 0; }
@@ -46,7 +53,7 @@ h1 { margin: 0; font-size: 20px; }
 @media (max-width: 480px) { .field, .sizing details .field { grid-template-columns: minmax(0, 1fr); } }
 `;
 
-interface Line {
+interface VerdictLine {
   readonly status: OutcomeStatus;
   readonly headline: string;
 }
@@ -55,66 +62,74 @@ export interface FormPage {
   readonly title: string;
   readonly fields: readonly AnswerField[];
   /** The plan keys whose rows are highlighted. The first receives the focus. */
-  readonly keys: readonly string[];
-  /** The verdicts of the first lens. If this is undefined, the page keeps the previous verdicts. */
-  readonly verdict: (Line & { readonly other?: Line }) | undefined;
+  readonly highlightedKeys: readonly string[];
+  /**
+   * The verdict, as on the first lens of the topology, with an optional second line in `other`. If this is undefined,
+   * the page keeps the previous verdict.
+   */
+  readonly verdict: (VerdictLine & { readonly other?: VerdictLine }) | undefined;
   readonly language: Language;
 }
 
+/** The fields of one row. A field with `isJoined` shares the row of the previous field. */
 type Row = [AnswerField, ...AnswerField[]];
 
 /** Returns the whole page, with `{{nonce}}` still to be filled in. */
-export function planFormPage({ title, fields, keys, verdict, language }: FormPage): string {
+export function planFormPage({ title, fields, highlightedKeys, verdict, language }: FormPage): string {
   const format = formatIn(language);
   const rows: Row[] = [];
   for (const field of fields) {
     if (field.isJoined) rows.at(-1)?.push(field);
     else rows.push([field]);
   }
-  const asked = keys.flatMap((key) => fieldFor(key, fields) ?? []);
-  const refused = rows.find((row) => row.some(({ problem }) => problem !== undefined));
-  const isAsked = (row: Row) => row.some((field) => asked.includes(field));
-  const drawn = (row: Row) => rowOf(row, isAsked(row), language);
-  const rare = rows.filter(([first]) => first.isRare);
-  const isOpen = rare.some((row) => isAsked(row) || row === refused);
-  const lines: Line[] = refused
-    ? [{ status: 'failed', headline: format(messages.refused, { label: refused[0].title }) }]
+  const highlightedFields = highlightedKeys.flatMap((key) => fieldFor(key, fields) ?? []);
+  const invalidRow = rows.find((row) => row.some(({ problem }) => problem !== undefined));
+  const isHighlighted = (row: Row) => row.some((field) => highlightedFields.includes(field));
+  const drawRow = (row: Row) => rowOf(row, isHighlighted(row), language);
+  // These rows are in the collapsed section *More*.
+  const rareRows = rows.filter(([first]) => first.isRare);
+  const isMoreOpen = rareRows.some((row) => isHighlighted(row) || row === invalidRow);
+  const verdictLines: VerdictLine[] = invalidRow
+    ? [{ status: 'failed', headline: format(messages.invalidField, { label: invalidRow[0].title }) }]
     : [verdict ?? [], verdict?.other ?? []].flat();
-  const status = lines.map(
+  const status = verdictLines.map(
     ({ status, headline }) =>
       html`<p>${statusSign(status)}<span>${prose(headline.replace(`${statusMarks[status]} `, ''))}</span></p>`,
   );
-  const body = html`<main><div class="sizing" data-inputs=""${asked[0] && html` data-focus="${fieldId(asked[0])}"`}><h1>${title}</h1><p>${format(messages.about)}</p>
-<div id="fields" data-part="fields">${rows.filter(([first]) => !first.isRare).map(drawn)}
-<details id="more"${isOpen ? html` open` : undefined}><summary>${format(messages.more)}</summary>${rare.map(drawn)}</details></div>
-<div class="foot"><div id="status" role="status" data-part="status"${lines.length === 0 ? html` inert` : undefined}>${status}</div><button type="button" data-ask="save">${format(messages.save)}</button></div></div></main>`;
+  const body = html`<main><div class="sizing" data-inputs=""${highlightedFields[0] && html` data-focus="${fieldId(highlightedFields[0])}"`}><h1>${title}</h1><p>${format(messages.about)}</p>
+<div id="fields" data-part="fields">${rows.filter(([first]) => !first.isRare).map(drawRow)}
+<details id="more"${isMoreOpen ? html` open` : undefined}><summary>${format(messages.more)}</summary>${rareRows.map(drawRow)}</details></div>
+<div class="foot"><div id="status" role="status" data-part="status"${verdictLines.length === 0 ? html` inert` : undefined}>${status}</div><button type="button" data-ask="save">${format(messages.save)}</button></div></div></main>`;
   return wholePage(title, language, pageStyle + style, body);
 }
 
-/** Returns the field for a key of the plan. One field holds both the cores and the memory of a machine. */
+/**
+ * Returns the field for a key of the plan, or else for a key above or below it. The cores of a machine have no field
+ * of their own, and share that of the memory.
+ */
 function fieldFor(key: string, fields: readonly AnswerField[]): AnswerField | undefined {
-  const wanted = key.replace(/^(hardware\.\w+)\.cpu$/, '$1.memory');
+  const fieldKey = key.replace(/^(hardware\.\w+)\.cpu$/, '$1.memory');
   return (
-    fields.find(({ id }) => id === wanted) ??
-    fields.find(({ id }) => id.startsWith(`${wanted}.`) || wanted.startsWith(`${id}.`))
+    fields.find(({ id }) => id === fieldKey) ??
+    fields.find(({ id }) => id.startsWith(`${fieldKey}.`) || fieldKey.startsWith(`${id}.`))
   );
 }
 
 /** Returns a row, labelled by its first field. Each further text field has its own title before it. */
-function rowOf(row: Row, isAsked: boolean, language: Language): Markup {
+function rowOf(row: Row, isHighlighted: boolean, language: Language): Markup {
   const format = formatIn(language);
   const [first] = row;
   const [id, noteId] = [fieldId(first), `${fieldId(first)}-note`];
   const controls = row.map((field) => {
-    const { title, after, kind } = field;
+    const { title, after: textAfter, kind } = field;
     const isText = kind === 'text';
-    const name = field !== first ? `${first.title}: ${title}` : isText ? undefined : title;
-    const before = field !== first && isText ? html`<span>${title}</span>` : undefined;
-    return html`${before}${control(field, noteId, name)}${after && html`<span>${after}</span>`}`;
+    const ariaLabel = field !== first ? `${first.title}: ${title}` : isText ? undefined : title;
+    const titleBefore = field !== first && isText ? html`<span>${title}</span>` : undefined;
+    return html`${titleBefore}${fieldControl(field, noteId, ariaLabel)}${textAfter && html`<span>${textAfter}</span>`}`;
   });
   const sql = row.find((field) => field.sql)?.sql;
-  const copy =
+  const copySqlButton =
     sql &&
     html`<code class="unseen" aria-hidden="true">${sql}</code><button type="button" class="link" title="${sql}" data-copied="${format(messages.copied)}">${format(messages.copy)}</button>`;
-  return html`<div class="field${isAsked ? ' asked' : ''}" id="${id}-row"><label${first.kind === 'text' ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copy}</div></div></div>`;
+  return html`<div class="field${isHighlighted ? ' asked' : ''}" id="${id}-row"><label${first.kind === 'text' ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copySqlButton}</div></div></div>`;
 }

@@ -3,7 +3,7 @@
 import { formatIn, type Language, printShare, tr, trAs, translate } from '#core/base';
 import type { ClusterReport, SeenNode, TopologyInstance } from '#core/model';
 import { sizeLines } from '#core/present';
-import { fillStep, instancesIn, type Look, type NodeState, nodeStates } from './drawing';
+import { type DrawingAppearance, fillLevelOf, instancesIn, type NodeState, nodeStates } from './drawing';
 
 const messages = {
   down: trAs('failed', 'down'),
@@ -13,6 +13,7 @@ const messages = {
   unsized: tr('The amount of data is unknown'),
 };
 
+/** The state in the drawing for each state of a real node. */
 const drawnStates = { down: 'failed', leaving: 'impaired', gone: 'outside' } as const;
 
 function stateOf({ state, isLowOnSpace }: SeenNode): NodeState | undefined {
@@ -20,32 +21,35 @@ function stateOf({ state, isLowOnSpace }: SeenNode): NodeState | undefined {
 }
 
 /**
- * Returns the appearance. Measured disk usage replaces the average from `size`: mixing them would make both look
- * measured.
+ * Returns the appearance of the drawing. If any disk usage was measured, the averages from the `size` command are not
+ * used at all, because beside measured values the averages would look measured too.
  */
-export function presentLook(cluster: ClusterReport, language: Language): Look {
-  const { seen = [], size } = cluster;
+export function realStateAppearance(cluster: ClusterReport, language: Language): DrawingAppearance {
+  const { seen: observedNodes = [], size } = cluster;
   const format = formatIn(language);
-  const byId = new Map(seen.map((node) => [node.id, node]));
-  const isMeasured = seen.some(({ fill }) => fill !== undefined);
-  const hasDisks = size?.figures.some(({ name }) => name === 'storage.capacity');
-  const disks = (hasDisks ? (size?.uses ?? []) : []).filter(
+  const byId = new Map(observedNodes.map((node) => [node.id, node]));
+  const isMeasured = observedNodes.some(({ fill }) => fill !== undefined);
+  const knowsDiskCapacity = size?.figures.some(({ name }) => name === 'storage.capacity');
+  // The average disk use of each component. A use whose `scope` is the component covers all its nodes.
+  const averageDiskUses = (knowsDiskCapacity ? (size?.uses ?? []) : []).filter(
     ({ resource, scope, component }) => resource === 'disk-space' && scope === component,
   );
-  const shareOf = ({ id, role, tiflashMode }: TopologyInstance) => {
+  const diskUseOf = ({ id, role, tiflashMode }: TopologyInstance) => {
     if (isMeasured) return byId.get(id)?.fill;
-    // Write and Compute Nodes have their data in S3.
-    return tiflashMode === undefined ? disks.find(({ component }) => component === role)?.use : undefined;
+    // TiFlash's Write and Compute Nodes have their data in S3, so they get no average.
+    return tiflashMode === undefined
+      ? averageDiskUses.find(({ component }) => component === role)?.use
+      : undefined;
   };
   return {
-    caption: isMeasured ? 'filled' : disks.length > 0 ? 'average' : 'squares',
-    isPresent: true,
-    bucket: bucketOf(cluster, language),
-    states: nodeStates.filter((state) => seen.some((node) => stateOf(node) === state)),
+    caption: isMeasured ? 'filled' : averageDiskUses.length > 0 ? 'average' : 'squares',
+    showsRealState: true,
+    bucket: bucketTextOf(cluster, language),
+    states: nodeStates.filter((state) => observedNodes.some((node) => stateOf(node) === state)),
     stateOf: ({ id }) => stateOf(byId.get(id) ?? { id }),
     fillOf: (instance) => {
-      const share = shareOf(instance);
-      return share === undefined ? undefined : fillStep(share);
+      const share = diskUseOf(instance);
+      return share === undefined ? undefined : fillLevelOf(share);
     },
     notesOf: ({ id }) => {
       const { state, fill } = byId.get(id) ?? {};
@@ -57,8 +61,8 @@ export function presentLook(cluster: ClusterReport, language: Language): Look {
   };
 }
 
-/** Returns the text of `size` for the data that TiFlash's Write Nodes keep in S3, or undefined without Write Nodes. */
-export function bucketOf({ topology, size }: ClusterReport, language: Language): string | undefined {
+/** Returns the text that says how much data TiFlash's Write Nodes keep in S3, or undefined without Write Nodes. */
+export function bucketTextOf({ topology, size }: ClusterReport, language: Language): string | undefined {
   if (!instancesIn(topology).some(({ tiflashMode }) => tiflashMode === 'write')) return undefined;
   return (size && sizeLines(size, language).s3?.text) ?? translate(messages.unsized, language);
 }

@@ -1,5 +1,5 @@
 /**
- * This module formats the answer of `size` as a purchase request in Markdown, for the overview and
+ * This module formats the answer of the `size` command as a purchase request in Markdown, for the overview and
  * `size --format markdown`.
  */
 
@@ -7,7 +7,15 @@ import { isEnough, monthName, priceAfterOrder } from '#core/answers';
 import { formatIn, type Language, printNumber, punctuation, tr } from '#core/base';
 import { rankChips } from '#core/generate';
 import { type Chip, formatOutcome, type SizeResult } from '#core/model';
-import { componentName, inlineMarkdown, left, nodeWords, right, tableMarkdown } from '#core/present';
+import {
+  componentName,
+  inlineMarkdown,
+  leftColumn,
+  printNodeHardware,
+  rightColumn,
+  tableMarkdown,
+} from '#core/present';
+import { sentencesOf } from './sentences';
 
 const messages = {
   title: tr('Purchase request: {cluster}'),
@@ -23,52 +31,57 @@ const messages = {
   range: tr('{name} needs {low} to {high} nodes, and a measurement would narrow that'),
 };
 
-const assumptionsMost = 3;
+const maxAssumptions = 3;
 
-/** Returns what to buy, by when and for how much, and the assumptions that matter most. `chips` are the cluster's chips. */
+/** Returns what to buy, by when and for how much, and the assumptions that matter most, which are taken from `chips`. */
 export function purchaseRequest(size: SizeResult, chips: readonly Chip[], language: Language): string {
   const format = formatIn(language);
   const { cluster, outcome, answer, notes = [], costPerMonth, currency = 'USD' } = size;
-  const after = priceAfterOrder(size);
-  const price =
-    costPerMonth === null || (after === undefined && size.additions.length > 0)
+  const costAfterOrder = priceAfterOrder(size);
+  // The cost is also unknown if nodes must be added and their price is missing.
+  const priceText =
+    costPerMonth === null || (costAfterOrder === undefined && size.additions.length > 0)
       ? format(messages.noPrices)
-      : format(after === undefined ? messages.price : messages.rises, {
+      : format(costAfterOrder === undefined ? messages.price : messages.rises, {
           cost: printNumber(costPerMonth),
           currency,
-          after: printNumber(after ?? 0),
+          after: printNumber(costAfterOrder ?? 0),
         });
+  // The first sentence of a note states a fact. The others advise the DBA, and are of no use to a buyer.
+  const facts = notes.map((note) => (sentencesOf(note)[0] ?? note).trimEnd());
+  // `isEnough` returns undefined if the load is unknown. Nothing was sized then, so there are no assumptions.
   const assumptions = isEnough(size.needs) === undefined ? [] : assumptionLines(size, chips, language);
   const paragraphs = [
     `# ${inlineMarkdown(format(messages.title, { cluster }))}`,
     `**${inlineMarkdown(formatOutcome(outcome))}**`,
     ...(size.additions.length === 0 ? [] : [orderTable(size, language)]),
-    ...[...(answer === outcome.headline ? [] : [answer]), ...notes, price].map(inlineMarkdown),
+    ...[...(answer === outcome.headline ? [] : [answer]), ...facts, priceText].map(inlineMarkdown),
     ...(assumptions.length === 0 ? [] : [`## ${format(messages.assumptions)}`, assumptions.join('\n')]),
   ];
   return `${paragraphs.join('\n\n')}\n`;
 }
 
+/** Returns a row for each addition of nodes: what to buy, the hardware of each node, the date and the cost. */
 function orderTable(size: SizeResult, language: Language): string {
   const format = formatIn(language);
   const isPriced = priceAfterOrder(size) !== undefined;
   const rows = size.additions.map((addition) => {
-    const { component, month, more, costPerMonth } = addition;
-    const each = size.needs.find((need) => need.component === component)?.each;
+    const { component, month, more: addedCount, costPerMonth } = addition;
+    const nodeHardware = size.needs.find((need) => need.component === component)?.each;
     const { template, args } = monthName(addition);
     return [
-      `${more} ${componentName(component, language)}`,
-      each ? nodeWords(each, language) : '',
+      `${addedCount} ${componentName(component, language)}`,
+      nodeHardware ? printNodeHardware(nodeHardware, language) : '',
       month === 0 ? format(messages.now) : format(template, args),
       ...(isPriced ? [printNumber(costPerMonth ?? 0)] : []),
     ];
   });
-  const columns = [messages.nodes, messages.each, messages.when].map((head) => left(format(head)));
+  const columns = [messages.nodes, messages.each, messages.when].map((head) => leftColumn(format(head)));
   return tableMarkdown(
     {
       columns: [
         ...columns,
-        ...(isPriced ? [right(format(messages.cost, { currency: size.currency ?? 'USD' }))] : []),
+        ...(isPriced ? [rightColumn(format(messages.cost, { currency: size.currency ?? 'USD' }))] : []),
       ],
       rows,
     },
@@ -77,8 +90,9 @@ function orderTable(size: SizeResult, language: Language): string {
 }
 
 /**
- * Lists the facts that the verdict lacks, then those that would narrow the counts most. A key without a chip is shown
- * by name.
+ * Returns the assumptions as a numbered list. The facts that the verdict lacks come first. Then come the facts in
+ * `measureNext`, whose measurement would narrow the range of node counts most. A key of the plan that has no chip is
+ * shown by its name.
  */
 function assumptionLines(
   { outcome, measureNext }: SizeResult,
@@ -86,24 +100,25 @@ function assumptionLines(
   language: Language,
 ): string[] {
   const keys = [...new Set(measureNext.map(({ key }) => key))];
-  const bare = keys
+  const substituteChips = keys
     .filter((key) => !chips.some(({ settles }) => settles.includes(key)))
     .map((key) => ({ key, label: `\`${key}\``, question: '', settles: [key], topics: [] }));
   const { needed, others } = rankChips(
-    [...chips, ...bare],
+    [...chips, ...substituteChips],
     outcome.conditions.filter(({ status }) => status === 'unknown'),
     ['capacity'],
     keys,
   );
-  return [...needed, ...others].slice(0, assumptionsMost).map(({ label, settles }, at) => {
-    const found = measureNext.find(({ key }) => settles.includes(key));
+  return [...needed, ...others].slice(0, maxAssumptions).map(({ label, settles }, index) => {
+    const measurement = measureNext.find(({ key }) => settles.includes(key));
+    // `measurement.before` is the range of the node count as long as the fact is not measured.
     const effect =
-      found &&
+      measurement &&
       formatIn(language)(messages.range, {
-        name: componentName(found.component, language),
-        low: found.before.low,
-        high: found.before.high,
+        name: componentName(measurement.component, language),
+        low: measurement.before.low,
+        high: measurement.before.high,
       });
-    return `${at + 1}. ${inlineMarkdown(effect === undefined ? label : label + punctuation(language).colon + effect)}`;
+    return `${index + 1}. ${inlineMarkdown(effect === undefined ? label : label + punctuation(language).colon + effect)}`;
   });
 }

@@ -1,7 +1,7 @@
 import type { Role } from '#core/base';
 import type { TopologyInstance } from '#core/model';
 
-const names: Readonly<Partial<Record<Role, string>>> = {
+const roleNames: Readonly<Partial<Record<Role, string>>> = {
   pd: 'PD',
   tso: 'TSO',
   scheduling: 'Sched',
@@ -14,12 +14,12 @@ const names: Readonly<Partial<Record<Role, string>>> = {
 
 /** Returns the display name of a role. */
 export function roleName(role: Role): string {
-  return names[role] ?? role;
+  return roleNames[role] ?? role;
 }
 
 const modeNames = { write: 'TiFlash Write Node', compute: 'TiFlash Compute Node' };
 
 /** Returns the display name of an instance's role, distinguishing TiFlash's Write and Compute Nodes. */
-export function instanceName({ role, tiflashMode }: TopologyInstance): string {
+export function instanceRoleName({ role, tiflashMode }: TopologyInstance): string {
   return tiflashMode === undefined ? roleName(role) : modeNames[tiflashMode];
 }

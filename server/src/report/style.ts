@@ -41,7 +41,18 @@ export const palette = `
 }
 `;
 
-/** The page's style sheet. Meaning never depends on colour alone. */
+/**
+ * The page's style sheet. Meaning never depends on colour alone. These selectors have names that need explaining:
+ * - `.act` is an action button, `.acts` is a row of them, `.again` is a secondary button, and `.assumed` is a chip.
+ * - `.unseen` is only for screen readers, and `.scripted` is hidden without scripts.
+ * - `.unit` keeps a number on one line with its unit.
+ * - A status class such as `.ok` sets the colour `--tone`. `.value` (a text), `.sign` (a mark in a circle) and
+ *   `.count` (a badge) use that colour.
+ * - `.about` is the line below a verdict, `.tiles` are the main figures, and `.answer` is the main table.
+ * - `.next` is the box of the next step, and `.names` has the fields for shell variables.
+ * - `.down` lists the simulated failures.
+ * - `.notice` is the message bar at the bottom, and `data-stale=files` marks a page whose files have changed.
+ */
 export const pageStyle = `${palette}
 /* Some light themes give descriptions the colour of the text. */
 .vscode-light { --faint: oklch(from var(--vscode-descriptionForeground) max(l, .5) c h); }

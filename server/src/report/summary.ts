@@ -1,4 +1,7 @@
-/** This module draws the summary of any answer in a page. */
+/**
+ * This module draws the summary of any answer in a page: its verdict, figures, tables, notes, next steps and
+ * collapsed sections.
+ */
 
 import { formatIn, tr, translate } from '#core/base';
 import { type Headline, type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
@@ -21,54 +24,70 @@ const messages = {
   line: tr('line {line}'),
 };
 
-/** Returns the headline, the figures or table, `lead`, the notes, `picture`, the next step, and the collapsed sections. */
-export function summaryBlock(summary: Summary, view: View, picture?: Markup, lead?: Markup): Markup {
+/**
+ * Draws a summary in this order: the headline, the figures and tables, `beforeNotes`, the notes, `picture`, the
+ * chips, the next steps and the collapsed sections.
+ */
+export function summaryBlock(summary: Summary, view: View, picture?: Markup, beforeNotes?: Markup): Markup {
   const { outcome, subject, figures, table, comparison, notes, next, sections } = summary;
-  // Drop the first and last subject, because the page already names the cluster and its file.
-  const about = summary.explanation ?? subject.slice(1, -1).join(' · ');
+  // `subject` lists what the answer is about. Drop its first and last entries, because the page already names the
+  // cluster and its file.
+  const subtitle = summary.explanation ?? subject.slice(1, -1).join(' · ');
   const chips = chipRows(view);
-  return html`${view.button && html`<div class="actions">${view.button}</div>`}${headline(outcome)}${about && html`<p class="about">${prose(about)}</p>`}
-${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${lead}${list(notes, view, 'notes')}
-${picture}${chips.shown}${nextSteps(next, view)}${sectionFolds(sections, view)}`;
+  return html`${view.button && html`<div class="actions">${view.button}</div>`}${verdictHeading(outcome)}${subtitle && html`<p class="about">${prose(subtitle)}</p>`}
+${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${beforeNotes}${nestedList(notes, view, 'notes')}
+${picture}${chips.shown}${nextSteps(next, view)}${collapsedSections(sections, view)}`;
 }
 
-/** Returns a collapsed block for each section. The assumptions section also has the chips that did not fit their row. */
-export function sectionFolds(sections: readonly Section[], view: View): Markup[] {
-  return sections.map((section, at) => {
-    const before = sections.slice(0, at).filter(({ id }) => id === section.id).length;
-    const more = section.id === 'assumptions' ? chipRows(view).folded : undefined;
-    return sectionFold(section, { ...view, id: `${view.id}-${section.id}-${before}` }, more);
+/**
+ * Returns a collapsed block for each section. The section of the assumptions also gets the chips that did not fit
+ * into the visible row of chips.
+ */
+export function collapsedSections(sections: readonly Section[], view: View): Markup[] {
+  return sections.map((section, index) => {
+    // Sections may share an id, so this count makes the element's id unique.
+    const sameIdCount = sections.slice(0, index).filter(({ id }) => id === section.id).length;
+    const remainingChips = section.id === 'assumptions' ? chipRows(view).folded : undefined;
+    return collapsedSummarySection(
+      section,
+      { ...view, id: `${view.id}-${section.id}-${sameIdCount}` },
+      remainingChips,
+    );
   });
 }
 
 /** Returns the first line of an answer, as an HTML heading of the given level. */
-export function headline({ status, headline: text }: Headline, level = 3): Markup {
-  return html`<h${level} class="verdict">${statusSign(status)} <span>${prose(text)}</span></h${level}>`;
+export function verdictHeading({ status, headline }: Headline, level = 3): Markup {
+  return html`<h${level} class="verdict">${statusSign(status)} <span>${prose(headline)}</span></h${level}>`;
 }
 
 export function statusSign(status: OutcomeStatus): Markup {
   return html`<span class="sign ${status}">${statusMarks[status]}</span>`;
 }
 
+/** Returns the figures as a row of boxes, or undefined if there are none. */
 export function tiles(figures: readonly SummaryFigure[]): Markup | undefined {
   const tile = ({ label, text, status, note }: SummaryFigure) =>
     html`<div><dt>${label}</dt><dd class="value ${status}">${prose(text)}</dd>${note && html`<dd>${prose(note)}</dd>`}</div>`;
   return figures.length === 0 ? undefined : html`<dl class="tiles">${figures.map(tile)}</dl>`;
 }
 
-/** Returns a table. In an `answer` table each cell names its column, so that a narrow page can stack the cells. */
+/**
+ * Returns a table. `kind` is `answer` for the main table of an answer. Each cell then names its column, so that a
+ * narrow page can stack the cells.
+ */
 export function tableBlock({ columns, rows }: Table, view: View, kind?: 'answer'): Markup {
-  const align = (at: number) => (columns[at]?.align === 'right' ? html` class="right"` : undefined);
-  const cell = (item: ListItem, at: number) =>
-    at === 0
-      ? html`<th scope="row"${align(at)}>${value(item, view)}</th>`
-      : html`<td${align(at)}${kind && html` data-column="${columns[at]?.title}"`}>${value(item, view)}</td>`;
-  const heads = columns.map(({ title }, at) => html`<th scope="col"${align(at)}>${title}</th>`);
-  return html`<table class="${kind}"><thead><tr>${heads}</tr></thead><tbody>${rows.map((row) => html`<tr>${row.map(cell)}</tr>`)}</tbody></table>`;
+  const align = (index: number) => (columns[index]?.align === 'right' ? html` class="right"` : undefined);
+  const cell = (item: ListItem, index: number) =>
+    index === 0
+      ? html`<th scope="row"${align(index)}>${valueMarkup(item, view)}</th>`
+      : html`<td${align(index)}${kind && html` data-column="${columns[index]?.title}"`}>${valueMarkup(item, view)}</td>`;
+  const headerCells = columns.map(({ title }, index) => html`<th scope="col"${align(index)}>${title}</th>`);
+  return html`<table class="${kind}"><thead><tr>${headerCells}</tr></thead><tbody>${rows.map((row) => html`<tr>${row.map(cell)}</tr>`)}</tbody></table>`;
 }
 
 /** Returns a text in the colour of its status, with its note and the link to its line. */
-export function value(item: ListItem, view: View): Markup {
+export function valueMarkup(item: ListItem, view: View): Markup {
   const { text, status, note, source } = toValue(item);
   const label = source && formatIn(view.language)(messages.line, { line: source.line + 1 });
   const link = source && placeLink(source.path, { line: source.line, character: 0 }, view, label);
@@ -80,30 +99,39 @@ export function value(item: ListItem, view: View): Markup {
  * Returns a collapsed section, whose content scrolls if it is too wide. An editor uses `id` to keep it open across
  * updates.
  */
-export function fold(id: string, title: string, count: number | undefined, body: Markup): Markup {
+export function collapsedSection(id: string, title: string, count: number | undefined, body: Markup): Markup {
   return html`<details id="${id}"><summary>${title}${count === undefined ? undefined : html` <small>(${count})</small>`}</summary><div role="group" aria-label="${title}" tabindex="0">${body}</div></details>`;
 }
 
-function sectionFold({ title, text, items, table }: Section, view: View, lead?: Markup): Markup {
+function collapsedSummarySection(
+  { title, text, items, table }: Section,
+  view: View,
+  beforeText?: Markup,
+): Markup {
+  // Show the number of rows or items, unless the title has a digit and so already states a count.
   const count = /\d/.test(title) ? undefined : (table?.rows ?? items)?.length;
-  const body = html`${lead}${text && html`<p>${prose(text)}</p>`}${list(items ?? [], view)}${table && tableBlock(table, view)}`;
-  return fold(view.id, title, count, body);
+  const body = html`${beforeText}${text && html`<p>${prose(text)}</p>`}${nestedList(items ?? [], view)}${table && tableBlock(table, view)}`;
+  return collapsedSection(view.id, title, count, body);
 }
 
-function list(items: readonly ListItem[], view: View, kind = 'items'): Markup | undefined {
-  const item = (one: ListItem) => html`<li>${value(one, view)}${list(toValue(one).items ?? [], view)}</li>`;
-  return items.length === 0 ? undefined : html`<ul class="${kind}">${items.map(item)}</ul>`;
+function nestedList(items: readonly ListItem[], view: View, cssClass = 'items'): Markup | undefined {
+  const itemMarkup = (item: ListItem) =>
+    html`<li>${valueMarkup(item, view)}${nestedList(toValue(item).items ?? [], view)}</li>`;
+  return items.length === 0 ? undefined : html`<ul class="${cssClass}">${items.map(itemMarkup)}</ul>`;
 }
 
 /** Returns the first step in a box, and the further steps in a collapsed section. */
-export function nextSteps([first, ...later]: readonly NextStep[], view: View): Markup | undefined {
+export function nextSteps([first, ...laterSteps]: readonly NextStep[], view: View): Markup | undefined {
   if (first === undefined) return undefined;
   const { id, language } = view;
-  const step = ({ title, setup = [], commands, unless, keys = [] }: NextStep) => {
-    const own = view.hrefOf === undefined ? commands.filter((one) => one.startsWith('regionwise ')) : [];
-    const others = commands.filter((one) => !own.includes(one));
-    return html`<p>${prose(title)}${unless && html` <b>${prose(unless)}</b>`} ${askStepButton(keys, view)}${own.map((one) => commandButton(one, view))}</p>${setupBlock(setup, view)}${others.map((one) => commandBlock(one, language))}`;
+  // `unless` is a warning that says when to skip the step. `keys` are the plan keys that the step asks for.
+  const step = ({ title, setup = [], commands, unless: exception, keys = [] }: NextStep) => {
+    // In an editor, where `hrefOf` is undefined, buttons replace the `regionwise` commands.
+    const buttonCommands =
+      view.hrefOf === undefined ? commands.filter((command) => command.startsWith('regionwise ')) : [];
+    const shellCommands = commands.filter((command) => !buttonCommands.includes(command));
+    return html`<p>${prose(title)}${exception && html` <b>${prose(exception)}</b>`} ${askStepButton(keys, view)}${buttonCommands.map((one) => commandButton(one, view))}</p>${setupBlock(setup, view)}${shellCommands.map((one) => commandBlock(one, language))}`;
   };
-  const steps = html`<ol class="steps" start="2">${later.map((one) => html`<li>${step(one)}</li>`)}</ol>`;
-  return html`<div class="next"><h4>${translate(messages.next, language)}</h4>${step(first)}</div>${later.length === 0 ? undefined : fold(`${id}-steps`, translate(messages.later, language), later.length, steps)}`;
+  const steps = html`<ol class="steps" start="2">${laterSteps.map((one) => html`<li>${step(one)}</li>`)}</ol>`;
+  return html`<div class="next"><h4>${translate(messages.next, language)}</h4>${step(first)}</div>${laterSteps.length === 0 ? undefined : collapsedSection(`${id}-steps`, translate(messages.later, language), laterSteps.length, steps)}`;
 }

@@ -1,6 +1,7 @@
 /**
- * This module computes the time axis of a simulation. The axis is stretched between events, so that both 18 seconds
- * and 30 minutes are visible. With writes and no failure it is linear, so that a slope is a rate.
+ * This module computes the time axis of a simulation. Its *stops* are the times that the slider can select. The stops
+ * are drawn evenly spaced, however far apart their times are, so that both 18 seconds and 30 minutes are visible. A
+ * run with writes and no failure has a linear axis instead, so that the slope of a curve shows a rate.
  */
 
 import { formatIn, type Language, monthMs, printDuration, render, type Template, tr } from '#core/base';
@@ -13,7 +14,7 @@ import {
 } from '#core/model';
 import { eventSentence, repairBlock } from '#core/present';
 import type { Point, Tick } from './chart';
-import { allCurves, changes, type Shares } from './curves';
+import { allCurves, hasVisibleChange, type Shares } from './curves';
 
 const messages = {
   back: tr('service is back'),
@@ -37,110 +38,144 @@ const messages = {
   set: tr('setting changes'),
 };
 
-/** The slider steps between two events: the minimum if a curve changes there, and the number if none does. */
-const [busySteps, quietSteps] = [6, 3];
+/**
+ * The number of slider steps between two events. An interval in which a curve changes is *busy*, and has at least
+ * `minBusySteps`. Any other interval has `quietSteps`.
+ */
+const [minBusySteps, quietSteps] = [6, 3];
 /** The number of steps that are divided among the intervals in which a curve changes. */
-const sharedSteps = 24;
+const totalBusySteps = 24;
 /** The number of events above which no steps are added between events. */
-const dividedMost = 24;
+const maxEventsWithSteps = 24;
 /**
  * The maximum number of slider stops at events. Each stop stores the state of every store, so further events are
  * skipped.
  */
-const stopsMost = 200;
-const labelColumns = 24;
+const maxEventStops = 200;
+/** The maximum width of an event's name on the axis, in characters. */
+const maxLabelColumns = 24;
+/** The number of slider steps on a linear axis. */
 const linearSteps = 48;
 
 /** The round distances between the ticks of a linear axis, in milliseconds. */
-const tickSteps = [
+const tickDistancesMs = [
   ...[1, 2, 5, 10, 30, 60, 120, 300, 600, 1200, 1800].map((seconds) => seconds * 1000),
   ...[1, 2, 4, 6, 12, 24, 48, 120, 240, 360].map((hours) => hours * 3_600_000),
   ...[1, 2, 3, 6, 12, 24].map((months) => months * monthMs),
 ];
-const ticksMost = 6;
+const maxTickIntervals = 6;
 
+/** Returns true if a run has writes (`series`), and no node fails or is absent. */
 function isLinear({ series, failure, absences }: SimulateResult): boolean {
   return series !== undefined && failure === '' && absences.length === 0;
 }
 
-/** Returns the times of the slider's stops in milliseconds, ascending. There are at least two, evenly spaced on the axis. */
-export function stopsOf(runs: readonly SimulateResult[]): number[] {
+/** Returns the times of the slider's stops in milliseconds, ascending. There are at least two. */
+export function sliderStopsOf(runs: readonly SimulateResult[]): number[] {
   if (runs.every(isLinear)) {
     const endMs = Math.max(linearSteps, ...runs.map(({ horizonMs }) => horizonMs));
     return Array.from({ length: linearSteps + 1 }, (_, step) => (endMs * step) / linearSteps);
   }
+  // The times that deserve a stop: events, the starts and the last change of errors, the starts and ends of absences,
+  // the worst time, and the end of the run.
   const times = runs.flatMap((run) => {
     const { events, absences, client, horizonMs } = run;
-    const onsets = client.errors.filter(({ share }, at) => share > 0 && !client.errors[at - 1]?.share);
+    const errorOnsets = client.errors.filter(
+      ({ share }, index) => share > 0 && !client.errors[index - 1]?.share,
+    );
     return [
-      ...[...events, ...onsets, ...client.errors.slice(-1)].map(({ tMs }) => tMs),
+      ...[...events, ...errorOnsets, ...client.errors.slice(-1)].map(({ tMs }) => tMs),
       ...absences.flatMap(({ fromMs, toMs }) => [fromMs, toMs ?? 0]).filter((tMs) => tMs <= horizonMs),
       worstTime(run),
       Math.max(1, horizonMs),
     ];
   });
-  const all = [...new Set([0, ...times])].sort((a, b) => a - b);
-  const kept = [...runs.map(worstTime), all.at(-1)];
-  const knots = all.filter((tMs, at) => at % Math.ceil(all.length / stopsMost) === 0 || kept.includes(tMs));
-  const curves = runs.flatMap((run) => allCurves.map(({ sharesOf }) => sharesOf(run)));
-  const isBusy = knots.map((from, at) =>
-    curves.some((shares) => changes(shares.filter(({ tMs }) => tMs >= from && tMs < (knots[at + 1] ?? 0)))),
+  const sortedTimes = [...new Set([0, ...times])].sort((a, b) => a - b);
+  const requiredTimes = [...runs.map(worstTime), sortedTimes.at(-1)];
+  // If there are too many times, keep only every n-th, plus the worst times and the end.
+  const eventStops = sortedTimes.filter(
+    (tMs, index) =>
+      index % Math.ceil(sortedTimes.length / maxEventStops) === 0 || requiredTimes.includes(tMs),
   );
-  const share = Math.max(busySteps, Math.floor(sharedSteps / isBusy.filter(Boolean).length));
-  return knots.flatMap((from, at) => {
-    const to = knots[at + 1];
-    if (to === undefined || knots.length > dividedMost || to - from < 3000) return [from];
-    const steps = isBusy[at] ? share : quietSteps;
+  const curves = runs.flatMap((run) => allCurves.map(({ sharesOf }) => sharesOf(run)));
+  const isBusyInterval = eventStops.map((from, index) =>
+    curves.some((shares) =>
+      hasVisibleChange(shares.filter(({ tMs }) => tMs >= from && tMs < (eventStops[index + 1] ?? 0))),
+    ),
+  );
+  const stepsPerBusyInterval = Math.max(
+    minBusySteps,
+    Math.floor(totalBusySteps / isBusyInterval.filter(Boolean).length),
+  );
+  return eventStops.flatMap((from, index) => {
+    const to = eventStops[index + 1];
+    if (to === undefined || eventStops.length > maxEventsWithSteps || to - from < 3000) return [from];
+    const steps = isBusyInterval[index] ? stepsPerBusyInterval : quietSteps;
     return Array.from({ length: steps }, (_, step) => from + Math.round(((to - from) * step) / steps));
   });
 }
 
 /**
- * Returns the time at which the worst lasting state begins: requests keep failing, or most copies are missing and the
- * elections are over. The fallbacks are the peak of waiting requests, the first impaired node, and the fullest disk.
+ * Returns the time at which the worst lasting state begins. It is the first of these times that exists:
+ * 1. Requests start to fail for good.
+ * 2. The errors end after the peak of missing copies, because the elections are over.
+ * 3. The peak of waiting requests.
+ * 4. The peak of missing copies.
+ * 5. The first node fails or is impaired.
+ * 6. A disk is at its fullest.
  */
 export function worstTime({ client, curve, absences, horizonMs }: SimulateResult): number {
-  const peak = (shares: Shares) =>
-    shares.reduce((most, one) => (one.share > most.share ? one : most), { tMs: -1, share: 0 }).tMs;
-  const missingMs = peak(curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })));
-  const calmMs = client.errors.find(({ tMs, share }) => tMs > missingMs && share === 0)?.tMs ?? -1;
-  const down = (tMs: number) => [...idsIn(absences, 'failed', tMs)].join();
-  const times = [
+  // Returns the time of a curve's maximum. Here and below, -1 means that there is no such time.
+  const peakTimeOf = (shares: Shares) =>
+    shares.reduce((highest, point) => (point.share > highest.share ? point : highest), { tMs: -1, share: 0 })
+      .tMs;
+  const missingCopiesPeakMs = peakTimeOf(
+    curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })),
+  );
+  const errorsEndMs =
+    client.errors.find(({ tMs, share }) => tMs > missingCopiesPeakMs && share === 0)?.tMs ?? -1;
+  const failedIdsAt = (tMs: number) => [...idsIn(absences, 'failed', tMs)].join();
+  const candidateTimes = [
     lastingErrors(client.errors)?.fromMs ?? -1,
-    calmMs <= horizonMs && down(calmMs) !== '' && down(calmMs) === down(Math.max(0, missingMs)) ? calmMs : -1,
-    peak(client.errors),
-    missingMs,
+    // The end of the errors counts only if the same nodes are still down.
+    errorsEndMs <= horizonMs &&
+    failedIdsAt(errorsEndMs) !== '' &&
+    failedIdsAt(errorsEndMs) === failedIdsAt(Math.max(0, missingCopiesPeakMs))
+      ? errorsEndMs
+      : -1,
+    peakTimeOf(client.errors),
+    missingCopiesPeakMs,
     absences.find(({ why }) => why !== 'notJoined')?.fromMs ?? -1,
-    peak(curve.map(({ tMs, usedShare }) => ({ tMs, share: Math.max(0, ...usedShare) }))),
+    peakTimeOf(curve.map(({ tMs, usedShare }) => ({ tMs, share: Math.max(0, ...usedShare) }))),
   ];
-  return times.find((tMs) => tMs >= 0) ?? 0;
+  return candidateTimes.find((tMs) => tMs >= 0) ?? 0;
 }
 
 /** Returns the position of a time on the axis, from 0 to 1. */
-export function positionOf(stops: readonly number[], tMs: number): number {
-  const at = stops.findLastIndex((stop) => stop <= tMs);
-  const [from = 0, to] = [stops[at], stops[at + 1]];
-  return to === undefined ? 1 : (at + (tMs - from) / (to - from)) / (stops.length - 1);
+export function axisPositionOf(stops: readonly number[], tMs: number): number {
+  const index = stops.findLastIndex((stop) => stop <= tMs);
+  const [from = 0, to] = [stops[index], stops[index + 1]];
+  return to === undefined ? 1 : (index + (tMs - from) / (to - from)) / (stops.length - 1);
 }
 
 export function pointsOf(stops: readonly number[], shares: Shares): Point[] {
-  return shares.map(({ tMs, share }) => ({ x: positionOf(stops, tMs), y: share }));
+  return shares.map(({ tMs, share }) => ({ x: axisPositionOf(stops, tMs), y: share }));
 }
 
 /** Formats a time. Shortly after a late event it gives `5 h + 18 s`, because the seconds would otherwise be rounded away. */
 export function timeLabel(tMs: number, result: SimulateResult, language: Language): string {
-  const fromMs = beginnings(result).findLast((event) => event.tMs <= tMs)?.tMs ?? 0;
-  const isClose = !isLinear(result) && tMs > fromMs && tMs - fromMs < fromMs / 20;
-  return isClose
+  const fromMs = initiatingEvents(result).findLast((event) => event.tMs <= tMs)?.tMs ?? 0;
+  const isShortlyAfterEvent = !isLinear(result) && tMs > fromMs && tMs - fromMs < fromMs / 20;
+  return isShortlyAfterEvent
     ? `${render(printDuration(fromMs), language)} + ${render(printDuration(tMs - fromMs), language)}`
     : render(printDuration(tMs), language);
 }
 
 /** Returns the first event that each line of the scenario causes. */
-function beginnings({ events }: SimulateResult): SimulatedEvent[] {
+function initiatingEvents({ events }: SimulateResult): SimulatedEvent[] {
   return events.filter(
-    ({ line }, at) =>
-      at === 0 || (line !== undefined && events.findIndex((other) => other.line === line) === at),
+    ({ line }, index) =>
+      index === 0 || (line !== undefined && events.findIndex((other) => other.line === line) === index),
   );
 }
 
@@ -148,52 +183,56 @@ function beginnings({ events }: SimulateResult): SimulatedEvent[] {
 export function eventTicks(result: SimulateResult, stops: readonly number[], language: Language): Tick[] {
   const format = formatIn(language);
   const { events, client, repair, stores, unplaced, operations } = result;
-  const milestone = (tMs: number | null | undefined, name: Template) =>
+  const milestoneAt = (tMs: number | null | undefined, name: Template) =>
     tMs ? [{ tMs, name: format(name) }] : [];
-  const named = (event: SimulatedEvent) => ({ tMs: event.tMs, name: eventName(event) });
-  const [firstLow] = stores.flatMap(({ fullAtMs }) => fullAtMs ?? []).sort((a, b) => a - b);
+  const withName = (event: SimulatedEvent) => ({ tMs: event.tMs, name: eventName(event) });
+  const [firstLowSpaceMs] = stores.flatMap(({ fullAtMs }) => fullAtMs ?? []).sort((a, b) => a - b);
 
-  const phases = (end: 'startsMs' | 'endsMs', template: Template) =>
-    operations.flatMap(({ what, [end]: tMs }) => {
+  const operationTicks = (timeKey: 'startsMs' | 'endsMs', template: Template) =>
+    operations.flatMap(({ what, [timeKey]: tMs }) => {
       const operation = format(messages[what]);
       return tMs === null
         ? []
         : [{ tMs, name: what === 'set' ? operation : format(template, { operation }) }];
     });
-  const starts = phases('startsMs', messages.starts);
-  const begins = beginnings(result).map(
-    (event) => starts.find(({ tMs }) => tMs === event.tMs) ?? named(event),
+  const operationStarts = operationTicks('startsMs', messages.starts);
+  const initiatingTicks = initiatingEvents(result).map(
+    (event) => operationStarts.find(({ tMs }) => tMs === event.tMs) ?? withName(event),
   );
   const endMs = stops.at(-1) ?? 0;
-  const stepMs = tickSteps.find((step) => step * ticksMost >= endMs) ?? endMs;
-  const roundTimes = Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, at) => at * stepMs);
-  const unnamed = (tMs: number) => ({ tMs, name: undefined });
-  const space =
+  const stepMs = tickDistancesMs.find((step) => step * maxTickIntervals >= endMs) ?? endMs;
+  const roundTimes = Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, index) => index * stepMs);
+  const withoutName = (tMs: number) => ({ tMs, name: undefined });
+  const diskSpaceTicks =
     result.writes === undefined
       ? []
-      : [...milestone(result.writes.fullMs, messages.full), ...milestone(firstLow, messages.low)];
-  const marks = isLinear(result)
-    ? [...space, ...begins.filter(({ tMs }) => tMs > 0), ...[endMs, ...roundTimes].map(unnamed)]
+      : [...milestoneAt(result.writes.fullMs, messages.full), ...milestoneAt(firstLowSpaceMs, messages.low)];
+  const ticks = isLinear(result)
+    ? [
+        ...diskSpaceTicks,
+        ...initiatingTicks.filter(({ tMs }) => tMs > 0),
+        ...[endMs, ...roundTimes].map(withoutName),
+      ]
     : [
-        ...begins.slice(0, 1),
-        ...space,
-        ...milestone(unplaced.length === 0 ? client.recoveredMs?.mid : undefined, messages.back),
-        ...begins.slice(1),
-        ...phases('endsMs', messages.ends),
-        ...milestone(
+        ...initiatingTicks.slice(0, 1),
+        ...diskSpaceTicks,
+        ...milestoneAt(unplaced.length === 0 ? client.recoveredMs?.mid : undefined, messages.back),
+        ...initiatingTicks.slice(1),
+        ...operationTicks('endsMs', messages.ends),
+        ...milestoneAt(
           repair?.bytes ? repair.endsMs : undefined,
           repairBlock(result) === undefined ? messages.repaired : messages.blocked,
         ),
-        ...milestone(repair?.bytes ? repair.startsMs : undefined, messages.repairs),
-        ...milestone(firstLow, messages.low),
+        ...milestoneAt(repair?.bytes ? repair.startsMs : undefined, messages.repairs),
+        ...milestoneAt(firstLowSpaceMs, messages.low),
         ...events
           .toReversed()
-          .map(named)
+          .map(withName)
           .filter(({ name }) => !name.endsWith('…')),
-        ...events.map(({ tMs }) => unnamed(tMs)),
+        ...events.map(({ tMs }) => withoutName(tMs)),
       ];
-  return marks.map(({ tMs, name }) => ({
-    x: positionOf(stops, tMs),
+  return ticks.map(({ tMs, name }) => ({
+    x: axisPositionOf(stops, tMs),
     label: timeLabel(tMs, result, language),
     event: name,
   }));
@@ -201,9 +240,11 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
 
 function eventName(event: SimulatedEvent): string {
   const text = eventSentence(event);
-  if (columnsOf(text) <= labelColumns) return text;
+  if (columnsOf(text) <= maxLabelColumns) return text;
   // Cut at a word boundary, because a truncated address could look like another address.
   const words = text.split(' ');
-  const count = words.findIndex((_, at) => columnsOf(words.slice(0, at + 1).join(' ')) >= labelColumns);
-  return `${words.slice(0, count).join(' ')}…`;
+  const fittingWordCount = words.findIndex(
+    (_, index) => columnsOf(words.slice(0, index + 1).join(' ')) >= maxLabelColumns,
+  );
+  return `${words.slice(0, fittingWordCount).join(' ')}…`;
 }

@@ -5,7 +5,7 @@ import type { SimulateResult } from '#core/model';
 import { lineChart } from './chart';
 import { heatMap } from './heat-map';
 import { html, type Markup } from './markup';
-import { eventTicks, positionOf } from './time-axis';
+import { axisPositionOf, eventTicks } from './time-axis';
 
 const messages = {
   title: tr('Writes'),
@@ -14,42 +14,49 @@ const messages = {
 };
 
 const curves = [
-  { key: 'written', look: 'ok area' },
-  { key: 'offered', look: 'hint dashed' },
+  { key: 'written', cssClasses: 'ok area' },
+  { key: 'offered', cssClasses: 'hint dashed' },
 ] as const;
 
-/** Returns the highest offered write rate in bytes per second, or 0 without writes. */
-export function peakRate({ series = [] }: SimulateResult): number {
+/**
+ * Returns the highest offered write rate in bytes per second, or 0 without writes. The offered writes are those that
+ * the clients try to make.
+ */
+export function peakWriteRate({ series = [] }: SimulateResult): number {
   return Math.max(0, ...series.map(({ offered }) => offered));
 }
 
-/** Returns the charts, or undefined without writes. `yMost`, in bytes per second, lets several runs share one scale. */
+/**
+ * Returns the charts, or undefined without writes. `stops` are the times that are evenly spaced on the axis. `yMax`,
+ * in bytes per second, lets several runs share one scale.
+ */
 export function writeCharts(
   result: SimulateResult,
   stops: readonly number[],
   language: Language,
-  yMost = peakRate(result),
+  yMax = peakWriteRate(result),
 ): Markup | undefined {
-  if (peakRate(result) === 0) return undefined;
+  if (peakWriteRate(result) === 0) return undefined;
   const format = formatIn(language);
   const { series = [] } = result;
   const ticks = eventTicks(result, stops, language);
   const chart = lineChart({
     label: curves.map(({ key }) => format(messages[key])).join(' · '),
-    series: curves.map(({ key, look }) => ({
-      look,
-      points: series.map((point) => ({ x: positionOf(stops, point.tMs), y: point[key] })),
-      steps: true,
+    series: curves.map(({ key, cssClasses }) => ({
+      cssClasses,
+      points: series.map((point) => ({ x: axisPositionOf(stops, point.tMs), y: point[key] })),
+      isStepped: true,
     })),
     ticks,
-    yMost,
+    yMax,
+    // Drop the trailing zeros of a rate, as in `1.50 MB`.
     yLabel: (rate) => `${printBytes(rate).replace(/\.0+ |(\.\d)0 /, '$1 ')}/s`,
   });
   const legend = curves.map(
-    ({ key, look }) => html`<li><i class="${look}"></i>${format(messages[key])}</li>`,
+    ({ key, cssClasses }) => html`<li><i class="${cssClasses}"></i>${format(messages[key])}</li>`,
   );
-  const times = ticks.map(({ x, label }) => ({ x, label }));
+  const ticksWithoutEvents = ticks.map(({ x, label }) => ({ x, label }));
   // Omit the heat map for growth without a hotspot, because it would have a single colour.
-  const isEven = result.writes?.growth !== undefined && result.writes.hot === null;
-  return html`<h4>${format(messages.title)}</h4><ul class="legend">${legend}</ul>${chart}${isEven ? undefined : heatMap(result, stops, times, language)}`;
+  const areWritesEven = result.writes?.growth !== undefined && result.writes.hot === null;
+  return html`<h4>${format(messages.title)}</h4><ul class="legend">${legend}</ul>${chart}${areWritesEven ? undefined : heatMap(result, stops, ticksWithoutEvents, language)}`;
 }

@@ -93,7 +93,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await report(page).locator('.verdict:visible').first().waitFor();
     const other = await browser.newPage({ locale: 'zh-CN' });
     await other.goto(page.url());
-    await verdict(other, /z3 1 个 PD · 1 个 TiDB · 3 个 TiKV/);
+    await verdict(other, /可用区.* z3 h7 h8 h9 /);
     assert.doesNotMatch(
       (await other.locator('.editor:visible').textContent()) ?? '',
       /isolation-level: zone/,
@@ -107,9 +107,9 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     }
     await page.getByRole('dialog').getByRole('textbox').fill('750 GB');
     await page.keyboard.press('Enter');
-    await verdict(page, /any one zone .* z3 1 PD · 1 TiDB · 2 TiKV/);
+    await verdict(page, /any one zone .* z3 \S+ \S+ PD TiDB/);
     await page.goBack();
-    await verdict(page, /z3 1 PD · 1 TiDB · 3 TiKV/);
+    await verdict(page, /z3 h7 h8 h9 /);
   });
   await designs(page, tally, (expected) => verdict(page, expected));
   await acts(page, tally, () => report(page));

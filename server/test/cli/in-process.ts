@@ -38,7 +38,7 @@ export async function runInProcess({
       onOut?.(text);
     },
     err: (text) => void err.push(printable(text)),
-    copy: (text) => void out.push(text),
+    printFileText: (text) => void out.push(text),
     readStdin: async (bytesMost) => (stdin.length > bytesMost ? undefined : stdin),
     today,
     nowMs: () => performance.now(),

@@ -10,12 +10,12 @@ import { surviveSummary } from '#core/present/summaries/survive';
 import { whySummary } from '#core/present/summaries/why';
 import type { Summary } from '#core/present/summary';
 import { summaryText } from '#server/cli/output/summary-text';
-import { style } from '#server/cli/style';
+import { createStyle } from '#server/cli/style';
 import type { Terminal } from '#server/cli/terminal';
 import { questions } from '../../../core/test/answers/agreement/drawn';
 import { runs } from '../../../tools/mocha/runs';
 
-const plain = style('never', { env: {}, interactive: false } as Terminal);
+const plain = createStyle('never', { env: {}, interactive: false } as Terminal);
 
 const print = (summary: Summary, language: Language = 'en', all = false) =>
   summaryText(summary, { style: plain, language, all });

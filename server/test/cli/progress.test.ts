@@ -9,7 +9,7 @@ describe('the progress of a long run', () => {
     const progress = new Progress('region.json', { err: (text) => lines.push(text), nowMs: () => now });
     for (let ms = 0; ms <= seconds * 1000; ms += 100) {
       now = 7000 + ms;
-      progress.reached(share?.(ms));
+      progress.report(share?.(ms));
     }
     return lines.join('');
   };

@@ -5,7 +5,7 @@ import { isRefusal } from '#server/cli/command';
 import { commandLine } from '#server/cli/command-line';
 import { languageOf } from '#server/cli/language';
 import { excerpt } from '#server/cli/text/excerpt';
-import { table } from '#server/cli/text/table';
+import { formatTable } from '#server/cli/text/table';
 
 /** `line` from column `from` to `to`, as it is printed. */
 function shown(line: string, from: number, to: number): string[] {
@@ -61,7 +61,7 @@ describe('a table', () => {
       ['一', '0%'],
     ];
     assert.deepEqual(
-      table(columns, rows, (text) => text),
+      formatTable(columns, rows, (text) => text),
       ['故障     丢失', 'zone=z1   \u001b[31m20%\u001b[39m', '一         0%'],
     );
   });

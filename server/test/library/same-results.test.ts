@@ -31,7 +31,7 @@ async function printed(line: string, files: readonly InputFile[]): Promise<Outco
       columns: 120,
       out: (text) => out.push(text),
       err: (text) => err.push(text),
-      copy: (text) => out.push(text),
+      printFileText: (text) => out.push(text),
       readStdin: async () => new Uint8Array(),
       today: () => today,
       nowMs: () => 0,

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { Companions } from '#server/lsp/documents/companions';
+import { RelatedFileCache } from '#server/lsp/documents/related-files';
 import { LanguageClient } from './language-client';
 import { servedMethods } from './served-methods';
 import { healthy } from './topologies';
@@ -53,13 +53,13 @@ describe('a plan whose read takes too long', () => {
     const read = new Promise<{ text: string }>((resolve) => {
       arrive = resolve;
     });
-    const companions = new Companions(
+    const companions = new RelatedFileCache(
       host,
       () => read,
       () => {},
     );
     const uri = 'file:///a.plan.yaml';
-    companions.learn({ uri, path: 'a.plan.yaml', named: false });
+    companions.ensureRead({ uri, path: 'a.plan.yaml', named: false });
     for (const task of timers) task();
     await companions.waitFor(uri);
     assert.deepEqual(

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CodeLens, DocumentSymbol } from 'vscode-languageserver';
 import { analyse } from '#core/check/analyse';
-import { neighboursMost } from '#core/workspace/neighbours';
+import { maxRelatedFiles } from '#core/workspace/neighbours';
 import { LanguageClient, line, mistakes } from './language-client';
 
 const group = (
@@ -171,7 +171,7 @@ ${spec}`;
 
 describe('language server: a folder of many manifests', () => {
   it('is read up to a number of files, and the log says so', async () => {
-    const names = Array.from({ length: neighboursMost + 2 }, (_, index) => at(`f${index + 1000}.yaml`));
+    const names = Array.from({ length: maxRelatedFiles + 2 }, (_, index) => at(`f${index + 1000}.yaml`));
     const files = new Map(names.map((name) => [name, 'kind: Service\n']));
     const client = await LanguageClient.ready({ files });
     client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti'));

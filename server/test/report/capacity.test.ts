@@ -34,8 +34,8 @@ describe('the capacity in the report', () => {
     it(`draws a what-if from ${before} to ${after} on one axis of months`, () => {
       const [old, curve] = [before, after].map((workload) => grown(`data: 1 TB, ${workload}`));
       const series = curve && limitChart(curve, 'en', { before: old })?.series;
-      const drawn = series?.filter(({ look }) => !look.includes('band')) ?? [];
-      assert.equal(drawn.map(({ look }) => look).join(', '), lines);
+      const drawn = series?.filter(({ cssClasses }) => !cssClasses.includes('band')) ?? [];
+      assert.equal(drawn.map(({ cssClasses }) => cssClasses).join(', '), lines);
       assert.equal(Math.max(...drawn.flatMap(({ points }) => points.map(({ x }) => x))), 1);
     });
   }
@@ -59,7 +59,7 @@ describe('the capacity in the report', () => {
       assert.ok(tried.ok && tried.result.after.size?.curve);
       const before = tried.result.before.size?.curve ?? undefined;
       const chart = limitChart(tried.result.after.size.curve, 'en', { before });
-      assert.equal(chart?.series.find(({ look }) => look === 'hint dashed')?.points.at(-1)?.x, 1);
+      assert.equal(chart?.series.find(({ cssClasses }) => cssClasses === 'hint dashed')?.points.at(-1)?.x, 1);
     });
   }
 

@@ -8,7 +8,7 @@ import { change } from '#core/index';
 import { changePage } from '#server/report/change-page';
 import { importPage } from '#server/report/import-page';
 import { reportPage } from '#server/report/page';
-import { forEditor } from '#server/report/sentences';
+import { withoutCommandLineAdvice } from '#server/report/sentences';
 import { display } from '../pasted';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -42,7 +42,7 @@ describe('the editor names no command of Regionwise', () => {
       for (const { message } of data.clusters
         .flatMap(({ file, otherFiles }) => [file, ...otherFiles])
         .flatMap(({ findings }) => findings))
-        assert.doesNotMatch(forEditor(message), /regionwise [a-z]/);
+        assert.doesNotMatch(withoutCommandLineAdvice(message), /regionwise [a-z]/);
     });
   }
 
@@ -72,5 +72,5 @@ describe('the editor names no command of Regionwise', () => {
       'regionwise size/a.yaml is empty. Do not use --force.',
     ],
   ] as const)
-    it(`in ${JSON.stringify(text)}`, () => assert.equal(forEditor(text), wanted));
+    it(`in ${JSON.stringify(text)}`, () => assert.equal(withoutCommandLineAdvice(text), wanted));
 });

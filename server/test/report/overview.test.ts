@@ -64,6 +64,7 @@ describe('the purchase request', () => {
       /\| 3 TiKV \| 32 cores · 256 GiB · 2 TB \| month \d+ \| 3,000 \|.*from 16,000 to 19,000 USD.*\n1\. .*\n2\. .*\n3\. [^\n]*\n$/s,
     ],
     ['no price', planOf(growing), /\| month \d+ \|\n.*The cost is unknown/s],
+    ['a disk speed', planOf('data: 7 TB, qps: 60k, growth: 0'), /\nEach TiKV disk needs [^`\n]* IOPS\.\n/],
     ['nothing to buy', planOf(small, prices), /^[^|]*Nothing to order for 12 months[^|]*costs 16,000 USD/],
     ['no workload', hardware, /^[^|]*Fill in data and qps[^|#]*$/],
   ] as const)

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { roundTicks } from '#server/report/chart';
 import { fullestDisk } from '#server/report/curves';
-import { drawing, fillStep, instancesIn } from '#server/report/drawing';
+import { drawCluster, fillLevelOf, instancesIn } from '#server/report/drawing';
 import { momentAt } from '#server/report/moments';
-import { eventTicks, positionOf, stopsOf, worstTime } from '#server/report/time-axis';
+import { axisPositionOf, eventTicks, sliderStopsOf, worstTime } from '#server/report/time-axis';
 import { reportData, textOf, topologyText } from './fixture';
 
 describe('an axis', () => {
@@ -25,21 +25,22 @@ describe('the drawing', () => {
     .replace('[zone, host]', '[zone, rack, host]')
     .replace(/host: h\d-(\d)/g, 'rack: r$1, $&');
   for (const [name, text, wanted] of [
-    ['names a few machines', topologyText(1, 2), 'z1 1 PD · 1 TiDB · 2 TiKV h1-1 ▪ PD TiDB h1-2 ▪'],
-    ['has a row for each rack', withRacks, 'z1 1 PD · 1 TiDB · 2 TiKV r1 ▪ PD TiDB r2 ▪ z2'],
-    ['sets many machines in one row', topologyText(2, 5), 'z1 1 PD · 1 TiDB · 5 TiKV ▪ PD TiDB ▪ ▪ ▪ ▪ z2'],
-    ['has a card for each machine without labels', withoutLabels, 'p 1 PD PD a 1 TiKV ▪ b 2 TiKV ▪ ▪'],
+    ['names a few machines', topologyText(1, 2), 'z1 h1-1 ▪ PD TiDB h1-2 ▪'],
+    ['has a row for each rack', withRacks, 'z1 r1 ▪ PD TiDB r2 ▪ z2'],
+    ['sets many machines in one row', topologyText(2, 5), 'z1 ▪ PD TiDB ▪ ▪ ▪ ▪ z2'],
+    ['has a card for each machine without labels', withoutLabels, 'p PD a ▪ b ▪ ▪'],
+    ['counts the instances of a crowded card', topologyText(2, 30), 'z1 1 PD · 1 TiDB · 30 TiKV ▪'],
     [
       'sets apart what has no zone',
       topologyText(1, 1).replace('host: 10.0.1.1', 'host: p'),
-      'Location unknown 1 PD PD',
+      'Location unknown PD',
     ],
   ] as const) {
     it(name, () => {
       const [cluster] = reportData(text).clusters;
       assert.ok(cluster?.survive?.alone !== undefined);
       const look = { caption: 'squares', fillOf: () => undefined } as const;
-      const { text: markup } = drawing(cluster.topology, cluster.survive.alone, look, {
+      const { text: markup } = drawCluster(cluster.topology, cluster.survive.alone, look, {
         language: 'en',
         id: 'd',
         cluster: '',
@@ -50,7 +51,7 @@ describe('the drawing', () => {
   }
 
   it('fills a square in steps, and never draws a little data as empty', () => {
-    assert.deepEqual([0, 0.001, 0.5, 1, 4].map(fillStep), [0, 1, 10, 20, 20]);
+    assert.deepEqual([0, 0.001, 0.5, 1, 4].map(fillLevelOf), [0, 1, 10, 20, 20]);
   });
 });
 
@@ -69,7 +70,7 @@ describe('the timeline', () => {
   ])
     it(`marks the end of the repair as the figure does, without ${fail}: ${mark}`, () => {
       const { result } = run(`workload: { data: 20 GB }\n${hardware}`, fail);
-      const names = eventTicks(result, stopsOf([result]), 'en').map(({ event }) => event ?? '');
+      const names = eventTicks(result, sliderStopsOf([result]), 'en').map(({ event }) => event ?? '');
       assert.deepEqual(
         names.filter((name) => /^repair (?:is done|stops)/.test(name)),
         [mark],
@@ -78,9 +79,9 @@ describe('the timeline', () => {
 
   it('stops at every event and at the worst moment, and names its marks', () => {
     const { result, instances } = run(`workload: { data: 20 GB }\n${hardware}`);
-    const stops = stopsOf([result]);
+    const stops = sliderStopsOf([result]);
     for (const tMs of [worstTime(result), ...result.events.map((event) => event.tMs)])
-      assert.equal(positionOf(stops, tMs), stops.indexOf(tMs) / (stops.length - 1));
+      assert.equal(axisPositionOf(stops, tMs), stops.indexOf(tMs) / (stops.length - 1));
     assert.deepEqual(
       eventTicks(result, stops, 'en')
         .slice(0, 4)
@@ -119,7 +120,7 @@ describe('the timeline', () => {
       name: 'a',
       what: 'restarts',
     }));
-    const stops = stopsOf([{ ...run(hardware).result, events }]);
+    const stops = sliderStopsOf([{ ...run(hardware).result, events }]);
     assert.ok(stops.length > 100 && stops.length < 210, String(stops.length));
   });
 

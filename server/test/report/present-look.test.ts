@@ -59,7 +59,7 @@ describe('the drawing of a running cluster', () => {
         'tikv | TiKV 10.0.3.2:20160 (disk 50 % full) | 10 | -',
       ],
     );
-    assert.match(caption, /filled as its disk is\..* down impaired or leaving low on space$/);
+    assert.match(caption, /disk use of each store\..* down impaired or leaving low on space$/);
   });
 
   it('keeps them down while another failure is simulated', () => {

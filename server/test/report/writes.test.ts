@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { heatRows } from '#server/report/heat-map';
-import { eventTicks, stopsOf } from '#server/report/time-axis';
+import { eventTicks, sliderStopsOf } from '#server/report/time-axis';
 import { writeCharts } from '#server/report/write-charts';
 import { dayMs, failedResult, hourMs, writtenResult } from '../../../core/test/present/summaries/written';
 import { textOf } from './fixture';
@@ -15,7 +15,7 @@ describe('the pictures of writes', () => {
   ] as const) {
     it(`have round ticks at equal distances: ${labels}`, () => {
       const result = writtenResult([{}, { tMs: endMs }]);
-      const ticks = eventTicks(result, stopsOf([result]), 'en').sort((a, b) => a.x - b.x);
+      const ticks = eventTicks(result, sliderStopsOf([result]), 'en').sort((a, b) => a.x - b.x);
       const places = new Map(ticks.map(({ label, x }) => [label, x]));
       assert.equal([...places.keys()].join(', '), labels);
       for (const [at, x] of [...places.values()].entries())
@@ -34,7 +34,7 @@ describe('the pictures of writes', () => {
     const stores = few.stores
       .slice(0, 1)
       .flatMap((store) => leads(0).map((_, at) => ({ ...store, address: `s${at}` })));
-    const rows = heatRows({ ...few, stores }, stopsOf([few]), 'en');
+    const rows = heatRows({ ...few, stores }, sliderStopsOf([few]), 'en');
     assert.deepEqual(
       rows.slice(13).map(({ name, shares }) => [name, Math.max(...shares), shares.lastIndexOf(0.61)]),
       [
@@ -47,11 +47,11 @@ describe('the pictures of writes', () => {
 
   it('name the rates and the stores, and are omitted if nothing is written', () => {
     const result = writtenResult([{ offered: 8e7, leads: [1, 0, 0, 0] }, { tMs: hourMs }]);
-    const text = textOf(writeCharts(result, stopsOf([result]), 'en')?.text ?? '');
+    const text = textOf(writeCharts(result, sliderStopsOf([result]), 'en')?.text ?? '');
     assert.match(
       text,
       /^Writes Accepted Offered 0 20 MB\/s 40 MB\/s 60 MB\/s 80 MB\/s .* a b c e a:20160: up to 100 % b:20160: up to 0 %/,
     );
-    assert.equal(writeCharts(failedResult(), stopsOf([failedResult()]), 'en'), undefined);
+    assert.equal(writeCharts(failedResult(), sliderStopsOf([failedResult()]), 'en'), undefined);
   });
 });

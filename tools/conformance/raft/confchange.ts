@@ -1,10 +1,10 @@
 /** Changes of the membership, one after the other, from an empty group on. */
 import {
-  type Changed,
+  applySimpleChange,
+  type ChangedConfiguration,
   type ChangeRefusal,
-  changedSimply,
-  enteredJoint,
-  leftJoint,
+  enterJointConfiguration,
+  leaveJointConfiguration,
 } from '#core/engines/raft/membership/changer';
 import { emptyConfiguration } from '#core/engines/raft/membership/configuration';
 import { Tracker } from '#core/engines/raft/tracker/tracker';
@@ -32,30 +32,30 @@ export const raftConfchange = datadrivenSuite(() => {
     const index = lastIndex++;
     if (typeof next === 'string') return next;
     configuration = next.configuration;
-    tracker.adopt(configuration, Math.max(index, 1), next.fresh);
+    tracker.adopt(configuration, Math.max(index, 1), next.addedIds);
     return `${describe.configuration(configuration)}\n${describe.progressLines(tracker.progress, limits)}`;
   };
 });
 
-function run(block: Block, configuration: typeof emptyConfiguration): Changed | string {
+function run(block: Block, configuration: typeof emptyConfiguration): ChangedConfiguration | string {
   const result = changeBy(block, configuration);
   if (typeof result === 'object') return result;
   return refusalTexts[result as ChangeRefusal] ?? result;
 }
 
-function changeBy(block: Block, configuration: typeof emptyConfiguration): Changed | string {
+function changeBy(block: Block, configuration: typeof emptyConfiguration): ChangedConfiguration | string {
   const changes = describe.parseChanges(block.input);
   switch (block.command) {
     case 'simple':
-      return changedSimply(configuration, changes);
+      return applySimpleChange(configuration, changes);
     case 'enter-joint':
-      return enteredJoint(
+      return enterJointConfiguration(
         configuration,
         parseBoolean(valuesOf(block, 'autoleave').at(-1) ?? 'false'),
         changes,
       );
     case 'leave-joint':
-      return changes.length > 0 ? 'this command takes no input' : leftJoint(configuration);
+      return changes.length > 0 ? 'this command takes no input' : leaveJointConfiguration(configuration);
     default:
       return 'unknown command';
   }

@@ -3,13 +3,14 @@
 import type { Json } from '#core/base/text/json/value';
 import type { MapNode } from '#core/base/text/tree/node';
 import { asMap, asScalar, entries, find } from '#core/base/text/tree/walk';
-import { plainMap } from '#core/input/formats/tiup/decode';
-import type { EffectiveTopology, Value, Values } from '#core/input/formats/tiup/effective';
+import { decodeUntypedMap } from '#core/input/formats/tiup/decode';
+import type { EffectiveTopology, TiupFieldValue, TiupFieldValues } from '#core/input/formats/tiup/effective';
 
 export function valuePaths(topology: EffectiveTopology): ReadonlyMap<string, Json> {
   const paths = new Map<string, Json>();
-  const put = (prefix: string, values: Values | Readonly<Record<string, Json>>) => {
-    for (const [name, value] of Object.entries<Value | Json>(values)) paths.set(`${prefix}.${name}`, value);
+  const put = (prefix: string, values: TiupFieldValues | Readonly<Record<string, Json>>) => {
+    for (const [name, value] of Object.entries<TiupFieldValue | Json>(values))
+      paths.set(`${prefix}.${name}`, value);
   };
   // All its fields are text, also where they look like a number.
   const putLimits = (prefix: string, owner: MapNode | undefined) => {
@@ -21,7 +22,7 @@ export function valuePaths(topology: EffectiveTopology): ReadonlyMap<string, Jso
   put('global', topology.global);
   putLimits('global', global);
   const custom = find(global, 'custom');
-  put('global.custom', plainMap(custom?.value));
+  put('global.custom', decodeUntypedMap(custom?.value));
   put('monitored', topology.monitored);
   put('component_versions', topology.componentVersions);
   put('component_sources', topology.componentSources);

@@ -4,7 +4,7 @@ import { differenceOf } from '#core/answers/change/difference/difference';
 import type { Finding } from '#core/base/findings/finding';
 import { render } from '#core/base/messages/message';
 import { analyse } from '#core/check/analyse';
-import { change, openBoth } from '#core/commands/change';
+import { change, openBothSides } from '#core/commands/change';
 import { type EffectiveTopology, idOf } from '#core/input/formats/tiup/effective';
 import { topologyOf } from '#core/input/formats/tiup/of-cluster';
 import { breaksLater } from '../corpus/stricter';
@@ -130,7 +130,7 @@ function sides(today: string, wanted: string, version: string): Parameters<typeo
 
 /** Whether `change` needs no more than `edit-config`. Otherwise it replaces instances, or refuses. */
 function isEdit({ base = '', yaml, version }: Request): boolean {
-  const both = openBoth(...sides(base, yaml, version));
+  const both = openBothSides(...sides(base, yaml, version));
   if (!both.ok) throw new Error(render(both.problem, 'en'));
   const { today, wanted } = both.result.sides;
   const { added, removed, redeployed, fields } = differenceOf(today.cluster, wanted.cluster);

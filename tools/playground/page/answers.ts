@@ -53,13 +53,13 @@ export class Answers implements ReportEditor {
     actions: Actions,
   ) {
     this.host = new ReportHost(this, actions);
-    this.frame = new ReportFrame(elements.frames, frameScript, (message) => this.host.hear(message));
+    this.frame = new ReportFrame(elements.frames, frameScript, (message) => this.host.handleMessage(message));
   }
 
   /** Another cluster is open. The report of the one before must not stand beside it. */
   turn(): void {
     this.choices = undefined;
-    this.host.leave();
+    this.host.discardPage();
     this.frame.clear();
     void this.host.show(this.editors.mainUri);
   }
@@ -89,7 +89,7 @@ export class Answers implements ReportEditor {
     this.frame.post(update);
   }
 
-  explain(error?: unknown): string {
+  explainMissingReport(error?: unknown): string {
     if (error === undefined) return this.say(this.isEmpty() ? 'empty' : 'noCluster');
     return this.say('failed') + String(error instanceof Object && 'message' in error ? error.message : error);
   }
@@ -108,7 +108,7 @@ export class Answers implements ReportEditor {
     if (this.host.page === answer) this.menu.offer(choices?.scenarios ?? [], shown, answer.caption?.name);
   }
 
-  hear(message: PageMessage): void {
+  handleMessage(message: PageMessage): void {
     const { host, menu } = this;
     const uri = message.type === 'reveal' && host.uriOf(message.path);
     if (uri) this.editors.reveal(uri, message);

@@ -24,7 +24,9 @@ export class FormDialog {
     frameScript: string,
     private readonly failed: () => string,
   ) {
-    this.frame = new ReportFrame(byId('form-frames'), frameScript, (message) => this.host?.hear(message));
+    this.frame = new ReportFrame(byId('form-frames'), frameScript, (message) =>
+      this.host?.handleMessage(message),
+    );
     byId('form-close').addEventListener('click', () => this.dialog.close());
     this.dialog.addEventListener('close', () => {
       void this.host?.flush();
@@ -54,7 +56,7 @@ export class FormDialog {
           frame.show(html, uri);
         },
         post: (update) => frame.post(update),
-        keep: (inputs) => this.unwritten.set(uri, inputs),
+        storeUnwritten: (inputs) => this.unwritten.set(uri, inputs),
         save: async () => true,
         close: () => dialog.close(),
       },

@@ -1,4 +1,4 @@
-import { askEach, goBack, type Next } from '../../../extension/webview/acts/questions';
+import { askEach, goBack, type NextStep } from '../../../extension/webview/acts/questions';
 import type { TopologyQuestion } from '../../../server/src/protocol/requests';
 import { byId } from './document';
 
@@ -26,7 +26,7 @@ export class QuestionDialog {
   }
 
   /** Asks until `next` has no more questions, and returns what it has then. Undefined if the reader gives up. */
-  async askAll<Last extends object>(next: Next<Last>): Promise<Last | undefined> {
+  async askAll<Last extends object>(next: NextStep<Last>): Promise<Last | undefined> {
     this.isGivenUp = false;
     try {
       const last = await askEach<Last>(next, (question) => this.ask(question));

@@ -1,19 +1,21 @@
 /**
- * Defines the actions that make up a step of a runbook. An action prints shell commands and applies their effect to a
- * model of the cluster. Both come from the same values.
+ * Defines the actions that make up a step of a runbook, which is a list of steps that the user carries out on a
+ * cluster. An action prints shell commands and applies their effect to a model of the cluster. The commands and the
+ * effect come from the same values, so they cannot disagree.
  */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { MasterKey } from './encryption/master-key';
-import type { Objects } from './kubectl-objects';
+import type { KubernetesObjects } from './kubectl-objects';
 import type { StoredTopology } from './stored-topology';
 
 /** The names and addresses that commands need to reach a cluster. An empty or absent value becomes a shell variable. */
-export interface Access {
+export interface ClusterAccess {
   readonly platform: 'tiup' | 'kubernetes';
   /** The major version of TiDB Operator. The default is v1. */
   readonly operator?: 'v1' | 'v2';
+  /** The name of the cluster in TiUP or Kubernetes. */
   readonly cluster: string;
   readonly namespace?: string;
   /** The namespace of each Pod that is outside `namespace`, by the Pod's id. */
@@ -28,26 +30,30 @@ export interface Access {
 
 /** The model of everything that commands can change in a cluster. */
 export interface ClusterState {
-  /** The description with the version and PD's state: settings, rules and the labels of the stores. */
+  /** The description. Actions change its version, PD's settings and rules, and the labels of the stores. */
   readonly cluster: Description;
-  /** PD's settings as text, by path. The map has at least the settings that will change. */
+  /** PD's settings as text, by dotted key. The map has at least the settings that will change. */
   readonly pdSettings: ReadonlyMap<string, string>;
-  /** The values that SQL statements set, such as the options of a policy, by entry name. */
+  /** The values that SQL statements have set. A key names what was set: `POLICY p1` maps to that policy's options. */
   readonly sql: ReadonlyMap<string, string>;
   /** The topology that TiUP has stored. Empty on Kubernetes. */
   readonly topology: StoredTopology;
   /** The objects that Kubernetes has stored. Empty with TiUP. */
-  readonly objects: Objects;
+  readonly objects: KubernetesObjects;
   /** The ids of the nodes that do not answer. */
   readonly dead: ReadonlySet<string>;
-  /** The master key that the stored data needs, by `KeyHolder.id`. The default is the key in the configuration. */
+  /**
+   * The master key that opens the encrypted data, by the id of the store or set of Pods (`KeyHolder.id`). Without an
+   * entry, the key in the configuration opens the data.
+   */
   readonly masterKeys?: ReadonlyMap<string, MasterKey>;
-  /** The progress of a recovery. Undefined until a recovery begins. */
+  /** The progress of a recovery from a lost PD majority or lost Region quorums. Undefined until a recovery begins. */
   readonly recovery?: Recovery;
 }
 
 /** The progress of a recovery. Nodes are named by their ids. */
 export interface Recovery {
+  /** The nodes that the recovery has stopped and not yet started again. */
   readonly stopped?: readonly string[];
   /** PD's members. Undefined while they are still the members in the description. */
   readonly pdMembers?: readonly string[];
@@ -60,18 +66,19 @@ export interface Recovery {
 }
 
 /** The state after an action, or the reason why the action is refused. `instead` suggests an alternative. */
-export type Applied =
+export type ActionResult =
   | { readonly state: ClusterState }
   | { readonly refusal: Message; readonly instead?: Template };
 
+/** An operation on a cluster. */
 export interface Action {
   /** Returns the command lines, for bash and dash. A command that is refused exits with an error code. */
-  readonly commands: (access: Access) => readonly string[];
-  /** Returns the new state, or a refusal if PD, TiDB or the deployer would refuse the commands. */
-  readonly apply: (state: ClusterState) => Applied;
+  readonly commands: (access: ClusterAccess) => readonly string[];
+  /** Returns the new state, or a refusal if PD, TiDB, TiUP or Kubernetes would refuse the commands. */
+  readonly apply: (state: ClusterState) => ActionResult;
   /** Returns the actions that restore `before`, or a `Loss` if the action cannot be undone. */
   readonly undo: (before: ClusterState) => readonly Action[] | Loss;
-  /** For an action in a rollback, the reason why the action works only until its step has ended. */
+  /** Set on an undo action that works only until the step that it undoes has finished. The message says why. */
   readonly expires?: Message;
 }
 
@@ -84,19 +91,22 @@ export interface Loss {
   readonly isNoted?: true;
 }
 
-const unknownOld = tr(
+const unknownOldValue = tr(
   'The rollback needs the old value of {name}, which no file gives. Read it first with `{read}`, and set it back by hand.',
 );
 
-/** Returns the `Loss` for a value whose old state is unknown. `read` is the statement or command that shows the value. */
-export function toBeNoted(name: string, read: string): Loss {
-  return { destroys: message(unknownOld, { name, read }), isNoted: true };
+/**
+ * Returns the `Loss` for overwriting a value that no file gives. `read` is the statement or command that shows the
+ * value.
+ */
+export function lossOfUnknownValue(name: string, read: string): Loss {
+  return { destroys: message(unknownOldValue, { name, read }), isNoted: true };
 }
 
 /** An action, or the text of a read-only command. */
 export type Command = Action | string;
 
-export function commandLines(commands: readonly Command[], access: Access): string[] {
+export function commandLines(commands: readonly Command[], access: ClusterAccess): string[] {
   return commands.flatMap((command) => (typeof command === 'string' ? command : command.commands(access)));
 }
 

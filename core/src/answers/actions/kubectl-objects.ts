@@ -10,21 +10,36 @@ export interface ObjectName {
   readonly name: string;
   /** The object's namespace, if it may differ from the cluster's. */
   readonly namespace?: string;
-  /** True if an earlier object of the cluster has the same kind and name in another namespace. */
+  /**
+   * True if the cluster has an earlier object with the same kind and name in another namespace. `objectKey` then
+   * includes the namespace.
+   */
   readonly isNamesake?: boolean;
 }
 
-/** Objects by `objectKey`, as written in their manifests: without defaults or fields added by the server or operator. */
-export type Objects = ReadonlyMap<string, JsonObject>;
+/**
+ * The objects by `objectKey`, as written in their manifests. They lack defaults, and the fields that the API server
+ * or TiDB Operator adds.
+ */
+export type KubernetesObjects = ReadonlyMap<string, JsonObject>;
 
 export function objectKey({ kind, name, namespace, isNamesake }: ObjectName): string {
   return `${kind} ${isNamesake ? `${namespace}/` : ''}${name}`;
 }
 
-/** Returns a copy of `into` with the value at a path set. A null is kept, so the result can serve as a patch. */
-export function withValue(into: Json | undefined, [key, ...below]: readonly string[], value: Json): Json {
-  const object = asObject(into);
-  return key === undefined ? value : { ...object, [key]: withValue(fieldOf(object, key), below, value) };
+/**
+ * Returns a copy of `target` with `value` set at the path in the second argument. A null value is stored and does not
+ * delete the key, so the result can serve as a patch.
+ */
+export function withValueAt(
+  target: Json | undefined,
+  [key, ...restOfPath]: readonly string[],
+  value: Json,
+): Json {
+  const object = asObject(target);
+  return key === undefined
+    ? value
+    : { ...object, [key]: withValueAt(fieldOf(object, key), restOfPath, value) };
 }
 
 /** Applies a merge patch: objects are merged, null deletes a key, and any other value replaces the old value. */

@@ -4,12 +4,12 @@ import { message, type Template, tr } from '../../base/messages/message';
 import type { Json } from '../../base/text/json/value';
 import { asObject, type JsonObject, valueAt } from '../../base/text/json/value';
 import { components } from '../../input/schemas/operator/tidb-cluster';
-import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
-import { noWayBack, started, withKeysKept } from './encryption/starts';
-import { inversePatch, mergePatch, type ObjectName, objectKey, withValue } from './kubectl-objects';
-import { byNamespace, podName } from './pods';
+import { type Action, type ActionResult, type ClusterAccess, type ClusterState, withEntry } from './action';
+import { checkEncryptedStart, noWayBack, rollbackStateWithKeys } from './encryption/starts';
+import { inversePatch, mergePatch, type ObjectName, objectKey, withValueAt } from './kubectl-objects';
+import { commandsByNamespace, podName } from './pods';
 import { type Secrets, SecretVariables } from './secret-variables';
-import { shellWord, wordOr } from './shell';
+import { shellWord, wordOrVariable } from './shell';
 
 const messages = {
   missing: tr('Kubernetes has no {object}.'),
@@ -19,52 +19,70 @@ const messages = {
 };
 
 /** A set of Pods with one spec: a component of a TidbCluster, or a group of TiDB Operator v2. */
-export interface Workload {
+export interface PodWorkload {
   readonly object: ObjectName;
   /** The path below `spec`: such as `[tikv]` in a TidbCluster, and empty in a group. */
   readonly path: readonly string[];
 }
 
-/** A new value of this annotation makes the operator restart Pods gracefully. */
+/** A new value of this annotation makes TiDB Operator restart Pods gracefully. */
 export const restartAnnotation = 'tidb.pingcap.com/restartedAt';
 
 /** Returns a kubectl command in the cluster's namespace. Example: `kubectl(access, 'get', 'pod -o wide')`. */
-export function kubectl({ namespace }: Pick<Access, 'namespace'>, verb: string, rest: string): string {
-  return `kubectl ${verb} -n ${wordOr('NAMESPACE', namespace)} ${rest}`;
+export function kubectl({ namespace }: Pick<ClusterAccess, 'namespace'>, verb: string, rest: string): string {
+  return `kubectl ${verb} -n ${wordOrVariable('NAMESPACE', namespace)} ${rest}`;
 }
 
 /** Returns one kubectl command for each namespace of the Pods with these ids. */
-export function podCommands(access: Access, verb: string, ids: readonly string[], flags = ''): string[] {
-  return byNamespace(
+export function podCommands(
+  access: ClusterAccess,
+  verb: string,
+  ids: readonly string[],
+  flags = '',
+): string[] {
+  return commandsByNamespace(
     access,
     ids.map((id) => ({ id })),
-    (own, pods) =>
-      kubectl(own, verb, `${pods.map(({ id }) => shellWord(podName(id))).join(' ')} ${flags}`.trim()),
+    (namespaceAccess, pods) =>
+      kubectl(
+        namespaceAccess,
+        verb,
+        `${pods.map(({ id }) => shellWord(podName(id))).join(' ')} ${flags}`.trim(),
+      ),
   );
 }
 
 /** Returns the commands that list the Pods in all namespaces of the cluster. */
-export function showPods(access: Access): string {
+export function showPods(access: ClusterAccess): string {
   const others = [...new Set(access.podNamespaces?.values())].map((namespace) => ({ namespace }));
-  return [access, ...others].map((own) => kubectl(own, 'get', 'pod -o wide')).join('\n');
+  return [access, ...others]
+    .map((namespaceAccess) => kubectl(namespaceAccess, 'get', 'pod -o wide'))
+    .join('\n');
 }
 
-function about(access: Access, verb: string, object: ObjectName, rest = ''): string {
+/** Returns a kubectl command for one object. An empty name becomes a variable such as `${TIKV_GROUP}`. */
+function objectCommand(access: ClusterAccess, verb: string, object: ObjectName, rest = ''): string {
   const { kind, name } = object;
-  const variable = kind.endsWith('group') ? `${kind.slice(0, -5).toUpperCase()}_GROUP` : 'CLUSTER';
-  return kubectl({ ...access, ...object }, verb, `${kind} ${wordOr(variable, name)}${rest}`);
+  const variable = kind.endsWith('group')
+    ? `${kind.slice(0, -'group'.length).toUpperCase()}_GROUP`
+    : 'CLUSTER';
+  return kubectl({ ...access, ...object }, verb, `${kind} ${wordOrVariable(variable, name)}${rest}`);
 }
 
-function ownerOf({ kind, name, namespace, isNamesake }: ObjectName): string {
-  if (isNamesake) return `${namespace}_${ownerOf({ kind, name })}`;
+/**
+ * Returns the prefix for the shell variables that hold the object's secrets. The prefix includes the namespace if
+ * another namespace has an object with the same kind and name (`isNamesake`).
+ */
+function secretPrefixOf({ kind, name, namespace, isNamesake }: ObjectName): string {
+  if (isNamesake) return `${namespace}_${secretPrefixOf({ kind, name })}`;
   return kind === 'tidbcluster' ? name : `${kind}_${name}`;
 }
 
-function refusal(template: Template, object: ObjectName): Applied {
+function refusal(template: Template, object: ObjectName): ActionResult {
   return { refusal: message(template, { object: objectKey(object) }) };
 }
 
-function withObject(state: ClusterState, object: ObjectName, value: JsonObject | undefined): Applied {
+function withObject(state: ClusterState, object: ObjectName, value: JsonObject | undefined): ActionResult {
   return { state: { ...state, objects: withEntry(state.objects, objectKey(object), value) } };
 }
 
@@ -77,34 +95,39 @@ function pathsWithPods({ kind }: ObjectName, value: Json | undefined): string[][
 
 /**
  * Returns an action that applies a merge patch and restarts the Pods in `restarted`, which read the patched values
- * only at startup. A rollback restarts them again, and passes `newer` (see `SecretVariables`).
+ * only at startup. If the patch is a rollback, `undoneSecrets` has the secrets of the step that it undoes, so that
+ * old secrets get other shell variables.
  */
 export function patchObject(
   object: ObjectName,
   patch: Json,
-  restarted: readonly Workload[] = [],
-  newer?: Secrets,
+  restarted: readonly PodWorkload[] = [],
+  undoneSecrets?: Secrets,
 ): Action {
-  const variables = new SecretVariables(newer);
-  const json = variables.json(ownerOf(object), patch);
+  const variables = new SecretVariables(undoneSecrets);
+  const json = variables.json(secretPrefixOf(object), patch);
   const action: Action = {
     commands: (access) => [
-      variables.asArgument(about(access, 'patch', object, ' --type merge -p'), json),
+      variables.asArgument(objectCommand(access, 'patch', object, ' --type merge -p'), json),
       ...restarted.flatMap((pods) => restartPods(pods).commands(access)),
     ],
     apply: (state) => {
       const old = state.objects.get(objectKey(object));
       if (old === undefined) return refusal(messages.missing, object);
       const patched = asObject(mergePatch(old, patch));
-      // The operator stops managing a component that is removed from the spec, and its Pods keep running.
-      const orphans = pathsWithPods(object, old).some((path) => !valueAt(patched, ['spec', ...path]));
-      if (orphans) return refusal(messages.hasPods, object);
+      // Refuse to remove a component that still has Pods from the spec. TiDB Operator would stop managing it, and the
+      // Pods would keep running.
+      const leavesOrphanPods = pathsWithPods(object, old).some(
+        (path) => !valueAt(patched, ['spec', ...path]),
+      );
+      if (leavesOrphanPods) return refusal(messages.hasPods, object);
       const objects = withEntry(state.objects, objectKey(object), patched);
-      return started(state, { ...state, objects }, () => true);
+      return checkEncryptedStart(state, { ...state, objects }, () => true);
     },
     undo: (before) => {
       const applied = action.apply(before);
-      const objects = withKeysKept(before, 'state' in applied ? applied.state : before)?.objects;
+      // Roll back to the old objects, but keep the master keys that the encrypted data needs after the patch.
+      const objects = rollbackStateWithKeys(before, 'state' in applied ? applied.state : before)?.objects;
       if (objects === undefined) return { destroys: message(noWayBack) };
       // Restore labels and annotations key by key, because other tools also write to these maps.
       const old = mergePatch(
@@ -118,21 +141,24 @@ export function patchObject(
 }
 
 /** Returns an action that sets the number of Pods. */
-export function scalePods({ object, path }: Workload, replicas: number): Action {
-  return patchObject(object, withValue({}, ['spec', ...path, 'replicas'], replicas));
+export function scalePods({ object, path }: PodWorkload, replicas: number): Action {
+  return patchObject(object, withValueAt({}, ['spec', ...path, 'replicas'], replicas));
 }
 
-/** Returns the Pods of a role without reading a manifest. A group of TiDB Operator v2 is named by a shell variable. */
-export function workloadOf({ cluster, operator }: Access, role: string): Workload {
+/**
+ * Returns the set of Pods of a role without reading a manifest. The name of a group of TiDB Operator v2 is left
+ * empty, so that commands show a shell variable.
+ */
+export function workloadOf({ cluster, operator }: ClusterAccess, role: string): PodWorkload {
   return operator === 'v2'
     ? { object: { kind: `${role}group`, name: '' }, path: [] }
     : { object: { kind: 'tidbcluster', name: cluster }, path: [role] };
 }
 
 /** Returns a command that sets the number of Pods to `${REPLICAS}`. */
-export function scaleCommand(access: Access, { object, path }: Workload): string {
+export function scaleCommand(access: ClusterAccess, { object, path }: PodWorkload): string {
   const patch = flowPatch([...path, 'replicas'], `\${REPLICAS}`);
-  return about(access, 'patch', object, ` --type merge -p ${patch}`);
+  return objectCommand(access, 'patch', object, ` --type merge -p ${patch}`);
 }
 
 /** Returns a patch in flow-style YAML, in double quotes so that the shell expands `value`. */
@@ -140,10 +166,10 @@ function flowPatch(path: readonly string[], value: string): string {
   return `"spec: ${path.reduceRight((inner, key) => `{${key}: ${inner}}`, value)}"`;
 }
 
-/** Returns an action that creates an object from its manifest. A rollback passes `newer` (see `SecretVariables`). */
-export function createObject(object: ObjectName, manifest: JsonObject, newer?: Secrets): Action {
-  const variables = new SecretVariables(newer);
-  const json = variables.json(ownerOf(object), manifest);
+/** Returns an action that creates an object from its manifest. `undoneSecrets` is as in `patchObject`. */
+export function createObject(object: ObjectName, manifest: JsonObject, undoneSecrets?: Secrets): Action {
+  const variables = new SecretVariables(undoneSecrets);
+  const json = variables.json(secretPrefixOf(object), manifest);
   return {
     commands: (access) => [variables.asInput(kubectl({ ...access, ...object }, 'apply', '-f -'), [json])],
     apply: (state) =>
@@ -160,7 +186,7 @@ export function createObject(object: ObjectName, manifest: JsonObject, newer?: S
  */
 export function deleteObject(object: ObjectName): Action {
   return {
-    commands: (access) => [about(access, 'delete', object)],
+    commands: (access) => [objectCommand(access, 'delete', object)],
     apply: (state) => {
       const old = state.objects.get(objectKey(object));
       if (old === undefined) return refusal(messages.missing, object);
@@ -170,13 +196,14 @@ export function deleteObject(object: ObjectName): Action {
     },
     undo: ({ objects }) => {
       const old = objects.get(objectKey(object));
+      // The empty map marks a rollback, so that the variables of the object's secrets get the prefix `OLD_`.
       return old === undefined ? [] : [createObject(object, old, new Map())];
     },
   };
 }
 
-/** Returns an action that runs `command` and leaves the manifests unchanged. */
-function onPods({ object }: Workload, command: (access: Access) => string): Action {
+/** Returns an action that runs `command` for a set of Pods and leaves the manifests unchanged. */
+function workloadAction({ object }: PodWorkload, command: (access: ClusterAccess) => string): Action {
   return {
     commands: (access) => [command({ ...access, ...object })],
     apply: (state) => (state.objects.has(objectKey(object)) ? { state } : refusal(messages.missing, object)),
@@ -185,20 +212,22 @@ function onPods({ object }: Workload, command: (access: Access) => string): Acti
 }
 
 /**
- * Returns an action for a graceful rolling restart. TiDB Operator v2 ignores the annotations of `overlay.pod`
- * (pkg/reloadable, convertOverlay).
+ * Returns an action for a graceful rolling restart. For a group, the annotation goes into `template.metadata`,
+ * because TiDB Operator v2 ignores the annotations of `overlay.pod` (pkg/reloadable, convertOverlay).
  */
-function restartPods(pods: Workload): Action {
-  const above = pods.path.length > 0 ? pods.path : ['template', 'metadata'];
-  const patch = flowPatch([...above, 'annotations', restartAnnotation], "'$(date +%FT%T)'");
-  return onPods(pods, (access) => about(access, 'patch', pods.object, ` --type merge -p ${patch}`));
+function restartPods(pods: PodWorkload): Action {
+  const metadataPath = pods.path.length > 0 ? pods.path : ['template', 'metadata'];
+  const patch = flowPatch([...metadataPath, 'annotations', restartAnnotation], "'$(date +%FT%T)'");
+  return workloadAction(pods, (access) =>
+    objectCommand(access, 'patch', pods.object, ` --type merge -p ${patch}`),
+  );
 }
 
 /**
  * Returns the label selector of the Pods and their volume claims. Sources: TiDB Operator's pkg/apis/label (v1) and
  * api/core/v1alpha1 (v2).
  */
-function selector({ object: { kind, name }, path: [component] }: Workload): string {
+function selector({ object: { kind, name }, path: [component] }: PodWorkload): string {
   return shellWord(
     component === undefined
       ? `pingcap.com/group=${name},pingcap.com/component=${kind.replace(/group$/, '')}`
@@ -207,28 +236,28 @@ function selector({ object: { kind, name }, path: [component] }: Workload): stri
 }
 
 /** Returns an action that waits for the last Pod's deletion. The timeout is a week, since Regions must move first. */
-export function waitUntilGone(pods: Workload): Action {
-  return onPods(pods, (access) =>
+export function waitUntilGone(pods: PodWorkload): Action {
+  return workloadAction(pods, (access) =>
     kubectl(access, 'wait', `pod -l ${selector(pods)} --for=delete --timeout=168h`),
   );
 }
 
-function statefulSetName({ object, path }: Workload): string {
+function statefulSetName({ object, path }: PodWorkload): string {
   return [object.name, ...path].join('-');
 }
 
-/** Returns an action that deletes a component's StatefulSet. The operator recreates it while the component exists. */
-export function deleteStatefulSet(pods: Workload, podsAre: 'gone' | 'kept'): Action {
+/** Returns an action that deletes a component's StatefulSet. TiDB Operator recreates it while the component exists. */
+export function deleteStatefulSet(pods: PodWorkload, podsAre: 'gone' | 'kept'): Action {
   const flags = podsAre === 'kept' ? ' --cascade=orphan' : '';
-  return onPods(pods, (access) =>
+  return workloadAction(pods, (access) =>
     kubectl(access, 'delete', `statefulset ${shellWord(statefulSetName(pods))}${flags}`),
   );
 }
 
 /** Returns an action that deletes the volume claims that Pods have left behind. */
-export function deleteClaims(pods: Workload): Action {
+export function deleteClaims(pods: PodWorkload): Action {
   return {
-    ...onPods(pods, (access) => kubectl(access, 'delete', `pvc -l ${selector(pods)}`)),
+    ...workloadAction(pods, (access) => kubectl(access, 'delete', `pvc -l ${selector(pods)}`)),
     undo: () => ({ destroys: message(messages.claims, { name: statefulSetName(pods) }), isData: true }),
   };
 }

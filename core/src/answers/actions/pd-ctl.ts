@@ -1,50 +1,61 @@
 /** Builds the pd-ctl and curl commands that reach PD: through TiUP, or inside PD's Pod, whose image has pd-ctl. */
 
 import { atLeast } from '../../base/facts/versions';
-import type { Access } from './action';
-import { atPod, podAddress, podName } from './pods';
-import { hostPort, shellWord, withInput, wordOr } from './shell';
+import type { ClusterAccess } from './action';
+import { accessForPod, podAddress, podName } from './pods';
+import { hostPort, shellWord, withHereDocument, wordOrVariable } from './shell';
 
 /** Returns the flags for the client certificate. Sources: TiUP's `pkg/cluster/spec`, TiDB Operator's mounts for PD. */
-export function tlsFlags({ platform, cluster, hasTls }: Access): string {
+export function tlsFlags({ platform, cluster, hasTls }: ClusterAccess): string {
   if (hasTls !== true) return '';
   if (platform === 'kubernetes')
     return ' --cacert /var/lib/pd-tls/ca.crt --cert /var/lib/pd-tls/tls.crt --key /var/lib/pd-tls/tls.key';
-  const folder = `"\${TIUP_HOME:-$HOME/.tiup}"/storage/cluster/clusters/${wordOr('CLUSTER', cluster)}/tls`;
+  const folder = `"\${TIUP_HOME:-$HOME/.tiup}"/storage/cluster/clusters/${wordOrVariable('CLUSTER', cluster)}/tls`;
   return ` --cacert ${folder}/ca.crt --cert ${folder}/client.crt --key ${folder}/client.pem`;
 }
 
-export function pdUrl({ platform, pdAddress = '', hasTls }: Access): string {
-  return `${hasTls ? 'https' : 'http'}://${platform === 'kubernetes' ? '127.0.0.1:2379' : wordOr('PD', hostPort(pdAddress))}`;
+export function pdUrl({ platform, pdAddress = '', hasTls }: ClusterAccess): string {
+  return `${hasTls ? 'https' : 'http'}://${platform === 'kubernetes' ? '127.0.0.1:2379' : wordOrVariable('PD', hostPort(pdAddress))}`;
 }
 
-export function inPod(access: Access, flags = ''): string {
-  const { namespace, pdAddress = '' } = atPod(access, access.pdAddress);
-  return `kubectl exec${flags} -n ${wordOr('NAMESPACE', namespace)} ${wordOr('PD', podName(pdAddress))} --`;
+/** Returns the prefix that runs a command inside PD's Pod. `flags` are for `kubectl exec`. */
+export function execInPdPod(access: ClusterAccess, flags = ''): string {
+  const { namespace, pdAddress = '' } = accessForPod(access, access.pdAddress);
+  return `kubectl exec${flags} -n ${wordOrVariable('NAMESPACE', namespace)} ${wordOrVariable('PD', podName(pdAddress))} --`;
 }
 
-/** Returns a builder of bare pd-ctl commands. pd-ctl reads piped input as arguments, so scripts need `pdCommand`. */
-export function pdCtlOf(access: Access): (command: string) => string {
-  const address = ` -u ${pdUrl(access)}${tlsFlags(access)}`;
+/**
+ * Returns a function that turns a subcommand such as `store` into a full pd-ctl command line. Scripts use `pdCommand`
+ * instead, because a bare pd-ctl would read the rest of a piped script as arguments.
+ */
+export function pdCtlOf(access: ClusterAccess): (command: string) => string {
+  const connectionFlags = ` -u ${pdUrl(access)}${tlsFlags(access)}`;
   const program =
     access.platform === 'kubernetes'
-      ? `${inPod(access)} /pd-ctl${access.hasTls ? address : ''}`
-      : `tiup ctl:${wordOr('VERSION', access.version)} pd${address}`;
+      ? `${execInPdPod(access)} /pd-ctl${access.hasTls ? connectionFlags : ''}`
+      : `tiup ctl:${wordOrVariable('VERSION', access.version)} pd${connectionFlags}`;
   return (command) => `${program} ${command}`;
 }
 
-/** Returns a call of the shell function `pd` from `setup.ts`. The call fails if PD refuses or is unreachable. */
+/**
+ * Returns a call of the shell function `pd`, a wrapper of pd-ctl that `setup.ts` defines. The call fails if PD
+ * refuses or is unreachable.
+ */
 export function pdCommand(command: string): string {
   return `pd ${command}`;
 }
 
 /** Returns the commands that write `items` to a JSON file where pd-ctl runs, and then pass that file to `command`. */
-export function pdChangeFrom(access: Access, command: string, items: readonly object[]): string[] {
-  const isPod = access.platform === 'kubernetes';
-  const file = `${isPod ? '/tmp/' : ''}regionwise-rules.tmp`;
-  const lines = items.map((item, at) => `  ${JSON.stringify(item)}${at < items.length - 1 ? ',' : ''}`);
+export function pdCommandsWithFile(
+  access: ClusterAccess,
+  command: string,
+  items: readonly object[],
+): string[] {
+  const isKubernetes = access.platform === 'kubernetes';
+  const file = `${isKubernetes ? '/tmp/' : ''}regionwise-rules.tmp`;
+  const lines = items.map((item, index) => `  ${JSON.stringify(item)}${index < items.length - 1 ? ',' : ''}`);
   return [
-    withInput(isPod ? `${inPod(access, ' -i')} sh -c 'cat > ${file}'` : `cat > ${file}`, [
+    withHereDocument(isKubernetes ? `${execInPdPod(access, ' -i')} sh -c 'cat > ${file}'` : `cat > ${file}`, [
       '[',
       ...lines,
       ']',
@@ -59,21 +70,27 @@ export interface StoreName {
   readonly id?: number | undefined;
 }
 
-/** Returns PD's ids of the stores as one comma-separated word. If an id is unknown, `store_id` asks PD at run time. */
-export function storeIds({ platform }: Access, stores: readonly StoreName[]): string {
+/**
+ * Returns PD's ids of the stores as one comma-separated word. If an id is unknown, the shell function `store_id` from
+ * `setup.ts` asks PD when the command runs.
+ */
+export function storeIdsWord({ platform }: ClusterAccess, stores: readonly StoreName[]): string {
   const addressOf = platform === 'kubernetes' ? podAddress : hostPort;
   return stores.every(({ id }) => id !== undefined)
     ? stores.map(({ id }) => id).join(',')
     : `"$(store_id ${stores.map(({ address }) => shellWord(addressOf(address))).join(' ')})"`;
 }
 
-/** Returns the commands that cancel the removal of an Offline store. pd-ctl has `cancel-delete` since v6.1.0. */
-export function cancelRemoval(access: Access, store: StoreName): string[] {
-  const isRecent = access.version === '' || atLeast(access.version, 'v6.1.0');
-  const curl = `${access.platform === 'kubernetes' ? `${inPod(access)} ` : ''}curl -fgsS -X POST${tlsFlags(access)}`;
-  const id = storeIds(access, [store]);
+/**
+ * Returns the commands that cancel the removal of an Offline store. pd-ctl has `cancel-delete` since v6.1.0, so older
+ * versions need curl. An unknown version counts as recent.
+ */
+export function cancelRemoval(access: ClusterAccess, store: StoreName): string[] {
+  const hasCancelDelete = access.version === '' || atLeast(access.version, 'v6.1.0');
+  const curl = `${access.platform === 'kubernetes' ? `${execInPdPod(access)} ` : ''}curl -fgsS -X POST${tlsFlags(access)}`;
+  const id = storeIdsWord(access, [store]);
   return [
-    isRecent
+    hasCancelDelete
       ? pdCommand(`store cancel-delete ${id}`)
       : `${curl} ${pdUrl(access)}"/pd/api/v1/store/${id.replaceAll('"', '')}/state?state=Up"`,
   ];

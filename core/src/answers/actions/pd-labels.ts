@@ -3,8 +3,8 @@
 import { atLeast } from '../../base/facts/versions';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { withFigures } from '../../model/description/with-stores';
-import type { Access, Action, ClusterState } from './action';
-import { pdCommand, type StoreName, storeIds } from './pd-ctl';
+import type { Action, ClusterAccess, ClusterState } from './action';
+import { pdCommand, type StoreName, storeIdsWord } from './pd-ctl';
 import { shellWord } from './shell';
 
 /** A store together with the id of its node, which may differ from the store's address in PD. */
@@ -33,8 +33,8 @@ export function withReportedLabels(
   return { ...state, cluster };
 }
 
-function labelCommand(access: Access, store: StoreName, words: readonly string[]): string {
-  return pdCommand(`store label ${storeIds(access, [store])} ${words.map(shellWord).join(' ')}`);
+function labelCommand(access: ClusterAccess, store: StoreName, args: readonly string[]): string {
+  return pdCommand(`store label ${storeIdsWord(access, [store])} ${args.map(shellWord).join(' ')}`);
 }
 
 function setLabel(store: NodeStore, label: StoreLabel): Action {
@@ -45,15 +45,18 @@ function setLabel(store: NodeStore, label: StoreLabel): Action {
   };
 }
 
-/** Returns an action that deletes one label. Before v6.5, pd-ctl can only replace all labels, so it writes `rest`. */
-export function deleteLabel(store: NodeStore, key: string, rest: readonly StoreLabel[]): Action {
+/**
+ * Returns an action that deletes one label. Before v6.5, pd-ctl can only replace all labels, so the command sets
+ * `remainingLabels` instead. An unknown version counts as recent.
+ */
+export function deleteLabel(store: NodeStore, key: string, remainingLabels: readonly StoreLabel[]): Action {
   return {
     commands: (access) => {
-      const isRecent = access.version === '' || atLeast(access.version, 'v6.5.0');
-      const words = isRecent
+      const hasDeleteFlag = access.version === '' || atLeast(access.version, 'v6.5.0');
+      const args = hasDeleteFlag
         ? [key, '--delete']
-        : [...rest.flatMap((label) => [label.key, label.value]), '--force'];
-      return [labelCommand(access, store, words)];
+        : [...remainingLabels.flatMap((label) => [label.key, label.value]), '--force'];
+      return [labelCommand(access, store, args)];
     },
     apply: (state) => {
       const labels = labelsOf(state, store.node).filter((label) => label.key !== key);

@@ -4,22 +4,22 @@
  */
 
 import { message, tr } from '../../base/messages/message';
-import type { Access, Action, ClusterState } from './action';
+import type { Action, ClusterAccess, ClusterState } from './action';
 import { withRevived } from './action';
 import { deleteClaims, kubectl, podCommands, scalePods, workloadOf } from './kubectl';
-import { partsOf } from './mysql';
-import { inPod, pdCommand, pdUrl, tlsFlags } from './pd-ctl';
-import { atPod, podName } from './pods';
-import { destroys, isRunning, withRecovery } from './processes';
-import { checked, shellWord, wordOr } from './shell';
+import { splitHostPort } from './mysql';
+import { execInPdPod, pdCommand, pdUrl, tlsFlags } from './pd-ctl';
+import { accessForPod, podName } from './pods';
+import { irreversible, isRunning, withRecovery } from './processes';
+import { shellWord, withOutputCheck, wordOrVariable } from './shell';
 import { nodesFlag, tiupCommand } from './tiup';
 
 const messages = {
-  members: tr('The other members are removed, with the changes that only they had.'),
-  data: tr('PD’s settings and placement rules are lost.'),
-  stores: tr('PD forgets all stores until they start again.'),
+  membersRemoved: tr('The other members are removed, with the changes that only they had.'),
+  settingsLost: tr('PD’s settings and placement rules are lost.'),
+  storesForgotten: tr('PD forgets all stores until they start again.'),
   dead: tr('{member} is down.'),
-  notRebuilt: tr('pd-recover needs a PD that has a leader.'),
+  needsLeader: tr('pd-recover needs a PD that has a leader.'),
 };
 
 /** The first version in which pd-recover has `--from-old-member`. */
@@ -28,29 +28,33 @@ export const fromOldMemberSince = 'v5.3.0';
 /** A command that waits for PD. PD answers `health` only when it has a leader. */
 const waitForPd = `until ${pdCommand('health')} | grep '"health": true'; do sleep 5; done`;
 
-/** Returns an action that starts `member` as the only PD member. `--force-new-cluster` applies to this start only. */
+/**
+ * Returns an action that starts `member` as the only PD member. The commands add `--force-new-cluster` to the start
+ * script for this one start.
+ */
 export function forceNewCluster(member: string): Action {
-  const onTiup = (access: Access) => {
-    const edit = (script: string) =>
+  const onTiup = (access: ClusterAccess) => {
+    const editStartScript = (sedScript: string) =>
       tiupCommand(
         access,
         'exec',
-        `-N ${shellWord(partsOf(member).host)} --command "sed -i '${script}' \${PD_DEPLOY_DIR:?}/scripts/run_pd.sh"`,
+        `-N ${shellWord(splitHostPort(member).host)} --command "sed -i '${sedScript}' \${PD_DEPLOY_DIR:?}/scripts/run_pd.sh"`,
       );
     return [
-      edit('s|bin/pd-server|& --force-new-cluster|'),
+      editStartScript('s|bin/pd-server|& --force-new-cluster|'),
       tiupCommand(access, 'restart', nodesFlag([member])),
       waitForPd,
-      edit('s| --force-new-cluster||g'),
+      editStartScript('s| --force-new-cluster||g'),
     ];
   };
-  // In debug mode the Pod's start script idles. An edited copy of the script starts PD with the Pod's own arguments.
-  const inDebugMode = (access: Access) => [
+  // TiDB Operator's debug mode makes the Pod's start script idle. An edited copy of the script then starts PD with
+  // the Pod's own arguments.
+  const inDebugMode = (access: ClusterAccess) => [
     ...podCommands(access, 'annotate pod', [member], 'runmode=debug --overwrite'),
-    `until ${inPod(access)} grep runmode /etc/podinfo/annotations; do sleep 5; done`,
-    `${inPod(access)} kill -s TERM 1`,
-    `until ${kubectl(atPod(access, member), 'logs', shellWord(podName(member)))} | grep 'entering debug mode'; do sleep 5; done`,
-    `${inPod(access)} sh -c 'sed "s|tail -f /dev/null|:|; s|^exec /pd-server|& --force-new-cluster|" /usr/local/bin/pd_start_script.sh > /tmp/force.sh; sh /tmp/force.sh > /tmp/force.log 2>&1 &'`,
+    `until ${execInPdPod(access)} grep runmode /etc/podinfo/annotations; do sleep 5; done`,
+    `${execInPdPod(access)} kill -s TERM 1`,
+    `until ${kubectl(accessForPod(access, member), 'logs', shellWord(podName(member)))} | grep 'entering debug mode'; do sleep 5; done`,
+    `${execInPdPod(access)} sh -c 'sed "s|tail -f /dev/null|:|; s|^exec /pd-server|& --force-new-cluster|" /usr/local/bin/pd_start_script.sh > /tmp/force.sh; sh /tmp/force.sh > /tmp/force.log 2>&1 &'`,
     waitForPd,
   ];
   return {
@@ -59,7 +63,7 @@ export function forceNewCluster(member: string): Action {
       state.dead.has(member)
         ? { refusal: message(messages.dead, { member }) }
         : { state: withMembers(state, [member]) },
-    undo: destroys(messages.members),
+    undo: irreversible(messages.membersRemoved),
   };
 }
 
@@ -68,8 +72,8 @@ export function forceNewCluster(member: string): Action {
  * Kubernetes only the first member starts.
  */
 export function startEmptyPd(members: readonly string[]): Action {
-  const inPods = (access: Access) => [
-    `cluster_id=$(${kubectl(access, 'get', `tidbcluster ${wordOr('CLUSTER', access.cluster)} -o 'jsonpath={.status.clusterID}'`)})`,
+  const onKubernetes = (access: ClusterAccess) => [
+    `cluster_id=$(${kubectl(access, 'get', `tidbcluster ${wordOrVariable('CLUSTER', access.cluster)} -o 'jsonpath={.status.clusterID}'`)})`,
     `echo "cluster ID: \${cluster_id:?}"`,
     ...setPdReplicas(access, 0),
     ...deleteClaims(workloadOf(access, 'pd')).commands(access),
@@ -77,61 +81,68 @@ export function startEmptyPd(members: readonly string[]): Action {
   ];
   return {
     commands: (access) => [
-      ...(access.platform === 'tiup' ? [tiupCommand(access, 'restart', '-R pd')] : inPods(access)),
+      ...(access.platform === 'tiup' ? [tiupCommand(access, 'restart', '-R pd')] : onKubernetes(access)),
       waitForPd,
     ],
     apply: (state) => ({ state: withMembers(withRevived(state, members), members) }),
-    undo: destroys(messages.data),
+    undo: irreversible(messages.settingsLost),
   };
 }
 
-/** Returns commands that scale PD and its StatefulSet, because the operator does not scale a PD without a majority. */
-function setPdReplicas(access: Access, count: number): string[] {
-  const name = wordOr('CLUSTER', access.cluster);
+/**
+ * Returns commands that set the number of PD's Pods. They also scale the StatefulSet directly, because TiDB Operator
+ * does not scale a PD without a majority.
+ */
+function setPdReplicas(access: ClusterAccess, count: number): string[] {
+  const name = wordOrVariable('CLUSTER', access.cluster);
   return [
     ...scalePods(workloadOf(access, 'pd'), count).commands(access),
     kubectl(access, 'scale', `statefulset ${name}-pd --replicas=${count}`),
   ];
 }
 
+/** Returns the state in which PD runs with only these members and still needs pd-recover. */
 function withMembers(state: ClusterState, pdMembers: readonly string[]): ClusterState {
   const stopped = state.recovery?.stopped?.filter((id) => !pdMembers.includes(id)) ?? [];
   return withRecovery(state, { pdMembers, stopped, pdNeeds: 'pd-recover' });
 }
 
 /**
- * Returns an action that runs pd-recover, which moves PD's next ID past all IDs in use. In both modes PD loses its
- * records of the stores.
+ * Returns an action that runs pd-recover, which moves PD's next ID past all IDs in use. `from` says whether PD was
+ * started from a surviving member or without data. In both cases PD loses its records of the stores.
  */
 export function recoverPd(from: 'old-member' | 'empty'): Action {
   return {
     commands: (access) => {
-      const isPod = access.platform === 'kubernetes';
+      const isKubernetes = access.platform === 'kubernetes';
       const flags =
         from === 'old-member'
           ? '--from-old-member'
-          : `--cluster-id="\${${isPod ? 'cluster_id' : 'CLUSTER_ID'}:?}" --alloc-id="\${ALLOC_ID:?}"`;
-      const program = isPod
-        ? `${inPod(access)} /tmp/pd-recover`
-        : `tiup pd-recover:${wordOr('VERSION', access.version)}`;
-      const copy = kubectl(
-        atPod(access, access.pdAddress),
+          : `--cluster-id="\${${isKubernetes ? 'cluster_id' : 'CLUSTER_ID'}:?}" --alloc-id="\${ALLOC_ID:?}"`;
+      const program = isKubernetes
+        ? `${execInPdPod(access)} /tmp/pd-recover`
+        : `tiup pd-recover:${wordOrVariable('VERSION', access.version)}`;
+      const copyIntoPod = kubectl(
+        accessForPod(access, access.pdAddress),
         'cp',
-        `"\${PD_RECOVER:?}" ${wordOr('PD', podName(access.pdAddress ?? ''))}:/tmp/pd-recover`,
+        `"\${PD_RECOVER:?}" ${wordOrVariable('PD', podName(access.pdAddress ?? ''))}:/tmp/pd-recover`,
       );
       return [
-        ...(isPod ? [copy] : []),
-        checked(`${program} ${flags} --endpoints=${pdUrl(access)}${tlsFlags(access)}`, '^recover success'),
+        ...(isKubernetes ? [copyIntoPod] : []),
+        withOutputCheck(
+          `${program} ${flags} --endpoints=${pdUrl(access)}${tlsFlags(access)}`,
+          '^recover success',
+        ),
       ];
     },
     apply: (state) => {
       const { pdNeeds, pdMembers = [] } = state.recovery ?? {};
       if (pdNeeds !== 'pd-recover' || !pdMembers.every((id) => isRunning(state, id)))
-        return { refusal: message(messages.notRebuilt) };
+        return { refusal: message(messages.needsLeader) };
       const unregistered = state.cluster.stores.map(({ node }) => node.id);
       return { state: withRecovery(state, { pdNeeds: 'restart', unregistered }) };
     },
-    undo: destroys(messages.stores),
+    undo: irreversible(messages.storesForgotten),
   };
 }
 

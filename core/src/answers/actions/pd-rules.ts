@@ -5,13 +5,13 @@ import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
 import { type BatchStep, changeRules, type RuleChange } from '../../engines/placement/rules/change';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import { ruleErrors } from '../../model/description/rule-errors';
-import type { Action, Applied, ClusterState } from './action';
-import { pdChangeFrom, pdCommand } from './pd-ctl';
+import type { Action, ActionResult, ClusterState } from './action';
+import { pdCommand, pdCommandsWithFile } from './pd-ctl';
 import { shellWord } from './shell';
 
 const messages = {
   refused: tr('PD refuses the rules: {reason}.'),
-  off: tr('Placement rules are switched off in PD.'),
+  rulesOff: tr('Placement rules are switched off in PD.'),
 };
 
 export function ruleKey({ groupId, id }: Rule): string {
@@ -45,17 +45,17 @@ export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = [])
   ];
   return {
     commands: (access) =>
-      pdChangeFrom(access, 'config placement-rules save', [
+      pdCommandsWithFile(access, 'config placement-rules save', [
         ...rules.map(ruleJson),
         ...dropped.map(({ groupId, id }) => ({ group_id: groupId, id })),
       ]),
-    apply: (state) => changed(state, { do: 'batch', steps }),
+    apply: (state) => applyRuleChange(state, { do: 'batch', steps }),
     undo: ({ cluster }) => {
-      const old = new Map(cluster.rules?.rules.map((rule) => [ruleKey(rule), rule]));
+      const oldRuleByKey = new Map(cluster.rules?.rules.map((rule) => [ruleKey(rule), rule]));
       return [
         saveRules(
-          [...rules, ...dropped].flatMap((rule) => old.get(ruleKey(rule)) ?? []),
-          rules.filter((rule) => !old.has(ruleKey(rule))),
+          [...rules, ...dropped].flatMap((rule) => oldRuleByKey.get(ruleKey(rule)) ?? []),
+          rules.filter((rule) => !oldRuleByKey.has(ruleKey(rule))),
         ),
       ];
     },
@@ -63,17 +63,18 @@ export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = [])
 }
 
 /**
- * Returns an action that replaces the rule groups `ids` with their contents in `set`. Without `--partial`, PD would
- * delete all other groups, including those of TiFlash and of the placement policies.
+ * Returns an action that replaces the rule groups `ids` with their contents in `ruleSet`. PD calls a group with its
+ * rules a bundle. Without `--partial`, PD would delete all other groups, including those of TiFlash and of the
+ * placement policies.
  */
-export function saveBundles(ids: readonly string[], set: RuleSet | undefined): Action {
+export function saveBundles(ids: readonly string[], ruleSet: RuleSet | undefined): Action {
   const bundles = ids.map((id) => ({
-    ...groupIn(set, id),
-    rules: set?.rules.filter(({ groupId }) => groupId === id) ?? [],
+    ...ruleGroupIn(ruleSet, id),
+    rules: ruleSet?.rules.filter(({ groupId }) => groupId === id) ?? [],
   }));
   return {
     commands: (access) =>
-      pdChangeFrom(
+      pdCommandsWithFile(
         access,
         'config placement-rules rule-bundle save --partial',
         bundles.map(({ id, index, override, rules }) => ({
@@ -83,7 +84,7 @@ export function saveBundles(ids: readonly string[], set: RuleSet | undefined): A
           rules: rules.map(ruleJson),
         })),
       ),
-    apply: (state) => changed(state, { do: 'setBundles', bundles, override: false }),
+    apply: (state) => applyRuleChange(state, { do: 'setBundles', bundles, override: false }),
     undo: ({ cluster }) => [saveBundles(ids, cluster.rules)],
   };
 }
@@ -95,22 +96,24 @@ export function setRuleGroup(group: RuleGroup): Action {
         `config placement-rules rule-group set ${shellWord(group.id)} ${group.index} ${group.override}`,
       ),
     ],
-    apply: (state) => changed(state, { do: 'setGroup', group }),
-    undo: ({ cluster }) => [setRuleGroup(groupIn(cluster.rules, group.id))],
+    apply: (state) => applyRuleChange(state, { do: 'setGroup', group }),
+    undo: ({ cluster }) => [setRuleGroup(ruleGroupIn(cluster.rules, group.id))],
   };
 }
 
-/** Returns the rule group `id` of `set`. A group that was never set has index 0 and overrides nothing. */
-export function groupIn(set: RuleSet | undefined, id: string): RuleGroup {
-  const { index = 0, override = false } = set?.groups.find((group) => group.id === id) ?? {};
+/** Returns the rule group `id` of `ruleSet`. A group that was never set has index 0 and overrides nothing. */
+export function ruleGroupIn(ruleSet: RuleSet | undefined, id: string): RuleGroup {
+  const { index = 0, override = false } = ruleSet?.groups.find((group) => group.id === id) ?? {};
   return { id, index, override };
 }
 
-function changed(state: ClusterState, change: RuleChange): Applied {
+/** Returns the state after PD has applied a change of its rules, or PD's refusal. */
+function applyRuleChange(state: ClusterState, change: RuleChange): ActionResult {
   const { cluster, topology } = state;
   const { rules, view } = cluster;
-  if (rules === undefined) return { refusal: message(messages.off) };
-  // PD requires each rule to match a store. Pods have unknown labels, so they are left out, which skips the check.
+  if (rules === undefined) return { refusal: message(messages.rulesOff) };
+  // PD refuses a rule that matches no store. Only the stores in TiUP's topology have known labels. On Kubernetes
+  // `stores` is therefore empty, and `changeRules` skips that check.
   const stores = cluster.stores.flatMap(({ node, store }) => (topology.servers.has(node.id) ? store : []));
   const result = changeRules(rules, change, {
     keyType: view.config.keyType,

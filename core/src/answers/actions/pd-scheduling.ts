@@ -1,57 +1,60 @@
 /** Provides the actions on PD's schedulers and store records. Source: tikv/pd tools/pd-ctl/pdctl/command. */
 
 import { message, tr } from '../../base/messages/message';
-import { type Access, type Action, withEntry } from './action';
-import { pdCommand, type StoreName, storeIds } from './pd-ctl';
+import { type Action, type ClusterAccess, withEntry } from './action';
+import { pdCommand, type StoreName, storeIdsWord } from './pd-ctl';
 import { shellWord } from './shell';
 
-const unknown = tr('The old value of {name} is unknown. Note it first.');
+const unknownOldValue = tr('The old value of {name} is unknown. Note it first.');
 
-/** Returns an action whose command of pd-ctl sets the entry `name` of PD's state. */
-function setting(
+/**
+ * Returns an action that runs one pd-ctl command. The model records the effect as `value` under `name` in
+ * `pdSettings`, and an undefined `value` deletes that entry. Without `inverse`, the action cannot be undone.
+ */
+function pdCtlAction(
   name: string,
   value: string | undefined,
-  command: string | ((access: Access) => string),
+  command: string | ((access: ClusterAccess) => string),
   inverse?: () => Action,
 ): Action {
   return {
     commands: (access) => [pdCommand(typeof command === 'string' ? command : command(access))],
     apply: (state) => ({ state: { ...state, pdSettings: withEntry(state.pdSettings, name, value) } }),
-    undo: () => (inverse === undefined ? { destroys: message(unknown, { name }) } : [inverse()]),
+    undo: () => (inverse === undefined ? { destroys: message(unknownOldValue, { name }) } : [inverse()]),
   };
 }
 
 export function addScheduler(name: string): Action {
-  return setting(name, 'running', `scheduler add ${shellWord(name)}`, () => removeScheduler(name));
+  return pdCtlAction(name, 'running', `scheduler add ${shellWord(name)}`, () => removeScheduler(name));
 }
 
 /** Returns an action that removes a scheduler. `evict-leader-scheduler-4` removes only store 4 from that scheduler. */
 export function removeScheduler(name: string): Action {
-  return setting(name, undefined, `scheduler remove ${shellWord(name)}`);
+  return pdCtlAction(name, undefined, `scheduler remove ${shellWord(name)}`);
 }
 
 export function resumeScheduler(name: string): Action {
-  return setting(name, 'running', `scheduler resume ${shellWord(name)}`);
+  return pdCtlAction(name, 'running', `scheduler resume ${shellWord(name)}`);
 }
 
 export function evictLeaders(store: StoreName): Action {
-  return setting(
+  return pdCtlAction(
     `evict-leader-scheduler ${store.address}`,
     'running',
-    (access) => `scheduler add evict-leader-scheduler ${storeIds(access, [store])}`,
+    (access) => `scheduler add evict-leader-scheduler ${storeIdsWord(access, [store])}`,
   );
 }
 
-/** Returns an action that sets a store's weights. `weights` has PD's store id, the leader weight and the Region weight. */
+/** Returns an action that sets a store's weights. `weights` is the text `STORE_ID LEADER_WEIGHT REGION_WEIGHT`. */
 export function setStoreWeight(weights: string): Action {
-  return setting(`weight of store ${weights.split(' ')[0]}`, weights, `store weight ${weights}`);
+  return pdCtlAction(`weight of store ${weights.split(' ')[0]}`, weights, `store weight ${weights}`);
 }
 
-/** Returns an action that deletes a store directly in PD, for a store that the deployer does not manage. */
+/** Returns an action that deletes a store directly in PD, for a store that neither TiUP nor TiDB Operator manages. */
 export function deleteStore(store: StoreName): Action {
-  return setting(
+  return pdCtlAction(
     `state of ${store.address}`,
     'Offline',
-    (access) => `store delete ${storeIds(access, [store])}`,
+    (access) => `store delete ${storeIdsWord(access, [store])}`,
   );
 }

@@ -6,23 +6,24 @@ import { booleanOf } from '../../base/text/tree/scalar';
 import { parseGoDuration } from '../../base/units/duration';
 import { refusedLabelKeys } from '../../model/description/stores';
 import { withSetting } from '../../model/description/with-setting';
-import { type Action, type ClusterState, toBeNoted, withEntry } from './action';
+import { type Action, type ClusterState, lossOfUnknownValue, withEntry } from './action';
 import { pdCommand } from './pd-ctl';
 import { secretVariable, shellWord } from './shell';
 
 const messages = {
   noCommand: tr('pd-ctl cannot set {key}. Use PD’s HTTP API.'),
-  range: tr('PD takes {least} to {most} for {key}.'),
+  outOfRange: tr('PD takes {least} to {most} for {key}.'),
   deprecated: tr('{key} is deprecated, and cannot be changed in a running PD.'),
-  own: tr('PD derives {key} from the versions of the stores.'),
-  strict: tr(
+  derivedByPd: tr('PD derives {key} from the versions of the stores.'),
+  labelsMismatch: tr(
     'With strictly-match-label, PD would refuse {store} at its next start: its labels are not the location labels.',
   ),
 };
 
 /**
- * Returns an action that runs `config set`, or its counterpart for the resource controller. A secret value comes from
- * a shell variable named after `secretName`. Source: tikv/pd server/api/config.go, updateConfig.
+ * Returns an action that sets the PD setting `key` to `text`. It runs `config set`, or `resource-manager config` for
+ * a key below `controller`. A secret value comes from a shell variable named after `secretName`. Source: tikv/pd
+ * server/api/config.go, updateConfig.
  */
 export function setPdSetting(key: string, text: string, secretName = key): Action {
   return {
@@ -31,11 +32,14 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
       const [section, ...rest] = key.split('.');
       if (section === 'controller')
         return [pdCommand(`resource-manager config controller set ${shellWord(rest.at(-1) ?? '')} ${value}`)];
-      const name =
+      // pd-ctl takes a key of `replication-mode` as separate words, with no word repeated:
+      // `replication-mode.replication-mode` becomes `replication-mode`. It takes a key of `schedule` or `replication`
+      // without the section.
+      const keyWords =
         section === 'replication-mode'
           ? [...new Set([section, ...rest])]
           : [key.replace(/^(?:schedule|replication)\./, '')];
-      return [pdCommand(`config set ${name.map(shellWord).join(' ')} ${value}`)];
+      return [pdCommand(`config set ${keyWords.map(shellWord).join(' ')} ${value}`)];
     },
     apply: (state) => {
       const refusal = refusalOf(state, key, text);
@@ -49,37 +53,39 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
     undo: ({ pdSettings }) => {
       const old = pdSettings.get(key);
       if (old !== undefined) return [setPdSetting(key, old, `old ${key}`)];
-      const show = key.startsWith('controller.')
+      const showCommand = key.startsWith('controller.')
         ? 'resource-manager config controller show'
         : 'config show all';
-      return toBeNoted(key, `pd-ctl ${show}`);
+      return lossOfUnknownValue(key, `pd-ctl ${showCommand}`);
     },
   };
 }
 
 /** Matches PD's deprecated settings. Source: tikv/pd, `ScheduleConfig.Deprecated`. */
-const deprecated = /^schedule\.(?:disable-.*|store-balance-rate)$/;
+const deprecatedKeys = /^schedule\.(?:disable-.*|store-balance-rate)$/;
 
-const ranges = new Map<string, readonly [least: string, most: string, parse: (text: string) => number]>([
+/** The bounds that PD checks, by key, each with the parser for its values. */
+const ranges = new Map<string, readonly [min: string, max: string, parse: (text: string) => number]>([
   ['keyspace.check-region-split-interval', ['1ms', '100ms', (text) => parseGoDuration(text) ?? 0]],
   ['pd-server.server-memory-limit', ['0', '0.99', Number]],
 ]);
 
+/** Returns why a setting cannot be changed to `text`, or undefined if it can. */
 function refusalOf({ cluster, topology }: ClusterState, key: string, text: string): Message | undefined {
-  // pd-ctl sends these two settings as text, but PD expects a boolean or a list.
+  // pd-ctl cannot set these two settings, because it sends them as text while PD expects a boolean or a list.
   if (/^keyspace\.(?:wait-region-split|pre-alloc)$/.test(key)) return message(messages.noCommand, { key });
-  if (deprecated.test(key)) return message(messages.deprecated, { key });
-  if (key === 'cluster-version') return message(messages.own, { key });
-  const [least, most, parse] = ranges.get(key) ?? [];
-  if (least && most && parse && !(parse(text) >= parse(least) && parse(text) <= parse(most)))
-    return message(messages.range, { key, least, most });
+  if (deprecatedKeys.test(key)) return message(messages.deprecated, { key });
+  if (key === 'cluster-version') return message(messages.derivedByPd, { key });
+  const [min, max, parse] = ranges.get(key) ?? [];
+  if (min && max && parse && !(parse(text) >= parse(min) && parse(text) <= parse(max)))
+    return message(messages.outOfRange, { key, least: min, most: max });
   if (key !== 'replication.strictly-match-label' || booleanOf(text) !== true) return undefined;
-  const odd = cluster.stores.find(
+  const mislabelledStore = cluster.stores.find(
     ({ node, store }) =>
       topology.servers.has(node.id) &&
       refusedLabelKeys(node, store.labels, cluster.levels, cluster.version).length > 0,
   );
-  return odd && message(messages.strict, { store: odd.node.id });
+  return mislabelledStore && message(messages.labelsMismatch, { store: mislabelledStore.node.id });
 }
 
 /** Returns an action that makes the member `name` PD's leader. */

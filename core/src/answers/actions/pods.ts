@@ -1,31 +1,37 @@
-/** Resolves the name and namespace of a Pod for kubectl. A TidbCluster may join a cluster from another namespace. */
+/**
+ * Resolves the name and namespace of a Pod for kubectl. The Pods of one cluster can be in several namespaces, because
+ * a TidbCluster can join a TidbCluster in another namespace.
+ */
 
 import { groupBy } from '../../base/collections/maps';
-import type { Access } from './action';
+import type { ClusterAccess } from './action';
 
-/** Returns the name of a Pod. If several Pods have the same name, their ids are `NAME.NAMESPACE`. */
+/** Returns the name of a Pod. A Pod's id is its name, or `NAME.NAMESPACE` if several Pods have that name. */
 export function podName(id: string): string {
   return id.replace(/\..*/s, '');
 }
 
 /** Returns `access` with the namespace of the Pod `id`. */
-export function atPod(access: Access, id = ''): Access {
+export function accessForPod(access: ClusterAccess, id = ''): ClusterAccess {
   const namespace = access.podNamespaces?.get(id);
   return namespace === undefined ? access : { ...access, namespace };
 }
 
 /** Groups `pods` by namespace, and returns the commands for each group. */
-export function byNamespace<Pod extends { readonly id: string }>(
-  access: Access,
+export function commandsByNamespace<Pod extends { readonly id: string }>(
+  access: ClusterAccess,
   pods: readonly Pod[],
-  commands: (access: Access, pods: readonly Pod[]) => string | readonly string[],
+  commands: (access: ClusterAccess, pods: readonly Pod[]) => string | readonly string[],
 ): string[] {
-  return [...groupBy(pods, ({ id }) => atPod(access, id).namespace).values()].flatMap((own) =>
-    commands(atPod(access, own[0].id), own),
+  return [...groupBy(pods, ({ id }) => accessForPod(access, id).namespace).values()].flatMap(
+    (namespacePods) => commands(accessForPod(access, namespacePods[0].id), namespacePods),
   );
 }
 
-/** Returns the prefix of a Pod's address in PD: `NAME.SERVICE.NAMESPACE`, or `NAME` if the id has no namespace. */
+/**
+ * Returns the prefix of a Pod's address in PD: `NAME.SERVICE.NAMESPACE`, or `NAME` if the id has no namespace. The
+ * Pod `db-tikv-0` has the Service `db-tikv-peer`.
+ */
 export function podAddress(id: string): string {
   const [name = '', namespace] = id.split('.');
   return namespace === undefined ? name : `${name}.${name.replace(/\d+$/, 'peer')}.${namespace}`;

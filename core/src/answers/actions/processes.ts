@@ -3,10 +3,10 @@
 import { majority } from '../../base/facts/majority';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Node } from '../../model/description/nodes';
-import type { Access, Action, Applied, ClusterState, Recovery } from './action';
+import type { Action, ActionResult, ClusterAccess, ClusterState, Recovery } from './action';
 import { withRevived } from './action';
 import { podCommands, showPods } from './kubectl';
-import { partsOf } from './mysql';
+import { splitHostPort } from './mysql';
 import { shellWord } from './shell';
 import { nodesFlag, tiupCommand } from './tiup';
 
@@ -21,8 +21,12 @@ export function idsOf(nodes: readonly NodeName[]): string[] {
   return nodes.map(({ id }) => id);
 }
 
-export function withRecovery(state: ClusterState, part: Recovery): ClusterState {
-  return { ...state, recovery: { ...state.recovery, ...part } };
+/**
+ * Returns the state with some fields of `recovery` replaced. `recovery` records how far the recovery from an outage
+ * has got, such as the nodes that it has stopped.
+ */
+export function withRecovery(state: ClusterState, changes: Recovery): ClusterState {
+  return { ...state, recovery: { ...state.recovery, ...changes } };
 }
 
 export function isRunning({ dead, recovery }: ClusterState, id: string): boolean {
@@ -31,6 +35,7 @@ export function isRunning({ dead, recovery }: ClusterState, id: string): boolean
 
 /** Returns true if a majority of PD's members is running and no recovery of PD is unfinished. */
 export function pdServes(state: ClusterState): boolean {
+  // `pdNeeds` is the step that PD still needs before TiKV may use it, such as `pd-recover`.
   const { pdMembers = idsOf(state.cluster.nodes.filter(({ role }) => role === 'pd')), pdNeeds } =
     state.recovery ?? {};
   return (
@@ -39,7 +44,8 @@ export function pdServes(state: ClusterState): boolean {
   );
 }
 
-function unreachable({ dead }: ClusterState, nodes: readonly NodeName[]): Applied | undefined {
+/** Returns a refusal if one of the nodes is dead. */
+function refusalIfDead({ dead }: ClusterState, nodes: readonly NodeName[]): ActionResult | undefined {
   const node = idsOf(nodes).find((id) => dead.has(id));
   return node === undefined ? undefined : { refusal: message(messages.dead, { node }) };
 }
@@ -48,7 +54,7 @@ export function stopNodes(nodes: readonly NodeName[]): Action {
   return {
     commands: (access) => [tiupCommand(access, 'stop', nodesFlag(idsOf(nodes)))],
     apply: (state) =>
-      unreachable(state, nodes) ?? {
+      refusalIfDead(state, nodes) ?? {
         state: withRecovery(state, { stopped: [...(state.recovery?.stopped ?? []), ...idsOf(nodes)] }),
       },
     undo: () => [startNodes(nodes)],
@@ -56,12 +62,12 @@ export function stopNodes(nodes: readonly NodeName[]): Action {
 }
 
 /**
- * Returns an action that starts nodes. The command lists the nodes, because TiUP stops at the first machine that it
- * cannot reach. On Kubernetes the Pods are recreated.
+ * Returns an action that starts nodes. The command names the nodes, because a start of the whole cluster ends at the
+ * first machine that TiUP cannot reach. On Kubernetes the Pods are deleted, so that they are recreated.
  */
 export function startNodes(nodes: readonly NodeName[]): Action {
   const ids = idsOf(nodes);
-  const without = (some: readonly string[] = []) => some.filter((id) => !ids.includes(id));
+  const withoutStarted = (nodeIds: readonly string[] = []) => nodeIds.filter((id) => !ids.includes(id));
   return {
     commands: (access) =>
       access.platform === 'tiup'
@@ -69,51 +75,62 @@ export function startNodes(nodes: readonly NodeName[]): Action {
         : podCommands(access, 'delete pod', ids),
     apply: (state) => {
       const { stopped, unregistered } = state.recovery ?? {};
-      const after = withRecovery(state, { stopped: without(stopped), unregistered: without(unregistered) });
-      const client = pdServes(after) ? undefined : nodes.find(({ role }) => role !== 'pd');
-      if (client !== undefined) return { refusal: message(messages.noPd, { node: client.id }) };
-      return unreachable(state, nodes) ?? { state: after };
+      const after = withRecovery(state, {
+        stopped: withoutStarted(stopped),
+        unregistered: withoutStarted(unregistered),
+      });
+      // Every role but PD needs a working PD to start.
+      const nodeWithoutPd = pdServes(after) ? undefined : nodes.find(({ role }) => role !== 'pd');
+      if (nodeWithoutPd !== undefined) return { refusal: message(messages.noPd, { node: nodeWithoutPd.id }) };
+      return refusalIfDead(state, nodes) ?? { state: after };
     },
     undo: () => [stopNodes(nodes)],
   };
 }
 
 /** The maximum number of addresses in one command. A longer list is unreadable. */
-const listedMost = 12;
+const maxListedNodes = 12;
 
 /**
  * Returns an action that starts nodes whose machines are back. Kubernetes restarts Pods by itself, so there the
- * commands only show why a Pod is down. TiUP reports success without starting a node that it no longer lists, so the
- * nodes in `forgotten` are started through their systemd units.
+ * commands only show why a Pod is down. `forgotten` has the stores that TiUP no longer lists after a forced scale-in.
+ * TiUP would report success without starting them, so they are started through their systemd units.
  */
 export function bringBack(ids: readonly string[], forgotten: readonly string[] = []): Action {
-  const known = ids.filter((id) => !forgotten.includes(id));
-  const byUnit = (id: string) => {
-    const { host, port } = partsOf(id);
+  const idsKnownToTiup = ids.filter((id) => !forgotten.includes(id));
+  const systemdStartCommand = (id: string) => {
+    const { host, port } = splitHostPort(id);
     return `ssh -n ${shellWord(host)} sudo systemctl start tikv-${shellWord(port)}`;
   };
   return {
     commands: (access) => {
       if (access.platform === 'kubernetes') {
-        // TiDB Operator v2 generates the suffix of a Pod's name, so the files do not have the names.
-        const named = access.operator === 'v2' || ids.length > listedMost ? [] : ids;
-        return [showNodes(access), ...podCommands(access, 'describe pod', named)];
+        // TiDB Operator v2 generates the suffix of a Pod's name, so the Pods' names are unknown.
+        const podsToDescribe = access.operator === 'v2' || ids.length > maxListedNodes ? [] : ids;
+        return [showNodes(access), ...podCommands(access, 'describe pod', podsToDescribe)];
       }
-      const start = tiupCommand(access, 'start', known.length > listedMost ? '' : nodesFlag(known));
-      return [...(known.length === 0 ? [] : [start]), ...ids.filter((id) => !known.includes(id)).map(byUnit)];
+      const start = tiupCommand(
+        access,
+        'start',
+        idsKnownToTiup.length > maxListedNodes ? '' : nodesFlag(idsKnownToTiup),
+      );
+      return [
+        ...(idsKnownToTiup.length === 0 ? [] : [start]),
+        ...ids.filter((id) => !idsKnownToTiup.includes(id)).map(systemdStartCommand),
+      ];
     },
     apply: (state) => ({ state: withRevived(state, ids) }),
-    undo: ({ cluster }) => [stopNodes(cluster.nodes.filter(({ id }) => known.includes(id)))],
+    undo: ({ cluster }) => [stopNodes(cluster.nodes.filter(({ id }) => idsKnownToTiup.includes(id)))],
   };
 }
 
 /** Returns the command that lists the nodes with their states. */
-export function showNodes(access: Access, role?: string): string {
+export function showNodes(access: ClusterAccess, role?: string): string {
   if (access.platform === 'kubernetes') return showPods(access);
   return tiupCommand(access, 'display', role === undefined ? '' : `-R ${role}`);
 }
 
 /** Returns the `undo` function for an action that cannot be undone. */
-export function destroys(loss: Template): () => { readonly destroys: Message } {
+export function irreversible(loss: Template): () => { readonly destroys: Message } {
   return () => ({ destroys: message(loss) });
 }

@@ -4,18 +4,20 @@
  */
 
 import { tr } from '../../base/messages/message';
-import type { Access, Action } from './action';
+import type { Action, ClusterAccess } from './action';
 import { kubectl } from './kubectl';
 import { tlsFlags } from './pd-ctl';
-import { destroys } from './processes';
-import { wordOr } from './shell';
+import { irreversible } from './processes';
+import { wordOrVariable } from './shell';
 import { tiupCommand } from './tiup';
 
-const writes = tr('Writes after the backup are lost.');
+const laterWritesLost = tr('Writes after the backup are lost.');
 
-function onTiup(old: Access): string[] {
-  const version = wordOr('VERSION', old.version);
-  const access = { ...old, cluster: '' };
+/** Returns the commands for TiUP. They name the new cluster by the shell variable `NEW_CLUSTER`. */
+function tiupRestoreCommands(oldAccess: ClusterAccess): string[] {
+  const version = wordOrVariable('VERSION', oldAccess.version);
+  // An empty name prints as `${CLUSTER}`, which is replaced below.
+  const access = { ...oldAccess, cluster: '' };
   return [
     tiupCommand(access, 'deploy', `${version} new-cluster.yaml`),
     tiupCommand(access, 'start', '--init'),
@@ -24,14 +26,14 @@ function onTiup(old: Access): string[] {
 }
 
 /**
- * Returns an action that restores a backup. The user writes the new cluster's file, and on Kubernetes a Restore
- * object. In the modelled state, the old nodes represent the new nodes.
+ * Returns an action that restores a backup. The user writes `new-cluster.yaml`, and on Kubernetes also a Restore
+ * object. The model does not know the new nodes, so it treats the old nodes as alive again.
  */
 export function restoreBackup(): Action {
   return {
     commands: (access) =>
       access.platform === 'tiup'
-        ? onTiup(access)
+        ? tiupRestoreCommands(access)
         : [
             kubectl(access, 'apply', '-f new-cluster.yaml'),
             kubectl(access, 'wait', '-f new-cluster.yaml --for=condition=Ready --timeout=30m'),
@@ -39,6 +41,6 @@ export function restoreBackup(): Action {
             kubectl(access, 'wait', '-f restore.yaml --for=condition=Complete --timeout=-1s'),
           ],
     apply: (state) => ({ state: { ...state, dead: new Set(), recovery: {} } }),
-    undo: destroys(writes),
+    undo: irreversible(laterWritesLost),
   };
 }

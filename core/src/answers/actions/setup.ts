@@ -1,4 +1,7 @@
-/** Builds the setup lines above a block of commands: the variables and shell functions that the commands use. */
+/**
+ * Builds the setup lines that are printed above a block of shell commands. They define the variables and shell
+ * functions that the commands use.
+ */
 
 import {
   type Language,
@@ -12,9 +15,9 @@ import {
   type Wording,
 } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
-import type { Access } from './action';
+import type { ClusterAccess } from './action';
 import { pdCtlOf } from './pd-ctl';
-import { atPod, podName } from './pods';
+import { accessForPod, podName } from './pods';
 import { hostPort, shellWord } from './shell';
 
 const messages = {
@@ -26,32 +29,38 @@ const messages = {
   clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),
 };
 
-/** Commands that share one `Access` to the cluster. */
-export interface Block {
+/** Shell commands that reach the cluster by the same names and addresses. */
+export interface CommandBlock {
   readonly commands: readonly Wording[];
-  readonly access: Access;
+  readonly access: ClusterAccess;
 }
 
-/** The shell functions by name. A function is listed before the functions that it calls. */
-const helpers: Readonly<
-  Record<string, { about: Template; body: (access: Access, language: Language) => string[] }>
+/**
+ * The shell functions by name. A function is listed before the functions that it calls, so one pass finds all that
+ * are needed.
+ */
+const shellFunctions: Readonly<
+  Record<string, { about: Template; body: (access: ClusterAccess, language: Language) => string[] }>
 > = {
   store_id: {
     about: messages.storeId,
     body: ({ platform }, language) => [
       `pd store | awk -v wanted="$*" 'BEGIN { count = split(wanted, address) }`,
       '  /"id":/ { id = $2; sub(/,/, "", id) }',
-      // A Pod's address is its name, a dot, and the name of its Service.
+      // On Kubernetes the wanted name must be followed by a dot, because a Pod's address is its name, a dot, and the
+      // name of its Service. Elsewhere it must be followed by the closing quote.
       String.raw`  /"address":/ { for (i in address) if (index($2, "\"" address[i] "${platform === 'kubernetes' ? '.' : '\\"'}") == 1) ids = ids (found++ ? "," : "") id }`,
       '  END { if (found == count) { print ids; exit }',
       `    print "${translate(messages.noStore, language)}", wanted > "/dev/stderr"; print "unknown"; exit 1 }'`,
     ],
   },
-  // pd-ctl exits with 0 even if PD refuses or is unreachable. It prints "Success" or JSON only for status 200.
+  // pd-ctl exits with 0 even if PD refuses or is unreachable. It prints "Success" or JSON only for status 200, so awk
+  // checks for that output.
   pd: {
     about: messages.pd,
     body: (access) => [
-      `${pdCtlOf({ ...atPod(access, access.pdAddress), pdAddress: '', version: '' })('"$@"')} </dev/null |`,
+      // The empty values print as `${PD}` and `${VERSION}`, which the setup lines define.
+      `${pdCtlOf({ ...accessForPod(access, access.pdAddress), pdAddress: '', version: '' })('"$@"')} </dev/null |`,
       String.raw`  awk '1; /^(Success|[{"]|\[]?$|null$)/ { ok = 1 } END { exit !ok }'`,
     ],
   },
@@ -71,21 +80,22 @@ const helpers: Readonly<
 };
 
 /** Returns the part of a command that the shell expands, which excludes a here-document with a quoted delimiter. */
-function expanded(command: string): string {
+function expandedPart(command: string): string {
   return command.replace(/<<'EOF'.*/s, '');
 }
 
-function calls(commands: readonly string[], name: string): boolean {
+/** Returns true if one of the commands calls the shell function `name`. */
+function callsFunction(commands: readonly string[], name: string): boolean {
   const call = new RegExp(String.raw`(?:^ *|\$\(|[|;&] |\b(?:if|until|while|do|then) )${name} `, 'm');
-  return commands.some((command) => call.test(expanded(command)));
+  return commands.some((command) => call.test(expandedPart(command)));
 }
 
 /** Returns the definitions that a block needs, by name: variables first, then functions. */
-function definitionsOf({ commands, access }: Block): Map<string, Wording> {
+function definitionsOf({ commands, access }: CommandBlock): Map<string, Wording> {
   const functions: [name: string, text: Wording][] = [];
   const texts = commands.map((command) => (typeof command === 'string' ? command : render(command, 'en')));
-  for (const [name, { about, body }] of Object.entries(helpers)) {
-    if (!calls(texts, name)) continue;
+  for (const [name, { about, body }] of Object.entries(shellFunctions)) {
+    if (!callsFunction(texts, name)) continue;
     const text = localized((language) => {
       const lines = body(access, language).map((line) => `  ${sanitizeLine(line)}`);
       return [`${name}() { # ${translate(about, language)}`, ...lines, '}'].join('\n');
@@ -93,8 +103,9 @@ function definitionsOf({ commands, access }: Block): Map<string, Wording> {
     functions.unshift([name, text]);
     texts.push(render(text, 'en'));
   }
+  // Find each `${NAME}` and `${NAME:?}` that the shell expands.
   const variables = texts.flatMap((text) =>
-    [...expanded(text).matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
+    [...expandedPart(text).matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
       ([, name = '']): [string, Wording] => [name, variableLine(name, access)],
     ),
   );
@@ -102,16 +113,16 @@ function definitionsOf({ commands, access }: Block): Map<string, Wording> {
 }
 
 /** Returns the line that sets a variable. If the files give no value, the line stops the script until the user sets it. */
-function variableLine(name: string, { pdAddress = '', version, platform }: Access): Wording {
-  const member = platform === 'kubernetes' ? podName(pdAddress) : hostPort(pdAddress);
-  const value = name === 'PD' ? member : name === 'VERSION' ? version : '';
+function variableLine(name: string, { pdAddress = '', version, platform }: ClusterAccess): Wording {
+  const pdMember = platform === 'kubernetes' ? podName(pdAddress) : hostPort(pdAddress);
+  const value = name === 'PD' ? pdMember : name === 'VERSION' ? version : '';
   if (value !== '') return sanitizeLine(`${name}=${shellWord(value)}`);
   const hint = name === 'CLUSTER' && platform === 'tiup' ? message(messages.clusterName) : '';
   return message(verbatim(`export ${name}="\${${name}:?{hint}}"`), { hint });
 }
 
 /** Returns the lines to run before the commands of `block`. */
-export function setupLines(block: Block): Wording[] {
+export function setupLines(block: CommandBlock): Wording[] {
   return [...definitionsOf(block).values()];
 }
 
@@ -120,20 +131,20 @@ export function setupLines(block: Block): Wording[] {
  * blocks, such as the address of a PD member that is replaced, is repeated in each block that needs it. A block
  * therefore never depends on which block ran before it.
  */
-export function sharedSetup(blocks: readonly Block[]): {
+export function sharedSetup(blocks: readonly CommandBlock[]): {
   readonly setup: Wording[];
   readonly commands: Wording[][];
 } {
-  const needed = blocks.map((block) => [...definitionsOf(block)]);
-  const shared = new Map(needed.flat());
-  for (const [name, line] of needed.flat())
+  const definitionsByBlock = blocks.map((block) => [...definitionsOf(block)]);
+  const shared = new Map(definitionsByBlock.flat());
+  for (const [name, line] of definitionsByBlock.flat())
     if (render(shared.get(name) ?? '', 'en') !== render(line, 'en')) shared.delete(name);
-  const linesOf = (areFunctions: boolean) =>
-    [...shared].flatMap(([name, line]) => (name in helpers === areFunctions ? line : []));
+  const sharedLines = (areFunctions: boolean) =>
+    [...shared].flatMap(([name, line]) => (name in shellFunctions === areFunctions ? line : []));
   return {
-    setup: [...linesOf(false), ...linesOf(true)],
-    commands: blocks.map(({ commands }, at) => [
-      ...(needed[at] ?? []).flatMap(([name, line]) => (shared.has(name) ? [] : line)),
+    setup: [...sharedLines(false), ...sharedLines(true)],
+    commands: blocks.map(({ commands }, index) => [
+      ...(definitionsByBlock[index] ?? []).flatMap(([name, line]) => (shared.has(name) ? [] : line)),
       ...commands,
     ]),
   };

@@ -1,14 +1,17 @@
 /** Provides the quoting, variables and here-documents for printed shell commands. */
 
-const plain = /^[\w@%+=:,./-]+$/;
+const needsNoQuotes = /^[\w@%+=:,./-]+$/;
 
 /** Quotes `text` as one shell word if necessary. Names come from files, and users paste the commands into a shell. */
 export function shellWord(text: string): string {
-  return plain.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+  return needsNoQuotes.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
-/** Returns `text` as a shell word, or a placeholder like `${CLUSTER}` if it is empty. JSON consumers rely on this form. */
-export function wordOr(name: string, text: string | undefined): string {
+/**
+ * Returns `text` as a shell word. If `text` is empty, returns the variable `name`, such as `${CLUSTER}`. Programs
+ * that read the JSON results look for exactly this form.
+ */
+export function wordOrVariable(name: string, text: string | undefined): string {
   return text === undefined || text === '' ? `\${${name}}` : shellWord(text);
 }
 
@@ -32,12 +35,15 @@ export function secretVariable(key: string): string {
   return `\${${variableName(key)}:?}`;
 }
 
-/** Returns `command` piped into a check that fails unless a line matches `success`. Some programs exit with 0 on errors. */
-export function checked(command: string, success: string): string {
+/**
+ * Returns `command` piped into the shell function `must_show`, which fails unless a line matches `success`. This is
+ * for programs that exit with 0 on errors.
+ */
+export function withOutputCheck(command: string, success: string): string {
   return `${command} | must_show ${shellWord(success)}`;
 }
 
 /** Returns a command that reads `lines` from its standard input. No line may contain a line break. */
-export function withInput(command: string, lines: readonly string[]): string {
+export function withHereDocument(command: string, lines: readonly string[]): string {
   return [`${command} <<'EOF'`, ...lines, 'EOF'].join('\n');
 }

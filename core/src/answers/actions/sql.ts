@@ -1,10 +1,13 @@
-/** Provides the actions that run SQL statements. */
+/**
+ * Provides the actions that run SQL statements. The model keeps what they set in the map `ClusterState.sql`. An entry
+ * is a key of that map, such as `POLICY p1` or `GLOBAL tidb_gc_life_time`.
+ */
 
 import { message, tr } from '../../base/messages/message';
 import type { PolicyTarget } from '../../input/cluster/placement';
 import { replicaSetting } from '../../input/cluster/tiflash-statements';
-import { type Action, toBeNoted, withEntry } from './action';
-import { mysql, mysqlAsWritten } from './mysql';
+import { type Action, lossOfUnknownValue, withEntry } from './action';
+import { mysqlAsWritten, mysqlCommand } from './mysql';
 
 const messages = {
   inUse: tr('TiDB does not drop the policy {name} while {target} has it.'),
@@ -16,30 +19,38 @@ function sqlName(name: string, parts: readonly string[] = name.split('.')): stri
 }
 
 /**
- * Returns an action that runs `text` and sets the entry `name` of the state. `table` is the table that the statement
- * names, possibly without its database.
+ * Returns an action that runs `text` and sets `entry` to `value`. `undo` gets the entry's old value, and returns
+ * undefined if it cannot restore it. `table` is the table that the statement names, if any. If that name has no
+ * database, the `mysql` command selects a database.
  */
-function statement(
+function sqlAction(
   text: string,
-  name: string,
+  entry: string,
   value: string | undefined,
   undo: (old: string | undefined) => Action | undefined,
-  table = '.',
+  table?: string,
 ): Action {
   return {
-    commands: ({ tidbAddress }) => [mysqlAsWritten(tidbAddress, text, !table.includes('.'))],
-    apply: (state) => ({ state: { ...state, sql: withEntry(state.sql, name, value) } }),
+    commands: ({ tidbAddress }) => [
+      mysqlAsWritten(tidbAddress, text, table !== undefined && !table.includes('.')),
+    ],
+    apply: (state) => ({ state: { ...state, sql: withEntry(state.sql, entry, value) } }),
     undo: ({ sql }) => {
-      const back = undo(sql.get(name));
-      return back === undefined ? toBeNoted(name.replaceAll('`', ''), queryOf(name)) : [back];
+      const undoAction = undo(sql.get(entry));
+      return undoAction === undefined
+        ? lossOfUnknownValue(entry.replaceAll('`', ''), queryOf(entry))
+        : [undoAction];
     },
   };
 }
 
-/** Returns the query that shows a setting, a variable or the TiFlash replicas. All other entries are always known. */
+/**
+ * Returns the query that shows the value of an entry: a global variable, a setting or the TiFlash replicas. Policies
+ * need no query, because their old values are always known.
+ */
 function queryOf(entry: string): string {
-  const [kind, subject, key = ''] = entry.split(' ');
-  if (kind === 'GLOBAL') return `SELECT @@GLOBAL.${subject}`;
+  const [kind, variable, key = ''] = entry.split(' ');
+  if (kind === 'GLOBAL') return `SELECT @@GLOBAL.${variable}`;
   return kind === 'CONFIG'
     ? `SHOW CONFIG WHERE name = '${key.replaceAll('`', '')}'`
     : 'SELECT * FROM information_schema.tiflash_replica';
@@ -49,19 +60,22 @@ export function policyEntry(name: string): string {
   return `POLICY ${name.toLowerCase()}`;
 }
 
+/** Returns the entry for the policy of a database, table or partition. */
 export function targetEntry({ kind, name, partition }: PolicyTarget): string {
   return `${kind} ${name.toLowerCase()} ${partition?.toLowerCase() ?? ''}`.trim();
 }
 
+/** Returns an action that creates or alters a placement policy. */
 export function writePolicy(verb: 'CREATE' | 'ALTER', name: string, options: string): Action {
   const text = `${verb} PLACEMENT POLICY ${sqlName(name, [name])} ${options}`;
-  return statement(text, policyEntry(name), options, (old) =>
+  return sqlAction(text, policyEntry(name), options, (old) =>
     old === undefined ? dropPolicy(name) : writePolicy('ALTER', name, old),
   );
 }
 
+/** Returns an action that drops a placement policy. The action is refused while a database or table has the policy. */
 export function dropPolicy(name: string): Action {
-  const drop = statement(
+  const drop = sqlAction(
     `DROP PLACEMENT POLICY ${sqlName(name, [name])}`,
     policyEntry(name),
     undefined,
@@ -70,6 +84,7 @@ export function dropPolicy(name: string): Action {
   return {
     ...drop,
     apply: (state) => {
+      // The entry of a database or table has the name of its policy as the value.
       const [target] = [...state.sql].find(([, value]) => value === name.toLowerCase()) ?? [];
       return target === undefined
         ? drop.apply(state)
@@ -81,9 +96,9 @@ export function dropPolicy(name: string): Action {
 /** Returns an action that attaches `policy` to `target`. If `policy` is undefined, the target returns to the default. */
 export function attachPolicy(target: PolicyTarget, policy: string | undefined): Action {
   const { kind, name, parts, partition } = target;
-  const what = `${kind} ${sqlName(name, parts)}${partition === undefined ? '' : ` PARTITION ${sqlName(partition, [partition])}`}`;
-  const text = `ALTER ${what} PLACEMENT POLICY = ${policy === undefined ? 'DEFAULT' : sqlName(policy, [policy])}`;
-  return statement(
+  const targetSql = `${kind} ${sqlName(name, parts)}${partition === undefined ? '' : ` PARTITION ${sqlName(partition, [partition])}`}`;
+  const text = `ALTER ${targetSql} PLACEMENT POLICY = ${policy === undefined ? 'DEFAULT' : sqlName(policy, [policy])}`;
+  return sqlAction(
     text,
     targetEntry(target),
     policy,
@@ -93,38 +108,41 @@ export function attachPolicy(target: PolicyTarget, policy: string | undefined): 
 }
 
 /**
- * Returns an action that sets the number of TiFlash replicas. `database.*` means a whole database. If `table` is
- * undefined, the user runs the statement for each table that the preceding query lists.
+ * Returns an action that sets the number of TiFlash replicas of `table`, or of a whole database for `database.*`. If
+ * `table` is undefined, the statement has shell variables for the table, and the user runs it once for each table.
  */
 export function setTiflashReplicas(
   table: string | undefined,
   count: number,
-  old?: number,
+  oldCount?: number,
   labels: readonly string[] = [],
   oldLabels: readonly string[] = [],
 ): Action {
-  const back = () =>
-    old === undefined ? undefined : setTiflashReplicas(table, old, count, oldLabels, labels);
+  const undo = () =>
+    oldCount === undefined ? undefined : setTiflashReplicas(table, oldCount, count, oldLabels, labels);
   const setting = replicaSetting(count, labels);
   const database = /^(.+)\.\*$/.exec(table ?? '')?.[1];
-  const text = (name: string) =>
+  const statementFor = (name: string) =>
     `ALTER ${database === undefined ? 'TABLE' : 'DATABASE'} ${name} SET TIFLASH REPLICA ${setting}`;
-  const action = statement(
-    text(sqlName(database ?? table ?? '')),
+  const action = sqlAction(
+    statementFor(sqlName(database ?? table ?? '')),
     `TIFLASH REPLICA ${table ?? ''}`.trim(),
     setting,
-    back,
+    undo,
     table,
   );
   return table === undefined
-    ? { ...action, commands: ({ tidbAddress }) => [mysql(tidbAddress, text(`\${DATABASE}.\${TABLE}`))] }
+    ? {
+        ...action,
+        commands: ({ tidbAddress }) => [mysqlCommand(tidbAddress, statementFor(`\${DATABASE}.\${TABLE}`))],
+      }
     : action;
 }
 
 /** Returns an action that runs `SET name = value`. `name` has the form `CONFIG tikv key` or `GLOBAL variable`. */
 export function setOnline(name: string, value: string, old: string | undefined): Action {
   const literal = /^(?:[\d.]+|true|false)$/.test(value) ? value : JSON.stringify(value);
-  return statement(`SET ${name} = ${literal}; SHOW WARNINGS`, name, value, () =>
+  return sqlAction(`SET ${name} = ${literal}; SHOW WARNINGS`, name, value, () =>
     old === undefined ? undefined : setOnline(name, old, value),
   );
 }

@@ -7,19 +7,24 @@ import type { Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/formats/keys';
-import { plain } from '../../input/formats/tiup/decode';
-export type Values = ReadonlyMap<string, string>;
+import { decodeUntyped } from '../../input/formats/tiup/decode';
+/** The values of one map by key, each as one line of YAML. */
+export type YamlValues = ReadonlyMap<string, string>;
 
 export interface StoredTopology {
-  /** The instances by id, as they were when they joined. Later edits are in `maps`. */
+  /** The instances by id, as they were when they joined the cluster. Their current values are in `maps`. */
   readonly servers: ReadonlyMap<string, Instance>;
-  /** The values by owner: `global`, `server_configs > tikv`, an instance id, or `ID > config`. Settings have dotted keys. */
-  readonly maps: ReadonlyMap<string, Values>;
+  /**
+   * The maps of the topology by their owner, which is the map's position in the file: `global`,
+   * `server_configs > tikv`, an instance's id, or `ID > config`. Nested settings are flattened to dotted keys.
+   */
+  readonly maps: ReadonlyMap<string, YamlValues>;
   /** The ids of the stores that were scaled in. TiUP lists these stores until they are pruned. */
   readonly leaving: ReadonlySet<string>;
 }
 
-const topLevel = ['global', 'monitored', 'component_versions', 'component_sources'];
+const topLevelSections = ['global', 'monitored', 'component_versions', 'component_sources'];
+/** The keys of an instance that hold its settings. Each becomes a map of its own. */
 const configMaps = ['config', 'learner_config'];
 export const labelsKey = 'server.labels';
 
@@ -28,7 +33,7 @@ const noTopology: StoredTopology = { servers: new Map(), maps: new Map(), leavin
 export function storedTopologyOf({ root, instances, kubernetes }: Cluster): StoredTopology {
   if (kubernetes !== undefined) return noTopology;
   const top = asMap(root);
-  const maps = new Map(topLevel.map((name) => [name, fieldsOf(find(top, name)?.value)]));
+  const maps = new Map(topLevelSections.map((name) => [name, fieldsOf(find(top, name)?.value)]));
   for (const { key, value } of pairsIn(find(top, 'server_configs')?.value))
     maps.set(`server_configs > ${key.text}`, settingsOf(value));
   return withServers({ ...noTopology, maps }, instances);
@@ -58,15 +63,17 @@ function pairsIn(node: YamlNode | undefined): readonly Pair[] {
   return map === undefined ? [] : entries(map);
 }
 
-function fieldsOf(node: YamlNode | undefined): Values {
+/** Returns the fields of a YAML map, without null values and without the keys in `configMaps`. */
+function fieldsOf(node: YamlNode | undefined): YamlValues {
   return new Map(
     pairsIn(node).flatMap(({ key, value }) =>
-      configMaps.includes(key.text) || plain(value) === null ? [] : [[key.text, quotedInFlow(value)]],
+      configMaps.includes(key.text) || decodeUntyped(value) === null ? [] : [[key.text, quotedInFlow(value)]],
     ),
   );
 }
 
-function settingsOf(node: YamlNode | undefined): Values {
+/** Returns the settings by dotted key. The labels are joined into one value under `server.labels`. */
+function settingsOf(node: YamlNode | undefined): YamlValues {
   const map = asMap(node);
   const settings = new Map<string, string>();
   const labels = new Map<string, string>();
@@ -82,24 +89,28 @@ function mapText(values: Iterable<readonly [string, string]> = []): string {
   return `{ ${[...values].map(([key, value]) => `${stringText(key)}: ${value}`).join(', ')} }`;
 }
 
-/** Returns the topology as the text of a file. Stores that appear only in a dump are left out. */
+/** Returns the topology as the text of a file. Stores that appear only in a dump have no YAML node, and are left out. */
 export function topologyText({ servers, maps }: StoredTopology): string {
-  const below = (owner: string, names: readonly string[]) =>
+  const nestedMaps = (owner: string, names: readonly string[]) =>
     names.flatMap((name) => {
       const values = maps.get(`${owner} > ${name}`);
       return values?.size ? [[name, mapText(values)] as const] : [];
     });
-  const shared = [...maps.keys()].flatMap((owner) => /^server_configs > (.*)/.exec(owner)?.[1] ?? []);
+  const configuredComponents = [...maps.keys()].flatMap(
+    (owner) => /^server_configs > (.*)/.exec(owner)?.[1] ?? [],
+  );
   const sections = groupBy(
     [...servers.values()].filter(({ node }) => node !== undefined),
     ({ section }) => section,
   );
   return [
-    ...topLevel.map((name) => `${name}: ${mapText(maps.get(name))}`),
-    `server_configs: ${mapText(below('server_configs', shared))}`,
-    ...[...sections].flatMap(([section, own]) => [
+    ...topLevelSections.map((name) => `${name}: ${mapText(maps.get(name))}`),
+    `server_configs: ${mapText(nestedMaps('server_configs', configuredComponents))}`,
+    ...[...sections].flatMap(([section, instances]) => [
       `${section}:`,
-      ...own.map(({ id }) => `  - ${mapText([...(maps.get(id) ?? []), ...below(id, configMaps)])}`),
+      ...instances.map(
+        ({ id }) => `  - ${mapText([...(maps.get(id) ?? []), ...nestedMaps(id, configMaps)])}`,
+      ),
     ]),
     '',
   ].join('\n');

@@ -5,7 +5,7 @@ import type { Role } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import { secretsIn, spansAsWritten } from '../../base/secrets/in-tree';
-import { replaced } from '../../base/secrets/patterns/span';
+import { replaceSpans } from '../../base/secrets/patterns/span';
 import { parseFile } from '../../base/text/parse';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValue } from '../../engines/placement/store/label';
@@ -13,12 +13,19 @@ import type { Instance } from '../../input/cluster/cluster';
 import { storeAddressOf } from '../../input/formats/pd/match';
 import { type DescribedStore, storeLabels } from '../../model/description/stores';
 import { withFigures } from '../../model/description/with-stores';
-import { type Access, type Action, type Applied, type ClusterState, withEntry, withRevived } from './action';
-import { noWayBack, started, withKeysKept } from './encryption/starts';
+import {
+  type Action,
+  type ActionResult,
+  type ClusterAccess,
+  type ClusterState,
+  withEntry,
+  withRevived,
+} from './action';
+import { checkEncryptedStart, noWayBack, rollbackStateWithKeys } from './encryption/starts';
 import { cancelRemoval } from './pd-ctl';
 import { deleteLabel, type NodeStore, withReportedLabels } from './pd-labels';
 import { type Secrets, SecretVariables } from './secret-variables';
-import { hostPort, shellWord, wordOr } from './shell';
+import { hostPort, shellWord, wordOrVariable } from './shell';
 import { type StoredTopology, withoutServers, withServers } from './stored-topology';
 
 const messages = {
@@ -34,7 +41,7 @@ const messages = {
 };
 
 /** The data that a scale-in deletes and that no other node has, by role. */
-const losses: Partial<Record<Role, Template>> = {
+const dataLossByRole: Partial<Record<Role, Template>> = {
   monitoring: tr('Prometheus’s history is deleted. Copy its data directory first.'),
   grafana: tr('Grafana’s own dashboards and users are deleted. Export them first.'),
   alertmanager: tr('Alertmanager’s silences on this node are deleted.'),
@@ -45,22 +52,25 @@ const losses: Partial<Record<Role, Template>> = {
 /** The roles whose nodes TiUP stops only when they are Tombstone and the user runs `prune`. */
 export const drainedRoles: readonly Role[] = ['tikv', 'tiflash', 'pump', 'drainer'];
 
-export function tiupCommand({ cluster }: Access, verb: string, rest = ''): string {
-  return `tiup cluster ${verb} ${wordOr('CLUSTER', cluster)} ${rest}`.trim();
+export function tiupCommand({ cluster }: ClusterAccess, verb: string, rest = ''): string {
+  return `tiup cluster ${verb} ${wordOrVariable('CLUSTER', cluster)} ${rest}`.trim();
 }
 
 export function nodesFlag(ids: readonly string[]): string {
   return `-N ${shellWord(ids.map(hostPort).join(','))}`;
 }
 
-/** One edited line of the topology. An undefined `value` deletes the key. */
+/**
+ * One edited line of the topology. `owner` names the map that has the key, such as `global`. An undefined `value`
+ * deletes the key.
+ */
 export interface TopologyEdit {
   readonly owner: string;
   readonly key: string;
   readonly value: string | undefined;
 }
 
-export function edited(state: ClusterState, edits: readonly TopologyEdit[]): ClusterState {
+export function withTopologyEdits(state: ClusterState, edits: readonly TopologyEdit[]): ClusterState {
   const maps = new Map(state.topology.maps);
   for (const { owner, key, value } of edits)
     maps.set(owner, withEntry(maps.get(owner) ?? new Map(), key, value));
@@ -69,15 +79,15 @@ export function edited(state: ClusterState, edits: readonly TopologyEdit[]): Clu
 
 function editsBetween(from: StoredTopology, to: StoredTopology): TopologyEdit[] {
   return [...new Set([...from.maps.keys(), ...to.maps.keys()])].flatMap((owner) => {
-    const [was, is] = [from.maps.get(owner), to.maps.get(owner)];
-    return [...new Set([...(was?.keys() ?? []), ...(is?.keys() ?? [])])]
-      .filter((key) => was?.get(key) !== is?.get(key))
-      .map((key) => ({ owner, key, value: is?.get(key) }));
+    const [oldValues, newValues] = [from.maps.get(owner), to.maps.get(owner)];
+    return [...new Set([...(oldValues?.keys() ?? []), ...(newValues?.keys() ?? [])])]
+      .filter((key) => oldValues?.get(key) !== newValues?.get(key))
+      .map((key) => ({ owner, key, value: newValues?.get(key) }));
   });
 }
 
 /** Returns a refusal if a node of the topology is down, for commands that must reach every machine. */
-export function deadNode({ dead, topology }: ClusterState): Applied | undefined {
+export function refusalIfAnyNodeDead({ dead, topology }: ClusterState): ActionResult | undefined {
   const node = [...dead].find((id) => topology.servers.has(id));
   return node === undefined ? undefined : { refusal: message(messages.dead, { node }) };
 }
@@ -91,9 +101,9 @@ export interface Reload {
 }
 
 /** Returns a value in YAML with a note in place of each secret. */
-function shownValue(key: string, yaml: string): string {
+function withSecretsHidden(key: string, yaml: string): string {
   const secrets = secretsIn(parseFile('', yaml).documents[0]?.root, key);
-  return replaced(
+  return replaceSpans(
     yaml,
     secrets.flatMap((secret) => spansAsWritten(secret)),
     () => '<from your file>',
@@ -103,14 +113,16 @@ function shownValue(key: string, yaml: string): string {
 /** Returns an action that runs `edit-config`, with the lines to change as comments, and then the optional `reload`. */
 export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): Action {
   const lines = edits.map(({ owner, key, value }) =>
-    value === undefined ? `- ${owner} > ${key}` : `+ ${owner} > ${key}: ${shownValue(key, value)}`,
+    value === undefined ? `- ${owner} > ${key}` : `+ ${owner} > ${key}: ${withSecretsHidden(key, value)}`,
   );
   const comments = lines.map((line) => `#   ${sanitizeLine(line)}`);
+  // `checkEncryptedStart` refuses an edit after which a node could not start on its encrypted data. Its last argument
+  // says which nodes restart.
   const apply: Action['apply'] = (state) =>
     reload === undefined
-      ? started(state, edited(state, edits), () => false)
-      : (deadNode(state) ??
-        started(state, withReportedLabels(edited(state, edits), reload.labels), (id) =>
+      ? checkEncryptedStart(state, withTopologyEdits(state, edits), () => false)
+      : (refusalIfAnyNodeDead(state) ??
+        checkEncryptedStart(state, withReportedLabels(withTopologyEdits(state, edits), reload.labels), (id) =>
           reload.nodes.includes(id),
         ));
   return {
@@ -123,20 +135,22 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
       const { topology, cluster } = before;
       const applied = apply(before);
       const reached = 'state' in applied ? applied.state : before;
-      const back = withKeysKept(before, reached);
-      if (back === undefined) return { destroys: message(noWayBack) };
-      const old =
-        back === before
+      // The rollback must keep the master keys that the encrypted data needs by now.
+      const rollbackState = rollbackStateWithKeys(before, reached);
+      if (rollbackState === undefined) return { destroys: message(noWayBack) };
+      const rollbackEdits =
+        rollbackState === before
           ? edits.map(({ owner, key }) => ({ owner, key, value: topology.maps.get(owner)?.get(key) }))
-          : editsBetween(reached.topology, back.topology);
+          : editsBetween(reached.topology, rollbackState.topology);
       const stores = cluster.stores.filter(({ node }) => reload?.labels.has(node.id));
       const labels = new Map(stores.map(({ node, store }) => [node.id, store.labels]));
-      const stale = stores.flatMap((one) =>
-        (reload?.labels.get(one.node.id) ?? [])
-          .filter(({ key }) => labelValue(one.store, key) === '')
-          .map(({ key }) => deleteLabel(storeNameOf(one, topology), key, one.store.labels)),
+      // PD never deletes a label by itself, so the rollback deletes the labels that the reload added.
+      const labelDeletions = stores.flatMap((described) =>
+        (reload?.labels.get(described.node.id) ?? [])
+          .filter(({ key }) => labelValue(described.store, key) === '')
+          .map(({ key }) => deleteLabel(storeNameOf(described, topology), key, described.store.labels)),
       );
-      return [editTopology(old, reload && { ...reload, labels }), ...stale];
+      return [editTopology(rollbackEdits, reload && { ...reload, labels }), ...labelDeletions];
     },
   };
 }
@@ -154,47 +168,51 @@ export function storeNameOf(
   return { node: node.id, address, id: hasPdId ? store.id : undefined };
 }
 
-export function scaleOutCommands(access: Access, file: string): string[] {
+export function scaleOutCommands(access: ClusterAccess, file: string): string[] {
   return [tiupCommand(access, 'check', `${file} --cluster`), tiupCommand(access, 'scale-out', file)];
 }
 
 /**
- * Returns an action that writes `file` and scales out with it. TiUP ignores `server_configs` in that file, but
- * accepts `component_versions`. A rollback removes the nodes in `waves`. A scale-out that is itself a rollback passes
- * `newer` (see `SecretVariables`).
+ * Returns an action that writes `file` and scales out with it.
+ * - `versions` are the `component_versions` for that file. The file gets no `server_configs`, which TiUP would ignore
+ *   there.
+ * - `waves` groups the instances for a rollback, which removes one group at a time.
+ * - `undoneSecrets` is for a scale-out that is itself a rollback. It has the secrets of the step that is undone.
  */
 export function scaleOut(
   instances: readonly Instance[],
   file: string,
   versions: readonly TopologyEdit[] = [],
   waves: readonly (readonly Instance[])[] = [instances],
-  newer?: Secrets,
+  undoneSecrets?: Secrets,
 ): Action {
-  const variables = new SecretVariables(newer);
+  const variables = new SecretVariables(undoneSecrets);
   const lines = [
     ...(versions.length === 0
       ? []
       : ['component_versions:', ...versions.map(({ key, value }) => `  ${key}: ${value}`)]),
-    ...[...groupBy(instances, ({ section }) => section)].flatMap(([section, own]) => [
+    ...[...groupBy(instances, ({ section }) => section)].flatMap(([section, sectionInstances]) => [
       `${section}:`,
-      ...own.map(({ role, id, node }) => `  - ${variables.yaml(`${role}_${id}`, node)}`),
+      ...sectionInstances.map(({ role, id, node }) => `  - ${variables.yaml(`${role}_${id}`, node)}`),
     ]),
   ];
   return {
     commands: (access) => [variables.asInput(`cat > ${file}`, lines), ...scaleOutCommands(access, file)],
     apply: (state) => {
-      const taken = instances.find(({ id }) => state.topology.servers.has(id));
-      if (taken !== undefined) return { refusal: message(messages.taken, { node: taken.id }) };
+      const duplicate = instances.find(({ id }) => state.topology.servers.has(id));
+      if (duplicate !== undefined) return { refusal: message(messages.taken, { node: duplicate.id }) };
       // PD accepts no new member while a member is down. Source: etcd, mayAddMember.
-      const node = [...state.dead].find((id) => state.topology.servers.get(id)?.role === 'pd');
-      if (node !== undefined && instances.some(({ role }) => role === 'pd'))
-        return { refusal: message(messages.unhealthy, { node }) };
+      const deadPd = [...state.dead].find((id) => state.topology.servers.get(id)?.role === 'pd');
+      if (deadPd !== undefined && instances.some(({ role }) => role === 'pd'))
+        return { refusal: message(messages.unhealthy, { node: deadPd }) };
       const labels = new Map(instances.map((instance) => [instance.id, storeLabels(instance)]));
       const cluster = withFigures(state.cluster, ({ node, store }) => ({
         labels: labels.get(node.id) ?? store.labels,
       }));
       const topology = withServers(state.topology, instances);
-      return { state: edited({ ...withRevived(state, [...labels.keys()]), cluster, topology }, versions) };
+      return {
+        state: withTopologyEdits({ ...withRevived(state, [...labels.keys()]), cluster, topology }, versions),
+      };
     },
     undo: () =>
       instances.some(({ role }) => drainedRoles.includes(role))
@@ -215,19 +233,22 @@ function untilDrained(instances: readonly Instance[]): Action {
   };
 }
 
-/** Returns a scale-in without `undo`. `isForced` skips the machine and removes a store before PD has moved its data. */
+/**
+ * Returns a scale-in action without `undo`. With `isForced`, TiUP does not contact the machine, and removes a store
+ * before PD has moved its data.
+ */
 export function removeNodes(
   nodes: readonly Pick<Instance, 'id' | 'role'>[],
   isForced: boolean,
 ): Omit<Action, 'undo'> {
   const ids = nodes.map(({ id }) => id);
-  const isDrained = !isForced && nodes.some(({ role }) => drainedRoles.includes(role));
+  const needsDraining = !isForced && nodes.some(({ role }) => drainedRoles.includes(role));
   return {
     commands: (access) => [tiupCommand(access, 'scale-in', `${nodesFlag(ids)}${isForced ? ' --force' : ''}`)],
     apply: ({ topology, ...state }) => ({
       state: {
         ...state,
-        topology: isDrained
+        topology: needsDraining
           ? { ...topology, leaving: new Set([...topology.leaving, ...ids]) }
           : withoutServers(topology, ids),
       },
@@ -235,25 +256,26 @@ export function removeNodes(
   };
 }
 
-/** Returns a scale-in with its `undo`. Do not set `isForced` for stores that PD still counts. */
+/** Returns a scale-in with its `undo`. Do not set `isForced` for stores that PD still lists. */
 export function scaleIn(instances: readonly Instance[], isForced = false): Action {
-  const isDrained = instances.some(({ role }) => drainedRoles.includes(role));
+  const needsDraining = instances.some(({ role }) => drainedRoles.includes(role));
   return {
     ...removeNodes(instances, isForced),
     undo: (before) => {
-      const [loss] = instances.flatMap(({ role }) => losses[role] ?? []);
+      const [loss] = instances.flatMap(({ role }) => dataLossByRole[role] ?? []);
       if (loss !== undefined) return { destroys: message(loss), isData: true };
       if (isForced) return { destroys: message(messages.unreachable, { node: instances[0]?.id ?? '' }) };
       return [
-        isDrained
-          ? keepStores(instances, before)
+        needsDraining
+          ? cancelScaleIn(instances, before)
           : scaleOut(instances, 'rollback.yaml', [], [instances], new Map()),
       ];
     },
   };
 }
 
-function keepStores(instances: readonly Instance[], before: ClusterState): Action {
+/** Returns an action that cancels the scale-in of stores. */
+function cancelScaleIn(instances: readonly Instance[], before: ClusterState): Action {
   const ids = instances.map(({ id }) => id);
   return {
     commands: (access) =>
@@ -278,7 +300,7 @@ export function prune(isForced = false): Action {
     apply: (state) => ({
       state: { ...state, topology: withoutServers(state.topology, [...state.topology.leaving]) },
     }),
-    // PD has moved all copies off these nodes, so the directories hold no needed data.
+    // This is not marked as a loss of data (`isData`), because PD has already moved all copies off these nodes.
     undo: () => ({ destroys: message(messages.pruned) }),
   };
 }
@@ -295,18 +317,21 @@ export const versionFlags: Readonly<Record<string, string>> = {
   tiproxy: '--tiproxy-version',
 };
 
-/** Returns an upgrade action. If `version` is undefined, only the pinned components change their versions. */
+/**
+ * Returns an upgrade action. `pinned` has the new entries of `component_versions`. If `version` is undefined, only
+ * these components change their versions.
+ */
 export function upgradeCluster(version: string | undefined, pinned: readonly TopologyEdit[]): Action {
   const flags = pinned
     .map(({ key, value = '' }) => ` ${versionFlags[key]} ${shellWord(value.replaceAll('"', ''))}`)
     .join('');
   return {
     commands: (access) => [
-      tiupCommand(access, 'upgrade', wordOr('VERSION', version ?? access.version) + flags),
+      tiupCommand(access, 'upgrade', wordOrVariable('VERSION', version ?? access.version) + flags),
     ],
     apply: (state) =>
-      deadNode(state) ?? {
-        state: edited(
+      refusalIfAnyNodeDead(state) ?? {
+        state: withTopologyEdits(
           { ...state, cluster: { ...state.cluster, version: version ?? state.cluster.version } },
           pinned,
         ),

@@ -5,90 +5,101 @@
 
 import { atLeast } from '../../base/facts/versions';
 import { message, tr } from '../../base/messages/message';
-import type { Access, Action, ClusterState } from './action';
+import type { Action, ClusterAccess, ClusterState } from './action';
 import { kubectl } from './kubectl';
-import { pdCommand, type StoreName, storeIds, tlsFlags } from './pd-ctl';
-import { atPod, podName } from './pods';
-import { destroys, isRunning, pdServes, withRecovery } from './processes';
-import { checked, hostPort, shellWord, wordOr } from './shell';
+import { pdCommand, type StoreName, storeIdsWord, tlsFlags } from './pd-ctl';
+import { accessForPod, podName } from './pods';
+import { irreversible, isRunning, pdServes, withRecovery } from './processes';
+import { hostPort, shellWord, withOutputCheck, wordOrVariable } from './shell';
 
 const messages = {
-  writes: tr('Writes that only the lost stores had are gone.'),
+  writesLost: tr('Writes that only the lost stores had are gone.'),
   noPd: tr('PD has no leader.'),
-  unknown: tr('PD does not know the store {store}.'),
+  unknownStore: tr('PD does not know the store {store}.'),
   silent: tr('PD would wait in vain for {store}.'),
   running: tr('{store} is still running.'),
 };
 
+/** The first version in which `remove-failed-stores` has `--auto-detect`. */
 export const autoDetectSince = 'v6.3.0';
 
+/** Returns PD's ids of the stores, separated by commas, or undefined if an id is unknown. */
 function knownIds(stores: readonly StoreName[]): string | undefined {
   return stores.every(({ id }) => id !== undefined) ? stores.map(({ id }) => id).join(',') : undefined;
 }
 
-function online(target: string): string[] {
+/** Returns the commands of an online recovery, which PD runs. `target` is a list of store ids or `--auto-detect`. */
+function onlineRecoveryCommands(target: string): string[] {
   const show = 'unsafe remove-failed-stores show';
   return [
     pdCommand(`unsafe remove-failed-stores ${target}`),
     `while ${pdCommand(show)} | grep 'Collecting reports'; do sleep 10; done`,
-    checked(pdCommand(show), 'recovery [Ff]inished'),
-    // PD drops its Region records after a recovery, and reports no holes while it has none. Wait for a Region first.
+    withOutputCheck(pdCommand(show), 'recovery [Ff]inished'),
+    // PD drops its Region records after a recovery, and reports no holes in the key space while it has no records. So
+    // wait for the first Region, and then until no hole is left.
     `until ${pdCommand('region topsize 1')} | grep '"start_key"'; do sleep 10; done`,
     `until ${pdCommand('region range-holes')} | grep -Fx '[]'; do sleep 10; done`,
   ];
 }
 
-/** Applies an online recovery. PD waits for a report from every known store that is not in `failed`. */
+/**
+ * Applies an online recovery, which records the `failed` stores as removed from the Regions' quorums (`givenUp`). PD
+ * waits for a report from every other known store, so the recovery is refused if one of those is not running.
+ */
 function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType<Action['apply']> {
   if (!pdServes(state)) return { refusal: message(messages.noPd) };
-  const [store] = state.cluster.stores.flatMap(({ node, state: now }) =>
-    now === 'Tombstone' || failed.includes(node.id) || isRunning(state, node.id) ? [] : node.id,
+  const [silentStore] = state.cluster.stores.flatMap(({ node, state: storeState }) =>
+    storeState === 'Tombstone' || failed.includes(node.id) || isRunning(state, node.id) ? [] : node.id,
   );
-  if (store !== undefined) return { refusal: message(messages.silent, { store }) };
+  if (silentStore !== undefined) return { refusal: message(messages.silent, { store: silentStore }) };
   return { state: withRecovery(state, { givenUp: failed }) };
 }
 
 /**
- * Returns an action that reports the lost stores to PD, and waits until PD has records of all Regions again. PD must
- * have records of these stores, and makes them Tombstone.
+ * Returns an action that reports the lost stores to PD, and waits until PD has records of all Regions again. PD makes
+ * these stores Tombstone. It refuses a store that it does not know, as after pd-recover.
  */
 export function removeFailedStores(stores: readonly StoreName[]): Action {
   return {
-    commands: (access) => online(storeIds(access, stores)),
+    commands: (access) => onlineRecoveryCommands(storeIdsWord(access, stores)),
     apply: (state) => {
       const failed = [...state.dead];
+      // `unregistered` lists the stores that have not registered with PD again since pd-recover.
       const store = state.recovery?.unregistered?.find((id) => failed.includes(id));
       return store === undefined
         ? applyOnline(state, failed)
-        : { refusal: message(messages.unknown, { store }) };
+        : { refusal: message(messages.unknownStore, { store }) };
     },
-    undo: destroys(messages.writes),
+    undo: irreversible(messages.writesLost),
   };
 }
 
 /**
  * Returns a recovery for use after pd-recover. It treats every store that is unknown to PD as lost, so it first waits
- * until `liveStores` stores have registered.
+ * until `liveStoreCount` stores have registered.
  */
-export function removeUnknownStores(liveStores: number): Action {
+export function removeUnknownStores(liveStoreCount: number): Action {
   return {
     commands: () => [
-      `until [ "$(${pdCommand('store')} | grep -c '"state_name": "Up"')" -ge ${liveStores} ]; do sleep 5; done`,
-      ...online('--auto-detect'),
+      `until [ "$(${pdCommand('store')} | grep -c '"state_name": "Up"')" -ge ${liveStoreCount} ]; do sleep 5; done`,
+      ...onlineRecoveryCommands('--auto-detect'),
     ],
     apply: (state) => applyOnline(state, state.recovery?.unregistered ?? []),
-    undo: destroys(messages.writes),
+    undo: irreversible(messages.writesLost),
   };
 }
 
 /** Returns a command that prints the ids that `removeFailedStoresOffline` needs, or no command if the ids are known. */
-export function showStoreIds(access: Access, stores: readonly StoreName[]): string[] {
+export function showStoreIds(access: ClusterAccess, stores: readonly StoreName[]): string[] {
   return knownIds(stores) === undefined
-    ? [`stores=${storeIds(access, stores)} && echo "STORE_IDS=$stores"`]
+    ? [`stores=${storeIdsWord(access, stores)} && echo "STORE_IDS=$stores"`]
     : [];
 }
 
-/** Returns an action to run on the machine of each remaining TiKV while it is stopped. `--data-dir` exists since v5.1. */
+/**
+ * Returns an action that runs tikv-ctl. The user runs it on the machine of each remaining TiKV while that TiKV is
+ * stopped. tikv-ctl has `--data-dir` since v5.1.
+ */
 export function removeFailedStoresOffline(stores: readonly StoreName[]): Action {
   return {
     commands: ({ version }) => [
@@ -100,17 +111,21 @@ export function removeFailedStoresOffline(stores: readonly StoreName[]): Action 
         ? { state: withRecovery(state, { givenUp: [...state.dead] }) }
         : { refusal: message(messages.running, { store: running.id }) };
     },
-    undo: destroys(messages.writes),
+    undo: irreversible(messages.writesLost),
   };
 }
 
 /** Returns a tikv-ctl command that queries a running TiKV. tikv-ctl has its own names for the certificate flags. */
-export function tikvRead(access: Access, store: string, command: string): string {
+export function tikvCtlCommand(access: ClusterAccess, store: string, command: string): string {
   const tls = tlsFlags(access)
     .replace(/ --(ca|cert|key)(?:cert)? /g, ' --$1-path ')
     .replaceAll('/pd-tls/', '/tikv-tls/');
   if (access.platform === 'tiup')
-    return `tiup ctl:${wordOr('VERSION', access.version)} tikv --host ${shellWord(hostPort(store))}${tls} ${command}`;
-  const pod = wordOr('TIKV', access.operator === 'v2' ? undefined : podName(store));
-  return kubectl(atPod(access, store), 'exec', `${pod} -- /tikv-ctl --host 127.0.0.1:20160${tls} ${command}`);
+    return `tiup ctl:${wordOrVariable('VERSION', access.version)} tikv --host ${shellWord(hostPort(store))}${tls} ${command}`;
+  const pod = wordOrVariable('TIKV', access.operator === 'v2' ? undefined : podName(store));
+  return kubectl(
+    accessForPod(access, store),
+    'exec',
+    `${pod} -- /tikv-ctl --host 127.0.0.1:20160${tls} ${command}`,
+  );
 }

@@ -14,20 +14,21 @@ import { untypedMounts } from '../../input/formats/operator/needs-release';
 import { isZoneSpread, requiredZones, selectedZone } from '../../input/formats/operator/scheduling';
 import { celRules } from '../../input/schemas/operator/cel-rules';
 import { counterpart, manifestsOf } from './difference/manifests';
-import { podsOf } from './kubectl';
+import { podSetsWith } from './kubectl';
 import type { Phase, RefusalKind } from './runbook';
 
-const itsReason = tr('{problem}');
+/** The reason of a refusal that only repeats the message of a finding. */
+const problemAsReason = tr('{problem}');
 
 const refusals = {
   volumes: {
-    reason: itsReason,
+    reason: problemAsReason,
     instead: tr(
       'Keep the volumes and their order; only grow them or append at the end. Smaller ones need a new group of Pods.',
     ),
   },
   manifest: {
-    reason: itsReason,
+    reason: problemAsReason,
     instead: tr('Keep it as it is. Only a new group of Pods or a new cluster can have the new value.'),
   },
   resizing: {
@@ -90,34 +91,42 @@ const risks = {
   storageClass: tr('A new storageClassName applies to new volumes. The data is not moved to other storage.'),
 };
 
-/** Matches the codes of the update findings that the order of the steps already handles. */
-const handled = /tiflash-|component-removed|claims-appended|config-not-loaded|resize-and-scale|region-size/;
-const harmless = /policy-moves-nothing|storage-class-changed|local-asks-more|webhook/;
+/** Matches the finding codes that need no report, because the order of the steps avoids their problem. */
+const avoidedByStepOrder =
+  /tiflash-|component-removed|claims-appended|config-not-loaded|resize-and-scale|region-size/;
+/** Matches the finding codes that are reported as a risk and do not refuse the change. */
+const onlyRisky = /policy-moves-nothing|storage-class-changed|local-asks-more|webhook/;
 
-const aboutBootstrap: readonly Template[] = [
+/** The messages of the validation rules that depend on the field `spec.bootstrapped`. */
+const bootstrapMessages: readonly Template[] = [
   celRules['replicas-before-bootstrap'].template,
   celRules['bootstrapped-stays'].template,
 ];
 
-const manifests: Phase = (book) => {
-  const { before, after, removed } = book.difference;
+/** Checks each changed manifest as an update of the old one, and refuses a scale-in while volumes are resized. */
+const checkUpdates: Phase = (runbook) => {
+  const { before, after, removed } = runbook.difference;
   const isDowngrade = !atLeast(after.version.value, before.version.value);
   for (const manifest of manifestsOf(after)) {
     const old = counterpart(manifest, manifestsOf(before));
     const findings = old === undefined ? [] : judgeUpdate(manifest.root, old.root);
     for (const { code, message: problem, at } of findings) {
-      // The operator sets `bootstrapped` when PD first runs, so manifests in git do not have it.
+      // Skip the findings that depend on `bootstrapped`, unless the old manifest explicitly sets it to false. TiDB
+      // Operator sets that field when PD first runs, so manifests in git do not have it.
       if (
-        aboutBootstrap.includes(problem.template) &&
+        bootstrapMessages.includes(problem.template) &&
         textAt(mapAt(old?.root, 'spec'), 'bootstrapped') !== 'false'
       )
         continue;
-      if (handled.test(code) || (isDowngrade && code === 'k8s/downgrade')) continue;
-      if ('section' in problem.args) book.risks.push(message(risks.webhook, problem.args));
-      else if (harmless.test(code)) book.risks.push(problem);
+      // Skip a downgrade of the whole cluster too, because another check refuses it.
+      if (avoidedByStepOrder.test(code) || (isDowngrade && code === 'k8s/downgrade')) continue;
+      // A finding about a section of PD's configuration applies only if TiDB Operator's webhook is on, so it is
+      // reported as a risk.
+      if ('section' in problem.args) runbook.risks.push(message(risks.webhook, problem.args));
+      else if (onlyRisky.test(code)) runbook.risks.push(problem);
       else {
         const kind = code.includes('storage') ? refusals.volumes : refusals.manifest;
-        book.refuse(kind, `${manifest.kind} ${manifest.name}`, { problem }, at);
+        runbook.refuse(kind, `${manifest.kind} ${manifest.name}`, { problem }, at);
       }
     }
     for (const role of new Set(removed.map((one) => one.role))) {
@@ -126,12 +135,12 @@ const manifests: Phase = (book) => {
       const isResizing = conditions.some(
         (one) => textAt(one, 'type') === 'ComponentVolumeResizing' && textAt(one, 'status') === 'True',
       );
-      if (isResizing) book.refuse(refusals.resizing, roleName(role));
+      if (isResizing) runbook.refuse(refusals.resizing, roleName(role));
     }
   }
 };
 
-function isOn(cluster: Cluster, key: string): boolean {
+function isEnabledInSpec(cluster: Cluster, key: string): boolean {
   return manifestsOf(cluster).some(
     ({ root }) => effectiveJson(findPath(root, `spec.${key}`)?.value, undefined) === true,
   );
@@ -149,40 +158,51 @@ function deleteSlots(cluster: Cluster): string {
     .replaceAll(' ', '');
 }
 
-const switches: Phase = (book) => {
-  const { before, after, manifests: changes } = book.difference;
+/** Checks the switches that affect how TiDB Operator works: TLS, suspension, `delete-slots` and `paused`. */
+const checkClusterSwitches: Phase = (runbook) => {
+  const { before, after, manifests: changes } = runbook.difference;
   const placeOf = (key: string) => changes.find(({ path }) => path[0] === key)?.at;
   if (
     after.kind === 'tidbcluster' &&
-    isOn(before, 'tlsCluster.enabled') !== isOn(after, 'tlsCluster.enabled')
+    isEnabledInSpec(before, 'tlsCluster.enabled') !== isEnabledInSpec(after, 'tlsCluster.enabled')
   )
-    book.refuse(refusals.tls, 'tlsCluster', {}, placeOf('tlsCluster'));
-  const suspends = changes.find(
+    runbook.refuse(refusals.tls, 'tlsCluster', {}, placeOf('tlsCluster'));
+  const suspension = changes.find(
     ({ path, value }) => path.includes('suspendAction') && JSON.stringify(value).includes('true'),
   );
-  if (suspends !== undefined) book.refuse(refusals.suspended, 'suspendAction', {}, suspends.at);
-  if (deleteSlots(before) !== deleteSlots(after)) book.refuse(refusals.slots, 'delete-slots');
-  // Volumes grow before the step that ends a pause, so that step would still find the cluster paused.
-  const waits = changes.some(({ what }) =>
-    isOn(after, 'paused') ? what !== 'quiet' : what === 'volumes' && isOn(before, 'paused'),
+  if (suspension !== undefined) runbook.refuse(refusals.suspended, 'suspendAction', {}, suspension.at);
+  if (deleteSlots(before) !== deleteSlots(after)) runbook.refuse(refusals.slots, 'delete-slots');
+  // A cluster that stays paused allows only `quiet` changes, which touch no Pod. If the change ends the pause,
+  // volumes still cannot grow, because their step comes before the step that ends the pause.
+  const isBlockedByPause = changes.some(({ what }) =>
+    isEnabledInSpec(after, 'paused')
+      ? what !== 'quiet'
+      : what === 'volumes' && isEnabledInSpec(before, 'paused'),
   );
-  if (waits) book.refuse(refusals.paused, 'paused', {}, placeOf('paused'));
-  if (changes.some(({ changesClass }) => changesClass)) book.risks.push(message(risks.storageClass));
+  if (isBlockedByPause) runbook.refuse(refusals.paused, 'paused', {}, placeOf('paused'));
+  if (changes.some(({ changesClass }) => changesClass)) runbook.risks.push(message(risks.storageClass));
 };
 
-const groups: Phase = (book) => {
-  for (const { manifest, path, value, at } of book.difference.manifests) {
+/**
+ * Checks the objects of TiDB Operator v2. An empty `path` means that the whole object is created, or deleted if
+ * `value` is null.
+ */
+const checkGroups: Phase = (runbook) => {
+  for (const { manifest, path, value, at } of runbook.difference.manifests) {
     const { kind, name, root } = manifest;
-    if (kind === 'cluster' && path.length === 0) book.refuse(refusals.noCluster, name, {}, at);
+    if (kind === 'cluster' && path.length === 0) runbook.refuse(refusals.noCluster, name, {}, at);
     if (kind === 'pdgroup' && path.length === 0 && value !== null)
-      book.refuse(refusals.pdGroup, name, {}, at);
-    if (kind === 'pdgroup' && path.at(-1) === 'mode') book.refuse(refusals.pdMode, 'mode', {}, at);
-    if (path.length === 0 ? value !== null : path.at(-1) === 'volumes')
-      book.risks.push(...untypedMounts(root).map((one) => one.message));
+      runbook.refuse(refusals.pdGroup, name, {}, at);
+    if (kind === 'pdgroup' && path.at(-1) === 'mode') runbook.refuse(refusals.pdMode, 'mode', {}, at);
+    const writesVolumes = path.length === 0 ? value !== null : path.at(-1) === 'volumes';
+    if (writesVolumes) runbook.risks.push(...untypedMounts(root).map((one) => one.message));
   }
 };
 
-/** Returns the zones to which Kubernetes restricts the Pods. A group's scheduling policy affects only new Pods. */
+/**
+ * Returns the zones to which Kubernetes restricts the Pods. For a v2 group only the Pod overlay counts, because the
+ * group's scheduling policy affects only new Pods.
+ */
 function allowedZones({ pods, scheduling }: PodSet, kind: string): Zones | undefined {
   if (kind === 'tidbcluster') return scheduling.zones;
   const pod = asMap(findPath(pods, 'overlay.pod.spec')?.value);
@@ -190,13 +210,13 @@ function allowedZones({ pods, scheduling }: PodSet, kind: string): Zones | undef
 }
 
 /** Checks changes to Pod scheduling. A volume is bound to its zone, and a local volume to its Node. */
-const boundVolumes: Phase = (book) => {
-  const { before, after, kept, manifests: changes } = book.difference;
-  const old = podsOf(before, kept);
-  for (const { object, set } of podsOf(after, kept)) {
-    const was = old.find((one) => one.object.name === object.name && one.set.name === set.name)?.set;
-    if (was === undefined || !['pd', 'tikv', 'tiflash', 'pump'].includes(set.role)) continue;
-    const [moved] = changes
+const checkPodScheduling: Phase = (runbook) => {
+  const { before, after, kept, manifests: changes } = runbook.difference;
+  const oldPods = podSetsWith(before, kept);
+  for (const { object, set } of podSetsWith(after, kept)) {
+    const oldSet = oldPods.find((one) => one.object.name === object.name && one.set.name === set.name)?.set;
+    if (oldSet === undefined || !['pd', 'tikv', 'tiflash', 'pump'].includes(set.role)) continue;
+    const [schedulingChange] = changes
       .filter(({ what, sets }) => what === 'pods' && sets.includes(set))
       .flatMap(({ path, value, at }) => {
         const key = /\b(?:nodeSelector|affinity|topologySpreadConstraints)\b/.exec(
@@ -204,17 +224,26 @@ const boundVolumes: Phase = (book) => {
         )?.[0];
         return key === undefined || value === null ? [] : [{ key, at }];
       });
-    if (moved === undefined) continue;
+    if (schedulingChange === undefined) continue;
     const zones = allowedZones(set, object.kind)?.values.map(({ name }) => name);
-    const { zones: used, spread } = was.scheduling;
-    const strands =
-      used === undefined
-        ? zones?.length === 1 && spread.some(isZoneSpread) && was.instances.length > 1
-        : used.values.some(({ name }) => zones?.includes(name) === false);
+    const { zones: oldZones, spread } = oldSet.scheduling;
+    // A Pod is stranded if its zone is no longer allowed. If the old manifest names no zones, the Pods' zones are
+    // unknown. A Pod is then certain to be stranded only if Pods that were spread over zones are now restricted to
+    // one zone.
+    const strandsPods =
+      oldZones === undefined
+        ? zones?.length === 1 && spread.some(isZoneSpread) && oldSet.instances.length > 1
+        : oldZones.values.some(({ name }) => zones?.includes(name) === false);
     const subject = roleName(set.role);
-    if (strands) book.refuse(refusals.zones, subject, { zones: zones?.join(', ') ?? '' }, moved.at);
-    else book.risks.push(message(risks.bound, { subject, key: moved.key }));
+    if (strandsPods)
+      runbook.refuse(refusals.zones, subject, { zones: zones?.join(', ') ?? '' }, schedulingChange.at);
+    else runbook.risks.push(message(risks.bound, { subject, key: schedulingChange.key }));
   }
 };
 
-export const byOperator: readonly Phase[] = [manifests, switches, groups, boundVolumes];
+export const operatorChecks: readonly Phase[] = [
+  checkUpdates,
+  checkClusterSwitches,
+  checkGroups,
+  checkPodScheduling,
+];

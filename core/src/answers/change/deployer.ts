@@ -9,8 +9,12 @@ export type Edits = Partial<Pick<Difference, 'settings' | 'fields' | 'manifests'
 
 /** Builds the commands of a change for TiUP or TiDB Operator. All instances in one call have the same role. */
 export interface Deployer {
+  /** The command that lists the nodes and their states. */
   readonly show: string;
-  /** Returns the commands that add nodes. The step number `n` names the file. A rollback removes the nodes in `waves`. */
+  /**
+   * Returns the commands that add nodes. The step number `n` is used in the name of TiUP's scale-out file. `waves`
+   * are the groups in which a rollback removes the nodes again, one group after the other.
+   */
   readonly scaleOut: (
     instances: readonly Instance[],
     n: number,
@@ -21,7 +25,7 @@ export interface Deployer {
   readonly cleanUp: (instances: readonly Instance[]) => Command[];
   /** Returns the commands that write the edits and restart the instances in `restarted` one by one. */
   readonly edit: (edits: Edits, restarted: readonly Instance[]) => Command[];
-  /** Returns true if any edit of the instance's configuration restarts the instance. */
+  /** Returns true if the deployer restarts the instance by itself whenever its configuration is edited. */
   readonly restartsOnEdit: (instance: Instance) => boolean;
   readonly upgrade: () => Command[];
 }

@@ -1,4 +1,7 @@
-/** Compares the end state of a change with today. Whatever gets worse becomes a refusal or a risk. */
+/**
+ * Compares the end state of a change with today. Each fault, which is a condition that does not hold, becomes a
+ * refusal or a risk if it is new or worse.
+ */
 
 import { remembered } from '../../base/collections/remembered';
 import { roleName } from '../../base/facts/roles';
@@ -12,15 +15,15 @@ import { changesPlacement } from './difference/placement';
 import type { Runbook } from './runbook';
 import { withDriftedNodes } from './running/drift';
 
-const afterwards = tr('After the change: {why}');
+const afterChange = tr('After the change: {why}');
 
-const missed = tr('The objective survive: {level} would not hold. {why}');
+const objectiveMissed = tr('The objective survive: {level} would not hold. {why}');
 
 const unknownCores = tr(
   'The CPU use of {role} was measured on an unknown number of cores, so it is unknown whether {cores} cores are enough.',
 );
 
-export const moreSpace = tr(
+export const moreSpaceAdvice = tr(
   'Keep more stores, add some, or grow the disks first. The data needs {stores} TiKV of this size.',
 );
 
@@ -29,8 +32,8 @@ const moreNodes = tr('Keep more nodes or cores, or add larger nodes first.');
 const otherObjective = tr('Leave this part of the change out, or change the objective.');
 
 /** The alternatives to suggest, keyed by the resource that runs short or else by the condition. */
-const waysOut: Readonly<Record<string, Template>> = {
-  'disk-space': moreSpace,
+const alternatives: Readonly<Record<string, Template>> = {
+  'disk-space': moreSpaceAdvice,
   connections: tr('Keep more TiDB servers, or allow each more connections.'),
   memory: tr('Keep the caches smaller, or give the nodes more memory first.'),
   quorums: tr('Keep or add stores, so that no {level} has half of the copies of a Region.'),
@@ -39,82 +42,111 @@ const waysOut: Readonly<Record<string, Template>> = {
   tiproxy: tr('Keep or add a TiProxy in another {level}.'),
 };
 
-/** Describes the new files with today's dumps and load. Observed values always refer to today's nodes. */
-export const endOf = remembered(({ sides: { today, wanted }, difference }: Runbook): Description => {
-  const { removed, redeployed, relabelled, settings, placement } = difference;
-  const pdSettings = settings.flatMap(({ role, key }) => (role === 'pd' ? key : []));
-  const { observed = {}, workload } = today.plan ?? {};
-  const plan = wanted.plan && {
-    ...wanted.plan,
-    observed,
-    workload: { ...workload, ...wanted.plan.workload },
-  };
-  return describeAfterChange(today.description, withDriftedNodes(wanted.cluster, today.cluster), plan, {
-    replaced: new Set([...removed, ...redeployed.map(([old]) => old)].map(({ id }) => id)),
-    relabelled: new Set(relabelled.map(({ id }) => id)),
-    pdSettings,
-    rules: changesPlacement(placement) || pdSettings.some((key) => key.startsWith('replication.')),
-  });
-});
+/**
+ * Describes the cluster after the change: the new files with today's dumps and load. The observed values come from
+ * today's plan, because they were measured on today's nodes.
+ */
+export const describeEndOfChange = remembered(
+  ({ sides: { today, wanted }, difference }: Runbook): Description => {
+    const { removed, redeployed, relabelled, settings, placement } = difference;
+    const pdSettings = settings.flatMap(({ role, key }) => (role === 'pd' ? key : []));
+    const { observed = {}, workload } = today.plan ?? {};
+    const plan = wanted.plan && {
+      ...wanted.plan,
+      observed,
+      workload: { ...workload, ...wanted.plan.workload },
+    };
+    return describeAfterChange(today.description, withDriftedNodes(wanted.cluster, today.cluster), plan, {
+      replaced: new Set([...removed, ...redeployed.map(([old]) => old)].map(({ id }) => id)),
+      relabelled: new Set(relabelled.map(({ id }) => id)),
+      pdSettings,
+      rules: changesPlacement(placement) || pdSettings.some((key) => key.startsWith('replication.')),
+    });
+  },
+);
 
 /** Returns the number of TiKV stores that `size` recommends for the end of a change that leaves too few. */
-export function storesNeeded(book: Runbook): number {
-  const tikv = ordersOf(endOf(book), 0).find(({ component }) => component === 'tikv');
+export function storesNeeded(runbook: Runbook): number {
+  const tikv = ordersOf(describeEndOfChange(runbook), 0).find(({ component }) => component === 'tikv');
   return tikv === undefined ? 0 : Math.max(tikv.present + 1, tikv.count.mid);
 }
 
 /** Refuses a change that ends overloaded or misses an objective of its plan. Reports other regressions as risks. */
-export function* judgingEnd(book: Runbook): Steps<void> {
-  const { today, wanted } = book.sides;
-  const end = endOf(book);
-  const { worse: faults, old } = yield* worsening(today.description, end);
-  const fatal = book.steps.length === 0 ? [] : faults.filter(({ isFatal }) => isFatal);
+export function* judgingEnd(runbook: Runbook): Steps<void> {
+  const { today, wanted } = runbook.sides;
+  const end = describeEndOfChange(runbook);
+  const { worse: faults, old: oldFaults } = yield* worsening(today.description, end);
+  const fatal = runbook.steps.length === 0 ? [] : faults.filter(({ isFatal }) => isFatal);
   const objective = wanted.plan?.objectives.survive;
-  // One cause breaks many conditions, so only the most direct condition is reported.
-  const [own = [], ofLosses = []] = [true, false].map((isAllUp) =>
+  // One cause breaks many conditions, so only the most direct faults are reported. They are the first of these groups
+  // that is not empty:
+  // - the faults with all nodes up, which have no `level`
+  // - the faults after a loss
+  // - the missed objectives
+  const [faultsWithAllUp = [], faultsAfterLoss = []] = [true, false].map((isAllUp) =>
     fatal.filter(({ what, level }) => !what.startsWith('objectives.') && (level === undefined) === isAllUp),
   );
-  const named = [own, ofLosses, fatal].find((some) => some.length > 0) ?? [];
-  for (const { what, level, resource, why } of firstOfEach(named)) {
-    const instead = waysOut[resource ?? what] ?? (resource === undefined ? otherObjective : moreNodes);
-    const args = { why, level: level ?? 'machine', stores: instead === moreSpace ? storesNeeded(book) : 0 };
-    if (level === undefined) book.refuse({ reason: afterwards, instead }, what, args);
-    else book.refuse({ reason: missed, instead }, 'objectives.survive', args, objective?.at);
+  const reported = [faultsWithAllUp, faultsAfterLoss, fatal].find((group) => group.length > 0) ?? [];
+  for (const { what, level, resource, why } of onePerCondition(reported)) {
+    const instead = alternatives[resource ?? what] ?? (resource === undefined ? otherObjective : moreNodes);
+    const args = {
+      why,
+      level: level ?? 'machine',
+      stores: instead === moreSpaceAdvice ? storesNeeded(runbook) : 0,
+    };
+    if (level === undefined) runbook.refuse({ reason: afterChange, instead }, what, args);
+    else runbook.refuse({ reason: objectiveMissed, instead }, 'objectives.survive', args, objective?.at);
   }
-  // A user may add or remove nodes to meet an objective, so report an objective that is still missed.
-  const { added, removed } = book.difference;
-  const stillMissed = old.filter(
+  // If nodes are added or removed, also report an objective that was missed before and is still missed. The user may
+  // have made the change to meet that objective.
+  const { added, removed } = runbook.difference;
+  const stillMissed = oldFaults.filter(
     ({ what, isFatal }) => isFatal && what.startsWith('objectives.') && added.length + removed.length > 0,
   );
-  book.risks.push(...firstOfEach([...faults, ...stillMissed]).map(({ why }) => message(afterwards, { why })));
-  nameUnknownCores(book, end);
+  runbook.risks.push(
+    ...onePerCondition([...faults, ...stillMissed]).map(({ why }) => message(afterChange, { why })),
+  );
+  addUnknownCoresRisk(runbook, end);
 }
 
-/** Reports a newly added CPU limit as a risk, because a use measured on an unknown number of cores cannot be converted. */
-function nameUnknownCores(book: Runbook, end: Description): void {
-  const { today } = book.sides;
+/**
+ * Reports a newly added CPU limit as a risk. Today's CPU use was measured on an unknown number of cores, so it cannot
+ * be converted to a share of the new limit.
+ */
+function addUnknownCoresRisk(runbook: Runbook, end: Description): void {
+  const { today } = runbook.sides;
   for (const role of ['tidb', 'tikv'] as const) {
-    const [was, is] = [today.description, end].map(({ demand }) => demand.subject.shapes[role].cpuCores);
-    const hasLimit = book.difference.kept.some(
+    const [oldCores, newCores] = [today.description, end].map(
+      ({ demand }) => demand.subject.shapes[role].cpuCores,
+    );
+    const hasLimit = runbook.difference.kept.some(
       (one) => one.role === role && one.resources.cpuCores?.origin === 'file',
     );
-    if (was === undefined && is !== undefined && hasLimit && today.plan?.observed[`${role}Cpu`] !== undefined)
-      book.risks.push(message(unknownCores, { role: roleName(role), cores: is }));
+    if (
+      oldCores === undefined &&
+      newCores !== undefined &&
+      hasLimit &&
+      today.plan?.observed[`${role}Cpu`] !== undefined
+    )
+      runbook.risks.push(message(unknownCores, { role: roleName(role), cores: newCores }));
   }
 }
 
 /**
- * Returns the worst fault of each condition, and of each component for `nodes`. A loss and the objective `survive`
- * can report the same fault, so only one of the two is kept.
+ * Returns the first fault of each condition, which is its worst. For the condition `nodes` (too few nodes), it
+ * returns one fault for each component. A fault after a loss and a fault of the objective `survive` can report the
+ * same problem, so only one of the two is kept.
  */
-function firstOfEach(all: readonly Fault[]): Fault[] {
+function onePerCondition(candidates: readonly Fault[]): Fault[] {
   const isSurvive = ({ what }: Fault) => what === 'objectives.survive';
-  // If the result of a loss is unknown, keep the objective's sentence, which says what to add to the plan.
+  // If both faults are unknown, keep the objective's fault, whose sentence says what to add to the plan. If the loss
+  // is known to fail, keep the fault of the loss.
   const isRepeated = (fault: Fault) =>
     fault.status === 'unknown'
-      ? fault.level !== undefined && all.some((one) => isSurvive(one) && one.status === 'unknown')
-      : isSurvive(fault) && all.some(({ level, status }) => level !== undefined && status === 'failed');
-  const faults = all.filter((fault) => !isRepeated(fault));
+      ? fault.level !== undefined && candidates.some((one) => isSurvive(one) && one.status === 'unknown')
+      : isSurvive(fault) &&
+        candidates.some(({ level, status }) => level !== undefined && status === 'failed');
+  const faults = candidates.filter((fault) => !isRepeated(fault));
   const keyOf = ({ what, part }: Fault) => (what === 'nodes' ? part : what);
-  return faults.filter((fault, at) => faults.findIndex((one) => keyOf(one) === keyOf(fault)) === at);
+  return faults.filter((fault, index) => faults.findIndex((one) => keyOf(one) === keyOf(fault)) === index);
 }

@@ -6,14 +6,14 @@ import { tr } from '../../base/messages/message';
 import { labelValueIn } from '../../engines/placement/store/label';
 import { outageWords } from '../judge/outage-first';
 import { outageNow } from '../judge/outage-now';
-import { byOperator } from './by-operator';
+import { operatorChecks } from './by-operator';
 import { refuseByClass } from './classes/refusals';
 import { isTlsSwitch } from './phases/tls';
-import { certificatesByHand } from './procedures/certificates';
-import { bucketMove } from './procedures/tiflash-bucket';
+import { refuseManualCertificates } from './procedures/certificates';
+import { checkBucketMove } from './procedures/tiflash-bucket';
 import type { Phase, RefusalKind } from './runbook';
-import { byRunningState } from './running/whole-change';
-import { isPin } from './tiup';
+import { runningStateChecks } from './running/whole-change';
+import { isVersionPin } from './tiup';
 
 const refusals = {
   downgrade: {
@@ -46,19 +46,19 @@ const refusals = {
     reason: tr('PD does not switch placement rules off while TiFlash is in the cluster.'),
     instead: tr('Keep them on, or remove TiFlash first, as a change of its own.'),
   },
-  last: {
+  noneLeft: {
     reason: tr('No {subject} would be left at some point, so the cluster would stop.'),
     instead: tr(
       'Keep one, or add new ones at other addresses. They join first, and the old ones then leave one by one.',
     ),
   },
-  stores: {
+  tooFewStores: {
     reason: tr(
       '{count} TiKV cannot hold {replicas} replicas. PD refuses the scale-in, or the copies stay missing.',
     ),
     instead: tr('Keep or add stores until there are {replicas}, or lower max-replicas.'),
   },
-  domains: {
+  tooFewDomains: {
     reason: tr(
       'isolation-level {subject} allows one copy in each {subject}, and there would be {count} for {replicas} replicas.',
     ),
@@ -72,73 +72,91 @@ const refusals = {
   },
 } satisfies Record<string, RefusalKind>;
 
-const fixedValues: Phase = (book) => {
-  const { before, after, settings, fields } = book.difference;
+/** Refuses downgrades, and the settings and fields that cannot change in a running cluster. */
+const checkFixedValues: Phase = (runbook) => {
+  const { before, after, settings, fields } = runbook.difference;
   const [from, to] = [before.version.value, after.version.value];
-  if (!atLeast(to, from)) book.refuse(refusals.downgrade, to, { from, to }, after.version.at);
+  if (!atLeast(to, from)) runbook.refuse(refusals.downgrade, to, { from, to }, after.version.at);
   const hasTiflash = before.instances.some(({ role }) => role === 'tiflash');
-  const off = settings.find(({ key }) => key === 'replication.enable-placement-rules');
-  if (off?.after === 'false' && hasTiflash) book.refuse(refusals.rulesOff, off.key, {}, off.at);
+  const rulesSwitch = settings.find(({ key }) => key === 'replication.enable-placement-rules');
+  if (rulesSwitch?.after === 'false' && hasTiflash)
+    runbook.refuse(refusals.rulesOff, rulesSwitch.key, {}, rulesSwitch.at);
   if (before.kubernetes === undefined && !atLeast(from, 'v5.3.0') && atLeast(to, 'v5.3.0') && hasTiflash)
-    book.refuse(refusals.oldTiflash, 'TiFlash', {}, after.version.at);
+    runbook.refuse(refusals.oldTiflash, 'TiFlash', {}, after.version.at);
   for (const field of fields) {
     const { owner, name, instance, isEditable, at } = field;
-    const [pin, oldPin] = [field.written, book.start.topology.maps.get(owner)?.get(name)].map((text) =>
+    // A pin is a version of one component in `component_versions`.
+    const [pin, oldPin] = [field.newYaml, runbook.start.topology.maps.get(owner)?.get(name)].map((text) =>
       text?.replaceAll('"', ''),
     );
-    if (isPin(field) && pin && oldPin && !atLeast(pin, oldPin))
-      book.refuse(refusals.downgrade, name, { from: oldPin, to: pin }, at);
-    if (name === 'pd_mode') book.refuse(refusals.pdMode, name, {}, at);
-    if (instance === undefined && !isEditable && !isPin(field) && !isTlsSwitch(field))
-      book.refuse(refusals.immutable, `${owner}.${name}`, {}, at);
+    if (isVersionPin(field) && pin && oldPin && !atLeast(pin, oldPin))
+      runbook.refuse(refusals.downgrade, name, { from: oldPin, to: pin }, at);
+    if (name === 'pd_mode') runbook.refuse(refusals.pdMode, name, {}, at);
+    // Refuse a change of a cluster-wide field that TiUP's `edit-config` rejects. Pins and the TLS switch are
+    // exceptions, because other TiUP commands can change them.
+    if (instance === undefined && !isEditable && !isVersionPin(field) && !isTlsSwitch(field))
+      runbook.refuse(refusals.immutable, `${owner}.${name}`, {}, at);
   }
 };
 
-const counts: Phase = (book) => {
-  const { before, after, redeployed, removed, relabelled, settings } = book.difference;
+/** Refuses a change that leaves no PD, TiDB or TiKV, or too few stores or locations for the replicas. */
+const checkNodeCounts: Phase = (runbook) => {
+  const { before, after, redeployed, removed, relabelled, settings } = runbook.difference;
   const sectionOf = (role: string) => after.sections.find((section) => section.role === role)?.key;
   for (const role of ['pd', 'tidb', 'tikv'] as const) {
-    const left =
-      after.instances.filter((one) => one.role === role).length -
+    // An instance that is redeployed leaves before its replacement starts. They are redeployed one at a time, so
+    // subtract one.
+    const fewestRunning =
+      after.instances.filter((instance) => instance.role === role).length -
       Number(redeployed.some(([old]) => old.role === role));
-    if (left === 0 && before.instances.some((one) => one.role === role))
-      book.refuse(refusals.last, roleName(role), {}, sectionOf(role));
+    if (fewestRunning === 0 && before.instances.some((instance) => instance.role === role))
+      runbook.refuse(refusals.noneLeft, roleName(role), {}, sectionOf(role));
   }
-  const touches =
+  const affectsPlacement =
     [...removed, ...relabelled].some(({ role }) => role === 'tikv') ||
     settings.some(({ key }) => key.startsWith('replication.'));
-  const { maxReplicas: replicas, locationLabels, isolationLevel } = book.cluster.view.config.replication;
-  const wanted = book.sides.wanted.description;
+  const { maxReplicas: replicas, locationLabels, isolationLevel } = runbook.cluster.view.config.replication;
+  const wanted = runbook.sides.wanted.description;
   const stores = wanted.stores.filter(({ node }) => node.role === 'tikv');
-  if (!touches || stores.length === 0) return;
+  if (!affectsPlacement || stores.length === 0) return;
   const levels = locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);
-  // PD uses the labels that the stores have in this state. A rollback passes through states with renamed labels.
-  const count = new Set(
+  // Count the stores' distinct locations down to the isolation level, from the labels as PD has them. The nodes' own
+  // locations would be wrong for a rollback, which passes through states with renamed labels.
+  const locationCount = new Set(
     stores.map(({ store }) => levels.map((level) => labelValueIn(store.labels, level)).join('/')),
   ).size;
   if (stores.length < replicas)
-    book.refuse(refusals.stores, 'TiKV', { count: stores.length, replicas }, sectionOf('tikv'));
-  else if (levels.length > 0 && count < replicas && wanted.unknownLabels.length === 0)
-    book.refuse(refusals.domains, isolationLevel, { count, replicas }, sectionOf('tikv'));
+    runbook.refuse(refusals.tooFewStores, 'TiKV', { count: stores.length, replicas }, sectionOf('tikv'));
+  else if (levels.length > 0 && locationCount < replicas && wanted.unknownLabels.length === 0)
+    runbook.refuse(
+      refusals.tooFewDomains,
+      isolationLevel,
+      { count: locationCount, replicas },
+      sectionOf('tikv'),
+    );
 };
 
-/** Replaces all refusals during an outage. The others may advise a scale-in, which deletes copies that a quorum needs. */
-export const duringOutage: Phase = (book) => {
-  const outage = outageNow(book.sides.today.description);
-  if (outage === undefined || book.steps.length + book.refusals.length === 0) return;
-  book.refusals.length = 0;
-  book.refuse(refusals.outage, outage.members.length > 0 ? 'PD' : 'TiKV', {
+/**
+ * Replaces all refusals with a single one if the cluster is in an outage today. The other refusals may advise a
+ * scale-in, which would delete copies that a quorum needs.
+ */
+export const refuseDuringOutage: Phase = (runbook) => {
+  const outage = outageNow(runbook.sides.today.description);
+  if (outage === undefined || runbook.steps.length + runbook.refusals.length === 0) return;
+  runbook.refusals.length = 0;
+  // `members` are the PD members that are down. The list is empty if PD has a majority.
+  runbook.refuse(refusals.outage, outage.members.length > 0 ? 'PD' : 'TiKV', {
     cause: outageWords(outage).cause,
   });
 };
 
 /** The checks that run after the steps are written. */
-export const impossible: readonly Phase[] = [
-  fixedValues,
+export const impossibilityChecks: readonly Phase[] = [
+  checkFixedValues,
   refuseByClass,
-  certificatesByHand,
-  bucketMove,
-  ...byOperator,
-  counts,
-  ...byRunningState,
+  refuseManualCertificates,
+  checkBucketMove,
+  ...operatorChecks,
+  checkNodeCounts,
+  ...runningStateChecks,
 ];

@@ -5,19 +5,19 @@ import { printShare } from '../../base/units/print';
 import { highestSafeFill } from '../../simulator/pd/assumed-fill';
 import { breachesOf } from '../conditions/breaches';
 import { repairWords } from '../diagnosis/messages/repair';
-import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
+import { type MissingCopyObstacle, missingCopyObstacles } from '../diagnosis/repair-obstacles';
 import { duringOperations } from '../simulate/after-simulation';
 import type { Ending } from '../simulate/ending';
 import { operationResults } from '../simulate/operations';
-import { moreSpace, storesNeeded } from './end';
+import { moreSpaceAdvice, storesNeeded } from './end';
 import type { RefusalKind, Runbook } from './runbook';
 
-const stuck = tr('PD cannot finish this. {why}');
+const cannotFinish = tr('PD cannot finish this. {why}');
 
 const refusals = {
-  space: { reason: stuck, instead: moreSpace },
+  space: { reason: cannotFinish, instead: moreSpaceAdvice },
   stuck: {
-    reason: stuck,
+    reason: cannotFinish,
     instead: tr(
       'Keep these nodes, or first add stores where the copies may go, or change the rule or setting that is in the way.',
     ),
@@ -30,53 +30,80 @@ const refusals = {
   },
 } satisfies Record<string, RefusalKind>;
 
-const meanwhile = tr('While a node restarts in step {n}, {why}.');
+const duringRestart = tr('While a node restarts in step {n}, {why}.');
 
 /** The maximum number of Regions that are checked for rules that cannot be met. */
-const askedMost = 200;
+const maxCheckedRegions = 200;
 
-/** Refuses the first step that never ends or that makes Regions lose their quorum. */
-export function judgeSimulation(book: Runbook, ending: Ending): void {
+/**
+ * Refuses the first step that never ends or that makes Regions lose their quorum. If there is no such step, adds the
+ * risks.
+ */
+export function judgeSimulation(runbook: Runbook, ending: Ending): void {
   const { stage, operations } = ending;
-  const stepOf = (at: number) =>
-    book.steps.find((step) => step.operations?.some((one) => one === operations[at]?.operation));
-  const refuse = (kind: RefusalKind, at: number, args: Message['args']) => {
-    const step = stepOf(at);
-    book.refuse(kind, step === undefined ? 'TiKV' : message(step.kind.title, step.args), args, step?.at?.[0]);
+  const stepOf = (operationIndex: number) =>
+    runbook.steps.find((step) =>
+      step.operations?.some((operation) => operation === operations[operationIndex]?.operation),
+    );
+  const refuseStep = (kind: RefusalKind, operationIndex: number, args: Message['args']) => {
+    const step = stepOf(operationIndex);
+    runbook.refuse(
+      kind,
+      step === undefined ? 'TiKV' : message(step.kind.title, step.args),
+      args,
+      step?.at?.[0],
+    );
   };
-  const blocked = (at: number, obstacle: Obstacle | undefined, why = obstacle?.sentence ?? '') =>
+  const refuseAsBlocked = (
+    operationIndex: number,
+    obstacle: MissingCopyObstacle | undefined,
+    why = obstacle?.sentence ?? '',
+  ) =>
     obstacle?.reason === 'low-space'
-      ? refuse(refusals.space, at, { why, stores: storesNeeded(book) })
-      : refuse(refusals.stuck, at, { why });
-  const open = operations.findIndex(({ endsMs }) => endsMs === undefined);
-  const outage = stage.periods.find(({ noQuorum }) => noQuorum > (stage.periods[0]?.noQuorum ?? 0));
-  const lastRules = operations.findLastIndex(({ operation }) => operation.what === 'apply');
-  const [unmet] =
-    lastRules < 0 ? [] : obstaclesOf(ending.cluster, stage.world, stage.world.regions, askedMost);
-  if (open >= 0)
-    blocked(open, [...ending.stuck.values()][0]?.[0], operationResults(ending)[open]?.blockedBy ?? '');
-  else if (unmet !== undefined) blocked(lastRules, unmet);
-  else if (outage === undefined) nameRisks(book, ending);
+      ? refuseStep(refusals.space, operationIndex, { why, stores: storesNeeded(runbook) })
+      : refuseStep(refusals.stuck, operationIndex, { why });
+  const unfinishedIndex = operations.findIndex(({ endsMs }) => endsMs === undefined);
+  // `noQuorum` is the fraction of Regions without a quorum. Only a rise above its value at the start counts.
+  const outagePeriod = stage.periods.find(({ noQuorum }) => noQuorum > (stage.periods[0]?.noQuorum ?? 0));
+  // An `apply` operation puts new placement rules in force. If there is such an operation, check whether PD can meet
+  // the rules at the end, and blame the last `apply` if it cannot.
+  const lastApplyIndex = operations.findLastIndex(({ operation }) => operation.what === 'apply');
+  const [unmetRule] =
+    lastApplyIndex < 0
+      ? []
+      : missingCopyObstacles(ending.cluster, stage.world, stage.world.regions, maxCheckedRegions);
+  if (unfinishedIndex >= 0)
+    refuseAsBlocked(
+      unfinishedIndex,
+      [...ending.obstaclesByOperation.values()][0]?.[0],
+      operationResults(ending)[unfinishedIndex]?.blockedBy ?? '',
+    );
+  else if (unmetRule !== undefined) refuseAsBlocked(lastApplyIndex, unmetRule);
+  else if (outagePeriod === undefined) addRisks(runbook, ending);
   else
-    refuse(
+    refuseStep(
       refusals.outage,
-      operations.findLastIndex(({ startsMs = 0 }) => startsMs <= outage.tMs),
-      { share: printShare(outage.noQuorum) },
+      operations.findLastIndex(({ startsMs = 0 }) => startsMs <= outagePeriod.tMs),
+      { share: printShare(outagePeriod.noQuorum) },
     );
 }
 
-/** Adds risks, judging each restart as a short loss. The step's effect already says whether PD or TiDB stops. */
-function nameRisks(book: Runbook, ending: Ending): void {
-  const { world, before } = ending.stage;
-  const moments = before.map((_, place) => world.momentOf(place));
-  const upTo = highestSafeFill(ending.cluster, before, moments);
-  if (upTo !== undefined) book.risks.push(message(repairWords.room, { fill: printShare(upTo) }));
-  for (const [at, step] of book.steps.entries()) {
+/**
+ * Adds the risks of disks that fill up, and of restarts, which are judged like short losses. A stop of PD or TiDB is
+ * not repeated here, because the step's own result reports it.
+ */
+function addRisks(runbook: Runbook, ending: Ending): void {
+  const { world, before: storesAtStart } = ending.stage;
+  const storesAtEnd = storesAtStart.map((_, storeIndex) => world.figuresOf(storeIndex));
+  const maxSafeFill = highestSafeFill(ending.cluster, storesAtStart, storesAtEnd);
+  if (maxSafeFill !== undefined)
+    runbook.risks.push(message(repairWords.room, { fill: printShare(maxSafeFill) }));
+  for (const [index, step] of runbook.steps.entries()) {
     const restarts = ending.operations.filter(
       ({ operation }) => operation.what === 'restart' && step.operations?.includes(operation),
     );
-    const after = duringOperations(ending, restarts);
-    for (const { cause, why } of after === undefined ? [] : breachesOf(ending.cluster, after))
-      if (cause !== 'unknown-cores') book.risks.push(message(meanwhile, { n: at + 1, why }));
+    const effect = duringOperations(ending, restarts);
+    for (const { cause, why } of effect === undefined ? [] : breachesOf(ending.cluster, effect))
+      if (cause !== 'unknown-cores') runbook.risks.push(message(duringRestart, { n: index + 1, why }));
   }
 }

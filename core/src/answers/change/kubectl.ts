@@ -1,6 +1,7 @@
 /**
  * Implements `Deployer` with kubectl. Each step patches only its own fields, because `kubectl apply` of the whole
- * file would start all steps at once.
+ * file would start all steps at once. A `ManifestChange` with an empty `path` creates or deletes a whole object, and
+ * a `value` of null deletes.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -11,26 +12,27 @@ import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
-import type { Access, Action, ClusterState } from '../actions/action';
+import type { Action, ClusterAccess, ClusterState } from '../actions/action';
 import {
   createObject,
   deleteClaims,
   deleteObject,
   deleteStatefulSet,
+  type PodWorkload,
   patchObject,
   scalePods,
   showPods,
-  type Workload,
   waitUntilGone,
 } from '../actions/kubectl';
-import { objectKey, withValue } from '../actions/kubectl-objects';
+import { objectKey, withValueAt } from '../actions/kubectl-objects';
 import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
 import { fullPath, type Manifest, type ManifestChange, manifestsOf } from './difference/manifests';
 
 type Patch = Pick<ManifestChange, 'manifest' | 'path' | 'value'>;
 
-export interface Pods extends Workload {
+/** A set of Pods, with the Kubernetes object that defines it. */
+export interface LocatedPodSet extends PodWorkload {
   readonly object: Manifest;
   readonly set: PodSet;
 }
@@ -48,9 +50,9 @@ const irreversible: readonly (readonly [(change: ManifestChange) => boolean, Tem
   [({ path }) => path[0] === 'bootstrapSQL', tr('bootstrapSQL cannot be added to {object} again.')],
 ];
 
-const monitorData = tr('{object} is deleted. Its metrics are lost unless they are on a persistent volume.');
+const metricsLost = tr('{object} is deleted. Its metrics are lost unless they are on a persistent volume.');
 
-function setsOf(object: Manifest): Pods[] {
+function setsOf(object: Manifest): LocatedPodSet[] {
   return object.sets.map((set) => ({
     object,
     set,
@@ -59,7 +61,7 @@ function setsOf(object: Manifest): Pods[] {
 }
 
 /** Returns the sets of Pods that contain these instances. */
-export function podsOf(cluster: Cluster, instances: readonly Instance[]): Pods[] {
+export function podSetsWith(cluster: Cluster, instances: readonly Instance[]): LocatedPodSet[] {
   const ids = new Set(instances.map(({ id }) => id));
   return manifestsOf(cluster)
     .flatMap(setsOf)
@@ -67,9 +69,13 @@ export function podsOf(cluster: Cluster, instances: readonly Instance[]): Pods[]
 }
 
 /** Returns the deployer for TiDB Operator. `state` returns the state after the steps written so far. */
-export function kubectlDeployer(access: Access, difference: Difference, state: () => ClusterState): Deployer {
+export function kubectlDeployer(
+  access: ClusterAccess,
+  difference: Difference,
+  state: () => ClusterState,
+): Deployer {
   const { before, after, manifests } = difference;
-  const wanted = new Set(after.instances.map(({ id }) => id));
+  const wantedIds = new Set(after.instances.map(({ id }) => id));
   return {
     show: showPods({
       ...access,
@@ -79,35 +85,43 @@ export function kubectlDeployer(access: Access, difference: Difference, state: (
         ),
       ),
     }),
+    // A set in which all Pods are new is created, and any other set is only scaled.
     scaleOut: (instances) =>
-      podsOf(after, instances).map((pods) =>
-        pods.set.instances.every((id) => instances.some((one) => one.id === id))
-          ? firstPods(pods, manifests, state())
+      podSetsWith(after, instances).map((pods) =>
+        pods.set.instances.every((id) => instances.some((added) => added.id === id))
+          ? createFirstPods(pods, manifests, state())
           : scalePods(pods, pods.set.instances.length),
       ),
     scaleIn: (instances) =>
-      podsOf(before, instances).map((pods) =>
+      podSetsWith(before, instances).map((pods) =>
         scalePods(
           pods,
-          pods.set.instances.filter((id) => wanted.has(id) && instances.every((one) => one.id !== id)).length,
+          pods.set.instances.filter(
+            (id) => wantedIds.has(id) && instances.every((leaving) => leaving.id !== id),
+          ).length,
         ),
       ),
-    cleanUp: (instances) => podsOf(before, instances).flatMap((pods) => afterPods(pods, difference, state())),
+    cleanUp: (instances) =>
+      podSetsWith(before, instances).flatMap((pods) => cleanUpActions(pods, difference, state())),
     edit: ({ manifests: changes = [] }, restarted) => {
-      // Only a configuration change may need an explicit restart. The operator restarts a Pod on any other change.
-      const isStale = (pods: Pods) => {
-        const own = changes.filter(({ sets }) => sets.includes(pods.set));
-        return own.length > 0 && own.every(({ what }) => what === 'config') && !restartsOnConfig(pods);
+      // Only a configuration change may need an explicit restart. TiDB Operator restarts a Pod on any other change.
+      const needsExplicitRestart = (pods: LocatedPodSet) => {
+        const setChanges = changes.filter(({ sets }) => sets.includes(pods.set));
+        return (
+          setChanges.length > 0 &&
+          setChanges.every(({ what }) => what === 'config') &&
+          !restartsOnConfig(pods)
+        );
       };
-      return write(changes, podsOf(after, restarted).filter(isStale));
+      return writeActions(changes, podSetsWith(after, restarted).filter(needsExplicitRestart));
     },
-    restartsOnEdit: (instance) => podsOf(after, [instance]).some(restartsOnConfig),
-    upgrade: () => write(manifests.filter(({ what }) => what === 'version')),
+    restartsOnEdit: (instance) => podSetsWith(after, [instance]).some(restartsOnConfig),
+    upgrade: () => writeActions(manifests.filter(({ what }) => what === 'version')),
   };
 }
 
 /** Returns the changes that affect only this set of Pods, or that create or delete its whole object. */
-function changesOf({ object, set }: Pods, manifests: readonly ManifestChange[]): ManifestChange[] {
+function changesOf({ object, set }: LocatedPodSet, manifests: readonly ManifestChange[]): ManifestChange[] {
   return manifests.filter(
     ({ manifest, sets, path }) =>
       objectKey(manifest) === objectKey(object) &&
@@ -115,57 +129,73 @@ function changesOf({ object, set }: Pods, manifests: readonly ManifestChange[]):
   );
 }
 
-/** Returns an action that creates a set's first Pods with all new values. Other sets of a new object start with no Pods. */
-function firstPods(pods: Pods, manifests: readonly ManifestChange[], { objects }: ClusterState): Action {
+/**
+ * Returns an action that creates a set's first Pods with all new values. If that creates the whole object, its other
+ * sets start with no Pods.
+ */
+function createFirstPods(
+  pods: LocatedPodSet,
+  manifests: readonly ManifestChange[],
+  { objects }: ClusterState,
+): Action {
   const { object, path, set } = pods;
   const changes = changesOf(pods, manifests);
-  const whole = changes.find((one) => one.path.length === 0)?.value;
+  const newObject = changes.find((change) => change.path.length === 0)?.value;
   const replicas = { manifest: object, path: [...path, 'replicas'], value: set.instances.length };
-  const others = setsOf(object).filter((one) => one.set !== set);
+  const otherSets = setsOf(object).filter((other) => other.set !== set);
   const action =
-    whole === undefined || objects.has(objectKey(object))
-      ? patchObject(object, patchOf([...changes.filter((one) => one.path.length > 0), replicas]))
+    newObject === undefined || objects.has(objectKey(object))
+      ? patchObject(object, patchOf([...changes.filter((change) => change.path.length > 0), replicas]))
       : createObject(
           object,
           asObject(
-            others.reduce((all, one) => withValue(all, ['spec', ...one.path, 'replicas'], 0), whole),
+            otherSets.reduce(
+              (json, other) => withValueAt(json, ['spec', ...other.path, 'replicas'], 0),
+              newObject,
+            ),
           ) ?? {},
         );
   return {
     ...action,
     undo: (before) => {
       const undo = action.undo(before);
+      // Unless the action is irreversible, its undo first removes the Pods.
       return 'destroys' in undo ? undo : [scalePods(pods, 0), waitUntilGone(pods), ...undo];
     },
   };
 }
 
 /** Returns the clean-up actions for after the Pods of a set are deleted. An object is deleted with its last Pods. */
-function afterPods(
-  pods: Pods,
+function cleanUpActions(
+  pods: LocatedPodSet,
   { manifests, switchesTiflash }: Difference,
   { objects }: ClusterState,
 ): Action[] {
   const { object, path, set } = pods;
+  // A change of the kind `set` belongs to a set of Pods that is being created or emptied.
   const changes = changesOf(pods, manifests).filter(({ what }) => what === 'set');
-  const isDeleted = changes.some((one) => one.path.length === 0);
-  const isRemoved = changes.some((one) => one.path.length === 1 && one.value === null);
-  const isEmptied =
-    path.length > 0 && (isDeleted || isRemoved || (switchesTiflash && set.role === 'tiflash'));
-  const isLast = setsOf(object).every(
-    (one) => !valueAt(objects.get(objectKey(object)), ['spec', ...one.path, 'replicas']),
+  const isObjectDeleted = changes.some((change) => change.path.length === 0);
+  const isComponentRemoved = changes.some((change) => change.path.length === 1 && change.value === null);
+  // Only a component of a TidbCluster has a path and a StatefulSet.
+  const isStatefulSetObsolete =
+    path.length > 0 && (isObjectDeleted || isComponentRemoved || (switchesTiflash && set.role === 'tiflash'));
+  const hasNoPodsLeft = setsOf(object).every(
+    (podSet) => !valueAt(objects.get(objectKey(object)), ['spec', ...podSet.path, 'replicas']),
   );
   return [
-    ...(isDeleted ? [] : write(changes)),
-    ...(isEmptied && !isDeleted ? [deleteStatefulSet(pods, 'gone')] : []),
-    // A later TiFlash would find the old store id on the volumes and refuse to start.
-    ...(isEmptied && set.role === 'tiflash' ? [deleteClaims(pods)] : []),
-    ...(isDeleted && isLast ? [deleteObject(object)] : []),
+    ...(isObjectDeleted ? [] : writeActions(changes)),
+    ...(isStatefulSetObsolete && !isObjectDeleted ? [deleteStatefulSet(pods, 'gone')] : []),
+    // Delete TiFlash's volume claims. A later TiFlash would find the old store id on the volumes and refuse to start.
+    ...(isStatefulSetObsolete && set.role === 'tiflash' ? [deleteClaims(pods)] : []),
+    ...(isObjectDeleted && hasNoPodsLeft ? [deleteObject(object)] : []),
   ];
 }
 
-/** Returns true if a configuration change restarts the Pods. The default is false in a TidbCluster and true in a group. */
-function restartsOnConfig({ object, set }: Pods): boolean {
+/**
+ * Returns true if a configuration change restarts the Pods. The default is false in a TidbCluster, and true in a
+ * group object of TiDB Operator v2.
+ */
+function restartsOnConfig({ object, set }: LocatedPodSet): boolean {
   const text = (path: string) =>
     asScalar((findPath(set.pods, path) ?? findPath(set.spec, path))?.value)?.text;
   return object.kind === 'tidbcluster'
@@ -174,25 +204,30 @@ function restartsOnConfig({ object, set }: Pods): boolean {
 }
 
 function patchOf(patches: readonly Patch[]): Json {
-  return patches.reduce<Json>((all, one) => withValue(all, fullPath(one), one.value), {});
+  return patches.reduce<Json>((merged, patch) => withValueAt(merged, fullPath(patch), patch.value), {});
 }
 
-/** Returns one action for each changed object. */
-function write(changes: readonly ManifestChange[], restarted: readonly Pods[] = []): Action[] {
-  return [...groupBy(changes, ({ manifest }) => objectKey(manifest))].map(([key, own]): Action => {
-    const [{ manifest, path, value }] = own;
-    const destroying = (action: Action, template: Template | undefined): Action =>
-      template === undefined
-        ? action
-        : { ...action, undo: () => ({ destroys: message(template, { object: key }) }) };
-    if (path.length === 0)
-      return value === null
-        ? destroying(deleteObject(manifest), manifest.sets.length === 0 ? monitorData : undefined)
-        : createObject(manifest, asObject(value) ?? {});
-    const stale = restarted.filter(({ object }) => objectKey(object) === key);
-    return destroying(
-      patchObject(manifest, patchOf(own), stale),
-      irreversible.find(([applies]) => own.some(applies))?.[1],
-    );
-  });
+/** Returns one action for each changed object. The Pods in `restarted` are restarted explicitly by their object's patch. */
+function writeActions(
+  changes: readonly ManifestChange[],
+  restarted: readonly LocatedPodSet[] = [],
+): Action[] {
+  return [...groupBy(changes, ({ manifest }) => objectKey(manifest))].map(
+    ([key, changesOfObject]): Action => {
+      const [{ manifest, path, value }] = changesOfObject;
+      const markIrreversible = (action: Action, template: Template | undefined): Action =>
+        template === undefined
+          ? action
+          : { ...action, undo: () => ({ destroys: message(template, { object: key }) }) };
+      if (path.length === 0)
+        return value === null
+          ? markIrreversible(deleteObject(manifest), manifest.sets.length === 0 ? metricsLost : undefined)
+          : createObject(manifest, asObject(value) ?? {});
+      const restartedOfObject = restarted.filter(({ object }) => objectKey(object) === key);
+      return markIrreversible(
+        patchObject(manifest, patchOf(changesOfObject), restartedOfObject),
+        irreversible.find(([applies]) => changesOfObject.some(applies))?.[1],
+      );
+    },
+  );
 }

@@ -8,7 +8,7 @@ import { type ChangeStep, interrupts } from '../../model/results/change-result';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
-import { listed } from '../conditions/name-lists';
+import { abbreviatedList } from '../conditions/name-lists';
 import { unclassifiedKeys } from './classes/refusals';
 import { apiAssumptions } from './procedures/api-version';
 import type { Runbook } from './runbook';
@@ -26,61 +26,80 @@ const messages = {
   room: tr('{verdict}, if the data fits: the disk usage is unknown'),
 };
 
-/** Returns the outcome of a change. `verdict` states the steps and their duration, or that the change is refused. */
+/**
+ * Returns the verdict of a change. `summary` states the number of steps and their duration, or that the change is
+ * refused. The headline extends it with the downtime, the limits of the rollback and the risks.
+ */
 export function changeOutcome(
   { refusals, risks, steps: drafts, difference, sides }: Runbook,
   steps: readonly Unrendered<ChangeStep>[],
-  verdict: Message,
+  summary: Message,
 ): Unrendered<AnswerOutcome> {
   const today = sides.today.description;
-  if (refusals.length > 0) return verdictOf([{ what: 'order', trouble: trouble('failed', verdict) }], []);
-  const shrinks = difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length;
-  const outage = steps.find(interrupts);
-  // A risk or a step's `effect` may be an outage that the simulation misses, so do not promise "no downtime" then.
-  const service =
+  if (refusals.length > 0) return verdictOf([{ what: 'order', trouble: trouble('failed', summary) }], []);
+  const removesTikv = difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length;
+  const outageStep = steps.find(interrupts);
+  // Promise "no downtime" only if there is no risk and no step has an `effect` (something that users notice). Either
+  // may be an outage that the simulation misses.
+  const serviceHeadline =
     steps.length === 0
       ? message(messages.nothing)
-      : outage !== undefined
-        ? message(messages.downtime, { verdict, n: outage.n })
+      : outageStep !== undefined
+        ? message(messages.downtime, { verdict: summary, n: outageStep.n })
         : risks.length > 0 || drafts.some(({ kind }) => kind.effect)
-          ? verdict
-          : message(messages.online, { verdict });
-  const final =
+          ? summary
+          : message(messages.online, { verdict: summary });
+  // The first step that deletes data, or else the first that cannot be undone (`isFinal`). A clean-up step only
+  // removes what nodes have left behind, so it needs no rollback.
+  const irreversibleStep =
     steps.find(({ deletesData }) => deletesData) ??
-    steps.find(({ isFinal }, at) => isFinal && !drafts[at]?.kind.isCleanUp);
-  const noted = drafts.findIndex((draft) => draft.noted.length > 0);
-  const whole =
-    final !== undefined
-      ? message(final.deletesData ? messages.deletes : messages.final, { verdict: service, n: final.n })
-      : noted >= 0
-        ? message(messages.noted, { verdict: service, n: noted + 1 })
-        : service;
+    steps.find(({ isFinal }, index) => isFinal && !drafts[index]?.kind.isCleanUp);
+  // The first step whose rollback needs old values that the user must write down beforehand.
+  const notedStepIndex = drafts.findIndex((draft) => draft.noted.length > 0);
+  const fullHeadline =
+    irreversibleStep !== undefined
+      ? message(irreversibleStep.deletesData ? messages.deletes : messages.final, {
+          verdict: serviceHeadline,
+          n: irreversibleStep.n,
+        })
+      : notedStepIndex >= 0
+        ? message(messages.noted, { verdict: serviceHeadline, n: notedStepIndex + 1 })
+        : serviceHeadline;
+  // The headlines are alternatives, longest first.
   const headlines =
-    risks.length === 0 ? [whole] : [whole, service].map((one) => message(messages.risks, { verdict: one }));
-  const warning = (isTrue: boolean) => (isTrue ? trouble('warning', ...headlines, service) : undefined);
-  const isRoomOpen = shrinks && !knowsFill({ cluster: today });
-  const unknown = unclassifiedKeys(difference);
-  const doubts = [messages.unclassified, messages.unclassifiedShort].map((one) =>
-    message(one, { verdict, keys: listed(unknown) }),
+    risks.length === 0
+      ? [fullHeadline]
+      : [fullHeadline, serviceHeadline].map((headline) => message(messages.risks, { verdict: headline }));
+  const warningIf = (isTrue: boolean) =>
+    isTrue ? trouble('warning', ...headlines, serviceHeadline) : undefined;
+  const isRoomUnknown = removesTikv && !knowsFill({ cluster: today });
+  // The changed keys for which the catalogue of settings does not say whether the change is safe.
+  const unclassified = unclassifiedKeys(difference);
+  const unclassifiedHeadlines = [messages.unclassified, messages.unclassifiedShort].map((template) =>
+    message(template, { verdict: summary, keys: abbreviatedList(unclassified) }),
   );
-  const checks = [
+  // The conditions of the verdict. `trouble` says why one does not hold, and `rests` lists the assumptions that it
+  // rests on.
+  const conditions = [
     {
       what: 'order',
       rests: [...scaleInAssumptions(difference.before, difference.removed), ...apiAssumptions(difference)],
     },
-    ...(unknown.length === 0 ? [] : [{ what: 'settings', trouble: trouble('unknown', ...doubts) }]),
+    ...(unclassified.length === 0
+      ? []
+      : [{ what: 'settings', trouble: trouble('unknown', ...unclassifiedHeadlines) }]),
     {
       what: 'service',
-      trouble: warning(outage !== undefined),
+      trouble: warningIf(outageStep !== undefined),
       rests: steps.length === 0 ? [] : assumedFacts(today, 'replicas', 'storeStates', 'memberStates'),
     },
     {
       what: 'room',
-      trouble: isRoomOpen ? trouble('unknown', message(messages.room, { verdict })) : undefined,
-      rests: shrinks ? roomAssumptions(today) : [],
+      trouble: isRoomUnknown ? trouble('unknown', message(messages.room, { verdict: summary })) : undefined,
+      rests: removesTikv ? roomAssumptions(today) : [],
     },
-    { what: 'rollback', trouble: warning(final !== undefined || noted >= 0) },
-    { what: 'risks', trouble: warning(risks.length > 0) },
+    { what: 'rollback', trouble: warningIf(irreversibleStep !== undefined || notedStepIndex >= 0) },
+    { what: 'risks', trouble: warningIf(risks.length > 0) },
   ];
-  return verdictOf(checks, [service]);
+  return verdictOf(conditions, [serviceHeadline]);
 }

@@ -16,7 +16,8 @@ import { knownIsolation } from '../../model/description/unknown-labels';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { Side, Sides } from './sides';
 
-export interface Placed extends TiflashSetting {
+/** Where a part's copies go: the rules for TiKV, and the number (`tiflash`) and location labels of its TiFlash replicas. */
+export interface PartPlacement extends TiflashSetting {
   /** The placement rules for the copies on TiKV. */
   readonly rules: readonly Rule[];
 }
@@ -29,72 +30,80 @@ export interface Part {
   /** The part's fraction of all data, 0..1. */
   share: number;
   /** The placement after the steps written so far. */
-  now: Placed;
-  readonly wanted: Placed;
+  now: PartPlacement;
+  readonly wanted: PartPlacement;
 }
 
 /** Returns the number of TiFlash nodes that hold replicas. */
-export function tiflashNodes({ description }: Side): number {
+export function tiflashStoreCount({ description }: Side): number {
   return description.nodes.filter((node) => node.role === 'tiflash' && holdsRegions(node)).length;
 }
 
 /** Returns the parts, with shares by the sizes of the plan's tables. If a size is unknown, all shares are equal. */
 export function partsOf({ today, wanted }: Sides): Part[] {
-  const [was, is] = [tablesIn(today), tablesIn(wanted)];
-  const ofTables = [...new Map([...was, ...is])].map(([key, { name, bytes }]) => {
-    const now = placedAt(today.description, was.get(key)?.startKey);
-    const tiflash = Math.min(was.get(key)?.tiflash ?? 0, tiflashNodes(today));
-    const [old, next] = [was.get(key), is.get(key)];
-    // Replicas that a statement has set stay, unless the wanted files say otherwise.
-    const isPlanned = wanted.hasOwnPlan && next?.isTiflashPlanned === true;
-    const stays = old?.tiflashLabels !== undefined && next?.tiflashLabels === undefined && !isPlanned;
-    const then = {
-      ...placedAt(wanted.description, next?.startKey),
-      tiflash: stays ? tiflash : (next?.tiflash ?? tiflash),
-      tiflashLabels: next?.tiflashLabels ?? old?.tiflashLabels,
+  const [oldTables, newTables] = [tablesIn(today), tablesIn(wanted)];
+  // Each table of today's or the wanted files is a candidate for a part.
+  const tableParts = [...new Map([...oldTables, ...newTables])].map(([key, { name, bytes }]) => {
+    const now = placementAtKey(today.description, oldTables.get(key)?.startKey);
+    const tiflash = Math.min(oldTables.get(key)?.tiflash ?? 0, tiflashStoreCount(today));
+    const [oldTable, newTable] = [oldTables.get(key), newTables.get(key)];
+    // A table has `tiflashLabels` if an SQL statement has set its TiFlash replicas. Those replicas stay, unless the
+    // wanted files have a statement or a plan entry for the table.
+    const isPlanned = wanted.hasOwnPlan && newTable?.isTiflashPlanned === true;
+    const keepsTiflash =
+      oldTable?.tiflashLabels !== undefined && newTable?.tiflashLabels === undefined && !isPlanned;
+    const wantedPlacement = {
+      ...placementAtKey(wanted.description, newTable?.startKey),
+      tiflash: keepsTiflash ? tiflash : (newTable?.tiflash ?? tiflash),
+      tiflashLabels: newTable?.tiflashLabels ?? oldTable?.tiflashLabels,
     };
-    const first = { ...now, tiflash, tiflashLabels: old?.tiflashLabels };
-    return { tables: [name], key: '', bytes, now: first, wanted: then };
+    const startPlacement = { ...now, tiflash, tiflashLabels: oldTable?.tiflashLabels };
+    return { tables: [name], key: '', bytes, now: startPlacement, wanted: wantedPlacement };
   });
-  const tableKeys = new Set([...was.values(), ...is.values()].map(({ startKey }) => startKey));
+  // Each key range of a data class that is not a table is a candidate too.
+  const tableKeys = new Set([...oldTables.values(), ...newTables.values()].map(({ startKey }) => startKey));
   const keys = new Set(
     [today, wanted].flatMap(({ description }) => description.classes.map(({ range }) => range.startKey)),
   );
-  const ofRanges = [...keys]
+  const rangeParts = [...keys]
     .filter((key) => !tableKeys.has(key))
     .map((key) => {
-      const now = placedAt(today.description, key);
-      const bytes = key === '' && ofTables.length > 0 ? 0 : undefined;
-      const then = { ...now, rules: placedAt(wanted.description, key).rules };
-      return { tables: [], key, bytes, now, wanted: then };
+      const now = placementAtKey(today.description, key);
+      // If the files name tables, those tables count as all data, so the default range (empty key) gets 0 bytes.
+      const bytes = key === '' && tableParts.length > 0 ? 0 : undefined;
+      const wantedPlacement = { ...now, rules: placementAtKey(wanted.description, key).rules };
+      return { tables: [], key, bytes, now, wanted: wantedPlacement };
     });
-  const all = [...ofRanges, ...ofTables];
-  const bytes = all.reduce((sum, part) => sum + (part.bytes ?? Number.NaN), 0);
+  const candidates = [...rangeParts, ...tableParts];
+  // The total is NaN if any size is unknown.
+  const totalBytes = candidates.reduce((sum, part) => sum + (part.bytes ?? Number.NaN), 0);
   const parts = new Map<string, Part>();
-  for (const one of all) {
-    const identity = JSON.stringify([one.now, one.wanted], (key, value) =>
+  for (const candidate of candidates) {
+    // Candidates merge if their placements are equal apart from the ids and key ranges of the rules.
+    const identity = JSON.stringify([candidate.now, candidate.wanted], (key, value) =>
       ['id', 'startKey', 'endKey'].includes(key) ? undefined : value,
     );
-    const { key, now, wanted: then } = one;
-    const part = parts.get(identity) ?? { tables: [], key, share: 0, now, wanted: then };
-    part.tables.push(...one.tables);
-    part.share += (one.bytes ?? 0) / bytes;
+    const { key, now, wanted: wantedPlacement } = candidate;
+    const part = parts.get(identity) ?? { tables: [], key, share: 0, now, wanted: wantedPlacement };
+    part.tables.push(...candidate.tables);
+    part.share += (candidate.bytes ?? 0) / totalBytes;
     parts.set(identity, part);
   }
-  return [...parts.values()].map((part) => (bytes > 0 ? part : { ...part, share: 1 / parts.size }));
+  return [...parts.values()].map((part) => (totalBytes > 0 ? part : { ...part, share: 1 / parts.size }));
 }
 
+/** Returns the tables of one side with their key ranges, by lower-case name. */
 function tablesIn({ cluster, plan }: Side) {
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
   return new Map(
-    tables.map((table, at) => {
-      const isTiflashPlanned = plan?.workload.tables[at]?.tiflash !== undefined;
+    tables.map((table, index) => {
+      const isTiflashPlanned = plan?.workload.tables[index]?.tiflash !== undefined;
       return [table.name.toLowerCase(), { ...table, ...tableRange(table.id), isTiflashPlanned }];
     }),
   );
 }
 
-function placedAt({ rules, classes }: Description, key = ''): Placed {
+function placementAtKey({ rules, classes }: Description, key = ''): PartPlacement {
   const applied = rules?.list.findLast(({ startKey }) => startKey <= key)?.applied ?? classes[0]?.rules ?? [];
   return {
     rules: applied.filter((rule) => !isForTiflash(rule)),
@@ -105,8 +114,8 @@ function placedAt({ rules, classes }: Description, key = ''): Placed {
 
 /** Returns the cluster with one data class for each part, under the part's current rules. */
 export function withParts(cluster: Description, parts: readonly Part[]): Description {
-  const classes = parts.map(({ tables, share, now }, at): DataClass => {
-    const range = tableRange(at + 1);
+  const classes = parts.map(({ tables, share, now }, index): DataClass => {
+    const range = tableRange(index + 1);
     const learners =
       now.tiflash === 0
         ? []
@@ -119,7 +128,7 @@ export function withParts(cluster: Description, parts: readonly Part[]): Descrip
 }
 
 /** Returns true if the rules come from a placement policy. TiDB writes such rules itself. */
-function isOfPolicy({ rules }: Placed): boolean {
+function isOfPolicy({ rules }: PartPlacement): boolean {
   return rules.some(({ groupId }) => groupId.startsWith('TiDB_'));
 }
 
@@ -129,14 +138,22 @@ export function takeWantedPolicies(parts: readonly Part[]): void {
     if (isOfPolicy(part.now) || isOfPolicy(part.wanted)) part.now = { ...part.now, rules: part.wanted.rules };
 }
 
-/** Applies PD's current rules to the parts without a policy. Isolation by labels that no file has is ignored. */
-export function followRules(parts: readonly Part[], cluster: Description, unknown: readonly string[]): void {
-  const { config, rules } = knownIsolation(cluster.view.config, cluster.rules, unknown);
+/**
+ * Applies PD's current rules to the parts without a policy. An isolation level is ignored if it is one of
+ * `unknownLabels`, whose values no file gives.
+ */
+export function followRules(
+  parts: readonly Part[],
+  cluster: Description,
+  unknownLabels: readonly string[],
+): void {
+  const { config, rules } = knownIsolation(cluster.view.config, cluster.rules, unknownLabels);
   for (const part of parts) {
-    const held =
+    const pdPlacement =
       rules === undefined
         ? { ...part.now, rules: defaultRules(config.replication, false) }
-        : placedAt({ ...cluster, rules }, part.key);
-    if (!isOfPolicy(part.now) && !isOfPolicy(held)) part.now = { ...part.now, rules: held.rules };
+        : placementAtKey({ ...cluster, rules }, part.key);
+    if (!isOfPolicy(part.now) && !isOfPolicy(pdPlacement))
+      part.now = { ...part.now, rules: pdPlacement.rules };
   }
 }

@@ -1,4 +1,7 @@
-/** Checks that the actions of a plan lead to the wanted cluster. Any remaining difference is refused as not planned. */
+/**
+ * Checks that the steps of a runbook lead to the wanted cluster. Each leftover, which is a value that still differs
+ * after the last step, is refused as not planned.
+ */
 
 import { tr } from '../../base/messages/message';
 import type { Config } from '../../engines/placement/model/config';
@@ -12,7 +15,7 @@ import { analyseFile } from '../../workspace/workspace';
 import type { ClusterState } from '../actions/action';
 import { objectKey } from '../actions/kubectl-objects';
 import { policyEntry, targetEntry } from '../actions/sql';
-import { labelsKey, topologyText, type Values } from '../actions/stored-topology';
+import { labelsKey, topologyText, type YamlValues } from '../actions/stored-topology';
 import { type Difference, differenceOf } from './difference/difference';
 import { fullPath, type ManifestChange, objectsIn } from './difference/manifests';
 import { unwrittenLabels } from './phases/labels';
@@ -24,27 +27,37 @@ const notPlanned: RefusalKind = {
   instead: tr('Leave it out of this change, and do it by hand from TiDB’s documentation.'),
 };
 
-export function prove(book: Runbook): void {
-  const left = [
-    ...pdLeftovers(book),
-    ...ruleLeftovers(book),
-    ...(book.cluster.isKubernetes ? objectLeftovers(book) : topologyLeftovers(book)),
+export function refuseLeftovers(runbook: Runbook): void {
+  const leftovers = [
+    ...pdLeftovers(runbook),
+    ...ruleLeftovers(runbook),
+    ...(runbook.cluster.isKubernetes ? objectLeftovers(runbook) : topologyLeftovers(runbook)),
   ];
-  for (const subject of new Set(left)) book.refuse(notPlanned, subject);
+  for (const subject of new Set(leftovers)) runbook.refuse(notPlanned, subject);
 }
 
-/** Returns the keys with a wrong end value. A changed key must have the wanted value, and any other its start value. */
-function threeWay(old: Values, wanted: Values, start: Values, end: Values): string[] {
+/**
+ * Returns the keys that have a wrong value after the last step.
+ * - `old` and `wanted` are the values in today's file and in the wanted file.
+ * - `start` and `end` are the values in the cluster before the first step and after the last.
+ *
+ * A key on which the files differ must end with the wanted value. Any other key must keep its start value.
+ */
+function wrongKeys(old: YamlValues, wanted: YamlValues, start: YamlValues, end: YamlValues): string[] {
   const keys = new Set([old, wanted, start, end].flatMap((values) => [...values.keys()]));
   return [...keys].filter(
     (key) => end.get(key) !== (old.get(key) === wanted.get(key) ? start : wanted).get(key),
   );
 }
 
-function pdLeftovers(book: Runbook): string[] {
-  const { start, state } = book;
-  const { before, after, relabelled, added } = book.difference;
-  const values = ({ schedule, replication: { maxReplicas, locationLabels, strictlyMatchLabel } }: Config) =>
+/** Returns PD's settings and the store labels that are wrong after the last step. */
+function pdLeftovers(runbook: Runbook): string[] {
+  const { start, state } = runbook;
+  const { before, after, relabelled, added } = runbook.difference;
+  const settingsOf = ({
+    schedule,
+    replication: { maxReplicas, locationLabels, strictlyMatchLabel },
+  }: Config) =>
     new Map([
       ...Object.entries(scheduleRows).map(
         ([field, [key]]) => [key, String(Reflect.get(schedule, field))] as const,
@@ -53,43 +66,52 @@ function pdLeftovers(book: Runbook): string[] {
       ['location-labels', `${locationLabels}`],
       ['strictly-match-label', `${strictlyMatchLabel}`],
     ]);
-  // Read both files with one version, because PD keeps its values through an upgrade whatever the new defaults are.
-  const written = (cluster: Cluster) =>
-    values(pdConfigOf({ ...(cluster.running?.written ?? cluster), version: after.version }));
-  const held = ({ cluster }: ClusterState) => values(cluster.view.config);
+  // Read both files with the defaults of the wanted version, because PD keeps its values through an upgrade whatever
+  // the new defaults are. `running.written` is the cluster as its files describe it, without the dumps.
+  const fileSettings = (cluster: Cluster) =>
+    settingsOf(pdConfigOf({ ...(cluster.running?.written ?? cluster), version: after.version }));
+  const stateSettings = ({ cluster }: ClusterState) => settingsOf(cluster.view.config);
   const labels = new Map(state.cluster.stores.map(({ node, store }) => [node.id, store.labels]));
-  const text = (own: readonly StoreLabel[] = []) =>
-    own
+  const labelsText = (storeLabels: readonly StoreLabel[] = []) =>
+    storeLabels
       .flatMap(({ key, value }) => (key === engineKey ? [] : `${key}=${value}`.toLowerCase()))
       .sort()
       .join();
-  const expected = ({ id, labels: own }: Instance) => [
-    ...own,
-    ...unwrittenLabels(book, id).filter(({ key }) => labelValueIn(own, key) === ''),
+  // A store also keeps the labels that were set only in PD.
+  const expectedLabels = ({ id, labels: storeLabels }: Instance) => [
+    ...storeLabels,
+    ...unwrittenLabels(runbook, id).filter(({ key }) => labelValueIn(storeLabels, key) === ''),
   ];
   const mislabelled = [...relabelled, ...added].filter(
-    (one) => one.host !== undefined && holdsRegions(one) && text(labels.get(one.id)) !== text(expected(one)),
+    (one) =>
+      one.host !== undefined &&
+      holdsRegions(one) &&
+      labelsText(labels.get(one.id)) !== labelsText(expectedLabels(one)),
   );
   return [
-    ...threeWay(written(before), written(after), held(start), held(state)),
+    ...wrongKeys(fileSettings(before), fileSettings(after), stateSettings(start), stateSettings(state)),
     ...mislabelled.map(({ id }) => `${id} > ${labelsKey}`),
   ];
 }
 
+/** Returns the placement rules, the policies and the targets of policies that are wrong after the last step. */
 function ruleLeftovers({ start, state, sides, difference: { before, after, placement } }: Runbook): string[] {
   const wanted = writtenRules(after);
-  const isOpen =
+  // Skip the rules if any of them isolates by a label whose values are unknown, because they cannot be compared then.
+  // `openIsolation` lists such rules.
+  const isIsolationUnknown =
     sides.today.description.openIsolation.length + sides.wanted.description.openIsolation.length > 0;
   const rules =
-    wanted === undefined || isOpen
+    wanted === undefined || isIsolationUnknown
       ? []
-      : threeWay(
+      : wrongKeys(
           ruleTexts(writtenRules(before)),
           ruleTexts(wanted),
           ruleTexts(start.cluster.rules),
           ruleTexts(state.cluster.rules),
         );
-  // Without a rule file, PD's default rule follows the replication settings, each of which may have drifted.
+  // PD's default rule is not compared if no rule file changes. The rule then only mirrors the replication settings,
+  // whose values in PD may differ from those in the files.
   const followsSettings = (name: string) =>
     name === 'pd/default' && placement.ruleFiles.length + placement.droppedRules.length === 0;
   const sql = sqlEntries(after);
@@ -104,7 +126,7 @@ function ruleLeftovers({ start, state, sides, difference: { before, after, place
   ];
 }
 
-/** Reads the topology that the commands leave like a file, and returns its differences from the wanted topology. */
+/** Parses the topology as it is after the last command, and returns its differences from the wanted topology. */
 function topologyLeftovers({ state, difference: { before, after } }: Runbook): string[] {
   const [end] = analyseFile('topology.yaml', topologyText(state.topology)).read.clusters;
   if (end === undefined) return [after.path];
@@ -114,7 +136,8 @@ function topologyLeftovers({ state, difference: { before, after } }: Runbook): s
   );
   return [
     ...(state.cluster.version === after.version.value ? [] : [after.version.value]),
-    // A store that appears only in a dump is running, although no stored topology lists it.
+    // `added` has the instances that the final topology lacks. Skip those that the state lists as servers, such as a
+    // store that only a dump shows.
     ...[
       ...added.filter(({ id }) => !state.topology.servers.has(id)),
       ...removed,
@@ -145,6 +168,8 @@ function objectLeftovers({ state, difference }: Runbook): string[] {
 
 /** Returns true if only the spelling of a configuration changes, which needs no restart. */
 function isRespelled({ what, sets: [set] }: ManifestChange, { settings, kept }: Difference): boolean {
-  const isOwn = ({ id }: { readonly id: string }) => set?.instances.includes(id);
-  return what === 'config' && kept.some(isOwn) && !settings.some(({ instances }) => instances.some(isOwn));
+  const isInSet = ({ id }: { readonly id: string }) => set?.instances.includes(id);
+  return (
+    what === 'config' && kept.some(isInSet) && !settings.some(({ instances }) => instances.some(isInSet))
+  );
 }

@@ -1,4 +1,7 @@
-/** Holds a change plan while it is being written: the steps so far, and the state of the cluster after them. */
+/**
+ * Defines the runbook, which holds a change while it is being planned: the steps so far, and the state of the cluster
+ * after them.
+ */
 
 import {
   type Arguments,
@@ -14,13 +17,13 @@ import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { withNodesOf } from '../../model/description/with-stores';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
-import type { Access, Action, ClusterState, Command, Loss } from '../actions/action';
+import type { Action, ClusterAccess, ClusterState, Command, Loss } from '../actions/action';
 import { mysqlAsWritten } from '../actions/mysql';
-import { listed } from '../conditions/name-lists';
-import { type Subject, subjectOf } from '../diagnosis/advice/subject';
+import { abbreviatedList } from '../conditions/name-lists';
+import { type CommandTarget, commandTargetOf } from '../diagnosis/advice/command-target';
 import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
-import type { PassingFlaw } from './judge/flaw';
+import type { TemporaryFlaw } from './judge/flaw';
 import { kubectlDeployer } from './kubectl';
 import { followRules, type Part, partsOf, withParts } from './parts';
 import type { RefusalKind } from './refusal-kind';
@@ -35,6 +38,7 @@ export type { RefusalKind };
 /** The texts and properties that all steps of one kind share. */
 export interface StepKind {
   readonly title: Template;
+  /** The preconditions that the user checks before the step. */
   readonly before: readonly Template[];
   readonly waitFor: Template;
   readonly ifSkipped: Template;
@@ -45,24 +49,29 @@ export interface StepKind {
   readonly isCleanUp?: true;
   /** True if all nodes are down at once, which the simulator does not model. */
   readonly stopsCluster?: true;
-  /** The estimated minutes for running the commands, on top of the simulated time. This is our assumption. */
+  /** The minutes for running the commands, on top of the simulated time. This is our own estimate. */
   readonly minutes: number;
-  /** What takes the time, and what users notice, if the simulation does not show it. */
+  /** What takes the time, if the simulation does not show it. */
   readonly bottleneck?: Template;
+  /** What users notice during the step, if the simulation does not show it. */
   readonly effect?: Template;
 }
 
+/** A step before it is added to the runbook. `args` fills the templates of its kind. */
 export interface Draft {
   readonly kind: StepKind;
   readonly args: Arguments;
   readonly commands: readonly Command[];
-  /** Other commands with the same effect. The step uses their rollback instead of its own. */
+  /** Other commands with the same effect. If given, the rollback undoes these instead of `commands`. */
   readonly undoneAs?: readonly Command[] | undefined;
   /** Further preconditions of the step. */
   readonly before?: readonly Message[];
   /** The operations that the simulator runs for the step. */
   readonly operations?: readonly Operation[];
-  /** If set, the simulated PD takes the configuration that the actions produce. `apply` also waits for the data to move. */
+  /**
+   * Set if the step changes PD's configuration. With `set` the simulation continues at once, and with `apply` it
+   * waits until the data has moved.
+   */
   readonly configures?: 'set' | 'apply';
   /** The places in the wanted files that cause the step. */
   readonly at?: readonly (Place | undefined)[];
@@ -70,13 +79,15 @@ export interface Draft {
 
 /** A step whose actions have been applied. */
 export interface WrittenStep extends Draft {
-  readonly access: Access;
-  /** The actions that undo the step, in order, and what those actions cannot restore. */
+  /** The cluster name and the addresses that the step's commands use. */
+  readonly access: ClusterAccess;
+  /** The actions that undo the step, in order. */
   readonly rollback: readonly Action[];
+  /** What the rollback's actions cannot restore. */
   readonly destroys: readonly Message[];
   /** The entries of `destroys` that the user cannot restore by hand either. */
   readonly lost: readonly Message[];
-  /** The other entries of `destroys`: values that the user notes before the step. */
+  /** The other entries of `destroys`: values that the user writes down before the step and restores by hand. */
   readonly noted: readonly Message[];
   readonly deletesData: boolean;
 }
@@ -88,11 +99,12 @@ export interface StepRollback {
   /** The reason why the actions would fail or do harm. */
   readonly refusal?: Message;
   /** The names of the values that the actions do not restore, such as a master key. */
-  readonly keeps: readonly string[];
+  readonly unrestored: readonly string[];
   /** The reasons why no rollback leads to the old cluster once the step has ended. Empty if a rollback does. */
-  readonly ends: readonly Message[];
+  readonly noWayBackReasons: readonly Message[];
 }
 
+/** A refusal. Its `subject` names what is refused, such as a key or a node. */
 export interface RunbookRefusal {
   readonly subject: Wording;
   readonly reason: Message;
@@ -101,7 +113,7 @@ export interface RunbookRefusal {
 }
 
 /** A function that adds the steps or the refusals for one kind of difference, if the change has that kind. */
-export type Phase = (book: Runbook) => void;
+export type Phase = (runbook: Runbook) => void;
 
 export const allHealthy = tr(
   'All nodes that stay are Up, and no Region lacks a copy (pd-ctl region check miss-peer, down-peer).',
@@ -117,7 +129,8 @@ export class Runbook {
   readonly refusals: RunbookRefusal[] = [];
   readonly risks: Message[] = [];
   /** The temporary flaws that remain in the best order of steps. */
-  readonly passing: PassingFlaw[] = [];
+  readonly temporaryFlaws: TemporaryFlaw[] = [];
+  /** The data, divided into parts by their placement rules. Each part has its rules after the steps so far. */
   readonly parts: readonly Part[];
   readonly deployer: Deployer;
   readonly start: ClusterState;
@@ -126,12 +139,14 @@ export class Runbook {
   state: ClusterState;
   /** The state after each step. */
   readonly states: ClusterState[] = [];
-  /** The rollback of each step. It is set once the plan is proved. */
+  /** The rollback of each step. It is set once the steps are known to lead to the wanted cluster. */
   rollback: readonly StepRollback[] = [];
   /** True if a step has made PD start moving copies and has left the waiting to a later step. */
-  isMoving = false;
-  private readonly first: Pick<Script, 'start' | 'cluster'>;
-  private members: Set<Node>;
+  hasPendingMoves = false;
+  /** The descriptions for the simulation: `start` has today's nodes, and `cluster` has the wanted nodes too. */
+  private readonly scriptStart: Pick<Script, 'start' | 'cluster'>;
+  /** The nodes that are in the cluster after the steps so far. */
+  private presentNodes: Set<Node>;
 
   constructor(
     readonly sides: Sides,
@@ -142,14 +157,14 @@ export class Runbook {
     this.deadNodes = deadNodesOf(sides.today, difference);
     this.start = startState(withNodesOf(start, sides.wanted.description), difference, this.deadNodes);
     this.state = this.start;
-    this.first = { start, cluster: this.cluster };
-    this.members = new Set(start.nodes);
+    this.scriptStart = { start, cluster: this.cluster };
+    this.presentNodes = new Set(start.nodes);
     this.deployer = start.isKubernetes
-      ? kubectlDeployer(this.subject, difference, () => this.state)
-      : tiupDeployer(this.subject, difference, () => this.state);
+      ? kubectlDeployer(this.commandTarget, difference, () => this.state)
+      : tiupDeployer(this.commandTarget, difference, () => this.state);
   }
 
-  /** The cluster with the nodes of both sides, and with the settings after the steps so far. */
+  /** The cluster with today's and the wanted nodes, and with the settings after the steps so far. */
   get cluster(): Description {
     return this.state.cluster;
   }
@@ -160,20 +175,20 @@ export class Runbook {
 
   /**
    * The target of commands: a PD and a TiDB that exist at this step. Nodes that stay are preferred over those that
-   * leave.
+   * leave, and nodes that may be dead (`doubtful`) come last.
    */
-  get subject(): Subject {
-    const stays = (node: Node) =>
+  get commandTarget(): CommandTarget {
+    const preference = (node: Node) =>
       Number(this.sides.wanted.description.nodes.some(({ id }) => id === node.id)) -
       2 * Number(this.deadNodes.doubtful.some(({ id }) => id === node.id));
-    const servers = [...this.members].filter(
+    const servers = [...this.presentNodes].filter(
       ({ id, role }) => (role === 'pd' || role === 'tidb') && !this.state.dead.has(id),
     );
-    return subjectOf(
+    return commandTargetOf(
       {
         ...this.cluster,
         deployedAs: this.sides.today.description.deployedAs || this.sides.wanted.description.deployedAs,
-        nodes: servers.sort((a, b) => stays(b) - stays(a)),
+        nodes: servers.sort((a, b) => preference(b) - preference(a)),
       },
       [],
     );
@@ -181,7 +196,7 @@ export class Runbook {
 
   get script(): Script {
     return {
-      ...this.first,
+      ...this.scriptStart,
       steps: this.steps.flatMap(({ operations = [] }) => operations),
       untilMs: undefined,
       expectations: [],
@@ -191,24 +206,27 @@ export class Runbook {
 
   /** Returns the command for a read-only SQL statement. */
   sql(query: string): string {
-    return mysqlAsWritten(this.subject.tidbAddress, query, false);
+    return mysqlAsWritten(this.commandTarget.tidbAddress, query, false);
   }
 
-  /** Adds a step and applies its actions. If an action is refused, the plan is refused. */
+  /**
+   * Adds a step and applies its actions. A command that is a plain string only displays something, so it is not
+   * applied. If an action is refused, the change is refused.
+   */
   add(draft: Draft): void {
-    const access = this.subject;
+    const access = this.commandTarget;
     const [rollback, losses]: [Action[], Loss[]] = [[], []];
     const { rules } = this.cluster;
-    const [before, refused] = [this.state, this.refusals.length];
-    const noteUndo = (action: Action) => {
+    const [stateBefore, refusalCount] = [this.state, this.refusals.length];
+    const recordUndo = (action: Action) => {
       const undo = action.undo(this.state);
       if ('destroys' in undo) losses.push(undo);
       else rollback.unshift(...undo);
     };
-    for (const action of draft.undoneAs ?? []) if (typeof action !== 'string') noteUndo(action);
+    for (const action of draft.undoneAs ?? []) if (typeof action !== 'string') recordUndo(action);
     for (const action of draft.commands) {
       if (typeof action === 'string') continue;
-      if (draft.undoneAs === undefined) noteUndo(action);
+      if (draft.undoneAs === undefined) recordUndo(action);
       const applied = action.apply(this.state);
       if ('state' in applied) this.state = applied.state;
       else {
@@ -216,18 +234,22 @@ export class Runbook {
         this.refuse(kind, message(draft.kind.title, draft.args), { problem: applied.refusal }, draft.at?.[0]);
       }
     }
-    const obstacle = obstacleTo(this, draft, before, this.members);
+    const obstacle = obstacleTo(this, draft, stateBefore, this.presentNodes);
     if (obstacle !== undefined) {
-      // The obstacle gives better advice than the commands' refusals for the same cause, so it replaces them.
-      this.refusals.length = refused;
+      // An obstacle is a state of the running cluster that rules out the step, such as a dead store. It gives better
+      // advice than the commands' refusals for the same cause, so it replaces them.
+      this.refusals.length = refusalCount;
       const { kind, subject, args } = obstacle;
-      if (!this.refusals.some((one) => one.reason.template === kind.reason)) this.refuse(kind, subject, args);
+      if (!this.refusals.some((refusal) => refusal.reason.template === kind.reason))
+        this.refuse(kind, subject, args);
     }
+    // Update the rules of the parts if the step may have changed PD's rules. A cluster without a rule set takes its
+    // rules from PD's settings, so there any step that configures PD may change them.
     if (draft.configures !== undefined && (rules === undefined || rules !== this.cluster.rules))
       followRules(this.parts, this.cluster, this.sides.wanted.description.unknownLabels);
     const operations = [
       ...(draft.operations ?? []),
-      ...(draft.configures === undefined ? [] : [this.configured(draft.configures)]),
+      ...(draft.configures === undefined ? [] : [this.configureOperation(draft.configures)]),
     ];
     this.steps.push({
       ...draft,
@@ -241,50 +263,50 @@ export class Runbook {
     });
     this.states.push(this.state);
     for (const { joins, leaves } of draft.operations ?? []) {
-      for (const node of joins) this.members.add(node);
-      for (const node of leaves) this.members.delete(node);
+      for (const node of joins) this.presentNodes.add(node);
+      for (const node of leaves) this.presentNodes.delete(node);
     }
   }
 
   /** Returns a function that discards everything written after this call. The function may be called repeatedly. */
   checkpoint(): () => void {
-    const { state, isMoving } = this;
-    const members = [...this.members];
+    const { state, hasPendingMoves } = this;
+    const members = [...this.presentNodes];
     const lists = [this.steps, this.states, this.refusals, this.risks].map(
-      (all) => [all, all.length] as const,
+      (list) => [list, list.length] as const,
     );
     const parts = this.parts.map((part) => [part, part.now] as const);
     return () => {
-      [this.state, this.isMoving, this.members] = [state, isMoving, new Set(members)];
-      for (const [all, length] of lists) all.length = length;
+      [this.state, this.hasPendingMoves, this.presentNodes] = [state, hasPendingMoves, new Set(members)];
+      for (const [list, length] of lists) list.length = length;
       for (const [part, now] of parts) part.now = now;
     };
   }
 
   /** Returns the instances that are in the cluster at this step. */
-  present(instances: readonly Instance[]): Instance[] {
-    const ids = new Set([...this.members].map(({ id }) => id));
+  presentInstances(instances: readonly Instance[]): Instance[] {
+    const ids = new Set([...this.presentNodes].map(({ id }) => id));
     return instances.filter(({ id }) => ids.has(id));
   }
 
   refuse({ reason, instead }: RefusalKind, subject: Wording, args: Arguments = {}, at?: Place): void {
-    const all = { subject, ...args };
-    this.refusals.push({ subject, reason: message(reason, all), instead: message(instead, all), at });
+    const allArgs = { subject, ...args };
+    this.refusals.push({ subject, reason: message(reason, allArgs), instead: message(instead, allArgs), at });
   }
 
   /** Returns an operation that begins when the previous operation has ended. */
-  operation(what: Operation['what'], more: Partial<Operation>): Operation {
-    return { kind: 'do', atMs: 'next', what, subject: '', joins: [], leaves: [], nodes: [], ...more };
+  operation(what: Operation['what'], overrides: Partial<Operation>): Operation {
+    return { kind: 'do', atMs: 'next', what, subject: '', joins: [], leaves: [], nodes: [], ...overrides };
   }
 
   /** Returns an operation that puts `cluster` and `parts` in force. With `apply` it waits until PD has moved all data. */
-  configured(what: 'set' | 'apply'): Operation {
+  configureOperation(what: 'set' | 'apply'): Operation {
     return this.operation(what, { settings: withParts(this.cluster, this.parts) });
   }
 
   /** Returns a rolling restart of the instances that are in the cluster at this step. */
   restart(instances: readonly Instance[]): Operation[] {
-    const nodes = this.nodesOf(instances).filter((node) => this.members.has(node));
+    const nodes = this.nodesOf(instances).filter((node) => this.presentNodes.has(node));
     return nodes.length === 0 ? [] : [this.operation('restart', { nodes })];
   }
 
@@ -293,7 +315,7 @@ export class Runbook {
     return this.cluster.nodes.filter(({ id }) => ids.has(id));
   }
 
-  names(named: readonly { readonly id: string }[]): Message {
-    return listed(named.map(({ id }) => id));
+  names(nodes: readonly { readonly id: string }[]): Message {
+    return abbreviatedList(nodes.map(({ id }) => id));
   }
 }

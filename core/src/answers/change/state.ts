@@ -8,19 +8,22 @@ import type { Description } from '../../model/description/describe';
 import { rulesOf } from '../../model/description/rules';
 import { pdConfigOf } from '../../model/description/settings/pd-config';
 import type { ClusterState } from '../actions/action';
-import { groupIn, ruleJson, ruleKey } from '../actions/pd-rules';
+import { ruleGroupIn, ruleJson, ruleKey } from '../actions/pd-rules';
 import { policyEntry, targetEntry } from '../actions/sql';
 import { storedTopologyOf } from '../actions/stored-topology';
 import type { Difference } from './difference/difference';
 import { objectsIn } from './difference/manifests';
-import { isPersisted, valueInForce } from './difference/settings';
+import { isPersistedByPd, valueInForce } from './difference/settings';
 import type { DeadNodes } from './running/dead-machines';
 
-/** Returns the state before the first step. `cluster` is today's cluster plus the stores that will join. */
+/**
+ * Returns the state before the first step. `cluster` is today's cluster plus the stores that will join. Both the
+ * nodes that are known to be dead and those that are presumed dead count as dead.
+ */
 export function startState(
   cluster: Description,
   { before, settings, removed, redeployed }: Difference,
-  { shown, presumed }: DeadNodes,
+  { confirmed, presumed }: DeadNodes,
 ): ClusterState {
   const { maxReplicas, locationLabels, isolationLevel, strictlyMatchLabel } = cluster.view.config.replication;
   const pdSettings = new Map([
@@ -29,15 +32,18 @@ export function startState(
     ['replication.isolation-level', isolationLevel],
     ['replication.strictly-match-label', `${strictlyMatchLabel}`],
   ]);
-  for (const change of settings.filter(isPersisted)) {
+  for (const change of settings.filter(isPersistedByPd)) {
     const text = valueInForce(cluster.version, change, 'before');
     if (text !== undefined) pdSettings.set(change.key, text);
   }
-  // If an import did not see a value, the description has the usual value. A rollback must not set that placeholder.
+  // If the `import` command could not see a value, the description holds a default in its place. A rollback must not
+  // set that guess, so it is dropped.
   if (cluster.standings.replicas === 'unknown') pdSettings.delete('replication.max-replicas');
   if (cluster.standings.locationLabels === 'unknown') pdSettings.delete('replication.location-labels');
-  const tombstones = [...removed, ...redeployed.map(([old]) => old)].filter((one) =>
-    isTombstone(before, one),
+  // Some of the instances that must leave may be Tombstone already. They count as `leaving`, because TiUP lists them
+  // until they are pruned.
+  const tombstones = [...removed, ...redeployed.map(([old]) => old)].filter((instance) =>
+    isTombstone(before, instance),
   );
   return {
     cluster,
@@ -45,42 +51,49 @@ export function startState(
     sql: sqlEntries(before),
     topology: { ...storedTopologyOf(before), leaving: new Set(tombstones.map(({ id }) => id)) },
     objects: objectsIn(before),
-    dead: new Set([...shown, ...presumed].map(({ id }) => id)),
+    dead: new Set([...confirmed, ...presumed].map(({ id }) => id)),
   };
 }
 
 /** Returns the policies in a cluster's SQL files and their attachments, as entries of `ClusterState.sql`. */
 export function sqlEntries({ placement }: Cluster): Map<string, string> {
-  const result = new Map(placement?.policies.map((policy) => [policyEntry(policy.name), optionsOf(policy)]));
+  const entries = new Map(
+    placement?.policies.map((policy) => [policyEntry(policy.name), policyOptionsText(policy)]),
+  );
   for (const { target, policy } of placement?.attachments ?? []) {
     if (target === undefined) continue;
-    if (policy === undefined) result.delete(targetEntry(target));
-    else result.set(targetEntry(target), policy.text.toLowerCase());
+    if (policy === undefined) entries.delete(targetEntry(target));
+    else entries.set(targetEntry(target), policy.text.toLowerCase());
   }
-  return result;
+  return entries;
 }
 
 /** Returns the placement rules that a cluster's own files define, without dumps, policies and TiFlash. */
 export function writtenRules(cluster: Cluster): RuleSet | undefined {
-  const written = cluster.running?.written ?? cluster;
+  // `running.written` is the cluster without the facts from its dumps.
+  const asInFiles = cluster.running?.written ?? cluster;
   const ruleFiles = cluster.placement?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
   return rulesOf(
-    { ...written, placement: { ruleFiles, policies: [], attachments: [], words: [] } },
+    { ...asInFiles, placement: { ruleFiles, policies: [], attachments: [], words: [] } },
     [],
-    pdConfigOf(written),
+    pdConfigOf(asInFiles),
   ).set;
 }
 
 /** Returns each rule as comparable text, by the rule's name. */
 export function ruleTexts(set: RuleSet | undefined): Map<string, string> {
   return new Map(
-    set?.rules.map((rule) => [ruleKey(rule), JSON.stringify([ruleJson(rule), groupIn(set, rule.groupId)])]),
+    set?.rules.map((rule) => [
+      ruleKey(rule),
+      JSON.stringify([ruleJson(rule), ruleGroupIn(set, rule.groupId)]),
+    ]),
   );
 }
 
 /** Returns a policy's options as written, on one line and without comments. */
-export function optionsOf({ at, end }: PlacementPolicy): string {
+export function policyOptionsText({ at, end }: PlacementPolicy): string {
   const written = at.block.text.slice(at.to, end.to).replace(/^`/, '');
+  // The first pattern keeps quoted strings, and replaces each SQL comment with a space.
   return written
     .replace(/("[^"]*"|'[^']*')|(?:--\s|#).*|\/\*[\s\S]*?\*\//g, (_, quoted = ' ') => quoted)
     .replace(/\s+/g, ' ')

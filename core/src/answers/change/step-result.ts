@@ -1,4 +1,4 @@
-/** Builds the result of a step from its draft and from the simulation. */
+/** Builds the result of one step of a change, from the step as the runbook has it and from the simulation. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -12,7 +12,7 @@ import type { ChangeStep, StepEffect } from '../../model/results/change-result';
 import { stopsService } from '../../model/results/service';
 import { shareAt } from '../../simulator/simulation/shares';
 import type { Progress } from '../../simulator/simulation/stage';
-import { type Access, type Command, commandLines } from '../actions/action';
+import { type ClusterAccess, type Command, commandLines } from '../actions/action';
 import type { Ending } from '../simulate/ending';
 import { unavailableOf } from '../simulate/leaderless';
 import { bottleneckOf, trimmedLimit } from '../simulate/operations';
@@ -32,32 +32,37 @@ const templates = {
 };
 
 /**
- * The ratios of real time to simulated time and to `StepKind.minutes`. We assume that limits cap the speed and that
- * load lowers it.
+ * The factors from estimated time to real time, for the simulated time and for the time of the commands. We assume
+ * that rate limits keep a cluster from being much faster than the simulation, while load can make it slower.
  */
-const spread = { played: { low: 0.9, mid: 1, high: 1.5 }, commands: { low: 0.5, mid: 1, high: 3 } } as const;
+const timeFactors = {
+  simulated: { low: 0.9, mid: 1, high: 1.5 },
+  commands: { low: 0.5, mid: 1, high: 3 },
+} as const;
 
 /** Returns the result of a step. `ending` is undefined if no step has anything to simulate. */
 export function stepResult(
-  draft: WrittenStep,
+  step: WrittenStep,
   ending: Ending | undefined,
 ): Omit<Unrendered<ChangeStep>, 'n' | 'lines'> {
-  const { kind, args, commands, access, destroys, deletesData, before = [] } = draft;
+  const { kind, args, commands, access, destroys, deletesData, before = [] } = step;
   const format = (template: Template) => message(template, args);
-  const played = ending?.operations.filter(({ operation }) => draft.operations?.includes(operation)) ?? [];
-  const [longest] = played.toSorted((a, b) => durationMs(b) - durationMs(a));
-  const limit = ending && longest && bottleneckOf(ending, longest);
+  const simulated = ending?.operations.filter(({ operation }) => step.operations?.includes(operation)) ?? [];
+  const [longest] = simulated.toSorted((a, b) => durationMs(b) - durationMs(a));
+  const bottleneck = ending && longest && bottleneckOf(ending, longest);
   return {
     title: format(kind.title),
     commands: printedCommands(commands, access),
+    // `destroys` lists what a rollback cannot restore. It is shown both here and in `undo`. For a final step, which
+    // cannot be undone, it is left out, because the step's own texts already say what it destroys.
     before: [...kind.before.map(format), ...before, ...(kind.isFinal ? [] : destroys)],
     waitFor: format(kind.waitFor),
-    minutes: minutesOf(kind.minutes, played, ending?.cluster.data.isAssumed === true),
+    minutes: minutesOf(kind.minutes, simulated, ending?.cluster.data.isAssumed === true),
     bottleneck:
-      limit === undefined || kind.bottleneck !== undefined
+      bottleneck === undefined || kind.bottleneck !== undefined
         ? format(kind.bottleneck ?? templates.commands)
-        : trimmedLimit(limit),
-    effect: effectOf(draft, played, ending),
+        : trimmedLimit(bottleneck),
+    effect: effectOf(step, simulated, ending),
     ifSkipped: format(kind.ifSkipped),
     undo: paragraph([format(kind.undo), ...(kind.isFinal ? [] : destroys)]),
     destroys,
@@ -70,54 +75,61 @@ function durationMs({ startsMs = 0, endsMs = startsMs }: Progress): number {
   return endsMs - startsMs;
 }
 
-function minutesOf(forCommands: number, played: readonly Progress[], isDataAssumed: boolean): Interval {
-  const minutes = played.reduce((sum, one) => sum + durationMs(one), 0) / 60_000;
-  const at = (end: keyof Interval) =>
+/**
+ * Returns a step's duration as a range. If the amount of data is assumed, the range also covers the plausible disk
+ * fills.
+ */
+function minutesOf(commandMinutes: number, simulated: readonly Progress[], isDataAssumed: boolean): Interval {
+  const minutes = simulated.reduce((sum, one) => sum + durationMs(one), 0) / 60_000;
+  const minutesAt = (end: keyof Interval) =>
     Math.ceil(
-      forCommands * spread.commands[end] +
-        minutes * spread.played[end] * (isDataAssumed ? assumedFill[end] / assumedFill.mid : 1),
+      commandMinutes * timeFactors.commands[end] +
+        minutes * timeFactors.simulated[end] * (isDataAssumed ? assumedFill[end] / assumedFill.mid : 1),
     );
-  return { low: at('low'), mid: at('mid'), high: at('high') };
+  return { low: minutesAt('low'), mid: minutesAt('mid'), high: minutesAt('high') };
 }
 
 function effectOf(
   { kind }: Draft,
-  played: readonly Progress[],
+  simulated: readonly Progress[],
   ending: Ending | undefined,
 ): Unrendered<StepEffect> {
-  const [fromMs = 0, toMs = 0] = [played[0]?.startsMs, played.at(-1)?.endsMs];
+  const [fromMs = 0, toMs = 0] = [simulated[0]?.startsMs, simulated.at(-1)?.endsMs];
   const during = <T extends { readonly tMs: number }>(points: readonly T[] = []) =>
     points.filter(({ tMs }) => tMs >= fromMs && tMs < toMs);
   const periods = during(ending?.stage.periods);
-  const curve = ending === undefined ? [] : unavailableOf(ending);
-  const sum = (figure: (one: Progress) => number) => played.reduce((all, one) => all + figure(one), 0);
+  const unavailableCurve = ending === undefined ? [] : unavailableOf(ending);
+  const sum = (figure: (one: Progress) => number) => simulated.reduce((total, one) => total + figure(one), 0);
   const { regions = [] } = ending?.stage.world ?? {};
   const bytesMoved = sum(({ moves }) => ending?.stage.world.bytesOf(moves) ?? 0);
   const figures = {
-    // Without a restart, elections come from a store that died earlier, so they do not count against the step.
-    unavailable: !played.some(({ operation }) => operation.what === 'restart')
+    // A step without a restart counts only the Regions without a quorum. It causes no elections, so any election
+    // during it comes from a store that died earlier. A step with a restart also counts the Regions without a leader.
+    unavailable: !simulated.some(({ operation }) => operation.what === 'restart')
       ? Math.max(0, ...periods.map(({ noQuorum }) => noQuorum))
-      : Math.max(shareAt(curve, fromMs), ...during(curve).map(({ share }) => share)),
+      : Math.max(shareAt(unavailableCurve, fromMs), ...during(unavailableCurve).map(({ share }) => share)),
     degraded: Math.max(0, ...periods.map(({ degraded }) => degraded)),
     leadersMoved: Math.min(1, sum(({ leaders }) => leaders) / Math.max(1, regions.length)),
     bytesMoved,
-    fill: bytesMoved > 0 && ending !== undefined && knowsFill(ending) ? (played.at(-1)?.fill ?? null) : null,
+    fill:
+      bytesMoved > 0 && ending !== undefined && knowsFill(ending) ? (simulated.at(-1)?.fill ?? null) : null,
   };
   const stops = periods.some(({ service }) => stopsService(service));
-  const restarted = played.flatMap(({ operation }) => operation.nodes);
-  const isOfTiflash = restarted.length > 0 && restarted.every(({ role }) => role === 'tiflash');
-  const note: readonly (readonly [Template | undefined, number | boolean | null])[] = [
+  const restarted = simulated.flatMap(({ operation }) => operation.nodes);
+  const restartsOnlyTiflash = restarted.length > 0 && restarted.every(({ role }) => role === 'tiflash');
+  // Each sentence is printed if its value is true or above 0.
+  const sentences: readonly (readonly [Template | undefined, number | boolean | null])[] = [
     [templates.stops, stops],
     [templates.serves, !stops && !kind.stopsCluster && figures.unavailable === 0],
     [templates.unavailable, figures.unavailable],
     [kind.effect, true],
     [templates.connections, restarted.some(({ role }) => role === 'tidb')],
-    [isOfTiflash ? templates.tiflash : templates.degraded, figures.degraded],
+    [restartsOnlyTiflash ? templates.tiflash : templates.degraded, figures.degraded],
     [templates.leaders, figures.leadersMoved],
     [templates.bytes, bytesMoved > 0],
     [templates.fill, figures.fill],
   ];
-  const messages = note.flatMap(([template, value]): Message[] =>
+  const messages = sentences.flatMap(([template, value]): Message[] =>
     template === undefined || !value
       ? []
       : [message(template, { share: printShare(Number(value)), bytes: printBytes(bytesMoved) })],
@@ -126,6 +138,6 @@ function effectOf(
 }
 
 /** Returns the command lines without the control characters that names from files may contain. */
-export function printedCommands(commands: readonly Command[], access: Access): string[] {
+export function printedCommands(commands: readonly Command[], access: ClusterAccess): string[] {
   return commandLines(commands, access).map((command) => command.split('\n').map(sanitizeLine).join('\n'));
 }

@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
 import { storeLabels } from '../../model/description/stores';
-import type { Access, ClusterState } from '../actions/action';
+import type { ClusterAccess, ClusterState } from '../actions/action';
 import { labelsKey, storedTopologyOf } from '../actions/stored-topology';
 import {
   drainedRoles,
@@ -21,16 +21,22 @@ import type { Deployer, Edits } from './deployer';
 import type { Difference } from './difference/difference';
 import { deployedAs, type FieldChange } from './difference/tiup-fields';
 
-/** Returns the deployer for TiUP. `state` returns the state after the steps written so far. */
+/**
+ * Returns the deployer for TiUP. `state` returns the state after the steps written so far. In the difference, `kept`
+ * are the instances that stay, and `inherited` are the changed shared settings that affect only new instances.
+ */
 export function tiupDeployer(
-  subject: Access,
+  access: ClusterAccess,
   { after, kept, inherited, fields }: Difference,
   state: () => ClusterState,
 ): Deployer {
-  const wanted = storedTopologyOf(after).maps;
-  /** Returns an edit for each map in which the stored and the wanted topology differ on a changed key. */
+  const wantedMaps = storedTopologyOf(after).maps;
+  /**
+   * Returns an edit for each map in which the stored and the wanted topology differ on a changed key. A map is named
+   * by its `owner`, such as `server_configs > tikv`.
+   */
   const editsOf = ({ settings = [], fields = [], relabelled = [] }: Edits): TopologyEdit[] => {
-    const places = [
+    const candidateKeys = [
       ...settings.flatMap(({ section, key, role }) => {
         const map = section === 'tiflash-learner' ? 'learner_config' : 'config';
         return [
@@ -44,39 +50,47 @@ export function tiupDeployer(
         key: labelsKey,
       })),
     ];
-    return [...groupBy(places, ({ owner, key }) => `${owner} ${key}`).values()]
-      .map(([{ owner, key }]) => ({ owner, key, value: wanted.get(owner)?.get(key) }))
+    return [...groupBy(candidateKeys, ({ owner, key }) => `${owner} ${key}`).values()]
+      .map(([{ owner, key }]) => ({ owner, key, value: wantedMaps.get(owner)?.get(key) }))
       .filter(({ owner, key, value }) => state().topology.maps.get(owner)?.get(key) !== value);
   };
-  const chosen = (instances: readonly Instance[]) => {
+  // Returns the flags that select the instances to restart. It selects whole roles (`-R`) if `instances` has every
+  // kept instance of their sections, such as `tikv_servers`. Otherwise it lists their ids.
+  const restartSelection = (instances: readonly Instance[]) => {
     const sections = new Set(instances.map(({ section }) => section));
     const components = new Set(instances.map((instance) => deployedAs(after, instance)?.section.component));
-    const isWhole = kept.every((one) => !sections.has(one.section) || instances.includes(one));
-    const all = [...state().topology.servers.values()].filter(({ section }) => sections.has(section));
-    const nodes = (isWhole ? all : instances).map(({ id }) => id);
-    return { flags: isWhole ? `-R ${[...components].join(',')}` : nodesFlag(nodes), nodes };
+    const coversSections = kept.every(
+      (instance) => !sections.has(instance.section) || instances.includes(instance),
+    );
+    const sectionServers = [...state().topology.servers.values()].filter(({ section }) =>
+      sections.has(section),
+    );
+    const nodes = (coversSections ? sectionServers : instances).map(({ id }) => id);
+    return { flags: coversSections ? `-R ${[...components].join(',')}` : nodesFlag(nodes), nodes };
   };
   const edit: Deployer['edit'] = (changes, restarted) => {
     const edits = editsOf(changes);
-    const labels = new Map(changes.relabelled?.map((one) => [one.id, storeLabels(one)]));
-    if (restarted.length > 0) return [editTopology(edits, { ...chosen(restarted), labels })];
+    const labels = new Map(changes.relabelled?.map((store) => [store.id, storeLabels(store)]));
+    if (restarted.length > 0) return [editTopology(edits, { ...restartSelection(restarted), labels })];
     return edits.length === 0 ? [] : [editTopology(edits)];
   };
-  const pins = () => editsOf({ fields: fields.filter(isPin) });
+  const versionEdits = () => editsOf({ fields: fields.filter(isVersionPin) });
   const isDead = ({ id }: Instance) => state().dead.has(id);
   return {
-    show: tiupCommand(subject, 'display'),
+    show: tiupCommand(access, 'display'),
+    // `n` is the number of the step, and `waves` are the groups in which a rollback removes the new nodes.
     scaleOut: (instances, n, waves) => {
-      const isOwn = ({ key }: TopologyEdit) => instances.some((one) => versionKeyOf(one) === key);
+      const isForNewInstances = ({ key }: TopologyEdit) =>
+        instances.some((instance) => versionKeyOf(instance) === key);
       return [
         ...edit({ settings: inherited.filter(({ role }) => role === instances[0]?.role) }, []),
-        scaleOut(instances, `scale-out-step-${n}.yaml`, pins().filter(isOwn), waves),
+        scaleOut(instances, `scale-out-step-${n}.yaml`, versionEdits().filter(isForNewInstances), waves),
       ];
     },
     scaleIn: (instances) => [
       scaleIn(
         instances,
-        instances.every((one) => needsForce(state(), one)),
+        instances.every((instance) => needsForce(state(), instance)),
       ),
     ],
     cleanUp: (instances) =>
@@ -86,13 +100,16 @@ export function tiupDeployer(
     upgrade: () => [
       upgradeCluster(
         after.version.origin === 'default' ? undefined : after.version.value,
-        pins().filter(({ key }) => kept.some((one) => versionKeyOf(one) === key)),
+        versionEdits().filter(({ key }) => kept.some((instance) => versionKeyOf(instance) === key)),
       ),
     ],
   };
 }
 
-/** Returns true for a server on the machine of a dead node. TiUP needs `--force` if that machine does not answer. */
+/**
+ * Returns true for a server on the machine of a dead node. TiUP needs `--force` if that machine does not answer. The
+ * roles that hand their data over first (`drainedRoles`) are never forced.
+ */
 export function needsForce({ topology, dead }: ClusterState, { role, host }: Instance): boolean {
   return (
     !drainedRoles.includes(role) &&
@@ -102,8 +119,8 @@ export function needsForce({ topology, dead }: ClusterState, { role, host }: Ins
 }
 
 /** Returns true for a new value in `component_versions` that `upgrade` or a first `scale-out` can set. */
-export function isPin({ owner, name, written }: FieldChange): boolean {
-  return owner === 'component_versions' && written !== undefined && name in versionFlags;
+export function isVersionPin({ owner, name, newYaml }: FieldChange): boolean {
+  return owner === 'component_versions' && newYaml !== undefined && name in versionFlags;
 }
 
 /** Returns the key of `component_versions` for an instance. */

@@ -1,12 +1,16 @@
-/** Lists the assumptions that the conditions of a verdict rest on if no file gives a fact. */
+/**
+ * Lists the assumptions behind the conditions of a verdict. An assumption replaces a fact that no file gives. Its
+ * `sources` are the plan keys or commands that would give the fact. Its `clause` is the text that follows "Assumes
+ * that" in a verdict. An assumption without a clause is not shown.
+ */
 
 import type { Role } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { podsInTurn } from '../../input/formats/operator/domains';
-import { cpuUnchecked } from '../../model/capacity/load-assumptions';
+import { podsWithAssumedZone } from '../../input/formats/operator/domains';
+import { rolesWithUnknownCpu } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { type Fact, factSources } from '../../model/description/facts';
 import { guessedMachines } from '../../model/description/nodes';
@@ -20,15 +24,15 @@ const messages = {
   noTidb: tr('a TiDB server stays up, although the files list none'),
   ownNodes: tr('each Pod has a Node of its own'),
   bySubnet: tr('the zones follow the subnets'),
-  inTurn: tr('the Pods stand in the zones in turn'),
+  roundRobinZones: tr('the Pods stand in the zones in turn'),
   load: tr('the remaining {scopes} can carry the load'),
 };
 
 /** The command that shows the states of Pods and their Nodes. */
 const podsSource = 'kubectl get pods -o wide';
 
-/** The value that is assumed for each fact that a running cluster may not reveal. */
-const usualValues: Partial<Record<Fact, Template>> = {
+/** The clause for each fact whose standing can be `unknown`. It states the default that is assumed instead. */
+const defaultClauses: Partial<Record<Fact, Template>> = {
   replicas: tr('PD keeps 3 replicas'),
   policies: tr('the tables’ placement policies keep the default rules'),
   storeStates: tr('all stores are up'),
@@ -36,13 +40,15 @@ const usualValues: Partial<Record<Fact, Template>> = {
   storeLabels: tr('no two machines fail together'),
 };
 
-/** Returns an assumption for each fact that is neither measured nor stated. An unknown fact gets a visible clause. */
+/** Returns an assumption for each fact that is neither measured nor stated. Only an unknown fact gets a clause. */
 export function assumedFacts({ standings }: Description, ...facts: Fact[]): Assumption[] {
   return facts.flatMap((fact): Assumption[] => {
-    const [source, usual] = [factSources[fact], usualValues[fact]];
+    const [source, defaultClause] = [factSources[fact], defaultClauses[fact]];
     if (standings[fact] === 'measured' || standings[fact] === 'stated') return [];
-    if (standings[fact] === 'assumed' || usual === undefined) return [{ sources: [source] }];
-    return [{ sources: [source], clause: message(messages.withSource, { clause: message(usual), source }) }];
+    if (standings[fact] === 'assumed' || defaultClause === undefined) return [{ sources: [source] }];
+    return [
+      { sources: [source], clause: message(messages.withSource, { clause: message(defaultClause), source }) },
+    ];
   });
 }
 
@@ -50,27 +56,37 @@ export function assumedFacts({ standings }: Description, ...facts: Fact[]): Assu
 export function quorumAssumptions(cluster: Description): Assumption[] {
   return [
     ...assumedFacts(cluster, 'replicas', 'policies', 'storeStates', 'storeLabels', 'locationLabels', 'rules'),
-    ...nodeAssumptions(cluster, 'tikv'),
+    ...ownNodeAssumptions(cluster, 'tikv'),
   ];
 }
 
 export function pdAssumptions(cluster: Description): Assumption[] {
-  return [...assumedFacts(cluster, 'memberStates'), ...nodeAssumptions(cluster, 'pd')];
+  return [...assumedFacts(cluster, 'memberStates'), ...ownNodeAssumptions(cluster, 'pd')];
 }
 
-/** Returns the assumptions about TiDB. A cluster that needs TiDB but lists none is assumed to have one that stays up. */
+/**
+ * Returns the assumptions about TiDB. If a cluster needs TiDB but its files list no TiDB server, it is assumed to
+ * have a server that stays up.
+ */
 export function tidbAssumptions(cluster: Description): Assumption[] {
   if (cluster.demand.subject.isTikvAlone) return [];
   const isListed = cluster.nodes.some(({ role }) => role === 'tidb');
   const source = cluster.isKubernetes ? podsSource : factSources.serverStates;
-  const states = isListed
+  const stateAssumptions = isListed
     ? assumedFacts(cluster, 'serverStates')
     : [{ sources: [source], clause: message(messages.noTidb) }];
-  return [...states.map((one) => ({ ...one, sources: [source] })), ...nodeAssumptions(cluster, 'tidb')];
+  return [
+    ...stateAssumptions.map((assumption) => ({ ...assumption, sources: [source] })),
+    ...ownNodeAssumptions(cluster, 'tidb'),
+  ];
 }
 
-/** Returns the assumption that each Pod has its own Node, if no file names the Node of a Pod. */
-function nodeAssumptions(cluster: Description, role: Role): Assumption[] {
+/**
+ * Returns the assumption that each Pod of a role has its own Node. Empty if the files name the Nodes, or if the Pods'
+ * scheduling rules keep them apart.
+ */
+function ownNodeAssumptions(cluster: Description, role: Role): Assumption[] {
+  // A Pod whose Node is unknown has the placeholder machine `pod ID`.
   return cluster.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
     !mustPodsBeApart(cluster, role)
     ? [
@@ -83,18 +99,24 @@ function nodeAssumptions(cluster: Description, role: Role): Assumption[] {
 }
 
 /**
- * Returns the assumption that the Pods are spread over the zones in turn. A scale-in removes the Pods with the
- * highest numbers, wherever they run, and a spread constraint does not restore the balance. TiDB Operator v2 chooses
- * Pods by zone only with `schedulePolicies`.
+ * Returns the assumption that the Pods are assigned to the zones round-robin by their numbers, if a scale-in depends
+ * on that. A scale-in removes the Pods with the highest numbers, wherever they run, and a spread constraint does not
+ * restore the balance. The exception is a group of TiDB Operator v2 with `schedulePolicies`, which chooses Pods by
+ * zone.
  */
 export function scaleInAssumptions(cluster: Cluster, removed: readonly Instance[]): Assumption[] {
-  const sets = (cluster.kubernetes?.podSets ?? []).filter(
+  const shrinkingPodSets = (cluster.kubernetes?.podSets ?? []).filter(
     ({ instances, spec }) =>
       !find(spec, 'schedulePolicies') && removed.some(({ id }) => instances.includes(id)),
   );
-  const isOpen = podsInTurn(cluster).some(({ id }) => sets.some(({ instances }) => instances.includes(id)));
-  const clause = message(messages.withSource, { clause: message(messages.inTurn), source: podsSource });
-  return isOpen ? [{ sources: ['hosts'], clause }] : [];
+  const hasUnknownZones = podsWithAssumedZone(cluster).some(({ id }) =>
+    shrinkingPodSets.some(({ instances }) => instances.includes(id)),
+  );
+  const clause = message(messages.withSource, {
+    clause: message(messages.roundRobinZones),
+    source: podsSource,
+  });
+  return hasUnknownZones ? [{ sources: ['hosts'], clause }] : [];
 }
 
 /** Returns the assumption about the locations of nodes, with the plan key that would state them. */
@@ -107,14 +129,15 @@ export function locationAssumption({ isKubernetes, nodes }: Description): Assump
 }
 
 /**
- * Returns the assumption that components without a measured or modelled CPU use can carry the load. A component that
- * is only ever lost as a whole is left out. `services` has the service after each loss.
+ * Returns the assumption that components without a measured or modelled CPU use can carry the load. `services` has,
+ * for each loss, the fraction of the TiDB and TiFlash nodes that survive. A component that loses either all its nodes
+ * or none is left out, because no survivor takes over load.
  */
 export function loadAssumption(cluster: Description, services: readonly Service[]): Assumption[] {
-  const roles = cpuUnchecked(cluster).filter((role) => {
+  const roles = rolesWithUnknownCpu(cluster).filter((role) => {
     if (role !== 'tidb' && role !== 'tiflash') return true;
-    const fewer = services.map((service) => service[role] ?? 1).filter((share) => share < 1);
-    return fewer.length === 0 || fewer.some((share) => share > 0);
+    const sharesAfterLosses = services.map((service) => service[role] ?? 1).filter((share) => share < 1);
+    return sharesAfterLosses.length === 0 || sharesAfterLosses.some((share) => share > 0);
   });
   if (roles.length === 0) return [];
   const scopes = listOf(roles.map(scopeName));

@@ -1,4 +1,4 @@
-/** Decides which conditions a loss breaks, and how badly. This is the only place that assigns marks to a loss. */
+/** Decides which conditions the loss of some nodes breaks, and how badly. No other module assigns marks to a loss. */
 
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -13,7 +13,7 @@ import type { Service } from '../../model/results/service';
 import type { Trouble } from '../../model/results/verdict';
 import { isWorse } from '../../model/results/verdict';
 
-/** The conditions that a loss decides. Among equally bad conditions, the first provides the headline. */
+/** The conditions that a loss can break. Among equally bad conditions, the first provides the headline. */
 export const lossConditions = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash', 'load', 'repair'] as const;
 
 export type LossCondition = (typeof lossConditions)[number];
@@ -22,25 +22,31 @@ export type LossCondition = (typeof lossConditions)[number];
 export interface AfterLoss {
   readonly quorums: Quorums;
   readonly service: Service;
-  /** Whether TiFlash answers queries. `if-apart`: only if its replicas have the assumed location labels. */
+  /**
+   * Whether TiFlash answers queries. `if-apart` means that it does only if its replicas were set with location
+   * labels, which is assumed.
+   */
   readonly tiflash: 'serves' | 'if-apart' | 'fails' | 'unknown';
   readonly load: LoadAfter;
   /** The reason why PD cannot rebuild copies that the rules would allow. Undefined if it can. */
   readonly repair: RepairObstacle | undefined;
-  /** Returns the states after this loss and equivalent losses if zones follow the subnets. Absent if no zone is guessed. */
+  /**
+   * Returns the states after this loss and after equivalent losses, supposing that each subnet is a zone. `paths`
+   * names the failed domains. Absent if no zone is guessed from a subnet.
+   */
   readonly likely?: () => readonly { readonly after: AfterLoss; readonly paths: readonly string[] }[];
 }
 
 /** The state of the quorums, as fractions of all Regions, 0..1. */
 export interface Quorums {
-  /** The Regions without a quorum, wherever the nodes of unknown location are. */
+  /** The Regions that certainly have no quorum, even if the locations of some nodes are unknown. */
   readonly offline: number;
   /** The Regions that certainly have no copy left. */
   readonly lost: number;
   /** The Regions that have a quorum, but too many voters on disks that refuse writes. */
   readonly unwritable: number;
-  /** The upper bound of the Regions that can be offline. */
-  readonly mostOffline: number;
+  /** The largest fraction that can be offline, if the unknown locations of the copies are the worst possible. */
+  readonly maxOffline: number;
   /** What must be true for the Regions to keep their quorum, as a clause that follows "if". */
   readonly onlyIf?: Message | undefined;
   /** The names of the policies or rules whose data these figures describe. Empty for the cluster's default rules. */
@@ -54,7 +60,10 @@ export interface RepairObstacle {
   readonly setting?: string;
 }
 
-/** A condition that fails, warns or is unknown. With the status `unknown`, `cause` is what may happen. */
+/**
+ * A condition that fails, warns or is unknown. `what` names the condition. With the status `unknown`, `cause` is what
+ * may happen.
+ */
 export interface Breach {
   readonly what: LossCondition;
   readonly status: Trouble['status'];
@@ -71,12 +80,12 @@ const messages = {
   unwritable: tr('{share} of the Regions refuse writes, because another store’s disk is full'),
   upTo: tr('up to {share} of the Regions can be unavailable, depending on where their copies are'),
   onlyIf: tr('the Regions keep a quorum only if {condition}'),
-  ofClass: tr('{why} (data under {names})'),
+  underPolicies: tr('{why} (data under {names})'),
   pd: tr('PD has no majority'),
   tidb: tr('no TiDB is left'),
   tiproxy: tr('no TiProxy is left'),
   tiflash: tr('TiFlash queries fail'),
-  unplaced: tr('the location of {roles} is unknown'),
+  unknownLocation: tr('the location of {roles} is unknown'),
   cores: tr('the cores are unknown'),
   'repair-off': tr('{setting} stops all repair'),
   'no-room': tr('the disks have no room for the repair'),
@@ -85,8 +94,9 @@ const messages = {
 };
 
 /**
- * Returns at most one breach for each condition. A loss fails if service stops or data is lost. It warns if service
- * continues without repair or reserve. Copies that wait for their zone or machine by design are no breach.
+ * Returns at most one breach for each condition. The status is `failed` if service stops or data is lost, and
+ * `warning` if service continues without repair or reserve. It is no breach if the rules make lost copies wait until
+ * their zone or machine returns.
  */
 export function breachesOf(cluster: Description, after: AfterLoss): Breach[] {
   const breaches = {
@@ -94,7 +104,7 @@ export function breachesOf(cluster: Description, after: AfterLoss): Breach[] {
     ...serviceBreaches(after),
     load: loadBreach(cluster, after.load),
     repair: after.repair && repairBreach(after.repair),
-  } satisfies Record<LossCondition, Mark | undefined>;
+  } satisfies Record<LossCondition, BreachDetails | undefined>;
   return lossConditions.flatMap((what) => {
     const breach = breaches[what];
     return breach === undefined ? [] : { what, ...breach };
@@ -116,9 +126,9 @@ export function worstBreachFirst(a: Breach, b: Breach): number {
   );
 }
 
-type Mark = Omit<Breach, 'what'>;
+type BreachDetails = Omit<Breach, 'what'>;
 
-function mark(status: Breach['status'], cause: Cause, why: Message, amount = 1): Mark {
+function details(status: Breach['status'], cause: Cause, why: Message, amount = 1): BreachDetails {
   return { status, cause, why, amount };
 }
 
@@ -126,26 +136,35 @@ function quorumBreach({
   offline,
   lost,
   unwritable,
-  mostOffline,
+  maxOffline,
   onlyIf,
-  under = [],
-}: Quorums): Mark | undefined {
-  const ofShare = (status: Breach['status'], cause: Cause, template: Template, share: number) => {
+  under: policyNames = [],
+}: Quorums): BreachDetails | undefined {
+  const shareBreach = (status: Breach['status'], cause: Cause, template: Template, share: number) => {
     const why = message(template, { share: printShare(share) });
-    const names = listOf(under);
-    return mark(status, cause, under.length === 0 ? why : message(messages.ofClass, { why, names }), share);
+    const names = listOf(policyNames);
+    return details(
+      status,
+      cause,
+      policyNames.length === 0 ? why : message(messages.underPolicies, { why, names }),
+      share,
+    );
   };
-  if (lost > 0) return ofShare('failed', 'data-lost', messages.lost, lost);
-  if (offline > 0) return ofShare('failed', 'offline', messages.offline, offline);
-  if (unwritable > 0) return ofShare('failed', 'unwritable', messages.unwritable, unwritable);
+  if (lost > 0) return shareBreach('failed', 'data-lost', messages.lost, lost);
+  if (offline > 0) return shareBreach('failed', 'offline', messages.offline, offline);
+  if (unwritable > 0) return shareBreach('failed', 'unwritable', messages.unwritable, unwritable);
   if (onlyIf !== undefined)
-    return mark('unknown', 'offline', message(messages.onlyIf, { condition: onlyIf }));
-  return mostOffline > 0 ? ofShare('unknown', 'offline', messages.upTo, mostOffline) : undefined;
+    return details('unknown', 'offline', message(messages.onlyIf, { condition: onlyIf }));
+  return maxOffline > 0 ? shareBreach('unknown', 'offline', messages.upTo, maxOffline) : undefined;
 }
 
+/**
+ * Returns the breaches for PD, TiDB, TiProxy and TiFlash. `tidb` and `tiproxy` are the fractions of the servers that
+ * certainly survive. `tidbUnknown` and `tiproxyUnknown` are the fractions whose location is unknown.
+ */
 function serviceBreaches({ service, tiflash }: AfterLoss) {
   const { pd, tidb, tidbUnknown = 0, tiproxy = 1, tiproxyUnknown = 0, needsTiproxy } = service;
-  const of = (
+  const roleBreach = (
     role: Role,
     cause: Cause,
     why: Template,
@@ -153,14 +172,15 @@ function serviceBreaches({ service, tiflash }: AfterLoss) {
     mayBeGone: boolean,
     status: Breach['status'],
   ) => {
-    if (isGone) return mark(status, cause, message(why));
-    return mayBeGone ? mark('unknown', cause, unplaced([role])) : undefined;
+    if (isGone) return details(status, cause, message(why));
+    return mayBeGone ? details('unknown', cause, unknownLocationMessage([role])) : undefined;
   };
   return {
-    pd: of('pd', 'no-majority', messages.pd, pd === 'lost', pd === 'unknown', 'failed'),
-    tidb: of('tidb', 'no-tidb', messages.tidb, tidb + tidbUnknown === 0, tidb === 0, 'failed'),
-    // Applications can also connect to TiDB directly, unless the plan says that they use TiProxy.
-    tiproxy: of(
+    pd: roleBreach('pd', 'no-majority', messages.pd, pd === 'lost', pd === 'unknown', 'failed'),
+    tidb: roleBreach('tidb', 'no-tidb', messages.tidb, tidb + tidbUnknown === 0, tidb === 0, 'failed'),
+    // The loss of TiProxy is only a warning, because applications can also connect to TiDB directly. It is a failure
+    // if the plan says that they use TiProxy.
+    tiproxy: roleBreach(
       'tiproxy',
       'no-tiproxy',
       messages.tiproxy,
@@ -168,7 +188,7 @@ function serviceBreaches({ service, tiflash }: AfterLoss) {
       tiproxy === 0,
       needsTiproxy ? 'failed' : 'warning',
     ),
-    tiflash: of(
+    tiflash: roleBreach(
       'tiflash',
       'no-tiflash',
       messages.tiflash,
@@ -179,20 +199,28 @@ function serviceBreaches({ service, tiflash }: AfterLoss) {
   };
 }
 
-function loadBreach(cluster: Description, { busy, open }: LoadAfter): Mark | undefined {
+/**
+ * Returns the breach for the load. `busy` lists resources, the busiest first. A resource's `at` is its used fraction.
+ */
+function loadBreach(
+  cluster: Description,
+  { busy, possiblyOverloadedRoles }: LoadAfter,
+): BreachDetails | undefined {
   const [worst] = busy;
   if (worst !== undefined && worst.at > 1)
-    return mark('failed', 'overload', overloadMessage(worst), worst.at);
-  if (open.length > 0) return mark('unknown', 'overload', unplaced(open));
-  if (mayBeOverloaded(cluster)) return mark('unknown', 'unknown-cores', message(messages.cores), 0);
+    return details('failed', 'overload', overloadMessage(worst), worst.at);
+  if (possiblyOverloadedRoles.length > 0)
+    return details('unknown', 'overload', unknownLocationMessage(possiblyOverloadedRoles));
+  if (mayBeOverloaded(cluster)) return details('unknown', 'unknown-cores', message(messages.cores), 0);
   return worst !== undefined && isBeyond(worst.at, busyShare)
-    ? mark('warning', 'busy', overloadMessage(worst), worst.at)
+    ? details('warning', 'busy', overloadMessage(worst), worst.at)
     : undefined;
 }
 
-function repairBreach({ cause, component, setting = '' }: RepairObstacle): Mark {
+/** Returns a warning whose `amount` ranks the causes, from the mildest to the worst. */
+function repairBreach({ cause, component, setting = '' }: RepairObstacle): BreachDetails {
   const why = component === 'tiflash' && cause === 'no-room' ? messages['no-tiflash-room'] : messages[cause];
-  return mark(
+  return details(
     'warning',
     cause,
     message(why, { setting }),
@@ -200,8 +228,8 @@ function repairBreach({ cause, component, setting = '' }: RepairObstacle): Mark 
   );
 }
 
-function unplaced(roles: readonly Role[]): Message {
-  return message(messages.unplaced, {
+function unknownLocationMessage(roles: readonly Role[]): Message {
+  return message(messages.unknownLocation, {
     roles: listOf(roles.map(roleName)),
   });
 }

@@ -3,13 +3,13 @@
 import { slowestSsd } from '../../base/facts/hardware';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
-import { printBytes, printNumber, roundedUp } from '../../base/units/print';
+import { printBytes, printNumber, roundUpToPrintedBytes } from '../../base/units/print';
 import { type SpeedNeed, speedNeedsOf } from '../../model/capacity/limit/disk-speed';
 import type { Description } from '../../model/description/describe';
 import { type Check, trouble } from '../../model/results/verdict';
 
 const messages = {
-  beyond: {
+  aboveOrdinarySsd: {
     ...tr('Each TiKV disk needs {speed}, more than an ordinary SSD'),
     short: tr('Each TiKV disk needs {speed}'),
   },
@@ -17,31 +17,38 @@ const messages = {
 };
 
 /**
- * Returns the condition `disk-speed`, which is unknown only if an ordinary SSD would be too slow. Returns undefined
- * if the plan gives both speeds, or gives no load.
+ * Returns the condition `disk-speed`. Its status is unknown if an ordinary SSD would be too slow, and otherwise it
+ * holds. Returns undefined if the plan gives both IOPS and bandwidth, or gives no load.
  */
 export function unknownSpeedCheck(cluster: Description, months: number): Check | undefined {
   const needs = speedNeedsOf(cluster, months);
   if (needs.length === 0) return undefined;
   return {
     what: 'disk-speed',
+    // `ordinaryUse` is the needed speed divided by the speed of an ordinary SSD. The weight of -1 lets any other
+    // trouble with the same status supply the verdict's headline.
     trouble: needs.some(({ ordinaryUse }) => ordinaryUse > 1)
-      ? { ...trouble('unknown', message(messages.beyond, { speed: speedOf(needs) })), weight: -1 }
+      ? { ...trouble('unknown', message(messages.aboveOrdinarySsd, { speed: speedText(needs) })), weight: -1 }
       : undefined,
+    // The condition rests on these keys, which the plan does not give.
     rests: [{ sources: needs.map(({ key }) => `hardware.tikv.disks.${key}`) }],
   };
 }
 
-/** Returns a note with the disk speed to buy, or no note if any SSD is fast enough. */
+/** Returns a note with the disk speed to buy, or no note if even the slowest SSD is fast enough. */
 export function speedNotes(cluster: Description, months: number): Message[] {
   const needs = speedNeedsOf(cluster, months);
   if (needs.every(({ key, needed }) => needed <= slowestSsd[key])) return [];
-  return [message(messages.note, { speed: speedOf(needs), keys: needs.map(({ key }) => key).join('`, `') })];
+  return [
+    message(messages.note, { speed: speedText(needs), keys: needs.map(({ key }) => key).join('`, `') }),
+  ];
 }
 
-function speedOf(needs: readonly SpeedNeed[]): Message {
+function speedText(needs: readonly SpeedNeed[]): Message {
   const parts = needs.map(({ key, needed }) =>
-    key === 'iops' ? `${printNumber(roundedUp(needed))} IOPS` : `${printBytes(roundedUp(needed))}/s`,
+    key === 'iops'
+      ? `${printNumber(roundUpToPrintedBytes(needed))} IOPS`
+      : `${printBytes(roundUpToPrintedBytes(needed))}/s`,
   );
   return listOf(parts);
 }

@@ -1,4 +1,8 @@
-/** Judges the condition `hot-region`. In a table with increasing keys, all inserts go to the last Region. */
+/**
+ * Judges the condition `hot-region`. In a table with increasing keys, all inserts go to the last Region. That Region
+ * gets `rows` inserts a second. `ceiling` is the middle estimate of the rate that it can take, and `highCeiling` is
+ * the high estimate.
+ */
 
 import { fewest } from '../../base/collections/fewest';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -27,48 +31,62 @@ const messages = {
 };
 
 /**
- * Returns the condition, or undefined if no table with increasing keys is written. The status is unknown if the
- * insert rate lies between the middle and the upper estimate of a Region's capacity. It is also unknown if the
- * condition holds only when some writes are updates, and the plan does not say that they are.
+ * Returns the condition, or undefined if no table with increasing keys is written. The status is unknown in two
+ * cases:
+ * - The insert rate lies between `ceiling` and `highCeiling`.
+ * - The plan does not state the share of inserts among the writes, and a share of 100 % would overload the Region.
  */
 export function hotRegionCheck({ demand }: Description, months: number): Check | undefined {
-  const [today, last] = [hotRegionOf(demand, 0), hotRegionOf(demand, months)];
-  const ifInserts = hotRegionOf(demand, 0, 1);
-  if (today === undefined || last === undefined || !ifInserts?.rows) return undefined;
+  const [today, atHorizon] = [hotRegionOf(demand, 0), hotRegionOf(demand, months)];
+  // The third argument is the share of inserts among the writes.
+  const ifAllInserts = hotRegionOf(demand, 0, 1);
+  if (today === undefined || atHorizon === undefined || !ifAllInserts?.rows) return undefined;
   const what = 'hot-region';
-  const rests = last.ceilingMost > last.ceiling ? [{ sources: ['formulas.hot_region_rows'] }] : [];
-  const found = (
+  const assumptions =
+    atHorizon.highCeiling > atHorizon.ceiling ? [{ sources: ['formulas.hot_region_rows'] }] : [];
+  const troubledCheck = (
     status: Trouble['status'],
     hot: HotRegion,
     month: number,
     ...templates: Template[]
   ): Check => {
     const headlines = [...templates, messages.brief].map((template) => hotMessage(template, hot, { month }));
-    // More nodes do not help, so this headline outweighs an order for nodes.
-    return { what, trouble: { status, headlines, weight: status === 'unknown' ? 0 : 1 }, rests };
+    // More nodes do not help, so a failure or warning gets a weight that puts it before the advice to add nodes.
+    return { what, trouble: { status, headlines, weight: status === 'unknown' ? 0 : 1 }, rests: assumptions };
   };
-  if (isBeyond(today.rows / today.ceilingMost, 1))
-    return found('failed', today, 0, messages.beyond, messages.failed);
-  if (isOver(today)) return found('unknown', today, 0, messages.unknown);
-  const isStated = demand.subject.plan?.formulas.some(({ name }) => name === 'insert_share');
-  const use = hotLeaderUse(demand, 0, 1);
-  if (!isStated && ifInserts.rows > today.rows && (isOver(ifInserts) || isBeyond(use, 1))) {
+  if (isBeyond(today.rows / today.highCeiling, 1))
+    return troubledCheck('failed', today, 0, messages.beyond, messages.failed);
+  if (isOverCeiling(today)) return troubledCheck('unknown', today, 0, messages.unknown);
+  const isInsertShareStated = demand.subject.plan?.formulas.some(({ name }) => name === 'insert_share');
+  // The fraction of its store's cores that the Region's leader uses if all writes are inserts.
+  const leaderCpuUse = hotLeaderUse(demand, 0, 1);
+  if (
+    !isInsertShareStated &&
+    ifAllInserts.rows > today.rows &&
+    (isOverCeiling(ifAllInserts) || isBeyond(leaderCpuUse, 1))
+  ) {
     const headlines = [messages.ifInserts, messages.ask].map((template) =>
-      hotMessage(template, ifInserts, { use: printShare(use) }),
+      hotMessage(template, ifAllInserts, { use: printShare(leaderCpuUse) }),
     );
     return {
       what,
       trouble: { status: 'unknown', headlines },
-      rests: [{ sources: ['formulas.insert_share'] }, ...rests],
+      rests: [{ sources: ['formulas.insert_share'] }, ...assumptions],
     };
   }
-  const month = fewest((tried) => isOver(hotRegionOf(demand, tried)), months, months);
-  if (month !== undefined) return found('warning', last, month, messages.later);
-  if (isBeyond(hotLeaderUse(demand, months), busyShare)) return found('warning', last, 0, messages.cpu);
-  return { what, rests };
+  // Find the first month in which the Region is over its ceiling.
+  const month = fewest(
+    (candidateMonth) => isOverCeiling(hotRegionOf(demand, candidateMonth)),
+    months,
+    months,
+  );
+  if (month !== undefined) return troubledCheck('warning', atHorizon, month, messages.later);
+  if (isBeyond(hotLeaderUse(demand, months), busyShare))
+    return troubledCheck('warning', atHorizon, 0, messages.cpu);
+  return { what, rests: assumptions };
 }
 
-function isOver(hot: HotRegion | undefined): boolean {
+function isOverCeiling(hot: HotRegion | undefined): boolean {
   return hot !== undefined && isBeyond(hot.rows / hot.ceiling, 1);
 }
 

@@ -1,4 +1,7 @@
-/** Gives the likely answer for a loss that is undecided only because zones are guessed from subnets. Marks never change. */
+/**
+ * Gives the likely answer for a loss whose mark is unknown because no file gives the zones of the machines. The
+ * likely answer supposes that each subnet is a zone. It changes only the headline, and the mark stays unknown.
+ */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
@@ -7,7 +10,10 @@ import { partName } from '../../model/results/names';
 import { type AfterLoss, type Breach, breachesOf, isOutage, worstBreachFirst } from './breaches';
 
 const messages = {
-  any: { ...tr('Probably survives the loss of any one {level}'), short: tr('Probably survives a {level}') },
+  survivesAnyOne: {
+    ...tr('Probably survives the loss of any one {level}'),
+    short: tr('Probably survives a {level}'),
+  },
   survives: tr('Probably survives the loss of {failure}'),
   stops: { ...tr('Probably stops when {failure} is lost'), short: tr('Probably stops without {failure}') },
   overloaded: tr('Probably overloaded when {failure} is lost'),
@@ -16,46 +22,55 @@ const messages = {
 };
 
 /** The outcome of some losses if every machine is in the zone of its subnet. */
-export interface Likely {
+export interface LikelyOutcome {
   /** The worst breach. Undefined if all conditions hold. */
   readonly breach: Breach | undefined;
   /** The paths of the failure domains whose loss causes this outcome. */
   readonly paths: readonly string[];
 }
 
-/** Returns the worst likely outcome of the undecided losses. Undefined if there are none, or if the subnets do not decide them. */
-export function likelyOf(cluster: Description, losses: readonly AfterLoss[]): Likely | undefined {
+/**
+ * Returns the worst likely outcome of the losses with an unknown mark. Returns undefined if there are no such losses,
+ * or if such a loss stays unknown with the guessed zones. Each loss has a function `likely` that returns the states
+ * after it with the guessed zones. The function is absent if no zone is guessed.
+ */
+export function likelyOutcomeOf(
+  cluster: Description,
+  losses: readonly AfterLoss[],
+): LikelyOutcome | undefined {
   if (!losses.some(({ likely }) => likely)) return undefined;
-  const open = losses.filter((after) =>
+  const undecidedLosses = losses.filter((after) =>
     breachesOf(cluster, after).some(({ status }) => status === 'unknown'),
   );
-  if (!open.every(({ likely }) => likely)) return undefined;
-  const states = open.flatMap(({ likely }) => likely?.() ?? []);
-  const [worst] = states
+  if (!undecidedLosses.every(({ likely }) => likely)) return undefined;
+  const likelyStates = undecidedLosses.flatMap(({ likely }) => likely?.() ?? []);
+  const [worst] = likelyStates
     .flatMap(({ after, paths }) => breachesOf(cluster, after).map((breach) => ({ breach, paths })))
     .sort((a, b) => worstBreachFirst(a.breach, b.breach));
-  if (states[0] === undefined || worst?.breach.status === 'unknown') return undefined;
-  return worst ?? { breach: undefined, paths: states[0].paths };
+  if (likelyStates[0] === undefined || worst?.breach.status === 'unknown') return undefined;
+  return worst ?? { breach: undefined, paths: likelyStates[0].paths };
 }
 
 /** Returns true if the service probably continues. */
-export function probablyHolds({ breach }: Likely): boolean {
+export function probablyHolds({ breach }: LikelyOutcome): boolean {
   return breach?.status !== 'failed';
 }
 
 /** Returns the headlines of a likely outcome, longest first. With `level`, they refer to any one domain of that level. */
-export function likelyHeadlines({ breach, paths }: Likely, level?: string): Message[] {
+export function likelyHeadlines({ breach, paths }: LikelyOutcome, level?: string): Message[] {
   const failure = listOf([
     ...new Set(paths.map((path) => partName(path, { withLevel: paths.length === 1 }))),
   ]);
   if (breach?.status === 'failed')
     return [message(isOutage(breach) ? messages.stops : messages.overloaded, { failure })];
   const headline =
-    level === undefined ? message(messages.survives, { failure }) : message(messages.any, { level });
+    level === undefined
+      ? message(messages.survives, { failure })
+      : message(messages.survivesAnyOne, { level });
   return [...(breach ? [message(messages.but, { headline, why: breach.why })] : []), headline];
 }
 
-/** Returns a headline that holds only with the guessed zones. */
+/** Returns the headline with the caveat that the zones are guessed from the subnets. */
 export function ifBySubnet(headline: Message | string): Message {
   return message(messages.bySubnet, { headline });
 }

@@ -1,4 +1,7 @@
-/** Judges a cluster's limits under the plan's load. `size`, `design` and `simulate --writes` share these conditions. */
+/**
+ * Judges whether the plan's load exceeds a limit of the cluster, such as disk speed, TiDB's CPU or the network. The
+ * commands `size`, `design` and `simulate --writes` share these conditions.
+ */
 
 import { fewest } from '../../base/collections/fewest';
 import { type NodeShape, testShapes } from '../../base/facts/hardware';
@@ -23,15 +26,15 @@ const messages = {
     ...tr('TiFlash has less than the {cores} cores and {memory} that are documented as its least'),
     short: tr('The machines of TiFlash are too small'),
   },
-  small: {
+  smallTikv: {
     ...tr('TiKV has less than the {cores} cores and {memory} that even a test needs'),
     short: tr('The machines of TiKV are too small'),
   },
 };
 
-type Limit = (work: Pick<Work, 'component' | 'resource'>) => boolean;
+type WorkFilter = (work: Pick<Work, 'component' | 'resource'>) => boolean;
 
-/** The limits that the capacity model computes, by the name of their condition. */
+/** The limits that the capacity model computes, by the name of their condition. Each selects the work that it applies to. */
 const limits = {
   'disk-speed': ({ component, resource }) =>
     component === 'tikv' && (resource === 'iops' || resource === 'disk-bandwidth'),
@@ -39,22 +42,22 @@ const limits = {
   network: ({ resource }) => resource === 'network',
   'pd-load': ({ component, resource }) =>
     component === 'pd' && (resource === 'cpu' || resource === 'timestamps'),
-} satisfies Record<string, Limit>;
+} satisfies Record<string, WorkFilter>;
 
 /**
- * Returns one condition for each limit that the plan puts a load on, with all nodes up, over `months`. A limit fails
- * if it is exceeded today, and warns if its reserve is used. `speedMonths` is the number of months until stores are
- * added.
+ * Returns one condition for each limit that the plan puts a load on, with all nodes up, for the next `months`. A
+ * condition fails if the load exceeds the full capacity today. It warns if the load exceeds the part that may be
+ * used, now or later. Disks of unknown speed are judged only for `speedMonths`, after which stores are added.
  */
 export function limitChecks(cluster: Description, months: number, speedMonths = months): Check[] {
   if (cluster.demand.subject.plan === undefined) return [];
-  const counted = (what: keyof typeof limits) => countedCheck(cluster, what, limits[what], months);
+  const checkOf = (what: keyof typeof limits) => modelledLimitCheck(cluster, what, limits[what], months);
   return [
     hotRegionCheck(cluster, months),
-    worseOf(counted('disk-speed'), unknownSpeedCheck(cluster, speedMonths)),
-    counted('tidb-cpu'),
-    counted('network'),
-    counted('pd-load'),
+    worseOf(checkOf('disk-speed'), unknownSpeedCheck(cluster, speedMonths)),
+    checkOf('tidb-cpu'),
+    checkOf('network'),
+    checkOf('pd-load'),
     machinesCheck(cluster),
   ].filter((check) => check !== undefined);
 }
@@ -68,28 +71,46 @@ function worseOf(known: Check | undefined, unknown: Check | undefined): Check | 
   };
 }
 
-function countedCheck(cluster: Description, what: string, isOwn: Limit, months: number): Check | undefined {
+/**
+ * Returns the condition for the entry of `limits` that is named `what`, or undefined if the plan puts no load on it.
+ */
+function modelledLimitCheck(
+  cluster: Description,
+  what: string,
+  isOfLimit: WorkFilter,
+  months: number,
+): Check | undefined {
   const { demand } = cluster;
-  if (!demand.works.some(isOwn)) return undefined;
-  // Keep the other components' use of these resources, since they share machines, and disk space, which places
-  // copies.
-  const resources = new Set(['disk-space', ...demand.works.filter(isOwn).map(({ resource }) => resource)]);
-  const own = { ...demand, works: demand.works.filter(({ resource }) => resources.has(resource)) };
-  const beyondIn = (month: number) =>
-    usagesAllUp(placedFleetOf(cluster), own, { month, end: 'mid' })
-      .filter((usage) => isOwn(usage) && isBeyond(usage.use, usage.limit))
+  if (!demand.works.some(isOfLimit)) return undefined;
+  // Reduce the demand to the resources of this limit. Keep all components, because they can share machines. Keep disk
+  // space too, because it decides where the copies are.
+  const resources = new Set([
+    'disk-space',
+    ...demand.works.filter(isOfLimit).map(({ resource }) => resource),
+  ]);
+  const reducedDemand = { ...demand, works: demand.works.filter(({ resource }) => resources.has(resource)) };
+  const worstExcessIn = (month: number) =>
+    usagesAllUp(placedFleetOf(cluster), reducedDemand, { month, end: 'mid' })
+      .filter((usage) => isOfLimit(usage) && isBeyond(usage.use, usage.limit))
       .sort((a, b) => b.use - a.use)[0];
-  const month = fewest((tried) => beyondIn(tried) !== undefined, months, months);
-  const usage = month === undefined ? undefined : beyondIn(month);
+  // Find the first month in which the limit is exceeded.
+  const month = fewest((candidateMonth) => worstExcessIn(candidateMonth) !== undefined, months, months);
+  const usage = month === undefined ? undefined : worstExcessIn(month);
   if (month === undefined || usage === undefined) return { what };
-  const found = troubleOf(usage, month);
+  const limitTrouble = troubleOf(usage, month);
   const role = roleOf(usage.component);
-  if (!usage.isAssumed || demand.subject.shapes[role].cpuCores !== undefined) return { what, trouble: found };
+  // The result is certain unless the capacity is a guess for a machine whose cores are unknown. In that case the
+  // status is `unknown`, and `rests` names the key of the plan that would settle it.
+  if (!usage.isAssumed || demand.subject.shapes[role].cpuCores !== undefined)
+    return { what, trouble: limitTrouble };
   const rests = [{ sources: [`hardware.${role}.cpu`] }];
-  return { what, trouble: { ...found, status: 'unknown' }, rests };
+  return { what, trouble: { ...limitTrouble, status: 'unknown' }, rests };
 }
 
-/** Returns the trouble for an exceeded limit. Its weight is low, since an order for nodes makes a more useful headline. */
+/**
+ * Returns the trouble for an exceeded limit: the reason why its condition is not `ok`. The trouble with the highest
+ * weight gives the headline. This weight is low, so that the advice to add nodes wins.
+ */
 function troubleOf({ component, resource, use }: Usage, month: number): Trouble {
   const args = {
     name: componentNames[component],
@@ -105,20 +126,23 @@ function troubleOf({ component, resource, use }: Usage, month: number): Trouble 
   };
 }
 
-/** Warns about machines below the documented minimum. A plan that must survive nothing is a test, and is exempt. */
+/**
+ * Warns about machines below the documented minimum. A plan with `survive: nothing` describes a test cluster, which
+ * is exempt.
+ */
 function machinesCheck({ demand: { subject } }: Description): Check | undefined {
   const { cluster, shapes, plan } = subject;
-  const isKnown = [shapes.tikv, shapes.tiflash].some(
+  const isHardwareKnown = [shapes.tikv, shapes.tiflash].some(
     (one) => (one.cpuCores ?? one.memoryBytes) !== undefined,
   );
-  if (!isKnown || plan?.objectives.survive?.unit === 'nothing') return undefined;
-  const below = (template: Template, { cpuCores, memoryBytes }: Omit<NodeShape, 'diskBytes'>) =>
+  if (!isHardwareKnown || plan?.objectives.survive?.unit === 'nothing') return undefined;
+  const belowMinimumMessage = (template: Template, { cpuCores, memoryBytes }: Omit<NodeShape, 'diskBytes'>) =>
     message(template, { cores: cpuCores, memory: printBytes(memoryBytes) });
-  const small = smallStoresOf(cluster)[0]?.isBelowTests
-    ? below(messages.small, testShapes.tikv)
-    : smallTiflashOf(cluster).length > 0 && below(messages.smallTiflash, leastTiflash);
+  const warning = smallStoresOf(cluster)[0]?.isBelowTestMinimum
+    ? belowMinimumMessage(messages.smallTikv, testShapes.tikv)
+    : smallTiflashOf(cluster).length > 0 && belowMinimumMessage(messages.smallTiflash, leastTiflash);
   return {
     what: 'least-machines',
-    trouble: small ? { ...trouble('warning', small), weight: -2 } : undefined,
+    trouble: warning ? { ...trouble('warning', warning), weight: -2 } : undefined,
   };
 }

@@ -1,4 +1,7 @@
-/** Turns the breaches of some losses into the conditions of a verdict. The command chooses the losses and their names. */
+/**
+ * Turns the breaches of some losses of nodes into the conditions of a verdict. The calling command chooses the losses
+ * and words their headlines.
+ */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { overfullDisks } from '../../model/capacity/serving-load';
@@ -22,7 +25,7 @@ import {
   lossConditions,
   worstBreachFirst,
 } from './breaches';
-import { likelyHeadlines, likelyOf, probablyHolds } from './likely';
+import { likelyHeadlines, likelyOutcomeOf, probablyHolds } from './likely';
 import { tiflashAssumptions } from './tiflash';
 
 const messages = {
@@ -62,10 +65,14 @@ export interface WordedLoss {
   readonly level?: string;
 }
 
-/** Returns one condition for each part of the cluster that a loss can break. The worst loss decides each condition. */
+/**
+ * Returns one condition for each part of the cluster that a loss can break. The worst loss decides each condition.
+ * `rests` has the assumptions that the condition rests on.
+ */
 export function lossChecks(cluster: Description, losses: readonly WordedLoss[]): Check[] {
   const weightOf = ({ status }: Breach, { weight = 0 }: WordedLoss) => (status === 'failed' ? weight : 0);
-  const found = losses
+  // Sort all breaches, the worst first. Between two breaches of the same status, the higher weight comes first.
+  const rankedBreaches = losses
     .flatMap((loss) =>
       breachesOf(cluster, loss.after).map((breach) => ({ loss, breach, weight: weightOf(breach, loss) })),
     )
@@ -74,33 +81,40 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
         (a.breach.status === b.breach.status ? b.weight - a.weight : 0) ||
         worstBreachFirst(a.breach, b.breach),
     );
-  const likely = likelyOf(
+  // The outcome of the losses if the unknown zones are guessed from the subnets.
+  const likelyOutcome = likelyOutcomeOf(
     cluster,
     losses.map(({ after }) => after),
   );
-  const isThere = (what: LossCondition) =>
+  const appliesToCluster = (what: LossCondition) =>
     (what !== 'tiflash' && what !== 'tiproxy') || cluster.nodes.some(({ role }) => role === what);
-  return lossConditions.filter(isThere).map((what) => {
-    const own = found.filter(({ breach }) => breach.what === what);
-    const open = own.find(({ breach }) => breach.status === 'unknown')?.breach;
-    const gap =
-      open && (open.cause === 'unknown-cores' ? { sources: ['hardware'] } : locationAssumption(cluster));
-    const rests = [...(gap && what !== 'quorums' ? [gap] : []), ...assumptionsOf(cluster, what, losses)];
-    const [worst] = own;
+  return lossConditions.filter(appliesToCluster).map((what) => {
+    const conditionBreaches = rankedBreaches.filter(({ breach }) => breach.what === what);
+    const unknownBreach = conditionBreaches.find(({ breach }) => breach.status === 'unknown')?.breach;
+    // For an unknown breach, name the plan key that would decide it.
+    const missingFact =
+      unknownBreach &&
+      (unknownBreach.cause === 'unknown-cores' ? { sources: ['hardware'] } : locationAssumption(cluster));
+    const rests = [
+      ...(missingFact && what !== 'quorums' ? [missingFact] : []),
+      ...assumptionsOf(cluster, what, losses),
+    ];
+    const [worst] = conditionBreaches;
     if (worst === undefined) return { what, rests };
     const { breach, loss, weight } = worst;
+    // If the data does not fit even without a loss, the headline says that instead of blaming the loss.
     if (breach.cause === 'overload' && overfullDisks(cluster).length > 0)
       return {
         what,
         rests,
         trouble: { ...trouble('failed', message(messages.overfull)), weight: Number.POSITIVE_INFINITY },
       };
-    if (breach.status === 'unknown' && likely !== undefined) {
-      const headlines = likelyHeadlines(likely, losses[0]?.level);
+    if (breach.status === 'unknown' && likelyOutcome !== undefined) {
+      const headlines = likelyHeadlines(likelyOutcome, losses[0]?.level);
       return {
         what,
         rests,
-        trouble: { ...trouble('unknown', ...headlines), likelyHolds: probablyHolds(likely) },
+        trouble: { ...trouble('unknown', ...headlines), likelyHolds: probablyHolds(likelyOutcome) },
       };
     }
     const headlines = headlinesOf(breach, loss);
@@ -117,15 +131,24 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
   });
 }
 
+/**
+ * Returns the headlines of a breach. For a warning, and for an unknown state of TiFlash, they still say "Survives …",
+ * followed by "but …" or "if …".
+ */
 function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly Message[] {
   const { status, cause, why } = breach;
-  const worded = (whole: Template, alone: Template) => [
-    ...survives.map((headline) => message(whole, { headline, why })),
-    message(alone, { why }),
+  const qualifiedHeadlines = (withHeadline: Template, withoutHeadline: Template) => [
+    ...survives.map((headline) => message(withHeadline, { headline, why })),
+    message(withoutHeadline, { why }),
   ];
   if (status === 'warning')
-    return worded(messages.but, { ...messages.butAlone, short: shortWarnings[cause] ?? messages.butAlone });
-  return cause === 'no-tiflash' ? worded(messages.elsewhere, messages.elsewhereAlone) : breaks(breach);
+    return qualifiedHeadlines(messages.but, {
+      ...messages.butAlone,
+      short: shortWarnings[cause] ?? messages.butAlone,
+    });
+  return cause === 'no-tiflash'
+    ? qualifiedHeadlines(messages.elsewhere, messages.elsewhereAlone)
+    : breaks(breach);
 }
 
 function assumptionsOf(

@@ -3,11 +3,15 @@
 import { type Message, message, trAs } from '../../base/messages/message';
 import { joined, listOf } from '../../base/messages/punctuation';
 
+/**
+ * The end of a shortened list. `{count}` is the number of omitted names. A translation may show the total, `{all}`,
+ * instead.
+ */
 const andMore = trAs('with the total', '{names} and {count} more');
 
-/** Lists up to `most` names, and counts the rest. */
-export function listed(names: readonly string[], most = 5): Message {
-  if (names.length <= most) return listOf(names);
-  const shown = joined(names.slice(0, most), 'comma');
-  return message(andMore, { names: shown, count: names.length - most, all: names.length });
+/** Lists up to `maxNames` names, and counts the rest. */
+export function abbreviatedList(names: readonly string[], maxNames = 5): Message {
+  if (names.length <= maxNames) return listOf(names);
+  const shown = joined(names.slice(0, maxNames), 'comma');
+  return message(andMore, { names: shown, count: names.length - maxNames, all: names.length });
 }

@@ -11,23 +11,24 @@ const messages = {
 };
 
 /**
- * Returns what must be true for a domain with `stores` TiKV stores to hold only one copy of each Region, as a clause
- * that follows "if". Returns undefined if the placement is known. A single store never holds two copies.
+ * Returns what must be true for a failure domain with `storeCount` TiKV stores to hold only one copy of each Region,
+ * as a clause that follows "if". Returns undefined if the placement is known, or if there is only one store, which
+ * never holds two copies.
  */
-export function placementDoubt(
+export function placementProviso(
   { standings }: Description,
-  stores: number,
+  storeCount: number,
   level: string,
 ): Message | undefined {
-  if (stores < 2) return undefined;
+  if (storeCount < 2) return undefined;
   if (standings.storeLabels === 'unknown') return message(messages.storeLabels);
   if (standings.policies === 'unknown') return message(messages.policies);
   return standings.locationLabels === 'unknown' ? message(messages.locationLabels, { level }) : undefined;
 }
 
 /**
- * Returns true if unknown labels could preserve every quorum through the loss of any one machine. That requires three
- * replicas on three machines, and no store that is already down.
+ * Returns true if the stores' labels are unknown, and suitable labels would keep every quorum through the loss of any
+ * one machine. That requires three replicas on three machines, and no store that is already down.
  */
 export function labelsMayPreventOutage({ standings, nodes, view }: Description): boolean {
   const stores = nodes.filter(({ role }) => role === 'tikv');

@@ -7,7 +7,7 @@ import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { holdsRegions } from '../../model/description/stores';
-import { usualReplicas } from '../../model/description/tiflash/spread';
+import { defaultTiflashReplicas } from '../../model/description/tiflash/spread';
 import { isBucket } from '../../model/results/bucket';
 import type { Assumption } from '../../model/results/verdict';
 import { assumedFacts } from './assumptions';
@@ -19,31 +19,37 @@ type Replicas = Pick<Rule, 'count' | 'locationLabels'>;
 const keptApart = tr('the TiFlash replicas are set with LOCATION LABELS');
 
 /**
- * Returns TiFlash's state after a loss. `nodes` are all TiFlash nodes. The nodes in `perhaps` have no known location
- * and may be lost too.
+ * Returns TiFlash's state after a loss. `nodes` are all TiFlash nodes. The nodes in `possiblyLost` have no known
+ * location and may be lost too. The state `if-apart` means that queries work only if the replicas were set with
+ * location labels.
  */
 export function tiflashAfter(
   cluster: Description,
   nodes: readonly Node[],
   lost: ReadonlySet<Node>,
-  perhaps: ReadonlySet<Node>,
-  failed: readonly { readonly path: string }[],
+  possiblyLost: ReadonlySet<Node>,
+  failedDomains: readonly { readonly path: string }[],
 ): AfterLoss['tiflash'] {
   if (nodes.length === 0) return 'serves';
-  // Without the S3 bucket a query fails at the first uncached file, and the contents of the caches are unknown.
-  if (failed.some(isBucket)) return 'fails';
-  const certain = nodes.filter((node) => lost.has(node));
-  const worst = nodes.filter((node) => lost.has(node) || perhaps.has(node));
-  const all = knownReplicas(cluster) ?? [{ count: usualReplicas, locationLabels: cluster.levels }];
-  if (all.some((replicas) => stopsQueries(nodes, certain, replicas))) return 'fails';
-  if (all.some((replicas) => stopsQueries(nodes, worst, replicas))) return 'unknown';
+  // The loss of the S3 bucket counts as failing: a query fails at the first uncached file, and the contents of the
+  // caches are unknown.
+  if (failedDomains.some(isBucket)) return 'fails';
+  const certainlyLost = nodes.filter((node) => lost.has(node));
+  const lostAtWorst = nodes.filter((node) => lost.has(node) || possiblyLost.has(node));
+  const replicaSettings = knownReplicas(cluster) ?? [
+    { count: defaultTiflashReplicas, locationLabels: cluster.levels },
+  ];
+  if (replicaSettings.some((replicas) => stopsQueries(nodes, certainlyLost, replicas))) return 'fails';
+  if (replicaSettings.some((replicas) => stopsQueries(nodes, lostAtWorst, replicas))) return 'unknown';
+  // For some tables no file gives the location labels, so the tests above assumed them. `unlabelledReplicas` is the
+  // lowest replica count of those tables. Test it again without labels, to see whether the answer depends on them.
   const count = cluster.unlabelledReplicas;
-  return count !== undefined && stopsQueries(nodes, worst, { count, locationLabels: [] })
+  return count !== undefined && stopsQueries(nodes, lostAtWorst, { count, locationLabels: [] })
     ? 'if-apart'
     : 'serves';
 }
 
-/** Returns the assumptions of `tiflashAfter`. `states` are its results for the losses. */
+/** Returns the assumptions of `tiflashAfter`. `states` has that function's result for each loss. */
 export function tiflashAssumptions(
   cluster: Description,
   states: readonly AfterLoss['tiflash'][],
@@ -59,16 +65,16 @@ export function tiflashAssumptions(
 
 /** Returns the TiFlash replicas from PD's rules, or else from the plan's tables. Undefined if neither has any. */
 function knownReplicas({ classes, demand, levels }: Description): readonly Replicas[] | undefined {
-  const ruled = classes.flatMap(({ rules }) => rules.filter(isForTiflash));
-  if (ruled.length > 0) return ruled;
+  const tiflashRules = classes.flatMap(({ rules }) => rules.filter(isForTiflash));
+  if (tiflashRules.length > 0) return tiflashRules;
   const counts = new Set(demand.subject.plan?.workload.tables.flatMap(({ tiflash }) => tiflash?.value || []));
   return counts.size === 0 ? undefined : [...counts].map((count) => ({ count, locationLabels: levels }));
 }
 
 /** Returns true if queries fail. A query needs a replica of each of its Regions, and a Compute Node for data in S3. */
 function stopsQueries(nodes: readonly Node[], failed: readonly Node[], replicas: Replicas): boolean {
-  const compute = nodes.filter((node) => !holdsRegions(node));
-  if (compute.length > 0 && compute.every((node) => failed.includes(node))) return true;
+  const computeNodes = nodes.filter((node) => !holdsRegions(node));
+  if (computeNodes.length > 0 && computeNodes.every((node) => failed.includes(node))) return true;
   const stores = nodes.filter(holdsRegions);
   const lost = stores.filter((node) => failed.includes(node));
   if (lost.length === 0 || lost.length < Math.min(replicas.count, stores.length)) return false;
@@ -76,9 +82,9 @@ function stopsQueries(nodes: readonly Node[], failed: readonly Node[], replicas:
 }
 
 /**
- * Returns true if a replica is left outside the lost stores. PD spreads replicas over as many locations as it can, by
- * the rule's labels in order and by the stores' own label values. So a replica is left if, on some level, the lost
- * stores cover fewer locations than the replicas do.
+ * Returns true if a replica is left outside the lost stores. PD spreads the replicas over as many locations as it
+ * can, level by level in the order of `locationLabels`. So a replica is left if, on some level, the lost stores cover
+ * fewer locations than the replicas do.
  */
 function keepsReplicaOutside(
   stores: readonly Node[],
@@ -88,9 +94,9 @@ function keepsReplicaOutside(
   return locationLabels.some((level, depth) => {
     const isLabelled = ({ labels }: Node) =>
       labels.some(({ key }) => key.toLowerCase() === level.toLowerCase());
-    const path = locationLabels.slice(0, depth + 1);
-    const places = (nodes: readonly Node[]) =>
-      new Set(nodes.map((node) => path.map((key) => domainOf(node, key)?.toLowerCase()).join('/'))).size;
-    return stores.every(isLabelled) && places(lost) < Math.min(count, places(stores));
+    const labelKeys = locationLabels.slice(0, depth + 1);
+    const countLocations = (nodes: readonly Node[]) =>
+      new Set(nodes.map((node) => labelKeys.map((key) => domainOf(node, key)?.toLowerCase()).join('/'))).size;
+    return stores.every(isLabelled) && countLocations(lost) < Math.min(count, countLocations(stores));
   });
 }

@@ -1,4 +1,7 @@
-/** Explains why a balancing scheduler is idle, using the scores that the scheduler compares. */
+/**
+ * Explains why one of PD's balancing schedulers is idle. Such a scheduler moves Regions or leaders from the store
+ * with the highest score (the source) to the store with the lowest (the target).
+ */
 
 import { type Message, message, tr, trAs } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -23,21 +26,21 @@ const messages = {
     '{source} scores highest ({sourceScore}), {target} lowest ({targetScore}): with the tolerance of {tolerance} {unit} on both sides a move gains nothing',
   ),
   noSizes: tr('the contents of the stores are unknown, so they cannot be compared'),
-  settled: tr(
+  noStoreDump: tr(
     'no dump of stores was given: the Regions are assumed to be where the dump of Regions has them',
   ),
-  alike: tr('all stores that give and take score alike ({sourceScore})'),
+  equalScores: tr('all stores that give and take score alike ({sourceScore})'),
   bySize: tr('{text}. The counts differ ({least} to {most} Regions), but PD balances by size'),
   stuck: tr(
     '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but none of its {what} ({count}) may be moved: {why}',
   ),
-  apart: tr(
+  heldByLocations: tr(
     '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but its Regions have to stay: elsewhere their copies would be closer together by the location labels ({labels})',
   ),
-  noPlaceApart: tr(
+  noTargetByLocations: tr(
     'elsewhere their copies would be closer together by the location labels ({labels}), or a move gains nothing',
   ),
-  noPlace: tr('no other place keeps their rules fulfilled and is worth it'),
+  noTarget: tr('no other place keeps their rules fulfilled and is worth it'),
   uneven: tr(
     '{source} scores higher ({sourceScore}) than {target} ({targetScore}), beyond the tolerance: PD balances them',
   ),
@@ -47,6 +50,7 @@ const messages = {
 };
 
 export interface BalanceSpec {
+  /** What the scheduler balances: leaders or Regions, by count or by size. */
   readonly balance: Balance;
   /** The filters that keep a Region from being moved, in PD's order. */
   readonly regionFilters: readonly RegionFilter[];
@@ -61,71 +65,74 @@ export interface BalanceExplanation {
 const notableSkew = 0.2;
 
 /**
- * Explains a scheduler's state from the stores' scores. If `regions` is an index, the answer also says what blocks
- * the Regions of the fullest store. Otherwise `regions` returns whether any Region placed by PD's rules could move.
+ * Explains a scheduler's state from the stores' scores. `regionsOrCanMove` has one of two forms:
+ * - If a dump lists the Regions, it is an index of them. The answer then says what keeps the source's Regions from
+ *   moving.
+ * - Otherwise it is a function that returns true if the scheduler could move one of the generated Regions.
  */
 export function explainBalance(
   explainer: Explainer,
   { balance, regionFilters }: BalanceSpec,
-  regions: RegionIndex | (() => boolean),
+  regionsOrCanMove: RegionIndex | (() => boolean),
 ): BalanceExplanation {
   const { view, storeById } = explainer.cluster;
-  const use = balance.resource === 'leader' ? { transferLeader: true } : { moveRegion: true };
-  const filters = [storeStateFilter(use), specialUseFilter()];
-  // Copies never move between TiKV and TiFlash, so their scores are not compared.
-  const holding = view.stores.filter(
+  const moveKind = balance.resource === 'leader' ? { transferLeader: true } : { moveRegion: true };
+  const filters = [storeStateFilter(moveKind), specialUseFilter()];
+  // Leave TiFlash's stores out of the comparison, because copies never move between TiKV and TiFlash.
+  const tikvStores = view.stores.filter(
     ({ id, nodeState }) => nodeState !== 'Removed' && storeById.get(id)?.node.role !== 'tiflash',
   );
-  if (holding.length > 1 && holding.every(({ regionCount }) => regionCount === 0))
+  if (tikvStores.length > 1 && tikvStores.every(({ regionCount }) => regionCount === 0))
     return { isIdle: true, sentence: message(messages.noSizes) };
-  if (holding.length > 1 && !explainer.cluster.dumps.includes('store'))
-    return { isIdle: true, sentence: message(messages.settled) };
+  if (tikvStores.length > 1 && !explainer.cluster.dumps.includes('store'))
+    return { isIdle: true, sentence: message(messages.noStoreDump) };
   const score = (store: Store) => resourceScore(view.config, balance, store, 0);
-  const sources = [...selectStores(view, holding, filters, 'source', 'why')].sort(
+  // The last argument of `selectStores` is only a label for PD's trace.
+  const sources = [...selectStores(view, tikvStores, filters, 'source', 'why')].sort(
     (a, b) => score(b) - score(a),
   );
   const source = sources[0];
   const mayTake = balance.resource === 'leader' ? canLeadMore(explainer) : () => true;
-  const targets = selectStores(view, holding, filters, 'target', 'why').filter(
+  const targets = selectStores(view, tikvStores, filters, 'target', 'why').filter(
     (store) => store !== source && mayTake(store),
   );
   const target = [...targets].sort((a, b) => score(a) - score(b))[0];
   if (source === undefined || target === undefined)
     return { isIdle: true, sentence: message(messages.noPair) };
 
-  const answer = shouldBalance(view.config, {
+  const decision = shouldBalance(view.config, {
     ...balance,
     source,
     target,
     sourceInfluence: 0,
     targetInfluence: 0,
-    averageRegionSizeMib: Math.trunc(meanRegionMib(holding)),
-    maxRegionCount: Math.max(0, ...holding.map(({ regionCount }) => regionCount)),
+    averageRegionSizeMib: Math.trunc(meanRegionMib(tikvStores)),
+    maxRegionCount: Math.max(0, ...tikvStores.map(({ regionCount }) => regionCount)),
   });
   const args = {
     source: explainer.nameOf(source.id),
     target: explainer.nameOf(target.id),
     sourceScore: printNumber(score(source)),
     targetScore: printNumber(score(target)),
-    tolerance: printNumber(answer.tolerance),
+    tolerance: printNumber(decision.tolerance),
     unit: balance.resource === 'leader' && balance.policy === 'count' ? message(messages.leaders) : 'MiB',
   };
   const isEqual = score(source) === score(target);
-  if (isEqual || !answer.shouldBalance) {
-    const sentence = message(isEqual ? messages.alike : messages.tolerated, args);
-    return { isIdle: true, sentence: withCounts(sentence, holding, balance) };
+  if (isEqual || !decision.shouldBalance) {
+    const sentence = message(isEqual ? messages.equalScores : messages.tolerated, args);
+    return { isIdle: true, sentence: withCounts(sentence, tikvStores, balance) };
   }
   const { levels } = explainer.cluster;
-  if (typeof regions === 'function') {
-    const isHeld = balance.resource === 'region' && levels.length > 0 && !regions();
-    const sentence = message(isHeld ? messages.apart : messages.uneven, {
+  if (typeof regionsOrCanMove === 'function') {
+    const isHeldByLocations = balance.resource === 'region' && levels.length > 0 && !regionsOrCanMove();
+    const sentence = message(isHeldByLocations ? messages.heldByLocations : messages.uneven, {
       ...args,
       labels: joined(levels, 'comma'),
     });
-    return { isIdle: isHeld, sentence };
+    return { isIdle: isHeldByLocations, sentence };
   }
-  const held = commonRefusal(explainer, regions, source, { balance, regionFilters });
-  return { isIdle: true, sentence: message(messages.stuck, { ...args, ...held }) };
+  const refusalArgs = commonRefusal(explainer, regionsOrCanMove, source, { balance, regionFilters });
+  return { isIdle: true, sentence: message(messages.stuck, { ...args, ...refusalArgs }) };
 }
 
 /** Returns a test for stores that can take a leader: the store has a follower, and a rule lets it lead. */
@@ -133,14 +140,18 @@ function canLeadMore({ cluster: { rules } }: Explainer): (store: Store) => boole
   return (store) => store.regionCount > store.leaderCount && mayLead(rules, store);
 }
 
+/** Adds a remark if the stores' Region counts differ notably, because that looks unbalanced to the user. */
 function withCounts(sentence: Message, stores: readonly Store[], { resource }: Balance): Message {
   const counts = stores.map(({ regionCount }) => regionCount);
-  const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  const isNotable = resource === 'region' && most > 0 && (most - least) / most > notableSkew;
-  return isNotable ? message(messages.bySize, { text: sentence, least, most }) : sentence;
+  const [minCount, maxCount] = [Math.min(...counts), Math.max(...counts)];
+  const isNotable = resource === 'region' && maxCount > 0 && (maxCount - minCount) / maxCount > notableSkew;
+  return isNotable ? message(messages.bySize, { text: sentence, least: minCount, most: maxCount }) : sentence;
 }
 
-/** Returns the most common reason why a store's Regions, or its leaders, cannot be moved. */
+/**
+ * Returns the arguments for `messages.stuck`: how many Regions or leaders a store has, and the most common reason why
+ * they cannot be moved.
+ */
 function commonRefusal(
   explainer: Explainer,
   index: RegionIndex,
@@ -148,22 +159,22 @@ function commonRefusal(
   { balance, regionFilters }: BalanceSpec,
 ) {
   const { view, levels } = explainer.cluster;
-  const leads = balance.resource === 'leader';
-  const kinds = leads ? (['leader'] as const) : (['leader', 'follower', 'learner'] as const);
+  const balancesLeaders = balance.resource === 'leader';
+  const kinds = balancesLeaders ? (['leader'] as const) : (['leader', 'follower', 'learner'] as const);
   const regions = kinds.flatMap((kind) => index.on(id, kind, allKeys));
   const counts = new Map<RefusalCode, number>();
   for (const region of regions) {
     const code = regionRefusal(view, region, regionFilters);
     if (code !== undefined) counts.set(code, (counts.get(code) ?? 0) + 1);
   }
-  const isApart = !leads && levels.length > 0;
-  const noPlace = message(isApart ? messages.noPlaceApart : messages.noPlace, {
+  const hasLocationLabels = !balancesLeaders && levels.length > 0;
+  const noTargetMessage = message(hasLocationLabels ? messages.noTargetByLocations : messages.noTarget, {
     labels: joined(levels, 'comma'),
   });
-  const [most] = [...counts].sort(([, a], [, b]) => b - a);
+  const [mostCommon] = [...counts].sort(([, a], [, b]) => b - a);
   return {
     count: regions.length,
-    what: message(leads ? messages.leadersOf : messages.regionsOf),
-    why: most === undefined ? noPlace : refusalMessage(most[0], {}),
+    what: message(balancesLeaders ? messages.leadersOf : messages.regionsOf),
+    why: mostCommon === undefined ? noTargetMessage : refusalMessage(mostCommon[0], {}),
   };
 }

@@ -3,21 +3,21 @@
  * repair the Region). Stuck Regions are grouped by their reason.
  */
 
-/** A Region together with what it needs from PD. */
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { RegionCounts } from '../../model/results/why-result';
 import { ruleName } from './messages/constraints';
-import { type Blocked, type Circumstances, type RegionNeed, regionNeedOf } from './want';
+import { type BlockedNeed, type Circumstances, type RegionNeed, regionNeedOf } from './region-need';
 
-export interface Judged {
+/** A Region together with what it needs from PD (`want`). */
+export interface RegionWithNeed {
   readonly region: Region;
   readonly want: RegionNeed;
 }
 
-/** A group of Regions that are blocked for the same reason. */
-export interface Stuck {
-  readonly want: Blocked;
+/** A group of Regions that are blocked for the same reason. `want` has that reason, and `regions` is their number. */
+export interface StuckGroup {
+  readonly want: BlockedNeed;
   readonly example: Region;
   readonly regions: number;
 }
@@ -25,33 +25,36 @@ export interface Stuck {
 export interface Census {
   readonly counts: Omit<RegionCounts, 'source'>;
   /** The groups of blocked Regions, the most frequent reason first. */
-  readonly stuck: readonly Stuck[];
+  readonly stuck: readonly StuckGroup[];
   /** The number of Regions without any voter left. */
   readonly lost: number;
 }
 
-/** The maximum size of the cache of Region signatures. In a large cluster nearly every Region has its own signature. */
-const signaturesMost = 100_000;
+/**
+ * The maximum size of the cache of needs by signature. A signature is a text with all that PD sees of a Region. In a
+ * large cluster nearly every Region has its own, so the cache needs a limit.
+ */
+const maxCachedSignatures = 100_000;
 
 /** Yields each Region with what it needs from PD. The result is cached for Regions that look the same to PD. */
-export function* judged(
+export function* regionsWithNeeds(
   view: ClusterView,
   regions: Iterable<Region>,
   circumstances: Circumstances,
-): Generator<Judged, void, undefined> {
-  const wants = new Map<string, RegionNeed>();
+): Generator<RegionWithNeed, void, undefined> {
+  const needCache = new Map<string, RegionNeed>();
   for (const region of regions) {
-    const looks = signatureOf(view, region);
-    const want = wants.get(looks) ?? regionNeedOf(view, region, circumstances);
-    if (wants.size >= signaturesMost) wants.clear();
-    wants.set(looks, want);
-    yield { region, want };
+    const signature = signatureOf(view, region);
+    const need = needCache.get(signature) ?? regionNeedOf(view, region, circumstances);
+    if (needCache.size >= maxCachedSignatures) needCache.clear();
+    needCache.set(signature, need);
+    yield { region, want: need };
   }
 }
 
 /** Counts the Regions by their needs. `weight` is the number of real Regions that each given Region represents. */
-export function censusOf(regions: Iterable<Judged>, weight = 1): Census {
-  const groups = new Map<string, { readonly want: Blocked; readonly example: Region; regions: number }>();
+export function censusOf(regions: Iterable<RegionWithNeed>, weight = 1): Census {
+  const groups = new Map<string, { readonly want: BlockedNeed; readonly example: Region; regions: number }>();
   const counts = { count: 0, well: 0, helped: 0, stuck: 0, lost: 0 };
   for (const { region, want } of regions) {
     counts.count++;
@@ -66,12 +69,12 @@ export function censusOf(regions: Iterable<Judged>, weight = 1): Census {
     if (group === undefined) groups.set(key, { want, example: region, regions: 1 });
     else group.regions++;
   }
-  const scaled = (played: number) => Math.round(played * weight);
-  // Round the running totals, so that the parts add up.
+  const scaled = (sampledCount: number) => Math.round(sampledCount * weight);
+  // Round the sums of the counts rather than each count, so that `well`, `helped` and `stuck` add up to `count`.
   const [count, helped] = [scaled(counts.count), scaled(counts.helped)];
-  const wanting = scaled(counts.helped + counts.stuck);
+  const helpedOrStuck = scaled(counts.helped + counts.stuck);
   return {
-    counts: { count, well: count - wanting, helped, stuck: wanting - helped },
+    counts: { count, well: count - helpedOrStuck, helped, stuck: helpedOrStuck - helped },
     stuck: [...groups.values()]
       .sort((a, b) => b.regions - a.regions)
       .map((group) => ({ ...group, regions: scaled(group.regions) })),
@@ -86,10 +89,10 @@ function isLost({ peers, downPeers }: Region): boolean {
 
 function signatureOf(view: ClusterView, region: Region): string {
   const peers = region.peers.map(({ id, storeId, role, isWitness }) => {
-    const down = region.downPeers.some(({ peerId }) => peerId === id) ? 'd' : '';
-    const lags = region.pendingPeers.includes(id) ? 'p' : '';
-    const leads = region.leader?.id === id ? '*' : '';
-    return `${storeId}${role}${isWitness ? 'w' : ''}${down}${lags}${leads}`;
+    const downFlag = region.downPeers.some(({ peerId }) => peerId === id) ? 'd' : '';
+    const pendingFlag = region.pendingPeers.includes(id) ? 'p' : '';
+    const leaderFlag = region.leader?.id === id ? '*' : '';
+    return `${storeId}${role}${isWitness ? 'w' : ''}${downFlag}${pendingFlag}${leaderFlag}`;
   });
   const rules = view.rules.rulesFor(region.startKey, region.endKey);
   return `${rules.map(ruleName).join(',')}|${peers.sort().join(',')}`;

@@ -3,7 +3,7 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
-import type { TargetVerdict } from '../../engines/placement/checker/strategy';
+import type { TargetEvaluation } from '../../engines/placement/checker/strategy';
 import type { RegionExplanation, RuleTargets } from '../../engines/placement/explain/explain-region';
 import type { Operator } from '../../engines/placement/model/operator';
 import { peerOnStore, type Region } from '../../engines/placement/model/region';
@@ -27,61 +27,72 @@ const messages = {
   replication: tr('max-replicas'),
 };
 
-export interface Choice {
+export interface StoreChoice {
   readonly isChosen: boolean;
   readonly sentence: Message;
 }
 
-export function choiceOf(
+/**
+ * Explains the choice for the store `storeId`. `operators` are those that PD may create for the Region, all equally
+ * good. `targets` has, for each placement rule, PD's assessment of every store.
+ */
+export function explainStoreChoice(
   explainer: Explainer,
   region: Region,
   { targets, fit }: RegionExplanation,
   operators: readonly Operator[],
   storeId: number,
-): Choice {
+): StoreChoice {
   const args = { store: explainer.nameOf(storeId), region: explainer.region(region) };
-  const not = (sentence: Message): Choice => ({ isChosen: false, sentence });
-  if (peerOnStore(region, storeId) !== undefined) return not(message(messages.hasPeer, args));
-  const places = new Set(operators.flatMap(newStores));
-  if (places.has(storeId)) {
-    const template = places.size > 1 ? messages.oneOf : messages.chosen;
-    return { isChosen: true, sentence: message(template, { ...args, count: places.size }) };
+  const notChosen = (sentence: Message): StoreChoice => ({ isChosen: false, sentence });
+  if (peerOnStore(region, storeId) !== undefined) return notChosen(message(messages.hasPeer, args));
+  const chosenStoreIds = new Set(operators.flatMap(newStores));
+  if (chosenStoreIds.has(storeId)) {
+    const template = chosenStoreIds.size > 1 ? messages.oneOf : messages.chosen;
+    return { isChosen: true, sentence: message(template, { ...args, count: chosenStoreIds.size }) };
   }
   const peersOf = (rule: RuleTargets['rule']) =>
-    fit?.ruleFits.find((one) => one.rule === rule)?.peers ?? region.peers;
+    fit?.ruleFits.find((ruleFit) => ruleFit.rule === rule)?.peers ?? region.peers;
   const { maxReplicas } = explainer.cluster.view.config.replication;
-  const wanting = targets.find(
+  // Find the first rule that needs a new peer, as a replacement or because it has too few peers.
+  const needyRule = targets.find(
     ({ rule, replaces }) => replaces !== undefined || peersOf(rule).length < (rule?.count ?? maxReplicas),
   );
-  const own = wanting?.stores.find((verdict) => verdict.storeId === storeId);
-  if (wanting === undefined || own === undefined) return not(message(messages.nothing, args));
-  const rule = wanting.rule === undefined ? message(messages.replication) : ruleName(wanting.rule);
-  if (own.refusals.length > 0) {
+  const askedStore = needyRule?.stores.find((evaluation) => evaluation.storeId === storeId);
+  if (needyRule === undefined || askedStore === undefined) return notChosen(message(messages.nothing, args));
+  const rule = needyRule.rule === undefined ? message(messages.replication) : ruleName(needyRule.rule);
+  if (askedStore.refusals.length > 0) {
     const why = joined(
-      own.refusals.map((refusal) => explainer.refusal(refusal).sentence),
+      askedStore.refusals.map((refusal) => explainer.refusal(refusal).sentence),
       'semicolon',
     );
-    return not(message(messages.refused, { ...args, rule, why }));
+    return notChosen(message(messages.refused, { ...args, rule, why }));
   }
-  const [best] = wanting.stores.filter((verdict) => places.has(verdict.storeId));
-  return not(
-    best === undefined ? message(messages.nothing, args) : beaten(explainer, own, best, { ...args, rule }),
+  const [best] = needyRule.stores.filter((evaluation) => chosenStoreIds.has(evaluation.storeId));
+  return notChosen(
+    best === undefined
+      ? message(messages.nothing, args)
+      : outscoredMessage(explainer, askedStore, best, { ...args, rule }),
   );
 }
 
-function beaten(
+/**
+ * Says why PD prefers the store `best`. A higher `distinctScore` means further from the other copies, and
+ * `regionScore` breaks ties.
+ */
+function outscoredMessage(
   explainer: Explainer,
-  own: TargetVerdict,
-  best: TargetVerdict,
+  askedStore: TargetEvaluation,
+  best: TargetEvaluation,
   args: Message['args'],
 ): Message {
   const other = explainer.nameOf(best.storeId);
-  const isLess = best.distinctScore > own.distinctScore;
-  const [better, mine] = isLess
-    ? [best.distinctScore, own.distinctScore]
-    : [best.regionScore, own.regionScore];
-  const figures = { other, better: printNumber(better), own: printNumber(mine) };
-  return message(isLess ? messages.lessApart : messages.fuller, { ...args, ...figures });
+  const isBestFurtherApart = best.distinctScore > askedStore.distinctScore;
+  const [bestScore, askedScore] = isBestFurtherApart
+    ? [best.distinctScore, askedStore.distinctScore]
+    : [best.regionScore, askedStore.regionScore];
+  const figures = { other, better: printNumber(bestScore), own: printNumber(askedScore) };
+  return message(isBestFurtherApart ? messages.lessApart : messages.fuller, { ...args, ...figures });
 }
 
 /** Returns the ids of the stores to which the operator adds a peer. */

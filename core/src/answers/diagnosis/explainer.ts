@@ -1,4 +1,7 @@
-/** Names the stores, Regions and operators of a cluster in the parts of an answer. */
+/**
+ * Converts the stores, Regions, operators and filter refusals of a cluster into the names and sentences that an
+ * answer shows.
+ */
 
 import type { Unrendered } from '../../base/messages/rendered';
 import type { StoreRefusal } from '../../engines/placement/filter/store-filter';
@@ -20,6 +23,7 @@ export class Explainer {
     return { id, address: this.nameOf(id) };
   }
 
+  /** Returns why one of PD's filters excludes a store, with a sentence. */
   refusal({ filter, code, figures }: StoreRefusal): Unrendered<RefusalResult> {
     const sentence = refusalMessage(code, figures);
     return { code, filter, sentence, figures };
@@ -31,8 +35,8 @@ export class Explainer {
   }
 
   /**
-   * Returns a Region's id. A described or generated Region has no id, so it is named by its stores, with `*` at the
-   * leader.
+   * Returns a Region's id as text. A Region that the user described, or that was generated, has the id 0. It is named
+   * by its stores, with `*` after the leader's store.
    */
   region({ id, peers, leader }: Region): string {
     if (id > 0) return String(id);

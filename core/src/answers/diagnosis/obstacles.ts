@@ -4,23 +4,23 @@ import { type Arguments, type Message, message, type Template, tr } from '../../
 import { joined } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes } from '../../base/units/print';
+import { maxIsolatedCopies } from '../../engines/placement/filter/isolation';
 import { storageThresholdFilter } from '../../engines/placement/filter/simple';
-import { refusals } from '../../engines/placement/filter/store-filter';
+import { allRefusals } from '../../engines/placement/filter/store-filter';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { mismatchOf } from '../../engines/placement/label-mismatch';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { ScheduleConfig } from '../../engines/placement/model/config';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
-import { locationOf } from '../../engines/placement/store/label';
 import { isSlow } from '../../engines/placement/store/state';
 import type { Obstacle } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 import { constraintsText, ruleName } from './messages/constraints';
 import { plainReasons } from './messages/reasons';
+import type { Circumstances } from './region-need';
 import { schedulerObstacles } from './scheduler-obstacles';
-import { meanRegionMib, stateOf } from './store-state';
-import type { Circumstances } from './want';
+import { meanRegionMib, storeStateOf } from './store-state';
 
 const messages = {
   rulesOff: tr(
@@ -34,7 +34,7 @@ const messages = {
   disconnected: tr(
     '{store} is disconnected. PD places nothing there, and replaces its peers only after max-store-down-time.',
   ),
-  awaited: tr('{store} is {state}. PD cannot replace its peers in Regions without a quorum.'),
+  quorumLost: tr('{store} is {state}. PD cannot replace its peers in Regions without a quorum.'),
   lowSpace: tr('{store}: {why}.'),
   full: tr(
     '{store} refuses writes: {available} of the disk is free, and TiKV keeps {reserve} in reserve (storage.reserve-space). DROP, TRUNCATE and DELETE still go through.',
@@ -60,12 +60,13 @@ const messages = {
   ),
 };
 
-export function obstacles(
+/** Returns all obstacles. Stores whose failure is only hypothetical are left out. */
+export function schedulingObstacles(
   explainer: Explainer,
-  { isHalted, supposed, lacksQuorums = false }: Circumstances,
+  { isHalted, hypotheticallyFailedIds: supposed, lacksQuorums = false }: Circumstances,
 ): readonly Unrendered<Obstacle>[] {
   const { view, rules } = explainer.cluster;
-  const applied = new Map(
+  const appliedRules = new Map(
     (rules?.list ?? []).flatMap((range) => range.applied.map((rule) => [ruleName(rule), rule] as const)),
   );
   return [
@@ -74,7 +75,7 @@ export function obstacles(
     ...limitObstacles(view.config.schedule),
     ...mergeObstacles(explainer),
     ...schedulerObstacles(explainer),
-    ...[...applied.values()].flatMap((rule) => ruleObstacles(explainer, rule)),
+    ...[...appliedRules.values()].flatMap((rule) => ruleObstacles(explainer, rule)),
     ...view.stores
       .filter(({ id }) => !supposed.has(id))
       .flatMap((store) => storeObstacles(explainer, store, lacksQuorums)),
@@ -89,56 +90,56 @@ function obstacleOf(code: string, template: Template, args: Arguments = {}): Unr
   return { code, sentence: message(template, args) };
 }
 
-const limits: readonly (readonly [keyof ScheduleConfig, string, Template])[] = [
+/** The limits that stop a kind of work at 0: the field, PD's key, and the message for the consequence. */
+const scheduleLimits: readonly (readonly [keyof ScheduleConfig, string, Template])[] = [
   ['replicaScheduleLimit', 'replica-schedule-limit', messages.replicas],
   ['regionScheduleLimit', 'region-schedule-limit', messages.regions],
   ['leaderScheduleLimit', 'leader-schedule-limit', messages.leaders],
 ];
 
 function limitObstacles(schedule: ScheduleConfig): readonly Unrendered<Obstacle>[] {
-  return limits
+  return scheduleLimits
     .filter(([field]) => schedule[field] === 0)
     .map(([, key, what]) => obstacleOf(`${key}-zero`, messages.limitZero, { key, what: message(what) }));
 }
 
 function ruleObstacles(explainer: Explainer, rule: Rule): readonly Unrendered<Obstacle>[] {
   const { stores } = explainer.cluster.view;
-  const { count, isolationLevel, locationLabels, labelConstraints } = rule;
+  const { count, isolationLevel, labelConstraints } = rule;
   const fitting = stores.filter((store) => matchesConstraints(store, labelConstraints));
   const text = constraintsText(rule);
   const constraints = text === '' ? message(messages.anyStore) : text;
   const args = { rule: ruleName(rule), count, constraints, found: fitting.length, all: stores.length };
   if (fitting.length < count) {
     const code = fitting.length === 0 ? 'rule-no-store' : 'rule-too-few-stores';
-    const few = message(fewOf(fitting.length, stores.length), args);
-    return [{ code, rule: args.rule, sentence: withExclusive(explainer, rule, few) }];
+    const shortage = message(shortageTemplate(fitting.length, stores.length), args);
+    return [{ code, rule: args.rule, sentence: withExclusive(explainer, rule, shortage) }];
   }
-  if (isolationLevel === '' || locationLabels.length === 0) return [];
-  const depth = Math.max(0, locationLabels.indexOf(isolationLevel)) + 1;
-  const places = new Set(
-    fitting.map((store) => JSON.stringify(locationOf(store, locationLabels).slice(0, depth))),
-  );
-  if (places.size >= count) return [];
-  const sentence = message(messages.isolation, { ...args, level: isolationLevel, found: places.size });
+  const found = maxIsolatedCopies(rule, fitting);
+  if (found >= count) return [];
+  const sentence = message(messages.isolation, { ...args, level: isolationLevel, found });
   return [{ code: 'isolation-too-few', rule: args.rule, sentence }];
 }
 
-function fewOf(found: number, all: number): Template {
-  if (found === 0 && all > 0) return messages.noStore;
-  return found === all ? messages.fewStores : messages.tooFew;
+function shortageTemplate(fittingCount: number, storeCount: number): Template {
+  if (fittingCount === 0 && storeCount > 0) return messages.noStore;
+  return fittingCount === storeCount ? messages.fewStores : messages.tooFew;
 }
 
-/** Extends `sentence` with the stores that an exclusive label keeps out of the rule. */
+/**
+ * Extends `sentence` with the stores that an exclusive label keeps out of the rule. PD uses a store with such a label
+ * only for rules that name the label.
+ */
 function withExclusive(explainer: Explainer, rule: Rule, sentence: Message): Message {
-  const kept = explainer.cluster.view.stores.flatMap((store) => {
+  const excludedStores = explainer.cluster.view.stores.flatMap((store) => {
     const mismatch = mismatchOf(store, rule.labelConstraints);
-    // TiFlash is kept out of rules for TiKV on purpose.
+    // `engine` is exclusive too, but it keeps TiFlash out of the rules for TiKV on purpose.
     return mismatch?.kind === 'exclusive' && mismatch.key !== 'engine' ? [{ store, mismatch }] : [];
   });
-  const [first] = kept;
+  const [first] = excludedStores;
   if (first === undefined) return sentence;
   const stores = joined(
-    kept.map(({ store }) => explainer.nameOf(store.id)),
+    excludedStores.map(({ store }) => explainer.nameOf(store.id)),
     'comma',
   );
   const label = `${first.mismatch.key}=${first.mismatch.value}`;
@@ -152,67 +153,77 @@ function storeObstacles(
 ): readonly Unrendered<Obstacle>[] {
   const { view } = explainer.cluster;
   const name = explainer.store(store.id);
-  const found = (code: string, template: Template, args: Arguments = {}): Unrendered<Obstacle> => ({
+  const storeObstacle = (code: string, template: Template, args: Arguments = {}): Unrendered<Obstacle> => ({
     ...obstacleOf(code, template, { store: name.address, ...args }),
     store: name,
   });
-  const state = stateOf(view, store);
+  const state = storeStateOf(view, store);
   switch (state) {
     case 'Down':
-      return [found('store-down', lacksQuorums ? messages.awaited : messages.down, { state })];
+      return [storeObstacle('store-down', lacksQuorums ? messages.quorumLost : messages.down, { state })];
     case 'Disconnected':
       return [
-        found('store-disconnected', lacksQuorums ? messages.awaited : messages.disconnected, { state }),
+        storeObstacle('store-disconnected', lacksQuorums ? messages.quorumLost : messages.disconnected, {
+          state,
+        }),
       ];
     case 'Offline':
     case 'Tombstone':
       return [];
     case 'Up': {
-      const own = [
-        ...(store.leaderWeight === 0 ? [found('leader-weight-zero', messages.noLeaderWeight)] : []),
-        ...(store.regionWeight === 0 ? [found('region-weight-zero', messages.noRegionWeight)] : []),
+      const weightAndDiskObstacles = [
+        ...(store.leaderWeight === 0 ? [storeObstacle('leader-weight-zero', messages.noLeaderWeight)] : []),
+        ...(store.regionWeight === 0 ? [storeObstacle('region-weight-zero', messages.noRegionWeight)] : []),
         ...fullObstacle(explainer, store),
       ];
-      const [low] = refusals(view, [storageThresholdFilter], 'target', store);
+      const [lowSpaceRefusal] = allRefusals(view, [storageThresholdFilter], 'target', store);
       const isEvicted = store.evictedAsSlow;
-      const stated = isEvicted ? messages.slowEvicted : messages.slow;
-      const slow =
-        isEvicted || isSlow(store) ? [found('store-slow', stated, { score: store.slowScore })] : [];
-      if (low === undefined) return [...own, ...slow];
+      const slowTemplate = isEvicted ? messages.slowEvicted : messages.slow;
+      const slowObstacles =
+        isEvicted || isSlow(store)
+          ? [storeObstacle('store-slow', slowTemplate, { score: store.slowScore })]
+          : [];
+      if (lowSpaceRefusal === undefined) return [...weightAndDiskObstacles, ...slowObstacles];
       return [
-        ...own,
-        found('low-space', messages.lowSpace, { why: explainer.refusal(low).sentence }),
-        ...slow,
+        ...weightAndDiskObstacles,
+        storeObstacle('low-space', messages.lowSpace, { why: explainer.refusal(lowSpaceRefusal).sentence }),
+        ...slowObstacles,
       ];
     }
   }
 }
 
-/** Returns an obstacle if a disk has less free space than its reserve. TiKV then refuses the applications' writes. */
+/**
+ * Returns an obstacle if a disk has less free space than its reserve. TiKV then refuses the applications' writes.
+ * With `refusesAllWrites`, it refuses even a DROP.
+ */
 function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<Obstacle>[] {
   const { diskReserve, storeById } = explainer.cluster;
-  const full = storeById.get(store.id)?.node.role === 'tikv' ? diskReserve(store) : undefined;
-  if (full === undefined) return [];
+  const reserveBreach = storeById.get(store.id)?.node.role === 'tikv' ? diskReserve(store) : undefined;
+  if (reserveBreach === undefined) return [];
   const name = explainer.store(store.id);
-  const sentence = message(full.isForAll ? messages.fullForAll : messages.full, {
+  const sentence = message(reserveBreach.refusesAllWrites ? messages.fullForAll : messages.full, {
     store: name.address,
     available: printBytes(store.availableBytes),
-    reserve: printBytes(full.reserveBytes),
+    reserve: printBytes(reserveBreach.reserveBytes),
   });
-  return [{ code: full.isForAll ? 'disk-full-for-all' : 'disk-full', store: name, sentence }];
+  return [
+    { code: reserveBreach.refusesAllWrites ? 'disk-full-for-all' : 'disk-full', store: name, sentence },
+  ];
 }
 
 /** Returns the obstacles that keep PD from merging small or empty Regions. */
 function mergeObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
   const { view } = explainer.cluster;
   const { mergeScheduleLimit, maxMergeRegionSizeMib, enableCrossTableMerge } = view.config.schedule;
-  const off = [
+  const zeroKeys = [
     ...(mergeScheduleLimit === 0 ? ['merge-schedule-limit'] : []),
     ...(maxMergeRegionSizeMib === 0 ? ['max-merge-region-size'] : []),
   ];
-  if (off.length > 0) return off.map((key) => obstacleOf(`${key}-zero`, messages.mergeOff, { key }));
-  const isApart = view.config.keyType === 'table' && !enableCrossTableMerge && areMostlySmall(view);
-  return isApart ? [{ code: 'merge-within-tables', sentence: message(messages.tablesApart) }] : [];
+  if (zeroKeys.length > 0)
+    return zeroKeys.map((key) => obstacleOf(`${key}-zero`, messages.mergeOff, { key }));
+  const keepsTablesApart = view.config.keyType === 'table' && !enableCrossTableMerge && areMostlySmall(view);
+  return keepsTablesApart ? [{ code: 'merge-within-tables', sentence: message(messages.tablesApart) }] : [];
 }
 
 /** Returns true if the average Region is small enough to merge. Otherwise few Regions wait for a merge. */

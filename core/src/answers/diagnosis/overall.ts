@@ -1,17 +1,21 @@
-/** Explains why PD does or does not create operators for a cluster, from its Regions' needs and the obstacles. */
+/**
+ * Explains why PD does or does not create operators for a cluster. The census counts the Regions that are healthy
+ * (`well`), that PD repairs (`helped`) and that PD cannot repair (`stuck`). Obstacles are the settings, rules and
+ * stores that hinder PD.
+ */
 
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import type { BlockedBy, Obstacle, OverallWhy, RegionCounts } from '../../model/results/why-result';
-import type { Census, Stuck } from './census';
+import type { Census, StuckGroup } from './census';
 import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 import { reasonMessage } from './messages/reasons';
-import { obstacles } from './obstacles';
+import { schedulingObstacles } from './obstacles';
+import type { Circumstances } from './region-need';
 import { schedulersWhy } from './schedulers';
-import type { Circumstances } from './want';
 
 const messages = {
   nothing: tr('PD makes no operator because nothing is missing: all {count} Regions fulfil their rules.'),
@@ -25,11 +29,14 @@ const messages = {
   stuckListed: tr('{stuck} of the {count} Regions in the dump are stuck. {reason}'),
   stuckMade: tr('{share} of the Regions are stuck. {reason}'),
   leftAlone: tr('{why} Until then balance-region moves none of them.'),
-  though: tr('{text} But: {obstacle}'),
+  butObstacle: tr('{text} But: {obstacle}'),
 };
 
-/** The source of the Regions: a complete dump, a dump that lists only some, or generated because there is no dump. */
-export type Origin = 'whole' | 'listed' | 'made';
+/**
+ * The source of the Regions: a dump of all Regions (`whole`), a dump of only some (`listed`), or a generated sample
+ * (`made`).
+ */
+export type RegionSource = 'whole' | 'listed' | 'made';
 
 export interface OverallAnswer {
   readonly why: Unrendered<OverallWhy>;
@@ -39,40 +46,49 @@ export interface OverallAnswer {
 
 export interface OverallQuestion {
   readonly explainer: Explainer;
-  /** The explainer for the moment at which the Regions were examined. */
-  readonly later: Explainer;
+  /**
+   * The explainer for the state that the census describes. After a hypothetical failure, that is the state after the
+   * repair.
+   */
+  readonly censusExplainer: Explainer;
   readonly census: Census;
-  readonly origin: Origin;
+  readonly origin: RegionSource;
   readonly circumstances: Circumstances;
+  /** The Regions of the dump by store. Undefined if there is no dump of Regions, or it is too large. */
   readonly index: RegionIndex | undefined;
 }
 
 export function whyOverall(question: OverallQuestion): OverallAnswer {
-  const { explainer, later, census, origin, circumstances, index } = question;
+  const { explainer, censusExplainer, census, origin, circumstances, index } = question;
   const { counts, stuck } = census;
-  const blockedBy = stuck.map((group) => blockedOf(later, group));
-  const found = obstacles(explainer, circumstances);
-  const { supposed } = circumstances;
-  // Skip the schedulers after a supposed failure, because their decisions depend on what has moved in the meantime.
-  const schedulers = supposed.size > 0 ? [] : schedulersWhy(explainer, circumstances, index);
-  const busy = schedulers.filter(({ isIdle }) => !isIdle).map(({ name }) => name);
+  const blockedBy = stuck.map((group) => blockedOf(censusExplainer, group));
+  const foundObstacles = schedulingObstacles(explainer, circumstances);
+  const { hypotheticallyFailedIds } = circumstances;
+  // Skip the schedulers after a hypothetical failure, because their decisions depend on what has moved in the
+  // meantime.
+  const schedulers = hypotheticallyFailedIds.size > 0 ? [] : schedulersWhy(explainer, circumstances, index);
+  const activeSchedulers = schedulers.filter(({ isIdle }) => !isIdle).map(({ name }) => name);
   const regions = { source: origin === 'made' ? ('made' as const) : ('dump' as const), ...counts };
   return {
-    why: { regions, blockedBy, obstacles: found, schedulers },
-    ok: counts.stuck === 0 && found.length === 0,
-    sentence: verdictOf(origin, counts, blockedBy, found, busy),
+    why: { regions, blockedBy, obstacles: foundObstacles, schedulers },
+    ok: counts.stuck === 0 && foundObstacles.length === 0,
+    sentence: verdictSentence(origin, counts, blockedBy, foundObstacles, activeSchedulers),
   };
 }
 
-function blockedOf(explainer: Explainer, { want, example, regions }: Stuck): Unrendered<BlockedBy> {
-  const [place] = want.stores;
-  const isPlace = place !== undefined && want.reason !== 'label-constraint';
+/**
+ * Returns the result for a group of stuck Regions. `want` has the reason why they are stuck, and the stores that
+ * would take their peer except for that reason. The result names the first of these stores.
+ */
+function blockedOf(explainer: Explainer, { want, example, regions }: StuckGroup): Unrendered<BlockedBy> {
+  const [firstStore] = want.stores;
+  const namesStore = firstStore !== undefined && want.reason !== 'label-constraint';
   return {
     reason: want.reason,
     regions,
     isTemporary: want.isTemporary,
     ...(want.rule === undefined ? {} : { rule: ruleName(want.rule) }),
-    ...(isPlace ? { store: explainer.store(place.storeId) } : {}),
+    ...(namesStore ? { store: explainer.store(firstStore.storeId) } : {}),
     sentence: reasonMessage(want, explainer),
     example: explainer.region(example),
   };
@@ -80,12 +96,12 @@ function blockedOf(explainer: Explainer, { want, example, regions }: Stuck): Unr
 
 type Counts = Omit<RegionCounts, 'source'>;
 
-function verdictOf(
-  origin: Origin,
+function verdictSentence(
+  origin: RegionSource,
   counts: Counts,
   blockedBy: readonly Unrendered<BlockedBy>[],
-  found: readonly Unrendered<Obstacle>[],
-  busy: readonly string[],
+  foundObstacles: readonly Unrendered<Obstacle>[],
+  activeSchedulers: readonly string[],
 ): Message {
   const { count, stuck } = counts;
   if (stuck > 0) {
@@ -96,25 +112,39 @@ function verdictOf(
     const template = origin === 'listed' ? messages.stuckListed : messages.stuck;
     return message(template, { stuck, count, reason: message(messages.leftAlone, { why }) });
   }
-  const note = unhindered(origin, counts, busy, printShare(counts.helped / Math.max(1, count)));
-  const [obstacle] = found;
+  const note = noneStuckMessage(
+    origin,
+    counts,
+    activeSchedulers,
+    printShare(counts.helped / Math.max(1, count)),
+  );
+  const [obstacle] = foundObstacles;
   return obstacle === undefined
     ? note
-    : message(messages.though, { text: note, obstacle: obstacle.sentence });
+    : message(messages.butObstacle, { text: note, obstacle: obstacle.sentence });
 }
 
-function unhindered(
-  origin: Origin,
+/** Returns the sentence for a cluster without stuck Regions. */
+function noneStuckMessage(
+  origin: RegionSource,
   { count, helped }: Counts,
-  busy: readonly string[],
-  share: Message,
+  activeSchedulers: readonly string[],
+  helpedShare: Message,
 ): Message {
-  const isMade = origin === 'made';
-  if (helped > 0) return message(isMade ? messages.helpedMade : messages.helped, { helped, count, share });
-  if (isMade) return message(messages.nothingMade);
+  const isGenerated = origin === 'made';
+  if (helped > 0)
+    return message(isGenerated ? messages.helpedMade : messages.helped, {
+      helped,
+      count,
+      share: helpedShare,
+    });
+  if (isGenerated) return message(messages.nothingMade);
   const [nothing, balancing] =
     origin === 'listed'
       ? [messages.nothingListed, messages.balancingListed]
       : [messages.nothing, messages.balancing];
-  return message(busy.length === 0 ? nothing : balancing, { count, names: busy.join(', ') });
+  return message(activeSchedulers.length === 0 ? nothing : balancing, {
+    count,
+    names: activeSchedulers.join(', '),
+  });
 }

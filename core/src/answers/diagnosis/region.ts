@@ -1,4 +1,8 @@
-/** Explains one Region: how it fits its rules, what PD would do, and what PD tried if it does nothing. */
+/**
+ * Explains one Region: how it fits its placement rules, what PD would do, and what PD tried if it does nothing. A
+ * Region is `well` if nothing is missing, `helped` if PD creates an operator for it, and `blocked` if PD cannot. A
+ * fit is PD's assignment of the Region's peers to its rules.
+ */
 
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -11,13 +15,13 @@ import {
 import { isRegionSatisfied, isRuleSatisfied, type RuleFit } from '../../engines/placement/fit/region-fit';
 import { isDown, isPending, type Peer, type Region } from '../../engines/placement/model/region';
 import type { PeerWhy, RegionWhy, RuleWhy, TargetWhy } from '../../model/results/why-result';
-import { choiceOf } from './chosen';
+import { explainStoreChoice } from './chosen';
 import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 import { reasonMessage } from './messages/reasons';
-import { stateOf } from './store-state';
+import { type Circumstances, type RegionNeed, regionNeedOf } from './region-need';
+import { storeStateOf } from './store-state';
 import { triedSteps } from './tried';
-import { type Circumstances, type RegionNeed, regionNeedOf } from './want';
 
 const messages = {
   fulfilled: tr('fulfilled'),
@@ -34,6 +38,7 @@ export interface RegionAnswer {
   readonly why: Unrendered<RegionWhy>;
   readonly ok: boolean;
   readonly sentence: Wording;
+  /** What the Region needs from PD. */
   readonly want: RegionNeed;
 }
 
@@ -47,42 +52,48 @@ export function whyRegion(
   const { view } = explainer.cluster;
   const explanation = explainRegion(view, region);
   const { fit, trace, waiting } = explanation;
-  const want = regionNeedOf(view, region, circumstances);
-  const operators = want.what === 'helped' ? explanation.operators : [];
+  const need = regionNeedOf(view, region, circumstances);
+  const operators = need.what === 'helped' ? explanation.operators : [];
   const descriptions = operators.map(({ description }) => description);
   const choice =
-    storeId === undefined ? undefined : choiceOf(explainer, region, explanation, operators, storeId);
+    storeId === undefined
+      ? undefined
+      : explainStoreChoice(explainer, region, explanation, operators, storeId);
   return {
     why: {
       id: region.id > 0 ? region.id : null,
       peers: region.peers.map((peer) => peerWhy(explainer, region, peer)),
-      satisfied: fit === undefined ? want.what === 'well' : isRegionSatisfied(fit),
+      satisfied: fit === undefined ? need.what === 'well' : isRegionSatisfied(fit),
       rules: explanation.targets.map((targets) => ruleWhy(explainer, region, targets, explanation)),
       orphans: orphansOf(fit).map(({ storeId }) => explainer.nameOf(storeId)),
       operators: operators.map((operator) => explainer.operator(operator)),
+      // Set if PD retries the Region because it found no store, for now or at all.
       waiting: waiting === 'temporary' || waiting === 'no-store' ? waiting : null,
       tried: triedSteps(trace, explainer),
     },
-    want,
+    want: need,
     ...(choice === undefined
-      ? { ok: want.what !== 'blocked', sentence: verdictOf(explainer, region, want, descriptions) }
+      ? { ok: need.what !== 'blocked', sentence: verdictSentence(explainer, region, need, descriptions) }
       : { ok: choice.isChosen, sentence: choice.sentence }),
   };
 }
 
-/** Returns the peers that no rule needs. A Region that must be split first has no fit, so the list is empty. */
+/**
+ * Returns the peers that no rule needs. The list is empty for a Region that must be split first, because no rule is
+ * fitted to it.
+ */
 function orphansOf(fit: RegionExplanation['fit']): readonly Peer[] {
   return fit === undefined || fit.ruleFits.length === 0 ? [] : fit.orphanPeers;
 }
 
-function verdictOf(
+function verdictSentence(
   explainer: Explainer,
   region: Region,
-  want: RegionNeed,
+  need: RegionNeed,
   operators: readonly string[],
 ): Message {
   const name = explainer.region(region);
-  switch (want.what) {
+  switch (need.what) {
     case 'well':
       return message(messages.well, { region: name });
     case 'helped': {
@@ -90,7 +101,7 @@ function verdictOf(
       return message(messages.helped, { region: name, operator: operators[0] ?? '', others });
     }
     case 'blocked':
-      return message(messages.blocked, { region: name, reason: reasonMessage(want, explainer) });
+      return message(messages.blocked, { region: name, reason: reasonMessage(need, explainer) });
   }
 }
 
@@ -102,7 +113,7 @@ function peerWhy(explainer: Explainer, region: Region, peer: Peer): PeerWhy {
     isLeader: region.leader?.id === peer.id,
     isDown: isDown(region, peer),
     isPending: isPending(region, peer),
-    storeState: store === undefined ? 'Tombstone' : stateOf(explainer.cluster.view, store),
+    storeState: store === undefined ? 'Tombstone' : storeStateOf(explainer.cluster.view, store),
   };
 }
 
@@ -112,20 +123,20 @@ function ruleWhy(
   targets: RuleTargets,
   { fit }: RegionExplanation,
 ): Unrendered<RuleWhy> {
-  const { rule, replaces } = targets;
+  const { rule, replaces: replacedStoreId } = targets;
   const { maxReplicas } = explainer.cluster.view.config.replication;
   const ruleFit = fit?.ruleFits.find((one) => one.rule === rule);
   const peers = ruleFit?.peers ?? region.peers;
   const count = rule?.count ?? maxReplicas;
-  const name = ({ storeId }: Peer) => explainer.nameOf(storeId);
+  const storeNameOf = ({ storeId }: Peer) => explainer.nameOf(storeId);
   return {
     rule: rule === undefined ? 'max-replicas' : ruleName(rule),
     role: rule?.role ?? 'voter',
     count,
-    peers: peers.map(name),
-    wrongRole: (ruleFit?.peersWithDifferentRole ?? []).map(name),
+    peers: peers.map(storeNameOf),
+    wrongRole: (ruleFit?.peersWithDifferentRole ?? []).map(storeNameOf),
     isolationScore: ruleFit?.isolationScore ?? 0,
-    sentence: ruleSentence(explainer, ruleFit, peers.length, count, replaces),
+    sentence: ruleSentence(explainer, ruleFit, peers.length, count, replacedStoreId),
     stores: targets.stores.map(
       ({ storeId, refusals, distinctScore, regionScore }): Unrendered<TargetWhy> => ({
         ...explainer.store(storeId),
@@ -140,12 +151,14 @@ function ruleWhy(
 function ruleSentence(
   explainer: Explainer,
   ruleFit: RuleFit | undefined,
-  have: number,
-  count: number,
-  replaces: number | undefined,
+  peerCount: number,
+  wantedCount: number,
+  replacedStoreId: number | undefined,
 ): Message {
-  if (have < count) return message(messages.missing, { count: count - have, all: count });
-  if (replaces !== undefined) return message(messages.replacing, { store: explainer.nameOf(replaces) });
+  if (peerCount < wantedCount)
+    return message(messages.missing, { count: wantedCount - peerCount, all: wantedCount });
+  if (replacedStoreId !== undefined)
+    return message(messages.replacing, { store: explainer.nameOf(replacedStoreId) });
   if (ruleFit !== undefined && !isRuleSatisfied(ruleFit)) {
     const peers = ruleFit.peersWithDifferentRole.map(({ storeId }) => explainer.nameOf(storeId));
     return message(messages.wrongRole, { peers: joined(peers, 'comma') });

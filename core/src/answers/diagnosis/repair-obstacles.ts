@@ -2,7 +2,7 @@
 
 import { sum } from '../../base/collections/sum';
 import type { Wording } from '../../base/messages/message';
-import { hasToGo } from '../../engines/placement/explain/explain-region';
+import { mustReplacePeer } from '../../engines/placement/explain/explain-region';
 import { fitRegion } from '../../engines/placement/fit/fit-region';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Region } from '../../engines/placement/model/region';
@@ -11,20 +11,21 @@ import type { Description } from '../../model/description/describe';
 import type { World } from '../../simulator/pd/world';
 import { Explainer } from './explainer';
 import { reasonMessage } from './messages/reasons';
-import { type Blocked, type Reason, regionNeedOf } from './want';
+import { type BlockedNeed, type BlockReason, regionNeedOf } from './region-need';
 
-export interface Obstacle {
+export interface MissingCopyObstacle {
   readonly reason: string;
   /** The number of affected Regions, scaled to the whole cluster. */
   readonly regions: number;
   readonly sentence: Wording;
-  readonly want: Blocked;
+  /** The details of the reason, from the first Region that has it. */
+  readonly want: BlockedNeed;
   /** True if the missing copies belong to TiFlash. */
   readonly isOfTiflash: boolean;
 }
 
-/** The released names of these reasons, which results must keep using. */
-const earlierNames: Readonly<Partial<Record<Reason, string>>> = {
+/** The names under which results report these reasons. They were released and must not change. */
+const releasedReasonNames: Readonly<Partial<Record<BlockReason, string>>> = {
   isolation: 'isolation-level',
   removing: 'too-few-stores',
   down: 'too-few-stores',
@@ -33,52 +34,67 @@ const earlierNames: Readonly<Partial<Record<Reason, string>>> = {
 };
 
 /**
- * Returns the obstacles for `lacking`, the Regions that have a quorum and miss a copy. At most `most` Regions are
- * examined as a sample. TiKV's obstacles come before TiFlash's, each with the most frequent first.
+ * Returns the obstacles for `lacking`, the Regions that have a quorum and miss a copy. At most `maxExamined` evenly
+ * spaced Regions are examined. TiKV's obstacles come before TiFlash's, each with the most frequent first.
  */
-export function obstaclesOf(
+export function missingCopyObstacles(
   cluster: Description,
   world: World,
   lacking: readonly Region[],
-  most = 60,
-): readonly Obstacle[] {
+  maxExamined = 60,
+): readonly MissingCopyObstacle[] {
   const view = world.now;
-  const asked = Math.min(most, lacking.length);
-  const circumstances = { isHalted: view.config.schedule.haltScheduling, supposed: new Set<number>() };
-  const found = new Map<string, Pick<Obstacle, 'reason' | 'want' | 'isOfTiflash'> & { count: number }>();
-  for (let at = 0; at < asked; at++) {
-    const region = lacking[Math.floor(((at + 0.5) * lacking.length) / asked)];
+  const examinedCount = Math.min(maxExamined, lacking.length);
+  const circumstances = {
+    isHalted: view.config.schedule.haltScheduling,
+    hypotheticallyFailedIds: new Set<number>(),
+  };
+  const obstacleByKey = new Map<
+    string,
+    Pick<MissingCopyObstacle, 'reason' | 'want' | 'isOfTiflash'> & { count: number }
+  >();
+  for (let index = 0; index < examinedCount; index++) {
+    const region = lacking[Math.floor(((index + 0.5) * lacking.length) / examinedCount)];
     if (region === undefined) continue;
     const want = regionNeedOf(view, region, circumstances);
     if (want.what !== 'blocked') continue;
-    const reason = earlierNames[want.reason] ?? want.reason;
+    const reason = releasedReasonNames[want.reason] ?? want.reason;
     const isOfTiflash = want.rule === undefined ? lacksOnlyTiflash(view, region) : isForTiflash(want.rule);
     const key = `${reason} ${isOfTiflash}`;
-    const known = found.get(key);
-    if (known === undefined) found.set(key, { reason, want, isOfTiflash, count: 1 });
+    const known = obstacleByKey.get(key);
+    if (known === undefined) obstacleByKey.set(key, { reason, want, isOfTiflash, count: 1 });
     else known.count++;
   }
   const explainer = new Explainer({ ...cluster, view });
-  const all = [...found.values()].reduce((sum, { count }) => sum + count, 0);
-  return [...found.values()]
+  const blockedCount = [...obstacleByKey.values()].reduce((sum, { count }) => sum + count, 0);
+  return [...obstacleByKey.values()]
     .sort((a, b) => Number(a.isOfTiflash) - Number(b.isOfTiflash) || b.count - a.count)
     .map(({ reason, want, isOfTiflash, count }) => ({
       reason,
       isOfTiflash,
-      regions: Math.round((count / all) * sum(lacking.map(({ id }) => world.weightOf(id))) * world.weight),
+      // A Region has its own weight within the sample, and `world.weight` scales the sample to the cluster.
+      regions: Math.round(
+        (count / blockedCount) * sum(lacking.map(({ id }) => world.weightOf(id))) * world.weight,
+      ),
       sentence: reasonMessage(want, explainer),
       want,
     }));
 }
 
 /**
- * Returns true if only TiFlash copies are missing. Used for reasons that name no rule, such as halted scheduling.
- * Lost copies take precedence over copies that never existed.
+ * Returns true if only TiFlash copies are missing. It is used if the obstacle names no placement rule, as with halted
+ * scheduling. If the Region has lost copies, it looks at the rules of those copies. Otherwise it looks at the rules
+ * that have too few peers.
  */
 function lacksOnlyTiflash(view: ClusterView, region: Region): boolean {
   if (!view.config.replication.enablePlacementRules) return false;
   const { ruleFits } = fitRegion(view, region);
-  const lost = ruleFits.filter(({ peers }) => peers.some(({ storeId }) => hasToGo(view, region, storeId)));
-  const short = lost.length > 0 ? lost : ruleFits.filter(({ rule, peers }) => peers.length < rule.count);
-  return short.length > 0 && short.every(({ rule }) => isForTiflash(rule));
+  const fitsWithLostPeer = ruleFits.filter(({ peers }) =>
+    peers.some(({ storeId }) => mustReplacePeer(view, region, storeId)),
+  );
+  const incompleteFits =
+    fitsWithLostPeer.length > 0
+      ? fitsWithLostPeer
+      : ruleFits.filter(({ rule, peers }) => peers.length < rule.count);
+  return incompleteFits.length > 0 && incompleteFits.every(({ rule }) => isForTiflash(rule));
 }

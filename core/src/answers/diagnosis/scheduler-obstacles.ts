@@ -24,16 +24,20 @@ const balancers: ReadonlyMap<string, Template> = new Map([
   ['hot-region', messages.noHot],
 ]);
 
-/** The schedulers that act on given stores until somebody removes the stores. An interrupted restart leaves them behind. */
-const holders: ReadonlyMap<string, Template> = new Map([
+/**
+ * The schedulers that move leaders off or onto a list of stores, until somebody takes the stores off that list. An
+ * interrupted rolling restart leaves them running.
+ */
+const leaderSchedulers: ReadonlyMap<string, Template> = new Map([
   ['evict-leader', messages.evicts],
   ['grant-leader', messages.grants],
 ]);
 
+/** Returns the obstacles. `withUnknownStores` has the running schedulers whose list of stores no dump gives. */
 export function schedulerObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
   const { stopped, running, paused, withUnknownStores } = explainer.cluster.schedulers;
   return [
-    ...stopped.flatMap(offObstacle),
+    ...stopped.flatMap(stoppedObstacles),
     ...paused
       .filter((type) => balancers.has(type))
       .map((type) => {
@@ -45,19 +49,26 @@ export function schedulerObstacles(explainer: Explainer): readonly Unrendered<Ob
       scheduler: `${type}-scheduler`,
       sentence: message(assumptions.schedulerStores, { type }),
     })),
-    ...running.flatMap((one) => held(explainer, one)),
+    ...running.flatMap((one) => heldLeaderObstacles(explainer, one)),
   ];
 }
 
-function offObstacle(type: string): readonly Unrendered<Obstacle>[] {
+function stoppedObstacles(type: string): readonly Unrendered<Obstacle>[] {
   const template = balancers.get(type);
   const name = schedulerOf(type)?.name;
   if (template === undefined || name === undefined) return [];
   return [{ code: 'scheduler-off', scheduler: name, sentence: message(template, { name }) }];
 }
 
-function held(explainer: Explainer, { type, storeIds }: RunningScheduler): readonly Unrendered<Obstacle>[] {
-  const template = holders.get(type);
+/**
+ * Returns an obstacle for each store of an evict-leader or grant-leader scheduler. A store whose id does not come
+ * from PD is skipped, because the remedy names the id.
+ */
+function heldLeaderObstacles(
+  explainer: Explainer,
+  { type, storeIds }: RunningScheduler,
+): readonly Unrendered<Obstacle>[] {
+  const template = leaderSchedulers.get(type);
   const name = schedulerOf(type)?.name;
   if (template === undefined || name === undefined) return [];
   return storeIds

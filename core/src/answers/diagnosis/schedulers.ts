@@ -22,16 +22,16 @@ import { balanceRegion } from '../../engines/placement/schedulers/balance-region
 import { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import {
   allKeys,
+  type RegionSearch,
   type Scheduling as Round,
-  type Search,
 } from '../../engines/placement/schedulers/scheduling';
 import type { RunningScheduler } from '../../model/description/settings/schedulers';
 import type { SchedulerWhy } from '../../model/results/why-result';
 import { type BalanceSpec, explainBalance } from './balance';
 import type { Explainer } from './explainer';
 import { touchedStores } from './messages/operators';
+import type { Circumstances } from './region-need';
 import { meanRegionMib } from './store-state';
-import type { Circumstances } from './want';
 
 const messages = {
   stopped: tr('switched off, so it balances nothing'),
@@ -45,13 +45,16 @@ const messages = {
   unknownStores: tr('the stores that it was given'),
 };
 
+/** A scheduler that balances Regions or leaders. */
 interface Balancer extends BalanceSpec {
+  /** The setting that limits the scheduler's operators. If it is 0, the scheduler makes none. */
   readonly limit: keyof ScheduleConfig;
+  /** PD's name of that setting. */
   readonly key: string;
   readonly run: (round: Round) => readonly Operator[];
 }
 
-function balancers({ cluster }: Explainer, regions: number): Readonly<Record<string, Balancer>> {
+function balancers({ cluster }: Explainer, regionCount: number): Readonly<Record<string, Balancer>> {
   return {
     'balance-region': {
       limit: 'regionScheduleLimit',
@@ -61,7 +64,7 @@ function balancers({ cluster }: Explainer, regions: number): Readonly<Record<str
         regionDownFilter,
         regionReplicatedFilter,
         snapshotSenderFilter,
-        regionEmptyFilter(regions),
+        regionEmptyFilter(regionCount),
       ],
       run: balanceRegion,
     },
@@ -76,7 +79,7 @@ function balancers({ cluster }: Explainer, regions: number): Readonly<Record<str
 }
 
 /** The schedulers that are not explained: they need data that no dump has, or act only on slow stores or witnesses. */
-const quiet: readonly string[] = [
+const unexplainedTypes: readonly string[] = [
   'hot-region',
   'evict-slow-store',
   'evict-stopping-store',
@@ -86,7 +89,10 @@ const quiet: readonly string[] = [
   'split-bucket',
 ];
 
-/** Explains each scheduler. With `storeId`, only the operators that involve that store are listed as moves. */
+/**
+ * Explains each scheduler. `index` has the Regions of the dump, if there are any. `placed` generates Regions as PD
+ * would place them. With `storeId`, only the operators that involve that store are listed as moves.
+ */
 export function schedulersWhy(
   explainer: Explainer,
   { isHalted, placed }: Pick<Circumstances, 'isHalted' | 'placed'>,
@@ -94,46 +100,53 @@ export function schedulersWhy(
   storeId?: number,
 ): readonly Unrendered<SchedulerWhy>[] {
   const { running, stopped, paused } = explainer.cluster.schedulers;
-  const rows = balancers(explainer, index?.count ?? 0);
-  const off = stopped.filter((type) => rows[type] !== undefined);
+  const balancerByType = balancers(explainer, index?.count ?? 0);
+  const stoppedBalancers = stopped.filter((type) => balancerByType[type] !== undefined);
   const idle = (name: string, why: Template) => ({ name, isIdle: true, sentence: message(why), moves: [] });
   return [
-    ...off.map((name) => idle(name, messages.stopped)),
+    ...stoppedBalancers.map((name) => idle(name, messages.stopped)),
     ...paused.map((name) => idle(name, messages.paused)),
     ...running
-      .filter(({ type }) => !quiet.includes(type))
+      .filter(({ type }) => !unexplainedTypes.includes(type))
       .map((scheduler) => {
         const { type: name } = scheduler;
-        const row = rows[name];
+        const balancer = balancerByType[name];
         if (isHalted) return idle(name, messages.halted);
-        return row === undefined
+        return balancer === undefined
           ? otherWhy(explainer, scheduler)
-          : balancerWhy(explainer, name, row, { index, placed }, storeId);
+          : balancerWhy(explainer, name, balancer, { index, placed }, storeId);
       }),
   ];
 }
 
+/** Explains a scheduler that does not balance. */
 function otherWhy(
   explainer: Explainer,
   { type: name, storeIds }: RunningScheduler,
 ): Unrendered<SchedulerWhy> {
   const stores =
     storeIds.length === 0 ? message(messages.unknownStores) : joined(storeIds.map(explainer.nameOf), 'comma');
-  const known: Readonly<Record<string, Template>> = {
+  const templateByType: Readonly<Record<string, Template>> = {
     'evict-leader': messages.evict,
     'grant-leader': messages.grant,
   };
-  return { name, isIdle: false, sentence: message(known[name] ?? messages.other, { stores }), moves: [] };
+  return {
+    name,
+    isIdle: false,
+    sentence: message(templateByType[name] ?? messages.other, { stores }),
+    moves: [],
+  };
 }
 
 /** Returns the Regions with the mean size that the stores report, but large enough that PD does not skip them as empty. */
-function sized({ stores }: ClusterView, regions: readonly Region[]): readonly Region[] {
+function withMeanSize({ stores }: ClusterView, regions: readonly Region[]): readonly Region[] {
   const mean = meanRegionMib(stores);
   const approximateSizeMib = Math.max(emptyRegionSizeMib + 1, Math.round(mean));
   return regions.map((region) => ({ ...region, approximateSizeMib }));
 }
 
-interface Seen {
+/** The Regions to run a scheduler on: those of the dump, and a function that generates Regions. */
+interface RegionSources {
   readonly index: RegionIndex | undefined;
   readonly placed: Circumstances['placed'];
 }
@@ -141,39 +154,41 @@ interface Seen {
 function balancerWhy(
   explainer: Explainer,
   name: string,
-  row: Balancer,
-  { index, placed }: Seen,
+  balancer: Balancer,
+  { index, placed }: RegionSources,
   storeId: number | undefined,
 ): Unrendered<SchedulerWhy> {
   const { view } = explainer.cluster;
-  if (view.config.schedule[row.limit] === 0) {
-    return { name, isIdle: true, sentence: message(messages.limitZero, { key: row.key }), moves: [] };
+  if (view.config.schedule[balancer.limit] === 0) {
+    return { name, isIdle: true, sentence: message(messages.limitZero, { key: balancer.key }), moves: [] };
   }
-  const made = index === undefined ? [] : row.run(roundOf(explainer, index));
-  const moves = made.filter((one) => storeId === undefined || touchedStores(one).has(storeId));
-  const [first] = made;
+  const operators = index === undefined ? [] : balancer.run(roundOf(explainer, index));
+  const moves = operators.filter((operator) => storeId === undefined || touchedStores(operator).has(storeId));
+  const [first] = operators;
   if (first !== undefined) {
     const operator = explainer.operator(first);
     const sentence = message(messages.next, {
       operator: joined(operator.steps, 'semicolon'),
       region: first.regionId,
     });
-    return { name, isIdle: false, sentence, moves: moves.map((one) => explainer.operator(one)) };
+    return { name, isIdle: false, sentence, moves: moves.map((move) => explainer.operator(move)) };
   }
-  // A partial dump cannot prove that nothing can move, because unlisted Regions may be movable.
-  const isWhole = explainer.cluster.regions?.isWhole === true;
+  // A partial dump cannot prove that nothing can move, because unlisted Regions may be movable. The scheduler is then
+  // tried on generated Regions.
+  const isDumpComplete = explainer.cluster.regions?.isWhole === true;
   const canMove = () =>
-    placed === undefined || row.run(roundOf(explainer, new RegionIndex(sized(view, placed())))).length > 0;
+    placed === undefined ||
+    balancer.run(roundOf(explainer, new RegionIndex(withMeanSize(view, placed())))).length > 0;
   const { isIdle, sentence } = explainBalance(
     explainer,
-    row,
-    isWhole && index !== undefined ? index : canMove,
+    balancer,
+    isDumpComplete && index !== undefined ? index : canMove,
   );
   return { name, isIdle, sentence, moves: [] };
 }
 
-/** Searches for the first Region that produces an operator, which is enough for an example. */
-const searchFirst: Search = (regions, choose, attempt) => {
+/** A search that stops at the first Region that produces an operator, which is enough for an example. */
+const searchFirst: RegionSearch = (regions, choose, attempt) => {
   for (const region of regions) {
     const operators = attempt(region);
     if (operators.length > 0) return choose(operators);
@@ -181,7 +196,7 @@ const searchFirst: Search = (regions, choose, attempt) => {
   return undefined;
 };
 
-/** Returns a scheduling round without running operators, because dumps show none. */
+/** Returns the input for one run of a scheduler. It assumes that no operator is in progress, because dumps show none. */
 function roundOf({ cluster }: Explainer, regions: RegionIndex): Round {
   return {
     view: cluster.view,

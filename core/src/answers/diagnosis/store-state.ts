@@ -1,4 +1,7 @@
-/** Derives a store's state as `pd-ctl store` prints it, and whether the rules let the store lead. */
+/**
+ * Derives facts about stores: the state as `pd-ctl store` prints it, the disk usage, the mean Region size, and
+ * whether the rules let a store lead.
+ */
 
 import { sum } from '../../base/collections/sum';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
@@ -10,7 +13,7 @@ import { downTimeMs, isDisconnected, isUp, legacyState } from '../../engines/pla
 import type { StoreState } from '../../model/results/simulation/store-result';
 
 /** Returns a store's state. If its record says Up, the age of its last heartbeat decides. */
-export function stateOf({ nowMs, config }: ClusterView, store: Store): StoreState {
+export function storeStateOf({ nowMs, config }: ClusterView, store: Store): StoreState {
   if (!isUp(store)) return legacyState(store.nodeState);
   if (downTimeMs(store, nowMs) > config.schedule.maxStoreDownMs) return 'Down';
   return isDisconnected(store, nowMs) ? 'Disconnected' : 'Up';
@@ -21,21 +24,25 @@ export function usedShare({ capacityBytes, availableBytes }: Store): number | nu
   return capacityBytes === 0 ? null : 1 - availableBytes / capacityBytes;
 }
 
-/** Returns true if a rule lets the store lead. A leader rule overrides voter rules (tikv/pd, `ruleLeaderFitFilter`). */
+/**
+ * Returns true if, in some key range, a rule lets the store lead. Where a range has a leader rule, its voter rules do
+ * not count (tikv/pd, `ruleLeaderFitFilter`).
+ */
 export function mayLead(rules: RuleSet | undefined, store: Store): boolean {
   if (rules === undefined) return true;
+  // Each entry of `list` is a key range, and `applied` has its rules after overrides.
   return rules.list.some(({ applied }) =>
-    leading(applied).some(({ labelConstraints }) => matchesConstraints(store, labelConstraints)),
+    rulesThatMayLead(applied).some(({ labelConstraints }) => matchesConstraints(store, labelConstraints)),
   );
 }
 
-function leading(applied: readonly Rule[]): readonly Rule[] {
+function rulesThatMayLead(applied: readonly Rule[]): readonly Rule[] {
   const leaders = applied.filter(({ role }) => role === 'leader');
   return leaders.length > 0 ? leaders : applied.filter(({ role }) => role === 'voter');
 }
 
 /** Returns the mean size of a Region on these stores in MiB, or 0 if they have no Regions. */
 export function meanRegionMib(stores: readonly Store[]): number {
-  const regions = sum(stores.map(({ regionCount }) => regionCount));
-  return regions === 0 ? 0 : sum(stores.map(({ regionSizeMib }) => regionSizeMib)) / regions;
+  const regionCount = sum(stores.map(({ regionCount }) => regionCount));
+  return regionCount === 0 ? 0 : sum(stores.map(({ regionSizeMib }) => regionSizeMib)) / regionCount;
 }

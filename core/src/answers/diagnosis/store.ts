@@ -1,4 +1,8 @@
-/** Explains one store: whether PD can give it peers and leaders, and what prevents that. */
+/**
+ * Explains one store: whether PD can give it peers and leaders, and what prevents that. The result fields
+ * `takesPeers`, `takesLeaders`, `givesPeers` and `givesLeaders` are lists of PD's refusals, so an empty list means
+ * yes.
+ */
 
 import { type Message, message, type Template, tr, type Wording } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -12,7 +16,7 @@ import { mismatchOf } from '../../engines/placement/label-mismatch';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
-import { areRulesOpen, factSources } from '../../model/description/facts';
+import { dependsOnUnknownRules, factSources } from '../../model/description/facts';
 import type { DescribedStore } from '../../model/description/stores';
 import type {
   Obstacle,
@@ -23,10 +27,10 @@ import type {
 } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 import { constraintText, ruleName } from './messages/constraints';
-import { obstacles } from './obstacles';
+import { schedulingObstacles } from './obstacles';
+import type { Circumstances } from './region-need';
 import { schedulersWhy } from './schedulers';
-import { mayLead, stateOf, usedShare } from './store-state';
-import type { Circumstances } from './want';
+import { mayLead, storeStateOf, usedShare } from './store-state';
 
 const messages = {
   matches: tr('may hold its peers'),
@@ -36,7 +40,7 @@ const messages = {
   takes: tr('{store} can take peers'),
   refuses: tr('{store} takes no peer: {why}'),
   noRule: tr('no rule may use it'),
-  openRules: tr(
+  unknownRules: tr(
     'Nothing in the state of {store} keeps peers away. Whether a placement rule gives it any is not known: `{command}` shows the rules.',
   ),
   noVoterRule: tr('no rule for voters may use it'),
@@ -52,7 +56,7 @@ const messages = {
   leadersToo: tr('{text}. It takes leaders.'),
   noLeadersToo: tr('{text}. It takes no leader either: {why}.'),
   plain: tr('{text}.'),
-  though: tr('{text} But: {obstacle}'),
+  butObstacle: tr('{text} But: {obstacle}'),
 };
 
 export interface StoreAnswer {
@@ -71,120 +75,142 @@ export function whyStore(
 ): StoreAnswer {
   const { view, rules } = explainer.cluster;
   const explained = explainStore(view, store);
-  const stated = (list: (typeof explained)['takesRegions']) =>
+  const withSentences = (list: (typeof explained)['takesRegions']) =>
     list.map((refusal) => explainer.refusal(refusal));
-  const ofRules = (rules?.rules ?? []).map((rule) => ruleOf(rule, store));
-  const isOpen = areRulesOpen(explainer.cluster, node) && !ofRules.some(({ matches }) => matches);
-  const missing = rules === undefined || isOpen ? [] : missingRules(ofRules, mayLead(rules, store));
-  const takesPeers = [...missing.filter(({ code }) => code === 'no-rule'), ...stated(explained.takesRegions)];
-  const takesLeaders = [...missing, ...stated(explained.takesLeaders)];
+  const ruleMatches = (rules?.rules ?? []).map((rule) => ruleMatchOf(rule, store));
+  // No known rule matches the store, but PD may have rules that no file gives.
+  const mayMatchUnknownRule =
+    dependsOnUnknownRules(explainer.cluster, node) && !ruleMatches.some(({ matches }) => matches);
+  const ruleRefusals =
+    rules === undefined || mayMatchUnknownRule ? [] : refusalsByRules(ruleMatches, mayLead(rules, store));
+  const peerRefusals = [
+    ...ruleRefusals.filter(({ code }) => code === 'no-rule'),
+    ...withSentences(explained.takesRegions),
+  ];
+  const leaderRefusals = [...ruleRefusals, ...withSentences(explained.takesLeaders)];
   const why: Unrendered<StoreWhy> = {
     ...explainer.store(store.id),
     role: node.role,
-    state: stateOf(view, store),
+    state: storeStateOf(view, store),
     labels: store.labels.map(({ key, value }) => `${key}=${value}`),
     capacityBytes: store.capacityBytes,
     availableBytes: store.availableBytes,
     leaders: store.leaderCount,
     peers: store.regionCount,
-    takesPeers,
-    takesLeaders,
-    givesPeers: stated(explained.givesRegions),
-    givesLeaders: stated(explained.givesLeaders),
-    rules: ofRules,
+    takesPeers: peerRefusals,
+    takesLeaders: leaderRefusals,
+    givesPeers: withSentences(explained.givesRegions),
+    givesLeaders: withSentences(explained.givesLeaders),
+    rules: ruleMatches,
     limits: limitsOf(explainer, store, node.role === 'tiflash'),
     schedulers: schedulersWhy(explainer, circumstances, index, store.id),
     scores: scoresOf(explainer),
   };
-  const leads = node.role === 'tikv';
-  const found = obstacles(explainer, circumstances);
-  const general = found.filter(
+  const isTikv = node.role === 'tikv';
+  const allObstacles = schedulingObstacles(explainer, circumstances);
+  // The general obstacles are those that affect this store and are not about one rule. An obstacle that names a store
+  // counts only if it is this store's zero weight, or if it gathers the leaders on another store.
+  const generalObstacles = allObstacles.filter(
     (one) =>
       one.rule === undefined &&
-      isFelt(one, leads) &&
-      (one.store === undefined || isWeight(one, store) || gathersElsewhere(one, store)),
+      affectsStore(one, isTikv) &&
+      (one.store === undefined || isOwnZeroWeight(one, store) || gathersElsewhere(one, store)),
   );
-  const [first] = general;
-  const takesAll = takesPeers.length === 0 && (!leads || takesLeaders.length === 0);
+  const [firstObstacle] = generalObstacles;
+  const hasNoRefusal = peerRefusals.length === 0 && (!isTikv || leaderRefusals.length === 0);
   const sentence =
-    isOpen && takesAll
-      ? message(messages.openRules, { store: why.address, command: factSources.rules })
-      : verdictOf(explainer, why, leads);
-  const isThough = takesAll && first !== undefined;
+    mayMatchUnknownRule && hasNoRefusal
+      ? message(messages.unknownRules, { store: why.address, command: factSources.rules })
+      : verdictSentence(explainer, why, isTikv);
+  const mentionsObstacle = hasNoRefusal && firstObstacle !== undefined;
   return {
     why,
-    obstacles: [...new Set([...found.filter((one) => one.store?.id === store.id), ...general])],
-    ok: takesAll && first === undefined,
-    sentence: isThough ? message(messages.though, { text: sentence, obstacle: first.sentence }) : sentence,
+    obstacles: [
+      ...new Set([...allObstacles.filter((one) => one.store?.id === store.id), ...generalObstacles]),
+    ],
+    ok: hasNoRefusal && firstObstacle === undefined,
+    sentence: mentionsObstacle
+      ? message(messages.butObstacle, { text: sentence, obstacle: firstObstacle.sentence })
+      : sentence,
   };
 }
 
-/** Returns true if the obstacle is this store's zero weight. No filter refuses such a store; its score keeps data away. */
-function isWeight({ code, store }: Unrendered<Obstacle>, { id }: Store): boolean {
+/**
+ * Returns true if the obstacle is this store's zero weight. None of PD's filters refuses such a store, but its score
+ * keeps data away from it.
+ */
+function isOwnZeroWeight({ code, store }: Unrendered<Obstacle>, { id }: Store): boolean {
   return store?.id === id && code.endsWith('-weight-zero');
 }
 
-/** Returns true if grant-leader moves all leaders to another store. No filter reports that for this store. */
+/**
+ * Returns true if `grant-leader-scheduler` moves all leaders to another store. None of PD's filters reports that for
+ * this store.
+ */
 function gathersElsewhere({ scheduler, store }: Unrendered<Obstacle>, { id }: Store): boolean {
   return store?.id !== id && scheduler?.startsWith('grant-leader-') === true;
 }
 
-/** Returns true if an obstacle affects the store. Merges move no data, TiFlash has no leaders, and TiKV needs no rules. */
-function isFelt({ code, scheduler = '' }: Unrendered<Obstacle>, leads: boolean): boolean {
+/**
+ * Returns true if an obstacle affects the store. Obstacles to merging never do. Disabled placement rules affect only
+ * TiFlash, and obstacles about leaders affect only TiKV.
+ */
+function affectsStore({ code, scheduler = '' }: Unrendered<Obstacle>, isTikv: boolean): boolean {
   if (code.includes('merge-')) return false;
-  if (code === 'rules-off') return !leads;
-  return leads || !(code.startsWith('leader-') || scheduler.includes('leader'));
+  if (code === 'rules-off') return !isTikv;
+  return isTikv || !(code.startsWith('leader-') || scheduler.includes('leader'));
 }
 
-/** Returns a refusal if no rule lets the store hold peers, or none lets it lead. The filters do not matter then. */
-function missingRules(
+/** Returns a refusal if no rule lets the store hold peers, or none lets it lead. PD's filters do not check that. */
+function refusalsByRules(
   rules: readonly Unrendered<RuleOfStore>[],
-  leads: boolean,
+  isAllowedToLead: boolean,
 ): readonly Unrendered<RefusalResult>[] {
   const usable = rules.filter(({ matches }) => matches);
   const refusal = (code: string, template: Template, args = {}): Unrendered<RefusalResult> => {
     return { code, filter: 'rules', sentence: message(template, args), figures: {} };
   };
   if (usable.length === 0) return [refusal('no-rule', messages.noRule)];
-  if (leads) return [];
-  const leading = rules.find(({ role, matches }) => role === 'leader' && !matches)?.rule;
-  return leading === undefined || !usable.some(({ role }) => role === 'voter')
+  if (isAllowedToLead) return [];
+  const leaderRule = rules.find(({ role, matches }) => role === 'leader' && !matches)?.rule;
+  return leaderRule === undefined || !usable.some(({ role }) => role === 'voter')
     ? [refusal('no-voter-rule', messages.noVoterRule)]
-    : [refusal('no-leader-rule', messages.noLeaderRule, { rule: leading })];
+    : [refusal('no-leader-rule', messages.noLeaderRule, { rule: leaderRule })];
 }
 
-function verdictOf(explainer: Explainer, why: Unrendered<StoreWhy>, leads: boolean): Message {
-  const { address: store, takesPeers, takesLeaders } = why;
+function verdictSentence(explainer: Explainer, why: Unrendered<StoreWhy>, isTikv: boolean): Message {
+  const { address: store, takesPeers: peerRefusals, takesLeaders: leaderRefusals } = why;
   const list = (refusals: readonly Unrendered<RefusalResult>[]) =>
     joined(
       refusals.map(({ sentence }) => sentence),
       'semicolon',
     );
-  const takes = takesPeers.length === 0;
-  const peers = takes
+  const acceptsPeers = peerRefusals.length === 0;
+  const peersSentence = acceptsPeers
     ? message(messages.takes, { store })
-    : message(messages.refuses, { store, why: list(takesPeers) });
+    : message(messages.refuses, { store, why: list(peerRefusals) });
   // Omit leaders for TiFlash, which never leads, and for a store that no rule may use.
-  if (!leads || takesPeers.some(({ code }) => code === 'no-rule'))
-    return message(messages.plain, { text: peers });
-  if (takesLeaders.length === 0 && explainer.cluster.schedulers.withUnknownStores.includes('evict-leader'))
-    return message(messages.perhapsEvicted, { text: peers });
-  if (takesLeaders.length === 0)
-    return message(takes ? messages.andLeaders : messages.leadersToo, { text: peers });
-  if (takes && takesLeaders.every(isGathering)) return message(messages.gathers, { text: peers });
-  const args = { text: peers, why: list(takesLeaders) };
-  return message(takes ? messages.butNoLeader : messages.noLeadersToo, args);
+  if (!isTikv || peerRefusals.some(({ code }) => code === 'no-rule'))
+    return message(messages.plain, { text: peersSentence });
+  if (leaderRefusals.length === 0 && explainer.cluster.schedulers.withUnknownStores.includes('evict-leader'))
+    return message(messages.perhapsEvicted, { text: peersSentence });
+  if (leaderRefusals.length === 0)
+    return message(acceptsPeers ? messages.andLeaders : messages.leadersToo, { text: peersSentence });
+  if (acceptsPeers && leaderRefusals.every(isGathering))
+    return message(messages.gathers, { text: peersSentence });
+  const args = { text: peersSentence, why: list(leaderRefusals) };
+  return message(acceptsPeers ? messages.butNoLeader : messages.noLeadersToo, args);
 }
 
 /**
- * Returns true for a refusal caused by grant-leader. Before v9.0 PD pauses leader transfers in both directions for
- * it, although the scheduler itself sends leaders to the store.
+ * Returns true for a refusal that `grant-leader-scheduler` causes. That scheduler gathers leaders on one store. Before
+ * v9.0, PD still marks that store as refusing leaders, so showing the refusal would mislead.
  */
 function isGathering({ code, figures }: Unrendered<RefusalResult>): boolean {
   return code === 'leader-in-paused' && figures.pausedBy === 'grant-leader-scheduler';
 }
 
-function ruleOf(rule: Rule, store: Store): Unrendered<RuleOfStore> {
+function ruleMatchOf(rule: Rule, store: Store): Unrendered<RuleOfStore> {
   const mismatch = mismatchOf(store, rule.labelConstraints);
   const { role, count } = rule;
   return {

@@ -1,4 +1,7 @@
-/** Turns the trace of PD's checkers into a tree of what was tried and what resulted. */
+/**
+ * Turns the trace of PD's checkers into a tree of what was tried and what resulted. Each entry of the trace has a
+ * scope, `CHECKER/TASK` or `CHECKER/GROUP/RULE`, that says what PD was doing.
+ */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -6,7 +9,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import type { TraceEntry } from '../../engines/placement/trace';
 import type { TriedStep } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
-import { failures } from './messages/failures';
+import { checkerFailureMessages } from './messages/failures';
 
 const messages = {
   addPeer: tr('Add the missing peer'),
@@ -26,7 +29,8 @@ const messages = {
   needsSplit: tr('The Region spans the ranges of several rules and is split first'),
 };
 
-const scopes: Readonly<Record<string, Template>> = {
+/** The heading of a step, by the task in its scope. */
+const headingByTask: Readonly<Record<string, Template>> = {
   'add-rule-peer': messages.addPeer,
   'make-up': messages.addPeer,
   'replace-down': messages.replaceDown,
@@ -40,12 +44,16 @@ const scopes: Readonly<Record<string, Template>> = {
   orphans: messages.orphans,
 };
 
-const passes: Readonly<Record<string, Template>> = {
+/** The messages for the reasons why a checker skips a Region. */
+const skipMessages: Readonly<Record<string, Template>> = {
   'no-leader': messages.noLeader,
   'needs-split': messages.needsSplit,
 };
 
-/** Groups consecutive entries of one scope into a step. Scores are omitted, and only the resulting choice is shown. */
+/**
+ * Groups consecutive entries of one scope into a step. A skipped Region (`passed`) is a step of its own, and a
+ * failure joins the step before it. Scores are omitted, and only the resulting choice is shown.
+ */
 export function triedSteps(
   trace: readonly TraceEntry[],
   explainer: Explainer,
@@ -65,11 +73,11 @@ export function triedSteps(
 }
 
 function scopeMessage(scope: string): Message {
-  const [, ...rest] = scope.split('/');
-  const found = scopes[rest.join('/')];
-  if (found !== undefined) return message(found);
-  return rest.length > 1
-    ? message(messages.rule, { rule: rest.join('/') })
+  const [, ...taskParts] = scope.split('/');
+  const heading = headingByTask[taskParts.join('/')];
+  if (heading !== undefined) return message(heading);
+  return taskParts.length > 1
+    ? message(messages.rule, { rule: taskParts.join('/') })
     : message(messages.other, { scope });
 }
 
@@ -87,9 +95,9 @@ function entryMessage(entry: TraceEntry, explainer: Explainer): Message | undefi
         stores: joined(entry.storeIds.map(explainer.nameOf), 'comma'),
       });
     case 'failed':
-      return message(messages.failed, { why: message(failures[entry.code]) });
+      return message(messages.failed, { why: message(checkerFailureMessages[entry.code]) });
     case 'passed': {
-      const template = passes[entry.code];
+      const template = skipMessages[entry.code];
       return template === undefined ? undefined : message(template);
     }
   }

@@ -1,8 +1,12 @@
-/** Computes the state of a cluster after one loss. `breachesOf` then assigns the marks. */
+/**
+ * Computes the state of a cluster after one loss. `breachesOf` later decides which conditions that state breaks. A
+ * failure domain lists the indexes of its nodes, and under `possibleMembers` the nodes of unknown location that may
+ * be in it too.
+ */
 
 import { sum } from '../../base/collections/sum';
 import { roomAfter } from '../../model/capacity/room-after';
-import { loadAfter, usualLoad } from '../../model/capacity/serving-load';
+import { loadAfter, usagesWithAllNodes } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
@@ -15,113 +19,148 @@ import { holdsRegions } from '../../model/description/stores';
 import { busiestFirst, type Overload } from '../../model/results/overload';
 import type { Outlook } from '../../model/sizing/work';
 import type { AfterLoss, Quorums, RepairObstacle } from '../conditions/breaches';
-import { labelsMayPreventOutage, levelOfPath, placementDoubt } from '../conditions/placement';
+import { labelsMayPreventOutage, levelOfPath, placementProviso } from '../conditions/placement';
 import { tiflashAfter } from '../conditions/tiflash';
-import { boundsOf } from './copies/rule-parts';
-import { breaking } from './copies/shares';
-import { loadWithout, lossOf, nodesLost } from './damage';
+import { failedCopyBounds } from './copies/rule-parts';
+import { copiesToBreakQuorum } from './copies/shares';
+import { loadWithout, nodesLost, regionDamageOf } from './damage';
 import type { SurvivalModel } from './model';
 import { lacksRoom, repairStop } from './repair-problem';
 
-type Failed = readonly FailureDomain[];
+/** The domains that fail together in one loss. */
+type FailedDomains = readonly FailureDomain[];
 
-/** The models of all classes of data, the main class first. */
+/** The models of all classes of data, the main class first. A model is the cluster, prepared for judging one class. */
 export type Models = readonly [SurvivalModel, ...SurvivalModel[]];
 
 /**
- * Returns the state after the `failed` domains are lost, together with everything that is already down. `alike` are
- * equivalent losses, over which a sample of Regions is averaged.
+ * Returns the state after the `failed` domains are lost, together with everything that is already down. If Regions
+ * are sampled, the result is averaged over `equivalentFailures`.
  */
-export function afterLoss(models: Models, failed: Failed, alike: readonly Failed[] = [failed]): AfterLoss {
+export function afterLoss(
+  models: Models,
+  failed: FailedDomains,
+  equivalentFailures: readonly FailedDomains[] = [failed],
+): AfterLoss {
   const [main] = models;
-  const [quorums] = models
-    .map((model) => quorumsAfter(model, failed, alike))
+  const [worstQuorums] = models
+    .map((model) => quorumsAfter(model, failed, equivalentFailures))
     .sort(
       (a, b) =>
         b.lost - a.lost ||
         b.offline - a.offline ||
         b.unwritable - a.unwritable ||
-        b.mostOffline - a.mostOffline,
+        b.maxOffline - a.maxOffline,
     );
   const after = {
-    quorums: quorums ?? allServed,
+    quorums: worstQuorums ?? allServed,
     repair: repairAfter(main, failed),
     ...servingAfter(main, failed),
   };
   if (!failed.some(({ likely }) => likely)) return after;
+  // Some nodes have a zone that is guessed from their subnet, and `likely` gives the states if the guess is right.
   // The zone of a TiKV is never guessed, so the quorums stay the same.
   const likely = () =>
-    alike.map((one) => ({
-      after: { ...after, ...servingAfter(main, one.map(asLikely)) },
-      paths: one.map(({ path }) => path),
+    equivalentFailures.map((domains) => ({
+      after: { ...after, ...servingAfter(main, domains.map(asLikely)) },
+      paths: domains.map(({ path }) => path),
     }));
   return { ...after, likely };
 }
 
-function servingAfter(main: SurvivalModel, failed: Failed): Pick<AfterLoss, 'service' | 'tiflash' | 'load'> {
-  const { cluster, where, gone } = main;
-  const { lost, perhaps } = nodesLost(main, failed);
+/** Returns the state of PD, TiDB and TiFlash after the loss, and the load on the remaining nodes. */
+function servingAfter(
+  main: SurvivalModel,
+  failed: FailedDomains,
+): Pick<AfterLoss, 'service' | 'tiflash' | 'load'> {
+  const { cluster, byRole, alreadyFailed } = main;
+  const { lost, perhaps: perhapsLost } = nodesLost(main, failed);
   const load = loadWithout(main, failed);
   return {
-    service: serviceAfter(cluster, [...failed, gone], true),
-    tiflash: tiflashAfter(cluster, where.tiflash, lost, perhaps, failed),
-    load: { ...load, busy: busiestFirst([...load.busy, ...disksBeyondLine(cluster, lost)]) },
+    service: serviceAfter(cluster, [...failed, alreadyFailed], true),
+    tiflash: tiflashAfter(cluster, byRole.tiflash, lost, perhapsLost, failed),
+    load: { ...load, busy: busiestFirst([...load.busy, ...lowSpaceDisks(cluster, lost)]) },
   };
 }
 
-const allServed: Quorums = { offline: 0, lost: 0, unwritable: 0, mostOffline: 0 };
+const allServed: Quorums = { offline: 0, lost: 0, unwritable: 0, maxOffline: 0 };
 
 /** Returns true if the formulas cannot rule out a lost quorum. Only then is a sample of Regions needed. */
-export function mayLoseQuorum(model: SurvivalModel, failed: Failed): boolean {
-  const { cluster, where, gone, down, placed, copysets, hasCounts, labelsUnknown } = model;
-  const { stores: full } = membersAmong(where, fullStores(cluster));
-  const stores = new Set([
+export function mayLoseQuorum(model: SurvivalModel, failed: FailedDomains): boolean {
+  const {
+    cluster,
+    byRole,
+    alreadyFailed,
+    down,
+    placed: placedVoters,
+    copysets,
+    followsRegionCounts,
+    labelsUnknown,
+  } = model;
+  const { stores: fullStoreIndexes } = membersAmong(byRole, fullStores(cluster));
+  const unusableStores = new Set([
     ...down,
-    ...full,
-    ...[...failed, gone].flatMap((one) => [...one.stores, ...one.perhaps.stores]),
+    ...fullStoreIndexes,
+    ...[...failed, alreadyFailed].flatMap((domain) => [...domain.stores, ...domain.possibleMembers.stores]),
   ]);
-  // Copies may be anywhere: PD stops moving Regions once disks are full, and a dump can show unbalanced stores.
+  // The locations do not limit where the copies are in four cases: the labels are unknown, a dump shows the real
+  // placement (`copysets`), a dump shows the stores' Region counts, or disks are so full that PD stops moving
+  // Regions.
   const mayBeAnywhere =
     labelsUnknown ||
     copysets !== undefined ||
-    hasCounts ||
-    (model.hasSample && disksBeyondLine(cluster, new Set()).length > 0);
-  if (copysets !== undefined && stores.size > 0) return true;
-  const most = model.parts.map((part) => (part.votes ? boundsOf(part, stores, mayBeAnywhere).most : 0));
-  return Math.min(stores.size, sum(most)) >= breaking(placed);
+    followsRegionCounts ||
+    (model.hasSample && lowSpaceDisks(cluster, new Set()).length > 0);
+  if (copysets !== undefined && unusableStores.size > 0) return true;
+  const maxFailedVoters = model.ruleParts.map((part) =>
+    part.votes ? failedCopyBounds(part, unusableStores, mayBeAnywhere).most : 0,
+  );
+  return Math.min(unusableStores.size, sum(maxFailedVoters)) >= copiesToBreakQuorum(placedVoters);
 }
 
-function quorumsAfter(model: SurvivalModel, failed: Failed, alike: readonly Failed[]): Quorums {
-  const { cluster, where, gone, data } = model;
-  const [only] = failed.length === 1 ? failed : [];
-  const onlyIf = only && placementDoubt(cluster, only.stores.length, levelOfPath(only.path));
+/** Returns the fractions of the model's Regions that are offline, lost or unwritable after the loss. */
+function quorumsAfter(
+  model: SurvivalModel,
+  failed: FailedDomains,
+  equivalentFailures: readonly FailedDomains[],
+): Quorums {
+  const { cluster, byRole, alreadyFailed, dataClass } = model;
+  const [onlyDomain] = failed.length === 1 ? failed : [];
+  // `onlyIf` is the assumption about the placement on which the result rests, if there is one.
+  const onlyIf =
+    onlyDomain && placementProviso(cluster, onlyDomain.stores.length, levelOfPath(onlyDomain.path));
   if (!mayLoseQuorum(model, failed)) return { ...allServed, onlyIf };
-  const { shares, range } = lossOf(model, [...failed, gone], alike);
+  const { shares, range } = regionDamageOf(model, [...failed, alreadyFailed], equivalentFailures);
+  // Labels that the files do not show may keep the copies apart, and then no Region is offline.
   const mayBePrevented = onlyIf !== undefined && model.down.size === 0 && labelsMayPreventOutage(cluster);
+  // If the placement or a location is unknown, only the lower bound of the outage is certain.
   const isUnsure =
     mayBePrevented ||
-    [gone, ...failed].some(({ perhaps }) => perhaps.stores.length > 0) ||
+    [alreadyFailed, ...failed].some(({ possibleMembers }) => possibleMembers.stores.length > 0) ||
     model.labelsUnknown;
-  const full = { ...gone, ...membersAmong(where, fullStores(cluster)) };
+  // A full store refuses writes, so for writes it counts as failed.
+  const fullDomain = { ...alreadyFailed, ...membersAmong(byRole, fullStores(cluster)) };
   const unwritable =
-    full.stores.length === 0 ? 0 : lossOf(model, [...failed, full], [[...failed, full]]).shares.unavailable;
+    fullDomain.stores.length === 0
+      ? 0
+      : regionDamageOf(model, [...failed, fullDomain], [[...failed, fullDomain]]).shares.unavailable;
   return {
     offline: mayBePrevented ? 0 : isUnsure ? range.low : shares.unavailable,
     lost: isUnsure ? 0 : shares.lost,
     unwritable: isUnsure ? 0 : unwritable,
-    mostOffline: Math.max(range.high, unwritable),
+    maxOffline: Math.max(range.high, unwritable),
     onlyIf,
-    under: data.names,
+    under: dataClass.names,
   };
 }
 
 /** Returns the disks that exceed `low-space-ratio` before any repair. */
-function disksBeyondLine(cluster: Description, lost: ReadonlySet<Node>): Overload[] {
+function lowSpaceDisks(cluster: Description, lost: ReadonlySet<Node>): Overload[] {
   const fills = cluster.dumps.includes('store')
     ? (['tikv', 'tiflash'] as const).flatMap(
         (role) => fullestMeasured(cluster, role, (node) => !lost.has(node)) ?? [],
       )
-    : usualLoad(cluster).filter(({ resource }) => resource === 'disk-space');
+    : usagesWithAllNodes(cluster).filter(({ resource }) => resource === 'disk-space');
   return fills
     .filter(({ use }) => isBeyond(use, cluster.view.config.schedule.lowSpaceRatio))
     .map(({ scope, use }) => ({ scope, resource: 'disk-space', at: use }));
@@ -130,21 +169,26 @@ function disksBeyondLine(cluster: Description, lost: ReadonlySet<Node>): Overloa
 /** Returns what keeps PD from rebuilding the copies of the `failed` domains, with the data of `outlook` or of today. */
 export function repairAfter(
   model: SurvivalModel,
-  failed: Failed,
+  failed: FailedDomains,
   outlook?: Outlook,
 ): RepairObstacle | undefined {
   const { cluster } = model;
   const { lost } = nodesLost(model, failed);
-  const gone = [...lost, ...absentNodes(cluster).leaving];
-  const hit = (['tikv', 'tiflash'] as const).filter((component) =>
-    gone.some(({ role }) => role === component),
+  // PD must also move the copies of the stores that it is emptying (`leaving`).
+  const lostOrLeaving = [...lost, ...absentNodes(cluster).leaving];
+  const affectedComponents = (['tikv', 'tiflash'] as const).filter((component) =>
+    lostOrLeaving.some(({ role }) => role === component),
   );
-  const setting = repairStop(cluster)?.setting;
-  if (setting !== undefined && gone.some(holdsRegions))
-    return { cause: 'repair-off', component: 'tikv', setting };
-  const obstacles = hit.flatMap((component): RepairObstacle[] => {
+  const stoppingSetting = repairStop(cluster)?.setting;
+  if (stoppingSetting !== undefined && lostOrLeaving.some(holdsRegions))
+    return { cause: 'repair-off', component: 'tikv', setting: stoppingSetting };
+  const obstacles = affectedComponents.flatMap((component): RepairObstacle[] => {
     const { state, hasDataOfToday } = roomAfter(cluster, lost, component, outlook) ?? {};
-    // If the formulas are too close to the limit to decide, a simulation of PD's checkers decides.
+    // The state says whether the copies fit on the remaining disks:
+    // - `short`: some copies fit on no disk.
+    // - `fills`: one disk reaches `low-space-ratio`, and the remaining copies go to other disks.
+    // - `tight`: the formulas are too close to the limit to decide. `lacksRoom` then simulates PD's checkers, which
+    //   is possible only with today's data.
     const isClose = state === 'tight' && component === 'tikv' && hasDataOfToday;
     if (state === 'short' || (isClose && lacksRoom(model, lost))) return [{ cause: 'no-room', component }];
     return state === 'fills' ? [{ cause: 'fills-disk', component }] : [];
@@ -152,7 +196,10 @@ export function repairAfter(
   return obstacles.find(({ cause }) => cause === 'no-room') ?? obstacles[0];
 }
 
-/** Returns a resource that is overloaded even without a further failure, or undefined if there is none. */
+/**
+ * Returns a resource that is overloaded while only the nodes that are already down (`silent`) are missing. Returns
+ * undefined if there is none.
+ */
 export function overloadToday(cluster: Description): Overload | undefined {
-  return loadAfter(cluster, absentNodes(cluster).silent, new Set()).busy.find(({ at }) => at > 1);
+  return loadAfter(cluster, absentNodes(cluster).silent, new Set()).busy.find(({ at: use }) => use > 1);
 }

@@ -6,7 +6,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { spareMembers } from '../../base/facts/majority';
-import { deepest } from '../../model/capacity/spread';
+import { maxCopiesPerChild } from '../../model/capacity/spread';
 
 /** A failure domain with its stores. */
 interface Domain {
@@ -20,14 +20,15 @@ export function losesQuorum(lost: number, members: number): boolean {
 
 /** Returns the maximum number of a Region's copies that PD puts in one domain. A store holds at most one copy. */
 export function copiesInOne(domains: readonly Domain[], replicas: number): number {
-  return deepest(
+  // Each domain has one slot for each store, and `maxCopiesPerChild` spreads the copies evenly over the domains.
+  return maxCopiesPerChild(
     domains.map(({ stores }) => ({ count: 1, slots: stores.length })),
     replicas,
   );
 }
 
 /** Returns whether every Region keeps its quorum after the loss of any one of these domains. */
-export function survivesOne(domains: readonly Domain[], replicas: number): boolean {
+export function survivesAnyOneDomain(domains: readonly Domain[], replicas: number): boolean {
   const copies = Math.min(replicas, sum(domains.map(({ stores }) => stores.length)));
   return domains.length > 0 && !losesQuorum(copiesInOne(domains, replicas), copies);
 }
@@ -35,16 +36,24 @@ export function survivesOne(domains: readonly Domain[], replicas: number): boole
 /** Returns true if no Region can have a quorum after `lost` of all `stores` fail, wherever PD has put the copies. */
 export function leavesNoQuorum(lost: number, stores: number, replicas: number): boolean {
   const copies = Math.min(replicas, stores);
-  return losesQuorum(copies - (stores - lost), copies);
+  const minLostCopies = copies - (stores - lost);
+  return losesQuorum(minLostCopies, copies);
 }
 
-/** Returns the first group of two or more members whose loss breaks the quorum. Members without a group survive. */
+/**
+ * Returns the first group of two or more Raft members whose loss breaks the quorum. A member for which `groupOf`
+ * returns undefined is in no group, and never fails.
+ */
 export function majorityGroup<Member>(
   members: readonly Member[],
   groupOf: (member: Member) => string | undefined,
 ): readonly [Member, Member, ...Member[]] | undefined {
   for (const [group, [first, second, ...rest]] of groupBy(members, groupOf))
-    if (group !== undefined && second !== undefined && losesQuorum(rest.length + 2, members.length))
+    if (
+      group !== undefined &&
+      second !== undefined &&
+      losesQuorum([first, second, ...rest].length, members.length)
+    )
       return [first, second, ...rest];
   return undefined;
 }

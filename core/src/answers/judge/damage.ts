@@ -1,4 +1,12 @@
-/** Computes the effect of one failure on the Regions, the service and the load: the figures in the table of `survive`. */
+/**
+ * Computes the effect of one failure on the Regions, the service and the load: the figures in the table of `survive`.
+ * - A failure domain lists the indexes of its nodes. Its `possibleMembers` are the nodes of unknown location that may
+ *   be in it too.
+ * - A rule part models the copies of one placement rule.
+ * - `placed` is the number of a Region's voters that PD can place or, in a rule part, the number of that rule's
+ *   copies.
+ * - `copysets` counts the Regions that a failure affects, in a dump or in a sample.
+ */
 
 import { rememberedPair } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
@@ -6,7 +14,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { roomAfter } from '../../model/capacity/room-after';
 import { loadAfter, overfullDisks } from '../../model/capacity/serving-load';
 import type { FailureDomain } from '../../model/description/failures/levels';
-import { kinds, type Members } from '../../model/description/failures/levels';
+import { type Members, memberRoles } from '../../model/description/failures/levels';
 import { serviceAfter } from '../../model/description/failures/service';
 import type { Node } from '../../model/description/nodes';
 import type { Overload } from '../../model/results/overload';
@@ -15,19 +23,19 @@ import type { FailureResult, ShareRange } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
 import { recoveryOf } from '../../model/results/state';
 import type { Copysets } from './copies/copysets';
-import { product } from './copies/failed-copies';
+import { convolve } from './copies/failed-copies';
 import { type Hit, hitOf } from './copies/hit';
-import { type RegionSample, spreadOf } from './copies/region-sample';
-import { boundsOf, chancesOf, type RulePart } from './copies/rule-parts';
+import { marginOfError, type RegionSample } from './copies/region-sample';
+import { failedCopyBounds, failedCopyChances, type RulePart } from './copies/rule-parts';
 import {
-  anyPlacement,
   extremesOf,
   looseRangeOf,
+  rangeForAnyPlacement,
   rangeOf,
   rangeWithin,
+  roundShare,
   type Shares,
   sharesOf,
-  tidy,
 } from './copies/shares';
 import { healingOf } from './healing';
 import type { SurvivalModel } from './model';
@@ -39,86 +47,111 @@ export interface Damage extends RegionDamage, Pick<FailureResult, 'overloaded'> 
 
 /** The effect of a failure on the Regions and the service, without the load. */
 export interface RegionDamage {
+  /** The failed stores, located in the tree of location labels. */
   readonly hit: Hit;
-  /** The probabilities of 0, 1, 2… failed voters of a Region. Empty if the Regions were counted. */
+  /**
+   * The probabilities of 0, 1, 2… failed voters of a Region. Empty if the Regions were counted in a dump or a sample.
+   */
   readonly chances: readonly number[];
   /** The largest number of voters that one Region has on failed stores. */
   readonly most: number;
   readonly shares: Shares;
+  /** The lowest and the highest possible fraction of unavailable Regions. */
   readonly range: ShareRange;
   /** The margin of error, if the fractions come from a sample. */
   readonly spread?: number;
   readonly service: Service;
 }
 
-type Failed = readonly FailureDomain[];
+type FailedDomains = readonly FailureDomain[];
 
 /**
- * Returns the effect of a failure. Stores that may be in a failed domain count as failed, and the range covers the
- * case that they are not. `alike` are equivalent failures, over which a sample is averaged.
+ * Returns the effect of a failure. Stores that may be in a failed domain count as failed, and the low end of the
+ * range covers the case that they stay up. If Regions are sampled, the result is averaged over `equivalentFailures`.
  */
-export function damageOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[] = [failed]): Damage {
-  const loss = lossOf(model, [...failed, model.gone], alike);
-  const { busy, open } = loadWithout(model, failed);
-  const ok = loss.service.ok && open.length === 0 && busy.every(({ at }) => at <= 1);
-  return { ...loss, service: { ...loss.service, ok }, overloaded: busy };
+export function damageOf(
+  model: SurvivalModel,
+  failed: FailedDomains,
+  equivalentFailures: readonly FailedDomains[] = [failed],
+): Damage {
+  const regionDamage = regionDamageOf(model, [...failed, model.alreadyFailed], equivalentFailures);
+  const { busy, possiblyOverloadedRoles } = loadWithout(model, failed);
+  const ok =
+    regionDamage.service.ok && possiblyOverloadedRoles.length === 0 && busy.every(({ at: use }) => use <= 1);
+  return { ...regionDamage, service: { ...regionDamage.service, ok }, overloaded: busy };
 }
 
 /** Returns the load after the failure. The result is cached, because both the figures and the marks need it. */
-export const loadWithout = rememberedPair((model: SurvivalModel, failed: Failed) => {
+export const loadWithout = rememberedPair((model: SurvivalModel, failed: FailedDomains) => {
   const { lost, perhaps } = nodesLost(model, failed);
   return loadAfter(model.cluster, lost, perhaps);
 });
 
 /** Returns the nodes that are lost after the failure, including those already down, and the nodes that may be lost too. */
-export function nodesLost({ where, gone, down }: SurvivalModel, failed: Failed) {
-  const nodesOf = (all: readonly Members[]) =>
-    kinds.flatMap((kind) => all.flatMap((members) => members[kind].flatMap((at) => where[kind][at] ?? [])));
-  const lost: ReadonlySet<Node> = new Set(nodesOf([{ ...gone, stores: [...down] }, ...failed]));
-  const perhaps: ReadonlySet<Node> = new Set(nodesOf([gone, ...failed].map((domain) => domain.perhaps)));
+export function nodesLost({ byRole, alreadyFailed, down }: SurvivalModel, failed: FailedDomains) {
+  const nodesOf = (memberLists: readonly Members[]) =>
+    memberRoles.flatMap((kind) =>
+      memberLists.flatMap((members) => members[kind].flatMap((index) => byRole[kind][index] ?? [])),
+    );
+  const lost: ReadonlySet<Node> = new Set(nodesOf([{ ...alreadyFailed, stores: [...down] }, ...failed]));
+  const perhaps: ReadonlySet<Node> = new Set(
+    nodesOf([alreadyFailed, ...failed].map((domain) => domain.possibleMembers)),
+  );
   return { lost, perhaps };
 }
 
 /** Returns the effect of the failure on the Regions and the service. `failed` must include what is already down. */
-export function lossOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[]): RegionDamage {
+export function regionDamageOf(
+  model: SurvivalModel,
+  failed: FailedDomains,
+  equivalentFailures: readonly FailedDomains[],
+): RegionDamage {
   if (model.copysets !== undefined) return countedDamage(model, model.copysets, failed);
-  const steady = model.steady();
-  return steady === undefined ? expectedDamage(model, failed) : sampledDamage(model, steady, failed, alike);
+  const sample = model.regionSample();
+  return sample === undefined
+    ? expectedDamage(model, failed)
+    : sampledDamage(model, sample, failed, equivalentFailures);
 }
 
 /** Returns the stores that certainly fail, and the worst case, which adds the stores that may be in a failed domain. */
-function fallenOf({ down }: SurvivalModel, failed: Failed) {
+function failedStoresOf({ down }: SurvivalModel, failed: FailedDomains) {
   const certain: ReadonlySet<number> = new Set([...down, ...failed.flatMap(({ stores }) => stores)]);
   const worst: ReadonlySet<number> = new Set([
     ...certain,
-    ...failed.flatMap(({ perhaps }) => perhaps.stores),
+    ...failed.flatMap(({ possibleMembers }) => possibleMembers.stores),
   ]);
   return { certain, worst };
 }
 
-function votingParts({ parts }: SurvivalModel): readonly RulePart[] {
-  return parts.filter(({ votes }) => votes);
+function votingParts({ ruleParts }: SurvivalModel): readonly RulePart[] {
+  return ruleParts.filter(({ votes }) => votes);
 }
 
-function sumOfParts(parts: readonly RulePart[], failed: ReadonlySet<number>): readonly number[] {
-  return parts.reduce<readonly number[]>((sum, part) => product(sum, chancesOf(part, failed)), [1]);
+/** Returns the probabilities that 0, 1, 2… copies of these rules together are on failed stores. */
+function combinedChances(parts: readonly RulePart[], failed: ReadonlySet<number>): readonly number[] {
+  return parts.reduce<readonly number[]>((sum, part) => convolve(sum, failedCopyChances(part, failed)), [1]);
 }
 
 /** Computes the damage by formula. Rules that share no store are independent of one another. */
-function expectedDamage(model: SurvivalModel, failed: Failed): RegionDamage {
-  const { placed, where, tree, cluster } = model;
-  const { certain, worst } = fallenOf(model, failed);
+function expectedDamage(model: SurvivalModel, failed: FailedDomains): RegionDamage {
+  const { placed, byRole, tree, cluster } = model;
+  const { certain, worst } = failedStoresOf(model, failed);
   const parts = votingParts(model);
   const { chances, shares } = byFormula(model, worst);
-  const bounds = (found: readonly number[], stores: ReadonlySet<number>) => {
+  // Returns the range of the unavailable fraction. Any placement is possible if labels are unknown or missing.
+  // Otherwise the range is narrower if balancing determines the load of every store (`areLoadsKnown`).
+  const rangeFor = (distribution: readonly number[], stores: ReadonlySet<number>) => {
     if (model.labelsUnknown || parts.some((part) => !part.tree.exact)) {
-      return anyPlacement(stores.size, where.stores.length, placed);
+      return rangeForAnyPlacement(stores.size, byRole.stores.length, placed);
     }
-    const isKnown = parts.every((part) => part.spreads.areLoadsKnown(part.tree.root.shape, part.placed));
-    return isKnown ? rangeOf(found, placed) : looseRangeOf(extremesOf(found), placed);
+    const areLoadsKnown = parts.every((part) =>
+      part.spreads.areLoadsKnown(part.tree.root.shape, part.placed),
+    );
+    return areLoadsKnown ? rangeOf(distribution, placed) : looseRangeOf(extremesOf(distribution), placed);
   };
-  const range = bounds(chances, worst);
-  const low = worst.size === certain.size ? range.low : bounds(sumOfParts(parts, certain), certain).low;
+  const range = rangeFor(chances, worst);
+  const low =
+    worst.size === certain.size ? range.low : rangeFor(combinedChances(parts, certain), certain).low;
   const most = Math.max(0, extremesOf(chances).most);
   const service = serviceAfter(cluster, failed, range.high === 0);
   return { hit: hitOf(tree, worst), chances, most, shares, range: { low, high: range.high }, service };
@@ -129,78 +162,97 @@ function byFormula(
   failed: ReadonlySet<number>,
 ): Pick<RegionDamage, 'chances' | 'shares'> {
   const parts = votingParts(model);
-  const chances = sumOfParts(parts, failed);
-  const lost = parts.reduce((chance, part) => chance * goneChance(part, failed), 1);
+  const chances = combinedChances(parts, failed);
+  const lost = parts.reduce((chance, part) => chance * dataLossChance(part, failed), 1);
   return {
     chances,
-    shares: { ...sharesOf(chances, model), ...(model.placed > 0 ? { lost: tidy(lost) } : {}) },
+    shares: { ...sharesOf(chances, model), ...(model.placed > 0 ? { lost: roundShare(lost) } : {}) },
   };
 }
 
 /** Returns the probability that a rule has no copy with data left. It is 1 for a rule that never had such a copy. */
-function goneChance(part: RulePart, failed: ReadonlySet<number>): number {
-  return part.hasData && part.placed > 0 ? (chancesOf(part, failed)[part.placed] ?? 0) : 1;
+function dataLossChance(part: RulePart, failed: ReadonlySet<number>): number {
+  return part.hasData && part.placed > 0 ? (failedCopyChances(part, failed)[part.placed] ?? 0) : 1;
 }
 
-/** The number of sampled Regions to cover. A small failure touches few, so equivalent failures are added up to this. */
+/**
+ * The number of sampled Regions that an estimate should rest on. If one failure touches fewer Regions, equivalent
+ * failures are counted too, until this number is reached.
+ */
 const regionsToCount = 16_000;
-const alikeMin = 3;
+/** The minimum number of equivalent failures to average over, if there are as many. */
+const minFailuresToCount = 3;
 
-/** The number of sampled Regions below which a fraction may be missed by chance. */
-const regionsToSee = 10;
+/** The sample may by chance miss an outcome that affects fewer sampled Regions than this. */
+const minVisibleRegions = 10;
 
 /** Returns the mean number of voters that a Region has on these stores. */
-function gone({ voterShares }: RegionSample, stores: readonly number[]): number {
+function meanVotersOn({ voterShares }: RegionSample, stores: readonly number[]): number {
   return stores.reduce((sum, store) => sum + (voterShares[store] ?? 0), 0);
 }
 
 /** Computes the damage from a sample, averaged over equivalent failures. The range comes from each rule's own bounds. */
 function sampledDamage(
   model: SurvivalModel,
-  steady: RegionSample,
-  failed: Failed,
-  alike: readonly Failed[],
+  sample: RegionSample,
+  failed: FailedDomains,
+  equivalentFailures: readonly FailedDomains[],
 ): RegionDamage {
   const { placed, cluster, tree } = model;
   const stores = failed.flatMap((domain) => domain.stores);
-  const touched = gone(steady, stores) * steady.count;
-  const enough = Math.max(alikeMin, Math.ceil(regionsToCount / Math.max(1, touched)));
-  const counts = alike.slice(0, enough).map((each) => steady.copysets.count(worstOf([...each, model.gone])));
-  const share = (what: keyof Shares) =>
-    tidy(counts.reduce((sum, counted) => sum + counted[what], 0) / Math.max(1, counts.length));
-  const { certain, worst } = fallenOf(model, failed);
-  const visible = regionsToSee / (steady.count * counts.length);
-  const formula = share('lost') < visible && worst.size > 1 ? byFormula(model, worst).shares : undefined;
-  // For rare events use the formula. It treats the stores as equal, but is closer to the truth than a count of zero.
-  const rare = (what: keyof Shares) => {
-    const expected = formula?.[what] ?? 0;
-    return share(what) < visible && expected > 0 && expected < visible ? expected : share(what);
+  const touchedRegions = meanVotersOn(sample, stores) * sample.count;
+  const failuresToCount = Math.max(
+    minFailuresToCount,
+    Math.ceil(regionsToCount / Math.max(1, touchedRegions)),
+  );
+  const counts = equivalentFailures
+    .slice(0, failuresToCount)
+    .map((each) => sample.copysets.count(worstCaseStores([...each, model.alreadyFailed])));
+  const meanShare = (outcome: keyof Shares) =>
+    roundShare(counts.reduce((sum, counted) => sum + counted[outcome], 0) / Math.max(1, counts.length));
+  const { certain, worst } = failedStoresOf(model, failed);
+  const minVisibleShare = minVisibleRegions / (sample.count * counts.length);
+  const formulaShares =
+    meanShare('lost') < minVisibleShare && worst.size > 1 ? byFormula(model, worst).shares : undefined;
+  // For rare events use the formula. The formula treats the stores as equal, but is closer to the truth than a count
+  // of zero.
+  const estimatedShare = (outcome: keyof Shares) => {
+    const expected = formulaShares?.[outcome] ?? 0;
+    return meanShare(outcome) < minVisibleShare && expected > 0 && expected < minVisibleShare
+      ? expected
+      : meanShare(outcome);
   };
-  const unavailable = rare('unavailable');
-  const shares = { unavailable, lost: Math.min(unavailable, rare('lost')), degraded: share('degraded') };
-  // Regions that PD cannot move to a better location may be anywhere.
-  const freely = steady.stuckShare > 0;
-  const seen = Math.max(0, ...counts.map(({ most }) => most));
-  const within = (stores: ReadonlySet<number>) => {
-    const bounds = votingParts(model).map((part) => boundsOf(part, stores, freely));
+  const unavailable = estimatedShare('unavailable');
+  const shares = {
+    unavailable,
+    lost: Math.min(unavailable, estimatedShare('lost')),
+    degraded: meanShare('degraded'),
+  };
+  // The bounds ignore locations if some Regions are stuck: PD cannot move them to a better location, so their copies
+  // may be anywhere.
+  const ignoresLocations = sample.stuckShare > 0;
+  const maxCountedVoters = Math.max(0, ...counts.map(({ most }) => most));
+  // Returns the most voters that one Region can have on these stores, and the range of the unavailable fraction.
+  const boundsFor = (stores: ReadonlySet<number>) => {
+    const bounds = votingParts(model).map((part) => failedCopyBounds(part, stores, ignoresLocations));
     const least = sum(bounds.map((bound) => bound.least));
     const most = Math.max(
-      stores.size === worst.size ? seen : 0,
+      stores.size === worst.size ? maxCountedVoters : 0,
       // Rules may share stores, and a store holds at most one copy of a Region.
       Math.min(stores.size, sum(bounds.map((bound) => bound.most))),
     );
-    const mean = gone(steady, [...stores]);
+    const mean = meanVotersOn(sample, [...stores]);
     return { most, range: rangeWithin({ least: Math.min(least, mean), mean, most }, placed) };
   };
-  const { most, range } = within(worst);
-  const low = worst.size === certain.size ? range.low : within(certain).range.low;
+  const { most, range } = boundsFor(worst);
+  const low = worst.size === certain.size ? range.low : boundsFor(certain).range.low;
   return {
     hit: hitOf(tree, worst),
     chances: [],
     most,
     shares,
     range: { low: Math.min(low, shares.unavailable), high: Math.max(range.high, shares.unavailable) },
-    spread: spreadOf(steady, shares.unavailable, counts.length),
+    spread: marginOfError(sample, shares.unavailable, counts.length),
     service: serviceAfter(cluster, failed, range.high === 0),
   };
 }
@@ -211,35 +263,46 @@ function countedDamage(
   copysets: Copysets,
   failed: readonly FailureDomain[],
 ): RegionDamage {
-  const { most, ...shares } = copysets.count(worstOf(failed));
-  const unsure = failed.some(({ perhaps }) => perhaps.stores.length > 0);
-  const low = unsure ? copysets.count(failed.map(({ stores }) => stores)).unavailable : shares.unavailable;
+  const { most, ...shares } = copysets.count(worstCaseStores(failed));
+  const hasUnknownLocations = failed.some(({ possibleMembers }) => possibleMembers.stores.length > 0);
+  const low = hasUnknownLocations
+    ? copysets.count(failed.map(({ stores }) => stores)).unavailable
+    : shares.unavailable;
   const range = { low, high: shares.unavailable };
   const service = serviceAfter(cluster, failed, range.high === 0);
-  const hit = hitOf(tree, new Set([...down, ...worstOf(failed).flat()]));
+  const hit = hitOf(tree, new Set([...down, ...worstCaseStores(failed).flat()]));
   return { hit, chances: [], most, shares, range, service };
 }
 
-function worstOf(failed: readonly FailureDomain[]): (readonly number[])[] {
-  return failed.flatMap(({ stores, perhaps }) => [stores, perhaps.stores]);
+/** Returns the lists of stores that fail in the worst case, which includes the stores of unknown location. */
+function worstCaseStores(failed: readonly FailureDomain[]): (readonly number[])[] {
+  return failed.flatMap(({ stores, possibleMembers }) => [stores, possibleMembers.stores]);
 }
 
-/** Returns a function that keys failures by their counted fractions. Undefined if locations alone show which are alike. */
-export function failureKeyOf(model: SurvivalModel): ((failed: Failed) => string) | undefined {
-  const copysets = model.copysets ?? (model.isSymmetric ? undefined : model.steady()?.copysets);
+/**
+ * Returns a function that gives failures the same key if they affect the same fractions of Regions. Returns undefined
+ * if no Regions are counted, or if the locations alone show which failures are equivalent.
+ */
+export function failureKeyOf(model: SurvivalModel): ((failed: FailedDomains) => string) | undefined {
+  const copysets = model.copysets ?? (model.isSymmetric ? undefined : model.regionSample()?.copysets);
   if (copysets === undefined) return undefined;
   return (failed) => {
-    const { unavailable, lost, degraded } = copysets.count(worstOf([...failed, model.gone]));
+    const { unavailable, lost, degraded } = copysets.count(worstCaseStores([...failed, model.alreadyFailed]));
     return `${unavailable} ${lost} ${degraded}`;
   };
 }
 
-export function judge(
+/** Returns the figures of one failure for the table of `survive`, including the repair. */
+export function failureFigures(
   model: SurvivalModel,
-  failed: Failed,
-  alike?: readonly Failed[],
+  failed: FailedDomains,
+  equivalentFailures?: readonly FailedDomains[],
 ): Omit<Unrendered<FailureResult>, 'count' | 'domains' | 'breaches'> {
-  const { hit, most, shares, range, spread, service, overloaded } = damageOf(model, failed, alike);
+  const { hit, most, shares, range, spread, service, overloaded } = damageOf(
+    model,
+    failed,
+    equivalentFailures,
+  );
   const healing = healingOf(model, { hit, shares, most, pd: service.pd });
   const tiflash = tiflashHealingOf(model, failed, service.pd);
   const recovery = recoveryOf({ healing, service });
@@ -255,15 +318,19 @@ export function judge(
   };
 }
 
-/** Returns how full the remaining disks of each component are together, once PD has rebuilt what it can. */
-function diskSpaceAfter(model: SurvivalModel, failed: Failed): Overload[] {
+/**
+ * Returns the mean fill of the remaining disks of each component, once PD has rebuilt what it can. A component whose
+ * disks are too small even without a failure is left out.
+ */
+function diskSpaceAfter(model: SurvivalModel, failed: FailedDomains): Overload[] {
   const { cluster } = model;
   const { lost } = nodesLost(model, failed);
   return (['tikv', 'tiflash'] as const).flatMap((scope) => {
     const room = overfullDisks(cluster).some(({ component }) => component === scope)
       ? undefined
       : roomAfter(cluster, lost, scope);
-    const at = repairStop(cluster) === undefined ? room?.meanFill : room?.meanFillBefore;
-    return at === undefined ? [] : { scope, resource: 'disk-space', at };
+    // If a setting stops all repair, use the fill before the repair.
+    const meanFill = repairStop(cluster) === undefined ? room?.meanFill : room?.meanFillBefore;
+    return meanFill === undefined ? [] : { scope, resource: 'disk-space', at: meanFill };
   });
 }

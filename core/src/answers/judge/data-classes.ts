@@ -6,27 +6,31 @@ import type { Description } from '../../model/description/describe';
 
 /** The data that has the same placement rules for TiKV. */
 export interface SurvivalClass extends Pick<DataClass, 'names' | 'rules'> {
-  /** The indexes of the description's classes that make up this class. They differ only in their TiFlash replicas. */
-  readonly parts: ReadonlySet<number>;
+  /**
+   * The indexes in `Description.classes` of the classes that are merged here. They differ only in their TiFlash
+   * replicas.
+   */
+  readonly classIndexes: ReadonlySet<number>;
 }
 
 /** Groups the data by TiKV rules, the main class first. TiFlash replicas are ignored: they neither vote nor restore data. */
 export function survivalClasses({ classes }: Description): readonly SurvivalClass[] {
-  const found = new Map<
+  const mergedByRules = new Map<
     string,
-    { readonly rules: readonly Rule[]; names: Set<string>; parts: Set<number> }
+    { readonly rules: readonly Rule[]; names: Set<string>; classIndexes: Set<number> }
   >();
-  for (const [index, own] of classes.entries()) {
-    const rules = own.rules.filter((rule) => !isForTiflash(rule));
-    const key = tikvRulesKey(own);
-    const known = found.get(key) ?? { rules, names: new Set(), parts: new Set() };
-    for (const name of own.names) known.names.add(name);
-    known.parts.add(index);
-    found.set(key, known);
+  for (const [index, dataClass] of classes.entries()) {
+    const rules = dataClass.rules.filter((rule) => !isForTiflash(rule));
+    const key = tikvRulesKey(dataClass);
+    const merged = mergedByRules.get(key) ?? { rules, names: new Set(), classIndexes: new Set() };
+    for (const name of dataClass.names) merged.names.add(name);
+    merged.classIndexes.add(index);
+    mergedByRules.set(key, merged);
   }
-  return [...found.values()].map(({ rules, names, parts }) => ({
+  return [...mergedByRules.values()].map(({ rules, names, classIndexes }) => ({
     rules,
-    names: parts.has(0) ? [] : [...names].filter((name) => name !== 'tiflash'),
-    parts,
+    // The main class has no name, and `tiflash` does not name a placement on TiKV.
+    names: classIndexes.has(0) ? [] : [...names].filter((name) => name !== 'tiflash'),
+    classIndexes,
   }));
 }

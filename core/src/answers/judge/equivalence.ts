@@ -1,19 +1,25 @@
 /**
- * Computes keys that are equal for equivalent failures. It uses the placement tree, which nests the stores by their
- * location labels. An inner node of the tree is called a split, and a leaf a pool. A shape is a node's structure
- * without names.
+ * Computes keys that are equal for equivalent failures. It uses these terms:
+ * - The placement tree nests the stores by their location labels. An inner node is a split, and a leaf is a pool.
+ * - A shape is a tree node's structure without names.
+ * - The members of a domain are its stores and servers. Its `possibleMembers` may be in it too: their location is
+ *   unknown.
+ * - A signature is a short text that differs between members that are not interchangeable.
  */
 
 import { cached } from '../../base/collections/maps';
-import { type FailureDomain, kinds, type Members } from '../../model/description/failures/levels';
-import { type Hit, hitOf, markOf } from './copies/hit';
+import { type FailureDomain, type Members, memberRoles } from '../../model/description/failures/levels';
+import { type Hit, hitOf, machineTagIn } from './copies/hit';
 import type { PlacementNode, PlacementTree } from './copies/placement-tree';
-import type { MemberSigns } from './store-signs';
+import type { MemberSignatures } from './store-signatures';
 
-/** The limits of the fields that a pair's key packs into 53 bits. A pair beyond them is keyed by its full description. */
-const keysMax = 2 ** 16;
-const depthsMax = 2 ** 5;
-const unionsMax = 2 ** 10;
+/**
+ * The key of a pair of domains packs four fields into 53 bits, and these are the limits of the fields. A pair that
+ * exceeds a limit is keyed by its full description.
+ */
+const maxKeys = 2 ** 16;
+const maxDepths = 2 ** 5;
+const maxUnions = 2 ** 10;
 
 /**
  * Finds failures that are equivalent by a symmetry of the cluster, so that one answer serves for all of them. A
@@ -22,52 +28,55 @@ const unionsMax = 2 ** 10;
  * only a few comparisons, which matters because a thousand machines have half a million pairs.
  */
 export class Equivalence {
-  private readonly singles = new Numbers();
-  private readonly unions = new Numbers();
-  private readonly unionsOfTwo = new Map<number, number>();
-  private readonly described = new Numbers();
-  private readonly positions = new Map<FailureDomain, DomainPosition>();
+  private readonly domainKeys = new TextNumbering();
+  private readonly unlocatedKeys = new TextNumbering();
+  private readonly unionCache = new Map<number, number>();
+  private readonly describedPairKeys = new TextNumbering();
+  private readonly positionCache = new Map<FailureDomain, DomainPosition>();
 
   constructor(
     private readonly tree: PlacementTree,
-    private readonly signs: MemberSigns,
+    private readonly signatures: MemberSignatures,
   ) {}
 
   /** Returns the cached position of a domain. Equivalent domains have the same `key`. */
   positionOf(domain: FailureDomain): DomainPosition {
-    return cached(this.positions, domain, () => ({
+    return cached(this.positionCache, domain, () => ({
       domain,
-      key: this.singles.of(describe(this.tree, this.signs, [domain])),
-      perhaps: this.unions.of(JSON.stringify(domain.perhaps)),
+      key: this.domainKeys.of(describe(this.tree, this.signatures, [domain])),
+      unlocatedKey: this.unlocatedKeys.of(JSON.stringify(domain.possibleMembers)),
       ...treePositionOf(this.tree, domain.stores),
     }));
   }
 
   /** Returns a key that is equal for equivalent pairs. The two domains must have no member in common. */
-  pair(a: DomainPosition, b: DomainPosition): number {
+  pairKey(a: DomainPosition, b: DomainPosition): number {
     const depth = meetingDepth(a, b);
-    const union = a.perhaps === b.perhaps ? 0 : 1 + this.unionOf(a, b);
+    const union = a.unlocatedKey === b.unlocatedKey ? 0 : 1 + this.unionOf(a, b);
     if (
       depth === undefined ||
-      depth >= depthsMax ||
-      union >= unionsMax ||
-      Math.max(a.key, b.key) >= keysMax
+      depth >= maxDepths ||
+      union >= maxUnions ||
+      Math.max(a.key, b.key) >= maxKeys
     ) {
-      return -1 - this.described.of(describe(this.tree, this.signs, [a.domain, b.domain]));
+      // The key is negative, so it never equals a packed key.
+      return -1 - this.describedPairKeys.of(describe(this.tree, this.signatures, [a.domain, b.domain]));
     }
     const [low, high] = a.key < b.key ? [a.key, b.key] : [b.key, a.key];
-    return ((low * keysMax + high) * depthsMax + depth) * unionsMax + union;
+    return ((low * maxKeys + high) * maxDepths + depth) * maxUnions + union;
   }
 
   /** Returns a number for the union of two domains' members of unknown location. It is cached, since many pairs share it. */
   private unionOf(a: DomainPosition, b: DomainPosition): number {
-    const key = Math.min(a.perhaps, b.perhaps) * 2 ** 26 + Math.max(a.perhaps, b.perhaps);
-    return cached(this.unionsOfTwo, key, () => this.unions.of(perhapsOf(this.signs, [a.domain, b.domain])));
+    const key = Math.min(a.unlocatedKey, b.unlocatedKey) * 2 ** 26 + Math.max(a.unlocatedKey, b.unlocatedKey);
+    return cached(this.unionCache, key, () =>
+      this.unlocatedKeys.of(describeUnlocated(this.signatures, [a.domain, b.domain])),
+    );
   }
 }
 
 /** Assigns consecutive numbers to texts, so that equal texts have equal numbers. */
-class Numbers {
+class TextNumbering {
   private readonly known = new Map<string, number>();
 
   of(text: string): number {
@@ -80,33 +89,41 @@ export interface DomainPosition {
   readonly domain: FailureDomain;
   readonly key: number;
   /** A number that is equal for domains with the same members of unknown location. */
-  readonly perhaps: number;
+  readonly unlocatedKey: number;
   /** The ids of the tree nodes that contain all of the domain's stores, from the root down. */
   readonly chain: readonly number[];
   /** The parts of the last node in `chain` in which the domain has stores: children of a split, or machines of a pool. */
   readonly parts: readonly number[];
   /** The total number of parts of the last node in `chain`. */
-  readonly partsThere: number;
+  readonly partCount: number;
 }
 
 function treePositionOf(
   tree: PlacementTree,
   stores: readonly number[],
-): Pick<DomainPosition, 'chain' | 'parts' | 'partsThere'> {
+): Pick<DomainPosition, 'chain' | 'parts' | 'partCount'> {
   const [first] = stores;
-  if (first === undefined) return { chain: [], parts: [], partsThere: 0 };
+  if (first === undefined) return { chain: [], parts: [], partCount: 0 };
   const { failed, children, machines } = hitOf(tree, new Set(stores));
   const chain = (tree.chains[first] ?? []).filter((node) => failed.get(node) === stores.length);
   const last = chain.at(-1);
-  const inside = last === undefined ? [] : (children.get(last) ?? []).map(({ id }) => id);
+  const failedChildIds = last === undefined ? [] : (children.get(last) ?? []).map(({ id }) => id);
   const machinesInside = last === undefined ? undefined : machines.get(last)?.keys();
-  const partsThere = last === undefined ? 0 : last.children.length + last.machines.length;
-  return { chain: chain.map(({ id }) => id), parts: [...(machinesInside ?? inside)], partsThere };
+  const partCount = last === undefined ? 0 : last.children.length + last.machines.length;
+  return {
+    chain: chain.map(({ id }) => id),
+    parts: [...(machinesInside ?? failedChildIds)],
+    partCount,
+  };
 }
 
-/** Returns the depth at which two domains diverge. Undefined if they overlap below it or have stores of unknown location. */
+/**
+ * Returns the depth in the tree at which two domains diverge. Returns undefined if they overlap below that depth, or
+ * if they may have stores of unknown location.
+ */
 function meetingDepth(a: DomainPosition, b: DomainPosition): number | undefined {
-  if (a.domain.perhaps.stores.length > 0 || b.domain.perhaps.stores.length > 0) return undefined;
+  if (a.domain.possibleMembers.stores.length > 0 || b.domain.possibleMembers.stores.length > 0)
+    return undefined;
   const shorter = Math.min(a.chain.length, b.chain.length);
   let depth = 0;
   while (depth < shorter && a.chain[depth] === b.chain[depth]) depth++;
@@ -124,41 +141,54 @@ function overlap(a: readonly number[], b: readonly number[]): boolean {
   return a.some((part) => b.includes(part));
 }
 
-function signsIn(signs: MemberSigns, members: readonly Members[]): string {
-  const of = (kind: keyof Members) =>
-    [...new Set(members.flatMap((each) => each[kind]))].map((at) => signs[kind][at]);
-  return kinds.map((kind) => (signs[kind][0] ? of(kind).sort().join('') : '')).join();
+/**
+ * Returns the sorted signatures of these members as one text. If all members of one kind are alike, their signatures
+ * are empty and add nothing.
+ */
+function describeSignatures(signatures: MemberSignatures, members: readonly Members[]): string {
+  const signaturesOf = (kind: keyof Members) =>
+    [...new Set(members.flatMap((each) => each[kind]))].map((index) => signatures[kind][index]);
+  return memberRoles.map((kind) => (signatures[kind][0] ? signaturesOf(kind).sort().join('') : '')).join();
 }
 
-const servers = kinds.filter((kind) => kind !== 'stores');
+/** The kinds of members other than TiKV stores. */
+const serverKinds = memberRoles.filter((kind) => kind !== 'stores');
 
-function perhapsOf(signs: MemberSigns, domains: readonly FailureDomain[]): string {
+/** Returns a text that describes the members of unknown location that may be in these domains. */
+function describeUnlocated(signatures: MemberSignatures, domains: readonly FailureDomain[]): string {
   // A member that may be in either domain counts once.
-  const all = (kind: keyof Members) => new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
-  const unplaced = domains.map(({ perhaps }) => perhaps);
-  return `${servers.map(all)} ${signsIn(signs, unplaced)}`;
+  const countOf = (kind: keyof Members) =>
+    new Set(domains.flatMap(({ possibleMembers }) => possibleMembers[kind])).size;
+  const unlocated = domains.map(({ possibleMembers }) => possibleMembers);
+  return `${serverKinds.map(countOf)} ${describeSignatures(signatures, unlocated)}`;
 }
 
 /** Returns a text that is equal for failures that differ only by interchangeable domains. */
-function describe(tree: PlacementTree, signs: MemberSigns, domains: readonly FailureDomain[]): string {
-  const stores = new Set(domains.flatMap((domain) => [...domain.stores, ...domain.perhaps.stores]));
-  const all = (kind: keyof Members) => domains.reduce((sum, domain) => sum + domain[kind].length, 0);
-  const members = `${servers.map(all)} ${signsIn(signs, domains)}`;
-  return `${members} ${perhapsOf(signs, domains)} ${trace(tree, tree.root, hitOf(tree, stores))}`;
+function describe(
+  tree: PlacementTree,
+  signatures: MemberSignatures,
+  domains: readonly FailureDomain[],
+): string {
+  const stores = new Set(domains.flatMap((domain) => [...domain.stores, ...domain.possibleMembers.stores]));
+  const countOf = (kind: keyof Members) => domains.reduce((sum, domain) => sum + domain[kind].length, 0);
+  const members = `${serverKinds.map(countOf)} ${describeSignatures(signatures, domains)}`;
+  return `${members} ${describeUnlocated(signatures, domains)} ${failurePattern(tree, tree.root, hitOf(tree, stores))}`;
 }
 
-function trace(tree: PlacementTree, node: PlacementNode, hit: Hit): string {
+/** Returns a text for the pattern of failed stores under a tree node. It has no names, so symmetric failures share it. */
+function failurePattern(tree: PlacementTree, node: PlacementNode, hit: Hit): string {
   const { shape } = node;
   const failed = hit.failed.get(node) ?? 0;
   if (failed === 0 || failed === shape.stores) return `${shape.id}${failed === 0 ? '' : '!'}`;
   if (shape.kind === 'pool') {
     const machines = [...(hit.machines.get(node) ?? [])].map(
-      ([index, gone]) => `${node.machines[index]?.length ?? 0}${markOf(tree, node, index)}-${gone}`,
+      ([index, failedCount]) =>
+        `${node.machines[index]?.length ?? 0}${machineTagIn(tree, node, index)}-${failedCount}`,
     );
     return `${shape.id}[${machines.sort().join(' ')}]`;
   }
-  const inside = (hit.children.get(node) ?? []).map(
-    (child) => `${child.unnamedWorth ?? ''}:${trace(tree, child, hit)}`,
+  const childPatterns = (hit.children.get(node) ?? []).map(
+    (child) => `${child.unlabelledScore ?? ''}:${failurePattern(tree, child, hit)}`,
   );
-  return `${shape.id}(${inside.sort().join(' ')})`;
+  return `${shape.id}(${childPatterns.sort().join(' ')})`;
 }

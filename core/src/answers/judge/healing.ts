@@ -1,6 +1,11 @@
 /**
- * Decides whether PD rebuilds the TiKV copies that a failure takes, and how far apart they end up. A shape is a
- * failure domain's structure without names, and a pool is a set of stores that no location label distinguishes.
+ * Decides whether PD rebuilds the TiKV copies that a failure takes, and how far apart they end up. The terms are:
+ * - A *rule part* models the copies of one placement rule. Its `members` are the stores that the rule may use.
+ * - A *shape* is a failure domain's structure without names. Its `room` is the number of copies of one Region that it
+ *   can hold, and its `groups` are its children, grouped by equal shape.
+ * - A *pool* is a set of stores that no location label distinguishes.
+ * - A *spread* says how the copies in a domain are divided among its children. Each child gets the `fixed` count of
+ *   its group. Then `take` children from the `free` groups get one extra copy each.
  */
 
 import { sum } from '../../base/collections/sum';
@@ -11,22 +16,22 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
 import type { Rule } from '../../engines/placement/model/rule';
 import { repairDelayMs } from '../../model/description/repair-delay';
-import { openIsolationMessage } from '../../model/description/unknown-labels';
+import { unknownIsolationMessage } from '../../model/description/unknown-labels';
 import type { Healing } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
-import { type Hit, hitOf, survivorsOf } from './copies/hit';
+import { type Hit, hitOf, survivingShapeOf } from './copies/hit';
 import type { StoreLocations } from './copies/placement-tree';
 import type { RulePart } from './copies/rule-parts';
-import { copiesWithStores } from './copies/rule-parts';
+import { placeableCopies } from './copies/rule-parts';
 import type { Shape } from './copies/shape';
 import type { Shares } from './copies/shares';
 import type { Spreads } from './copies/spread';
 import type { SurvivalModel } from './model';
 import { type RepairProblem, repairProblem } from './repair-problem';
 import { ruleWords } from './rule-text';
-import { isTorn } from './store-signs';
+import { isTorn } from './store-signatures';
 
-/** The results for a failure that the repair depends on. */
+/** The effects of a failure on which the repair depends. `hit` has the failed stores. */
 export interface JudgedFailure {
   readonly hit: Hit;
   readonly shares: Shares;
@@ -49,16 +54,16 @@ const messages = {
   noSpare: tr(
     'There is no spare machine. After {after}, PD rebuilds the missing copies on machines that already have a copy of the Region, so that the loss of one more machine takes two copies.',
   ),
-  untold: tr(
+  noMachineLabel: tr(
     'After {after}, PD rebuilds the missing copies. No location label tells it which stores share a machine, so two copies of a Region can end up on one.',
   ),
   isolation: tr(
     'isolation-level {level} allows one copy in each {level}, and only {left} are left for {replicas} copies. PD cannot rebuild the rest, so {copies} of {replicas} copies remain.',
   ),
-  stores: tr('{copies} of {replicas} copies remain: there is no store for the others.'),
+  tooFewStores: tr('{copies} of {replicas} copies remain: there is no store for the others.'),
   noQuorum: tr('Regions without a quorum wait until their stores are back: PD cannot change them.'),
   noPd: tr('PD has lost its majority. Nothing is rebuilt until its members are back.'),
-  perhapsPd: tr('This needs PD, and it is not known whether PD keeps its majority.'),
+  pdUnknown: tr('This needs PD, and it is not known whether PD keeps its majority.'),
   acrossRules: tr(
     'After {after}, PD rebuilds the missing copies. When it adds one, it looks only at copies of the same placement rule, so two copies of a Region can end up on one machine.',
   ),
@@ -68,6 +73,7 @@ const messages = {
   ),
 };
 
+/** The outcome of a repair, the copies that a Region then has, and the reason in `why`. */
 type Repair = Omit<Unrendered<Healing>, 'reason'> & Omit<RepairProblem, 'outcome'>;
 
 /**
@@ -76,23 +82,26 @@ type Repair = Omit<Unrendered<Healing>, 'reason'> & Omit<RepairProblem, 'outcome
  * pkg/schedule/checker/replica_strategy.go, SelectStoreToFix: the location may get worse.
  */
 export function healingOf(model: SurvivalModel, failure: JudgedFailure): Unrendered<Healing> {
+  // `placed` is the number of voters of a Region that PD can place before the failure.
   const { placed } = model;
   const { hit, shares, most, pd } = failure;
   if (most === 0)
     return { outcome: 'not-needed', copies: placed, reason: paragraph([message(messages.none)]) };
-  const fewest = Math.max(0, placed - most);
+  const fewestCopiesLeft = Math.max(0, placed - most);
   const quorum = majority(placed);
   if (pd === 'lost') {
-    const copies = shares.degraded > 0 ? Math.max(fewest, quorum) : fewest;
+    // A degraded Region lacks a copy but still has a quorum, so report at least a quorum of copies.
+    const copies = shares.degraded > 0 ? Math.max(fewestCopiesLeft, quorum) : fewestCopiesLeft;
     return { outcome: 'blocked', copies, reason: paragraph([message(messages.noPd)]) };
   }
   const noQuorum = shares.unavailable > 0 ? [message(messages.noQuorum)] : [];
-  if (shares.degraded === 0) return { outcome: 'no-quorum', copies: fewest, reason: paragraph(noQuorum) };
-  const repair = repairByDomains(model, hit);
+  if (shares.degraded === 0)
+    return { outcome: 'no-quorum', copies: fewestCopiesLeft, reason: paragraph(noQuorum) };
+  const repair = checkedRepair(model, hit);
   const reason = paragraph([
     ...noQuorum,
     repair.why,
-    ...(pd === 'unknown' ? [message(messages.perhapsPd)] : []),
+    ...(pd === 'unknown' ? [message(messages.pdUnknown)] : []),
   ]);
   const outcome = noQuorum.length > 0 ? 'no-quorum' : repair.outcome;
   const { copies, lacking } = repair;
@@ -109,39 +118,44 @@ const outcomes: readonly Healing['outcome'][] = [
 ];
 
 /** Judges a repair by the locations, and then checks that PD's settings allow it and that the disks have room. */
-function repairByDomains(model: SurvivalModel, hit: Hit): Repair {
-  const repair = repairOf(model, hit);
+function checkedRepair(model: SurvivalModel, hit: Hit): Repair {
+  const repair = repairByLocations(model, hit);
   if (repair.outcome !== 'blocked') {
     const problem = repairProblem(model, hit.stores);
     if (problem === undefined) return repair;
     return { ...problem, copies: repair.copies - (problem.outcome === 'blocked' ? 1 : 0) };
   }
+  // TiDB Operator adds up to this many Pods for failed stores, which may unblock the repair.
   const { failoverPods } = model.cluster;
   if (failoverPods === 0 || hit.stores.size > failoverPods) return repair;
   return { ...repair, outcome: 'unknown', why: message(messages.failover, { why: repair.why }) };
 }
 
 /** Returns the worst repair outcome among the rules. */
-function repairOf(model: SurvivalModel, hit: Hit): Repair {
-  const parts = model.parts.filter(({ votes }) => votes);
-  const gone = noTargets(model, parts, hit);
-  const repairs = parts.map((part) => repairOfRule(model, part, gone));
-  const after = printDuration(repairDelayMs(model.cluster));
+function repairByLocations(model: SurvivalModel, hit: Hit): Repair {
+  const parts = model.ruleParts.filter(({ votes }) => votes);
+  const excludedStores = excludedStoresOf(model, parts, hit);
+  const repairs = parts.map((part) => repairOfRule(model, part, excludedStores));
+  const delay = printDuration(repairDelayMs(model.cluster));
   const copies = repairs.reduce((sum, repair) => sum + repair.copies, 0);
   const rank = ({ outcome }: Repair) => outcomes.indexOf(outcome);
   const worst = repairs.reduce((worse, repair) => (rank(repair) < rank(worse) ? repair : worse), {
     outcome: 'full',
     copies,
-    why: message(messages.full, { after }),
+    why: message(messages.full, { after: delay }),
   });
   const wanted = parts.reduce((sum, part) => sum + part.copies, 0);
-  const found = copiesWithStores(parts, gone);
-  if (worst.outcome !== 'blocked' && found < wanted) {
-    const args = { copies: found, replicas: wanted };
-    return { outcome: 'blocked', copies: Math.min(copies, found), why: message(messages.stores, args) };
+  const placeable = placeableCopies(parts, excludedStores);
+  if (worst.outcome !== 'blocked' && placeable < wanted) {
+    const args = { copies: placeable, replicas: wanted };
+    return {
+      outcome: 'blocked',
+      copies: Math.min(copies, placeable),
+      why: message(messages.tooFewStores, args),
+    };
   }
-  if (rank(worst) > outcomes.indexOf('same-machine') && mayMeet(model, parts, hit)) {
-    return { outcome: 'same-machine', copies, why: message(messages.acrossRules, { after }) };
+  if (rank(worst) > outcomes.indexOf('same-machine') && mayRulesShareMachine(model, parts, hit)) {
+    return { outcome: 'same-machine', copies, why: message(messages.acrossRules, { after: delay }) };
   }
   const part = parts[repairs.indexOf(worst)];
   if (part === undefined || parts.length === 1) return { ...worst, copies };
@@ -149,69 +163,85 @@ function repairOf(model: SurvivalModel, hit: Hit): Repair {
 }
 
 /**
- * Returns the stores that take no copy: the failed stores, and the Offline stores of the rules that lose copies. PD
- * replaces a rule's Offline peer before its Down peer, and stops if it finds no store. In other rules an Offline
- * store that cannot leave keeps its copies. Source: tikv/pd pkg/schedule/checker/rule_checker.go, fixRulePeer.
+ * Returns the stores that take no copy: the failed stores, and the Offline stores (`leaving`) of the rules that lose
+ * copies. PD replaces a rule's Offline peer before its Down peer, and stops if it finds no store. In a rule that loses
+ * no copy, an Offline store that cannot be emptied keeps its copies. Source: tikv/pd
+ * pkg/schedule/checker/rule_checker.go, fixRulePeer.
  */
-function noTargets({ leaving }: SurvivalModel, parts: readonly RulePart[], { stores }: Hit): Set<number> {
-  const losing = parts.filter(({ members }) => [...stores].some((store) => members.has(store)));
-  const offline = [...leaving].filter((store) => losing.some(({ members }) => members.has(store)));
+function excludedStoresOf(
+  { leaving }: SurvivalModel,
+  parts: readonly RulePart[],
+  { stores }: Hit,
+): Set<number> {
+  const affectedParts = parts.filter(({ members }) => [...stores].some((store) => members.has(store)));
+  const offline = [...leaving].filter((store) => affectedParts.some(({ members }) => members.has(store)));
   return new Set([...stores, ...offline]);
 }
 
 /** Returns true if two stores of one surviving machine can hold copies of two different rules. */
-function mayMeet({ where }: SurvivalModel, parts: readonly RulePart[], { stores }: Hit): boolean {
-  const users = new Map<string, { readonly rules: Set<RulePart>; readonly stores: Set<number> }>();
+function mayRulesShareMachine(
+  { byRole }: SurvivalModel,
+  parts: readonly RulePart[],
+  { stores }: Hit,
+): boolean {
+  const usageByMachine = new Map<string, { readonly rules: Set<RulePart>; readonly stores: Set<number> }>();
   for (const part of parts) {
     for (const store of part.members) {
       if (stores.has(store)) continue;
-      const machine = where.stores[store]?.machine ?? '';
-      const user = users.get(machine) ?? { rules: new Set(), stores: new Set() };
-      user.rules.add(part);
-      user.stores.add(store);
-      users.set(machine, user);
+      const machine = byRole.stores[store]?.machine ?? '';
+      const usage = usageByMachine.get(machine) ?? { rules: new Set(), stores: new Set() };
+      usage.rules.add(part);
+      usage.stores.add(store);
+      usageByMachine.set(machine, usage);
     }
   }
-  return [...users.values()].some((user) => user.rules.size > 1 && user.stores.size > 1);
+  return [...usageByMachine.values()].some((usage) => usage.rules.size > 1 && usage.stores.size > 1);
 }
 
-/** Returns the repair outcome for one rule. `gone` are the stores that take no copy. */
+/** Returns the repair outcome for one rule. `excludedStores` take no copy. */
 function repairOfRule(
   model: SurvivalModel,
   { tree, spreads, copies: replicas, placed, locations, members, rule }: RulePart,
-  gone: ReadonlySet<number>,
+  excludedStores: ReadonlySet<number>,
 ): Repair {
-  const hit = hitOf(tree, gone);
-  const survivors = survivorsOf(tree, tree.root, hit);
+  const hit = hitOf(tree, excludedStores);
+  const survivors = survivingShapeOf(tree, tree.root, hit);
   const copies = Math.min(replicas, survivors.room);
   const args = { after: printDuration(repairDelayMs(model.cluster)), replicas, copies };
   const level = rule.isolationLevel;
-  const isolation = { ...args, level, left: survivors.room };
+  const isolationArgs = { ...args, level, left: survivors.room };
   if (copies < replicas && survivors.stores >= replicas) {
-    return { outcome: 'blocked', copies, why: message(messages.isolation, isolation) };
+    return { outcome: 'blocked', copies, why: message(messages.isolation, isolationArgs) };
   }
   if (copies < replicas) {
-    return { outcome: 'blocked', copies, why: message(messages.stores, { ...args, left: survivors.stores }) };
+    return {
+      outcome: 'blocked',
+      copies,
+      why: message(messages.tooFewStores, { ...args, left: survivors.stores }),
+    };
   }
+  // The outcome is unknown for the rules in `openIsolation`, whose isolation level depends on labels that the files do
+  // not show.
   const isRule = ({ groupId, id }: Rule) => groupId === rule.groupId && id === rule.id;
-  const [open] = openIsolationMessage(model.cluster.openIsolation.find(isRule));
-  if (open !== undefined) return { outcome: 'unknown', copies, why: open };
-  const together = model.tornMachines.some(
-    (_, index) => mostOn(spreads, survivors, copies, (mark) => isTorn(mark, index)) > 1,
+  const [unknownIsolation] = unknownIsolationMessage(model.cluster.openIsolation.find(isRule));
+  if (unknownIsolation !== undefined) return { outcome: 'unknown', copies, why: unknownIsolation };
+  // A machine is *torn* if its stores have different labels. PD may put two copies on it without noticing.
+  const sharesTornMachine = model.tornMachines.some(
+    (_, index) => maxCopiesOnMachine(spreads, survivors, copies, (tag) => isTorn(tag, index)) > 1,
   );
-  if (together || sharesMachine(spreads, survivors, copies)) {
-    const noSpare = knowsMachines(model, locations) || machinesLeft(locations, gone) < replicas;
+  if (sharesTornMachine || sharesMachine(spreads, survivors, copies)) {
+    const noSpare = knowsMachines(model, locations) || machinesLeft(locations, excludedStores) < replicas;
     return {
       outcome: 'same-machine',
       copies,
-      why: message(noSpare ? messages.noSpare : messages.untold, args),
+      why: message(noSpare ? messages.noSpare : messages.noMachineLabel, args),
     };
   }
   if (model.labelsUnknown) return { outcome: 'full', copies, why: message(messages.fullUnlabelled, args) };
-  const before = spreads.score(tree.root.shape, placed);
-  const lowered = loweredLevel(locations, before, spreads.score(survivors, copies));
+  const scoreBefore = spreads.score(tree.root.shape, placed);
+  const lowered = loweredLevel(locations, scoreBefore, spreads.score(survivors, copies));
   if (lowered === undefined) return { outcome: 'full', copies, why: message(messages.full, args) };
-  const left = placesLeft(locations, members, locations.levels.indexOf(lowered), gone);
+  const left = locationsLeft(locations, members, locations.levels.indexOf(lowered), excludedStores);
   return {
     outcome: 'isolation-lowered',
     copies,
@@ -225,29 +255,35 @@ function sharesMachine(spreads: Spreads, shape: Shape, copies: number): boolean 
   if (shape.kind === 'pool') return shape.machines.some(({ stores }) => stores > 1);
   const { fixed, free } = spreads.of(shape, copies);
   return shape.groups.some((group, index) => {
-    const more = free.some((other) => other.group === index) ? 1 : 0;
-    return sharesMachine(spreads, group.shape, (fixed[index] ?? 0) + more);
+    const extraCopies = free.some((other) => other.group === index) ? 1 : 0;
+    return sharesMachine(spreads, group.shape, (fixed[index] ?? 0) + extraCopies);
   });
 }
 
-/** Returns the most copies of a Region that can be on a machine whose stores PD sees in several locations. */
-function mostOn(spreads: Spreads, shape: Shape, copies: number, isOn: (mark: string) => boolean): number {
+/** Returns the most copies of a Region that can be on one machine, which `isOnMachine` recognizes by its tag. */
+function maxCopiesOnMachine(
+  spreads: Spreads,
+  shape: Shape,
+  copies: number,
+  isOnMachine: (tag: string) => boolean,
+): number {
   if (copies === 0) return 0;
   if (shape.kind === 'pool') {
-    const there = shape.machines.filter(({ mark }) => isOn(mark));
-    return Math.min(copies, sum(there.map(({ stores }) => stores)));
+    const matchingMachines = shape.machines.filter(({ tag }) => isOnMachine(tag));
+    return Math.min(copies, sum(matchingMachines.map(({ stores }) => stores)));
   }
   const { fixed, free, take } = spreads.of(shape, copies);
   const gains: number[] = [];
   let most = 0;
   shape.groups.forEach((group, index) => {
     const count = fixed[index] ?? 0;
-    const certain = mostOn(spreads, group.shape, count, isOn);
-    most += group.count * certain;
+    const withoutExtra = maxCopiesOnMachine(spreads, group.shape, count, isOnMachine);
+    most += group.count * withoutExtra;
     if (!free.some((other) => other.group === index)) return;
-    const gain = mostOn(spreads, group.shape, count + 1, isOn) - certain;
+    const gain = maxCopiesOnMachine(spreads, group.shape, count + 1, isOnMachine) - withoutExtra;
     gains.push(...new Array<number>(Math.min(group.count, take)).fill(gain));
   });
+  // In the worst case, the extra copies go to the children where they add the most to the machine.
   gains.sort((one, other) => other - one);
   return most + gains.slice(0, take).reduce((sum, gain) => sum + gain, 0);
 }
@@ -262,33 +298,38 @@ function machinesLeft({ machines }: StoreLocations, failed: ReadonlySet<number>)
 }
 
 /** Returns the coarsest location label on which the copies are closer together than before, by their isolation scores. */
-function loweredLevel({ levels }: StoreLocations, before: number, after: number): string | undefined {
+function loweredLevel(
+  { levels }: StoreLocations,
+  scoreBefore: number,
+  scoreAfter: number,
+): string | undefined {
   return levels.find((_, level) => {
-    const worth = 100 ** (levels.length - 1 - level);
-    return Math.floor(after / worth) < Math.floor(before / worth);
+    // A pair of copies scores 1 if it is apart on the finest level, and 100 times more for each coarser level.
+    const pairScore = 100 ** (levels.length - 1 - level);
+    return Math.floor(scoreAfter / pairScore) < Math.floor(scoreBefore / pairScore);
   });
 }
 
 /** Returns the number of locations that PD distinguishes on a level. A missing label matches any other value. */
-function placesLeft(
+function locationsLeft(
   { values }: StoreLocations,
   members: ReadonlySet<number>,
   level: number,
   failed: ReadonlySet<number>,
 ): number {
-  const places = new Map<string, readonly string[]>();
+  const locations = new Map<string, readonly string[]>();
   for (const store of members) {
     if (failed.has(store)) continue;
-    const place = (values[store] ?? []).slice(0, level + 1).map((value) => value.toLowerCase());
-    places.set(JSON.stringify(place), place);
+    const location = (values[store] ?? []).slice(0, level + 1).map((value) => value.toLowerCase());
+    locations.set(JSON.stringify(location), location);
   }
-  const isWhole = (place: readonly string[]) => !place.includes('');
-  const apart = [...places.values()].filter(isWhole);
-  for (const place of places.values()) {
-    if (isWhole(place)) continue;
-    const meets = (other: readonly string[]) =>
-      other.every((value, at) => value === '' || place[at] === '' || value === place[at]);
-    if (!apart.some(meets)) apart.push(place);
+  const hasAllLabels = (location: readonly string[]) => !location.includes('');
+  const distinctLocations = [...locations.values()].filter(hasAllLabels);
+  for (const location of locations.values()) {
+    if (hasAllLabels(location)) continue;
+    const matches = (other: readonly string[]) =>
+      other.every((value, index) => value === '' || location[index] === '' || value === location[index]);
+    if (!distinctLocations.some(matches)) distinctLocations.push(location);
   }
-  return apart.length;
+  return distinctLocations.length;
 }

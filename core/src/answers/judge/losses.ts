@@ -1,4 +1,7 @@
-/** Chooses the losses that a verdict covers, one of each kind. */
+/**
+ * Chooses the losses that a verdict covers: one from each set of equivalent failures. A model is the cluster,
+ * prepared for judging the failures of one class of data.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
@@ -18,10 +21,10 @@ import { levelWord } from '../../model/results/names';
 import type { AfterLoss } from '../conditions/breaches';
 import type { Models } from './after-loss';
 import { afterLoss, mayLoseQuorum } from './after-loss';
+import { refusedRulePart, whyNotComputable } from './computable';
 import { failureKeyOf } from './damage';
 import { survivalClasses } from './data-classes';
 import { type SurvivalModel, type SurvivalModels, survivalModels } from './model';
-import { beyondReach, refusedPart } from './reach';
 
 /** A set of equivalent single failures, and the state that each of them leaves. */
 export interface Loss {
@@ -40,14 +43,14 @@ export interface LossLevel {
 export type Depth = 'formulas' | 'sample';
 
 /** The maximum number of equivalent failures over which a sample of Regions is averaged. */
-const alikeMost = 128;
+const maxEquivalentFailures = 128;
 
 /** Returns the failure that the plan must survive. Without an objective it is the loss of one machine. */
 export function survivalWanted({ demand, isKubernetes }: Description): SurviveLevel {
   return demand.subject.plan?.objectives.survive ?? unstatedSurvival[isKubernetes ? 'pods' : 'machines'];
 }
 
-/** Returns the index of the level that the objective names, or -1 if the cluster has no such level. */
+/** Returns the index of the level that the objective names, or -1 if the cluster has none. Levels go from coarse to fine. */
 export function levelIndex(levels: readonly FailureLevel[], { value, unit }: SurviveLevel): number {
   if (unit === 'process') return levels.length - 1;
   const word = levelWord(value).toLowerCase();
@@ -58,20 +61,23 @@ export function levelIndex(levels: readonly FailureLevel[], { value, unit }: Sur
 
 /**
  * Returns the level of `wanted` and all finer levels, or all levels if `wanted` is undefined. A level with a single
- * value counts only if `wanted` names it: nobody expects a cluster in one region to survive the loss of that region.
+ * value counts only if `wanted` names it: nobody expects a cluster in one cloud region to survive the loss of that
+ * region.
  */
 export function levelsFrom(
   levels: readonly FailureLevel[],
   wanted: SurviveLevel | undefined,
 ): FailureLevel[] {
-  const from = wanted === undefined ? -1 : levelIndex(levels, wanted);
-  if (from >= 0) return levels.slice(from);
-  const machines = levels.findIndex(({ isMachine }) => isMachine);
+  const wantedIndex = wanted === undefined ? -1 : levelIndex(levels, wanted);
+  if (wantedIndex >= 0) return levels.slice(wantedIndex);
+  const machineLevelIndex = levels.findIndex(({ isMachine }) => isMachine);
   const isFiner = (level: string) =>
     wanted === undefined ||
     wanted.unit === 'nothing' ||
     (rankOf(level) ?? 0) > (rankOf(wanted.value) ?? Number.POSITIVE_INFINITY);
-  return levels.filter(({ level, domains }, at) => at >= machines || (domains.length > 1 && isFiner(level)));
+  return levels.filter(
+    ({ level, domains }, index) => index >= machineLevelIndex || (domains.length > 1 && isFiner(level)),
+  );
 }
 
 /** Returns the losses of these levels, yielding every few milliseconds. */
@@ -79,65 +85,75 @@ export function* judgingLevels(
   models: Models,
   levels: readonly FailureLevel[],
 ): Generator<void, LossLevel[]> {
-  const found: LossLevel[] = [];
-  for (const level of levels) found.push({ level, losses: yield* judgingLosses(models, level.domains) });
-  return found;
+  const lossLevels: LossLevel[] = [];
+  for (const level of levels) lossLevels.push({ level, losses: yield* judgingLosses(models, level.domains) });
+  return lossLevels;
 }
 
-const judged = rememberedPair((_: Models, _domains: readonly FailureDomain[]): { losses?: Loss[] } => ({}));
+/** Returns the cache entry for these models and domains. Its `losses` are set once they are computed. */
+const lossCache = rememberedPair(
+  (_: Models, _domains: readonly FailureDomain[]): { losses?: Loss[] } => ({}),
+);
 
 /** Returns one loss for each set of equivalent domains, yielding every few milliseconds. */
 export function* judgingLosses(
   models: Models,
   domains: readonly FailureDomain[],
 ): Generator<void, readonly Loss[]> {
-  const known = judged(models, domains);
-  if (known.losses !== undefined) return known.losses;
+  const cacheEntry = lossCache(models, domains);
+  if (cacheEntry.losses !== undefined) return cacheEntry.losses;
   const losses: Loss[] = [];
-  const byPlace = (domain: FailureDomain) =>
+  const locationKeyOf = (domain: FailureDomain) =>
     models.map(({ equivalence }) => equivalence.positionOf(domain).key).join();
-  for (const alike of groupBy(domains, byPlace).values()) {
-    const counted = models.filter((model) => mayLoseQuorum(model, [alike[0]]));
-    for (const model of counted) yield* model.settling();
-    // If Regions are counted, domains with equivalent locations can still take different numbers of Regions offline.
-    const keys = counted.flatMap((model) => failureKeyOf(model) ?? []);
-    for (const same of groupBy(alike, (domain) => keys.map((keyOf) => keyOf([domain])).join()).values()) {
-      const others = same.slice(0, alikeMost).map((domain) => [domain]);
-      losses.push({ domains: same, after: afterLoss(models, [same[0]], others) });
+  for (const sameLocation of groupBy(domains, locationKeyOf).values()) {
+    const modelsAtRisk = models.filter((model) => mayLoseQuorum(model, [sameLocation[0]]));
+    for (const model of modelsAtRisk) yield* model.buildingSample();
+    // Split the domains further by the Regions that their loss affects. If Regions are counted in a dump or a sample,
+    // domains with equivalent locations can take different numbers of Regions offline.
+    const keyFunctions = modelsAtRisk.flatMap((model) => failureKeyOf(model) ?? []);
+    for (const equivalentDomains of groupBy(sameLocation, (domain) =>
+      keyFunctions.map((keyOf) => keyOf([domain])).join(),
+    ).values()) {
+      const equivalentFailures = equivalentDomains.slice(0, maxEquivalentFailures).map((domain) => [domain]);
+      losses.push({
+        domains: equivalentDomains,
+        after: afterLoss(models, [equivalentDomains[0]], equivalentFailures),
+      });
       yield;
     }
   }
-  known.losses = losses;
+  cacheEntry.losses = losses;
   return losses;
 }
 
 /** Returns the models for judging losses, or undefined if the cluster's failures cannot be computed. */
 export function modelsToJudge(cluster: Description, depth: Depth): Models | undefined {
-  return beyondReach(survivalClasses(cluster)) === undefined
+  return whyNotComputable(survivalClasses(cluster)) === undefined
     ? acceptedModels(survivalModels(cluster))?.[depth]
     : undefined;
 }
 
 /** Returns the models for each depth, or undefined if PD refuses the rules of the main class of data. */
 export function acceptedModels(models: SurvivalModels): Record<Depth, Models> | undefined {
-  return refusedPart(models.main) === undefined ? atEachDepth(models) : undefined;
+  return refusedRulePart(models.main) === undefined ? atEachDepth(models) : undefined;
 }
 
+/** Returns the models for each depth. The models for `formulas` neither sample Regions nor count those of a dump. */
 const atEachDepth = remembered(({ main, others }: SurvivalModels): Record<Depth, Models> => {
   // If PD refuses a rule, its data stays under the other rules, so that class is dropped.
-  const accepted = others.filter((model) => refusedPart(model) === undefined);
+  const accepted = others.filter((model) => refusedRulePart(model) === undefined);
   const sample: Models = [main, ...accepted];
   if (sample.every(({ hasSample, copysets }) => !hasSample && copysets === undefined))
     return { sample, formulas: sample };
-  const plain = (model: SurvivalModel): SurvivalModel => ({
+  const formulasOnly = (model: SurvivalModel): SurvivalModel => ({
     ...model,
     copysets: undefined,
-    hasCounts: false,
+    followsRegionCounts: false,
     hasSample: false,
-    steady: () => undefined,
-    *settling() {},
+    regionSample: () => undefined,
+    *buildingSample() {},
   });
-  return { sample, formulas: [plain(main), ...accepted.map(plain)] };
+  return { sample, formulas: [formulasOnly(main), ...accepted.map(formulasOnly)] };
 });
 
 /** Returns the state after these domains are lost together, or undefined if the cluster's failures cannot be computed. */
@@ -146,27 +162,31 @@ export function afterNamedLoss(
   domains: readonly FailedDomain[],
 ): AfterLoss | undefined {
   const models = modelsToJudge(cluster, 'sample');
-  const where = nodesByRole(cluster.nodes);
-  const failed = domains.map((domain) => toFailureDomain(where, domain));
+  const byRole = nodesByRole(cluster.nodes);
+  const failed = domains.map((domain) => toFailureDomain(byRole, domain));
   return models && afterLoss(models, failed);
 }
 
 /**
- * Returns the nodes of the failed domain with the most TiKV stores, if all Regions have a quorum while only that
- * domain is down. Restoring the other domains then ends the outage. Returns no nodes unless the others have fewer
- * stores.
+ * Returns the nodes that may stay down while the other failed domains are restored to end an outage. They are the
+ * nodes of the largest domain, the one with the most TiKV stores. The list is empty unless both of these hold:
+ * - The other domains together have at least one store, but fewer stores than the largest domain.
+ * - The loss of the largest domain alone breaks no quorum.
  */
-export function canStayDown(cluster: Description, domains: readonly FailedDomain[]): readonly Node[] {
-  const storesIn = (some: readonly FailedDomain[]) =>
-    new Set(some.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv'))).size;
+export function nodesThatCanStayDown(
+  cluster: Description,
+  domains: readonly FailedDomain[],
+): readonly Node[] {
+  const storesIn = (domainList: readonly FailedDomain[]) =>
+    new Set(domainList.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv'))).size;
   const [largest] = domains.toSorted((a, b) => storesIn([b]) - storesIn([a]));
   if (largest === undefined) return [];
-  const others = storesIn(domains) - storesIn([largest]);
-  const isEnough =
-    others > 0 &&
-    others < storesIn([largest]) &&
-    afterNamedLoss(cluster, [largest])?.quorums.mostOffline === 0;
-  return isEnough ? largest.nodes : [];
+  const otherStoreCount = storesIn(domains) - storesIn([largest]);
+  const mayStayDown =
+    otherStoreCount > 0 &&
+    otherStoreCount < storesIn([largest]) &&
+    afterNamedLoss(cluster, [largest])?.quorums.maxOffline === 0;
+  return mayStayDown ? largest.nodes : [];
 }
 
 /** Returns the losses that the plan must survive, by default those of one machine. Empty with `survive: none`. */

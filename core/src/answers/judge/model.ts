@@ -4,9 +4,10 @@ import { once, remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
 import { limits } from '../../base/text/tree/limits';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
+import { isolationIndexOf } from '../../engines/placement/location';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
-import { kindOf } from '../../engines/placement/settle/load';
+import { regionScoreKeyOf } from '../../engines/placement/settle/load';
 import { labelValue } from '../../engines/placement/store/label';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
@@ -20,49 +21,50 @@ import {
 import { type NodesByRole, nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { DescribedStore } from '../../model/description/stores';
 import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
-import { Refill, usualLayout } from '../../simulator/pd/refill';
+import { defaultLayout, Refill } from '../../simulator/pd/refill';
 import { copysetsOf } from './copies/copyset-builder';
 import { Copysets } from './copies/copysets';
 import { type PlacementTree, placementTree, type StoreLocations } from './copies/placement-tree';
-import { type RegionSample, sampledStoresMax, settling } from './copies/region-sample';
-import { isExact, isolationIndexOf, type RulePart, rulePart } from './copies/rule-parts';
+import { buildingRegionSample, type RegionSample, sampledStoresMax } from './copies/region-sample';
+import { hasExactFormula, type RulePart, rulePart } from './copies/rule-parts';
 import { isRegular } from './copies/spread';
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { Equivalence } from './equivalence';
 import {
   countGroups,
-  distinguishes,
-  marksOf,
-  memberSigns,
-  refined,
+  hasOneTagPerMachine,
+  memberSignatures,
+  refinedByDistance,
   type StoresByState,
-  signsOf,
+  storeSignatures,
+  storeTagsOf,
   tornMachines,
-} from './store-signs';
+} from './store-signatures';
 
 /** The fields that the models of all classes of data share. */
 interface SharedModel extends StoresByState {
   readonly cluster: Description;
   /** The nodes that have already failed, apart from the TiKV stores, which are in `down`. */
-  readonly gone: FailureDomain;
-  readonly where: NodesByRole;
+  readonly alreadyFailed: FailureDomain;
+  /** The nodes by role. Domains and sets of stores hold indexes into these lists. */
+  readonly byRole: NodesByRole;
   readonly levels: readonly FailureLevel[];
   /** True if the stores' labels come from Kubernetes Nodes and are unknown, so that any placement is possible. */
   readonly labelsUnknown: boolean;
   /** The Regions of a complete dump. If present, they are counted instead of using the formulas. */
   readonly copysets: Copysets | undefined;
-  /** Lays out the Regions that `refill` simulates, yielding every few milliseconds. */
-  readonly refilling: () => Generator<void>;
+  /** Places the Regions for `refill` in advance, yielding every few milliseconds. */
+  readonly preparingRefill: () => Generator<void>;
   /** Returns the simulation that checks whether missing copies find room. Undefined if the data or disks are unknown. */
   readonly refill: () => Refill | undefined;
   /** The TiKV stores and their disks, as the input of a sample. */
-  readonly engine: EmptyStores;
+  readonly sampleInput: EmptyStores;
 }
 
 /** A cluster prepared for questions about which failures one class of data survives. */
 export interface SurvivalModel extends SharedModel {
-  readonly data: SurvivalClass;
-  /** All stores, nested by their location labels, for finding equivalent failures. */
+  readonly dataClass: SurvivalClass;
+  /** All stores, nested by their location labels. `equivalence` uses the tree to find equivalent failures. */
   readonly tree: PlacementTree;
   readonly equivalence: Equivalence;
   /**
@@ -71,20 +73,20 @@ export interface SurvivalModel extends SharedModel {
    */
   readonly isSymmetric: boolean;
   /** One entry for each placement rule, voters before learners. Most clusters have a single entry. */
-  readonly parts: readonly RulePart[];
-  /** The rules that are left out because no store matches them. If no other rule has voters, they stay in `parts`. */
-  readonly nowhere: readonly Rule[];
+  readonly ruleParts: readonly RulePart[];
+  /** The rules that no store matches, which are left out of the model. Empty if no voter would be left without them. */
+  readonly unmatchedRules: readonly Rule[];
   /** The voters that the rules require, and the voters that PD can place given the stores and the isolation level. */
   readonly replicas: number;
   readonly placed: number;
   /** Returns a sample of Regions, built on demand. Undefined if the formulas are exact or no sample can be built. */
-  readonly steady: () => RegionSample | undefined;
+  readonly regionSample: () => RegionSample | undefined;
   readonly hasSample: boolean;
   /** Builds the sample in advance, yielding every few milliseconds. */
-  readonly settling: () => Generator<void>;
+  readonly buildingSample: () => Generator<void>;
 
   /** True if the sample follows the Region counts in a dump of the stores. */
-  readonly hasCounts: boolean;
+  readonly followsRegionCounts: boolean;
   /** The stores of each machine whose stores have different labels, so that PD sees them in several locations. */
   readonly tornMachines: readonly (readonly number[])[];
 }
@@ -95,138 +97,164 @@ export interface SurvivalModels {
   readonly others: readonly SurvivalModel[];
 }
 
-/** The maximum number of copies that is judged. Nobody keeps more, and PD's score loses its meaning before that. */
+/** The maximum number of copies that is judged. No real cluster keeps more, and PD's isolation score fails even earlier. */
 export const replicasMax = limits.copies;
+/** The maximum number of location labels that is judged. */
 export const levelsMax = 16;
 
 /** Returns the models of a cluster in which the `down` domains have failed already. */
 export function survivalModels(cluster: Description, down: readonly FailedDomain[] = []): SurvivalModels {
-  return down.length === 0 ? usualModels(cluster) : modelsOf(cluster, down);
+  return down.length === 0 ? modelsWithoutFailure(cluster) : modelsOf(cluster, down);
 }
 
-const usualModels = remembered((cluster: Description) => modelsOf(cluster, []));
+const modelsWithoutFailure = remembered((cluster: Description) => modelsOf(cluster, []));
 
 function modelsOf(cluster: Description, down: readonly FailedDomain[]): SurvivalModels {
   const classes = survivalClasses(cluster);
-  const ground = sharedModelOf(cluster, down);
-  const [main = { names: [], rules: [], parts: new Set<number>() }, ...others] = classes;
+  const shared = sharedModelOf(cluster, down);
+  const [main = { names: [], rules: [], classIndexes: new Set<number>() }, ...others] = classes;
   return {
-    main: modelOf(ground, main),
+    main: modelOf(shared, main),
     // A dump of the Regions covers all classes at once, so one model is enough.
-    others: ground.copysets === undefined ? others.map((data) => modelOf(ground, data)) : [],
+    others: shared.copysets === undefined ? others.map((dataClass) => modelOf(shared, dataClass)) : [],
   };
 }
 
 function sharedModelOf(cluster: Description, failed: readonly FailedDomain[]): SharedModel {
   const refill = once(() => (canRefill(cluster) ? new Refill(cluster) : undefined));
-  const where = nodesByRole(cluster.nodes);
+  const byRole = nodesByRole(cluster.nodes);
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const { silent, leaving } = absentNodes(cluster);
-  const members = membersAmong(where, [...silent, ...failed.flatMap(({ nodes }) => nodes)]);
+  const members = membersAmong(byRole, [...silent, ...failed.flatMap(({ nodes }) => nodes)]);
   const perhaps = membersAmong(
-    where,
-    failed.flatMap((domain) => domain.perhaps),
+    byRole,
+    failed.flatMap((domain) => domain.possibleNodes),
   );
   const down = new Set(members.stores);
   return {
-    gone: { path: '', ...members, stores: [], perhaps },
+    alreadyFailed: { path: '', ...members, stores: [], possibleMembers: perhaps },
     cluster,
-    where,
-    levels: failureLevels(cluster.levels, where),
+    byRole,
+    levels: failureLevels(cluster.levels, byRole),
     labelsUnknown: cluster.unknownLabels.length > 0,
     down,
-    leaving: new Set(membersAmong(where, [...leaving]).stores),
+    leaving: new Set(membersAmong(byRole, [...leaving]).stores),
     copysets: dumpedCopysets(cluster, tikv, down),
-    engine: emptyStores(cluster, tikv),
+    sampleInput: emptyStores(cluster, tikv),
     refill,
-    *refilling() {
-      if (canRefill(cluster)) yield* usualLayout(cluster);
+    *preparingRefill() {
+      if (canRefill(cluster)) yield* defaultLayout(cluster);
     },
   };
 }
 
-function modelOf(ground: SharedModel, data: SurvivalClass): SurvivalModel {
-  const { cluster, where, levels, labelsUnknown, down, copysets, engine } = ground;
+function modelOf(shared: SharedModel, dataClass: SurvivalClass): SurvivalModel {
+  const { cluster, byRole, levels, labelsUnknown, down, copysets, sampleInput } = shared;
   const { config } = cluster.view;
-  const machines = where.stores.map(({ machine }) => machine);
-  const placesFor = (labels: readonly string[], isolationIndex: number) => ({
+  const machines = byRole.stores.map(({ machine }) => machine);
+  const untaggedLocationsFor = (labels: readonly string[], isolationIndex: number) => ({
     levels: labels,
-    values: engine.stores.map((store) => labels.map((label) => labelValue(store, label))),
+    values: sampleInput.stores.map((store) => labels.map((label) => labelValue(store, label))),
     machines,
     isolationIndex,
   });
-  const { rules, nowhere } = withStores(data.rules, engine.stores);
+  const { rules, nowhere: unmatchedRules } = splitByMatch(dataClass.rules, sampleInput.stores);
   const labelLists = new Set(rules.map(({ locationLabels }) => JSON.stringify(locationLabels)));
-  const [first] = rules;
-  const places = placesFor(first?.locationLabels ?? [], first === undefined ? -1 : isolationIndexOf(first));
-  const torn = tornMachines(places);
+  const [firstRule] = rules;
+  const firstRuleLocations = untaggedLocationsFor(
+    firstRule?.locationLabels ?? [],
+    firstRule === undefined ? -1 : isolationIndexOf(firstRule),
+  );
+  const torn = tornMachines(firstRuleLocations);
   // A dump of the Regions is more precise than the stores' Region counts, so the counts are then ignored.
-  const counts = countGroups(copysets === undefined ? engine : { ...engine, peers: undefined });
-  const signs = signsOf(engine.stores, rules, counts);
+  const regionCountGroups = countGroups(
+    copysets === undefined ? sampleInput : { ...sampleInput, peers: undefined },
+  );
+  // A signature is equal for stores that are interchangeable apart from their location.
+  const signatures = storeSignatures(sampleInput.stores, rules, regionCountGroups);
+  // Missing labels can keep the locations from forming a tree. The signatures then also cover the distances between
+  // stores.
   const isNested =
     labelsUnknown ||
-    where.stores.length > sampledStoresMax ||
-    placementTree({ ...places, marks: signs }).exact;
-  const colours = isNested ? signs : refined(signs, places.values);
-  const marks = marksOf(where, levels, torn, ground, colours);
+    byRole.stores.length > sampledStoresMax ||
+    placementTree({ ...firstRuleLocations, tags: signatures }).exact;
+  const refinedSignatures = isNested ? signatures : refinedByDistance(signatures, firstRuleLocations.values);
+  // A tag adds the store's state to its signature.
+  const tags = storeTagsOf(byRole, levels, torn, shared, refinedSignatures);
   const locationsFor = (labels: readonly string[], isolationIndex: number): StoreLocations => {
-    return { ...placesFor(labels, isolationIndex), marks };
+    return { ...untaggedLocationsFor(labels, isolationIndex), tags };
   };
-  const tree = placementTree({ ...places, marks });
+  const tree = placementTree({ ...firstRuleLocations, tags });
   const parts = rules
-    .map((rule) => rulePart(rule, engine.stores, locationsFor, config.schedule.enableWitness))
+    .map((rule) => rulePart(rule, sampleInput.stores, locationsFor, config.schedule.enableWitness))
     .sort((a, b) => Number(b.votes) - Number(a.votes));
   const voting = parts.filter(({ votes }) => votes);
   // Without a dump, other data on a disk is an estimate. It limits a repair, but does not rule out exact formulas.
-  const compared = cluster.dumps.includes('store') ? engine.stores : engine.stores.map(withFreeDisk);
+  const storesToCompare = cluster.dumps.includes('store')
+    ? sampleInput.stores
+    : sampleInput.stores.map(withFreeDisk);
   // On unequal domains the formulas give stores different shares, which a dump with equal counts contradicts.
-  const fitsCounts = engine.peers === undefined || parts.every((part) => isRegular(part.tree.root.shape));
-  const isSampled =
-    copysets === undefined && !labelsUnknown && !(fitsCounts && isClosed(parts, compared, counts));
-  const { stores, dataBytes, peers, isAllData } = engine;
-  const canSample = isSampled && stores.length > 0 && stores.length <= sampledStoresMax;
-  const sample = { config, stores, rules, dataBytes, peers, isAllData, down };
+  const fitsCounts =
+    sampleInput.peers === undefined || parts.every((part) => isRegular(part.tree.root.shape));
+  const needsSample =
+    copysets === undefined &&
+    !labelsUnknown &&
+    !(fitsCounts && areFormulasExact(parts, storesToCompare, regionCountGroups));
+  const { stores, dataBytes, peers, hasUniformRules } = sampleInput;
+  const canSample = needsSample && stores.length > 0 && stores.length <= sampledStoresMax;
+  const sampleSpec = { config, stores, rules, dataBytes, peers, hasUniformRules, down };
   return {
-    ...ground,
-    data,
+    ...shared,
+    dataClass,
     tree,
-    equivalence: new Equivalence(tree, memberSigns(where, cluster, { ...ground.gone, stores: [...down] })),
-    isSymmetric: isNested && labelLists.size <= 1 && distinguishes(tree),
-    parts,
-    nowhere,
+    equivalence: new Equivalence(
+      tree,
+      memberSignatures(byRole, cluster, { ...shared.alreadyFailed, stores: [...down] }),
+    ),
+    isSymmetric: isNested && labelLists.size <= 1 && hasOneTagPerMachine(tree),
+    ruleParts: parts,
+    unmatchedRules,
     replicas: voting.reduce((sum, { copies }) => sum + copies, 0),
     placed: voting.reduce((sum, { placed }) => sum + placed, 0),
-    steady: once(() => (canSample ? toEnd(settling(sample)) : undefined)),
+    regionSample: once(() => (canSample ? toEnd(buildingRegionSample(sampleSpec)) : undefined)),
     hasSample: canSample,
-    *settling() {
-      if (canSample) yield* settling(sample);
+    *buildingSample() {
+      if (canSample) yield* buildingRegionSample(sampleSpec);
     },
 
-    hasCounts: peers !== undefined,
+    followsRegionCounts: peers !== undefined,
     tornMachines: torn,
   };
 }
 
 /** Separates out the rules that no store matches. PD refuses or ignores such a rule, and the other rules still apply. */
-function withStores(
-  all: readonly Rule[],
+function splitByMatch(
+  allRules: readonly Rule[],
   stores: readonly Store[],
 ): { readonly rules: readonly Rule[]; readonly nowhere: readonly Rule[] } {
   const hasStore = (rule: Rule) => stores.some((store) => matchesConstraints(store, rule.labelConstraints));
-  const rules = all.filter(hasStore);
-  if (!rules.some(({ role }) => role !== 'learner')) return { rules: all, nowhere: [] };
-  return { rules, nowhere: all.filter((rule) => !hasStore(rule)) };
+  const rules = allRules.filter(hasStore);
+  if (!rules.some(({ role }) => role !== 'learner')) return { rules: allRules, nowhere: [] };
+  return { rules, nowhere: allRules.filter((rule) => !hasStore(rule)) };
 }
 
 /** Returns true if the formulas are exact: each rule uses equal domains of equal stores, and no two rules share a store. */
-function isClosed(parts: readonly RulePart[], stores: readonly Store[], counts: readonly number[]): boolean {
+function areFormulasExact(
+  parts: readonly RulePart[],
+  stores: readonly Store[],
+  regionCountGroups: readonly number[],
+): boolean {
   const used = new Set<number>();
   for (const part of parts) {
-    const kinds = new Set([...part.members].map((at) => `${kindAt(stores, at)} ${counts[at]}`));
-    if (kinds.size > 1 || !isExact(part)) return false;
-    for (const at of part.members) {
-      if (used.has(at)) return false;
-      used.add(at);
+    const kinds = new Set(
+      [...part.members].map(
+        (storeIndex) => `${storeKindAt(stores, storeIndex)} ${regionCountGroups[storeIndex]}`,
+      ),
+    );
+    if (kinds.size > 1 || !hasExactFormula(part)) return false;
+    for (const storeIndex of part.members) {
+      if (used.has(storeIndex)) return false;
+      used.add(storeIndex);
     }
   }
   return true;
@@ -236,30 +264,32 @@ function withFreeDisk(store: Store): Store {
   return { ...store, availableBytes: store.capacityBytes, averageAvailableBytes: store.capacityBytes };
 }
 
-function kindAt(stores: readonly Store[], at: number): string {
-  const store = stores[at];
-  return store === undefined ? '' : kindOf(store);
+/** Returns a text that is equal for stores with the same disk and weights. */
+function storeKindAt(stores: readonly Store[], storeIndex: number): string {
+  const store = stores[storeIndex];
+  return store === undefined ? '' : regionScoreKeyOf(store);
 }
 
 /** Returns true if a repair can be simulated: data and disks are known, and there are few enough stores for a sample. */
-function canRefill({ data, stores }: Description): boolean {
+function canRefill({ data: dataClass, stores }: Description): boolean {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');
   return (
-    !data.isAssumed &&
+    !dataClass.isAssumed &&
     tikv.length > 0 &&
     tikv.length <= sampledStoresMax &&
     tikv.every(({ store }) => store.capacityBytes > 0)
   );
 }
 
+/** Returns the Regions of a dump, ready for counting. Returns undefined unless the dump has all Regions. */
 function dumpedCopysets(
   { regions, stores, view }: Description,
   tikv: readonly DescribedStore[],
   down: ReadonlySet<number>,
 ): Copysets | undefined {
   if (regions === undefined || !regions.isWhole) return undefined;
-  const indexOf = new Map(tikv.map(({ store }, index) => [store.id, index]));
-  const elsewhere = new Set(stores.flatMap(({ node, store }) => (node.role === 'tikv' ? [] : [store.id])));
+  const tikvIndexById = new Map(tikv.map(({ store }, index) => [store.id, index]));
+  const tiflashIds = new Set(stores.flatMap(({ node, store }) => (node.role === 'tikv' ? [] : [store.id])));
   const { maxReplicas } = view.config.replication;
-  return new Copysets(copysetsOf(regions.columns, indexOf, elsewhere, maxReplicas), tikv.length, down);
+  return new Copysets(copysetsOf(regions.columns, tikvIndexById, tiflashIds, maxReplicas), tikv.length, down);
 }

@@ -9,8 +9,8 @@ import type { Description } from '../../model/description/describe';
 import { headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
-import { listed } from '../conditions/name-lists';
-import { stepsFrom } from '../diagnosis/advice/reached';
+import { abbreviatedList } from '../conditions/name-lists';
+import { nextStepsFrom } from '../diagnosis/advice/reached';
 import { type OutageNow, outageNow } from './outage-now';
 
 const headlines = {
@@ -48,47 +48,64 @@ export interface OutageWords {
   readonly cause: Message;
 }
 
-/** Words an outage. A lost PD provides the headline, because it stops all requests and must be restored first. */
-export function outageWords({ unavailable, basis, stores, removed, members }: OutageNow): OutageWords {
-  const kind = basis === 'possible' ? basis : basis === 'counted' || unavailable === 1 ? 'exact' : 'about';
-  const storeNames = [...stores.map(({ id }) => id), ...removed.map((id) => `store ${id}`)];
+/**
+ * Returns the wording of an outage. A lost PD provides the headline, because it stops all requests and must be
+ * restored first.
+ */
+export function outageWords({
+  unavailable,
+  basis,
+  stores,
+  removed: removedStoreIds,
+  members: downPdMembers,
+}: OutageNow): OutageWords {
+  // `possible` means that unseen labels may prevent the outage. A share is exact if it was counted in a dump or is
+  // 100 %.
+  const precision =
+    basis === 'possible' ? basis : basis === 'counted' || unavailable === 1 ? 'exact' : 'about';
+  const storeNames = [...stores.map(({ id }) => id), ...removedStoreIds.map((id) => `store ${id}`)];
+  // `unhashed` keeps these changing values out of a finding's fingerprint.
   const args = {
     share: unhashed(printShare(unavailable)),
-    stores: unhashed(listed(storeNames)),
-    members: unhashed(listed(members.map(({ name }) => name))),
+    stores: unhashed(abbreviatedList(storeNames)),
+    members: unhashed(abbreviatedList(downPdMembers.map(({ name }) => name))),
   };
   const sentences = [
-    ...(members.length > 0 ? [message(causes.pd, args)] : []),
-    ...(unavailable > 0 ? [message(causes[kind], args)] : []),
+    ...(downPdMembers.length > 0 ? [message(causes.pd, args)] : []),
+    ...(unavailable > 0 ? [message(causes[precision], args)] : []),
   ];
   return {
-    isCertain: members.length > 0 || kind !== 'possible',
-    headline: message(headlines[members.length > 0 ? 'pd' : kind], args),
+    isCertain: downPdMembers.length > 0 || precision !== 'possible',
+    headline: message(headlines[downPdMembers.length > 0 ? 'pd' : precision], args),
     cause: paragraph(sentences),
   };
 }
 
-/** Returns the answer with an ongoing outage as its headline, as a condition and in `now`. Unchanged without an outage. */
+/**
+ * Returns the answer with an ongoing outage added in three ways: as the headline, as a condition of the verdict, and
+ * in the field `now`. Without an outage the answer is unchanged.
+ */
 export function withOutageFirst<Result extends Unrendered<Warned>>(
   result: Result,
   cluster: Description,
 ): Result {
   const outage = outageNow(cluster);
   if (outage === undefined) return result;
-  const { unavailable, lost, basis, stores, removed, members } = outage;
+  const { unavailable, lost, basis, stores, removed: removedStoreIds, members: downPdMembers } = outage;
   const { isCertain, headline, cause } = outageWords(outage);
   const check = { what: nowCondition, trouble: trouble(isCertain ? 'failed' : 'unknown', headline) };
   const outcome = withCheck(result.outcome, check);
-  const isPdLost = members.length > 0;
+  const isPdLost = downPdMembers.length > 0;
   const service = { pd: isPdLost ? 'lost' : 'quorum', tidb: 1 } as const;
-  const reached = {
+  // The recovery steps are the same as after a simulated failure, so the outage is described as the end state of one.
+  const endState = {
     cluster,
     domains: [],
     service,
-    noQuorum: unavailable,
-    lost,
-    removed,
-    missing: 0,
+    noQuorumShare: unavailable,
+    noCopyShare: lost,
+    removed: removedStoreIds,
+    missingCopyShare: 0,
     obstacles: [],
   };
   return {
@@ -98,9 +115,9 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
       unavailable,
       basis,
       isPdLost,
-      down: [...members, ...stores].map(({ id }) => id),
+      down: [...downPdMembers, ...stores].map(({ id }) => id),
       sentence: cause,
-      next: stepsFrom(reached),
+      next: nextStepsFrom(endState),
     },
   };
 }

@@ -19,6 +19,7 @@ import { copysetsOf } from './copies/copyset-builder';
 import { Copysets } from './copies/copysets';
 import { expectedOutage, fewestPlacedVoters } from './outage';
 
+/** An ongoing outage. `unavailable` is the fraction of Regions without a quorum, and `basis` says how it was obtained. */
 export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'> {
   /** The fraction of Regions, 0..1, for which no voter with data answers. */
   readonly lost: number;
@@ -32,84 +33,104 @@ export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'
 
 type Shares = Pick<OutageNow, 'unavailable' | 'lost' | 'basis'>;
 
-const served: Shares = { unavailable: 0, lost: 0, basis: 'expected' };
+const noOutage: Shares = { unavailable: 0, lost: 0, basis: 'expected' };
 
 /** Returns the ongoing outage, or undefined if the files show a quorum for every Region and a majority for PD. */
 export const outageNow: (cluster: Description) => OutageNow | undefined = remembered(
   (cluster: Description) => {
     const dead = deadMembers(cluster.nodes);
-    const members = dead.length > 0 && serviceWithout(cluster, []).pd === 'lost' ? dead : [];
+    const downPdMembers = dead.length > 0 && serviceWithout(cluster, []).pd === 'lost' ? dead : [];
     const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
-    const silent = tikv.filter(({ node }) => absentNodes(cluster).silent.has(node));
+    const unreachable = tikv.filter(({ node }) => absentNodes(cluster).silent.has(node));
     const removed = removedStores(cluster);
-    // Voters on unknown stores alone more likely mean that the dumps do not belong together, which the reader
-    // reports.
-    const isHit = silent.length > 0 || removed.some(({ isTombstone }) => isTombstone);
-    const shares = isHit ? sharesOf(cluster, tikv, silent) : served;
+    // Look for an outage only if a store is unreachable, or a Tombstone store still holds voters. Voters on stores
+    // that PD does not list are not enough, because they more likely mean that the dumps do not belong together. The
+    // code that reads the dumps reports that.
+    const hasLostStores = unreachable.length > 0 || removed.some(({ isTombstone }) => isTombstone);
+    const shares = hasLostStores ? sharesOf(cluster, tikv, unreachable) : noOutage;
     if (shares.unavailable === 0)
-      return members.length === 0 ? undefined : { ...shares, stores: [], removed: [], members };
+      return downPdMembers.length === 0
+        ? undefined
+        : { ...shares, stores: [], removed: [], members: downPdMembers };
     return {
       ...shares,
-      stores: silent.map(({ node }) => node),
+      stores: unreachable.map(({ node }) => node),
       removed: removed.map(({ id }) => id),
-      members,
+      members: downPdMembers,
     };
   },
 );
 
+/** Returns the stores that have left the cluster, but still hold voters in the dump of the Regions. */
 function removedStores({ regions, demand }: Description): RemovedStore[] {
   return regions === undefined ? [] : removedVoterStores(demand.subject.cluster.running?.state ?? {});
 }
 
+/** Returns the size of the outage. It is counted in a complete dump of the Regions, and estimated otherwise. */
 function sharesOf(
   cluster: Description,
   tikv: readonly DescribedStore[],
-  silent: readonly DescribedStore[],
+  unreachable: readonly DescribedStore[],
 ): Shares {
   const { regions, data } = cluster;
-  if (regions === undefined) return expected(cluster, tikv, silent);
-  const answering = tikv.flatMap((one) => (silent.includes(one) ? [] : one.store.id));
-  const listed = counted(regions.columns, answering.join());
-  if (regions.isWhole) return listed;
+  if (regions === undefined) return expectedShares(cluster, tikv, unreachable);
+  const answeringIds = tikv.flatMap((described) =>
+    unreachable.includes(described) ? [] : described.store.id,
+  );
+  const dumpedShares = countedShares(regions.columns, answeringIds.join());
+  if (regions.isWhole) return dumpedShares;
   // A partial dump of the Regions proves an outage, but gives only a lower bound of its size.
-  const guess = expected(cluster, tikv, silent);
-  const part = Math.min(1, regions.count / data.regions);
-  if (listed.unavailable === 0) return guess;
+  const estimate = expectedShares(cluster, tikv, unreachable);
+  const dumpedFraction = Math.min(1, regions.count / data.regions);
+  if (dumpedShares.unavailable === 0) return estimate;
   return {
-    unavailable: Math.max(guess.unavailable, listed.unavailable * part),
-    lost: Math.max(guess.lost, listed.lost * part),
+    unavailable: Math.max(estimate.unavailable, dumpedShares.unavailable * dumpedFraction),
+    lost: Math.max(estimate.lost, dumpedShares.lost * dumpedFraction),
     basis: 'expected',
   };
 }
 
-/** Counts the Regions without a quorum. `answering` has the live stores' ids as text, so the cache survives file edits. */
-const counted = remembered((columns: RegionColumns, answering: string): Shares => {
-  const indexOf = new Map(answering.split(',').map((id, index) => [Number(id), index]));
+/**
+ * Counts the Regions without a quorum. `answeringIds` joins the live stores' ids with commas, so that the cache
+ * compares them by value and survives file edits.
+ */
+const countedShares = remembered((columns: RegionColumns, answeringIds: string): Shares => {
+  const indexOf = new Map(answeringIds.split(',').map((id, index) => [Number(id), index]));
   const copysets = new Copysets(copysetsOf(columns, indexOf, new Set(), 0), indexOf.size, new Set());
   const { unavailable, lost } = copysets.count([]);
   return { unavailable, lost, basis: 'counted' };
 });
 
-function expected(
+/** Estimates the outage from the placement rules, for lack of a complete dump of the Regions. */
+function expectedShares(
   cluster: Description,
   tikv: readonly DescribedStore[],
-  silent: readonly DescribedStore[],
+  unreachable: readonly DescribedStore[],
 ): Shares {
   // If PD counts no Region on a store, it has already rebuilt that store's copies.
   const hasCounts = cluster.dumps.includes('store') && tikv.some(({ store }) => store.regionCount > 0);
-  const holding = silent.flatMap(({ node, store }) => (hasCounts && store.regionCount === 0 ? [] : node));
-  if (holding.length === 0 || holding.length <= spareMembers(fewestPlacedVoters(cluster))) return served;
-  const { unavailable, lost } = expectedOutage(cluster, holding);
-  const isAll = unavailable > 1 - 1e-9;
+  const unreachableWithData = unreachable.flatMap(({ node, store }) =>
+    hasCounts && store.regionCount === 0 ? [] : node,
+  );
+  if (
+    unreachableWithData.length === 0 ||
+    unreachableWithData.length <= spareMembers(fewestPlacedVoters(cluster))
+  )
+    return noOutage;
+  const { unavailable, lost } = expectedOutage(cluster, unreachableWithData);
+  const isAllOffline = unavailable > 1 - 1e-9;
   return {
-    unavailable: isAll ? 1 : unavailable,
+    unavailable: isAllOffline ? 1 : unavailable,
     lost,
-    basis: !isAll && arePlacesUnseen(cluster) ? 'possible' : 'expected',
+    basis: !isAllOffline && isPlacementUnknown(cluster) ? 'possible' : 'expected',
   };
 }
 
-/** Returns true if unknown labels or rules may limit every Region to one voter on the unreachable stores. */
-function arePlacesUnseen({ standings, unknownLabels }: Description): boolean {
+/**
+ * Returns true if some labels or placement rules are unknown. They might allow each Region only one voter on the
+ * unreachable stores, and then there would be no outage.
+ */
+function isPlacementUnknown({ standings, unknownLabels }: Description): boolean {
   const { storeLabels, locationLabels, policies } = standings;
   return unknownLabels.length > 0 || [storeLabels, locationLabels, policies].includes('unknown');
 }

@@ -6,42 +6,64 @@ import type { Description } from '../../model/description/describe';
 import { membersAmong } from '../../model/description/failures/levels';
 import { withStores } from '../../model/description/with-stores';
 import type { ExpectedOutage } from '../../simulator/simulation/reweighting';
-import { lossOf } from './damage';
+import { refusedRulePart, whyNotComputable } from './computable';
+import { regionDamageOf } from './damage';
 import { survivalClasses } from './data-classes';
 import { type SurvivalModel, survivalModels } from './model';
-import { beyondReach, refusedPart } from './reach';
 
-/** Returns each class's model and fraction of all Regions. All stores count as up: the simulator passes the failed ones. */
-const modelsOf = remembered((cluster: Description): readonly (readonly [SurvivalModel, number])[] => {
+/**
+ * Returns the survival model of each data class, with the class's fraction of all Regions. All stores count as up,
+ * because the simulator passes the failed stores to `expectedOutage`. Classes that cannot be judged are left out.
+ */
+const modelsWithShares = remembered((cluster: Description): readonly (readonly [SurvivalModel, number])[] => {
   const classes = survivalClasses(cluster);
-  if (beyondReach(classes) !== undefined) return [];
-  const stores = cluster.stores.map((one) => ({
-    ...one,
-    state: isDownState(one.state) ? ('Up' as const) : one.state,
-    store: { ...one.store, lastHeartbeatMs: cluster.view.nowMs },
+  if (whyNotComputable(classes) !== undefined) return [];
+  const stores = cluster.stores.map((described) => ({
+    ...described,
+    state: isDownState(described.state) ? ('Up' as const) : described.state,
+    store: { ...described.store, lastHeartbeatMs: cluster.view.nowMs },
   }));
   const { main, others } = survivalModels(withStores(cluster, stores));
-  const shareOf = ({ data }: SurvivalModel) =>
-    others.length === 0 ? 1 : [...data.parts].reduce((sum, at) => sum + (cluster.classes[at]?.share ?? 0), 0);
-  return [main, ...others].flatMap((model) => (refusedPart(model) ? [] : [[model, shareOf(model)] as const]));
+  const shareOf = ({ dataClass }: SurvivalModel) =>
+    others.length === 0
+      ? 1
+      : [...dataClass.classIndexes].reduce(
+          (sum, classIndex) => sum + (cluster.classes[classIndex]?.share ?? 0),
+          0,
+        );
+  return [main, ...others].flatMap((model) =>
+    refusedRulePart(model) ? [] : [[model, shareOf(model)] as const],
+  );
 });
 
 /** Does the slow part of a cluster's first `expectedOutage` in advance, yielding every few milliseconds. */
 export function* preparingOutages(cluster: Description): Generator<void> {
-  for (const [model] of modelsOf(cluster)) yield* model.settling();
+  for (const [model] of modelsWithShares(cluster)) yield* model.buildingSample();
 }
 
 /** Returns the fewest voters that PD gives a Region in any class of data. It builds no sample. */
 export function fewestPlacedVoters(cluster: Description): number {
-  return Math.min(...modelsOf(cluster).map(([{ placed }]) => placed));
+  return Math.min(...modelsWithShares(cluster).map(([{ placed }]) => placed));
 }
 
 /** Returns the outage summed over all classes of data. A class that `survive` cannot judge adds nothing. */
 export const expectedOutage: ExpectedOutage = (cluster, failed) => {
   const outage = { unavailable: 0, lost: 0 };
-  for (const [model, share] of failed.length === 0 ? [] : modelsOf(cluster)) {
-    const domain = { path: '', ...membersAmong(model.where, failed), perhaps: membersAmong(model.where, []) };
-    const { unavailable, lost } = lossOf(model, [domain, model.gone], [[domain]]).shares;
+  for (const [model, share] of failed.length === 0 ? [] : modelsWithShares(cluster)) {
+    // The failed nodes form one unnamed failure domain, which has no nodes of unknown location (`possibleMembers`).
+    const domain = {
+      path: '',
+      ...membersAmong(model.byRole, failed),
+      possibleMembers: membersAmong(model.byRole, []),
+    };
+    // With a sample, `regionDamageOf` averages the damage over equivalent failures. Only this failure is passed, so
+    // nothing is averaged.
+    const equivalentFailures = [[domain]];
+    const { unavailable, lost } = regionDamageOf(
+      model,
+      [domain, model.alreadyFailed],
+      equivalentFailures,
+    ).shares;
     outage.unavailable += share * unavailable;
     outage.lost += share * lost;
   }

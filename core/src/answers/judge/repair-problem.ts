@@ -8,10 +8,10 @@ import { roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { Refill, RefillResult } from '../../simulator/pd/refill';
-import { togetherMessage } from '../../simulator/pd/together';
+import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { plainReasons } from '../diagnosis/messages/reasons';
 import { repairWords } from '../diagnosis/messages/repair';
-import { obstaclesOf } from '../diagnosis/repair-obstacles';
+import { missingCopyObstacles } from '../diagnosis/repair-obstacles';
 import type { SurvivalModel } from './model';
 
 /** A hindered repair. `blocked`: copies stay missing. `same-machine`: full disks force two copies onto one machine. */
@@ -24,8 +24,11 @@ export interface RepairProblem {
   readonly lacksRoom?: boolean;
 }
 
-/** The cached simulations for each layout of Regions. Different levels ask about the same sets of stores. */
-const simulations = remembered((_: Refill) => new Map<string, RepairProblem | undefined>());
+/**
+ * The results of the simulated repairs, for each `Refill`: a layout of Regions on which repairs are simulated. They
+ * are cached because different failure levels ask about the same sets of stores.
+ */
+const simulationCache = remembered((_: Refill) => new Map<string, RepairProblem | undefined>());
 
 /** Returns the setting that stops all repair, or undefined if there is none. */
 export function repairStop({
@@ -43,12 +46,12 @@ export function repairStop({
  * copies are rebuilt, each on its own machine.
  */
 export function repairProblem(model: SurvivalModel, failed: ReadonlySet<number>): RepairProblem | undefined {
-  const { cluster, where, data } = model;
+  const { cluster, byRole, dataClass } = model;
   const why = repairStop(cluster)?.why;
   if (why !== undefined) return { outcome: 'blocked', why };
-  const lost = new Set([...failed].flatMap((index) => where.stores[index] ?? []));
-  const isAmple = (roomAfter(cluster, lost, 'tikv')?.state ?? 'ample') === 'ample';
-  return isAmple ? undefined : simulateRepair(model, lost, data.parts);
+  const lost = new Set([...failed].flatMap((index) => byRole.stores[index] ?? []));
+  const hasAmpleRoom = (roomAfter(cluster, lost, 'tikv')?.state ?? 'ample') === 'ample';
+  return hasAmpleRoom ? undefined : simulateRepair(model, lost, dataClass.classIndexes);
 }
 
 /** Simulates PD's checkers, and returns true if some Regions stay one copy short because the disks lack room. */
@@ -56,34 +59,36 @@ export function lacksRoom(model: SurvivalModel, lost: ReadonlySet<Node>): boolea
   return simulateRepair(model, lost, new Set(model.cluster.classes.keys()))?.lacksRoom === true;
 }
 
+/** Simulates the repair of the classes of data with these indexes, and returns what hinders it. */
 function simulateRepair(
-  { cluster, refill: make }: SurvivalModel,
+  { cluster, refill: getRefill }: SurvivalModel,
   lost: ReadonlySet<Node>,
-  parts: ReadonlySet<number>,
+  classIndexes: ReadonlySet<number>,
 ): RepairProblem | undefined {
-  const refill = make();
+  const refill = getRefill();
   if (refill === undefined) return undefined;
-  const gone = cluster.stores.flatMap(({ node }, place) =>
-    node.role === 'tikv' && lost.has(node) ? place : [],
+  const lostStoreIndexes = cluster.stores.flatMap(({ node }, storeIndex) =>
+    node.role === 'tikv' && lost.has(node) ? storeIndex : [],
   );
-  return cached(simulations(refill), JSON.stringify([gone, [...parts]]), () =>
-    problemOf(cluster, refill.after(gone, parts)),
+  return cached(simulationCache(refill), JSON.stringify([lostStoreIndexes, [...classIndexes]]), () =>
+    problemOf(cluster, refill.after(lostStoreIndexes, classIndexes)),
   );
 }
 
+/** Returns the problem that a simulated repair shows, or undefined if it rebuilt every copy on its own machine. */
 function problemOf(
   cluster: Description,
-  { world, lacking, regions, together }: RefillResult,
+  { world, lacking: regionsLackingCopy, regions: regionCount, together: copiesOnOneMachine }: RefillResult,
 ): RepairProblem | undefined {
-  if (lacking.length === 0) {
-    const [why] = togetherMessage(together);
+  if (regionsLackingCopy.length === 0) {
+    const [why] = sameMachineMessage(copiesOnOneMachine);
     return why === undefined ? undefined : { outcome: 'same-machine', why };
   }
-  const obstacles = obstaclesOf(cluster, world, lacking);
-  const share = printShare(lacking.length / regions);
+  const obstacles = missingCopyObstacles(cluster, world, regionsLackingCopy);
+  const share = printShare(regionsLackingCopy.length / regionCount);
   return {
     outcome: 'blocked',
-    lacking: lacking.length / regions,
+    lacking: regionsLackingCopy.length / regionCount,
     lacksRoom: obstacles.some(({ reason }) => reason === 'low-space'),
     why: message(repairWords.stays, { share, why: obstacles[0]?.sentence ?? '' }),
   };

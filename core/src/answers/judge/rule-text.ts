@@ -1,6 +1,5 @@
 /** Describes placement rules in words. */
 
-/** The messages that describe a placement rule. */
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Rule } from '../../engines/placement/model/rule';
 
@@ -9,8 +8,8 @@ const messages = {
   several: tr('{count} {role}s on {stores}{apart}'),
   anywhere: tr('any TiKV store'),
   matching: tr('stores with {constraints}'),
-  apart: tr(', spread by {labels}'),
-  none: tr(''),
+  spreadBy: tr(', spread by {labels}'),
+  empty: tr(''),
 };
 
 /** Describes a rule, such as `2 followers on stores with zone=z2|z3, spread by host`. */
@@ -26,6 +25,6 @@ export function ruleWords({ role, count, labelConstraints, locationLabels }: Rul
       constraints.length === 0
         ? message(messages.anywhere)
         : message(messages.matching, { constraints: constraints.join(' ') }),
-    apart: labels === '' || count < 2 ? message(messages.none) : message(messages.apart, { labels }),
+    apart: labels === '' || count < 2 ? message(messages.empty) : message(messages.spreadBy, { labels }),
   });
 }

@@ -27,7 +27,7 @@ const messages = {
 /** The TiFlash replicas of one class of data. */
 interface Replicas {
   /** The index of the class of data. */
-  readonly part: number;
+  readonly classIndex: number;
   /** The stores that the class's TiFlash rule may use. */
   readonly stores: readonly DescribedStore[];
   /** The number of replicas of each Region, limited by the number of stores. */
@@ -35,56 +35,65 @@ interface Replicas {
 }
 
 const replicasOf = remembered(({ classes, stores }: Description): readonly Replicas[] =>
-  classes.flatMap(({ rules }, part) =>
+  classes.flatMap(({ rules }, classIndex) =>
     rules.filter(isForTiflash).map(({ labelConstraints, count }) => {
-      const own = stores.filter(
+      const matchingStores = stores.filter(
         ({ node, store }) => node.role === 'tiflash' && matchesConstraints(store, labelConstraints),
       );
-      return { part, stores: own, count: Math.min(count, own.length) };
+      return { classIndex, stores: matchingStores, count: Math.min(count, matchingStores.length) };
     }),
   ),
 );
 
 /** Returns the outcome of TiFlash's repair, or undefined if the failure takes no TiFlash replica of the model's data. */
 export function tiflashHealingOf(
-  { cluster, where, data, copysets, gone }: SurvivalModel,
+  { cluster, byRole, dataClass, copysets, alreadyFailed }: SurvivalModel,
   failed: readonly FailureDomain[],
   pd: Service['pd'],
 ): Unrendered<TiflashHealing> | undefined {
-  // If the Regions of a dump are counted, one model covers all classes.
-  const asked = replicasOf(cluster).filter(({ part }) => copysets !== undefined || data.parts.has(part));
-  if (asked.length === 0) return undefined;
-  const domains = [...failed, gone];
-  const nodesAt = (indexes: readonly number[]) => indexes.flatMap((at) => where.tiflash[at] ?? []);
-  const certain = new Set(nodesAt(domains.flatMap(({ tiflash }) => tiflash)));
-  const worst = new Set([...certain, ...nodesAt(domains.flatMap(({ perhaps }) => perhaps.tiflash))]);
-  const hitBy = (lost: ReadonlySet<Node>) =>
-    asked.filter(({ stores }) => stores.some(({ node }) => lost.has(node)));
+  // A model normally covers only its own data class. A model with `copysets`, the Regions of a dump, covers all
+  // classes of data.
+  const modelReplicas = replicasOf(cluster).filter(
+    ({ classIndex }) => copysets !== undefined || dataClass.classIndexes.has(classIndex),
+  );
+  if (modelReplicas.length === 0) return undefined;
+  const domains = [...failed, alreadyFailed];
+  const nodesAt = (indexes: readonly number[]) => indexes.flatMap((index) => byRole.tiflash[index] ?? []);
+  const certainlyLost = new Set(nodesAt(domains.flatMap(({ tiflash }) => tiflash)));
+  // The worst case adds the nodes of unknown location, which may be in a failed domain.
+  const lostAtWorst = new Set([
+    ...certainlyLost,
+    ...nodesAt(domains.flatMap(({ possibleMembers }) => possibleMembers.tiflash)),
+  ]);
+  const replicasAffectedBy = (lost: ReadonlySet<Node>) =>
+    modelReplicas.filter(({ stores }) => stores.some(({ node }) => lost.has(node)));
   const obstacleOf = (lost: ReadonlySet<Node>) => {
-    const hit = hitBy(lost);
-    if (hit.length === 0) return undefined;
+    const affected = replicasAffectedBy(lost);
+    if (affected.length === 0) return undefined;
     const noRoom =
       roomAfter(cluster, lost, 'tiflash')?.state === 'short' ? message(messages.noRoom) : undefined;
     return pd === 'lost'
       ? message(messages.noPd)
-      : (repairStop(cluster)?.why ?? fewNodes(hit, lost) ?? noRoom);
+      : (repairStop(cluster)?.why ?? tooFewNodesMessage(affected, lost) ?? noRoom);
   };
   const answer = (outcome: TiflashHealing['outcome'], reason: Message) => ({ outcome, reason });
-  const obstacle = obstacleOf(certain);
+  const obstacle = obstacleOf(certainlyLost);
   if (obstacle !== undefined) return answer('blocked', obstacle);
-  const why = worst.size > certain.size ? obstacleOf(worst) : undefined;
-  if (why !== undefined) return answer('unknown', message(messages.unplaced, { why }));
-  return hitBy(certain).length === 0 ? undefined : answer('full', message(messages.full));
+  const worstCaseObstacle = lostAtWorst.size > certainlyLost.size ? obstacleOf(lostAtWorst) : undefined;
+  if (worstCaseObstacle !== undefined)
+    return answer('unknown', message(messages.unplaced, { why: worstCaseObstacle }));
+  return replicasAffectedBy(certainlyLost).length === 0 ? undefined : answer('full', message(messages.full));
 }
 
 /** Returns the stores that can take a replica. A store that is being removed takes none. */
-function takers({ stores }: Replicas, lost: ReadonlySet<Node>): DescribedStore[] {
+function targetStores({ stores }: Replicas, lost: ReadonlySet<Node>): DescribedStore[] {
   return stores.filter(({ node, state }) => state === 'Up' && !lost.has(node));
 }
 
-function fewNodes(hit: readonly Replicas[], lost: ReadonlySet<Node>): Message | undefined {
-  const short = hit.find((replicas) => takers(replicas, lost).length < replicas.count);
-  if (short === undefined) return undefined;
-  const left = takers(short, lost).length;
-  return message(left === 0 ? messages.noNode : messages.fewNodes, { left, wanted: short.count });
+/** Returns a message if too few TiFlash stores are left for the replicas of some class. */
+function tooFewNodesMessage(affected: readonly Replicas[], lost: ReadonlySet<Node>): Message | undefined {
+  const lackingStores = affected.find((replicas) => targetStores(replicas, lost).length < replicas.count);
+  if (lackingStores === undefined) return undefined;
+  const left = targetStores(lackingStores, lost).length;
+  return message(left === 0 ? messages.noNode : messages.fewNodes, { left, wanted: lackingStores.count });
 }

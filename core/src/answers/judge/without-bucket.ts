@@ -9,7 +9,7 @@ import { storeDisks } from '../../model/description/store-disks';
 import { sources } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
-import { value } from '../../model/sizing/given';
+import { givenValue } from '../../model/sizing/given';
 import { scaled } from '../../model/sizing/intervals';
 
 const messages = {
@@ -26,10 +26,14 @@ const messages = {
   ),
 };
 
-/** The backlog of the worst Write Node under the plan's current writes. A figure is undefined if it is unknown. */
+/**
+ * The backlog of a Write Node: the rows that pile up on its disk while it cannot upload to S3. The figures are for
+ * the smallest disk and the fewest cores, under the plan's current writes. A figure is undefined if it is unknown.
+ */
 export interface Backlog {
   /** The rate at which the backlog grows on the node's disk. */
   readonly bytesPerSecond: Interval | undefined;
+  /** The free space on the fullest disk. */
   readonly roomBytes: number | undefined;
   /** The duration of an S3 outage that fills the disk. */
   readonly fillsInMs: Interval | undefined;
@@ -41,47 +45,51 @@ export interface Backlog {
 /** The cores assumed for a Write Node of unknown size. TiDB's documentation recommends the high end for TiFlash. */
 export const assumedCores: Interval = { low: 8, mid: 16, high: 32 };
 
+/** Returns the backlog of the cluster's Write Nodes during an S3 outage. */
 export function backlogOf(cluster: Description): Backlog {
   const nodes = cluster.stores.flatMap(({ node }) => (node.tiflashMode === 'write' ? node : []));
   const disks = storeDisks(cluster);
-  const least = (all: readonly number[]) => (all.length === 0 ? undefined : Math.min(...all));
-  const roomBytes = least(
+  const minOf = (values: readonly number[]) => (values.length === 0 ? undefined : Math.min(...values));
+  const roomBytes = minOf(
     nodes.flatMap(({ id }) => {
       const { sizeBytes = 0, ownBytes = 0, otherBytes = 0, isMeasured } = disks.get(id) ?? {};
+      // `ownBytes` is the store's own data, and `otherBytes` is all else on its disk. Unless a dump has measured the
+      // disk, the estimate for a Write Node replaces `ownBytes`.
       const usedBytes = otherBytes + (isMeasured ? ownBytes : cluster.data.writeNodeBytes);
       return sizeBytes > 0 ? Math.max(0, sizeBytes - usedBytes) : [];
     }),
   );
-  const cores = least(
+  const cores = minOf(
     coresOf(instancesOf(cluster.demand.subject.cluster, 'tiflash-write')).flatMap((one) => one ?? []),
   );
   const inputs: [string, GivenValue][] = [
-    ['write_node_cores', value(cores ?? assumedCores, cores ? sources.plan : sources.assumption)],
+    ['write_node_cores', givenValue(cores ?? assumedCores, cores ? sources.plan : sources.assumption)],
   ];
-  if (roomBytes !== undefined) inputs.push(['write_node_room', value(roomBytes, sources.plan)]);
+  if (roomBytes !== undefined) inputs.push(['write_node_room', givenValue(roomBytes, sources.plan)]);
   const sheet = cluster.demand.sheet.with(inputs);
   const rate = sheet.value('backlog_rate');
-  const isKnown = nodes.length > 0 && rate !== undefined && rate.mid > 0;
-  const known = (name: string, factor = 1) => {
-    const found = isKnown ? sheet.value(name) : undefined;
-    return found && scaled(found, factor);
+  const hasBacklog = nodes.length > 0 && rate !== undefined && rate.mid > 0;
+  const figure = (name: string, factor = 1) => {
+    const interval = hasBacklog ? sheet.value(name) : undefined;
+    return interval && scaled(interval, factor);
   };
   return {
-    bytesPerSecond: known('backlog_rate'),
+    bytesPerSecond: figure('backlog_rate'),
     roomBytes,
-    fillsInMs: known('backlog_full_time', 1000),
-    catchUp: (known('write_node_spare')?.mid ?? 1) > 0 ? known('catch_up_ratio') : null,
-    areCoresAssumed: isKnown && cores === undefined,
+    fillsInMs: figure('backlog_full_time', 1000),
+    // `write_node_spare` is the rate at which the node can apply rows, less the rate of new writes.
+    catchUp: (figure('write_node_spare')?.mid ?? 1) > 0 ? figure('catch_up_ratio') : null,
+    areCoresAssumed: hasBacklog && cores === undefined,
   };
 }
 
 /** Returns sentences on what stops, what continues, and how long the disks of the Write Nodes last. */
-export function bucketMessages({ bytesPerSecond, fillsInMs }: Backlog): Message[] {
-  const disk =
+export function s3OutageMessages({ bytesPerSecond, fillsInMs }: Backlog): Message[] {
+  const diskMessage =
     fillsInMs === undefined
       ? message(bytesPerSecond === undefined ? messages.noWrites : messages.noDisks)
       : message(messages.full, { time: printTimes(fillsInMs) });
-  return [message(messages.stops), disk];
+  return [message(messages.stops), diskMessage];
 }
 
 /** Prints a range of milliseconds: `2.4 h (2 h to 3.2 h)`, or a single time if both ends print the same. */

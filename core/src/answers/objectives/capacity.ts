@@ -1,4 +1,8 @@
-/** Turns the shortfalls that the capacity model finds into missed or unknown objectives. */
+/**
+ * Turns the shortfalls that the capacity model finds into missed or unknown objectives. A shortfall is a resource
+ * whose `use` exceeds its `limit`; both are fractions of the capacity. Its `failure` is the failure domain whose loss
+ * causes it: undefined with all nodes up, and empty for any one domain.
+ */
 
 import { type Message, message, tr, trAs } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
@@ -33,15 +37,19 @@ export function isOverload(shortfall: Shortfall): boolean {
   return use > 1 && (isHardLimit(shortfall) || (resource === 'disk-space' && failure === undefined));
 }
 
-/** Returns a miss for the first certain shortfall, `unknown` if all rest on a guess, or undefined if there are none. */
+/**
+ * Returns a `missed` judgement for the first shortfall that does not rest on a guess. A shortfall with all nodes up
+ * is preferred. Returns an `unknown` judgement if all shortfalls rest on a guess, and undefined if there are no
+ * shortfalls.
+ */
 export function judgeShortfalls(
   cluster: Description,
   shortfalls: readonly Shortfall[],
   month: number,
 ): Judgement | undefined {
-  const certain = shortfalls.filter((one) => guessBehind(cluster, one) === undefined);
+  const certain = shortfalls.filter((candidate) => unknownIfGuessed(cluster, candidate) === undefined);
   const shortfall = certain.find(({ failure }) => failure === undefined) ?? certain[0];
-  if (shortfall === undefined) return shortfalls[0] && guessBehind(cluster, shortfalls[0]);
+  if (shortfall === undefined) return shortfalls[0] && unknownIfGuessed(cluster, shortfalls[0]);
   const sentence = shortfallMessage(cluster, shortfall);
   return {
     status: 'missed',
@@ -52,7 +60,10 @@ export function judgeShortfalls(
   };
 }
 
-/** Judges `objectives.headroom`: the disks keep that fraction free, and every other resource keeps its usual reserve. */
+/**
+ * Judges `objectives.headroom`, the fraction of each disk that must stay free. Every other resource must keep its
+ * default reserve.
+ */
 export function judgeReserve(
   cluster: Description,
   { usages, shortfalls }: Capacity,
@@ -60,31 +71,36 @@ export function judgeReserve(
 ): Judgement {
   const isDisk = ({ resource }: Usage) => resource === 'disk-space';
   // A slow restore is judged by its own objective.
-  const lacking = shortfalls.filter((one) => needsNodes(one) && one.resource !== 'restore');
-  const found = [shortfalls.filter(isDisk), lacking].flatMap(
-    (own) => judgeShortfalls(cluster, own, month) ?? [],
+  const nodeShortfalls = shortfalls.filter(
+    (shortfall) => needsNodes(shortfall) && shortfall.resource !== 'restore',
+  );
+  const judgements = [shortfalls.filter(isDisk), nodeShortfalls].flatMap(
+    (someShortfalls) => judgeShortfalls(cluster, someShortfalls, month) ?? [],
   );
   const disks = usages.filter(isDisk);
-  const open =
-    found.find(({ status }) => status === 'missed') ??
-    found[0] ??
-    disks.flatMap((one) => guessBehind(cluster, one) ?? [])[0];
-  if (open !== undefined) return open;
+  const unmet =
+    judgements.find(({ status }) => status === 'missed') ??
+    judgements[0] ??
+    disks.flatMap((disk) => unknownIfGuessed(cluster, disk) ?? [])[0];
+  if (unmet !== undefined) return unmet;
   if (disks.length === 0) return { status: 'unknown', missing: 'workload', message: message(messages.data) };
   const share = printShare(1 - Math.max(...disks.map(({ use }) => use)));
   return { status: 'met', message: message(messages.free, { share }) };
 }
 
 /** Returns an `unknown` judgement if the usage rests on a guess, and otherwise undefined. */
-export function guessBehind(
+export function unknownIfGuessed(
   cluster: Description,
   { isAssumed, component, resource, mean, limit }: Usage,
 ): Judgement | undefined {
   const args = { name: componentNames[component], resource: message(resourceNames[resource]) };
-  const hasCores =
+  // `isAssumed` is true if the capacity of the busiest node is a guess. For CPU, stated cores are enough.
+  const areCoresKnown =
     resource === 'cpu' && cluster.demand.subject.shapes[roleOf(component)].cpuCores !== undefined;
-  if (isAssumed && !hasCores)
+  if (isAssumed && !areCoresKnown)
     return { status: 'unknown', missing: 'hardware', message: message(messages.hardware, args) };
+  // The result is unknown if the split of the data among the placement rules is a guess, and the mean use over all
+  // nodes is within the limit. Another split could then fit.
   if (
     cluster.areSharesAssumed &&
     cluster.demand.subject.cluster.placement !== undefined &&
@@ -107,6 +123,7 @@ function shortfallMessage(
   };
   if (failure === undefined) return message(messages.allUp, args);
 
+  // The last key is the level whose failure the cluster must tolerate.
   const level = levelWord(placedFleetOf(cluster).tolerance.keys.at(-1) ?? 'host');
   return message(messages.failed, {
     ...args,

@@ -1,4 +1,8 @@
-/** Judges `objectives.survive`, `rpo` and `rto` by the effect of the failure of any one domain. */
+/**
+ * Judges the objectives `survive`, `rpo` (lost writes) and `rto` (recovery time) by the effect of the failure of any
+ * one domain. The input is the `SafetyJudgement` of the `survive` command. Its `troubles` are the harmful failures,
+ * the worst first. In a result, `missing: 'places'` means that the locations of nodes are unknown.
+ */
 
 import { unhashed } from '../../base/findings/fingerprint';
 import { message, tr } from '../../base/messages/message';
@@ -20,13 +24,13 @@ const messages = {
     ...tr('Cannot tell what the loss of a {level} does: {why}'),
     short: tr('Cannot tell what the loss of a {level} does'),
   },
-  bound: {
+  electionTooSlow: {
     ...tr(
       'Recovery can take more than {time}, and the goal is {wanted}. An election starts after {election} (raftstore.raft-election-timeout-ticks), and then clients retry',
     ),
     short: tr('Recovery can take more than {time}'),
   },
-  keeps: tr('Loses no writes'),
+  losesNoWrites: tr('Loses no writes'),
   mayLose: tr('May lose the latest writes if a {level} fails'),
   recovers: tr('Recovers within {got}'),
   likely: tr('Probably recovers within {got}'),
@@ -34,9 +38,12 @@ const messages = {
   never: tr('Does not recover by itself'),
 };
 
-const duration = (ms: number) => unhashed(printDuration(ms));
+const formatDuration = (ms: number) => unhashed(printDuration(ms));
 
-/** Judges `objectives.survive` for today, with the same answer as `survive --require`. */
+/**
+ * Judges `objectives.survive` for today, with the same answer as `survive --require`. `why` is undefined if the
+ * cluster is safe. `likely` is the outcome if zones are guessed from subnets.
+ */
 export function judgeSurvival(
   { answer, why, likely, troubles: [worst] }: SafetyJudgement,
   level: string,
@@ -74,13 +81,17 @@ export function judgeWrites(safety: SafetyJudgement, level: string): Judgement {
       failure: worst.paths[0],
       message: message(messages.mayLose, { level }),
     };
+  // A partial judgement has not examined every failure, so it cannot rule out a lost quorum.
   const why = worst?.why ?? (safety.isPartial ? safety.why : undefined);
   if (why !== undefined)
     return { status: 'unknown', missing: 'places', message: message(messages.unknown, { level, why }) };
-  return { status: 'met', message: message(messages.keeps) };
+  return { status: 'met', message: message(messages.losesNoWrites) };
 }
 
-/** Judges `objectives.rto` by the applications' slowest recovery, simulating one failure of each kind. */
+/**
+ * Judges `objectives.rto` by the longest time that applications wait. It simulates `safety.examples`, which has one
+ * failure of each kind.
+ */
 export function* judgingRecovery(
   cluster: Description,
   safety: SafetyJudgement,
@@ -100,22 +111,30 @@ export function* judgingRecovery(
     if (ms > worst.ms) worst = { ms, failure };
   }
   const { ms, failure } = worst;
-  const args = { got: duration(ms), wanted: duration(wantedMs) };
+  const args = { got: formatDuration(ms), wanted: formatDuration(wantedMs) };
   if (ms > wantedMs) return { ...missed, failure, message: message(messages.late, args) };
-  // A timely recovery is uncertain if the remaining nodes are overloaded or may be lost too.
+  // The recovery is fast enough. But if the remaining nodes are overloaded or may be lost too, the recovery is
+  // uncertain, so return the judgement of survival instead.
   if (safety.answer !== 'safe') {
-    const open = { ...judgeSurvival(safety, level), failure };
-    return open.likelyHolds ? { ...open, message: message(messages.likely, args) } : open;
+    const survival = { ...judgeSurvival(safety, level), failure };
+    return survival.likelyHolds ? { ...survival, message: message(messages.likely, args) } : survival;
   }
   return { status: 'met', failure, message: message(messages.recovers, args) };
 }
 
-/** Returns a miss of `objectives.rto` without a simulation, if an election timeout plus a client's retries exceed it. */
+/**
+ * Returns a miss of `objectives.rto` if an election timeout plus a client's retries take `wantedMs` or longer, and
+ * otherwise undefined. This needs no simulation.
+ */
 export function judgeRecoveryBound({ raftstore }: Description, wantedMs: number): Judgement | undefined {
   const electionMs = raftstore.baseTickMs * raftstore.electionTicks;
-  const leastMs = electionMs + backOff.budgetMs;
-  const args = { time: duration(leastMs), wanted: duration(wantedMs), election: duration(electionMs) };
-  return wantedMs > leastMs
+  const electionAndRetriesMs = electionMs + backOff.budgetMs;
+  const args = {
+    time: formatDuration(electionAndRetriesMs),
+    wanted: formatDuration(wantedMs),
+    election: formatDuration(electionMs),
+  };
+  return wantedMs > electionAndRetriesMs
     ? undefined
-    : { status: 'missed', cause: 'time', message: message(messages.bound, args) };
+    : { status: 'missed', cause: 'time', message: message(messages.electionTooSlow, args) };
 }

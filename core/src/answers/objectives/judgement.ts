@@ -9,26 +9,31 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 export interface Judgement {
   readonly status: 'met' | 'missed' | 'unknown';
   /**
-   * One sentence without a mark or a full stop. It says where and by how much the objective is missed, or what is
-   * unknown.
+   * One sentence without a status symbol or a full stop. It says where and by how much the objective is missed, or
+   * what is unknown.
    */
   readonly message: Message;
   /**
-   * The cause of a miss. `capacity`: see `shortfall`. `quorum`: Regions lose their quorum. `service`: PD or TiDB is
-   * lost.
+   * The cause of a miss: a resource is short (`capacity`), Regions lose their quorum (`quorum`), PD or TiDB is lost
+   * (`service`), or something takes too long (`time`).
    */
   readonly cause?: 'capacity' | 'quorum' | 'service' | 'time';
-  /** The missing information that would decide an unknown objective. */
+  /** The missing information that would decide an unknown objective. `places` means the locations of the nodes. */
   readonly missing?: 'places' | 'hardware' | 'workload' | 'measurement';
-  /** For an unknown objective that zones guessed from subnets would decide, true if it is met with those zones. */
+  /**
+   * Set if the objective is unknown only because no file gives the zones. True if it is met supposing that each
+   * subnet is a zone.
+   */
   readonly likelyHolds?: boolean | undefined;
-  /** The path of the failure that decides the objective. */
+  /** The failure domain whose loss decides the objective, such as `zone=z1`. */
   readonly failure?: string | undefined;
+  /** The resource that is short, for the cause `capacity`. */
   readonly shortfall?: Shortfall;
 }
 
 /** Returns the verdict on one objective. */
-export function judgedOutcome({ status, message }: Judgement, what: string): Unrendered<AnswerOutcome> {
-  const found = status === 'met' ? undefined : trouble(status === 'missed' ? 'failed' : 'unknown', message);
-  return verdictOf([{ what: `objectives.${what}`, trouble: found }], [message]);
+export function judgedOutcome({ status, message }: Judgement, objective: string): Unrendered<AnswerOutcome> {
+  const objectiveTrouble =
+    status === 'met' ? undefined : trouble(status === 'missed' ? 'failed' : 'unknown', message);
+  return verdictOf([{ what: `objectives.${objective}`, trouble: objectiveTrouble }], [message]);
 }

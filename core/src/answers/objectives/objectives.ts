@@ -8,7 +8,7 @@ import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { type Depth, survivalWanted } from '../judge/losses';
 import { safetyQuestion } from '../survive/question';
-import { examiningSafety } from '../survive/survive';
+import { answeringSafetyWithReasons } from '../survive/survive';
 import { isOverload, judgeReserve, judgeShortfalls } from './capacity';
 import { judgeRecoveryBound, judgeSurvival, judgeWrites, judgingRecovery } from './failures';
 import type { Judgement } from './judgement';
@@ -16,16 +16,20 @@ import { judgeLatency } from './latency';
 import { judgeRestore } from './restore';
 
 export interface JudgeOptions {
-  /** The objectives to judge; by default those in the plan. `survive` (one machine) and `headroom` work for any plan. */
+  /**
+   * The objectives to judge; by default those in the plan. `survive` and `headroom` can be judged even if the plan
+   * does not state them; `survive` then means the loss of one machine.
+   */
   readonly only?: readonly JudgedObjective[];
   /**
-   * How much work to do. The default is `simulation`. `capacity` judges no individual failure. `formulas` and
-   * `sample` are the depths at which losses are judged. An objective that needs more work is left out of the answer.
+   * How thoroughly to judge, from the quickest to the slowest. `capacity` examines no individual failure. `formulas`
+   * computes the effect of each loss, and `sample` also tries it on sampled Regions. `simulation`, the default, also
+   * simulates the recovery. An objective that needs more depth is left out of the answer.
    */
   readonly depth?: 'capacity' | Depth | 'simulation';
 }
 
-export interface ObjectiveJudgement extends Judgement {
+export interface NamedObjectiveJudgement extends Judgement {
   readonly objective: JudgedObjective;
 }
 
@@ -39,53 +43,65 @@ export function* judgingObjectives(
   cluster: Description,
   month: number,
   { only, depth = 'simulation' }: JudgeOptions = {},
-): Generator<unknown, ObjectiveJudgement[]> {
-  const stated = cluster.demand.subject.plan?.objectives;
-  const asked = only ?? judgedObjectives.filter((name) => stated?.[name] !== undefined);
-  if (asked.length === 0) return [];
+): Generator<unknown, NamedObjectiveJudgement[]> {
+  const planObjectives = cluster.demand.subject.plan?.objectives;
+  const objectiveNames = only ?? judgedObjectives.filter((name) => planObjectives?.[name] !== undefined);
+  if (objectiveNames.length === 0) return [];
   const fleet = placedFleetOf(cluster);
   const capacity = judgeCapacity(fleet, cluster.demand, { month, end: 'mid' });
-  const found = yield* judgingFailures(cluster, asked, depth);
+  const judgements = yield* judgingFailures(cluster, objectiveNames, depth);
   const overload = judgeShortfalls(cluster, capacity.shortfalls.filter(isOverload), month);
-  const { status, cause = 'capacity' } = found.survive ?? {};
-  if (
+  const { status, cause = 'capacity' } = judgements.survive ?? {};
+  // A certain overload decides `survive`, unless a loss misses it for another cause. An uncertain overload only casts doubt
+  // on an objective that is otherwise met.
+  const doesOverloadDecide =
     overload?.status === 'missed'
       ? cause === 'capacity'
-      : overload !== undefined && (status ?? 'met') === 'met'
-  )
-    found.survive = overload;
-  found.headroom = judgeReserve(cluster, capacity, month);
-  if (asked.includes('p99')) found.p99 = judgeLatency(cluster);
-  if (asked.includes('restore')) found.restore = judgeRestore(cluster, month);
-  return asked.flatMap((objective) => {
-    const judgement = found[objective];
+      : overload !== undefined && (status ?? 'met') === 'met';
+  if (doesOverloadDecide) judgements.survive = overload;
+  judgements.headroom = judgeReserve(cluster, capacity, month);
+  if (objectiveNames.includes('p99')) judgements.p99 = judgeLatency(cluster);
+  if (objectiveNames.includes('restore')) judgements.restore = judgeRestore(cluster, month);
+  return objectiveNames.flatMap((objective) => {
+    const judgement = judgements[objective];
     return judgement === undefined ? [] : [{ objective, ...judgement }];
   });
 }
 
 type Judgements = Partial<Record<JudgedObjective, Judgement | undefined>>;
 
+/** Judges the objectives about failures: `survive`, `rpo` and `rto`. */
 function* judgingFailures(
   cluster: Description,
-  asked: readonly JudgedObjective[],
+  objectiveNames: readonly JudgedObjective[],
   depth: JudgeOptions['depth'],
 ): Generator<unknown, Judgements> {
   const { rto } = cluster.demand.subject.plan?.objectives ?? {};
-  const rtoMs = depth === 'simulation' && asked.includes('rto') ? rto?.value.mid : undefined;
-  if (!asked.includes('survive') && !asked.includes('rpo') && rtoMs === undefined) return {};
-  const all = (judgement: Judgement) => ({ survive: judgement, rpo: judgement, rto: judgement });
+  const rtoMs = depth === 'simulation' && objectiveNames.includes('rto') ? rto?.value.mid : undefined;
+  if (!objectiveNames.includes('survive') && !objectiveNames.includes('rpo') && rtoMs === undefined)
+    return {};
+  const sameForAll = (judgement: Judgement) => ({ survive: judgement, rpo: judgement, rto: judgement });
   const { value: level, unit } = survivalWanted(cluster);
-  if (unit === 'nothing') return all({ status: 'met', message: message(messages.nothing) });
+  if (unit === 'nothing') return sameForAll({ status: 'met', message: message(messages.nothing) });
   const question = safetyQuestion(cluster, { require: level });
-  const bound = rto && judgeRecoveryBound(cluster, rto.value.mid);
-  if (depth === 'capacity') return { rto: bound };
+  // This is a miss if Raft's timeouts alone exceed the goal, which needs no simulation.
+  const rtoMissByTimeouts = rto && judgeRecoveryBound(cluster, rto.value.mid);
+  if (depth === 'capacity') return { rto: rtoMissByTimeouts };
   if (!question.ok)
-    return all({ status: 'unknown', missing: 'places', message: message(messages.noLevel, { level }) });
-  const safety = yield* examiningSafety(cluster, question.result, depth === 'formulas' ? depth : 'sample');
-  const word = levelWord(level);
+    return sameForAll({
+      status: 'unknown',
+      missing: 'places',
+      message: message(messages.noLevel, { level }),
+    });
+  const safety = yield* answeringSafetyWithReasons(
+    cluster,
+    question.result,
+    depth === 'formulas' ? depth : 'sample',
+  );
+  const levelName = levelWord(level);
   return {
-    survive: judgeSurvival(safety, word),
-    rpo: judgeWrites(safety, word),
-    rto: rtoMs === undefined ? bound : yield* judgingRecovery(cluster, safety, word, rtoMs),
+    survive: judgeSurvival(safety, levelName),
+    rpo: judgeWrites(safety, levelName),
+    rto: rtoMs === undefined ? rtoMissByTimeouts : yield* judgingRecovery(cluster, safety, levelName, rtoMs),
   };
 }

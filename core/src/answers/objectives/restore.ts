@@ -14,7 +14,7 @@ import type { Judgement } from './judgement';
 const messages = {
   met: tr('A restore takes about {got}'),
   late: tr('A restore takes about {got} (goal {wanted})'),
-  lateLater: tr('In month {month}, a restore takes about {got} (goal {wanted})'),
+  lateInMonth: tr('In month {month}, a restore takes about {got} (goal {wanted})'),
   never: {
     ...tr('No cluster restores {bytes} within {wanted}: allow at least {least}'),
     short: tr('A restore takes at least {least}'),
@@ -27,35 +27,45 @@ const messages = {
 };
 
 /**
- * Judges the restore by the middle estimates for the data of `month`, like the counts of `size`. The cause of a miss
- * is `capacity` if more stores would help, and otherwise `time`. Returns undefined if the plan has no such objective.
+ * Judges the restore for the data of `month`. It uses the middle estimates, as the `size` command does for its node
+ * counts. If the objective is missed, the cause is `capacity` if more stores would help, and otherwise `time`.
+ * Returns undefined if the plan has no such objective.
  */
 export function judgeRestore(cluster: Description, month: number): Judgement | undefined {
   const { subject, growing } = cluster.demand;
   const goalMs = subject.plan?.objectives.restore?.value.mid;
   if (goalMs === undefined) return undefined;
-  const goal = goalMs / 1000;
+  const goalSeconds = goalMs / 1000;
   const sheet = backupSheet(cluster, month);
   const mid = (name: string) => sheet.value(name)?.mid ?? 0;
+  // `restore_time_least` is the shortest duration that any number of stores can reach. It is undefined if the amount
+  // of data is unknown.
   if (sheet.value('restore_time_least') === undefined)
     return { status: 'unknown', missing: 'workload', message: message(messages.data) };
-  const time = (seconds: number) => unhashed(printDuration(seconds * 1000));
+  // `unhashed` keeps these estimates out of a finding's fingerprint.
+  const formatSeconds = (seconds: number) => unhashed(printDuration(seconds * 1000));
   // The time is undefined if a store cannot write, in which case the restore never ends.
-  const got = sheet.value('restore_time')?.mid ?? Number.POSITIVE_INFINITY;
-  const args = { got: time(got), wanted: time(goal), month };
-  if (mid('restore_time_least') >= goal) {
-    const least = time(60 * (Math.floor(mid('restore_time_least') / 60) + 1));
+  const restoreSeconds = sheet.value('restore_time')?.mid ?? Number.POSITIVE_INFINITY;
+  const args = { got: formatSeconds(restoreSeconds), wanted: formatSeconds(goalSeconds), month };
+  if (mid('restore_time_least') >= goalSeconds) {
+    const nextWholeMinute = formatSeconds(60 * (Math.floor(mid('restore_time_least') / 60) + 1));
     const bytes = printFigure(mid('snapshot_bytes'), 'B');
-    return { status: 'missed', cause: 'time', message: message(messages.never, { ...args, bytes, least }) };
+    return {
+      status: 'missed',
+      cause: 'time',
+      message: message(messages.never, { ...args, bytes, least: nextWholeMinute }),
+    };
   }
-  if (isBeyond(got / goal, 1)) {
-    const template = growing.data(month, 'mid') > 1 ? messages.lateLater : messages.late;
+  if (isBeyond(restoreSeconds / goalSeconds, 1)) {
+    const template = growing.data(month, 'mid') > 1 ? messages.lateInMonth : messages.late;
     return { status: 'missed', cause: 'capacity', message: message(template, args) };
   }
-  const written = mid('snapshot_bytes') * mid('fullest_store_share');
-  const needed = written / (goal - mid('restore_start')) / mid('bulk_write_share');
-  if (knowsDiskSpeeds(subject) || needed <= slowestSsd.bandwidth)
+  const fullestStoreBytes = mid('snapshot_bytes') * mid('fullest_store_share');
+  // The disk bandwidth with which the fullest store writes its bytes in the time that is left after the start-up.
+  const neededBandwidth = fullestStoreBytes / (goalSeconds - mid('restore_start')) / mid('bulk_write_share');
+  // If the disk speeds are unknown, the objective counts as met only if even the slowest SSD is fast enough.
+  if (knowsDiskSpeeds(subject) || neededBandwidth <= slowestSsd.bandwidth)
     return { status: 'met', message: message(messages.met, args) };
-  const speed = printFigure(Math.ceil(needed / 1e7) * 1e7, 'B/s');
+  const speed = printFigure(Math.ceil(neededBandwidth / 1e7) * 1e7, 'B/s');
   return { status: 'unknown', missing: 'hardware', message: message(messages.disks, { ...args, speed }) };
 }

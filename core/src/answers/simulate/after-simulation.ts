@@ -1,4 +1,7 @@
-/** Converts the end of a simulation into the `AfterLoss` state that `breachesOf` judges. */
+/**
+ * Converts a finished simulation into an `AfterLoss`: the state of the quorums, the service, the load and the repair,
+ * which the judge checks for breaches.
+ */
 
 import type { Role } from '../../base/facts/roles';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -14,7 +17,7 @@ import type { Failure, Script } from '../../simulator/simulation/script/script';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import type { Period, Progress } from '../../simulator/simulation/stage';
 import type { AfterLoss } from '../conditions/breaches';
-import { labelsMayPreventOutage, levelOfPath, placementDoubt } from '../conditions/placement';
+import { labelsMayPreventOutage, levelOfPath, placementProviso } from '../conditions/placement';
 import { tiflashAfter } from '../conditions/tiflash';
 import { afterNamedLoss } from '../judge/losses';
 import { repairStop } from '../judge/repair-problem';
@@ -26,53 +29,63 @@ import { recoveryHeadline } from './recovery';
 type SimulatedFigures = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load' | 'repair'>;
 
 /**
- * Returns the state after a simulation. A single lasting loss uses the same state as every other command, because a
- * sample of Regions could put a disk on the other side of a limit. Any other script is judged by its worst moment.
+ * Returns the state after a simulation. A single lasting loss is judged by the formulas, as in every other command.
+ * The simulation's own figures come from a sample of Regions, and could show a disk above a limit where the formulas
+ * show it below, or the reverse. Any other script is judged by its worst moment.
  */
-export function afterSimulation(ending: Ending, played: SimulatedFigures): AfterLoss {
+export function afterSimulation(ending: Ending, figures: SimulatedFigures): AfterLoss {
   const loss = oneLossOf(ending.script);
-  return (loss && afterNamedLoss(ending.script.start, loss.domains)) || worstOf(ending, played);
+  return (loss && afterNamedLoss(ending.script.start, loss.domains)) || worstStateOf(ending, figures);
 }
 
-/** Returns the failure of a script that consists of one lasting loss, and otherwise undefined. */
-export function oneLossOf({ steps: [step, other], writing }: Script): Failure | undefined {
-  return step?.kind === 'fail' && silences(step) && other === undefined && writing === undefined
+/**
+ * Returns the failure of a script that consists of one lasting loss, in which nodes stop responding. Otherwise
+ * returns undefined.
+ */
+export function oneLossOf({ steps: [step, secondStep], writing }: Script): Failure | undefined {
+  return step?.kind === 'fail' && silences(step) && secondStep === undefined && writing === undefined
     ? step
     : undefined;
 }
 
-function worstOf(ending: Ending, { unavailable, outage, load, repair }: SimulatedFigures): AfterLoss {
-  const { script, stage, last, failures } = ending;
+function worstStateOf(ending: Ending, { unavailable, outage, load, repair }: SimulatedFigures): AfterLoss {
+  const { script, stage, lastPeriod, failures } = ending;
   const cluster = script.start;
-  const undecided = undecidedRoles(ending);
-  // After an unsafe recovery, the lost data matters more than the outage that the recovery ended.
-  const worst = recoveryHeadline(ending) !== undefined && outage?.toMs !== null ? undefined : outage;
-  const offline = worst?.what === 'quorums' ? worst.share : unavailable.at(-1)?.share || last.noQuorum;
-  const [domain, ...others] = failures.flatMap(({ domains }) => domains);
-  const stores = domain?.nodes.filter(({ role }) => role === 'tikv').length ?? 0;
+  const rolesInDoubt = undecidedRoles(ending);
+  // If an unsafe recovery has ended the outage, the outage is ignored, because the lost data matters more.
+  const judgedOutage = recoveryHeadline(ending) !== undefined && outage?.toMs !== null ? undefined : outage;
+  // The share of the Regions without a quorum: in the worst outage if that was a loss of quorums, or else at the end.
+  const offline =
+    judgedOutage?.what === 'quorums' ? judgedOutage.share : unavailable.at(-1)?.share || lastPeriod.noQuorum;
+  const [domain, ...otherDomains] = failures.flatMap(({ domains }) => domains);
+  const failedStoreCount = domain?.nodes.filter(({ role }) => role === 'tikv').length ?? 0;
+  // If the placement of copies is not known, `onlyIf` says what must be true for the Regions to keep their quorum.
   const onlyIf =
-    domain && others.length === 0 ? placementDoubt(cluster, stores, levelOfPath(domain.path)) : undefined;
+    domain && otherDomains.length === 0
+      ? placementProviso(cluster, failedStoreCount, levelOfPath(domain.path))
+      : undefined;
   const noRoom = knowsFill(ending)
     ? repair?.blockedBy.find(({ reason }) => reason === 'low-space')
     : undefined;
-  const lacksStore = nodesIn(last.domains).some(({ role }) => role === 'tikv');
-  const setting = lacksStore ? repairStop(ending.cluster)?.setting : undefined;
+  const lacksStore = nodesIn(lastPeriod.domains).some(({ role }) => role === 'tikv');
+  const repairDisablingSetting = lacksStore ? repairStop(ending.cluster)?.setting : undefined;
   return {
     quorums: {
       offline: onlyIf !== undefined && labelsMayPreventOutage(cluster) ? 0 : offline,
       lost: 0,
       unwritable: 0,
-      mostOffline: undecided.includes('tikv') ? 1 : offline,
+      maxOffline: rolesInDoubt.includes('tikv') ? 1 : offline,
       onlyIf,
     },
-    service: serviceOf(ending, worst?.what),
-    tiflash: tiflashIn(cluster, stage.periods),
+    service: serviceOf(ending, judgedOutage?.what),
+    tiflash: worstTiflashState(cluster, stage.periods),
     load: {
+      // `at` is the used fraction of the resource.
       busy: busiestFirst(load.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
-      open: overloadedIfLost(ending),
+      possiblyOverloadedRoles: rolesMaybeOverloaded(ending),
     },
-    repair: setting
-      ? { cause: 'repair-off', component: 'tikv', setting }
+    repair: repairDisablingSetting
+      ? { cause: 'repair-off', component: 'tikv', setting: repairDisablingSetting }
       : noRoom && { cause: 'no-room', component: noRoom.tiflash ? 'tiflash' : 'tikv' },
   };
 }
@@ -87,7 +100,11 @@ export function tiflashDuring(
   return tiflashAfter(cluster, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')), domains);
 }
 
-function tiflashIn(cluster: Description, periods: readonly Period[]): AfterLoss['tiflash'] {
+/**
+ * Returns TiFlash's worst state in these periods. `if-apart` means that TiFlash serves only if its replicas are in
+ * different locations.
+ */
+function worstTiflashState(cluster: Description, periods: readonly Period[]): AfterLoss['tiflash'] {
   const states = periods.map((period) => tiflashDuring(cluster, period));
   return (['fails', 'unknown', 'if-apart'] as const).find((state) => states.includes(state)) ?? 'serves';
 }
@@ -103,76 +120,80 @@ export function duringOperations(ending: Ending, operations: readonly Progress[]
   );
   const [first] = periods;
   if (first === undefined) return undefined;
-  const restarts = (role: Role) =>
+  const restartsRole = (role: Role) =>
     operations.some(({ operation }) => operation.nodes.some((node) => node.role === role));
-  const rising = workLoadOf(ending, periods).filter(({ peak, before }) => isBeyond(peak, before));
-  const { tiproxy = 1 } = restarts('tiproxy')
+  const risingLoad = workLoadOf(ending, periods).filter(({ peak, before }) => isBeyond(peak, before));
+  const { tiproxy = 1 } = restartsRole('tiproxy')
     ? (periods.find(({ service }) => service.tiproxy === 0) ?? first).service
     : {};
   return {
-    quorums: { offline: 0, lost: 0, unwritable: 0, mostOffline: 0 },
+    quorums: { offline: 0, lost: 0, unwritable: 0, maxOffline: 0 },
     service: { ...first.service, pd: 'quorum', tidb: 1, tiproxy },
-    tiflash: restarts('tiflash') ? tiflashIn(cluster, periods) : 'serves',
+    tiflash: restartsRole('tiflash') ? worstTiflashState(cluster, periods) : 'serves',
     load: {
-      busy: busiestFirst(rising.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
-      open: [],
+      busy: busiestFirst(risingLoad.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
+      possiblyOverloadedRoles: [],
     },
     repair: undefined,
   };
 }
 
 /**
- * Returns the service to judge. A component is lost if it is down at the end or caused the worst outage. The
- * condition `requests` covers short gaps.
+ * Returns the state of PD, TiDB and TiProxy to judge. A component is lost if it is down at the end or caused the
+ * worst outage. Shorter gaps do not count here, because the verdict's condition `requests` covers them.
  */
-function serviceOf({ stage, last }: Ending, outage: OutageResult['what'] | undefined): Service {
-  const all = stage.periods.map(({ service }) => service);
-  const worst = (
+function serviceOf({ stage, lastPeriod }: Ending, outage: OutageResult['what'] | undefined): Service {
+  const services = stage.periods.map(({ service }) => service);
+  // Returns the service of a period in which the component is gone, or else of one in which it may be gone, or else
+  // of the last period.
+  const worstFor = (
     what: 'pd' | 'tidb' | 'tiproxy',
-    isGone: (one: Service) => boolean,
-    mayBeGone: (one: Service) => boolean,
+    isGone: (service: Service) => boolean,
+    mayBeGone: (service: Service) => boolean,
   ) =>
-    (outage === what ? all : [last.service]).find(isGone) ??
-    all.find((one) => mayBeGone(one) && !isGone(one)) ??
-    last.service;
-  const { pd } = worst(
+    (outage === what ? services : [lastPeriod.service]).find(isGone) ??
+    services.find((service) => mayBeGone(service) && !isGone(service)) ??
+    lastPeriod.service;
+  const { pd } = worstFor(
     'pd',
-    (one) => one.pd === 'lost',
-    (one) => one.pd === 'unknown',
+    (service) => service.pd === 'lost',
+    (service) => service.pd === 'unknown',
   );
-  const { tidb, tidbUnknown = 0 } = worst(
+  // `tidb` is the fraction of the servers that survive for certain, and `tidbUnknown` the fraction that may survive.
+  const { tidb, tidbUnknown = 0 } = worstFor(
     'tidb',
-    (one) => one.tidb === 0 && !one.tidbUnknown,
-    (one) => one.tidb === 0,
+    (service) => service.tidb === 0 && !service.tidbUnknown,
+    (service) => service.tidb === 0,
   );
-  const { tiproxy = 1, tiproxyUnknown = 0 } = worst(
+  const { tiproxy = 1, tiproxyUnknown = 0 } = worstFor(
     'tiproxy',
-    (one) => one.tiproxy === 0 && !one.tiproxyUnknown,
-    (one) => one.tiproxy === 0,
+    (service) => service.tiproxy === 0 && !service.tiproxyUnknown,
+    (service) => service.tiproxy === 0,
   );
-  return { ...last.service, pd, tidb, tidbUnknown, tiproxy, tiproxyUnknown };
+  return { ...lastPeriod.service, pd, tidb, tidbUnknown, tiproxy, tiproxyUnknown };
 }
 
 /** Returns the roles with nodes of unknown location that would change the answer if those nodes had failed too. */
 export function undecidedRoles(ending: Ending): Role[] {
   const roles = ending.stage.periods.flatMap(({ service, domains }): Role[] => {
-    const isUnplaced = (role: Role) => perhapsFailed(domains, role).length > 0;
+    const hasUnknownLocation = (role: Role) => perhapsFailed(domains, role).length > 0;
     return [
       ...(service.pd === 'unknown' ? (['pd'] as const) : []),
-      ...(['tidb', 'tiproxy'] as const).filter((role) => service[role] === 0 && isUnplaced(role)),
-      ...(['tikv'] as const).filter(isUnplaced),
+      ...(['tidb', 'tiproxy'] as const).filter((role) => service[role] === 0 && hasUnknownLocation(role)),
+      ...(['tikv'] as const).filter(hasUnknownLocation),
     ];
   });
-  return [...new Set([...roles, ...overloadedIfLost(ending)])];
+  return [...new Set([...roles, ...rolesMaybeOverloaded(ending)])];
 }
 
 /** Returns the roles that are overloaded at some moment if their nodes of unknown location have failed too. */
-function overloadedIfLost({ stage, script: { cluster } }: Ending): Role[] {
+function rolesMaybeOverloaded({ stage, script: { cluster } }: Ending): Role[] {
   const roles = stage.periods.flatMap(({ domains, serving }) => {
-    const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));
-    return perhaps.size === 0
+    const maybeFailed = new Set(domains.flatMap((domain) => domain.possibleNodes));
+    return maybeFailed.size === 0
       ? []
-      : loadAfter(cluster, new Set(cluster.nodes.filter((node) => !serving.includes(node))), perhaps).open;
+      : loadAfter(cluster, new Set(cluster.nodes.filter((node) => !serving.includes(node))), maybeFailed)
+          .possiblyOverloadedRoles;
   });
   return [...new Set(roles)];
 }

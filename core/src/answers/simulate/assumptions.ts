@@ -10,6 +10,10 @@ import { restartMs } from '../../simulator/simulation/operations';
 import type { Ending } from './ending';
 import { writeAssumptions } from './write-assumptions';
 
+/**
+ * `stepAssumptions` looks up `shifted` and the keys below it by name. Most of these keys are therefore named after a
+ * kind of failure or operation.
+ */
 const messages = {
   openRules: tr(
     'TiFlash replicas whose rules were not given stay where they are. Their repair and their moves are not simulated.',
@@ -42,34 +46,40 @@ const messages = {
   ),
 } as const;
 
-export function assumptionsOf(ending: Ending): Message[] {
+export function simulationAssumptionsOf(ending: Ending): Message[] {
   const { script, layout, healsMs, stage } = ending;
   const { cluster } = script;
   const { assumptions, dumps, areSharesAssumed, classes, data, version } = cluster;
+  // `regions` are the simulated Regions, each of which stands for `weight` real ones. `isDumped` is true if they come
+  // from a dump.
   const { regions, weight, isDumped } = layout;
   const fill = printShare(assumedFill.mid);
-  const more = [
+  const simulationAssumptions = [
     ...(data.isAssumed ? [message(messages.fill, { fill })] : []),
     ...(dumps.length > 0 && !isDumped ? [message(messages.expected)] : []),
     ...(areSharesAssumed && classes.length > 1 && !isDumped ? [message(messages.equalShares)] : []),
     ...(cluster.standings.rules === 'unknown' ? [message(messages.openRules)] : []),
     ...(weight > 1 ? [message(messages.weight, { all: data.regions, played: regions.length })] : []),
+    // Stores that return leave surplus peers, so state the assumption on how PD removes them.
     ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
+    // A gap is a period in which a Region has no leader.
     ...(stage.gaps.all.length > 0 ? [message(messages.idle)] : []),
-    ...ofSteps(ending),
+    ...stepAssumptions(ending),
     ...writeAssumptions(ending),
     ...loadAssumptions(cluster),
   ];
-  return [...assumptions, ...more];
+  return [...assumptions, ...simulationAssumptions];
 }
 
-function ofSteps({ script, failures, operations }: Ending): Message[] {
+/** Returns the assumptions for the kinds of failures and operations that the script has. */
+function stepAssumptions({ script, failures, operations }: Ending): Message[] {
   const firstMs = script.file?.firstMs ?? 0;
   const kinds = new Set<string>([
     ...failures.map(({ how, cut }) => (cut === undefined ? how.kind : 'cut')),
     ...operations.map(({ operation: { what } }) =>
       what === 'apply' && script.file !== undefined ? 'applied' : what,
     ),
+    // An `apply` operation restarts its `nodes`, so it counts as a restart too if it has any.
     ...operations.flatMap(({ operation }) =>
       operation.what === 'apply' && operation.nodes.length > 0 ? 'restart' : [],
     ),

@@ -7,31 +7,32 @@ import { partNames } from '../../model/results/names';
 import { stopsService } from '../../model/results/service';
 import type { StoreState } from '../../model/results/simulation/store-result';
 import type { Layout } from '../../simulator/pd/layout/regions';
-import { togetherShare } from '../../simulator/pd/together';
+import { sameMachineShare } from '../../simulator/pd/same-machine';
 import { silentState } from '../../simulator/simulation/heartbeats';
 import type { Failure, Script } from '../../simulator/simulation/script/script';
 import type { SimulationRun } from '../../simulator/simulation/simulation';
 import type { Period, Progress } from '../../simulator/simulation/stage';
-import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
+import { type MissingCopyObstacle, missingCopyObstacles } from '../diagnosis/repair-obstacles';
 
 export interface Ending extends SimulationRun {
   readonly script: Script;
+  /** The simulated Regions and their stores at the start. */
   readonly layout: Layout;
 
   /** The cluster with the settings and the store states at the end. */
   readonly cluster: Description;
   readonly failures: readonly Failure[];
-  /** The period with the least service, and the last period. */
-  readonly worst: Period;
-  readonly last: Period;
+  /** The period with the least service. A period is a span of time in which the state of the cluster does not change. */
+  readonly worstPeriod: Period;
+  readonly lastPeriod: Period;
   /** The time at which the last failure ended. Undefined if a failure lasts, or if there was none. */
   readonly healsMs: number | undefined;
   /** The obstacles that keep PD from creating the missing copies. */
-  readonly obstacles: readonly Obstacle[];
+  readonly obstacles: readonly MissingCopyObstacle[];
   /** For each unfinished operation, the obstacles that keep PD from emptying the stores that it scales in. */
-  readonly stuck: ReadonlyMap<Progress, readonly Obstacle[]>;
+  readonly obstaclesByOperation: ReadonlyMap<Progress, readonly MissingCopyObstacle[]>;
   /** The fraction of Regions that ended up with two copies on one machine. */
-  readonly together: number;
+  readonly sameMachineShare: number;
 }
 
 export function endingOf(run: SimulationRun, layout: Layout): Ending {
@@ -39,20 +40,29 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
   const { script, periods, faults, world, ledger, pd } = stage;
   const last = periods.at(-1);
   if (last === undefined) throw new Error('every play ends with a scene');
-  const stores = pd.cluster.stores.map((one, place) => ({ ...one, state: stateOf(run, one, place) }));
+  const stores = pd.cluster.stores.map((store, storeIndex) => ({
+    ...store,
+    state: finalStoreState(run, store, storeIndex),
+  }));
   const cluster = withStores({ ...pd.cluster, nodes: last.members }, stores);
-  const failed = faults.all.filter(({ isPlanned }) => !isPlanned);
-  const isOver = failed.length > 0 && !faults.lacksBucket && failed.every(({ nodes }) => nodes.size === 0);
-  const endsMs = [
-    ...failed.flatMap(({ endedMs }) => [...endedMs.values()]),
+  // A fault is a failure or a planned restart in progress. Its `nodes` are those that it still affects.
+  const unplannedFaults = faults.all.filter(({ isPlanned }) => !isPlanned);
+  const haveAllHealed =
+    unplannedFaults.length > 0 &&
+    !faults.isBucketDown &&
+    unplannedFaults.every(({ nodes }) => nodes.size === 0);
+  const healTimesMs = [
+    ...unplannedFaults.flatMap(({ endedMs }) => [...endedMs.values()]),
     ...faults.bucketOutages.flatMap(({ toMs }) => toMs ?? []),
   ];
   const obstaclesFor = (regions: Layout['regions']) =>
-    pd.hasMajority ? obstaclesOf(cluster, world, regions) : [];
-  const leftOn = ({ operation, startsMs }: Progress) => {
-    const places = startsMs === undefined ? [] : stage.storesOf(operation.leaves).map(({ place }) => place);
+    pd.hasMajority ? missingCopyObstacles(cluster, world, regions) : [];
+  // `operation.leaves` are the nodes that the operation scales in. They count only once it has started.
+  const regionsOnLeavingStores = ({ operation, startsMs }: Progress) => {
+    const storeIndexes =
+      startsMs === undefined ? [] : stage.storesOf(operation.leaves).map(({ storeIndex }) => storeIndex);
     return world.regions.filter(({ peers }) =>
-      peers.some(({ storeId }) => places.includes(world.place(storeId))),
+      peers.some(({ storeId }) => storeIndexes.includes(world.storeIndex(storeId))),
     );
   };
   return {
@@ -60,28 +70,32 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
     script,
     layout,
     cluster,
-    failures: failed.map(({ failure }) => failure),
-    worst: periods.toSorted(worstFirst)[0] ?? last,
-    last,
-    healsMs: isOver ? Math.max(...endsMs) : undefined,
+    failures: unplannedFaults.map(({ failure }) => failure),
+    worstPeriod: periods.toSorted(worstFirst)[0] ?? last,
+    lastPeriod: last,
+    healsMs: haveAllHealed ? Math.max(...healTimesMs) : undefined,
     obstacles: obstaclesFor(ledger.lacking()),
-    stuck: new Map(
-      operations.filter(({ endsMs }) => endsMs === undefined).map((one) => [one, obstaclesFor(leftOn(one))]),
+    obstaclesByOperation: new Map(
+      operations
+        .filter(({ endsMs }) => endsMs === undefined)
+        .map((progress) => [progress, obstaclesFor(regionsOnLeavingStores(progress))]),
     ),
-    together: togetherShare(cluster, layout.regions, world.regions),
+    sameMachineShare: sameMachineShare(cluster, layout.regions, world.regions),
   };
 }
 
-/** Returns the readable names of the parts that a step's selector refers to. */
-export function namesOf({ script }: Pick<Ending, 'script'>, selector: string): string[] {
+/** Returns the readable names of the failure domains or nodes that a step's selector, such as `zone=z1`, refers to. */
+export function selectorNames({ script }: Pick<Ending, 'script'>, selector: string): string[] {
   return partNames(selector, { among: script.cluster.nodes });
 }
 
 /** Returns the number of Regions in the cluster after all splits and merges. */
 export function regionsAtEnd({ stage: { world } }: SimulationRun): number {
+  // `totalWeight` is measured in the simulated Regions at the start. Each of these stands for `weight` real Regions.
   return Math.round(world.totalWeight * world.weight);
 }
 
+/** Orders periods by lost data, then stopped service, lost quorums, failed domains and missing copies. */
 function worstFirst(a: Period, b: Period): number {
   const stops = ({ service }: Period) => Number(stopsService(service));
   return (
@@ -93,18 +107,20 @@ function worstFirst(a: Period, b: Period): number {
   );
 }
 
-function stateOf(
+/** Returns the state that PD shows for a store at `horizonMs`, the end of the simulated time. */
+function finalStoreState(
   { stage, horizonMs }: SimulationRun,
   { store, node }: DescribedStore,
-  place: number,
+  storeIndex: number,
 ): StoreState {
   const { world } = stage;
-  const nodeState = world.now.stores[place]?.nodeState;
+  const nodeState = world.now.stores[storeIndex]?.nodeState;
   if (nodeState === 'Removed') return 'Tombstone';
   if (nodeState === 'Removing')
-    return world.peersOn(place) === 0 && stage.pd.hasMajority ? 'Tombstone' : 'Offline';
+    return world.peersOn(storeIndex) === 0 && stage.pd.hasMajority ? 'Tombstone' : 'Offline';
   if (world.isUp(store.id)) return 'Up';
+  // The simulation may stop before `horizonMs`, and the store stays silent for the remaining time.
   const silentMs = world.silentMs(store.id) + horizonMs - world.nowMs;
-  const fault = stage.faults.lasting.findLast(({ nodes }) => nodes.has(node));
+  const fault = stage.faults.active.findLast(({ nodes }) => nodes.has(node));
   return silentState(stage.pd.cluster, silentMs, node.role === 'tikv' ? fault?.failure : undefined);
 }

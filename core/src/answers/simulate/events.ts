@@ -19,16 +19,17 @@ import type { TimeRange } from '../../model/results/results';
 import type { SimulatedEvent } from '../../model/results/simulation/event';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { nodesIn, type Step, silences } from '../../simulator/simulation/script/script';
-import { type Ending, namesOf } from './ending';
-import { electionsOf, gapMs } from './leaderless';
+import { type Ending, selectorNames } from './ending';
+import { electionsOf, gapQuantileMs } from './leaderless';
 import { operationName } from './operations';
 import { recoveryEvents } from './recovery';
 import { repairSoFar } from './repair-result';
 import { replicationEvents } from './replication';
 
-type Add = (tMs: number, what: Template | Message, subject: Wording, step?: Step) => void;
+/** Adds an event. `subject` and `what` are the subject and the rest of its sentence. `step` is the step that causes it. */
+type AddEvent = (tMs: number, what: Template | Message, subject: Wording, step?: Step) => void;
 
-const fails: Readonly<Record<FailureMode['kind'], Template>> = {
+const failurePhrases: Readonly<Record<FailureMode['kind'], Template>> = {
   crash: tr('fails'),
   power: tr('loses power'),
   hang: tr('hangs'),
@@ -39,7 +40,7 @@ const fails: Readonly<Record<FailureMode['kind'], Template>> = {
   clock: tr('has a wrong clock'),
 };
 
-/** The English plural forms for an event that is about several parts. */
+/** The English plurals of the words in an event's text, for an event about several nodes or failure domains. */
 const plurals: Readonly<Record<string, string>> = {
   fails: 'fail',
   loses: 'lose',
@@ -87,32 +88,36 @@ const messages = {
   applications: tr('Applications'),
 };
 
-/** The subject of events about many Regions. Chinese has no plural. */
+/** The subject of events about many Regions. It is a template because it needs a translation. */
 const regionsName = tr('Regions');
 
-/** Returns the events in time order. `served` is when applications work normally again, or null if they never do. */
+/** Returns the events in time order. `recoveredMs` is when applications work normally again, or null if they never do. */
 export function timeline(
   ending: Ending,
   stores: readonly SimulatedStore[],
-  served: TimeRange | null,
+  recoveredMs: TimeRange | null,
 ): Unrendered<SimulatedEvent>[] {
   const { stage, script, horizonMs } = ending;
   const events: Unrendered<SimulatedEvent>[] = [];
-  const add: Add = (tMs, messages, subject, step) => {
-    const text = 'template' in messages ? messages : message(messages);
-    const names = step !== undefined && subject === step.subject ? namesOf(ending, step.subject) : [subject];
+  const add: AddEvent = (tMs, phrase, subject, step) => {
+    const text = 'template' in phrase ? phrase : message(phrase);
+    const names =
+      step !== undefined && subject === step.subject ? selectorNames(ending, step.subject) : [subject];
+    // If the subject names several nodes or domains, put the leading verb and "its" into the plural.
     const inPlural = (language: Language) =>
       render(text, language).replace(/^\w+|\bits\b/g, (word) => plurals[word] ?? word);
     const [what, name] = names.length > 1 ? [localized(inPlural), names.join(' + ')] : [text, names[0] ?? ''];
     const line = step?.line;
     if (tMs <= horizonMs) events.push({ tMs, what, subject, name, ...(line === undefined ? {} : { line }) });
   };
-  for (const step of script.steps) if (step.atMs !== 'next') stepEvents(ending, step, step.atMs, add);
-  for (const [fromMs, together] of groupBy(electionsOf(ending), (gap) => gap.fromMs)) {
-    add(fromMs + gapMs(together, 0.5), messages.half, message(messages.elections));
-    add(fromMs + gapMs(together, 1), messages.all, message(messages.elections));
+  for (const step of script.steps) if (step.atMs !== 'next') addStepEvents(ending, step, step.atMs, add);
+  // The elections that begin at the same time get two events: at their median duration, and at their longest.
+  for (const [fromMs, elections] of groupBy(electionsOf(ending), (gap) => gap.fromMs)) {
+    add(fromMs + gapQuantileMs(elections, 0.5), messages.half, message(messages.elections));
+    add(fromMs + gapQuantileMs(elections, 1), messages.all, message(messages.elections));
   }
-  for (const { tMs, what, subject, step } of stage.happenings) add(tMs, messages[what], subject, step);
+  // `stage.events` are what the cluster did by itself, such as marking a store Down.
+  for (const { tMs, what, subject, step } of stage.events) add(tMs, messages[what], subject, step);
   for (const { tMs, what, step } of recoveryEvents(ending)) add(tMs, what, 'PD', step);
   for (const { tMs, what } of replicationEvents(ending)) add(tMs, what, 'DR auto-sync');
   for (const progress of ending.operations) {
@@ -120,25 +125,28 @@ export function timeline(
     if (endsMs !== undefined && endsMs !== startsMs)
       add(endsMs, messages.ends, operationName(progress), operation);
   }
-  const { service } = ending.last;
+  const { service } = ending.lastPeriod;
   // Promise no recovery if it is unknown whether PD or any TiDB is left.
-  if (served !== null && served.mid > 0 && service.pd !== 'unknown' && service.tidb > 0) {
+  if (recoveredMs !== null && recoveredMs.mid > 0 && service.pd !== 'unknown' && service.tidb > 0) {
     add(
-      served.mid,
-      message(messages.served, { high: printDuration(served.high) }),
+      recoveredMs.mid,
+      message(messages.served, { high: printDuration(recoveredMs.high) }),
       message(messages.applications),
     );
   }
-  // Promise no repair events if the repair depends on unknown labels.
-  if (ending.cluster.openIsolation.length === 0) repairEvents(ending, stores, add);
+  // Leave out the repair if a rule's isolation level depends on unknown labels (`openIsolation` lists such rules),
+  // because PD might then rebuild nothing.
+  if (ending.cluster.openIsolation.length === 0) addRepairEvents(ending, stores, add);
   return events.sort((a, b) => a.tMs - b.tMs);
 }
 
-function stepEvents({ operations, stage }: Ending, step: Step, tMs: number, add: Add): void {
+function addStepEvents({ operations, stage }: Ending, step: Step, tMs: number, add: AddEvent): void {
   if (step.kind === 'heal') {
+    // A store that an unsafe recovery has removed is "buried": it cannot come back, because PD refuses it.
     const isBuried = step.nodes.some(
       (node) =>
-        stage.faults.buried.has(node) && !stage.faults.all.some(({ endedMs }) => endedMs.get(node) === tMs),
+        stage.faults.removedByRecovery.has(node) &&
+        !stage.faults.all.some(({ endedMs }) => endedMs.get(node) === tMs),
     );
     add(tMs, isBuried ? messages.buried : messages.heals, step.subject, step);
   }
@@ -153,20 +161,24 @@ function stepEvents({ operations, stage }: Ending, step: Step, tMs: number, add:
     add(tMs, what, operationName(progress), step);
   }
   if (step.kind !== 'fail') return;
-  add(tMs, fails[step.how.kind], step.subject, step);
-  const members = nodesIn(step.domains).flatMap(({ role, name }) => (role === 'pd' ? [name] : []));
-  if (!silences(step) || members.length === 0) return;
+  add(tMs, failurePhrases[step.how.kind], step.subject, step);
+  const pdMembers = nodesIn(step.domains).flatMap(({ role, name }) => (role === 'pd' ? [name] : []));
+  if (!silences(step) || pdMembers.length === 0) return;
   if (stage.periods.some((period) => period.tMs === tMs && period.service.pd === 'lost'))
     add(tMs, messages.pd, 'PD', step);
-  else add(tMs, message(messages.pdMember, { members: listOf(members) }), 'PD', step);
+  else add(tMs, message(messages.pdMember, { members: listOf(pdMembers) }), 'PD', step);
 }
 
-function repairEvents(ending: Ending, stores: readonly SimulatedStore[], add: Add): void {
+function addRepairEvents(ending: Ending, stores: readonly SimulatedStore[], add: AddEvent): void {
   const { startsMs, endsMs } = repairSoFar(ending);
   if (startsMs !== undefined) add(startsMs, messages.repair, 'PD');
   for (const { address, fullAtMs } of stores) if (fullAtMs !== null) add(fullAtMs, messages.full, address);
   if (endsMs === undefined) return;
   if (ending.stage.ledger.lacking().length > 0) add(endsMs, messages.stopped, 'PD');
   else
-    add(endsMs, ending.last.noQuorum === 0 ? messages.repaired : messages.repairedRest, message(regionsName));
+    add(
+      endsMs,
+      ending.lastPeriod.noQuorum === 0 ? messages.repaired : messages.repairedRest,
+      message(regionsName),
+    );
 }

@@ -19,11 +19,11 @@ import { clientOf } from '../../simulator/simulation/client';
 import type { ScriptExpectation } from '../../simulator/simulation/script/script';
 import { type SharePoint, shareAt } from '../../simulator/simulation/shares';
 import type { Ending } from './ending';
-import { gapMs } from './leaderless';
+import { gapQuantileMs } from './leaderless';
 
 const messages = {
   never: tr('never'),
-  notPlayed: trAs('expectation', 'not simulated'),
+  notSimulated: trAs('expectation', 'not simulated'),
   leaderless: tr('time without a leader'),
   early: tr('The simulation ends too early'),
   missed: { ...tr('{happened} (expected {text})'), short: tr('{happened}') },
@@ -31,7 +31,7 @@ const messages = {
 };
 
 /** The message for what happened, by the metric of the expectation. */
-const happenings: Readonly<Record<string, Template>> = {
+const messageByMetric: Readonly<Record<string, Template>> = {
   downtime: tr('Downtime is up to {got}'),
   rto: tr('Regions are without a leader for {got}'),
   unavailable: tr('{got} of the Regions are unavailable'),
@@ -50,7 +50,7 @@ const happenings: Readonly<Record<string, Template>> = {
 };
 
 /** The message for an event that never happened, by the metric of the expectation. */
-const omissions: Readonly<Record<string, Template>> = {
+const neverMessageByMetric: Readonly<Record<string, Template>> = {
   downtime: tr('The downtime does not end'),
   rto: tr('Regions stay without a leader'),
   'repair.startsMs': tr('The repair never starts'),
@@ -59,8 +59,8 @@ const omissions: Readonly<Record<string, Template>> = {
   'writes.fullMs': tr('No disk gets full'),
 };
 
-/** For each comparison, the signs of `got - wanted` that satisfy it. */
-const holdsFor: Readonly<Record<Comparison, readonly number[]>> = {
+/** For each comparison, the signs of the difference (simulated value minus expected value) that satisfy it. */
+const satisfyingSigns: Readonly<Record<Comparison, readonly number[]>> = {
   '<': [-1],
   '<=': [-1, 0],
   '>': [1],
@@ -75,36 +75,43 @@ const printers: Readonly<Record<string, (value: number) => Wording>> = {
   regions: printNumber,
 };
 
+/** The time of an event that never happens. */
 const never = Number.POSITIVE_INFINITY;
-const notPlayed = message(messages.notPlayed);
-const notEver = message(messages.never);
+// These two messages are compared by identity in `missedHeadline`.
+const notSimulatedText = message(messages.notSimulated);
+const neverText = message(messages.never);
 
+/**
+ * Returns a result for each expectation. An expectation applies `at` one time, from `fromMs` on, or to the whole run.
+ * `unavailable` is the fraction of Regions without a leader over time.
+ */
 export function expectationResults(
   ending: Ending,
   unavailable: readonly SharePoint[],
-  written?: Unrendered<WrittenResult>,
+  writesResult?: Unrendered<WrittenResult>,
 ): Unrendered<ExpectationResult>[] {
   const { script } = ending;
   return script.expectations.map((expectation) => {
     const { text, line, metric, comparison, value, at, fromMs = 0 } = expectation;
-    // In a plan, `rto` is the application's downtime. Here it is the time without a leader, so it is shown by that
-    // name.
+    // The title replaces `rto` by "time without a leader". That is its meaning in a scenario, whereas in a plan `rto`
+    // is the application's downtime.
     const title =
       metric === 'rto'
         ? localized((language) => text.replace(metric, translate(messages.leaderless, language)))
         : text;
     if ((typeof at === 'number' ? at : fromMs) > (script.untilMs ?? never))
-      return { text, title, got: notPlayed, ok: false, line };
+      return { text, title, got: notSimulatedText, ok: false, line };
     const holds = (got: number) =>
-      holdsFor[comparison].includes(Math.abs(got - value) < 1e-9 ? 0 : Math.sign(got - value));
-    const values = valuesOf(ending, expectation, unavailable, written).sort((a, b) =>
+      satisfyingSigns[comparison].includes(Math.abs(got - value) < 1e-9 ? 0 : Math.sign(got - value));
+    // The values are sorted worst first.
+    const values = valuesOf(ending, expectation, unavailable, writesResult).sort((a, b) =>
       comparison.startsWith('>') ? a - b : b - a,
     );
     const worst = values.find((got) => !holds(got)) ?? values[0] ?? 0;
     const print =
       printers[metric] ??
       (metric === 'rto' || metric === 'downtime' || metric.endsWith('Ms') ? printDuration : printShare);
-    return { text, title, got: worst === never ? notEver : print(worst), ok: holds(worst), line };
+    return { text, title, got: worst === never ? neverText : print(worst), ok: holds(worst), line };
   });
 }
 
@@ -113,47 +120,56 @@ export function missedHeadline(
   { script }: Ending,
   results: readonly Unrendered<ExpectationResult>[],
 ): Message | undefined {
-  const at = results.findIndex(({ ok }) => !ok);
-  const [result, expectation] = [results[at], script.expectations[at]];
+  const index = results.findIndex(({ ok }) => !ok);
+  const [result, expectation] = [results[index], script.expectations[index]];
   if (result === undefined || expectation === undefined) return undefined;
   const { got, title } = result;
   const { metric, text } = expectation;
-  const template = got === notPlayed ? messages.early : (got === notEver ? omissions : happenings)[metric];
+  const template =
+    got === notSimulatedText
+      ? messages.early
+      : (got === neverText ? neverMessageByMetric : messageByMetric)[metric];
   if (template === undefined) return message(messages.unmet, { text: title, got });
-  const wanted = template === messages.early ? title : text.replace(`${metric} `, '');
-  return message(messages.missed, { happened: message(template, { got }), text: wanted });
+  const expectedText = template === messages.early ? title : text.replace(`${metric} `, '');
+  return message(messages.missed, { happened: message(template, { got }), text: expectedText });
 }
 
-/** Returns all values for which the expectation must hold. A fraction without a time is judged at its peak. */
+/**
+ * Returns all values for which the expectation must hold. A metric that changes over time is judged at its peak if
+ * the expectation names no time.
+ */
 function valuesOf(
   { stage, probes, horizonMs }: Ending,
   expectation: ScriptExpectation,
   unavailable: readonly SharePoint[],
-  written: Unrendered<WrittenResult> | undefined,
+  writesResult: Unrendered<WrittenResult> | undefined,
 ): number[] {
   const { metric, percentile = 100, at, fromMs } = expectation;
-  const repair = stage.ledger.outcome();
+  const repairOutcome = stage.ledger.outcome();
   if (metric === 'rto')
     return [
-      gapMs(
+      gapQuantileMs(
         stage.gaps.all.filter((gap) => gap.fromMs >= (fromMs ?? 0)),
         percentile / 100,
       ),
     ];
   if (metric === 'downtime') return [clientOf(stage, fromMs).longestMs ?? never];
-  if (metric === 'repair.bytes') return [repair.bytes];
-  if (metric === 'repair.startsMs') return [repair.startsMs ?? never];
-  if (metric === 'repair.endsMs') return [stage.ledger.missingShare > 0 ? never : (repair.endsMs ?? 0)];
-  const { writes, series = [] } = written ?? {};
+  if (metric === 'repair.bytes') return [repairOutcome.bytes];
+  if (metric === 'repair.startsMs') return [repairOutcome.startsMs ?? never];
+  if (metric === 'repair.endsMs')
+    return [stage.ledger.missingShare > 0 ? never : (repairOutcome.endsMs ?? 0)];
+  const { writes, series = [] } = writesResult ?? {};
   if (metric === 'accepted') return [writes?.offeredBytes ? writes.acceptedBytes / writes.offeredBytes : 1];
   if (metric === 'writes.lowSpaceMs') return [writes?.lowSpaceMs ?? never];
   if (metric === 'writes.fullMs') return [writes?.fullMs ?? never];
+  // The curve of the metric over time. A point's `share` holds the value, even if it is not a fraction. `probes` has
+  // the curves of `lost`, `degraded` and `usedShare`, which were recorded during the simulation.
   const points =
     metric === 'written' || metric === 'hottest' || metric === 'regions'
       ? series.map((point) => ({ tMs: point.tMs, share: point[metric] }))
       : metric === 'unavailable'
         ? unavailable
-        : probes.of(expectation);
+        : probes.curveOf(expectation);
   if (at !== undefined) return [shareAt(points, at === 'end' ? horizonMs : at)];
   if (fromMs === undefined) return [points.reduce((peak, { share }) => Math.max(peak, share), 0)];
   return [

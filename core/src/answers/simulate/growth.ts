@@ -1,4 +1,7 @@
-/** Answers how full the disks get, and when to add nodes, for a simulation of only the plan's growth. */
+/**
+ * Words the answer for a simulation in which nothing happens but the plan's growth: how full the disks get, and when
+ * to add nodes.
+ */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -7,7 +10,12 @@ import { monthMs, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgedUsages, placedUsages } from '../../model/capacity/judge';
 import { leastNodes } from '../../model/capacity/least-nodes';
-import { decidingOf, hasUnknownDisks, type Judged, useOf } from '../../model/capacity/limit/deciding';
+import {
+  firstReachedLimitOf,
+  hasUnknownDisks,
+  highestUseOf,
+  type JudgedComponent,
+} from '../../model/capacity/limit/deciding';
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { DecidingLimit } from '../../model/results/resource';
@@ -28,29 +36,36 @@ const headlines = {
   },
 };
 
-/** Returns the limit on the curve of `size`. Undefined if the data does not grow, or if the script has other steps. */
+/**
+ * Returns the first capacity limit that the growth reaches, as the `size` command's chart shows it. Undefined if the
+ * data does not grow, or if the script has failures or operations.
+ */
 export const growthLimit = remembered((ending: Ending) => firstLimit(ending, placedUsages));
 
+/** Returns the limit that is reached first, by the resource usages that `usagesOf` computes. */
 function firstLimit(
   { script }: Ending,
   usagesOf: typeof judgedUsages,
 ): Unrendered<DecidingLimit> | undefined {
   const { start, steps, writing } = script;
   const { demand } = start;
-  const isGrowth = writing?.isPlanned && steps.length === 0 && demand.subject.plan?.workload.growth;
-  if (!isGrowth || hasUnknownDisks(demand)) return undefined;
-  const usages: Judged['usages'] = (asked, outlook) => usagesOf(placedFleetOf(start), asked, outlook);
-  const deciding = decidingOf(
+  // `isPlanned` means that the plan's writes and growth continue throughout the simulation.
+  const isOnlyGrowth = writing?.isPlanned && steps.length === 0 && demand.subject.plan?.workload.growth;
+  if (!isOnlyGrowth || hasUnknownDisks(demand)) return undefined;
+  const usages: JudgedComponent['usages'] = (grownDemand, outlook) =>
+    usagesOf(placedFleetOf(start), grownDemand, outlook);
+  // The keys of `leastNodes` are the cluster's components.
+  const deciding = firstReachedLimitOf(
     [...leastNodes(demand.subject).keys()].map((component) => ({ component, usages })),
     demand,
   );
   if (deciding === undefined || deciding.usage.isAssumed) return undefined;
-  const use = useOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
-  return toDecidingLimit(deciding, use, demand);
+  const useToday = highestUseOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
+  return toDecidingLimit(deciding, useToday, demand);
 }
 
 /** Returns true if the limit is reached before the simulation ends. */
-export function isReached(limit: Unrendered<DecidingLimit> | undefined, { horizonMs }: Ending): boolean {
+export function isLimitReached(limit: Unrendered<DecidingLimit> | undefined, { horizonMs }: Ending): boolean {
   return limit !== undefined && limit.month !== null && limit.month * monthMs <= horizonMs;
 }
 
@@ -66,18 +81,20 @@ export function growthHeadline(
   series: readonly SeriesPoint[],
   ending: Ending,
 ): WritesHeadline {
-  // The curve can pass its limit before `size` orders nodes.
-  const order = firstLimit(ending, judgedUsages) ?? limit;
-  const isEarlier = isReached(limit, ending) && !isReached(order, ending);
-  const { component, month } = isEarlier ? limit : order;
-  const fill = (at: number) => printShare(series.at(at)?.fullest ?? 0);
-  const template = isEarlier
+  // The month in which to add nodes comes from `orderLimit`, which can be later than `limit`. `limit` counts the disks
+  // as PD really fills them in a repair (`placedUsages`). `orderLimit` lets a repair use all free space
+  // (`judgedUsages`), as the node counts of the `size` command do.
+  const orderLimit = firstLimit(ending, judgedUsages) ?? limit;
+  const fillsBeforeOrder = isLimitReached(limit, ending) && !isLimitReached(orderLimit, ending);
+  const { component, month } = fillsBeforeOrder ? limit : orderLimit;
+  const fillText = (index: number) => printShare(series.at(index)?.fullest ?? 0);
+  const template = fillsBeforeOrder
     ? headlines.fills
     : month === null
       ? headlines.enough
       : month === 0
         ? headlines.now
         : headlines.later;
-  const args = { from: fill(0), to: fill(-1), name: componentNames[component], month: month ?? 0 };
-  return { status: isReached(limit, ending) ? 'warning' : 'ok', headlines: [message(template, args)] };
+  const args = { from: fillText(0), to: fillText(-1), name: componentNames[component], month: month ?? 0 };
+  return { status: isLimitReached(limit, ending) ? 'warning' : 'ok', headlines: [message(template, args)] };
 }

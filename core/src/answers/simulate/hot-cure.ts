@@ -7,7 +7,7 @@ import { printBytes, printShare } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
-import { mysql } from '../actions/mysql';
+import { mysqlCommand } from '../actions/mysql';
 import type { Ending } from './ending';
 
 const messages = {
@@ -27,10 +27,13 @@ const messages = {
   takesMore: tr('{step} Simulated, the cluster then accepts {after} instead of {before}.'),
 };
 
-/** A change to a table, and the script that simulates the changed table. */
-export interface Cure {
+/**
+ * A change to a table that spreads its writes. `step` says what to do, `caveat` what to watch out for, and `script`
+ * simulates the changed table.
+ */
+export interface HotTableCure {
   readonly step: Message;
-  readonly unless: Template;
+  readonly caveat: Template;
   readonly statement: string;
   readonly script: Script;
 }
@@ -42,51 +45,56 @@ const repartitionsSince = 'v7.5.0';
  * Returns a cure, or undefined if no table is hot or no statement would spread it. Source: TiDB documentation,
  * troubleshoot-hot-spot-issues.
  */
-export function cureOf({ stage, script }: Ending): Cure | undefined {
+export function hotTableCureOf({ stage, script }: Ending): HotTableCure | undefined {
+  // `part` is the hot table's rows, or one of its indexes.
   const { part } = stage.writing?.writes.record.hot?.range ?? {};
   const { tables } = script.start.demand.subject.workload;
-  const hot = tables.find(({ name }) => name === part?.table);
+  const hotTable = tables.find(({ name }) => name === part?.table);
   const { writing } = script;
-  if (hot === undefined || writing === undefined || part?.isRows !== true) return undefined;
-  const { table, name } = hot;
-  // The statement is in double quotes so that the shell expands the column. An unusual name must become a variable.
-  const quoted = /^[a-z_]\w*(?:\.[a-z_]\w*)?$/i.test(name) ? name : `\${TABLE}`;
+  if (hotTable === undefined || writing === undefined || part?.isRows !== true) return undefined;
+  const { table, name } = hotTable;
+  // The statement is printed in double quotes, so that the shell expands variables such as `KEY_COLUMN`. A table name
+  // with special characters is unsafe there, so it becomes a variable too.
+  const tableInSql = /^[a-z_]\w*(?:\.[a-z_]\w*)?$/i.test(name) ? name : `\${TABLE}`;
   const cure = (
     kind: 'autoRandom' | 'shard' | 'partition' | 'split',
     statement: string,
-    changed: Partial<Script>,
+    scriptChanges: Partial<Script>,
   ) => ({
     step: message(messages[kind], { table: name }),
-    unless: messages[`${kind}Unless`],
+    caveat: messages[`${kind}Unless`],
     statement,
-    script: { ...script, expectations: [], ...changed },
+    script: { ...script, expectations: [], ...scriptChanges },
   });
-  const sharded = (shards: number) => ({ writing: { ...writing, sharded: { table: name, shards } } });
+  const withShards = (shards: number) => ({ writing: { ...writing, sharded: { table: name, shards } } });
+  // `tails` is the number of places in the key range at which rising keys are inserted. If each partition has several,
+  // the keys are spread already. The table then only lacks Regions, so the cure is to split it.
   if (part.tails > part.partitions) {
     const regions = Math.min(1000, 8 * script.start.stores.length);
-    const statement = `SPLIT TABLE ${quoted} BETWEEN (\${LOWEST_KEY}) AND (\${HIGHEST_KEY}) REGIONS ${regions}`;
+    const statement = `SPLIT TABLE ${tableInSql} BETWEEN (\${LOWEST_KEY}) AND (\${HIGHEST_KEY}) REGIONS ${regions}`;
     return cure('split', statement, { steps: withSplit(script, name, regions) });
   }
-  if (!isClustered(table)) return cure('shard', `ALTER TABLE ${quoted} SHARD_ROW_ID_BITS = 4`, sharded(16));
+  if (!isClustered(table))
+    return cure('shard', `ALTER TABLE ${tableInSql} SHARD_ROW_ID_BITS = 4`, withShards(16));
   if (table.primary?.value === 'auto_increment') {
-    const statement = `SET tidb_allow_remove_auto_inc = 1; ALTER TABLE ${quoted} MODIFY COLUMN \${KEY_COLUMN} BIGINT AUTO_RANDOM(5)`;
-    return cure('autoRandom', statement, sharded(32));
+    const statement = `SET tidb_allow_remove_auto_inc = 1; ALTER TABLE ${tableInSql} MODIFY COLUMN \${KEY_COLUMN} BIGINT AUTO_RANDOM(5)`;
+    return cure('autoRandom', statement, withShards(32));
   }
   if (part.partitions > 1 || !atLeast(script.start.version, repartitionsSince)) return undefined;
   return cure(
     'partition',
-    `ALTER TABLE ${quoted} PARTITION BY KEY (\${KEY_COLUMN}) PARTITIONS 16`,
-    sharded(16),
+    `ALTER TABLE ${tableInSql} PARTITION BY KEY (\${KEY_COLUMN}) PARTITIONS 16`,
+    withShards(16),
   );
 }
 
 /** Returns the steps with a split inserted just before the first write to the table. */
 function withSplit({ steps }: Script, table: string, regions: number): Script['steps'] {
-  const first = Math.max(
+  const firstWriteIndex = Math.max(
     0,
     steps.findIndex((step) => step.kind === 'do' && step.what === 'write' && step.data?.table === table),
   );
-  const atMs = steps[first]?.kind === 'do' ? steps[first].atMs : 0;
+  const atMs = steps[firstWriteIndex]?.kind === 'do' ? steps[firstWriteIndex].atMs : 0;
   const split: Operation = {
     kind: 'do',
     atMs,
@@ -97,24 +105,37 @@ function withSplit({ steps }: Script, table: string, regions: number): Script['s
     nodes: [],
     data: { kind: 'split', table, regions },
   };
-  return steps.toSpliced(first, 0, split);
+  return steps.toSpliced(firstWriteIndex, 0, split);
 }
 
-/** Returns the cure as a next step with its simulated gain, or an empty list if the cure brings no gain. */
-export function cureStep(cure: Cure, before: Ending, after: Ending): Unrendered<NextStep>[] {
-  const [was, now] = [before, after].map(({ stage }) => stage.writing?.writes.record);
-  if (was === undefined || now === undefined || now.accepted < 0.99 * was.accepted) return [];
+/**
+ * Returns the cure as a next step with its simulated gain. The list is empty unless the cure helps in one of two ways:
+ * the cluster accepts 10 % more writes, or it accepts as many as before and the busiest store's share of them falls by
+ * 10 %.
+ */
+export function cureStep(cure: HotTableCure, before: Ending, after: Ending): Unrendered<NextStep>[] {
+  const [recordBefore, recordAfter] = [before, after].map(({ stage }) => stage.writing?.writes.record);
+  if (
+    recordBefore === undefined ||
+    recordAfter === undefined ||
+    recordAfter.accepted < 0.99 * recordBefore.accepted
+  )
+    return [];
   const { cluster } = before;
   const { step } = cure;
-  const takesMore = now.accepted > 1.1 * was.accepted;
-  if (!takesMore && now.meanHottest > 0.9 * was.meanHottest) return [];
+  const takesMore = recordAfter.accepted > 1.1 * recordBefore.accepted;
+  if (!takesMore && recordAfter.meanBusiestShare > 0.9 * recordBefore.meanBusiestShare) return [];
   const title = takesMore
-    ? message(messages.takesMore, { step, before: printBytes(was.accepted), after: printBytes(now.accepted) })
+    ? message(messages.takesMore, {
+        step,
+        before: printBytes(recordBefore.accepted),
+        after: printBytes(recordAfter.accepted),
+      })
     : message(messages.spreads, {
         step,
-        before: printShare(was.meanHottest),
-        after: printShare(now.meanHottest),
+        before: printShare(recordBefore.meanBusiestShare),
+        after: printShare(recordAfter.meanBusiestShare),
       });
   const tidb = cluster.nodes.find(({ role }) => role === 'tidb')?.id;
-  return [{ title, commands: [mysql(tidb, cure.statement)], unless: message(cure.unless) }];
+  return [{ title, commands: [mysqlCommand(tidb, cure.statement)], unless: message(cure.caveat) }];
 }

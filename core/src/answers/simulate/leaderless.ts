@@ -1,4 +1,7 @@
-/** Computes how many Regions had no leader and for how long, and whether a rolling restart broke their quorum. */
+/**
+ * Computes how many Regions had no leader and for how long, and whether a rolling restart broke their quorum. A gap
+ * is a time in which one simulated Region has no leader.
+ */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
@@ -19,42 +22,56 @@ const messages = {
   ),
 };
 
-/** Returns the fraction of Regions without a quorum or a leader over time, up to the end of the last election. */
+/**
+ * Returns the fraction of Regions without a quorum or a leader over time, up to the end of the last election. The
+ * `corrections` account for Regions whose share of the data changed during a gap.
+ */
 export function unavailableOf({ stage }: SimulationRun): SharePoint[] {
   return shareCurve([[...stage.gaps.all, ...stage.gaps.corrections]]);
 }
 
-/** Returns the `share` quantile of the gaps' lengths in ms, or 0 without gaps. */
-export function gapMs(gaps: readonly Gap[], share: number): number {
+/** Returns a quantile (0..1) of the gaps' lengths in ms, or 0 without gaps. */
+export function gapQuantileMs(gaps: readonly Gap[], quantile: number): number {
   const lengths = new Float64Array(gaps.map(({ fromMs, toMs }) => Math.round(toMs - fromMs))).sort();
-  return lengths[Math.min(lengths.length - 1, Math.floor(share * lengths.length))] ?? 0;
+  return lengths[Math.min(lengths.length - 1, Math.floor(quantile * lengths.length))] ?? 0;
 }
 
 /** Returns the gaps of the Regions that lost their leader and kept their quorum. */
 export function electionsOf({ stage }: SimulationRun): Gap[] {
-  return stage.gaps.all.filter(({ isElection, toMs }) => isElection && Number.isFinite(toMs));
+  return stage.gaps.all.filter(({ hasKeptQuorum, toMs }) => hasKeptQuorum && Number.isFinite(toMs));
 }
 
+/** Returns the percentiles of the time that Regions wait for a new leader, or null if there was no election. */
 export function rtoOf(run: SimulationRun): SimulateResult['rtoMs'] {
   const gaps = electionsOf(run);
-  return gaps.length === 0 ? null : { p50: gapMs(gaps, 0.5), p99: gapMs(gaps, 0.99), max: gapMs(gaps, 1) };
+  return gaps.length === 0
+    ? null
+    : { p50: gapQuantileMs(gaps, 0.5), p99: gapQuantileMs(gaps, 0.99), max: gapQuantileMs(gaps, 1) };
 }
 
-function lastsAt({ fromMs, nodes, endedMs }: Fault, tMs: number): boolean {
+/**
+ * Returns true if a failure or restart affects any node at `tMs`. `nodes` has the nodes that never recovered, and
+ * `endedMs` has the time of recovery of each other node.
+ */
+function isActiveAt({ fromMs, nodes, endedMs }: Fault, tMs: number): boolean {
   return fromMs <= tMs && (nodes.size > 0 || [...endedMs.values()].some((toMs) => toMs > tMs));
 }
 
-/** Returns the periods in which more Regions lack a quorum than just before or just after the restart of a store. */
+/**
+ * Returns the periods during each restart of TiKV that cost Regions their quorum. A restart counts as the cause if
+ * the share of Regions without a quorum (`noQuorum`) rises when the restart begins, or falls when it ends.
+ */
 function periodsHurtByRestart({ faults, periods }: Stage): Period[] {
   if (periods.every(({ noQuorum }) => noQuorum === 0)) return [];
   return faults.all.flatMap((fault) => {
-    const isOfStore = fault.failure.named.some(({ role }) => role === 'tikv');
-    if (!fault.isPlanned || !isOfStore) return [];
-    const first = periods.findIndex(({ tMs }) => lastsAt(fault, tMs));
-    const last = periods.findLastIndex(({ tMs }) => lastsAt(fault, tMs));
-    const share = (at: number) => periods[at]?.noQuorum ?? 0;
+    const affectsTikv = fault.failure.named.some(({ role }) => role === 'tikv');
+    if (!fault.isPlanned || !affectsTikv) return [];
+    const first = periods.findIndex(({ tMs }) => isActiveAt(fault, tMs));
+    const last = periods.findLastIndex(({ tMs }) => isActiveAt(fault, tMs));
+    const noQuorumIn = (index: number) => periods[index]?.noQuorum ?? 0;
     const isCause =
-      share(first) > share(first - 1) || (last + 1 < periods.length && share(last) > share(last + 1));
+      noQuorumIn(first) > noQuorumIn(first - 1) ||
+      (last + 1 < periods.length && noQuorumIn(last) > noQuorumIn(last + 1));
     return isCause ? periods.slice(first, last + 1) : [];
   });
 }
@@ -63,8 +80,8 @@ function periodsHurtByRestart({ faults, periods }: Stage): Period[] {
 export function restartCause(stage: Stage): Message | undefined {
   const [worst] = periodsHurtByRestart(stage).sort((a, b) => b.noQuorum - a.noQuorum);
   if (worst === undefined) return undefined;
-  const overlaps = stage.faults.all.some(
-    (fault) => !fault.isPlanned && silences(fault.failure) && lastsAt(fault, worst.tMs),
+  const overlapsFailure = stage.faults.all.some(
+    (fault) => !fault.isPlanned && silences(fault.failure) && isActiveAt(fault, worst.tMs),
   );
-  return message(overlaps ? messages.overlap : messages.alone, { share: printShare(worst.noQuorum) });
+  return message(overlapsFailure ? messages.overlap : messages.alone, { share: printShare(worst.noQuorum) });
 }

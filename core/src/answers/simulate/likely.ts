@@ -1,4 +1,8 @@
-/** Simulates a failure with the zones that the subnets suggest. The guess changes the figures, but never the marks. */
+/**
+ * Handles machines whose zone no file states. The failure is simulated twice: with only the known locations
+ * (`known`), and with the zones that the subnets suggest (`likely`). The guess changes the figures, but never the
+ * marks.
+ */
 
 import { message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -12,53 +16,64 @@ import { nodesIn, type Script, type Step } from '../../simulator/simulation/scri
 import { ifBySubnet } from '../conditions/likely';
 import { oneLossOf } from './after-simulation';
 
-const guessed = tr('This simulation takes the zones by subnet.');
+const guessNotice = tr('This simulation takes the zones by subnet.');
 
 type Simulation = Unrendered<SimulateResult>;
 
-/** Returns a script in which guessed machines fail and return with their zones. Undefined if no failure involves any. */
+/**
+ * Returns a script in which the machines with a guessed zone fail and return together with that zone. Undefined if no
+ * failure involves such a machine.
+ */
 export function likelyScript(script: Script): Script | undefined {
   if (!script.steps.some((step) => step.kind === 'fail' && step.likely)) return undefined;
   const steps = script.steps.map((step): Step => {
     if (step.kind === 'fail') return { ...step, ...step.likely };
     if (step.kind === 'do') return step;
-    const guesses = step.subject.split(',').flatMap((part) => {
-      const found = resolveFailure(script.cluster, part);
-      return found.ok ? nodesIn(found.result.map(asLikely)).filter((node) => node.likelyDomains) : [];
+    // The step is a heal, which must also bring back the guessed nodes.
+    const guessedNodes = step.subject.split(',').flatMap((selector) => {
+      const resolved = resolveFailure(script.cluster, selector);
+      return resolved.ok ? nodesIn(resolved.result.map(asLikely)).filter((node) => node.likelyDomains) : [];
     });
-    return { ...step, nodes: [...new Set([...step.nodes, ...guesses])] };
+    return { ...step, nodes: [...new Set([...step.nodes, ...guessedNodes])] };
   });
   return { ...script, steps };
 }
 
 /** Returns the `likely` result with the marks, exit code and advice of the `known` result, which rests on no guess. */
 export function withKnownMarks(likely: Simulation, known: Simulation, script: Script): Simulation {
-  const goals = ({ expect, verdict }: Simulation) => [...expect, ...verdict.objectives].map(({ ok }) => ok);
-  const { expect, verdict } = goals(likely).join() === goals(known).join() ? likely : known;
-  const isWorded =
-    oneLossOf(script) !== undefined && (likely.outage !== undefined || !goals(likely).includes(false));
+  const goalsMet = ({ expect, verdict }: Simulation) =>
+    [...expect, ...verdict.objectives].map(({ ok }) => ok);
+  // Take the expectations and objectives from `likely` only if each has the same result in both simulations.
+  const { expect, verdict } = goalsMet(likely).join() === goalsMet(known).join() ? likely : known;
+  // For a script with a single loss, the known headline already includes the likely answer. The exception is a likely
+  // answer that misses a goal but has no outage.
+  const knownHasLikelyHeadline =
+    oneLossOf(script) !== undefined && (likely.outage !== undefined || !goalsMet(likely).includes(false));
   return {
     ...likely,
     expect,
-    outcome: outcomeOf(likely.outcome, known.outcome, isWorded),
+    outcome: mergedOutcome(likely.outcome, known.outcome, knownHasLikelyHeadline),
     verdict: {
       ...verdict,
       ok: known.verdict.ok,
       next: known.verdict.next,
-      sentence: paragraph([message(guessed), likely.verdict.sentence]),
+      sentence: paragraph([message(guessNotice), likely.verdict.sentence]),
     },
   };
 }
 
-/** Merges both outcomes. `isWorded` is true if `known` already has the likely answer as its headline, as for one loss. */
-function outcomeOf(
+/**
+ * Returns a verdict with the known marks, and with the likely wording where that wording fits the marks. If the verdict
+ * fails only with the guessed zones, it becomes unknown.
+ */
+function mergedOutcome(
   likely: Unrendered<AnswerOutcome>,
   known: Unrendered<AnswerOutcome>,
-  isWorded: boolean,
+  knownHasLikelyHeadline: boolean,
 ): Unrendered<AnswerOutcome> {
   const headlines = [likely.headline, likely.short ?? likely.headline].map(ifBySubnet);
   if (known.status === 'unknown') {
-    if (isWorded) return known;
+    if (knownHasLikelyHeadline) return known;
     return { ...known, ...headlineOf('unknown', ...headlines) };
   }
   const marks = ({ conditions }: Unrendered<AnswerOutcome>) => conditions.map(({ status }) => status).join();

@@ -5,7 +5,12 @@ import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { isHardLimit } from '../../model/capacity/hard-limits';
-import { byScope, overfullDisks, servingLoad, usualLoad } from '../../model/capacity/serving-load';
+import {
+  overfullDisks,
+  overloadsByScope,
+  servingLoad,
+  usagesWithAllNodes,
+} from '../../model/capacity/serving-load';
 import { fillOf } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';
@@ -22,8 +27,11 @@ const messages = {
   over: tr('{scope} needs {peak} of its {resource} (was {before}) and cannot carry the load.'),
 };
 
-/** Returns one entry for each resource of a component whose load is known. */
-export function loadOf(ending: Ending, periods: readonly Period[] = ending.stage.periods): LoadResult[] {
+/**
+ * Returns one entry for each resource of a component whose load is known. An entry's `scope` is a role, or one of its
+ * machines or nodes. `before` and `peak` are the used fractions at the start and at the worst moment.
+ */
+export function peakLoadOf(ending: Ending, periods: readonly Period[] = ending.stage.periods): LoadResult[] {
   const overfull = overfullDisks(ending.script.start).map(({ scope, resource, use }) => ({
     scope,
     resource,
@@ -31,75 +39,90 @@ export function loadOf(ending: Ending, periods: readonly Period[] = ending.stage
     peak: use,
     atMs: 0,
   }));
-  return distinct([...work(ending, periods), ...overfull, ...diskSpace(ending)]);
+  return withoutDuplicates([...workPeaks(ending, periods), ...overfull, ...diskSpacePeaks(ending)]);
 }
 
-/** Returns the load without disk space, which takes longest to compute. */
+/** Works like `peakLoadOf`, but leaves out the disk space, which takes longest to compute. */
 export function workLoadOf(ending: Ending, periods: readonly Period[]): LoadResult[] {
-  return distinct(work(ending, periods));
+  return withoutDuplicates(workPeaks(ending, periods));
 }
 
-/** Removes duplicate entries. Components that share a machine report it under the same name. */
-function distinct(all: readonly LoadResult[]): LoadResult[] {
-  return [...groupBy(all, ({ scope, resource }) => `${scope} ${resource}`).values()].map(([first]) => first);
+/** Removes duplicate entries. They occur because components that share a machine each report that machine. */
+function withoutDuplicates(entries: readonly LoadResult[]): LoadResult[] {
+  return [...groupBy(entries, ({ scope, resource }) => `${scope} ${resource}`).values()].map(
+    ([first]) => first,
+  );
 }
 
-/** Returns one entry for each component's resource, and another for its busiest part if that is busier than the whole. */
-function work({ script: { start, cluster }, last }: Ending, periods: readonly Period[]): LoadResult[] {
-  const usual = usualLoad(start).filter(isHardLimit);
-  if (usual.length === 0) return [];
+/**
+ * Returns the peak use of each component's resources other than disk space. The component's busiest machine or node
+ * gets another entry if it is busy, and busier than the component as a whole.
+ */
+function workPeaks(
+  { script: { start, cluster }, lastPeriod: last }: Ending,
+  periods: readonly Period[],
+): LoadResult[] {
+  const startUsages = usagesWithAllNodes(start).filter(isHardLimit);
+  if (startUsages.length === 0) return [];
   const returning = new Set(last.serving);
   const awaySince = new Map<Node, number>();
-  const points = periods.map(({ tMs, members, serving }, at) => {
+  // Compute the use of the resources in each period.
+  const points = periods.map(({ tMs, members, serving }, index) => {
     const up = new Set(serving);
     for (const node of serving) awaySince.delete(node);
-    // PD rebuilds no copies of a store that is back before it is marked Down.
-    const untilMs = periods[at + 1]?.tMs ?? tMs;
-    const away = members.filter(
+    const untilMs = periods[index + 1]?.tMs ?? tMs;
+    // Find the nodes that are down now, but return and have not yet been away for `max-store-down-time`. PD does not
+    // rebuild their copies, so `servingLoad` leaves the copies where they are.
+    const brieflyAway = members.filter(
       (node) =>
         !up.has(node) &&
         returning.has(node) &&
         untilMs - cached(awaySince, node, () => tMs) < start.view.config.schedule.maxStoreDownMs,
     );
-    return { tMs, usages: servingLoad(cluster, serving, away) };
+    return { tMs, usages: servingLoad(cluster, serving, brieflyAway) };
   });
-  return usual.flatMap((before) => {
+  return startUsages.flatMap((before) => {
     const { component, resource } = before;
-    const own = points.flatMap(({ tMs, usages }) =>
+    const timeline = points.flatMap(({ tMs, usages }) =>
       usages
         .filter((one) => one.component === component && one.resource === resource)
         .map((usage) => ({ tMs, usage })),
     );
-    const whole = peakOf(
+    // The first entry of `overloadsByScope` is the whole component, and its `at` is the used fraction.
+    const componentEntries = peakOf(
       { scope: roleOf(component), resource },
-      byScope(before)[0]?.at,
-      own.map(({ tMs, usage }) => ({ tMs, share: byScope(usage)[0]?.at })),
+      overloadsByScope(before)[0]?.at,
+      timeline.map(({ tMs, usage }) => ({ tMs, share: overloadsByScope(usage)[0]?.at })),
     );
-    const { tMs, usage } = own.reduce((a, b) => (b.usage.use > a.usage.use ? b : a), {
+    // `use` is that of the busiest machine or node. Find the moment at which it is highest.
+    const { tMs, usage } = timeline.reduce((a, b) => (b.usage.use > a.usage.use ? b : a), {
       tMs: 0,
       usage: before,
     });
-    const isApart = usage.use > Math.max(busyShare, whole[0]?.peak ?? 0) + 1e-9;
-    return isApart
-      ? [...whole, { scope: usage.scope, resource, before: before.use, peak: usage.use, atMs: tMs }]
-      : whole;
+    const standsOut = usage.use > Math.max(busyShare, componentEntries[0]?.peak ?? 0) + 1e-9;
+    return standsOut
+      ? [
+          ...componentEntries,
+          { scope: usage.scope, resource, before: before.use, peak: usage.use, atMs: tMs },
+        ]
+      : componentEntries;
   });
 }
 
 /** The margin, as a fraction of a disk, by which one disk may be fuller than the average by chance. */
-const fullerBy = 0.02;
+const fillMargin = 0.02;
 
 /** Returns the peak fill of all serving stores together, and of the fullest disk if that is clearly higher. */
-function diskSpace({ cluster, script, stage, curve, failures }: Ending): LoadResult[] {
+function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): LoadResult[] {
   if (cluster.data.isAssumed) return [];
-  const places = new Map(cluster.stores.map((store, place) => [store, place]));
+  const indexByStore = new Map(cluster.stores.map((store, storeIndex) => [store, storeIndex]));
   const moments = curve.map(({ tMs, usedBytes }) => ({
     tMs,
     usedBytes,
     serving: stage.periods.findLast((period) => period.tMs <= tMs)?.serving ?? [],
   }));
   // A disk that the scenario fills is the failure itself, not an effect, so it is left out.
-  const filled = new Set(
+  const filledByScenario = new Set(
     nodesIn(failures.flatMap(({ how, domains }) => (how.kind === 'fullDisk' ? domains : []))),
   );
   const setOf = remembered((nodes: readonly Node[]) => new Set(nodes));
@@ -107,14 +130,15 @@ function diskSpace({ cluster, script, stage, curve, failures }: Ending): LoadRes
     const storesAmong = remembered((nodes: readonly Node[]) =>
       stage
         .storesOf(nodes.filter(({ role }) => role === scope))
-        .flatMap(({ place }) => cluster.stores[place] ?? []),
+        .flatMap(({ storeIndex }) => cluster.stores[storeIndex] ?? []),
     );
     const shareOf = (stores: readonly DescribedStore[], usedBytes: readonly number[]) =>
-      fillOf(stores, (store) => usedBytes[places.get(store) ?? -1] ?? 0);
+      fillOf(stores, (store) => usedBytes[indexByStore.get(store) ?? -1] ?? 0);
+    // The used bytes of each store's disk at the start. `otherBytes` is what the disk holds besides the stores' data.
     const atStart = stage.before.map(
-      ({ usedBytes }, place) => usedBytes + (stage.world.otherBytes[place] ?? 0),
+      ({ usedBytes }, storeIndex) => usedBytes + (stage.world.otherBytes[storeIndex] ?? 0),
     );
-    const [whole] = peakOf(
+    const [overall] = peakOf(
       { scope, resource: 'disk-space' },
       shareOf(storesAmong(script.start.nodes), atStart),
       moments.map(({ tMs, serving, usedBytes }) => ({
@@ -122,26 +146,28 @@ function diskSpace({ cluster, script, stage, curve, failures }: Ending): LoadRes
         share: shareOf(storesAmong(serving), usedBytes),
       })),
     );
-    if (whole === undefined) return [];
+    if (overall === undefined) return [];
     const disks = groupBy(
-      cluster.stores.filter(({ node }) => node.role === scope && !filled.has(node)),
+      cluster.stores.filter(({ node }) => node.role === scope && !filledByScenario.has(node)),
       ({ disk }) => disk,
     );
+    // Find the disk with the highest peak. A disk counts only at the moments when one of its stores serves.
     const fullest = [...disks.values()]
       .flatMap((stores) => {
         const serves = (nodes: readonly Node[]) => stores.some(({ node }) => setOf(nodes).has(node));
-        const own = (usedBytes: readonly number[]) => Math.min(1, shareOf(stores, usedBytes) ?? 0);
+        const diskFill = (usedBytes: readonly number[]) => Math.min(1, shareOf(stores, usedBytes) ?? 0);
         const points = moments.flatMap(({ tMs, serving, usedBytes }) =>
-          serves(serving) ? [{ tMs, share: own(usedBytes) }] : [],
+          serves(serving) ? [{ tMs, share: diskFill(usedBytes) }] : [],
         );
         const name = { scope: stores[0].node.id, resource: 'disk-space' } as const;
-        return points.length === 0 ? [] : peakOf(name, own(atStart), points);
+        return points.length === 0 ? [] : peakOf(name, diskFill(atStart), points);
       })
-      .reduce((most, one) => (one.peak > most.peak ? one : most), whole);
-    return fullest.peak > whole.peak + fullerBy ? [whole, fullest] : [whole];
+      .reduce((fullestSoFar, one) => (one.peak > fullestSoFar.peak ? one : fullestSoFar), overall);
+    return fullest.peak > overall.peak + fillMargin ? [overall, fullest] : [overall];
   });
 }
 
+/** Returns an entry with the highest of `before` and the points. The list is empty if `before` is unknown. */
 function peakOf(
   { scope, resource }: Pick<LoadResult, 'scope' | 'resource'>,
   before: number | undefined,

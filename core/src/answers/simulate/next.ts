@@ -1,4 +1,4 @@
-/** Builds the next steps for the state in which a simulation ends. */
+/** Builds the advice of `simulate`: what to do next in the state in which a simulation ends. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -6,61 +6,76 @@ import { repairDelayMs } from '../../model/description/repair-delay';
 import type { NextStep } from '../../model/results/next-step';
 import { nodesIn } from '../../simulator/simulation/script/script';
 import { shellWord } from '../actions/shell';
-import { lowSpace, obstacleOf } from '../diagnosis/advice/obstacle';
-import { stepsFrom } from '../diagnosis/advice/reached';
-import type { Trouble, TroubleObstacle } from '../diagnosis/advice/trouble';
-import { canStayDown } from '../judge/losses';
+import { lowSpaceObstacles, obstaclesOfBlockedRegion } from '../diagnosis/advice/obstacle';
+import { nextStepsFrom } from '../diagnosis/advice/reached';
+import type { ClusterTrouble, TroubleObstacle } from '../diagnosis/advice/trouble';
+import { nodesThatCanStayDown } from '../judge/losses';
 import { type Ending, regionsAtEnd } from './ending';
-import { growthLimit, isReached } from './growth';
+import { growthLimit, isLimitReached } from './growth';
 import { recoveredOf } from './recovery';
 
-const growth = tr('Find out how many stores the growth needs, and when.');
+const sizeStepTitle = tr('Find out how many stores the growth needs, and when.');
 
 export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
-  const { cluster, script, last, obstacles, stuck } = ending;
+  const { cluster, script, lastPeriod, obstacles, obstaclesByOperation } = ending;
+  // The fractions of Regions that an unsafe recovery gave a leader by force, or recreated empty.
   const { forced = 0, emptied = 0 } = recoveredOf(ending) ?? {};
-  const blocked = [...obstacles, ...[...stuck.values()].flat()];
-  // The advice distinguishes stores that fail in the simulation from stores that a dump shows as down.
-  const stores = cluster.stores.map((one, place) =>
-    one.state === 'Down' || one.state === 'Disconnected' ? (script.cluster.stores[place] ?? one) : one,
+  const allObstacles = [...obstacles, ...[...obstaclesByOperation.values()].flat()];
+  // Give each store that is down the state that it had at the start. The advice learns of simulated failures through
+  // `domains`, and must not mistake such a store for one that a dump shows as down.
+  const stores = cluster.stores.map((store, storeIndex) =>
+    store.state === 'Down' || store.state === 'Disconnected'
+      ? (script.cluster.stores[storeIndex] ?? store)
+      : store,
   );
-  const low = lowOnSpace(ending);
-  // With all stores up, the plan's growth is a sizing question and not an incident.
-  const isGrowth = low.length > 0 && script.writing?.isPlanned === true && last.domains.length === 0;
-  const steps = stepsFrom({
+  const lowStoreIds = storesLowOnSpace(ending);
+  // If nothing is down and the plan's own writes fill the stores, the advice is to run `size`, not to handle an
+  // incident.
+  const isGrowth =
+    lowStoreIds.length > 0 && script.writing?.isPlanned === true && lastPeriod.domains.length === 0;
+  const steps = nextStepsFrom({
     cluster: { ...cluster, stores },
-    domains: last.domains.map((domain) => ({
+    domains: lastPeriod.domains.map((domain) => ({
       ...domain,
-      nodes: domain.nodes.filter((node) => last.members.includes(node)),
+      nodes: domain.nodes.filter((node) => lastPeriod.members.includes(node)),
     })),
-    service: last.service,
-    noQuorum: last.noQuorum,
-    // The judge's placement is valid only for one failure, because PD may move copies between two failures.
+    service: lastPeriod.service,
+    noQuorumShare: lastPeriod.noQuorum,
+    // `canStayDown` lists the failed nodes that need not return for all quorums to hold. It uses the placement at the
+    // start, so it is computed only for a script of one step. Between two steps, PD may move copies.
     canStayDown:
-      last.noQuorum > 0 && script.steps.length === 1 ? canStayDown(script.start, last.domains) : [],
-    lost: last.lost,
-    missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
+      lastPeriod.noQuorum > 0 && script.steps.length === 1
+        ? nodesThatCanStayDown(script.start, lastPeriod.domains)
+        : [],
+    noCopyShare: lastPeriod.lost,
+    // The fraction of Regions that PD cannot repair.
+    missingCopyShare: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
     obstacles: [
-      ...blocked.flatMap(({ want }) => obstacleOf(cluster, want)),
-      ...lastingFaults(ending),
-      ...(isGrowth || low.length === 0 ? [] : lowSpace(cluster, low)),
+      // `want` says what the blocked Regions need from PD, and why they do not get it.
+      ...allObstacles.flatMap(({ want }) => obstaclesOfBlockedRegion(cluster, want)),
+      ...lastingFaultObstacles(ending),
+      ...(isGrowth || lowStoreIds.length === 0 ? [] : lowSpaceObstacles(cluster, lowStoreIds)),
     ],
     hindsight: { ...hindsightOf(ending), isRecovered: forced + emptied > 0 },
   });
-  return isGrowth || isReached(growthLimit(ending), ending) ? [...steps, sizeStep(ending)] : steps;
+  return isGrowth || isLimitReached(growthLimit(ending), ending) ? [...steps, sizeStep(ending)] : steps;
 }
 
-function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
-  return stage.faults.lasting.flatMap(({ failure: { how, cut }, nodes }): TroubleObstacle[] => {
-    const placed = stage.storesOf(nodes);
-    const stores = placed.map(({ node }) => node.id);
-    if (how.kind === 'fullDisk') return [{ reason: 'disk-full', stores }, ...lowSpace(cluster, stores)];
+/** Returns an obstacle for each full disk, cut link, hang and slow disk that lasts until the end. */
+function lastingFaultObstacles({ stage, cluster }: Ending): TroubleObstacle[] {
+  return stage.faults.active.flatMap(({ failure: { how, cut }, nodes }): TroubleObstacle[] => {
+    const affectedStores = stage.storesOf(nodes);
+    const stores = affectedStores.map(({ node }) => node.id);
+    if (how.kind === 'fullDisk')
+      return [{ reason: 'disk-full', stores }, ...lowSpaceObstacles(cluster, stores)];
     if (cut !== undefined) return [{ reason: 'line-cut', stores }];
     if (how.kind === 'hang' && stores.length > 0) return [{ reason: 'hanging', stores }];
     if (how.kind !== 'slowDisk') return [];
     return [
       {
-        reason: placed.some(({ place }) => stage.world.leadersOn(place) > 0) ? 'slow-leaders' : 'slow-store',
+        reason: affectedStores.some(({ storeIndex }) => stage.world.leadersOn(storeIndex) > 0)
+          ? 'slow-leaders'
+          : 'slow-store',
         stores,
       },
     ];
@@ -68,25 +83,37 @@ function lastingFaults({ stage, cluster }: Ending): TroubleObstacle[] {
 }
 
 /** Returns the stores that the writes push past `low-space-ratio` or into their reserve. */
-function lowOnSpace({ stage: { writing, world }, cluster }: Ending): string[] {
+function storesLowOnSpace({ stage: { writing, world }, cluster }: Ending): string[] {
+  // `offered` is the total of the bytes that the applications tried to write.
   if (writing === undefined || writing.writes.record.offered === 0) return [];
-  return cluster.stores.flatMap(({ node }, place) =>
-    (world.isFull(place) || writing.full.has(node)) && world.alive[place] ? node.id : [],
+  return cluster.stores.flatMap(({ node }, storeIndex) =>
+    (world.isFull(storeIndex) || writing.fullNodes.has(node)) && world.alive[storeIndex] ? node.id : [],
   );
 }
 
 function sizeStep({ cluster, horizonMs }: Ending): Unrendered<NextStep> {
   const days = Math.ceil(horizonMs / 86_400_000);
   return {
-    title: message(growth),
+    title: message(sizeStepTitle),
     commands: [`regionwise size ${shellWord(cluster.path)} --horizon ${days}d`],
   };
 }
 
-/** Returns what planning could have avoided, if all failures have ended: the lost quorums and the copies that PD made. */
-function hindsightOf({ cluster, stage, worst, healsMs }: Ending): Pick<Trouble, 'away' | 'together'> {
+/**
+ * Returns what planning could have avoided, if all failures have ended. `together` are the stores whose joint absence
+ * broke quorums. `away` is set if stores were absent for so long that PD rebuilt their copies.
+ */
+function hindsightOf({
+  cluster,
+  stage,
+  worstPeriod,
+  healsMs,
+}: Ending): Pick<ClusterTrouble, 'away' | 'together'> {
   if (healsMs === undefined) return {};
-  const stores = nodesIn(worst.domains).flatMap(({ id, role }) => (role === 'tikv' ? [id] : []));
+  const stores = nodesIn(worstPeriod.domains).flatMap(({ id, role }) => (role === 'tikv' ? [id] : []));
   const away = { forMs: stage.faults.longestMs, downMs: repairDelayMs(cluster) };
-  return { together: worst.noQuorum > 0 ? stores : [], ...(stage.ledger.made.length > 0 ? { away } : {}) };
+  return {
+    together: worstPeriod.noQuorum > 0 ? stores : [],
+    ...(stage.ledger.repairs.length > 0 ? { away } : {}),
+  };
 }

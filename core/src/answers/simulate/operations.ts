@@ -11,15 +11,15 @@ import {
 } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printNumber } from '../../base/units/print';
-import type { Action } from '../../input/formats/scenario/scenario';
+import type { ScenarioOperation } from '../../input/formats/scenario/scenario';
 import type { OperationResult } from '../../model/results/operation-result';
 import type { Limit } from '../../simulator/pd/pace';
 import type { Progress } from '../../simulator/simulation/stage';
-import { listed } from '../conditions/name-lists';
+import { abbreviatedList } from '../conditions/name-lists';
 import type { Ending } from './ending';
 import { recoveryReasons } from './recovery';
 
-const names: Readonly<Record<Action, Template>> = {
+const nameTemplates: Readonly<Record<ScenarioOperation, Template>> = {
   set: tr('Setting {subject}'),
   scaleIn: tr('The scale-in of {subject}'),
   scaleOut: tr('The scale-out with {subject}'),
@@ -39,7 +39,7 @@ const messages = {
   moves: tr('{name} moves {bytes} and is done after {time}. It is limited by {limit}.'),
   starts: tr('It starts after {time}.'),
   refused: tr('{name} does not start. {why}'),
-  open: tr('{name} does not finish. {why}'),
+  unfinished: tr('{name} does not finish. {why}'),
   timedOut: tr('{stores} still has leaders at the transfer timeout, and restarts with them.'),
   leaders: tr('leader-schedule-limit ({value} transfers at once)'),
   heartbeats: tr('the heartbeats of the stores'),
@@ -70,32 +70,34 @@ const reasons = {
   copies: tr('PD cannot move the last copies off the store.'),
 };
 
-const operators = tr('{name} ({value} operators at once)');
+const operatorLimit = tr('{name} ({value} operators at once)');
 const storeLimit = tr('the store limit {name} ({stores} × {value} per minute)');
-const limits: Readonly<Record<Limit['name'], Template>> = {
+const limitTemplates: Readonly<Record<Limit['name'], Template>> = {
   'add-peer': storeLimit,
   'remove-peer': storeLimit,
   snapshots: tr('snap-io-max-bytes-per-sec ({stores} × {value}/s)'),
-  'replica-schedule-limit': operators,
-  'region-schedule-limit': operators,
+  'replica-schedule-limit': operatorLimit,
+  'region-schedule-limit': operatorLimit,
 };
 
 /** Returns a message with the setting that limits how fast copies move, and its value. */
 export function limitMessage({ name, value, stores }: Limit): Message {
-  return message(limits[name], {
+  return message(limitTemplates[name], {
     name,
     stores,
     value: name === 'snapshots' ? printBytes(value) : printNumber(value),
   });
 }
 
-/** Returns a limit for use outside a sentence. It trims the leading space that a translation may have. */
+/**
+ * Returns the message of a limit for use outside a sentence. It trims the leading space that a translation may have.
+ */
 export function trimmedLimit(limit: Message): Message {
   return localized((language) => render(limit, language).trim());
 }
 
 export function operationName({ operation: { what, subject } }: Progress): Message {
-  return message(names[what], { subject });
+  return message(nameTemplates[what], { subject });
 }
 
 export function operationResults(ending: Ending): Unrendered<OperationResult>[] {
@@ -112,12 +114,15 @@ export function operationResults(ending: Ending): Unrendered<OperationResult>[] 
       bytes: world.bytesOf(moves),
       leaders: Math.round(leaders * world.meanWeight),
       bottleneck: bottleneck === undefined ? null : trimmedLimit(bottleneck),
-      blockedBy: endsMs === undefined ? whyOpen(ending, progress) : null,
+      blockedBy: endsMs === undefined ? whyUnfinished(ending, progress) : null,
     };
   });
 }
 
-/** Returns sentences on the operations, timed from the first event. An instant setting is reported only if it is alone. */
+/**
+ * Returns sentences on the operations, with times counted from the first event. A setting that takes effect at once is
+ * reported only if the script has nothing but settings.
+ */
 export function operationMessages(ending: Ending): Message[] {
   const { stage, script } = ending;
   const isAllSettings = script.steps.every((step) => step.kind === 'do' && step.what === 'set');
@@ -126,27 +131,27 @@ export function operationMessages(ending: Ending): Message[] {
     const name = operationName(progress);
     if (startsMs === undefined || endsMs === undefined) {
       return [
-        message(startsMs === undefined ? messages.refused : messages.open, {
+        message(startsMs === undefined ? messages.refused : messages.unfinished, {
           name,
-          why: whyOpen(ending, progress),
+          why: whyUnfinished(ending, progress),
         }),
       ];
     }
-    // The sentences on writes already report these operations.
+    // Writes, deletes and drops are reported by the sentences in writes.ts.
     if (operation.data !== undefined && operation.what !== 'split') return [];
     if (endsMs === startsMs)
       return operation.what !== 'set' || isAllSettings ? [message(messages.instant, { name })] : [];
     const args = { name, time: printDuration(endsMs), bytes: printBytes(stage.world.bytesOf(moves)) };
-    const late =
+    const timeoutMessages =
       timedOut.length === 0
         ? []
-        : [message(messages.timedOut, { stores: listed(timedOut.map(({ id }) => id)) })];
+        : [message(messages.timedOut, { stores: abbreviatedList(timedOut.map(({ id }) => id)) })];
     return [
       limit === undefined
         ? message(messages.takes, args)
         : message(messages.moves, { ...args, limit: limitMessage(limit) }),
       ...(startsMs > 0 ? [message(messages.starts, { time: printDuration(startsMs) })] : []),
-      ...late,
+      ...timeoutMessages,
     ];
   });
 }
@@ -159,6 +164,7 @@ export function bottleneckOf(
   if (limit !== undefined) return limitMessage(limit);
   if (operation.what === 'recover')
     return stage.recoveries.has(operation) ? message(messages.heartbeats) : undefined;
+  // Any other operation with `nodes` restarts them.
   if (operation.what !== 'evictLeader' && operation.nodes.length > 0)
     return message(leaders === 0 ? messages.inTurn : messages.restarts);
   return leaders === 0
@@ -166,8 +172,8 @@ export function bottleneckOf(
     : message(messages.leaders, { value: cluster.view.config.schedule.leaderScheduleLimit });
 }
 
-function whyOpen(ending: Ending, progress: Progress): Wording {
-  const [obstacle] = ending.stuck.get(progress) ?? [];
+function whyUnfinished(ending: Ending, progress: Progress): Wording {
+  const [obstacle] = ending.obstaclesByOperation.get(progress) ?? [];
   const args = {
     replicas: ending.cluster.view.config.replication.maxReplicas,
     node: progress.waitsFor?.id ?? 'TiKV',

@@ -1,4 +1,7 @@
-/** Finds the worst lasting outage: how much data is offline, for how long, and which parts cause it. */
+/**
+ * Finds the worst outage that lasts longer than a leader election: how much data is offline, for how long, and which
+ * failure domains or nodes cause it.
+ */
 
 import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -13,9 +16,10 @@ import { type OutageResult, worstLasting } from '../../model/results/simulation/
 import { hasMajority } from '../../simulator/pd/outage';
 import type { SharePoint } from '../../simulator/simulation/shares';
 import type { Period } from '../../simulator/simulation/stage';
-import { listed } from '../conditions/name-lists';
+import { abbreviatedList } from '../conditions/name-lists';
 import type { Ending } from './ending';
 
+/** The headlines by cause, for an outage that never ends (`lasting`) and for one that does (`ending`). */
 const headlines = {
   quorums: {
     lasting: tr('{share} of the data is offline'),
@@ -76,17 +80,17 @@ const fractions: readonly (readonly [share: number, name: Template])[] = [
 
 const englishNumbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
-/** The time after the end of the cause within which processes start and requests are retried. */
-const returnMostMs = 3 * 60_000;
+/** The longest time that applications need to resume after an outage, while processes start and requests are retried. */
+const maxResumeMs = 3 * 60_000;
 
-/** A span of time with one cause and one offline fraction, together with its last period. */
+/** A run of consecutive periods with the same cause (`what`) and the same offline fraction. `period` is the last of them. */
 interface Stretch extends Omit<OutageResult, 'sentence'> {
   readonly period: Period;
 }
 
 /**
- * Returns the worst lasting outage. `unavailable` is the fraction without a quorum over time. Its last point also
- * includes fractions that are too small for the sample.
+ * Returns the worst outage. `unavailable` is the fraction of Regions without a quorum over time. Its last point is
+ * used for the end, because it also covers fractions that are too small to show in the sample.
  */
 export function outageOf(
   ending: Ending,
@@ -95,32 +99,37 @@ export function outageOf(
   const worst = worstLasting(stretchesOf(ending, unavailable.at(-1)?.share ?? 0));
   if (worst === undefined) return undefined;
   const { period, ...outage } = worst;
-  return { ...outage, sentence: paragraph(causeOf(ending, worst)) };
+  return { ...outage, sentence: paragraph(causeSentences(ending, worst)) };
 }
 
-/** Returns an outage's headline. If the outage explains all of the applications' downtime, it states that downtime. */
+/**
+ * Returns an outage's headline. `longestMs` is the applications' longest downtime. If the outage explains all of it,
+ * the headline states that downtime instead of the outage's own length.
+ */
 export function outageHeadline(
   { what, share, fromMs, toMs }: Omit<OutageResult, 'sentence'>,
   longestMs: ClientResult['longestMs'],
 ): Message {
-  const ownMs = (toMs ?? fromMs) - fromMs;
-  const isAll = longestMs !== null && longestMs >= ownMs && longestMs <= ownMs + returnMostMs;
+  const outageMs = (toMs ?? fromMs) - fromMs;
+  const explainsDowntime = longestMs !== null && longestMs >= outageMs && longestMs <= outageMs + maxResumeMs;
   return message(headlines[what][toMs === null ? 'lasting' : 'ending'], {
     share: shareName(share),
-    time: printDuration(isAll ? longestMs : ownMs),
+    time: printDuration(explainsDowntime ? longestMs : outageMs),
   });
 }
 
 /** Returns, by store id, the fraction of the store's Regions that have no quorum at the end. */
-export function offlineByStore({ stage: { world }, last }: Ending): Map<number, number> {
-  const weights = (regions: readonly Region[]) => {
+export function offlineByStore({ stage: { world }, lastPeriod: last }: Ending): Map<number, number> {
+  const weightByStore = (regions: readonly Region[]) => {
     const sums = new Map<number, number>();
     for (const { id, peers } of regions)
       for (const { storeId } of peers) sums.set(storeId, (sums.get(storeId) ?? 0) + world.weightOf(id));
     return sums;
   };
-  const all = weights(last.offline.length === 0 ? [] : world.regions);
-  return new Map([...weights(last.offline)].map(([id, weight]) => [id, weight / (all.get(id) || 1)]));
+  const totals = weightByStore(last.offline.length === 0 ? [] : world.regions);
+  return new Map(
+    [...weightByStore(last.offline)].map(([id, weight]) => [id, weight / (totals.get(id) || 1)]),
+  );
 }
 
 /** Prints a fraction, using a word such as "Half" only if both print as the same percentage. */
@@ -130,50 +139,53 @@ function shareName(share: number): Message {
   return message(name ?? messages.share, { share: printed });
 }
 
-function stretchesOf({ stage: { periods }, last }: Ending, lastShare: number): Stretch[] {
+function stretchesOf({ stage: { periods }, lastPeriod: last }: Ending, lastShare: number): Stretch[] {
   const stretches: Stretch[] = [];
-  for (const [at, period] of periods.entries()) {
+  for (const [index, period] of periods.entries()) {
     const { service, noQuorum, tMs } = period;
     const what = stoppedPart(service) ?? 'quorums';
     const share = what !== 'quorums' ? 1 : period === last ? lastShare || noQuorum : noQuorum;
-    const before = stretches.at(-1);
-    const goesOn = before?.what === what && printShare(before.share).text === printShare(share).text;
-    if (goesOn) stretches.pop();
+    const previous = stretches.at(-1);
+    const continuesPrevious =
+      previous?.what === what && printShare(previous.share).text === printShare(share).text;
+    if (continuesPrevious) stretches.pop();
     stretches.push({
       what,
       share,
-      fromMs: goesOn ? before.fromMs : tMs,
-      toMs: periods[at + 1]?.tMs ?? null,
+      fromMs: continuesPrevious ? previous.fromMs : tMs,
+      toMs: periods[index + 1]?.tMs ?? null,
       period,
     });
   }
   return stretches;
 }
 
-interface Part {
+/** A failed domain, or a single node that is down. */
+interface DownPart {
   readonly name: string;
   readonly nodes: readonly Node[];
 }
 
 /** Returns the failed domains, and the single nodes that were already down or restart. Nested parts are left out. */
-function partsDown({ script }: Ending, { domains, members, serving }: Period): Part[] {
-  const others = members.filter((node) => !serving.includes(node));
-  const all = [
+function partsDown({ script }: Ending, { domains, members, serving }: Period): DownPart[] {
+  const downNodes = members.filter((node) => !serving.includes(node));
+  const parts = [
     ...domains.map(({ path, nodes }) => ({ name: partName(path, { among: script.cluster.nodes }), nodes })),
-    ...others.map((node) => ({ name: node.name, nodes: [node] })),
+    ...downNodes.map((node) => ({ name: node.name, nodes: [node] })),
   ];
-  const covers = (outer: Part, inner: Part) => inner.nodes.every((node) => outer.nodes.includes(node));
-  const isWithin = (part: Part, at: number) =>
-    all.some((other, otherAt) => covers(other, part) && (otherAt < at || !covers(part, other)));
-  // The far side of a partition has no name, so it is left out.
-  return all.filter((part, at) => !isWithin(part, at) && part.name !== '');
+  const covers = (outer: DownPart, inner: DownPart) =>
+    inner.nodes.every((node) => outer.nodes.includes(node));
+  const isCoveredByOther = (part: DownPart, index: number) =>
+    parts.some((other, otherIndex) => covers(other, part) && (otherIndex < index || !covers(part, other)));
+  // The far side of a network partition has no name, so it is left out.
+  return parts.filter((part, index) => !isCoveredByOther(part, index) && part.name !== '');
 }
 
-function causeOf(ending: Ending, { what, period }: Stretch): Message[] {
+function causeSentences(ending: Ending, { what, period }: Stretch): Message[] {
   const { members, serving, noQuorum, lost } = period;
   const down = partsDown(ending, period);
-  const noCopy = lost > 0 ? [message(messages.noCopy, { share: printShare(lost) })] : [];
-  if (what === 'quorums') return quorumCause(ending, period, down, noCopy);
+  const noCopySentences = lost > 0 ? [message(messages.noCopy, { share: printShare(lost) })] : [];
+  if (what === 'quorums') return quorumCause(ending, period, down, noCopySentences);
   const isOfRole = ({ role }: Node) => role === what;
   const parts = down.filter(({ nodes }) => nodes.some(isOfRole));
   const args = {
@@ -184,45 +196,58 @@ function causeOf(ending: Ending, { what, period }: Stretch): Message[] {
   return [
     ...(parts.length === 0 ? [] : [message(messages[what], args)]),
     ...(noQuorum > 0 ? [message(messages.alsoQuorums, { share: printShare(noQuorum) })] : []),
-    ...noCopy,
+    ...noCopySentences,
   ];
 }
 
 function quorumCause(
   { script }: Ending,
   { offline }: Period,
-  down: readonly Part[],
-  noCopy: readonly Message[],
+  down: readonly DownPart[],
+  noCopySentences: readonly Message[],
 ): Message[] {
-  const storesOf = ({ nodes }: Part) =>
+  const storesOf = ({ nodes }: DownPart) =>
     new Set(script.cluster.stores.flatMap(({ node, store }) => (nodes.includes(node) ? store.id : [])));
-  const voters = offline.map(({ peers }) => peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId)));
-  const holders = new Set(voters.flat());
+  const votersByRegion = offline.map(({ peers }) =>
+    peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId)),
+  );
+  const voterStoreIds = new Set(votersByRegion.flat());
   const parts = down
     .map((part) => ({ ...part, stores: storesOf(part) }))
-    .filter(({ stores }) => [...stores].some((id) => holders.has(id)));
-  const gone = new Set(parts.flatMap(({ stores }) => [...stores]));
-  // A cut network link breaks quorums too, and then no node has to start again.
-  if (parts.length === 0 || offline.some((region) => hasMajority(region, (id) => !gone.has(id))))
-    return [message(messages.noQuorum), ...noCopy];
-  const counts = voters.map((ids) => ({ all: ids.length, down: ids.filter((id) => gone.has(id)).length }));
+    .filter(({ stores }) => [...stores].some((id) => voterStoreIds.has(id)));
+  const downStoreIds = new Set(parts.flatMap(({ stores }) => [...stores]));
+  // If a Region is offline although a majority of its voters is up, a cut network link is the cause. The sentences
+  // about nodes that must start again would then be wrong.
+  if (parts.length === 0 || offline.some((region) => hasMajority(region, (id) => !downStoreIds.has(id))))
+    return [message(messages.noQuorum), ...noCopySentences];
+  const counts = votersByRegion.map((ids) => ({
+    all: ids.length,
+    down: ids.filter((id) => downStoreIds.has(id)).length,
+  }));
   const [first = { all: 0, down: 0 }] = counts;
-  const isEven = first.all > 1 && counts.every(({ all, down }) => all === first.all && down === first.down);
-  const isOne = parts.length === 1;
-  const cause = message(!isEven ? messages.holdsMany : isOne ? messages.holds : messages.hold, {
-    parts: namesIn(parts),
-    down: numberName(first.down),
-    voters: numberName(first.all),
-  });
-  if (noCopy.length > 0) return [cause, ...noCopy];
-  const isAnyEnough = parts.every(({ stores }) =>
-    offline.every((region) => hasMajority(region, (id) => stores.has(id) || !gone.has(id))),
+  const areCountsUniform =
+    first.all > 1 && counts.every(({ all, down }) => all === first.all && down === first.down);
+  const isSinglePart = parts.length === 1;
+  const cause = message(
+    !areCountsUniform ? messages.holdsMany : isSinglePart ? messages.holds : messages.hold,
+    {
+      parts: namesIn(parts),
+      down: numberName(first.down),
+      voters: numberName(first.all),
+    },
   );
-  return [cause, message(isOne ? messages.itStarts : isAnyEnough ? messages.oneStarts : messages.allStart)];
+  if (noCopySentences.length > 0) return [cause, ...noCopySentences];
+  const isAnyPartEnough = parts.every(({ stores }) =>
+    offline.every((region) => hasMajority(region, (id) => stores.has(id) || !downStoreIds.has(id))),
+  );
+  return [
+    cause,
+    message(isSinglePart ? messages.itStarts : isAnyPartEnough ? messages.oneStarts : messages.allStart),
+  ];
 }
 
-function namesIn(parts: readonly Part[]): Message {
-  return listed(parts.map(({ name }) => name));
+function namesIn(parts: readonly DownPart[]): Message {
+  return abbreviatedList(parts.map(({ name }) => name));
 }
 
 function numberName(count: number): Message {

@@ -1,4 +1,7 @@
-/** Builds the conditions of the verdict of `simulate`. */
+/**
+ * Builds the verdict of `simulate` from its conditions. A `Check` is one condition: `trouble` says why it does not
+ * hold, and `rests` lists its assumptions. A list of headlines holds alternative wordings, longest first.
+ */
 
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -37,9 +40,9 @@ const messages = {
   },
   unwritable: tr('Writes fail, because a remaining store’s disk is full'),
   overloadedAllUp: tr('The nodes cannot carry the load'),
-  open: tr('An operation does not end'),
+  unfinished: tr('An operation does not end'),
   late: { ...tr('Recovery takes up to {got} (goal {wanted})'), short: tr('Recovery takes up to {got}') },
-  places: {
+  unknownLocations: {
     ...tr('Cannot tell: the location of {roles} is unknown'),
     short: tr('Cannot tell: locations are unknown'),
   },
@@ -70,40 +73,49 @@ const messages = {
 
 const serviceConditions: readonly string[] = ['quorums', 'pd', 'tidb', 'tiproxy'];
 
-export type Simulated = Omit<Unrendered<SimulateResult>, 'outcome' | 'verdict'>;
+export type SimulationFigures = Omit<Unrendered<SimulateResult>, 'outcome' | 'verdict'>;
 export type Objectives = Unrendered<SimulateVerdict>['objectives'];
 
-/** Returns the verdict on a simulation. Among equally bad conditions, the first provides the headline. */
+/**
+ * Returns the verdict on a simulation. The worst condition provides the headline. Among equally bad ones, that is the
+ * one with the highest `weight`, and then the first.
+ */
 export function simulateOutcome(
   ending: Ending,
-  result: Simulated,
+  result: SimulationFigures,
   objectives: Objectives,
 ): Unrendered<AnswerOutcome> {
   const { script } = ending;
   const { expect } = result;
   const cluster = script.start;
-  const good = [...lossOf(ending), returnHeadline(result)];
+  const okHeadlines = [...survivalHeadlines(ending), downtimeHeadline(result)];
   const after = afterSimulation(ending, result);
-  const losses = lossChecks(cluster, [
-    { after, survives: good, breaks: (breach) => headlinesOf(breach, after, ending, result, good) },
-  ]).map(leading(result.outage?.what));
+  const lossConditions = lossChecks(cluster, [
+    {
+      after,
+      survives: okHeadlines,
+      breaks: (breach) => breachHeadlines(breach, after, ending, result, okHeadlines),
+    },
+  ]).map(preferring(result.outage?.what));
   const writes = writesHeadline(ending, result);
-  const missed = missedHeadline(ending, expect);
+  const missedExpectation = missedHeadline(ending, expect);
   const checks: Check[] = [
-    ...losses.filter(({ what }) => serviceConditions.includes(what)),
-    requestCheck(ending, result, losses),
-    ...losses.filter(({ what }) => !serviceConditions.includes(what)),
+    ...lossConditions.filter(({ what }) => serviceConditions.includes(what)),
+    requestCheck(ending, result, lossConditions),
+    ...lossConditions.filter(({ what }) => !serviceConditions.includes(what)),
     ...(writes === undefined ? [] : [writeCheck(ending, result, writes)]),
     ...(script.writing?.isPlanned ? limitChecks(cluster, Math.floor(ending.horizonMs / monthMs)) : []),
     ...(result.operations.length === 0 ? [] : [operationCheck(ending, result)]),
-    ...(expect.length === 0 ? [] : [{ what: 'expect', trouble: missed && trouble('failed', missed) }]),
+    ...(expect.length === 0
+      ? []
+      : [{ what: 'expect', trouble: missedExpectation && trouble('failed', missedExpectation) }]),
     ...objectives.map(({ name, ok, got, wanted }) => ({
       what: `objectives.${name}`,
       trouble: ok ? undefined : trouble('failed', message(messages.late, { got, wanted })),
     })),
   ];
-  const isAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
-  return verdictOf(checks, isAboutWrites ? writes.headlines : good);
+  const isOnlyAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
+  return verdictOf(checks, isOnlyAboutWrites ? writes.headlines : okHeadlines);
 }
 
 /**
@@ -117,84 +129,88 @@ export function lossOutcome(
   const after = afterNamedLoss(cluster, domains);
   if (after === undefined) return undefined;
   const survives = [survivesLoss(cluster, domains), message(messages.survivesThis)];
-  const roles = (['pd', 'tidb', 'tiproxy', 'tikv'] as const).filter(
+  const unplacedRoles = (['pd', 'tidb', 'tiproxy', 'tikv'] as const).filter(
     (role) => perhapsFailed(domains, role).length > 0,
   );
-  const breaks = (breach: Breach) => lossHeadlines(breach, after, survives, roles);
+  const breaks = (breach: Breach) => lossHeadlines(breach, after, survives, unplacedRoles);
   const outcome = verdictOf(
-    lossChecks(cluster, [{ after, survives, breaks }]).map(leading(stoppedPart(after.service))),
+    lossChecks(cluster, [{ after, survives, breaks }]).map(preferring(stoppedPart(after.service))),
     survives,
   );
   return withOutageFirst({ outcome }, cluster).outcome;
 }
 
 /** Returns a function that raises the weight of the condition `what`, so that it provides the headline among outages. */
-function leading(what: string | undefined): (check: Check) => Check {
+function preferring(what: string | undefined): (check: Check) => Check {
   return (check) =>
     check.trouble && check.what === what ? { ...check, trouble: { ...check.trouble, weight: 1 } } : check;
 }
 
 /** Returns the condition `writes`. Refused writes provide the headline, unless an outage causes them. */
 function writeCheck(
-  { script, last }: Ending,
-  { unavailable }: Simulated,
+  { script, lastPeriod: last }: Ending,
+  { unavailable }: SimulationFigures,
   { status, headlines }: WritesHeadline,
 ): Check {
   const hasOutage = (unavailable.at(-1)?.share ?? 0) > 0 || stopsService(last.service);
   const weight = status === 'failed' && !hasOutage ? 2 : 0;
-  const found = status === 'ok' ? undefined : { status, headlines, weight };
-  return { what: 'writes', trouble: found, rests: roomAssumptions(script.start) };
+  const writeTrouble = status === 'ok' ? undefined : { status, headlines, weight };
+  return { what: 'writes', trouble: writeTrouble, rests: roomAssumptions(script.start) };
 }
 
 /** Returns the condition that every operation ends, and that the data of a scale-in is known to fit. */
-function operationCheck(ending: Ending, { operations }: Simulated): Check {
+function operationCheck(ending: Ending, { operations }: SimulationFigures): Check {
   const movesData = operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0);
   const check = { what: 'operations', rests: movesData ? roomAssumptions(ending.script.start) : [] };
   if (operations.some(({ endsMs }) => endsMs === null))
-    return { ...check, trouble: trouble('failed', message(messages.open)) };
+    return { ...check, trouble: trouble('failed', message(messages.unfinished)) };
   return movesData && !knowsFill(ending)
     ? { ...check, trouble: trouble('unknown', message(messages.room)) }
     : check;
 }
 
 /** Returns a headline on how long applications wait, with the same downtime figures as the summary. */
-function returnHeadline(result: Simulated): Message {
+function downtimeHeadline(result: SimulationFigures): Message {
   const { recoveredMs, longestMs } = result.client;
   if (recoveredMs?.high === 0) return message(messages.unnoticed);
   const time = printDuration(longestMs ?? 0);
-  const usual = printDuration(usualDowntimeMs(result) ?? longestMs ?? 0);
-  return message(usual.text === time.text ? messages.recovers : messages.usually, { usual, time });
+  const typical = printDuration(usualDowntimeMs(result) ?? longestMs ?? 0);
+  return message(typical.text === time.text ? messages.recovers : messages.usually, { usual: typical, time });
 }
 
 /** Returns the headlines of a breach that failed or is unknown, with the details that only the simulation has. */
-function headlinesOf(
+function breachHeadlines(
   breach: Breach,
   after: AfterLoss,
   ending: Ending,
-  { client, outage }: Simulated,
-  good: readonly Message[],
+  { client, outage }: SimulationFigures,
+  okHeadlines: readonly Message[],
 ): readonly Message[] {
   const { what, status, cause } = breach;
   const { script, stage } = ending;
-  const recovered = status === 'unknown' && cause !== 'unknown-cores' && recoveryHeadline(ending);
-  if (recovered && (what !== 'quorums' || after.quorums.onlyIf === undefined)) return [recovered];
+  // If an unsafe recovery has finished, its headline replaces the doubt about nodes of unknown location.
+  const unsafeRecoveryHeadline =
+    status === 'unknown' && cause !== 'unknown-cores' && recoveryHeadline(ending);
+  if (unsafeRecoveryHeadline && (what !== 'quorums' || after.quorums.onlyIf === undefined))
+    return [unsafeRecoveryHeadline];
   if (status === 'failed' && cause !== 'unwritable' && outage?.what === what)
     return [outageHeadline(outage, client.longestMs)];
   const isAllUp = stage.periods.every(({ serving }) => serving.length >= script.start.nodes.length);
   if (status === 'failed' && what === 'load' && isAllUp) return [message(messages.overloadedAllUp)];
-  return lossHeadlines(breach, after, good, undecidedRoles(ending));
+  return lossHeadlines(breach, after, okHeadlines, undecidedRoles(ending));
 }
 
 /** Returns the headlines of a lasting breach. `unplaced` are the roles with nodes of unknown location. */
 function lossHeadlines(
   { what, status, cause, amount }: Breach,
   { quorums }: AfterLoss,
-  good: readonly Message[],
+  okHeadlines: readonly Message[],
   unplaced: readonly Role[],
 ): readonly Message[] {
   if (cause === 'unknown-cores') return [message(messages.cores)];
+  // `onlyIf` is what must be true of the unknown labels for the Regions to keep their quorum.
   if (status === 'unknown' && what === 'quorums' && quorums.onlyIf !== undefined) {
-    const headlines = [...(quorums.mostOffline > 0 ? [] : good), message(messages.quorums)];
+    const headlines = [...(quorums.maxOffline > 0 ? [] : okHeadlines), message(messages.quorums)];
     return headlines.map((headline) =>
       message(messages.onlyIf, { headline, condition: quorums.onlyIf ?? '' }),
     );
@@ -202,8 +218,8 @@ function lossHeadlines(
   if (status === 'unknown') {
     const roles = listOf(unplaced.map(roleName));
     return [
-      ...good.map((headline) => message(messages.ifElsewhere, { headline, roles })),
-      message(messages.places, { roles }),
+      ...okHeadlines.map((headline) => message(messages.ifElsewhere, { headline, roles })),
+      message(messages.unknownLocations, { roles }),
     ];
   }
   if (cause === 'unwritable') return [message(messages.unwritable)];
@@ -216,32 +232,35 @@ function lossHeadlines(
 /** Returns the condition that requests succeed again without manual action. */
 function requestCheck(
   ending: Ending,
-  { client, healsMs, unavailable }: Simulated,
-  losses: readonly Check[],
+  { client, healsMs, unavailable }: SimulationFigures,
+  lossConditions: readonly Check[],
 ): Check {
-  const { last } = ending;
+  const { lastPeriod: last } = ending;
   const { recoveredMs, errors } = client;
-  const isOpen = losses.some(({ what, trouble }) => what === 'quorums' && trouble?.status === 'unknown');
-  // The simulation had to choose a placement. Unknown labels may prevent the outage that it shows.
-  const isExplained =
-    isOpen && (unavailable.at(-1)?.share || last.noQuorum) > 0 && !stopsService(last.service);
-  if (recoveredMs === null && !isExplained) {
+  const areQuorumsUnknown = lossConditions.some(
+    ({ what, trouble }) => what === 'quorums' && trouble?.status === 'unknown',
+  );
+  // With unknown labels the simulation had to guess where the copies are. An outage that it shows may then not be
+  // real, so it does not fail this condition.
+  const mayBeArtefact =
+    areQuorumsUnknown && (unavailable.at(-1)?.share || last.noQuorum) > 0 && !stopsService(last.service);
+  if (recoveredMs === null && !mayBeArtefact) {
     const share = printShare(errors.at(-1)?.share ?? 1);
     return { what: 'requests', trouble: trouble('failed', message(messages.failing, { share })) };
   }
-  const waited =
+  const waitedForHeal =
     healsMs !== undefined && recoveredMs !== null && recoveredMs.high > 0 && recoveredMs.low >= healsMs;
-  const headline = recoveryHeadline(ending) ?? (waited ? message(messages.returns) : undefined);
+  const headline = recoveryHeadline(ending) ?? (waitedForHeal ? message(messages.returns) : undefined);
   return {
     what: 'requests',
     trouble: headline && undecidedRoles(ending).length === 0 ? trouble('warning', headline) : undefined,
   };
 }
 
-/** Returns the "Survives the loss of …" headline, if the named parts fail together and nothing else happens. */
-function lossOf({ script, failures: [failure, other] }: Ending): Message[] {
+/** Returns the "Survives the loss of …" headline if the user named a single crash or power cut, without a scenario file. */
+function survivalHeadlines({ script, failures: [failure, secondFailure] }: Ending): Message[] {
   const isLoss = failure?.how.kind === 'crash' || failure?.how.kind === 'power';
-  return isLoss && script.file === undefined && other === undefined
+  return isLoss && script.file === undefined && secondFailure === undefined
     ? [survivesLoss(script.cluster, failure.domains)]
     : [];
 }

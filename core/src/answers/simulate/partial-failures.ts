@@ -1,11 +1,14 @@
-/** Words the failures that leave the nodes running: cut network links, slow or full disks, and wrong clocks. */
+/**
+ * Builds the sentences on the failures that leave the nodes running: cut network links, slow or full disks, and wrong
+ * clocks.
+ */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
 import type { BlockedRequests } from '../../simulator/simulation/blocked-requests';
 import type { Failure } from '../../simulator/simulation/script/script';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
-import { type Ending, namesOf } from './ending';
+import { type Ending, selectorNames } from './ending';
 
 const messages = {
   cut: tr('The network link {sides} is cut.'),
@@ -33,47 +36,51 @@ const messages = {
 };
 
 export function partialFailureMessages(ending: Ending): Message[] {
-  const { stage, last, cluster } = ending;
+  const { stage, lastPeriod, cluster } = ending;
   const { isForwarded } = cluster.requests;
-  const atPeak = (kind: keyof BlockedRequests, template: Template) => {
+  // Reports the share of requests that are `cutOff` (from the leader or PD) or `refused` (by a full or slow disk). It
+  // uses the share at the end of the simulation, or the peak share if none are blocked at the end.
+  const blockedShareMessage = (kind: keyof BlockedRequests, template: Template) => {
     const peak = stage.periods.reduce((most, period) => Math.max(most, period[kind]), 0);
-    return peak === 0 ? [] : [message(template, { share: printShare(last[kind] || peak) })];
+    return peak === 0 ? [] : [message(template, { share: printShare(lastPeriod[kind] || peak) })];
   };
   return [
     ...ending.failures.flatMap((failure) => messagesOf(ending, failure)),
-    ...atPeak('cutOff', isForwarded ? messages.forwarded : messages.cutOff),
-    ...atPeak('refused', last.refused > 0 ? messages.refused : messages.refusedFirst),
+    ...blockedShareMessage('cutOff', isForwarded ? messages.forwarded : messages.cutOff),
+    ...blockedShareMessage('refused', lastPeriod.refused > 0 ? messages.refused : messages.refusedFirst),
   ];
 }
 
 function messagesOf(ending: Ending, failure: Failure): Message[] {
   const { stage, cluster } = ending;
-  const { how, named, cut, domains } = failure;
-  const name = (selector = failure.subject) => namesOf(ending, selector).join(' + ');
-  const subject = name();
+  const { how, named: failedNodes, cut, domains } = failure;
+  const nameOf = (selector = failure.subject) => selectorNames(ending, selector).join(' + ');
+  const subject = nameOf();
   if (how.kind === 'partition' && cut !== undefined) {
-    const perhaps = perhapsFailed(domains, 'tidb');
-    const unknown =
-      perhaps.length === 0 ? [] : [message(messages.perhapsCut, { why: unknownLocation(cluster, perhaps) })];
+    const maybeCutOff = perhapsFailed(domains, 'tidb');
+    const doubtMessages =
+      maybeCutOff.length === 0
+        ? []
+        : [message(messages.perhapsCut, { why: unknownLocation(cluster, maybeCutOff) })];
     return [
-      message(messages.cut, { sides: `${name(how.from)} ${how.oneWay ? '→' : '↔'} ${name(how.to)}` }),
-      ...unknown,
+      message(messages.cut, { sides: `${nameOf(how.from)} ${how.oneWay ? '→' : '↔'} ${nameOf(how.to)}` }),
+      ...doubtMessages,
     ];
   }
   if (how.kind === 'fullDisk') return [message(messages.full, { subject })];
   if (how.kind === 'slowDisk') {
-    const evicted = stage.happenings.find(({ what, step }) => what === 'slow' && step === failure);
+    const eviction = stage.events.find(({ what, step }) => what === 'slow' && step === failure);
     return [
-      message(evicted === undefined ? messages.slow : messages.evicted, {
+      message(eviction === undefined ? messages.slow : messages.evicted, {
         subject,
-        time: printDuration(evicted?.tMs ?? 0),
+        time: printDuration(eviction?.tMs ?? 0),
       }),
     ];
   }
   if (how.kind !== 'clock') return [];
   const by = printDuration(Math.abs(how.byMs));
-  const ofPd = named.some(({ role }) => role === 'pd')
+  const pdMessages = failedNodes.some(({ role }) => role === 'pd')
     ? [message(how.byMs > 0 ? messages.ahead : messages.behind, { by })]
     : [];
-  return [message(messages.clock, { subject, by }), ...ofPd];
+  return [message(messages.clock, { subject, by }), ...pdMessages];
 }

@@ -23,7 +23,7 @@ export const recoveryReasons: Readonly<Record<Exclude<RecoveryRefusal, 'no-pd'>,
   ),
 };
 
-const stages: Readonly<Partial<Record<RecoveryStage, Template>>> = {
+const stagePhrases: Readonly<Partial<Record<RecoveryStage, Template>>> = {
   'collect reports': tr('makes the named stores Tombstone, and collects reports from the others'),
   'tombstone TiFlash learners': tr('drops the copies in TiFlash of Regions that TiKV has lost'),
   'force leaders': tr('forces a leader on each Region without a quorum'),
@@ -35,7 +35,7 @@ const stages: Readonly<Partial<Record<RecoveryStage, Template>>> = {
 };
 
 const messages = {
-  known: tr('knows all recovered Regions again'),
+  regionsKnownAgain: tr('knows all recovered Regions again'),
   forced: tr(
     'In {share} of the Regions, confirmed writes that only the lost stores had may be lost, and transactions may be incomplete.',
   ),
@@ -64,18 +64,22 @@ const messages = {
   needlessHeadline: tr('No Region needed the unsafe recovery'),
 };
 
-/** Returns the fractions of Regions, 0..1, that finished recoveries forced or emptied. Undefined if none has finished. */
+/**
+ * Returns the fractions of Regions, 0..1, that were given a leader by force, and that were recreated empty. Undefined
+ * if no recovery has finished.
+ */
 export function recoveredOf({
   stage,
   operations,
 }: Ending): { readonly forced: number; readonly emptied: number } | undefined {
-  const done = operations.flatMap(({ operation, endsMs }) =>
+  const finished = operations.flatMap(({ operation, endsMs }) =>
     endsMs === undefined ? [] : (stage.recoveries.get(operation) ?? []),
   );
-  const share = (key: 'forced' | 'emptied') => Math.min(1, sum(done.map((one) => one[key])));
-  return done.length === 0 ? undefined : { forced: share('forced'), emptied: share('emptied') };
+  const share = (key: 'forced' | 'emptied') => Math.min(1, sum(finished.map((one) => one[key])));
+  return finished.length === 0 ? undefined : { forced: share('forced'), emptied: share('emptied') };
 }
 
+/** Returns true if DR auto-sync lost its primary site at a moment when the other site had all confirmed writes. */
 function wasInSync(ending: Ending): boolean {
   return drAutoSyncOf(ending)?.primaryLost?.mayLoseWrites === false;
 }
@@ -85,11 +89,11 @@ export function recoveryMessages(ending: Ending): Message[] {
   if (recovered === undefined) return [];
   const { forced, emptied } = recovered;
   if (forced + emptied === 0) return [message(messages.needless)];
-  const about = (template: Template, share: number) =>
+  const sentenceFor = (template: Template, share: number) =>
     share === 0 ? [] : [message(template, { share: printShare(share) })];
   return [
-    ...about(wasInSync(ending) ? messages.inSync : messages.forced, forced),
-    ...about(messages.emptied, emptied),
+    ...sentenceFor(wasInSync(ending) ? messages.inSync : messages.forced, forced),
+    ...sentenceFor(messages.emptied, emptied),
     message(messages.check),
   ];
 }
@@ -110,10 +114,14 @@ export function recoveryEvents({
 }: Ending): { readonly tMs: number; readonly what: Template; readonly step: Step }[] {
   const { regionHeartbeatMs } = stage.script.cluster.raftstore;
   return [...stage.recoveries].flatMap(([step, recovery]) =>
-    recovery.stages.flatMap(({ tMs, stage: name }) => {
-      const what = stages[name];
-      const known = name === 'finished' ? [{ tMs: tMs + regionHeartbeatMs, what: messages.known, step }] : [];
-      return what === undefined ? [] : [{ tMs, what, step }, ...known];
+    recovery.stages.flatMap(({ tMs, stage: stageName }) => {
+      const what = stagePhrases[stageName];
+      // PD knows all Regions again one heartbeat interval after the recovery has finished.
+      const heartbeatEvents =
+        stageName === 'finished'
+          ? [{ tMs: tMs + regionHeartbeatMs, what: messages.regionsKnownAgain, step }]
+          : [];
+      return what === undefined ? [] : [{ tMs, what, step }, ...heartbeatEvents];
     }),
   );
 }

@@ -6,7 +6,10 @@ import type { RepairResult } from '../../model/results/results';
 import type { RepairOutcome as Repair } from '../../simulator/simulation/ledger';
 import type { Ending } from './ending';
 
-/** Returns the repair so far. It has no end if the simulation stopped, or PD lost its majority, during the repair. */
+/**
+ * Returns the repair so far. Its `endsMs` is undefined if copies were still missing when PD lost its majority, or
+ * when the simulated time ran out while PD was still at work.
+ */
 export function repairSoFar({ stage, isCutShort }: Ending): Repair {
   const repair = stage.ledger.outcome();
   const isStopped = (isCutShort && !stage.pd.patrol.isIdle) || !stage.pd.hasMajority;
@@ -14,12 +17,16 @@ export function repairSoFar({ stage, isCutShort }: Ending): Repair {
   return isUnfinished ? { ...repair, endsMs: undefined } : repair;
 }
 
-/** Returns the repair's result. If the data size is assumed, `roomUpTo` is the highest fill at which all copies fit. */
-export function repairOf(ending: Ending, roomUpTo: number | undefined): RepairResult | null {
-  const { cluster, obstacles, worst, last, healsMs, together } = ending;
+/**
+ * Returns the repair's result. If the data size is assumed, `maxSafeFill` is the highest disk fill at which all
+ * copies fit.
+ */
+export function repairOf(ending: Ending, maxSafeFill: number | undefined): RepairResult | null {
+  const { cluster, obstacles, worstPeriod, lastPeriod, healsMs, sameMachineShare } = ending;
   const repair = repairSoFar(ending);
-  // While a failure lasts, a null result means that PD still has no majority.
-  const { service } = healsMs === undefined ? last : worst;
+  // The result is null if PD never began a repair because it lacked a majority. If the failure never heals, PD's
+  // majority is read from the last period, and otherwise from the worst period.
+  const { service } = healsMs === undefined ? lastPeriod : worstPeriod;
   if (service.pd === 'lost' && repair.startsMs === undefined) return null;
   return {
     startsMs: repair.startsMs ?? null,
@@ -31,33 +38,39 @@ export function repairOf(ending: Ending, roomUpTo: number | undefined): RepairRe
       regions,
       ...(isOfTiflash && { tiflash: true as const }),
     })),
-    together,
-    ...rangePart(cluster, repair, roomUpTo),
+    together: sameMachineShare,
+    ...rangeField(cluster, repair, maxSafeFill),
   };
 }
 
-type Range = NonNullable<RepairResult['range']>;
+type RepairRange = NonNullable<RepairResult['range']>;
 
-/** Returns the range of an uncertain repair. If an isolation level depends on unknown labels, PD may rebuild nothing. */
-function rangePart(
+/**
+ * Returns the field `range` if the repair is uncertain. If an isolation level depends on unknown labels, PD may
+ * rebuild nothing, so the range then includes 0 bytes and no end.
+ */
+function rangeField(
   { data, openIsolation }: Description,
   repair: Repair,
-  roomUpTo: number | undefined,
-): { readonly range?: Range } {
+  maxSafeFill: number | undefined,
+): { readonly range?: RepairRange } {
   const { endsMs = null, bytes } = repair;
-  const isOpen = openIsolation.length > 0;
-  if (!data.isAssumed && !isOpen) return {};
+  const isIsolationUnknown = openIsolation.length > 0;
+  if (!data.isAssumed && !isIsolationUnknown) return {};
   const range = data.isAssumed
-    ? rangeOf(repair, roomUpTo)
+    ? rangeOf(repair, maxSafeFill)
     : { endsMs: { low: endsMs, high: endsMs }, bytes: { low: bytes, high: bytes } };
-  if (!isOpen) return { range };
+  if (!isIsolationUnknown) return { range };
   return { range: { endsMs: { ...range.endsMs, high: null }, bytes: { ...range.bytes, low: 0 } } };
 }
 
-/** Scales the repair to the range of assumed fills. Regions keep their size, so more data takes proportionally longer. */
-function rangeOf({ startsMs, endsMs, bytes }: Repair, roomUpTo = 1): Range {
+/**
+ * Scales the repair from the middle of the assumed disk fills to their low and high ends. Regions keep their size, so
+ * more data takes proportionally longer.
+ */
+function rangeOf({ startsMs, endsMs, bytes }: Repair, maxSafeFill = 1): RepairRange {
   const endAt = (fill: number) => {
-    if (startsMs === undefined || endsMs === undefined || fill > roomUpTo) return null;
+    if (startsMs === undefined || endsMs === undefined || fill > maxSafeFill) return null;
     return Math.round(startsMs + ((endsMs - startsMs) * fill) / assumedFill.mid);
   };
   const bytesAt = (fill: number) => Math.round((bytes * fill) / assumedFill.mid);

@@ -1,4 +1,8 @@
-/** Reports the states of DR auto-sync, and what the loss of the primary site would cost in each state. */
+/**
+ * Reports the states of DR auto-sync, which replicates between a primary data center and a disaster recovery (DR)
+ * data center. The messages call them sites. An `Exposure` is a state of DR auto-sync, together with the writes that
+ * would be lost if the primary site failed in that state.
+ */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -23,21 +27,28 @@ const messages = {
   primaryLost: tr('The primary site fails in the state {state}: if the DR site takes over, {loss}.'),
 };
 
-function lossOf({ unsyncedSinceMs, lacksDrVoters }: Exposure): Message {
+function lostWritesClause({ unsyncedSinceMs, lacksDrVoters }: Exposure): Message {
   if (lacksDrVoters) return message(messages.noVoters);
   if (unsyncedSinceMs === null) return message(messages.nothing);
+  // 0 means that the cluster was out of sync before the simulation began.
   if (unsyncedSinceMs === 0) return message(messages.sinceBefore);
   return message(messages.since, { since: printDuration(unsyncedSinceMs) });
 }
 
-/** Returns the exposure if the primary site is still down at the end. A DR store that is down then loses its voters too. */
+/**
+ * Returns the exposure at the moment when the primary site failed, if that site is still down at the end. If a store
+ * of the DR site is also down at the end, the DR site counts as lacking voters.
+ */
 function primaryLossOf({ stage: { replication, world, faults }, cluster }: Ending): Exposure | undefined {
   const loss = replication?.primaryLoss;
-  const isDrHurt = cluster.stores.some(
+  // Ignore a Tombstone store, which holds no voters, unless an unsafe recovery removed it.
+  const isDrStoreDown = cluster.stores.some(
     ({ node, store: { id }, state }) =>
-      replication?.isInDr(id) && !world.isUp(id) && (state !== 'Tombstone' || faults.buried.has(node)),
+      replication?.isInDr(id) &&
+      !world.isUp(id) &&
+      (state !== 'Tombstone' || faults.removedByRecovery.has(node)),
   );
-  return loss && { ...loss, lacksDrVoters: loss.lacksDrVoters || isDrHurt };
+  return loss && { ...loss, lacksDrVoters: loss.lacksDrVoters || isDrStoreDown };
 }
 
 /** Returns the result for DR auto-sync, or undefined if the cluster does not use it. */
@@ -47,11 +58,11 @@ export function drAutoSyncOf(ending: Ending): Unrendered<DrAutoSyncResult> | und
     state: exposure.state,
     mayLoseWrites: exposure.unsyncedSinceMs !== null || exposure.lacksDrVoters,
     unsyncedSinceMs: exposure.unsyncedSinceMs,
-    loss: lossOf(exposure),
+    loss: lostWritesClause(exposure),
   });
   const states = ending.stage.replication?.states.map(momentOf);
-  const lost = primaryLossOf(ending);
-  return states && { states, primaryLost: lost === undefined ? null : momentOf(lost) };
+  const primaryLoss = primaryLossOf(ending);
+  return states && { states, primaryLost: primaryLoss === undefined ? null : momentOf(primaryLoss) };
 }
 
 /** Returns the state changes as timeline events whose subject is DR auto-sync. */
@@ -61,31 +72,35 @@ export function replicationEvents(ending: Ending): { readonly tMs: number; reado
     tMs: exposure.tMs,
     what: message(exposure.tMs > lostMs ? messages.switchesAlone : messages.switches, {
       state: exposure.state,
-      loss: lossOf(exposure),
+      loss: lostWritesClause(exposure),
     }),
   }));
 }
 
+/** Returns the sentences on DR auto-sync: how long writes waited, and the state in which the simulation ends. */
 export function replicationMessages(ending: Ending): Message[] {
   const { stage } = ending;
   const states = stage.replication?.states ?? [];
-  const [last, lost] = [states.at(-1), primaryLossOf(ending)];
+  const [last, primaryLoss] = [states.at(-1), primaryLossOf(ending)];
   if (last === undefined) return [];
-  const about = (template: Template, exposure: Exposure) =>
-    message(template, { state: exposure.state, loss: lossOf(exposure) });
+  const sentenceFor = (template: Template, exposure: Exposure) =>
+    message(template, { state: exposure.state, loss: lostWritesClause(exposure) });
   const waits = waitMessages(ending, states);
-  if (lost !== undefined) return [...waits, about(messages.primaryLost, lost)];
-  if (last.state !== 'sync') return [...waits, about(messages.stays, last)];
+  if (primaryLoss !== undefined) return [...waits, sentenceFor(messages.primaryLost, primaryLoss)];
+  if (last.state !== 'sync') return [...waits, sentenceFor(messages.stays, last)];
   const time = printDuration(last.tMs);
   return states.length === 1 ? waits : [...waits, message(messages.back, { time })];
 }
 
-/** Returns a message on the first period in which writes wait, if there is one. */
+/**
+ * Returns a message on the first period in which writes wait, if there is one. `unsynced` is the share of requests
+ * that wait.
+ */
 function waitMessages({ stage: { periods } }: Ending, states: readonly Exposure[]): Message[] {
-  const at = periods.findIndex(({ unsynced }) => unsynced > 0);
-  const first = periods[at];
+  const firstIndex = periods.findIndex(({ unsynced }) => unsynced > 0);
+  const first = periods[firstIndex];
   if (first === undefined) return [];
-  const endMs = periods.slice(at).find(({ unsynced }) => unsynced === 0)?.tMs;
+  const endMs = periods.slice(firstIndex).find(({ unsynced }) => unsynced === 0)?.tMs;
   return endMs !== undefined && states.findLast(({ tMs }) => tMs <= endMs)?.state === 'async'
     ? [message(messages.waits, { time: printDuration(endMs - first.tMs) })]
     : [message(messages.waitsForCopies, { share: printShare(first.unsynced) })];

@@ -20,41 +20,42 @@ import { highestSafeFill } from '../../simulator/pd/assumed-fill';
 import { clientOf } from '../../simulator/simulation/client';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { thinned } from '../../simulator/simulation/shares';
-import { withSetup } from '../diagnosis/advice/next-steps';
+import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import { companionLosses } from '../judge/companions';
 import { withOutageFirst } from '../judge/outage-first';
 import { undecidedRoles } from './after-simulation';
-import { assumptionsOf } from './assumptions';
-import { type Ending, namesOf } from './ending';
+import { simulationAssumptionsOf } from './assumptions';
+import { type Ending, selectorNames } from './ending';
 import { timeline } from './events';
 import { expectationResults } from './expectations';
 import { restartCause, rtoOf, unavailableOf } from './leaderless';
-import { loadMessages, loadOf } from './load';
+import { loadMessages, peakLoadOf } from './load';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
 import { offlineByStore, outageOf } from './outage';
-import { type Objectives, type Simulated, simulateOutcome } from './outcome';
+import { type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { recoveredOf, recoveryMessages } from './recovery';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
-import { onS3 } from './s3/tiflash-result';
+import { tiflashOnS3Result } from './s3/tiflash-result';
 import { failureMessage, lossMessages } from './sentence';
-import { losesWrites, storeWrites, writeMessages, writtenOf } from './writes';
+import { losesWrites, storeWrites, writeMessages, writesResultOf } from './writes';
 
-/** Returns the result of a simulation. `tried` are additional next steps whose effect was simulated. */
-export function resultOf(
+/** Returns the result of a simulation. `triedSteps` is further advice whose effect was simulated too. */
+export function simulationResultOf(
   ending: Ending,
-  tried: readonly Unrendered<NextStep>[] = [],
+  triedSteps: readonly Unrendered<NextStep>[] = [],
 ): Unrendered<SimulateResult> {
-  const { script, cluster, stage, failures, healsMs, last } = ending;
+  const { script, cluster, stage, failures, healsMs, lastPeriod: last } = ending;
   const stores = storesOf(ending);
   const client = clientOf(stage);
   const unavailable = unavailableOf(ending);
-  const fill =
-    healsMs === undefined &&
-    !script.steps.some((step) => step.kind === 'do' && step.data) &&
-    !script.writing?.isPlanned
+  const changesData =
+    script.steps.some((step) => step.kind === 'do' && step.data) || script.writing?.isPlanned;
+  // The highest disk fill at which all copies fit. It is meaningful only if nothing heals and the data stays the same.
+  const maxSafeFill =
+    healsMs === undefined && !changesData
       ? highestSafeFill(
           cluster,
           stage.before,
@@ -63,52 +64,59 @@ export function resultOf(
       : undefined;
   const objectives = objectivesOf(script.start, client.longestMs ?? Number.POSITIVE_INFINITY);
   const operations = operationResults(ending);
-  const written = writtenOf(ending);
-  const expect = expectationResults(ending, unavailable, written);
-  const load = loadOf(ending);
-  // A node that only may have failed does not count as an outage. The verdict's sentence mentions that doubt instead.
+  const writesResult = writesResultOf(ending);
+  const expect = expectationResults(ending, unavailable, writesResult);
+  const load = peakLoadOf(ending);
+  // The cluster counts as serving if the clients recover, every Region ends with a quorum, and no load peaks above
+  // its limit. Nodes of unknown location, which may or may not have failed, are ignored here. The verdict's sentence
+  // mentions that doubt instead.
   const isServed = client.recoveredMs !== null && last.noQuorum === 0 && load.every(({ peak }) => peak <= 1);
   const ok =
     isServed &&
-    !(written && losesWrites(written.writes)) &&
+    !(writesResult && losesWrites(writesResult.writes)) &&
     [...objectives, ...expect].every((one) => one.ok) &&
     operations.every(({ endsMs }) => endsMs !== null);
-  const s3 = onS3(ending, client);
-  const cause = restartCause(stage);
+  const s3 = tiflashOnS3Result(ending, client);
+  const restartCauseMessage = restartCause(stage);
   const outage = outageOf(ending, unavailable);
-  const widest = stage.periods
+  // The failed domains at the moment when most nodes were down.
+  const widestFailure = stage.periods
     .map(({ domains }) => domains)
-    .reduce((most, some) => (nodesIn(some).length > nodesIn(most).length ? some : most), []);
-  const companions = companionLosses(script.cluster.nodes, widest, outage === undefined);
+    .reduce(
+      (widestSoFar, domains) =>
+        nodesIn(domains).length > nodesIn(widestSoFar).length ? domains : widestSoFar,
+      [],
+    );
+  const companions = companionLosses(script.cluster.nodes, widestFailure, outage === undefined);
   const details = [
-    ...(cause ? [cause] : []),
+    ...(restartCauseMessage ? [restartCauseMessage] : []),
     ...operationMessages(ending),
     ...recoveryMessages(ending),
     ...partialFailureMessages(ending),
-    ...lossMessages(ending, fill),
+    ...lossMessages(ending, maxSafeFill),
     ...(s3?.tiflash.notes ?? []),
     ...replicationMessages(ending),
-    ...writeMessages(ending, written, stores),
+    ...writeMessages(ending, writesResult, stores),
     ...loadMessages(load),
   ];
   const drAutoSync = drAutoSyncOf(ending);
   const recovery = recoveredOf(ending);
-  const lost = failures.filter(silences).flatMap(({ domains }) => domains);
+  const silentDomains = failures.filter(silences).flatMap(({ domains }) => domains);
   const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
-  const result: Simulated = {
+  const result: SimulationFigures = {
     schema: 'regionwise/simulate/1',
     cluster: cluster.name,
     path: cluster.path,
     ...(script.file === undefined ? {} : { scenario: script.file.path }),
     seed: script.seed,
     failure,
-    failedNames: namesOf(ending, failure),
+    failedNames: selectorNames(ending, failure),
     ...(healsMs === undefined ? {} : { healsMs }),
     horizonMs: ending.horizonMs,
-    failed: idsOf(nodesIn(lost)),
-    perhapsFailed: idsOf(lost.flatMap(({ perhaps }) => perhaps)),
+    failed: idsOf(nodesIn(silentDomains)),
+    perhapsFailed: idsOf(silentDomains.flatMap(({ possibleNodes: perhaps }) => perhaps)),
     unplaced: undecidedRoles(ending).map(roleName),
-    lost: ending.worst.lost,
+    lost: ending.worstPeriod.lost,
     ...(outage && { outage }),
 
     expect,
@@ -117,7 +125,7 @@ export function resultOf(
     unavailable: thinned(unavailable),
     client,
     load,
-    repair: repairOf(ending, fill),
+    repair: repairOf(ending, maxSafeFill),
     stores,
     absences: absencesOf(ending),
     events: timeline(ending, stores, client.recoveredMs),
@@ -128,19 +136,19 @@ export function resultOf(
     curve: ending.curve.map(({ tMs, underReplicated, usedBytes }) => ({
       tMs,
       underReplicated,
-      usedShare: stores.map(({ capacityBytes }, place) => (usedBytes[place] ?? 0) / capacityBytes),
+      usedShare: stores.map(({ capacityBytes }, storeIndex) => (usedBytes[storeIndex] ?? 0) / capacityBytes),
     })),
     ...(!knowsFill(ending) ? {} : { lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio }),
-    ...written,
-    assumptions: [...assumptionsOf(ending), ...(s3?.assumptions ?? [])],
+    ...writesResult,
+    assumptions: [...simulationAssumptionsOf(ending), ...(s3?.assumptions ?? [])],
   };
   const outcome = simulateOutcome(ending, result, objectives);
   const verdict = {
     ok,
     sentence: paragraph([failureMessage(ending), verdictSentence(outcome), ...details]),
-    ...(cause && { cause }),
+    ...(restartCauseMessage && { cause: restartCauseMessage }),
     objectives,
-    next: withSetup([...nextStepsOf(ending), ...tried]),
+    next: withoutRepeatedSetup([...nextStepsOf(ending), ...triedSteps]),
   };
   return withOutageFirst({ ...result, verdict, outcome }, script.start);
 }
@@ -149,99 +157,103 @@ function idsOf(nodes: readonly Node[]): string[] {
   return [...new Set(nodes.map(({ id }) => id))];
 }
 
-const empty = { leaders: 0, peers: 0, usedBytes: 0 };
+const noData = { leaders: 0, peers: 0, usedBytes: 0 };
 
 /** Returns the stores in the simulator's order. Compute Nodes, which hold no Regions, come last. */
 function storesOf(ending: Ending): SimulatedStore[] {
-  const { script, cluster, stage, last } = ending;
+  const { script, cluster, stage, lastPeriod: last } = ending;
   const { world, ledger } = stage;
   const offline = offlineByStore(ending);
-  const disks = groupBy(cluster.stores.keys(), (place) => cluster.stores[place]?.disk);
-  const holding = cluster.stores.map(({ node, state, store, disk }, place): SimulatedStore => {
-    const sharing = disks.get(disk) ?? [place];
-    const onDisk = (usedBytes: (at: number) => number) =>
-      sum(sharing.map((at) => usedBytes(at) + (world.otherBytes[at] ?? 0)));
+  const disks = groupBy(cluster.stores.keys(), (storeIndex) => cluster.stores[storeIndex]?.disk);
+  const regionStores = cluster.stores.map(({ node, state, store, disk }, storeIndex): SimulatedStore => {
+    const indexesOnDisk = disks.get(disk) ?? [storeIndex];
+    const onDisk = (usedBytes: (index: number) => number) =>
+      sum(indexesOnDisk.map((index) => usedBytes(index) + (world.otherBytes[index] ?? 0)));
     const noQuorum = offline.get(store.id) ?? 0;
-    const otherBytes = world.otherBytes[place] ?? 0;
-    const fullAtMs = ledger.fullAtMs[place] ?? Number.NaN;
+    const otherBytes = world.otherBytes[storeIndex] ?? 0;
+    const fullAtMs = ledger.fullAtMs[storeIndex] ?? Number.NaN;
     return {
       address: node.id,
       role: node.role === 'tikv' ? 'tikv' : node.tiflashMode === 'write' ? 'tiflash-write' : 'tiflash',
-      capacityBytes: world.capacityOf(place),
+      capacityBytes: world.capacityOf(storeIndex),
       ...(store.capacityBytes === 0 ? { isCapacityAssumed: true } : {}),
       ...(otherBytes > 0 ? { otherBytes } : {}),
-      ...(sharing.length > 1 && {
-        sharedDisk: cluster.stores[sharing[0]]?.node.id ?? node.id,
+      ...(indexesOnDisk.length > 1 && {
+        sharedDisk: cluster.stores[indexesOnDisk[0]]?.node.id ?? node.id,
         diskBytes: {
-          before: onDisk((at) => stage.before[at]?.usedBytes ?? 0),
-          after: onDisk((at) => world.filesOf(at, place)),
+          before: onDisk((index) => stage.before[index]?.usedBytes ?? 0),
+          after: onDisk((index) => world.fileBytesOf(index, storeIndex)),
         },
       }),
-      before: { state: script.cluster.stores[place]?.state ?? 'Up', ...(stage.before[place] ?? empty) },
-      after: { state, ...world.momentOf(place), ...(state === 'Tombstone' ? empty : {}) },
+      before: {
+        state: script.cluster.stores[storeIndex]?.state ?? 'Up',
+        ...(stage.before[storeIndex] ?? noData),
+      },
+      after: { state, ...world.figuresOf(storeIndex), ...(state === 'Tombstone' ? noData : {}) },
       ...(noQuorum > 0 && { noQuorum }),
       fullAtMs: Number.isFinite(fullAtMs) ? fullAtMs : null,
-      ...storeWrites(ending, place),
+      ...storeWrites(ending, storeIndex),
     };
   });
-  const computing = script.cluster.nodes
+  const computeNodes = script.cluster.nodes
     .filter(({ tiflashMode }) => tiflashMode === 'compute')
     .map(
       (node): SimulatedStore => ({
         address: node.id,
         role: 'tiflash-compute',
         capacityBytes: assumedDiskBytes,
-        before: { state: 'Up', ...empty },
+        before: { state: 'Up', ...noData },
         after: {
           state: last.serving.includes(node) ? 'Up' : last.members.includes(node) ? 'Down' : 'Tombstone',
-          ...empty,
+          ...noData,
         },
         fullAtMs: null,
       }),
     );
-  return [...holding, ...computing];
+  return [...regionStores, ...computeNodes];
 }
 
+/** Returns the spans in which a node or S3 is away: by a failure or a restart, before it joins, or once it leaves. */
 function absencesOf({ stage, operations }: Ending): Absence[] {
-  const ofFaults = stage.faults.all.flatMap(({ failure, fromMs, endedMs, isPlanned }) => {
+  const faultAbsences = stage.faults.all.flatMap(({ failure, fromMs, endedMs, isPlanned }) => {
     const why = isPlanned ? 'restart' : failure.cut === undefined ? failure.how.kind : 'cut';
     return nodesIn(failure.domains).map(
       (node): Absence => ({ id: node.id, why, fromMs, toMs: endedMs.get(node) ?? null }),
     );
   });
-  const ofOperations = operations.flatMap(({ operation, startsMs, endsMs }): Absence[] => {
+  const operationAbsences = operations.flatMap(({ operation, startsMs, endsMs }): Absence[] => {
     const isNew = (node: Node) => !stage.script.start.nodes.includes(node);
-    const backMs = (node: Node) =>
+    const rejoinsMs = (node: Node) =>
       operations.find(
         (other) => other.operation.joins.includes(node) && (other.startsMs ?? -1) >= (endsMs ?? 0),
       )?.startsMs ?? null;
-    const of = (
+    const absences = (
       nodes: readonly Node[],
       why: Absence['why'],
       fromMs: number | undefined,
       toMs: (node: Node) => number | null,
     ) => (fromMs === undefined ? [] : nodes.map((node) => ({ id: node.id, why, fromMs, toMs: toMs(node) })));
     return [
-      ...of(operation.joins.filter(isNew), 'notJoined', 0, () => startsMs ?? null),
-      ...of(operation.leaves, 'leaving', startsMs, () => endsMs ?? null),
-      ...of(operation.leaves, 'removed', endsMs, backMs),
+      ...absences(operation.joins.filter(isNew), 'notJoined', 0, () => startsMs ?? null),
+      ...absences(operation.leaves, 'leaving', startsMs, () => endsMs ?? null),
+      ...absences(operation.leaves, 'removed', endsMs, rejoinsMs),
     ];
   });
-  const ofBucket = stage.faults.bucketOutages.map(
+  const bucketAbsences = stage.faults.bucketOutages.map(
     ({ fromMs, toMs = null }): Absence => ({ id: bucketPath, why: 'crash', fromMs, toMs }),
   );
-  return [...ofFaults, ...ofBucket, ...ofOperations];
+  return [...faultAbsences, ...bucketAbsences, ...operationAbsences];
 }
 
-function objectivesOf({ demand }: Description, recoveredMs: number): Objectives {
+function objectivesOf({ demand }: Description, downtimeMs: number): Objectives {
   const wanted = demand.subject.plan?.objectives.rto?.value.mid;
   if (wanted === undefined) return [];
   return [
     {
       name: 'rto',
       wanted: printDuration(wanted),
-      got: printDuration(recoveredMs),
-      ok: recoveredMs <= wanted,
+      got: printDuration(downtimeMs),
+      ok: downtimeMs <= wanted,
     },
   ];
 }

@@ -10,12 +10,12 @@ import { type Message, message, type Template, tr, type Wording } from '../../ba
 import { listOf } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
-import { togetherMessage } from '../../simulator/pd/together';
+import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { type PdHit, pdLosses, withoutTimestamps } from '../../simulator/simulation/pd-leader';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { repairWords } from '../diagnosis/messages/repair';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
-import { type Ending, namesOf, regionsAtEnd } from './ending';
+import { type Ending, regionsAtEnd, selectorNames } from './ending';
 import { electionsOf, rtoOf } from './leaderless';
 import { limitMessage } from './operations';
 import { repairSoFar } from './repair-result';
@@ -25,11 +25,11 @@ const messages = {
   failTogether: tr('{failure} fail together.'),
   inTurn: tr('{failure} fail one after another.'),
   repeated: tr('{subject} ({count} times)'),
-  noColumns: tr(
+  noTiflashCopy: tr(
     '{share} of the Regions in TiFlash have no copy there, so queries on their tables cannot use TiFlash.',
   ),
   limit: tr('It is limited by {limit}.'),
-  leads: tr('{share} of the Regions lose their leader, and are without one for up to {max}.'),
+  leadersLost: tr('{share} of the Regions lose their leader, and are without one for up to {max}.'),
   pdUnknown: tr('Whether PD keeps a majority is not known: {why}.'),
   tidbUnknown: tr('Whether a TiDB server is left is not known: {why}.'),
   tiflash: tr('{share} of TiFlash is left. TiKV does not depend on it.'),
@@ -43,7 +43,8 @@ const messages = {
   ),
 };
 
-const pdHits: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> = {
+/** The sentence for a failure that hits PD's leader, that is assumed to hit it, or that hits only followers. */
+const pdLeaderTemplates: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> = {
   leader: tr('PD loses its leader, so all requests wait about {time} for timestamps.'),
   assumed: tr(
     'PD’s leader is not known and is assumed to fail, so all requests wait about {time} for timestamps. The loss of a follower delays none.',
@@ -56,14 +57,14 @@ const pdHits: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> = {
 /** Returns a sentence on what fails, at once or in turn. Returns an empty text if no node stops answering. */
 export function failureMessage(ending: Ending): Wording {
   const { failures } = ending;
-  const moments = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map((together) => [
-    ...new Set(together.flatMap(({ subject }) => namesOf(ending, subject))),
-  ]);
-  const [first] = moments;
+  const namesByMoment = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map(
+    (simultaneous) => [...new Set(simultaneous.flatMap(({ subject }) => selectorNames(ending, subject)))],
+  );
+  const [first] = namesByMoment;
   if (first === undefined) return '';
-  if (moments.length === 1)
+  if (namesByMoment.length === 1)
     return message(first.length === 1 ? messages.fails : messages.failTogether, { failure: listOf(first) });
-  const subjects = [...groupBy(moments, (together) => together.join(' + '))].map(
+  const subjects = [...groupBy(namesByMoment, (names) => names.join(' + '))].map(
     ([subject, { length: count }]) =>
       count === 1 ? subject : message(messages.repeated, { subject, count }),
   );
@@ -71,37 +72,38 @@ export function failureMessage(ending: Ending): Wording {
 }
 
 /**
- * Returns the sentences that follow the verdict. If the amount of data is unknown, `roomUpTo` is the highest disk
+ * Returns the sentences that follow the verdict. If the amount of data is unknown, `maxSafeFill` is the highest disk
  * fill at which all copies find room.
  */
-export function lossMessages(ending: Ending, roomUpTo: number | undefined): Message[] {
+export function lossMessages(ending: Ending, maxSafeFill: number | undefined): Message[] {
   return [
     ...leaderMessages(ending),
     ...pdLeaderMessages(ending),
     ...locationMessages(ending),
     ...tiflashMessages(ending),
-    ...healing(ending),
-    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
+    ...healingMessages(ending),
+    ...(maxSafeFill === undefined ? [] : [message(repairWords.room, { fill: printShare(maxSafeFill) })]),
   ];
 }
 
 function leaderMessages(ending: Ending): Message[] {
-  const rto = rtoOf(ending);
-  if (rto === null) return [];
-  const shares = new Map(electionsOf(ending).map((gap) => [gap.region, gap.share]));
-  const share = printShare(Math.min(1, sum([...shares.values()])));
-  return [message(messages.leads, { share, max: printDuration(rto.max) })];
+  const electionTimes = rtoOf(ending);
+  if (electionTimes === null) return [];
+  const shareByRegion = new Map(electionsOf(ending).map((gap) => [gap.regionId, gap.share]));
+  const share = printShare(Math.min(1, sum([...shareByRegion.values()])));
+  return [message(messages.leadersLost, { share, max: printDuration(electionTimes.max) })];
 }
 
 /** Returns one sentence for each way in which failures affect PD while it keeps its majority. */
 function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
   const keepsMajority = (fromMs: number) =>
     !stage.periods.some(({ tMs, service }) => tMs === fromMs && service.pd === 'lost');
+  // A `perhaps` hit, in which PD members may or may not be in the failed domain, gets no sentence here.
   const losses = pdLosses(stage).flatMap(({ hit, fault, members, waits }) =>
     hit !== 'perhaps' && members.length > 0 && keepsMajority(fault.fromMs) ? [[hit, waits] as const] : [],
   );
   return [...new Map(losses)].map(([hit, waits]) =>
-    message(pdHits[hit], {
+    message(pdLeaderTemplates[hit], {
       time: printDuration((hit === 'follower' ? withoutTimestamps(start, 'leader') : waits).mid),
       leader: start.nodes.find(({ id }) => id === start.requests.pdLeader)?.name ?? '',
     }),
@@ -109,38 +111,40 @@ function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
 }
 
 /** Names the PD members and TiDB servers whose unknown location decides the answer, and how to find it out. */
-function locationMessages({ worst: { service, domains }, cluster }: Ending): Message[] {
+function locationMessages({ worstPeriod: { service, domains }, cluster }: Ending): Message[] {
   const why = (role: Role) => ({ why: unknownLocation(cluster, perhapsFailed(domains, role)) });
-  const isTidbOpen = service.tidb === 0 && service.tidbUnknown !== undefined;
+  const isTidbUnknown = service.tidb === 0 && service.tidbUnknown !== undefined;
   return [
     ...(service.pd === 'unknown' ? [message(messages.pdUnknown, why('pd'))] : []),
-    ...(isTidbOpen ? [message(messages.tidbUnknown, why('tidb'))] : []),
+    ...(isTidbUnknown ? [message(messages.tidbUnknown, why('tidb'))] : []),
   ];
 }
 
-function tiflashMessages({ worst: { service, domains }, stage }: Ending): Message[] {
+function tiflashMessages({ worstPeriod: { service, domains }, stage }: Ending): Message[] {
   const { tiflash = 1 } = service;
-  const isPlaced = perhapsFailed(domains, 'tiflash').length === 0;
-  const noColumns = stage.periods.reduce((most, period) => Math.max(most, period.noColumns), 0);
+  const areLocationsKnown = perhapsFailed(domains, 'tiflash').length === 0;
+  const unreadableShare = stage.periods.reduce((most, period) => Math.max(most, period.noColumns), 0);
   return [
-    ...(tiflash < 1 && isPlaced ? [message(messages.tiflash, { share: printShare(tiflash) })] : []),
-    ...(noColumns > 0 ? [message(messages.noColumns, { share: printShare(noColumns) })] : []),
+    ...(tiflash < 1 && areLocationsKnown ? [message(messages.tiflash, { share: printShare(tiflash) })] : []),
+    ...(unreadableShare > 0 ? [message(messages.noTiflashCopy, { share: printShare(unreadableShare) })] : []),
   ];
 }
 
-function healing(ending: Ending): Message[] {
-  const { cluster, stage, obstacles, healsMs, last, together } = ending;
+/** Returns the sentences on how the cluster heals: the repair, the return of stores, and the copies that stay missing. */
+function healingMessages(ending: Ending): Message[] {
+  const { cluster, stage, obstacles, healsMs, lastPeriod: last, sameMachineShare } = ending;
   const time = printDuration(healsMs ?? 0);
   const wasAway =
     healsMs !== undefined &&
     ending.failures.some(silences) &&
     stage.periods.some(({ degraded }) => degraded > 0);
-  const wasGivenUp = stage.ledger.made.length > 0 || stage.happenings.some(({ what }) => what === 'down');
-  const gone = stage.storesOf(nodesIn(last.domains)).length;
-  const hasFailover = obstacles.length > 0 && gone > 0 && cluster.failoverPods >= gone;
+  const wasMarkedDown = stage.ledger.repairs.length > 0 || stage.events.some(({ what }) => what === 'down');
+  const downStoreCount = stage.storesOf(nodesIn(last.domains)).length;
+  // TiDB Operator can add up to `failoverPods` Pods to replace stores that stay down.
+  const hasFailover = obstacles.length > 0 && downStoreCount > 0 && cluster.failoverPods >= downStoreCount;
   return [
-    ...rebuilding(ending),
-    ...(wasAway ? [message(wasGivenUp ? messages.backLater : messages.back, { time })] : []),
+    ...repairMessages(ending),
+    ...(wasAway ? [message(wasMarkedDown ? messages.backLater : messages.back, { time })] : []),
     ...obstacles.map(({ regions, sentence, isOfTiflash }) =>
       message(isOfTiflash ? messages.tiflashStays : repairWords.stays, {
         share: printShare(regions / regionsAtEnd(ending)),
@@ -148,11 +152,11 @@ function healing(ending: Ending): Message[] {
       }),
     ),
     ...(hasFailover ? [message(repairWords.failover)] : []),
-    ...togetherMessage(together),
+    ...sameMachineMessage(sameMachineShare),
   ];
 }
 
-function rebuilding(ending: Ending): readonly Message[] {
+function repairMessages(ending: Ending): readonly Message[] {
   const { cluster, stage, obstacles } = ending;
   const { bytes, startsMs, endsMs } = repairSoFar(ending);
   if (startsMs === undefined) return [];
@@ -161,8 +165,9 @@ function rebuilding(ending: Ending): readonly Message[] {
     endsMs === undefined ? messages.rebuilding : isBlocked ? messages.rebuiltInPart : messages.rebuilt;
   const args = { bytes: printBytes(bytes), start: printDuration(startsMs), end: printDuration(endsMs ?? 0) };
   const limit =
-    isBlocked || ending.healsMs !== undefined ? undefined : stage.pd.pace.limitOf(stage.ledger.made);
+    isBlocked || ending.healsMs !== undefined ? undefined : stage.pd.pace.limitOf(stage.ledger.repairs);
   return [
+    // If an isolation level depends on unknown labels, the sentence about the repair becomes conditional.
     ...ifIsolationAllows(isBlocked ? undefined : cluster.openIsolation[0], message(template, args)),
     ...(limit === undefined ? [] : [message(messages.limit, { limit: limitMessage(limit) })]),
   ];

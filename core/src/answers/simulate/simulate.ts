@@ -10,13 +10,13 @@ import type { SimulateResult } from '../../model/results/results';
 import { layingOut } from '../../simulator/pd/layout/regions';
 import { brokenInvariants } from '../../simulator/simulation/invariants';
 import { failureScript, type OneFailure } from '../../simulator/simulation/script/failure';
-import { daysMost, nodesIn, type Script, silences } from '../../simulator/simulation/script/script';
+import { maxSimulatedDays, nodesIn, type Script, silences } from '../../simulator/simulation/script/script';
 import { runningSimulation, simulatedRegions } from '../../simulator/simulation/simulation';
 import { expectedOutage, preparingOutages } from '../judge/outage';
 import { type Ending, endingOf } from './ending';
-import { cureOf, cureStep } from './hot-cure';
+import { cureStep, hotTableCureOf } from './hot-cure';
 import { likelyScript, withKnownMarks } from './likely';
-import { resultOf } from './result';
+import { simulationResultOf } from './result';
 
 export interface FailureRequest extends OneFailure {
   readonly language: Language;
@@ -30,92 +30,104 @@ const messages = {
   ),
 } as const;
 
-/** The fractions of the run time after the layout of the Regions and after the simulation, measured on 1,000 stores. */
-const doneAfter = { layout: 0.2, play: 0.85 };
+/**
+ * The progress to report once the Regions are laid out, and once the simulation has run. The values are fractions of
+ * the total run time, measured on 1,000 stores.
+ */
+const progressAfter = { layout: 0.2, simulation: 0.85 };
 
 /**
- * Simulates one failure, yielding every few milliseconds, usually with the fraction that is done. An unknown domain
- * is returned as a problem. `most` limits the number of Regions that are simulated individually.
+ * Simulates one failure, yielding every few milliseconds, usually with the fraction that is done. An unknown failure
+ * domain is returned as a problem. `maxRegions` limits the number of Regions that are simulated individually.
  */
 export function* simulating(
   cluster: Description,
   request: FailureRequest,
-  most?: number,
+  maxRegions?: number,
 ): Generator<unknown, Result<SimulateResult>> {
   const script = failureScript(cluster, request);
-  return script.ok ? yield* simulatingScript(script.result, request.language, most) : script;
+  return script.ok ? yield* simulatingScript(script.result, request.language, maxRegions) : script;
 }
 
 /** Simulates any script, such as a scenario's. If zones are guessed from subnets, it runs with and without the guess. */
 export function* simulatingScript(
   script: Script,
   language: Language,
-  most?: number,
+  maxRegions?: number,
 ): Generator<unknown, Result<SimulateResult>> {
-  return yield* simulatingAsKnown(script, language, most, likelyScript(script));
+  return yield* simulatingAsKnown(script, language, maxRegions, likelyScript(script));
 }
 
-/** Simulates a script with the locations that the files state. If the script `guessed` is given, it provides the figures. */
+/**
+ * Simulates a script with the locations that the files state. `guessedScript` is the same script with guessed zones.
+ * If it is given, it provides the figures, and `script` still decides the marks.
+ */
 export function* simulatingAsKnown(
   script: Script,
   language: Language,
-  most?: number,
-  guessed?: Script,
+  maxRegions?: number,
+  guessedScript?: Script,
 ): Generator<unknown, Result<SimulateResult>> {
-  const horizonMaxDays = daysMost(script);
-  const horizonMaxMs = horizonMaxDays * 86_400_000;
-  const { untilMs = horizonMaxMs } = script;
-  if (untilMs > horizonMaxMs) {
+  const maxDays = maxSimulatedDays(script);
+  const maxMs = maxDays * 86_400_000;
+  const { untilMs = maxMs } = script;
+  if (untilMs > maxMs) {
     return {
       ok: false,
-      problem: message(messages.tooFar, { until: printDuration(untilMs), max: horizonMaxDays }),
+      problem: message(messages.tooFar, { until: printDuration(untilMs), max: maxDays }),
     };
   }
-  const ending = yield* runningScript(script, untilMs, most);
+  const ending = yield* runningScript(script, untilMs, maxRegions);
   if (!ending.ok) return ending;
-  const likely = guessed && (yield* mapProgress(runningScript(guessed, untilMs, most), () => undefined));
-  const finished = (known: Unrendered<SimulateResult>) =>
+  const likely =
+    guessedScript && (yield* mapProgress(runningScript(guessedScript, untilMs, maxRegions), () => undefined));
+  const finalResult = (known: Unrendered<SimulateResult>) =>
     rendered<SimulateResult>(
-      likely?.ok ? withKnownMarks(resultOf(likely.result), known, script) : known,
+      likely?.ok ? withKnownMarks(simulationResultOf(likely.result), known, script) : known,
       language,
     );
-  const cure = cureOf(ending.result);
+  // If a table is hot, a cure is simulated too: a change that spreads the table's writes. The result without the cure
+  // is yielded first, as a preview.
+  const cure = hotTableCureOf(ending.result);
   const { horizonMs } = ending.result;
-  if (cure !== undefined) yield new Preview(finished(resultOf(ending.result)));
-  const cured =
+  if (cure !== undefined) yield new Preview(finalResult(simulationResultOf(ending.result)));
+  const curedRun =
     cure &&
     (yield* mapProgress(
-      runningScript({ ...cure.script, untilMs: horizonMs }, horizonMs, most),
+      runningScript({ ...cure.script, untilMs: horizonMs }, horizonMs, maxRegions),
       () => undefined,
     ));
-  const tried = cure && cured?.ok ? cureStep(cure, ending.result, cured.result) : [];
-  return { ok: true, result: finished(resultOf(ending.result, tried)) };
+  const triedSteps = cure && curedRun?.ok ? cureStep(cure, ending.result, curedRun.result) : [];
+  return { ok: true, result: finalResult(simulationResultOf(ending.result, triedSteps)) };
 }
 
 /** Lays out the Regions and runs the script, at most until `untilMs`. */
 export function* runningScript(
   script: Script,
   untilMs: number,
-  most = simulatedRegions(script),
+  maxRegions = simulatedRegions(script),
 ): Generator<unknown, Result<Ending>> {
   if (!script.start.nodes.some(({ role }) => role === 'tikv'))
     return { ok: false, problem: message(messages.noStores) };
-  const layout = yield* layingOut(script.start, most);
-  if (silencesSeveral(script)) yield* preparingOutages(script.start);
-  yield doneAfter.layout;
+  const layout = yield* layingOut(script.start, maxRegions);
+  // The loss of several stores needs `expectedOutage`, whose first call is slow. That work is done in advance here,
+  // because this generator can yield meanwhile.
+  if (stopsSeveralStores(script)) yield* preparingOutages(script.start);
+  yield progressAfter.layout;
   const run = yield* mapProgress(
     runningSimulation(script, layout, untilMs, expectedOutage),
-    (share) => doneAfter.layout + (doneAfter.play - doneAfter.layout) * share,
+    (share) => progressAfter.layout + (progressAfter.simulation - progressAfter.layout) * share,
   );
   const broken = brokenInvariants(run);
   if (broken.length > 0)
     return { ok: false, problem: message(messages.broken, { names: broken.join(', ') }) };
   const ending = endingOf(run, layout);
-  yield doneAfter.play;
+  yield progressAfter.simulation;
   return { ok: true, result: ending };
 }
 
-function silencesSeveral({ steps }: Script): boolean {
+/** Returns true if the script's failures make more than one TiKV store stop responding. */
+function stopsSeveralStores({ steps }: Script): boolean {
   const nodes = steps.flatMap((step) =>
     step.kind === 'fail' && silences(step) ? nodesIn(step.domains) : [],
   );

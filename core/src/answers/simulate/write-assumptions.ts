@@ -36,36 +36,40 @@ const messages = {
 export function writeAssumptions({ stage, script }: Ending): Message[] {
   if (stage.writing === undefined) return [];
   const { costs, record, pieces, disks, absences, writing } = stage.writing.writes;
-  const changes = script.steps.flatMap((step) => (step.kind === 'do' && step.data) || []);
-  const has = (kind: string) => changes.some((change) => change.kind === kind);
-  const isWritten = record.offered > 0;
+  const dataChanges = script.steps.flatMap((step) => (step.kind === 'do' && step.data) || []);
+  const hasChange = (kind: string) => dataChanges.some((change) => change.kind === kind);
+  // `offered` is the total of the bytes that clients tried to write.
+  const hasWrites = record.offered > 0;
+  // The parts that receive writes. These are all parts if the plan's workload runs (`isPlanned`). A part is the rows of
+  // a table (`isRows`), or one of its indexes. `tails` is the number of places in the part's key range at which rising
+  // keys are inserted. With one tail, a single Region takes all inserts.
   const parts = pieces.ranges
     .map(({ part }) => part)
     .filter(
       ({ table }) =>
-        writing.isPlanned || changes.some((change) => change.kind === 'write' && change.table === table),
+        writing.isPlanned || dataChanges.some((change) => change.kind === 'write' && change.table === table),
     );
-  const rows = costs.sheet.value('hot_region_rows');
+  const hotRegionRows = costs.sheet.value('hot_region_rows');
   const applies: Record<keyof typeof messages, boolean> = {
-    costs: isWritten,
-    ceiling: isWritten && (record.hot !== undefined || parts.some(({ tails }) => tails === 1)),
+    costs: hasWrites,
+    ceiling: hasWrites && (record.hot !== undefined || parts.some(({ tails }) => tails === 1)),
     indexes: parts.some(({ isRows }) => !isRows),
     partitions: parts.some(({ partitions }) => partitions > 1),
     plan: writing.isPlanned,
     speed: disks.some(({ mayBeTooSlow }) => mayBeTooSlow),
-    delete: has('delete'),
-    collection: has('delete') || has('drop'),
-    catchUp: isWritten && absences.caughtUp.size > 0,
+    delete: hasChange('delete'),
+    collection: hasChange('delete') || hasChange('drop'),
+    catchUp: hasWrites && absences.caughtUp.size > 0,
   };
   const args = {
     disk: printNumber(costs.diskPerByte),
     work: printNumber(costs.figure('disk_work')),
-    rows: printNumber(rows?.mid ?? 0),
-    low: printNumber(rows?.low ?? 0),
-    high: printNumber(rows?.high ?? 0),
+    rows: printNumber(hotRegionRows?.mid ?? 0),
+    low: printNumber(hotRegionRows?.low ?? 0),
+    high: printNumber(hotRegionRows?.high ?? 0),
     bytes: printBytes(costs.figure('hot_region_bytes')),
   };
-  const kinds = new Set(Object.entries(applies).flatMap(([kind, does]) => (does ? kind : [])));
+  const kinds = new Set(Object.entries(applies).flatMap(([kind, isRelevant]) => (isRelevant ? kind : [])));
   return Object.entries(messages).flatMap(([kind, template]) =>
     kinds.has(kind) ? message(template, args) : [],
   );

@@ -1,4 +1,7 @@
-/** Builds the result keys and the sentences for the simulated writes. */
+/**
+ * Builds the result, the sentences and the headline for the simulated writes. `stage.writing.writes.record` holds
+ * what the simulation measured: the bytes that were offered and accepted, what limited them, and the hot Region.
+ */
 
 import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -12,7 +15,7 @@ import type { Cause } from '../../simulator/writes/flows';
 import type { Ending } from './ending';
 import { growthHeadline, growthLimit, type WritesHeadline } from './growth';
 
-const limits: Readonly<Record<Cause, Template>> = {
+const limitNames: Readonly<Record<Cause, Template>> = {
   'hot-region': tr('one hot Region'),
   'disk-bandwidth': tr('disk bandwidth'),
   cpu: tr('TiKV’s CPU'),
@@ -70,19 +73,21 @@ const headlines = {
 };
 
 /** Returns the result of the writes, or undefined if the script has no writes. */
-export function writtenOf(ending: Ending): Unrendered<WrittenResult> | undefined {
+export function writesResultOf(ending: Ending): Unrendered<WrittenResult> | undefined {
   const { stage, cluster } = ending;
   if (stage.writing === undefined) return undefined;
   const { record, pieces, merges, disks } = stage.writing.writes;
   const { hot } = record;
-  const tikv = knowsFill(ending) ? disks.filter(({ isTikv }) => isTikv) : [];
-  const first = (times: readonly (number | undefined)[]) => {
-    const least = Math.min(...times.flatMap((ms) => (ms === undefined || Number.isNaN(ms) ? [] : ms)));
-    return Number.isFinite(least) ? Math.round(least) : null;
+  // Ignore the disks unless the files give both the amount of data and the sizes of the disks.
+  const tikvDisks = knowsFill(ending) ? disks.filter(({ isTikv }) => isTikv) : [];
+  const earliest = (times: readonly (number | undefined)[]) => {
+    const minMs = Math.min(...times.flatMap((ms) => (ms === undefined || Number.isNaN(ms) ? [] : ms)));
+    return Number.isFinite(minMs) ? Math.round(minMs) : null;
   };
-  // The ledger marks a store that was low on space from the start with an infinite time.
-  const lowMs = tikv
-    .map(({ place }) => stage.ledger.fullAtMs[place])
+  // Despite its name, `fullAtMs` is the time at which a store became low on space. It is infinite if the store was
+  // low from the start.
+  const lowMs = tikvDisks
+    .map(({ storeIndex }) => stage.ledger.fullAtMs[storeIndex])
     .map((ms) => (ms === Number.POSITIVE_INFINITY ? 0 : ms));
   const growth = growthLimit(ending);
   const notes = writeNotes(ending);
@@ -92,12 +97,12 @@ export function writtenOf(ending: Ending): Unrendered<WrittenResult> | undefined
       offeredBytes: Math.round(record.offered),
       acceptedBytes: Math.round(record.accepted),
       ...(record.limit === 'tidb-cpu' ? { limit: 'cpu', component: 'tidb' } : { limit: record.limit }),
-      lowSpaceMs: first(lowMs),
-      fullMs: first(tikv.map(({ refusesAtMs }) => refusesAtMs)),
+      lowSpaceMs: earliest(lowMs),
+      fullMs: earliest(tikvDisks.map(({ refusesAtMs }) => refusesAtMs)),
       hot:
         hot?.range.part.table === undefined
           ? null
-          : { table: hot.range.part.table, store: cluster.stores[hot.place]?.node.id ?? '' },
+          : { table: hot.range.part.table, store: cluster.stores[hot.storeIndex]?.node.id ?? '' },
       ...(notes.length > 0 && { notes }),
       ...(growth && { growth }),
     },
@@ -106,66 +111,74 @@ export function writtenOf(ending: Ending): Unrendered<WrittenResult> | undefined
   };
 }
 
-/** Returns the fields that the writes add to the result of the store at the index `place`. */
+/** Returns the fields that the writes add to the result of one store. */
 export function storeWrites(
   { stage }: Ending,
-  place: number,
+  storeIndex: number,
 ): Pick<SimulatedStore, 'refusesAtMs' | 'catchUp'> {
   const { disks, absences } = stage.writing?.writes ?? {};
-  const [refusesAtMs, catchUp] = [disks?.[place]?.refusesAtMs, absences?.caughtUp.get(place)];
+  const [refusesAtMs, catchUp] = [disks?.[storeIndex]?.refusesAtMs, absences?.caughtUp.get(storeIndex)];
   return { ...(refusesAtMs !== undefined && { refusesAtMs }), ...(catchUp && { catchUp }) };
 }
 
-/** Returns the bytes on all disks that wait for garbage collection or compaction. */
-function heldBytes({ stage }: Ending): number {
+/** Returns the bytes on all disks that wait for garbage collection or compaction. Less than 1 kB counts as none. */
+function unreclaimedBytes({ stage }: Ending): number {
   const { pieces } = stage.writing?.writes ?? {};
-  const held =
+  const unreclaimed =
     pieces?.ranges.reduce(
-      (all, { isDropped, bytes, deadBytes }) => all + (isDropped ? bytes : deadBytes),
+      (total, { isDropped, bytes, deadBytes }) => total + (isDropped ? bytes : deadBytes),
       0,
     ) ?? 0;
-  return held < 1000 ? 0 : (pieces?.onDisk(held) ?? 0) * stage.script.start.demand.subject.copies;
+  return unreclaimed < 1000
+    ? 0
+    : (pieces?.onDisk(unreclaimed) ?? 0) * stage.script.start.demand.subject.copies;
 }
 
 export function writeMessages(
   ending: Ending,
-  written: Unrendered<WrittenResult> | undefined,
+  writesResult: Unrendered<WrittenResult> | undefined,
   stores: readonly SimulatedStore[],
 ): Message[] {
   const { stage } = ending;
-  if (written === undefined || stage.writing === undefined) return [];
-  const { offeredBytes, acceptedBytes, limit, fullMs, hot } = written.writes;
+  if (writesResult === undefined || stage.writing === undefined) return [];
+  const { offeredBytes, acceptedBytes, limit, fullMs, hot } = writesResult.writes;
   const time = (ms: number) => printDuration(ms);
   const bytes = { offered: printBytes(offeredBytes), accepted: printBytes(acceptedBytes) };
   const { record, garbage } = stage.writing.writes;
-  const full = stores.find(({ refusesAtMs }) => refusesAtMs === fullMs);
-  const [last] = stores
+  const fullStore = stores.find(({ refusesAtMs }) => refusesAtMs === fullMs);
+  const [lastToCatchUp] = stores
     .flatMap(({ address, catchUp }) =>
       catchUp && catchUp.byLog + catchUp.bySnapshot > 0 ? { address, ...catchUp } : [],
     )
     .sort((a, b) => b.endsMs - a.endsMs);
-  const held = heldBytes(ending);
+  const unreclaimed = unreclaimedBytes(ending);
   return [
     ...(offeredBytes === 0
       ? []
       : [
           limit === null
             ? message(messages.all, bytes)
-            : message(messages.some, { ...bytes, limit: message(limits[record.limit ?? limit]) }),
+            : message(messages.some, { ...bytes, limit: message(limitNames[record.limit ?? limit]) }),
         ]),
+    // A tail is a point in a key range at which rising keys arrive. With one tail, all inserts go to one Region.
     ...(hot === null
       ? []
       : [message(record.hot?.range.part.tails === 1 ? messages.rising : messages.few, hot)]),
-    ...(full === undefined
+    ...(fullStore === undefined
       ? []
-      : [message(messages.full, { address: full.address, time: time(fullMs ?? 0) })]),
-    ...(last === undefined ? [] : [message(messages.catchUp, { ...last, time: time(last.endsMs) })]),
+      : [message(messages.full, { address: fullStore.address, time: time(fullMs ?? 0) })]),
+    ...(lastToCatchUp === undefined
+      ? []
+      : [message(messages.catchUp, { ...lastToCatchUp, time: time(lastToCatchUp.endsMs) })]),
     ...garbage.freed.slice(-3).map(({ table, tMs }) => message(messages.freed, { table, time: time(tMs) })),
-    ...(held === 0 ? [] : [message(messages.held, { bytes: printBytes(held) })]),
+    ...(unreclaimed === 0 ? [] : [message(messages.held, { bytes: printBytes(unreclaimed) })]),
   ];
 }
 
-/** Returns true if a disk fills or over 1 % of the writes are refused. Writes refused by an outage are judged with it. */
+/**
+ * Returns true if a disk fills or over 1 % of the writes are refused. Writes that fail because of an outage do not
+ * count, since the outage is judged separately.
+ */
 export function losesWrites({
   limit,
   fullMs,
@@ -177,7 +190,10 @@ export function losesWrites({
   );
 }
 
-/** Returns the worst finding about the writes, longest wording first. Undefined if there is nothing to report. */
+/**
+ * Returns the mark and the headlines for the worst problem with the writes, or for their success. The headlines are
+ * alternatives, longest first. Undefined if there is nothing to report.
+ */
 export function writesHeadline(
   ending: Ending,
   { writes, series = [] }: Partial<Unrendered<WrittenResult>>,
@@ -186,33 +202,38 @@ export function writesHeadline(
   if (writes === undefined || stage.writing === undefined) return undefined;
   const { disks, garbage, record } = stage.writing.writes;
   const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes } = writes;
-  const answer = (status: OutcomeStatus, ...all: Message[]) => ({ status, headlines: all });
-  const after = (template: Template, ms: number) => message(template, { time: printDuration(ms) });
-  if (fullMs !== null) return answer('failed', after(headlines.full, fullMs));
+  const answer = (status: OutcomeStatus, ...wordings: Message[]) => ({ status, headlines: wordings });
+  const withTime = (template: Template, ms: number) => message(template, { time: printDuration(ms) });
+  if (fullMs !== null) return answer('failed', withTime(headlines.full, fullMs));
   if (limit !== null && losesWrites(writes))
     return answer(
       'failed',
       message(headlines.limited, {
         share: printShare(acceptedBytes / offeredBytes),
-        limit: message(limits[record.limit ?? limit]),
+        limit: message(limitNames[record.limit ?? limit]),
       }),
     );
   if (offeredBytes > 0 && !knowsFill(ending)) return answer('unknown', message(headlines.room));
   const growth = writes.growth && growthHeadline(writes.growth, series, ending);
   if (growth?.status === 'warning') return growth;
   if (lowSpaceMs !== null && offeredBytes > 0)
-    return answer('warning', lowSpaceMs === 0 ? message(headlines.lowNow) : after(headlines.low, lowSpaceMs));
+    return answer(
+      'warning',
+      lowSpaceMs === 0 ? message(headlines.lowNow) : withTime(headlines.low, lowSpaceMs),
+    );
+  // Compaction counts as falling behind if its backlog exceeds 1 GiB at the end.
   if ((series.at(-1)?.backlogBytes ?? 0) > 1024 ** 3) return answer('warning', message(headlines.backlog));
   if (hot !== null && limit === null)
     return answer('warning', message(headlines.hot, hot), message(headlines.hotShort));
+  // `mayBeTooSlow` is set if the cores or the bandwidth are unknown, and the writes would overload a small machine.
   if (disks.some(({ mayBeTooSlow }) => mayBeTooSlow)) return answer('unknown', message(headlines.speed));
-  if (heldBytes(ending) > 0) return answer('warning', after(headlines.held, ending.horizonMs));
+  if (unreclaimedBytes(ending) > 0) return answer('warning', withTime(headlines.held, ending.horizonMs));
   const freed = garbage.freed.at(-1);
-  if (freed !== undefined) return answer('ok', after(headlines.freed, freed.tMs));
+  if (freed !== undefined) return answer('ok', withTime(headlines.freed, freed.tMs));
   return offeredBytes > 0 && limit === null ? (growth ?? answer('ok', message(headlines.all))) : undefined;
 }
 
-/** The fraction of all disk space from which old versions count as a cause of low space. */
+/** The fraction of all disk space that old versions of rows must take to be named as a cause of low space. */
 const notableShare = 0.1;
 
 /** Returns the notes that the summary must show beside the figures of the writes. */
@@ -221,13 +242,20 @@ function writeNotes(ending: Ending): Message[] {
   return [...oldVersionNotes(ending), ...(isTextbook ? [message(messages.profile)] : [])];
 }
 
+/** Returns a note if a TiKV disk is short of space and old versions of rows take a notable share of the disks. */
 function oldVersionNotes({ stage: { writing, world }, script }: Ending): Message[] {
   if (writing === undefined) return [];
   const { garbage, costs, disks } = writing.writes;
-  const tikv = disks.filter(({ isTikv }) => isTikv);
-  const isShort = tikv.some(({ place, refusesAtMs }) => refusesAtMs !== undefined || world.isFull(place));
-  const { bytes, lifeMs } = garbage.mostOldVersions;
+  const tikvDisks = disks.filter(({ isTikv }) => isTikv);
+  const isShortOfSpace = tikvDisks.some(
+    ({ storeIndex, refusesAtMs }) => refusesAtMs !== undefined || world.isFull(storeIndex),
+  );
+  const { bytes, lifeMs } = garbage.peakOldVersions;
   const onDisks = bytes * costs.diskPerByte * script.start.demand.subject.copies;
-  if (!isShort || onDisks < notableShare * sum(tikv.map(({ place }) => world.capacityOf(place)))) return [];
+  if (
+    !isShortOfSpace ||
+    onDisks < notableShare * sum(tikvDisks.map(({ storeIndex }) => world.capacityOf(storeIndex)))
+  )
+    return [];
   return [message(messages.oldVersions, { bytes: printBytes(onDisks), time: printDuration(lifeMs) })];
 }

@@ -1,4 +1,7 @@
-/** Builds the edits that add ordered nodes to a topology and its plan. */
+/**
+ * Builds the edits that add ordered nodes to a topology and its plan. Each new process is a copy of an existing
+ * instance, which is called its template. The field `like` of a `NewProcess` holds the template.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { copyInFlow, copyLines, type Replace } from '../../base/text/edit/copy-yaml';
@@ -16,9 +19,9 @@ import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from '.
 import { rescaleObserved } from './observed';
 
 /**
- * Returns edits to several files; `edit.at.block.path` names the file of each. Returns undefined if the files cannot
- * take the nodes, as with TiUP's own `meta.yaml` or a manifest without Pods of the component. `usedAddresses` are the
- * addresses of other clusters.
+ * Returns the edits, which may be in several files; `edit.at.block.path` names the file of each. Returns undefined if
+ * the files cannot take the nodes, as with TiUP's own `meta.yaml` or a manifest without Pods of the component. New
+ * machines avoid `usedAddresses`, which belong to other clusters.
  */
 export function addNodes(
   description: Description,
@@ -27,80 +30,95 @@ export function addNodes(
 ): Edit[] | undefined {
   const { cluster, plan } = description.demand.subject;
   if (cluster.kind !== 'tiup' && cluster.kubernetes === undefined) return undefined;
-  // The order is for the running cluster. Stores that are in the file but not in PD may already fulfil it.
-  const waiting = [...(cluster.running?.absent ?? [])].filter((store) => !isTombstone(cluster, store));
-  if (waiting.some(({ role }) => orders.some(({ component }) => roleOf(component) === role)))
+  // Add nothing if the file has stores of an ordered role that PD does not list yet. The order is for the running
+  // cluster, so these stores may already fulfil it.
+  const undeployedStores = [...(cluster.running?.absent ?? [])].filter(
+    (store) => !isTombstone(cluster, store),
+  );
+  if (undeployedStores.some(({ role }) => orders.some(({ component }) => roleOf(component) === role)))
     return undefined;
   const machines = newMachinesOf(description, orders, usedAddresses);
-  const parts =
+  const editLists =
     cluster.kubernetes === undefined
       ? [...addServers(cluster, machines), ...addHosts(plan?.root, machines)]
       : addReplicas(cluster, machines);
-  if (parts.some((edits) => edits.length === 0)) return undefined;
-  const models = machines.map(({ processes }) => processes.flatMap(({ like }) => like ?? []));
-  return [...parts.flat(), ...rescaleObserved(description, models, 1)];
+  if (editLists.some((edits) => edits.length === 0)) return undefined;
+  const templates = machines.map(({ processes }) => processes.flatMap(({ like }) => like ?? []));
+  // The plan's measured use is per node, so it changes with the number of nodes.
+  return [...editLists.flat(), ...rescaleObserved(description, templates, 1)];
 }
 
 /** One list of edits for each thing to change. An empty list means that the thing cannot be changed. */
-type Parts = (readonly Edit[])[];
+type EditLists = (readonly Edit[])[];
 
-function addServers({ root }: Cluster, machines: readonly NewMachine[]): Parts {
+/** Returns the edits that add the machines to the `*_servers` sections of a TiUP topology. */
+function addServers({ root }: Cluster, machines: readonly NewMachine[]): EditLists {
   const top = asMap(root);
   const sections = [
     ...groupBy(machines, ({ component }) => `${component === 'ticdc' ? 'cdc' : roleOf(component)}_servers`),
   ];
   // New sections come last, so that they are inserted after the items that are appended to the last section.
   sections.sort(([a], [b]) => Number(find(top, a) === undefined) - Number(find(top, b) === undefined));
-  return sections.map(([section, own]) => {
+  return sections.map(([section, sectionMachines]) => {
     const list = find(top, section)?.value;
     if (top === undefined || list?.kind === 'alias') return [];
     if (list?.kind !== 'sequence' || list.items.length === 0)
-      return setPath(top, [section], own.map(firstServer));
+      return setPath(top, [section], sectionMachines.map(firstServer));
     return appendYaml(
       list,
-      own.flatMap((machine) =>
+      sectionMachines.flatMap((machine) =>
         machine.processes.map((server) => {
-          const node = server.like?.node;
-          if (node === undefined) return [flowText(firstServer(machine))];
+          const yamlNode = server.like?.node;
+          if (yamlNode === undefined) return [flowText(firstServer(machine))];
           const replace = replacer(machine.address, server);
-          return list.flow ? [copyInFlow(node, replace)] : copyLines(node, replace);
+          return list.flow ? [copyInFlow(yamlNode, replace)] : copyLines(yamlNode, replace);
         }),
       ),
     );
   });
 }
 
+/** Returns the topology entry of a machine that has no template to copy. */
 function firstServer({ component, address, processes }: NewMachine) {
   const labels = processes[0]?.labels ?? {};
-  const home = component === 'tikv' ? 'config' : 'learner_config';
+  const configKey = component === 'tikv' ? 'config' : 'learner_config';
   const hasLabels = isStore(component) && Object.keys(labels).length > 0;
-  return { host: address, ...(hasLabels ? { [home]: { 'server.labels': labels } } : {}) };
+  return { host: address, ...(hasLabels ? { [configKey]: { 'server.labels': labels } } : {}) };
 }
 
 function isStore(component: Component): boolean {
   return component === 'tikv' || roleOf(component) === 'tiflash';
 }
 
+/**
+ * Returns the function that adapts each value of a copied entry to the new process. That function returns undefined
+ * to keep a value.
+ */
 function replacer(address: string, { like, labels, name }: NewProcess): Replace {
   return (path, text) => {
     if (path === 'host' || path === 'manage_host') return address;
     if (path === 'name') return name;
     if (path === 'listen_host') return text === '0.0.0.0' || text === '::' ? undefined : address;
+    // Replace the host in an advertised address, and keep its scheme and its port.
     if (path.startsWith('advertise_'))
       return text.replace(/^(\w+:\/\/)?.*?(:\d+)?$/, (_, scheme = '', port = '') => scheme + address + port);
     const key = /\.labels\.(.+)$/.exec(path)?.[1]?.toLowerCase();
-    const label = Object.entries(labels).find(([own]) => own.toLowerCase() === key)?.[1];
+    const label = Object.entries(labels).find(([labelKey]) => labelKey.toLowerCase() === key)?.[1];
     return label ?? (text === like?.host?.value ? address : undefined);
   };
 }
 
-/** Returns the edits to the plan's `hosts`, which alone holds a machine's hardware and a storeless machine's zone. */
-function addHosts(root: MapNode | undefined, machines: readonly NewMachine[]): Parts {
-  const pair = find(root, 'hosts');
-  const hosts = asMap(pair?.value);
+/**
+ * Returns the edits to the plan's `hosts`. Only the plan can state a machine's hardware, or the zone of a machine
+ * without a store.
+ */
+function addHosts(root: MapNode | undefined, machines: readonly NewMachine[]): EditLists {
+  const hostsEntry = find(root, 'hosts');
+  const hosts = asMap(hostsEntry?.value);
+  // A new machine gets the fields of its template's host, except the labels.
   const lines = machines.flatMap(({ component, address, processes: [first] }) => {
-    const model = asMap(find(hosts, first?.like?.host?.value ?? '')?.value);
-    const fields = (model === undefined ? [] : entries(model))
+    const templateHost = asMap(find(hosts, first?.like?.host?.value ?? '')?.value);
+    const fields = (templateHost === undefined ? [] : entries(templateHost))
       .filter(({ key }) => key.text !== 'labels')
       .map(({ key, value }) => `${key.text}: ${copyInFlow(value)}`);
     const labels = first?.labels ?? {};
@@ -116,24 +134,30 @@ function addHosts(root: MapNode | undefined, machines: readonly NewMachine[]): P
       ),
     ];
   const inFlow = `hosts: { ${lines.join(', ')} }`;
-  if (pair !== undefined) return [[{ at: pair, newText: inFlow }]];
+  if (hostsEntry !== undefined) return [[{ at: hostsEntry, newText: inFlow }]];
   return [appendYaml(root, [root.flow ? [inFlow] : ['hosts:', ...lines.map((line) => `  ${line}`)]])];
 }
 
-/** Returns the edits that raise `replicas`. A new Pod joins a set with matching labels, preferably its model's set. */
-function addReplicas(cluster: Cluster, machines: readonly NewMachine[]): Parts {
+/**
+ * Returns the edits that raise `replicas`. A new Pod joins the set whose labels match best, preferably its template's
+ * set.
+ */
+function addReplicas(cluster: Cluster, machines: readonly NewMachine[]): EditLists {
   const sets = groupBy(machines, ({ component, processes: [first] }) => {
-    const matches = ({ labels }: Instance) =>
+    const matchingLabelCount = ({ labels }: Instance) =>
       labels.filter(({ key, value }) => first?.labels[key] === value).length;
-    const model =
+    const template =
       first?.like &&
-      instancesOf(cluster, component).reduce((a, b) => (matches(b) > matches(a) ? b : a), first.like);
-    return cluster.kubernetes?.podSets.find(({ instances }) => instances.includes(model?.id ?? ''));
+      instancesOf(cluster, component).reduce(
+        (a, b) => (matchingLabelCount(b) > matchingLabelCount(a) ? b : a),
+        first.like,
+      );
+    return cluster.kubernetes?.podSets.find(({ instances }) => instances.includes(template?.id ?? ''));
   });
-  return [...sets].map(([set, own]) => (set === undefined ? [] : morePods(cluster, set, own.length)));
+  return [...sets].map(([set, newPods]) => (set === undefined ? [] : morePods(cluster, set, newPods.length)));
 }
 
-/** Returns the edits that change `replicas` of a set of Pods by `more`, which may be negative. */
-export function morePods({ kind }: Cluster, set: PodSet, more: number): readonly Edit[] {
-  return setPath(kind === 'operator-v2' ? set.spec : set.pods, ['replicas'], set.instances.length + more);
+/** Returns the edits that change `replicas` of a set of Pods by `delta`, which may be negative. */
+export function morePods({ kind }: Cluster, set: PodSet, delta: number): readonly Edit[] {
+  return setPath(kind === 'operator-v2' ? set.spec : set.pods, ['replicas'], set.instances.length + delta);
 }

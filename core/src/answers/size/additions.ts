@@ -18,7 +18,7 @@ const messages = {
 };
 
 /** The minimum number of months that an addition must last, because nobody orders every month. */
-const monthsApart = 3;
+const minMonthsApart = 3;
 
 /** Returns the additions, the earliest first. */
 export function additionsOf(
@@ -30,33 +30,41 @@ export function additionsOf(
   for (const need of needs) {
     const { component, present, byMonth } = need;
     const price = newNodePrice(need, subject);
-    let has = present;
+    let countSoFar = present;
     for (const { month, count: needed } of byMonth) {
-      if (needed <= has) continue;
-      const count = Math.max(...byMonth.slice(month, month + monthsApart).map((point) => point.count));
-      const more = count - has;
+      if (needed <= countSoFar) continue;
+      const count = Math.max(...byMonth.slice(month, month + minMonthsApart).map((point) => point.count));
+      const more = count - countSoFar;
       const date = dateAfter(today, month);
       const args = { month, date: dateRemark(date), more, count, component: componentNames[component] };
       const sentence = message(month === 0 ? messages.now : messages.later, args);
       const costPerMonth = price === undefined ? null : cents(more * price);
       additions.push({ component, month, date, more, count, costPerMonth, sentence });
-      has = count;
+      countSoFar = count;
     }
   }
   return additions.sort((a, b) => a.month - b.month);
 }
 
-/** Returns the first addition of an order, if any. It calls `countIn` for only a few months, since each call is a search. */
+/**
+ * Returns the first addition of an order, if any. `short` has the month in which the present nodes stop being enough.
+ * `neededIn` is called for only a few months, since each call is a search.
+ */
 export function firstAdditions(
   { component, present, short }: Order,
-  countIn: (month: number) => number,
+  neededIn: (month: number) => number,
   horizon: number,
   today: string | undefined,
 ): Step[] {
   if (short === null) return [];
-  // Months long before the shortage are rejected without a search.
+  // `fewest` finds the first month that needs more nodes. Months long before the shortage are rejected without a
+  // search.
   const month =
-    fewest((tried) => tried >= short.month - 1 && countIn(tried) > present, short.month, horizon) ?? horizon;
-  const count = Math.max(countIn(month), countIn(Math.min(horizon, month + monthsApart - 1)));
+    fewest(
+      (candidateMonth) => candidateMonth >= short.month - 1 && neededIn(candidateMonth) > present,
+      short.month,
+      horizon,
+    ) ?? horizon;
+  const count = Math.max(neededIn(month), neededIn(Math.min(horizon, month + minMonthsApart - 1)));
   return [{ component, month, date: dateAfter(today, month), more: count - present, count }];
 }

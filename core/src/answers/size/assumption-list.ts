@@ -1,4 +1,7 @@
-/** Lists the assumptions of `size` for one cluster. */
+/**
+ * Lists the assumptions of the `size` command for one cluster. A profile is a set of sizing formulas: `physical`
+ * models the use of each resource, and `textbook` follows a published guide to capacity planning.
+ */
 
 import { sum } from '../../base/collections/sum';
 import { queryFactors } from '../../base/facts/query-costs';
@@ -11,16 +14,16 @@ import { domainPath } from '../../model/capacity/tolerance';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
-import { assumed } from '../../model/sizing/assumptions';
+import { assumptionTexts } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
 import { hasTiFlashTables, hasWorkload, isDisaggregated, type Subject } from '../../model/sizing/subject';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
-import { unpricedMachines } from './machines';
+import { unpricedMachineCount } from './machines';
 
 /** The largest number of Regions with published experience. TiDB's documentation mentions tens of millions. */
-const regionsPublished = 5e7;
+const maxPublishedRegions = 5e7;
 
-const shownDown = tr(
+const nodesDownNote = tr(
   'These nodes are down: {names}. The needed counts and the use are those of the cluster once they are back or replaced.',
 );
 
@@ -40,108 +43,129 @@ const tiflashNotes = {
   ),
 };
 
+/** Returns a message for each assumption that applies. */
 export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
   const { subject } = described.demand;
+  // `shapes` has the number of nodes and the hardware of each role.
   const { plan, workload, cluster, stores, replicas, measured, domains, shapes, regionBytes } = subject;
   const messages: Message[] = [...workload.assumptions, ...described.commonAssumptions];
-  const add = (condition: boolean, template: Template, args: Message['args'] = {}) => {
+  const addIf = (condition: boolean, template: Template, args: Message['args'] = {}) => {
     if (condition) messages.push(message(template, args));
   };
   const down = [...absentNodes(described).silent].map(({ id }) => id);
-  add(down.length > 0, shownDown, { names: down.join(', ') });
-  add(!hasWorkload(subject), assumed.noPlan);
-  add(plan !== undefined && !workload.knowsData, assumed.noData);
-  add(hasWorkload(subject) && !workload.knowsQueries, assumed.noQps);
-  add(subject.isTikvAlone, assumed.tikvAlone);
-  add(shapes.tikv.count === 0, assumed.noStores, { count: stores });
-  add(workload.knowsData && !subject.statesRegionSize, assumed.regionSize, {
+  addIf(down.length > 0, nodesDownNote, { names: down.join(', ') });
+  addIf(!hasWorkload(subject), assumptionTexts.noPlan);
+  addIf(plan !== undefined && !workload.knowsData, assumptionTexts.noData);
+  addIf(hasWorkload(subject) && !workload.knowsQueries, assumptionTexts.noQps);
+  addIf(subject.isTikvAlone, assumptionTexts.tikvAlone);
+  addIf(shapes.tikv.count === 0, assumptionTexts.noStores, { count: stores });
+  addIf(workload.knowsData && !subject.statesRegionSize, assumptionTexts.regionSize, {
     size: printBytes(regionBytes, 'binary'),
     version: cluster.version.value,
   });
-  add(plan?.objectives.headroom === undefined, assumed.headroom);
-  add(shapes.tikv.count > 0 && shapes.tikv.diskBytes === undefined && workload.knowsData, assumed.diskClass);
-  const unknown = instancesOf(cluster, 'tikv').filter(
+  addIf(plan?.objectives.headroom === undefined, assumptionTexts.headroom);
+  addIf(
+    shapes.tikv.count > 0 && shapes.tikv.diskBytes === undefined && workload.knowsData,
+    assumptionTexts.diskClass,
+  );
+  const unknownDiskCount = instancesOf(cluster, 'tikv').filter(
     ({ resources }) => resources.diskBytes === undefined,
   ).length;
-  add(unknown > 0 && unknown < shapes.tikv.count, assumed.someDisks, { unknown, all: shapes.tikv.count });
-  const { groups, tolerance, unplaced, rules } = placedFleetOf(described);
-  add(tolerance.missingLevel !== undefined, assumed.survive, { level: tolerance.missingLevel ?? '' });
-  add(unplaced.length > 0, assumed.unplaced, {
-    count: unplaced.length,
-    level: levelWord(tolerance.keys.at(-1) ?? ''),
-    domains: new Set(groups.map(({ place }) => domainPath(place, tolerance.keys))).size,
+  addIf(unknownDiskCount > 0 && unknownDiskCount < shapes.tikv.count, assumptionTexts.someDisks, {
+    unknown: unknownDiskCount,
+    all: shapes.tikv.count,
   });
-  const isShared = groups.some(
+  const { groups, tolerance, nodesWithAssumedDomain, rules } = placedFleetOf(described);
+  addIf(tolerance.missingLevel !== undefined, assumptionTexts.unknownSurviveLevel, {
+    level: tolerance.missingLevel ?? '',
+  });
+  addIf(nodesWithAssumedDomain.length > 0, assumptionTexts.unknownLocations, {
+    count: nodesWithAssumedDomain.length,
+    level: levelWord(tolerance.keys.at(-1) ?? ''),
+    domains: new Set(groups.map(({ location }) => domainPath(location, tolerance.keys))).size,
+  });
+  const hasSharedMachines = groups.some(
     ({ processes }) => new Set(processes.map(({ component }) => component)).size > 1,
   );
-  add(isShared && workload.knowsQueries, assumed.sharedCores);
-  add(
+  addIf(hasSharedMachines && workload.knowsQueries, assumptionTexts.sharedCores);
+  // The data classes are assumed to be equally large. That matters only if a rule belongs to a class other than the
+  // main one, which has the index 0.
+  addIf(
     described.areSharesAssumed &&
       workload.knowsData &&
       cluster.placement !== undefined &&
       rules.some(({ dataClass }) => dataClass > 0),
-    assumed.equalClasses,
+    assumptionTexts.equalClasses,
   );
-  const others = unpricedMachines(subject);
-  add(others > 0 && sheet.value('total_cost') !== undefined, assumed.unpriced, { count: others });
+  const unpricedCount = unpricedMachineCount(subject);
+  addIf(unpricedCount > 0 && sheet.value('total_cost') !== undefined, assumptionTexts.unpriced, {
+    count: unpricedCount,
+  });
   const regions = sheet.value('regions_count')?.mid ?? 0;
-  add(regions > regionsPublished, assumed.beyond, { count: printNumber(regions) });
+  addIf(regions > maxPublishedRegions, assumptionTexts.extrapolatedRegions, { count: printNumber(regions) });
   const machines = sum(domains.domains.map((domain) => domain.machines.length));
-  add(machines > 0 && machines < replicas, assumed.tooFewMachines, { machines, replicas });
-  const physical = subject.profile === 'physical';
-  add(physical && measured.usedBytes?.isCounted === false, assumed.measuredUse);
-  add(
-    physical && workload.knowsData && !workload.knowsQueries && plan?.observed.ingest === undefined,
-    assumed.noWrites,
+  addIf(machines > 0 && machines < replicas, assumptionTexts.tooFewMachines, { machines, replicas });
+  const isPhysicalProfile = subject.profile === 'physical';
+  // `isCounted` is false if the used bytes come from the plan's `observed` section, and not from a dump.
+  addIf(isPhysicalProfile && measured.usedBytes?.isCounted === false, assumptionTexts.measuredUse);
+  addIf(
+    isPhysicalProfile && workload.knowsData && !workload.knowsQueries && plan?.observed.ingest === undefined,
+    assumptionTexts.noWrites,
   );
-  add(isDisaggregated(cluster), assumed.disaggregated);
-  const counted = shapes.tiflash.count > 0 && !isDisaggregated(cluster) && !hasTiFlashTables(plan);
-  add(counted && measured.tiflashBytes === undefined, assumed.tiflashTables);
-  add(measured.tiflashBytes !== undefined, assumed.tiflashCounted);
-  const isEstimated = plan?.workload.analytics.some(({ cpuTime }) => cpuTime === undefined) === true;
-  add(isEstimated, tiflashNotes.scans);
-  add((sheet.value('tiflash_deadline_cores')?.mid ?? 0) > 0, tiflashNotes.deadline);
-  add(isEstimated && isDisaggregated(cluster), tiflashNotes.onS3);
-  add(shapes.tiflash.count > 0 && hasTiFlashTables(plan) && !knowsTiflashCpu(plan), tiflashNotes.noQueries);
-  add((sheet.value('tiflash_write_cores')?.mid ?? 0) > 0, tiflashNotes.writes);
-  if (physical) messages.push(...computeNotes(subject, sheet));
-  add(!physical && plan?.objectives.p99 !== undefined, assumed.noLatency);
-  add(!physical, assumed.slip);
+  addIf(isDisaggregated(cluster), assumptionTexts.disaggregated);
+  const hasUnlistedTiflashTables =
+    shapes.tiflash.count > 0 && !isDisaggregated(cluster) && !hasTiFlashTables(plan);
+  addIf(hasUnlistedTiflashTables && measured.tiflashBytes === undefined, assumptionTexts.tiflashTables);
+  addIf(measured.tiflashBytes !== undefined, assumptionTexts.tiflashCounted);
+  const isAnalyticCpuEstimated =
+    plan?.workload.analytics.some(({ cpuTime }) => cpuTime === undefined) === true;
+  addIf(isAnalyticCpuEstimated, tiflashNotes.scans);
+  addIf((sheet.value('tiflash_deadline_cores')?.mid ?? 0) > 0, tiflashNotes.deadline);
+  addIf(isAnalyticCpuEstimated && isDisaggregated(cluster), tiflashNotes.onS3);
+  addIf(shapes.tiflash.count > 0 && hasTiFlashTables(plan) && !knowsTiflashCpu(plan), tiflashNotes.noQueries);
+  addIf((sheet.value('tiflash_write_cores')?.mid ?? 0) > 0, tiflashNotes.writes);
+  if (isPhysicalProfile) messages.push(...cpuAndLatencyNotes(subject, sheet));
+  addIf(!isPhysicalProfile && plan?.objectives.p99 !== undefined, assumptionTexts.noLatency);
+  // The published guide adds up its own example wrongly, and this note points that out.
+  addIf(!isPhysicalProfile, assumptionTexts.textbookMistake);
   return messages;
 }
 
 /**
- * Returns notes on the model of CPU and latency, and on its corrections by measurements. `sheet` has the physical
- * profile.
+ * Returns notes on the model of CPU and latency, and on its corrections by measurements. `sheet` must use the
+ * `physical` profile.
  */
-function computeNotes(subject: Subject, sheet: Sheet): Message[] {
+function cpuAndLatencyNotes(subject: Subject, sheet: Sheet): Message[] {
   const { plan, workload } = subject;
   if (plan === undefined) return [];
   const { tidbCpu, tikvCpu } = plan.observed;
-  const wanted = plan.objectives.p99?.value;
+  const wantedP99 = plan.objectives.p99?.value;
   const notes: Message[] = [];
-  const modelsTidb = tidbCpu === undefined && !subject.isTikvAlone;
-  if (workload.knowsQueries && (modelsTidb || tikvCpu === undefined)) {
+  const isTidbCpuModelled = tidbCpu === undefined && !subject.isTikvAlone;
+  if (workload.knowsQueries && (isTidbCpuModelled || tikvCpu === undefined)) {
     const { costPerQuery, autocommit } = plan.workload;
-    notes.push(message(assumed.statements));
-    if (!costPerQuery && modelsTidb)
-      notes.push(message(assumed.costPerQuery, { most: queryFactors.unknown.tidb.high }));
-    if (!autocommit && sheet.value('write_share')?.high) notes.push(message(assumed.autocommit));
+    notes.push(message(assumptionTexts.cpuFromBenchmarks));
+    if (!costPerQuery && isTidbCpuModelled)
+      notes.push(message(assumptionTexts.costPerQuery, { most: queryFactors.unknown.tidb.high }));
+    if (!autocommit && sheet.value('write_share')?.high) notes.push(message(assumptionTexts.autocommit));
   }
-  if (tidbCpu !== undefined) notes.push(...correction(sheet, 'TiDB'));
-  if (tikvCpu !== undefined) notes.push(...correction(sheet, 'TiKV'));
-  const latency = subject.application?.areLeadersNear ? assumed.nearLatency : assumed.latency;
-  return wanted === undefined || !workload.knowsQueries
+  if (tidbCpu !== undefined) notes.push(...measuredCpuNotes(sheet, 'TiDB'));
+  if (tikvCpu !== undefined) notes.push(...measuredCpuNotes(sheet, 'TiKV'));
+  const latencyNote = subject.application?.areLeadersNear
+    ? assumptionTexts.nearLatency
+    : assumptionTexts.latency;
+  return wantedP99 === undefined || !workload.knowsQueries
     ? notes
-    : [...notes, message(latency), message(assumed.latencyGuide)];
+    : [...notes, message(latencyNote), message(assumptionTexts.latencyGuide)];
 }
 
-function correction(sheet: Sheet, role: 'TiDB' | 'TiKV'): Message[] {
+/** Returns a note that compares the measured cores of a role with the cores that the formulas predict. */
+function measuredCpuNotes(sheet: Sheet, role: 'TiDB' | 'TiKV'): Message[] {
   const modelled = sheet.value(`${role.toLowerCase()}_cores_modelled`);
   const measured = sheet.value(`${role.toLowerCase()}_cores_needed`);
   if (!modelled?.mid || !measured?.mid) return [];
   return [
-    message(assumed.measuredCpu, {
+    message(assumptionTexts.measuredCpu, {
       role,
       measured: printFigureInterval(measured, 'count'),
       modelled: printFigureInterval(modelled, 'count'),

@@ -1,37 +1,44 @@
-/** Computes the monthly bill of a cluster. `size`, `design`, the lenses, the report and *What if* all use this price. */
+/**
+ * Computes the monthly bill of a cluster. The bill has one line for the machines of each component and one for each
+ * service. The commands `size` and `design`, the lenses, the report and *What if* all use this price.
+ */
 
 import { sum } from '../../base/collections/sum';
 import { exactly } from '../../base/units/quantity';
 import { backupSheet } from '../../model/capacity/durations';
 import type { Description } from '../../model/description/describe';
 import type { BillLine, SizeResult } from '../../model/results/size-result';
-import { lazily } from '../../model/sizing/intervals';
-import { usualHorizon } from './count-nodes';
+import { lazyInterval } from '../../model/sizing/intervals';
+import { defaultHorizon } from './count-nodes';
 import { listedCosts } from './machines';
 
-const services = { s3: 'object_cost', traffic: 'traffic_cost', backups: 'backup_cost' } as const;
+/** For each service, the name of the sizing formula that gives its cost. */
+const serviceCostFormulas = { s3: 'object_cost', traffic: 'traffic_cost', backups: 'backup_cost' } as const;
 
 /**
  * Returns the bill of `month` in the plan's currency, for the nodes that the files list. Empty if a machine has no
  * price.
  */
 export function billOf(cluster: Description, month: number): BillLine[] {
-  const machines = listedCosts(cluster.demand.subject);
-  if (machines === undefined) return [];
-  return [...[...machines].map(([what, cost]) => machineLine(what, cost)), ...serviceLines(cluster, month)];
+  const machineCosts = listedCosts(cluster.demand.subject);
+  if (machineCosts === undefined) return [];
+  return [
+    ...[...machineCosts].map(([what, cost]) => machineLine(what, cost)),
+    ...serviceLines(cluster, month),
+  ];
 }
 
 /** Returns the total of the bill of `month`, or undefined if the bill is empty. */
-export function monthlyPrice(cluster: Description, month = usualHorizon): number | undefined {
+export function monthlyPrice(cluster: Description, month = defaultHorizon): number | undefined {
   const bill = billOf(cluster, month);
   return bill.length === 0 ? undefined : totalOf(bill);
 }
 
 /** Returns the monthly total once all additions are bought. Undefined if nothing is added or a price is unknown. */
 export function priceAfterOrder({ costPerMonth, additions }: SizeResult): number | undefined {
-  const added = additions.flatMap((one) => one.costPerMonth ?? []);
-  const isKnown = costPerMonth !== null && added.length > 0 && added.length === additions.length;
-  return isKnown ? cents(costPerMonth + sum(added)) : undefined;
+  const addedCosts = additions.flatMap((addition) => addition.costPerMonth ?? []);
+  const isKnown = costPerMonth !== null && addedCosts.length > 0 && addedCosts.length === additions.length;
+  return isKnown ? cents(costPerMonth + sum(addedCosts)) : undefined;
 }
 
 /** Returns the line of the bill for machines with the monthly cost `cost`. */
@@ -39,25 +46,28 @@ export function machineLine(what: BillLine['what'], cost: number): BillLine {
   return { what, costPerMonth: exactly(cents(cost)) };
 }
 
-/** Returns the costs in `month` other than machines. A service without a price has no line. */
+/**
+ * Returns the costs in `month` other than machines, each as a low, middle and high estimate. A service without a
+ * price has no line.
+ */
 export function serviceLines(cluster: Description, month: number): BillLine[] {
   const { s3, traffic } = cluster.demand.subject.plan?.prices ?? {};
   if ((s3 ?? traffic) === undefined) return [];
   const sheet = backupSheet(cluster, month);
   return (['s3', 'traffic', 'backups'] as const).flatMap((what) => {
-    const cost = sheet.value(services[what]);
+    const cost = sheet.value(serviceCostFormulas[what]);
     return cost !== undefined && cost.mid > 0
-      ? [{ what, costPerMonth: lazily((end) => cents(cost[end])) }]
+      ? [{ what, costPerMonth: lazyInterval((end) => cents(cost[end])) }]
       : [];
   });
 }
 
-/** Returns the sum of the middle values, in whole cents. */
+/** Returns the sum of the lines' middle estimates, in whole cents. */
 export function totalOf(lines: readonly BillLine[]): number {
   return cents(sum(lines.map(({ costPerMonth }) => costPerMonth.mid)));
 }
 
-/** Returns the middle value of one line, or 0 if the bill lacks that line. */
+/** Returns the middle estimate of one line, or 0 if the bill lacks that line. */
 export function costIn({ bill }: { readonly bill: readonly BillLine[] }, what: BillLine['what']): number {
   return totalOf(bill.filter((line) => line.what === what));
 }

@@ -8,7 +8,7 @@ import { resourceNames } from '../../model/results/resource';
 import type { Bottleneck, Use } from '../../model/results/size-result';
 import { roleOf, scopeName } from '../../model/sizing/components';
 import { dateAfter, dateRemark } from './dates';
-import { type Order, reasons } from './order';
+import { type Order, orderReasons } from './order';
 
 const messages = {
   never: tr('Nearest to its limit: {resource} of {scope}, with {use} used.'),
@@ -18,7 +18,7 @@ const messages = {
 };
 
 /** The figure that `--explain` derives for each component and resource. */
-const figures: Readonly<Record<string, string>> = {
+const figureNames: Readonly<Record<string, string>> = {
   'tikv disk-space': 'tikv.diskUse',
   'tikv cpu': 'tikv.cpuUse',
   'tikv regions': 'tikv.regionUse',
@@ -32,18 +32,20 @@ const figures: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the resource that is closest to its limit. If a failure makes the limit come earlier, the sentence has the
- * date of the order, and `month` has the date with all nodes up.
+ * Returns the resource that is closest to its limit. The caller must sort the uses so that this resource comes first.
+ * `month` and `date` say when the limit is reached with all nodes up. If the limit is reached earlier after a
+ * failure, the sentence gives that earlier date, which it takes from the component's order.
  */
 export function bottleneckOf(
-  [first]: readonly Use[],
+  [tightest]: readonly Use[],
   orders: readonly Order[],
   today?: string,
 ): Unrendered<Bottleneck> | null {
-  if (first === undefined) return null;
-  const { scope, component, resource, use, limit, month } = first;
-  const order = orders.find(
-    (one) => one.component === component && one.because === resource && one.short?.allUp === false,
+  if (tightest === undefined) return null;
+  const { scope, component, resource, use, limit, month } = tightest;
+  // The order, if any, that this resource decides (`because`), and whose nodes fall short only after a failure.
+  const orderDueToFailure = orders.find(
+    (order) => order.component === component && order.because === resource && order.short?.allUp === false,
   );
   const template = month === null ? messages.never : month === 0 ? messages.now : messages.later;
   const date = dateAfter(today, month);
@@ -55,20 +57,21 @@ export function bottleneckOf(
     month: month ?? 0,
   };
   return {
-    ...first,
+    ...tightest,
     date,
-    figure: figureOf(first),
+    figure: figureOf(tightest),
     share: use / limit,
     sentence: paragraph(
-      order === undefined
+      orderDueToFailure === undefined
         ? [message(template, args)]
-        : [...reasons(order, today), message(messages.beforeFailure, args)],
+        : [...orderReasons(orderDueToFailure, today), message(messages.beforeFailure, args)],
     ),
   };
 }
 
-function figureOf({ scope, component: kind, resource }: Use): string {
+/** Returns the name of the figure that explains a use. */
+function figureOf({ scope, component, resource }: Use): string {
   if (resource === 'memory') return scope.startsWith('machine=') ? 'memory.machineUse' : 'memory.needed';
-  const component = roleOf(kind);
-  return figures[`${component} ${resource}`] ?? `${component}.count`;
+  const role = roleOf(component);
+  return figureNames[`${role} ${resource}`] ?? `${role}.count`;
 }

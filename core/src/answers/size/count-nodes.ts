@@ -7,18 +7,19 @@ import type { GivenValue } from '../../engines/formula/sheet';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { nodeCount } from '../../model/capacity/fleet';
 import { leastNodes } from '../../model/capacity/least-nodes';
-import { grows } from '../../model/capacity/limit/deciding';
+import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
 import type { Demand } from '../../model/sizing/demand';
-import { lazily } from '../../model/sizing/intervals';
+import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
-import { type Search, type Smallest, searchesOf } from './search';
+import { type Search, type SmallestFleet, searchesOf } from './search';
 
 /** The default number of months to look ahead. */
-export const usualHorizon = 12;
+export const defaultHorizon = 12;
 
+/** The searches for a cluster's smallest fleet. Components that share machines share a search. */
 const searchesFor = remembered((cluster: Description) =>
   searchesOf(placedFleetOf(cluster), [...leastNodes(cluster.demand.subject).keys()]),
 );
@@ -27,39 +28,41 @@ const searchesFor = remembered((cluster: Description) =>
 export interface Counter {
   readonly component: Component;
   readonly search: Search;
-  readonly smallest: (outlook: Outlook) => Smallest;
+  /** Returns the smallest fleet that is enough for an outlook. `count` returns this component's nodes in it. */
+  readonly smallest: (outlook: Outlook) => SmallestFleet;
   readonly count: (outlook: Outlook) => number;
+  /** Returns the counts for the low, middle and high estimates in a month. */
   readonly range: (month: number) => Interval;
 }
 
 /** Returns a counter for each component except PD. For the cluster's own demand the counters are cached and shared. */
 export function countersOf(cluster: Description, demand: Demand): readonly Counter[] {
-  return demand === cluster.demand ? ownCounters(cluster) : newCounters(cluster, demand);
+  return demand === cluster.demand ? cachedCounters(cluster) : newCounters(cluster, demand);
 }
 
-const ownCounters = remembered((cluster: Description) => newCounters(cluster, cluster.demand));
+const cachedCounters = remembered((cluster: Description) => newCounters(cluster, cluster.demand));
 
 function newCounters(cluster: Description, demand: Demand): Counter[] {
-  const order = [...leastNodes(cluster.demand.subject).keys()];
+  const componentOrder = [...leastNodes(cluster.demand.subject).keys()];
   return searchesFor(cluster)
     .flatMap((search) => {
-      const found = new Map<string, Smallest>();
+      const smallestCache = new Map<string, SmallestFleet>();
       const smallest = (outlook: Outlook) =>
-        cached(found, `${grows(demand) ? outlook.month : 0} ${outlook.end}`, () =>
+        cached(smallestCache, `${hasGrowth(demand) ? outlook.month : 0} ${outlook.end}`, () =>
           search.smallest(demand, outlook),
         );
       return search.components.map((component): Counter => {
         const count = (outlook: Outlook) => nodeCount(smallest(outlook).fleet.groups, component);
-        const range = (month: number) => lazily((end) => count({ month, end }));
+        const range = (month: number) => lazyInterval((end) => count({ month, end }));
         return { component, search, smallest, count, range };
       });
     })
-    .sort((a, b) => order.indexOf(a.component) - order.indexOf(b.component));
+    .sort((a, b) => componentOrder.indexOf(a.component) - componentOrder.indexOf(b.component));
 }
 
 /**
- * Returns the counts at the horizon as inputs of the formulas. Separate counts for disk space and load explain the
- * total.
+ * Returns the counts at the horizon as inputs of the formulas. TiKV and TiFlash each get one count for disk space and
+ * one for the load, and the larger of the two equals the needed count.
  */
 export function countedInputs(
   cluster: Description,
@@ -67,37 +70,39 @@ export function countedInputs(
   counters: readonly Counter[],
   horizon: number,
 ): [string, GivenValue][] {
-  const only = (isDisk: boolean) =>
+  // Returns counters that respect only the limits of disk space, or only all other limits.
+  const countersLimitedBy = (isDisk: boolean) =>
     countersOf(cluster, {
       ...demand,
       works: demand.works.map((work) =>
         (work.resource === 'disk-space') === isDisk ? work : { ...work, limit: Number.POSITIVE_INFINITY },
       ),
     });
-  const [forDisk, forLoad] = [only(true), only(false)];
-  return counters.flatMap(({ component, range }, at) => {
+  const [forDisk, forLoad] = [countersLimitedBy(true), countersLimitedBy(false)];
+  return counters.flatMap(({ component, range }, index) => {
     const total = range(horizon);
-    const given = (name: string, value: Interval, ...from: string[]): [string, GivenValue] => [
+    const input = (name: string, value: Interval, ...sourceFormulas: string[]): [string, GivenValue] => [
       name,
-      { value, source: sources.fewest, from },
+      { value, source: sources.fewestNodes, from: sourceFormulas },
     ];
-    if (component === 'tidb') return [given('tidb_for_load', total, 'tidb_servers_for_load')];
+    if (component === 'tidb') return [input('tidb_for_load', total, 'tidb_servers_for_load')];
     if (component !== 'tikv' && component !== 'tiflash') return [];
-    const [disk = 0, load = 0] = [forDisk, forLoad].map((some) =>
-      some[at]?.count({ month: horizon, end: 'mid' }),
+    const [diskCount = 0, loadCount = 0] = [forDisk, forLoad].map((limitedCounters) =>
+      limitedCounters[index]?.count({ month: horizon, end: 'mid' }),
     );
-    // One tier may lack disks and another cores, so the total can exceed both counts. It replaces the larger count.
-    const smaller = Math.min(disk, load, total.mid);
-    const other = { ...exactly(smaller), low: Math.min(smaller, total.low) };
-    const [ofDisk, ofLoad] = disk >= load ? [total, other] : [other, total];
+    // Some stores may lack disk space and others cores, so the total can exceed both counts. The total therefore
+    // replaces the larger count.
+    const smallerCount = Math.min(diskCount, loadCount, total.mid);
+    const smallerRange = { ...exactly(smallerCount), low: Math.min(smallerCount, total.low) };
+    const [diskRange, loadRange] = diskCount >= loadCount ? [total, smallerRange] : [smallerRange, total];
     return component === 'tikv'
       ? [
-          given('tikv_for_disk', ofDisk, 'storage_per_store', 'store_disk'),
-          given('tikv_for_load', ofLoad, 'tikv_cores_needed', 'tikv_node_cores'),
+          input('tikv_for_disk', diskRange, 'storage_per_store', 'store_disk'),
+          input('tikv_for_load', loadRange, 'tikv_cores_needed', 'tikv_node_cores'),
         ]
       : [
-          given('tiflash_for_disk', ofDisk, 'tiflash_storage', 'tiflash_node_disk'),
-          given('tiflash_for_load', ofLoad),
+          input('tiflash_for_disk', diskRange, 'tiflash_storage', 'tiflash_node_disk'),
+          input('tiflash_for_load', loadRange),
         ];
   });
 }

@@ -2,13 +2,16 @@
 import { localized, type Message, message, tr, type Wording } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 
-/** Returns `2027-03` for three months after `2026-12-25`. Null if an argument is missing or the year exceeds 9999. */
+/**
+ * Returns the month that is `months` after `today`, such as `2027-03` for three months after `2026-12-25`. Returns
+ * null if an argument is missing or the year exceeds 9999.
+ */
 export function dateAfter(today: string | undefined, months: number | null): string | null {
-  const day = /^(\d{4})-(\d\d)/.exec(today ?? '');
-  if (day === null || months === null) return null;
-  const all = Number(day[1]) * 12 + Number(day[2]) - 1 + months;
-  const year = Math.floor(all / 12);
-  return year > 9999 ? null : `${year}-${String((all % 12) + 1).padStart(2, '0')}`;
+  const yearAndMonth = /^(\d{4})-(\d\d)/.exec(today ?? '');
+  if (yearAndMonth === null || months === null) return null;
+  const monthsSinceYearZero = Number(yearAndMonth[1]) * 12 + Number(yearAndMonth[2]) - 1 + months;
+  const year = Math.floor(monthsSinceYearZero / 12);
+  return year > 9999 ? null : `${year}-${String((monthsSinceYearZero % 12) + 1).padStart(2, '0')}`;
 }
 
 /** Returns the date in brackets, to follow a number of months in a sentence. */
@@ -19,7 +22,7 @@ export function dateRemark(date: string | null): Wording {
 const monthNames = 'January February March April May June July August September October November December';
 
 const messages = {
-  counted: tr('month {month}'),
+  undated: tr('month {month}'),
   dated: tr('{name} {year}'),
 };
 
@@ -31,7 +34,7 @@ export function monthName({
   readonly month: number;
   readonly date: string | null;
 }): Message {
-  if (date === null) return message(messages.counted, { month });
+  if (date === null) return message(messages.undated, { month });
   const number = Number(date.slice(5));
   return message(messages.dated, {
     year: date.slice(0, 4),

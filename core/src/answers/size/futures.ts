@@ -1,12 +1,15 @@
-/** Judges a cluster in sampled futures. `size` and `design` take their likelihoods from this module. */
+/**
+ * Judges a cluster in sampled futures. The commands `size` and `design` take their likelihoods from this module. A
+ * shortfall is a resource beyond its limit.
+ */
 
 import { fewest } from '../../base/collections/fewest';
 import { groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import type { Fleet } from '../../model/capacity/fleet';
-import { beyondLimits, exceeds, needsNodes, type Shortfall } from '../../model/capacity/judge';
-import { onStatedDisks } from '../../model/capacity/stated-disks';
+import { beyondLimits, exceedsAnyLimit, needsNodes, type Shortfall } from '../../model/capacity/judge';
+import { withoutGuessedDisks } from '../../model/capacity/stated-disks';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
@@ -15,13 +18,13 @@ import { type Demand, futuresOf } from '../../model/sizing/demand';
 
 export const futureCount = 128;
 
-/** Returns the number of futures that a design may miss if it must hold in the fraction `share` of them. */
-export function missesFor(share: number): number {
+/** Returns the number of futures in which a design may fall short, if it must hold in the fraction `share` of them. */
+export function allowedMisses(share: number): number {
   return Math.floor(futureCount * (1 - share) + 1e-9);
 }
 
-/** The number of months within which the first limit is searched for, unless the horizon is longer. */
-const monthsMost = 120;
+/** The number of months that `runsOutOf` searches for the first shortfall, unless the horizon is longer. */
+const maxMonths = 120;
 
 export const futuresFor = remembered((demand: Demand) => futuresOf(demand, futureCount));
 
@@ -30,56 +33,72 @@ export function shortfallsOf(fleet: Fleet, demand: Demand, month: number): Short
   return beyondLimits(fleet, demand, { month, end: 'mid' }).filter(needsMachines);
 }
 
+/** Returns true if more nodes would lower the usage. Also returns true for PD, which needs larger machines instead. */
 function needsMachines(usage: Usage): boolean {
   return needsNodes(usage) || usage.component === 'pd';
 }
 
-/** Returns a lazy judge for each future in the month `key`. `holds` stops at the first shortfall. */
-const judgesIn = remembered((cluster: Description, key: string) =>
+/**
+ * Returns, for each future, two functions that judge the cluster in one month when they are first called. `holds` is
+ * faster than `shortfalls`, because it stops at the first shortfall. The month is a string because it is a cache key.
+ */
+const judgesIn = remembered((cluster: Description, monthKey: string) =>
   futuresFor(cluster.demand).map((future) => {
-    const [fleet, demand, month] = [placedFleetOf(cluster), onStatedDisks(future), Number(key)];
-    const holds = once(() => !exceeds(fleet, demand, { month, end: 'mid' }, needsMachines));
+    const [fleet, demand, month] = [placedFleetOf(cluster), withoutGuessedDisks(future), Number(monthKey)];
+    const holds = once(() => !exceedsAnyLimit(fleet, demand, { month, end: 'mid' }, needsMachines));
     return { holds, shortfalls: once(() => (holds() ? [] : shortfallsOf(fleet, demand, month))) };
   }),
 );
 
-function shortIn(cluster: Description, month: number): Shortfall[][] {
+/** Returns the shortfalls of each future in `month`. */
+function shortfallsByFuture(cluster: Description, month: number): Shortfall[][] {
   return judgesIn(cluster, `${month}`).map(({ shortfalls }) => shortfalls());
 }
 
-/** Returns true if `holdsOf` is at least `share`. It judges only as many futures as necessary. */
+/**
+ * Returns true if the nodes are enough in at least the fraction `share` of the futures. It stops judging as soon as
+ * that many futures hold.
+ */
 export function holdsAtLeast(cluster: Description, horizon: number, share: number): boolean {
-  let wanted = futureCount - missesFor(share);
-  return judgesIn(cluster, `${horizon}`).some(({ holds }) => holds() && --wanted <= 0);
+  let holdsStillNeeded = futureCount - allowedMisses(share);
+  return judgesIn(cluster, `${horizon}`).some(({ holds }) => holds() && --holdsStillNeeded <= 0);
 }
 
 /** Returns the fraction of the futures in which the nodes are enough for `horizon` months. */
-export function holdsOf(cluster: Description, horizon: number): number {
+export function holdingShareOf(cluster: Description, horizon: number): number {
   return judgesIn(cluster, `${horizon}`).filter(({ holds }) => holds()).length / futureCount;
 }
 
 /** Returns in how many futures the nodes of one component are not enough for `horizon` months. */
-export function missesOf(cluster: Description, horizon: number, component: Component): number {
-  return shortIn(cluster, horizon).filter((own) => own.some((one) => one.component === component)).length;
+export function missedFuturesOf(cluster: Description, horizon: number, component: Component): number {
+  return shortfallsByFuture(cluster, horizon).filter((shortfalls) =>
+    shortfalls.some((shortfall) => shortfall.component === component),
+  ).length;
 }
 
 /** Returns the resources that run short in some futures, the most frequent first. */
 export function shortagesOf(cluster: Description, horizon: number): Design['shortages'] {
-  const all = shortIn(cluster, horizon).flatMap((own, future) => own.map((one) => ({ ...one, future })));
-  return [...groupBy(all, ({ component, resource }) => `${component} ${resource}`).values()]
-    .map((own) => ({
-      component: own[0].component,
-      resource: own[0].resource,
-      share: new Set(own.map(({ future }) => future)).size / futureCount,
+  const allShortfalls = shortfallsByFuture(cluster, horizon).flatMap((shortfalls, futureIndex) =>
+    shortfalls.map((shortfall) => ({ ...shortfall, future: futureIndex })),
+  );
+  return [...groupBy(allShortfalls, ({ component, resource }) => `${component} ${resource}`).values()]
+    .map((shortfalls) => ({
+      component: shortfalls[0].component,
+      resource: shortfalls[0].resource,
+      share: new Set(shortfalls.map(({ future }) => future)).size / futureCount,
     }))
     .sort((a, b) => b.share - a.share);
 }
 
 /** Returns the first month in which a resource runs short by the middle estimates, and that resource. */
 export function runsOutOf(cluster: Description, horizon: number): Design['runsOut'] {
-  const inMonth = (month: number) => shortfallsOf(placedFleetOf(cluster), cluster.demand, month);
-  const month = fewest((tried) => inMonth(tried).length > 0, horizon, Math.max(horizon, monthsMost));
-  const [first] = month === undefined ? [] : inMonth(month);
+  const shortfallsIn = (month: number) => shortfallsOf(placedFleetOf(cluster), cluster.demand, month);
+  const month = fewest(
+    (candidateMonth) => shortfallsIn(candidateMonth).length > 0,
+    horizon,
+    Math.max(horizon, maxMonths),
+  );
+  const [first] = month === undefined ? [] : shortfallsIn(month);
   if (month === undefined || first === undefined) return null;
   return { component: first.component, resource: first.resource, month, failure: first.failure ?? null };
 }

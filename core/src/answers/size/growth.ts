@@ -32,18 +32,20 @@ export function growthOf(cluster: Description, today: string | undefined): Growt
   const data = sheet.value('data');
   if (growth === undefined || data === undefined) return [];
   return limitsOf(cluster)
-    .flatMap(({ limit, at, name, fill }): GrowthRow[] => {
-      const firstMonth = (end: End, room: End) => {
-        if (fill !== undefined) return monthFilled(cluster, fill, end);
-        const months = Math.ceil(monthsUntil(data[end], at[room], growth, end));
+    .flatMap(({ limit, bytes: limitBytes, name, fill }): GrowthRow[] => {
+      // Returns the month in which the limit is reached, or undefined if it never is. The growth and the limit are
+      // both uncertain, and the arguments choose the low, middle or high estimate of each.
+      const firstMonth = (growthEnd: End, limitEnd: End) => {
+        if (fill !== undefined) return monthFilled(cluster, fill, growthEnd);
+        const months = Math.ceil(monthsUntil(data[growthEnd], limitBytes[limitEnd], growth, growthEnd));
         return Number.isFinite(months) ? months : undefined;
       };
       const month = firstMonth('mid', 'mid');
       if (month === undefined) return [];
       // The earliest month follows from the least room and the fastest growth.
       const earliest = Math.min(month, firstMonth('high', 'low') ?? month);
-      const later = earliest < month ? messages.range : messages.month;
-      const template = month === 0 ? messages.already : later;
+      const futureTemplate = earliest < month ? messages.range : messages.month;
+      const template = month === 0 ? messages.already : futureTemplate;
       const date = dateAfter(today, month);
       return [
         {
@@ -52,9 +54,9 @@ export function growthOf(cluster: Description, today: string | undefined): Growt
           reached: month === 0,
           low: earliest,
           high: firstMonth('low', 'high') ?? null,
-          bytes: Math.round(at.mid),
-          lowBytes: Math.round(at.low),
-          highBytes: Math.round(at.high),
+          bytes: Math.round(limitBytes.mid),
+          lowBytes: Math.round(limitBytes.low),
+          highBytes: Math.round(limitBytes.high),
           date,
           sentence: message(template, { limit: name, month, earliest, date: dateRemark(date) }),
         },
@@ -63,13 +65,13 @@ export function growthOf(cluster: Description, today: string | undefined): Growt
     .sort((a, b) => a.month - b.month);
 }
 
-/** The possible lengths of a curve in months. A quarter of each length is a whole number of months. */
-const horizons = [12, 24, 48, 96];
+/** The possible lengths of the forecast in months. Each divides by 4, so the quarters of a chart's axis are whole months. */
+const forecastLengths = [12, 24, 48, 96];
 
-/** Returns a length for the curve that extends past the nearest limit, or the longest length if none does. */
-function horizonOf([nearest]: readonly GrowthRow[]): number {
-  const wanted = nearest === undefined ? 48 : nearest.month * 1.2;
-  return horizons.find((months) => months >= wanted) ?? 96;
+/** Returns a length for the forecast that extends past the nearest limit, or the longest length if none does. */
+function forecastLength([nearest]: readonly GrowthRow[]): number {
+  const minMonths = nearest === undefined ? 48 : nearest.month * 1.2;
+  return forecastLengths.find((months) => months >= minMonths) ?? 96;
 }
 
 /** Returns the amount of data in each coming month. Empty if the plan gives no growth. */
@@ -77,21 +79,22 @@ export function forecastOf({ plan }: Subject, sheet: Sheet, limits: readonly Gro
   const growth = plan?.workload.growth;
   const data = sheet.value('data');
   if (growth === undefined || data === undefined || data.mid <= 0) return [];
-  const after = (month: number, end: keyof Interval) => Math.round(dataAfter(data[end], month, growth, end));
-  return Array.from({ length: horizonOf(limits) + 1 }, (_, month) => ({
+  const bytesAfter = (month: number, end: keyof Interval) =>
+    Math.round(dataAfter(data[end], month, growth, end));
+  return Array.from({ length: forecastLength(limits) + 1 }, (_, month) => ({
     month,
-    bytes: after(month, 'mid'),
-    low: after(month, 'low'),
-    high: after(month, 'high'),
+    bytes: bytesAfter(month, 'mid'),
+    low: bytesAfter(month, 'low'),
+    high: bytesAfter(month, 'high'),
   }));
 }
 
 interface Limit {
   readonly limit: GrowthLimit['limit'];
   /** The amount of data at which the limit is reached. */
-  readonly at: Interval;
+  readonly bytes: Interval;
   readonly name: Message;
-  /** For a limit of the disks, the fill as a fraction. The capacity model then computes the month. */
+  /** For a limit of the disks, the fraction of a disk that may be filled. If it is set, `monthFilled` computes the month. */
   readonly fill?: number;
 }
 
@@ -99,23 +102,28 @@ function limitsOf(cluster: Description): Limit[] {
   const { subject, sheet } = cluster.demand;
   const ratio = subject.cluster.replication.lowSpaceRatio.value;
   const lowSpace = lowSpaceShare(cluster.demand);
-  const usable = sheet.value('usable_share')?.mid ?? lowSpace;
+  const usableShare = sheet.value('usable_share')?.mid ?? lowSpace;
   const headroom = sheet.value('headroom')?.mid ?? 0;
   const limits: Limit[] = [];
   const addDisks = (limit: Limit['limit'], fill: number, name: Message) => {
-    const at = usableBytes(cluster, sheet, fill);
-    if (at !== undefined) limits.push({ limit, at, name, fill });
+    const limitBytes = usableBytes(cluster, sheet, fill);
+    if (limitBytes !== undefined) limits.push({ limit, bytes: limitBytes, name, fill });
   };
   addDisks('lowSpace', lowSpace, message(messages.lowSpace, { share: printShare(ratio) }));
-  // If the headroom coincides with PD's low-space line, one row is enough.
-  if (Math.abs(usable - lowSpace) > 1e-9)
-    addDisks('headroom', usable, message(messages.headroom, { share: printShare(headroom) }));
-  const peers = sheet.value('peers_comfortable')?.mid;
-  if (peers !== undefined) {
-    const bytes = (peers * subject.stores * subject.regionBytes) / subject.replicas;
-    // If Regions are only half full, there are twice as many.
-    const at = { low: bytes / 2, mid: bytes, high: bytes };
-    limits.push({ limit: 'regions', at, name: message(messages.regions, { count: printNumber(peers) }) });
+  // If the plan's headroom ends at PD's `low-space-ratio`, the two limits are the same and one row is enough.
+  if (Math.abs(usableShare - lowSpace) > 1e-9)
+    addDisks('headroom', usableShare, message(messages.headroom, { share: printShare(headroom) }));
+  const comfortablePeers = sheet.value('peers_comfortable')?.mid;
+  if (comfortablePeers !== undefined) {
+    const bytes = (comfortablePeers * subject.stores * subject.regionBytes) / subject.replicas;
+    // The low estimate assumes that Regions are only half full, so that half the data reaches the same number of
+    // peers.
+    const limitBytes = { low: bytes / 2, mid: bytes, high: bytes };
+    limits.push({
+      limit: 'regions',
+      bytes: limitBytes,
+      name: message(messages.regions, { count: printNumber(comfortablePeers) }),
+    });
   }
   return limits;
 }

@@ -1,4 +1,7 @@
-/** Uses the sampled futures to say how likely the nodes are to last, and how many nodes are safe. */
+/**
+ * Uses the sampled futures to say how likely the nodes are to last, and how many nodes are safe. An order's `short`
+ * is set if nodes are missing, and `because` names what decides its count.
+ */
 
 import { cached } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
@@ -13,9 +16,9 @@ import { trouble, withCheck } from '../../model/results/verdict';
 import { knowsLoad } from '../../model/sizing/demand';
 import { hasWorkload } from '../../model/sizing/subject';
 import { countersOf } from './count-nodes';
-import { futuresFor, holdsAtLeast, holdsOf, missesFor } from './futures';
+import { allowedMisses, futuresFor, holdingShareOf, holdsAtLeast } from './futures';
 import { isEnough, type Order } from './order';
-import type { Search, Smallest } from './search';
+import type { Search, SmallestFleet } from './search';
 
 const unlikely = {
   ...tr('The nodes are only {share} likely to last {months} months'),
@@ -28,16 +31,21 @@ const unlikelyToday = tr('The nodes are only {share} likely to be enough today')
 const doubtfulShare = 0.5;
 
 /** Returns the fraction of the futures in which the nodes are enough. Null if the load or the stores' disks are unknown. */
-export function lastsOf(cluster: Description, orders: readonly Order[], horizon: number): number | null {
+export function lastingShareOf(
+  cluster: Description,
+  orders: readonly Order[],
+  horizon: number,
+): number | null {
   // Nodes that are too few to survive a failure are too few in every future.
   if (orders.some(({ short, because }) => short !== null && because === 'failures')) return 0;
-  return isUnknown(cluster, orders) ? null : holdsOf(cluster, horizon);
+  return lacksInputs(cluster, orders) ? null : holdingShareOf(cluster, horizon);
 }
 
-function isUnknown({ demand }: Description, orders: readonly Order[]): boolean {
-  const isLoaded = orders.some(({ component }) => knowsLoad(demand, component));
+/** Returns true if the load or the size of a store's disk is unknown. */
+function lacksInputs({ demand }: Description, orders: readonly Order[]): boolean {
+  const knowsAnyLoad = orders.some(({ component }) => knowsLoad(demand, component));
   return (
-    !isLoaded ||
+    !knowsAnyLoad ||
     !hasWorkload(demand.subject) ||
     orders.some(({ component }) => fillsUnknownDisks(demand, component))
   );
@@ -46,24 +54,30 @@ function isUnknown({ demand }: Description, orders: readonly Order[]): boolean {
 /** Returns true if nodes that are enough by the middle estimates fall short in most futures. */
 export function isDoubtful(cluster: Description, orders: readonly Order[], horizon: number): boolean {
   return (
-    !isUnknown(cluster, orders) && isEnough(orders) === true && !holdsAtLeast(cluster, horizon, doubtfulShare)
+    !lacksInputs(cluster, orders) &&
+    isEnough(orders) === true &&
+    !holdsAtLeast(cluster, horizon, doubtfulShare)
   );
 }
 
-/** Adds the condition `lasts` to a verdict. If nodes must be ordered anyway, the condition holds and no future is judged. */
+/**
+ * Adds the condition `lasts` to a verdict. It is a warning if the nodes fall short in most futures. If nodes must be
+ * ordered anyway, the verdict already says so, and this condition passes.
+ */
 export function withLasting(
   outcome: Unrendered<AnswerOutcome>,
   cluster: Description,
   orders: readonly Order[],
   horizon: number,
 ): Unrendered<AnswerOutcome> {
-  if (isUnknown(cluster, orders)) return outcome;
+  if (lacksInputs(cluster, orders)) return outcome;
   if (!isDoubtful(cluster, orders, horizon)) return withCheck(outcome, { what: 'lasts' });
-  const args = { share: printLikelihood(holdsOf(cluster, horizon)), months: horizon };
+  const args = { share: printLikelihood(holdingShareOf(cluster, horizon)), months: horizon };
   const why = message(horizon === 0 ? unlikelyToday : unlikely, args);
   return withCheck(outcome, { what: 'lasts', trouble: trouble('warning', why) });
 }
 
+/** A component's count by the middle estimates (`mid`), and the count that is enough in most futures (`safe`). */
 export interface SafeCount {
   readonly component: Component;
   readonly mid: number;
@@ -74,12 +88,20 @@ export interface SafeCount {
 export function safeCountsOf(cluster: Description, orders: readonly Order[], horizon: number): SafeCount[] {
   const { demand } = cluster;
   const counters = countersOf(cluster, demand);
-  const found = new Map<Search, Smallest>();
-  const safest = (search: Search) =>
-    search.safest(demand, { month: horizon, end: 'mid' }, futuresFor(demand), missesFor(recommendedShare));
+  const safestCache = new Map<Search, SmallestFleet>();
+  const searchSafest = (search: Search) =>
+    search.safest(
+      demand,
+      { month: horizon, end: 'mid' },
+      futuresFor(demand),
+      allowedMisses(recommendedShare),
+    );
   return orders.map(({ component, count: { mid }, because }) => {
-    const counter = because === null ? undefined : counters.find((one) => one.component === component);
-    const safe = counter && nodeCount(cached(found, counter.search, safest).fleet.groups, component);
+    // `because` is null if the load is unknown, and then there is no count to search for.
+    const counter =
+      because === null ? undefined : counters.find((candidate) => candidate.component === component);
+    const safe =
+      counter && nodeCount(cached(safestCache, counter.search, searchSafest).fleet.groups, component);
     return { component, mid, safe: Math.max(mid, safe ?? 0) };
   });
 }

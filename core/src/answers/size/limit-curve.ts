@@ -1,21 +1,24 @@
-/** Computes the use of the deciding resource over the coming months, with the same model that sizes the orders. */
+/**
+ * Computes a curve of the use of the *deciding* resource over the coming months. That is the resource that reaches its
+ * limit first. The curve uses the same model as the orders. A `Counter` searches for the node count of one component.
+ */
 
 import type { Unrendered } from '../../base/messages/rendered';
 import { judgedUsages, placedUsages } from '../../model/capacity/judge';
 import {
-  type Deciding,
-  decidingOf,
-  grows,
+  type FirstReachedLimit,
+  firstReachedLimitOf,
+  hasGrowth,
   hasUnknownDisks,
-  type Judged,
-  monthsMost,
-  useOf,
+  highestUseOf,
+  type JudgedComponent,
+  maxLimitSearchMonths,
 } from '../../model/capacity/limit/deciding';
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import type { Description } from '../../model/description/describe';
 import type { LimitCurve } from '../../model/results/size-result';
 import type { Outlook } from '../../model/sizing/work';
-import { guessBehind } from '../objectives/capacity';
+import { unknownIfGuessed } from '../objectives/capacity';
 import type { Counter } from './count-nodes';
 import { dateAfter, monthName } from './dates';
 import type { Order } from './order';
@@ -24,14 +27,14 @@ export interface CurveOptions {
   readonly horizon: number;
 
   readonly today?: string | undefined;
-  /** True to add later points, for a curve that is drawn behind other curves on their axis. */
+  /** True to add a sequel: points after the curve's end. It lets the curve be drawn on the axis of a longer curve. */
   readonly withSequel?: boolean;
 }
 
-/** The number of equal steps in a curve. Each step is a whole number of months. */
-const steps = 12;
+/** The number of equal steps in a curve. With 12 steps, a curve of n years has steps of n months. */
+const stepCount = 12;
 
-/** Returns the curve, or null if the first limit rests on a guess. A component whose count a formula sets is skipped. */
+/** Returns the curve, or null if no limit is found or the first limit rests on a guess. */
 export function limitCurve(
   cluster: Description,
   counters: readonly Counter[],
@@ -40,69 +43,83 @@ export function limitCurve(
 ): Unrendered<LimitCurve> | null {
   const { demand } = cluster;
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
-  const counted = counters.filter((counter) => orderOf(counter)?.because !== null);
-  // On shared machines several components lack the same cores, and adding nodes of one component is enough.
-  const short = counted.filter((counter) => orderOf(counter)?.short);
-  if (short.length === 0 && hasUnknownDisks(demand)) return null;
-  const asked = short.length > 0 ? short : counted;
-  const deciding = decidingOf(
-    asked.map((counter) => judgedWith(counter)),
+  // Skip the components whose load is unknown. Their order has no `because`, the reason for its count.
+  const searchedCounters = counters.filter((counter) => orderOf(counter)?.because !== null);
+  // An order's `short` is set if the present nodes are too few. If any component is short, only the short components
+  // are considered. On shared machines, the other components may only suffer from the same lack of cores.
+  const shortCounters = searchedCounters.filter((counter) => orderOf(counter)?.short);
+  if (shortCounters.length === 0 && hasUnknownDisks(demand)) return null;
+  const candidates = shortCounters.length > 0 ? shortCounters : searchedCounters;
+  const deciding = firstReachedLimitOf(
+    candidates.map((counter) => withUsages(counter)),
     demand,
   );
-  if (deciding === undefined || guessBehind(cluster, deciding.usage) !== undefined) return null;
-  const { judged, usage } = deciding;
-  const ordered =
-    short.length > 0 ? judgedWith(judged, judged.smallest({ month: horizon, end: 'mid' }).counts) : undefined;
-  const points = (grows(demand) ? monthsOf(deciding, horizon) : [0]).map((month) => {
-    const at = (end: Outlook['end'], nodes = judged) => useOf(nodes, usage, demand, { month, end });
-    const mid = at('mid');
+  if (deciding === undefined || unknownIfGuessed(cluster, deciding.usage) !== undefined) return null;
+  // `judged` is the candidate that reaches its limit first, with today's node counts.
+  const { judged: presentNodes, usage } = deciding;
+  const nodesAfterOrder =
+    shortCounters.length > 0
+      ? withUsages(presentNodes, presentNodes.smallest({ month: horizon, end: 'mid' }).counts)
+      : undefined;
+  const points = (hasGrowth(demand) ? monthsOf(deciding, horizon) : [0]).map((month) => {
+    const useAt = (end: Outlook['end'], nodes = presentNodes) =>
+      highestUseOf(nodes, usage, demand, { month, end });
+    const mid = useAt('mid');
     return {
       month,
       date: dateAfter(today, month),
-      use: { low: Math.min(mid, at('low')), mid, high: Math.max(mid, at('high')) },
-      ...(ordered && { ordered: at('mid', ordered) }),
+      use: { low: Math.min(mid, useAt('low')), mid, high: Math.max(mid, useAt('high')) },
+      ...(nodesAfterOrder && { ordered: useAt('mid', nodesAfterOrder) }),
     };
   });
   const date = dateAfter(today, deciding.month);
-  const when = { date, name: monthName({ month: deciding.month ?? 0, date }) };
-  const isRepair = usage.resource === 'disk-space' && usage.failure !== undefined && deciding.month !== null;
-  const order = isRepair
-    ? decidingOf(
-        asked.map((counter) => judgedWith(counter, undefined, judgedUsages)),
+  const limitDate = { date, name: monthName({ month: deciding.month ?? 0, date }) };
+  const isRepairLimit =
+    usage.resource === 'disk-space' && usage.failure !== undefined && deciding.month !== null;
+  // If a repair's disk use sets the limit, compute the month of the order separately. A repair may fill one disk and
+  // then continue on other disks. The order is due only when all disks lack room, which `judgedUsages` measures.
+  const orderLimit = isRepairLimit
+    ? firstReachedLimitOf(
+        candidates.map((counter) => withUsages(counter, undefined, judgedUsages)),
         demand,
       )
     : deciding;
   const curve = {
-    orderMonth: order?.month ?? null,
-    ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, demand, when),
+    orderMonth: orderLimit?.month ?? null,
+    ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, demand, limitDate),
     points,
   };
   if (!withSequel) return curve;
   const sequel = halfYearsAfter(points.at(-1)?.month ?? 0).map((month) => ({
     month,
-    use: useOf(judged, usage, demand, { month, end: 'mid' }),
+    use: highestUseOf(presentNodes, usage, demand, { month, end: 'mid' }),
   }));
   return { ...curve, sequel };
 }
 
+/** Returns every sixth month after `last`, up to the end of the longest curve. */
 function halfYearsAfter(last: number): number[] {
-  return Array.from({ length: (monthsMost - last) / 6 }, (_, at) => last + 6 * (at + 1));
+  return Array.from({ length: (maxLimitSearchMonths - last) / 6 }, (_, index) => last + 6 * (index + 1));
 }
 
-function judgedWith(
+/** Returns a counter together with a function that gives the usages for these machine counts, by default today's. */
+function withUsages(
   counter: Counter,
   counts = counter.search.today,
   usagesOf = placedUsages,
-): Counter & Judged {
+): Counter & JudgedComponent {
   return {
     ...counter,
     usages: (demand, outlook) => counter.search.usages(counts, demand, outlook, usagesOf),
   };
 }
 
-/** Returns the curve's months: whole years past the horizon and the limit, plus the months on both sides of the limit. */
-function monthsOf({ month }: Deciding, horizon: number): number[] {
-  const years = Math.ceil(Math.max(horizon, Math.min(monthsMost, (month ?? 0) * 1.25), 1) / 12);
-  const even = Array.from({ length: steps + 1 }, (_, step) => step * years);
-  return [...new Set([...even, ...(month ? [month - 1, month] : [])])].sort((a, b) => a - b);
+/**
+ * Returns the months of the curve's points. They are evenly spaced over enough whole years to cover the horizon and
+ * the month of the limit. The month of the limit and the month before it are added.
+ */
+function monthsOf({ month }: FirstReachedLimit, horizon: number): number[] {
+  const years = Math.ceil(Math.max(horizon, Math.min(maxLimitSearchMonths, (month ?? 0) * 1.25), 1) / 12);
+  const evenMonths = Array.from({ length: stepCount + 1 }, (_, step) => step * years);
+  return [...new Set([...evenMonths, ...(month ? [month - 1, month] : [])])].sort((a, b) => a - b);
 }

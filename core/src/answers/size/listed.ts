@@ -1,26 +1,29 @@
-/** Provides the findings of `size` on the nodes that the files list, for the lenses. */
+/** Provides the results of the `size` command that the lenses show for the nodes in the files. */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import { usesOf } from '../../model/budgets/uses';
 import type { Description } from '../../model/description/describe';
 import { hasWorkload } from '../../model/sizing/subject';
-import { countersOf, usualHorizon } from './count-nodes';
+import { countersOf, defaultHorizon } from './count-nodes';
 import { ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
 import { guessesOf } from './outcome';
 
-/** Returns the orders, guesses and uses that `size` finds. All are empty without a workload. */
-export const countsOf = remembered((described: Description) => {
+/**
+ * Returns the orders, the use of each resource, and `guesses`: the uses that rest on an assumption. If no number of
+ * nodes is enough, `problem` says why. Without a workload, there is no problem and all lists are empty.
+ */
+export const sizingForLenses = remembered((described: Description) => {
   const { demand } = described;
   if (!hasWorkload(demand.subject)) return { problem: undefined, orders: [], guesses: [], uses: [] };
   const counters = countersOf(described, demand);
-  const problem = outOfReach(counters, demand, { month: usualHorizon, end: 'mid' });
+  const problem = outOfReach(counters, demand, { month: defaultHorizon, end: 'mid' });
   return {
     problem,
     orders: problem === undefined ? ordersOf(described) : [],
     guesses: guessesOf(described),
-    uses: usesOf(described, usualHorizon),
+    uses: usesOf(described, defaultHorizon),
   };
 });
 

@@ -1,4 +1,7 @@
-/** Totals and prices the machines of the listed or needed nodes. A shared machine counts once. */
+/**
+ * Totals and prices the machines of the listed or needed nodes. A shared machine counts once. In an order, `count` is
+ * the needed number of nodes, `each` is the hardware of one node, and `add` lists the new nodes.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { rememberedPair } from '../../base/collections/remembered';
@@ -10,21 +13,21 @@ import type { Plan } from '../../input/formats/plan/plan';
 import type { Component, NodeMachine } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
 import { componentOf, instancesOf, machineOf, roleOf } from '../../model/sizing/components';
-import { value } from '../../model/sizing/given';
+import { givenValue } from '../../model/sizing/given';
 import type { Subject } from '../../model/sizing/subject';
 import type { Order } from './order';
 
-/** A group of equal machines. */
+/** A group of `count` equal machines, each of which runs the components in `runs`. */
 interface Machines extends NodeMachine {
   readonly count: number;
   readonly runs: readonly Component[];
 }
 
 /** Returns the total resources of all machines, and their total price if the plan has a price for each. */
-export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[]): [string, GivenValue][] {
-  const machines = [...neededMachines(needs, cluster), ...otherMachines(cluster.instances)];
+export function machineInputs({ cluster, plan }: Subject, orders: readonly Order[]): [string, GivenValue][] {
+  const machines = [...neededMachines(orders, cluster), ...unsizedMachines(cluster.instances)];
   const total = (key: keyof NodeMachine, formula: string): GivenValue => ({
-    ...value(sum(machines.map((one) => one.count * one[key])), sources.machines),
+    ...givenValue(sum(machines.map((one) => one.count * one[key])), sources.machines),
     from: ['tikv', 'tidb', 'pd', 'tiflash'].map((role) => `${role}_${formula}`),
   });
   const inputs: [string, GivenValue][] = [
@@ -33,43 +36,44 @@ export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[
     ['machine_disks', total('diskBytes', 'disk')],
   ];
   const price =
-    machines.length === 0 ? undefined : totalPrice(machines, hourlyPrices(plan, computeNodesOf(needs)));
-  return price === undefined ? inputs : [...inputs, ['machine_price', value(price, sources.machines)]];
+    machines.length === 0 ? undefined : totalPrice(machines, hourlyPrices(plan, computeNodesOf(orders)));
+  return price === undefined ? inputs : [...inputs, ['machine_price', givenValue(price, sources.machines)]];
 }
 
-export const hoursOfMonth = 730;
+export const hoursPerMonth = 730;
 
 /** Returns the monthly cost of the machines that a component needs. Null without prices. */
 export function costOf(
   component: Component,
   { cluster, plan }: Subject,
-  needs: readonly Order[],
+  orders: readonly Order[],
 ): number | null {
   const isPriced = plan?.prices.nodes.has('node') || plan?.prices.nodes.has(roleOf(component));
   if (!plan?.prices.nodes.size || (isCompanion(component) && !isPriced)) return null;
-  const machines = neededMachines(needs, cluster);
+  const machines = neededMachines(orders, cluster);
   const costs = costsOf(
     machines,
-    needs.map((need) => need.component),
-    hourlyPrices(plan, computeNodesOf(needs)),
+    orders.map((order) => order.component),
+    hourlyPrices(plan, computeNodesOf(orders)),
   );
   return costs.has(component) ? (costs.get(component) ?? null) : 0;
 }
 
 /** Returns the monthly price of each node that an order adds, or undefined if the plan has no price for it. */
-export function newNodePrice(need: Order, { plan }: Subject): number | undefined {
+export function newNodePrice(order: Order, { plan }: Subject): number | undefined {
   if (!plan?.prices.nodes.size) return undefined;
-  // The schedule sets how many Compute Nodes run, so adding more costs nothing.
-  if (need.component === 'tiflash-compute' && plan.computeNodes.length > 0) return 0;
-  const hourly = totalPrice(missing([need]), hourlyPrices(plan, 0));
-  return hourly && (hourly * hoursOfMonth) / sum(need.add.map(({ count }) => count));
+  // The plan's daily schedule (`computeNodes`) sets how many Compute Nodes run, so adding more costs nothing.
+  if (order.component === 'tiflash-compute' && plan.computeNodes.length > 0) return 0;
+  const hourly = totalPrice(machinesToAdd([order]), hourlyPrices(plan, 0));
+  return hourly && (hourly * hoursPerMonth) / sum(order.add.map(({ count }) => count));
 }
 
 type HourlyPrice = (payer: Payer) => number | undefined;
 
+/** The component to which a machine is billed. `other` stands for machines that run no sized component. */
 type Payer = Component | 'other';
 
-/** Returns the monthly cost of the listed machines, by the component that pays. Undefined if a machine has no price. */
+/** Returns the monthly cost of the machines that the files list, by payer. Undefined if a machine has no price. */
 export function listedCosts(
   { cluster, plan }: Subject,
   prices?: HourlyPrice,
@@ -79,17 +83,20 @@ export function listedCosts(
     count: 1,
     runs: ownersOf(nodes).flatMap((node) => componentOf(node) ?? []),
   }));
-  const listed = payers.filter((component) => instancesOf(cluster, component).length > 0);
+  const listedComponents = payers.filter((component) => instancesOf(cluster, component).length > 0);
   const costs = costsOf(
     machines,
-    listed,
+    listedComponents,
     prices ?? hourlyPrices(plan, instancesOf(cluster, 'tiflash-compute').length),
   );
   if ([...costs.values()].includes(undefined)) return undefined;
-  // A companion on a machine of the database has no line of its own.
-  const lines: Payer[] = listed.filter((one) => costs.has(one) || !isCompanion(one));
+  // A companion that shares its machine with the database gets no entry, and so no line in the bill.
+  const billedPayers: Payer[] = listedComponents.filter((one) => costs.has(one) || !isCompanion(one));
   return new Map(
-    [...lines, ...(costs.get('other') ? (['other'] as const) : [])].map((one) => [one, costs.get(one) ?? 0]),
+    [...billedPayers, ...(costs.get('other') ? (['other'] as const) : [])].map((one) => [
+      one,
+      costs.get(one) ?? 0,
+    ]),
   );
 }
 
@@ -104,89 +111,111 @@ const payers: readonly Component[] = [
   ...companionRoles,
 ];
 
-/** Returns the monthly costs by payer. A shared machine is billed to its dearest component; `order` breaks ties. */
+/**
+ * Returns the monthly costs by payer. A shared machine is billed to its most expensive component, or in a tie to the
+ * one that comes first in `components`.
+ */
 function costsOf(
   machines: readonly Pick<Machines, 'count' | 'runs'>[],
-  order: readonly Component[],
+  components: readonly Component[],
   prices: HourlyPrice,
 ): Map<Payer, number | undefined> {
-  const dearest = order.toSorted((a, b) => (prices(b) ?? 0) - (prices(a) ?? 0));
+  const byPriceDescending = components.toSorted((a, b) => (prices(b) ?? 0) - (prices(a) ?? 0));
   const byPayer = groupBy(
     machines,
-    ({ runs }): Payer => dearest.find((one) => runs.includes(one)) ?? 'other',
+    ({ runs }): Payer => byPriceDescending.find((one) => runs.includes(one)) ?? 'other',
   );
   return new Map(
-    [...byPayer].map(([payer, own]) => {
-      const hourly = totalPrice(own, prices);
-      return [payer, hourly && hourly * hoursOfMonth];
+    [...byPayer].map(([payer, payerMachines]) => {
+      const hourly = totalPrice(payerMachines, prices);
+      return [payer, hourly && hourly * hoursPerMonth];
     }),
   );
 }
 
 /** Returns the needed machines. It is cached, because the totals and the cost of each component all need it. */
-const neededMachines = rememberedPair((needs: readonly Order[], cluster: Cluster) => [
-  ...present(cluster, needs),
-  ...missing(needs),
+const neededMachines = rememberedPair((orders: readonly Order[], cluster: Cluster) => [
+  ...keptMachines(cluster, orders),
+  ...machinesToAdd(orders),
 ]);
 
-/** Returns the existing machines of the needed nodes. Machines that are needed anyway are kept first, and spares dropped. */
-function present(cluster: Cluster, needs: readonly Order[]): Machines[] {
-  const onMachine = groupBy(cluster.instances.filter(componentOf), machineOf);
-  const others = cluster.instances.filter((node) => componentOf(node) === undefined).map(machineOf);
-  const chosen = new Set(others.filter((machine) => onMachine.has(machine)));
-  // A companion's machine is needed anyway, so companions go first and the database nodes on their machines are kept.
+/**
+ * Returns the existing machines that the needed nodes run on. If fewer nodes are needed than exist, it prefers the
+ * nodes on machines that are needed anyway.
+ */
+function keptMachines(cluster: Cluster, orders: readonly Order[]): Machines[] {
+  const nodesByMachine = groupBy(cluster.instances.filter(componentOf), machineOf);
+  const machinesOfUnsizedNodes = cluster.instances
+    .filter((node) => componentOf(node) === undefined)
+    .map(machineOf);
+  const neededNames = new Set(machinesOfUnsizedNodes.filter((machine) => nodesByMachine.has(machine)));
+  // Choose the companions' machines first, because they are needed anyway. The database nodes on those machines are
+  // then preferred.
   const rank = ({ component }: Order) => Number(!isCompanion(component));
-  for (const { component, count } of needs.toSorted((a, b) => rank(a) - rank(b))) {
+  for (const { component, count } of orders.toSorted((a, b) => rank(a) - rank(b))) {
     const nodes = instancesOf(cluster, component).map((node) => {
       const machine = machineOf(node);
       return {
         id: node.id,
         machine,
-        isChosen: chosen.has(machine),
-        sharers: onMachine.get(machine)?.length ?? 0,
+        isChosen: neededNames.has(machine),
+        sharers: nodesByMachine.get(machine)?.length ?? 0,
       };
     });
+    // Prefer the machines that are already chosen, and then those that run the most nodes.
     nodes.sort(
       (a, b) => Number(b.isChosen) - Number(a.isChosen) || b.sharers - a.sharers || (a.id < b.id ? -1 : 1),
     );
-    for (const { machine } of nodes.slice(0, count.mid)) chosen.add(machine);
+    for (const { machine } of nodes.slice(0, count.mid)) neededNames.add(machine);
   }
-  return [...chosen].map((machine) => machineUnder(ownersOf(onMachine.get(machine) ?? []), needs));
+  return [...neededNames].map((machine) =>
+    machineRunning(ownersOf(nodesByMachine.get(machine) ?? []), orders),
+  );
 }
 
 /** Returns the nodes that a machine is bought for. Companions count only if the machine runs no database node. */
 function ownersOf<One extends Pick<Instance, 'role' | 'tiflashMode'>>(nodes: readonly One[]): One[] {
-  const counted = nodes.filter((node) => componentOf(node) !== undefined);
-  const ofDatabase = counted.filter(({ role }) => !isCompanion(role));
-  return ofDatabase.length > 0 ? ofDatabase : counted;
+  const sizedNodes = nodes.filter((node) => componentOf(node) !== undefined);
+  const databaseNodes = sizedNodes.filter(({ role }) => !isCompanion(role));
+  return databaseNodes.length > 0 ? databaseNodes : sizedNodes;
 }
 
-function machineUnder(nodes: readonly Instance[], needs: readonly Order[]): Machines {
+/** Returns the machine that runs these nodes. Hardware that no file states is taken from the nodes' orders. */
+function machineRunning(nodes: readonly Instance[], orders: readonly Order[]): Machines {
   const runs = [...new Set(nodes.flatMap((node) => componentOf(node) ?? []))];
-  const eachOf = (node: Instance) => needs.find(({ component }) => component === componentOf(node))?.each;
-  const whole = (what: 'cpuCores' | 'memoryBytes', name: 'cores' | 'memoryBytes') => {
-    const stated = nodes.map((node) => node.resources[what]);
-    // The plan states the whole machine, while a topology or manifest states each process's part.
+  const orderedHardwareOf = (node: Instance) =>
+    orders.find(({ component }) => component === componentOf(node))?.each;
+  const machineTotal = (resourceKey: 'cpuCores' | 'memoryBytes', hardwareKey: 'cores' | 'memoryBytes') => {
+    const stated = nodes.map((node) => node.resources[resourceKey]);
+    // A value from the plan is that of the whole machine, so it is taken once. A topology or manifest states each
+    // process's part, so those values are added up.
     const planned = stated.flatMap((one) => (one?.origin === 'plan' ? [one.value] : []));
     if (planned.length > 0) return Math.max(...planned);
-    return nodes.reduce((sum, node, at) => sum + (stated[at]?.value ?? eachOf(node)?.[name] ?? 0), 0);
+    return nodes.reduce(
+      (sum, node, index) => sum + (stated[index]?.value ?? orderedHardwareOf(node)?.[hardwareKey] ?? 0),
+      0,
+    );
   };
   const stores = nodes.filter(({ role }) => role === 'tikv' || role === 'tiflash');
-  const disks =
+  // The disks of all stores are added up. On a machine without a store, one disk is counted if some node keeps data.
+  const nodesWithDisk =
     stores.length > 0
       ? stores
       : nodes.filter(({ role }) => ['pd', 'ticdc', 'monitoring'].includes(role)).slice(0, 1);
   return {
     count: 1,
     runs,
-    cores: whole('cpuCores', 'cores'),
-    memoryBytes: whole('memoryBytes', 'memoryBytes'),
-    diskBytes: sum(disks.map((node) => node.resources.diskBytes?.value ?? eachOf(node)?.diskBytes ?? 0)),
+    cores: machineTotal('cpuCores', 'cores'),
+    memoryBytes: machineTotal('memoryBytes', 'memoryBytes'),
+    diskBytes: sum(
+      nodesWithDisk.map((node) => node.resources.diskBytes?.value ?? orderedHardwareOf(node)?.diskBytes ?? 0),
+    ),
   };
 }
 
-function missing(needs: readonly Order[]): Machines[] {
-  return needs.flatMap(({ component, add, each }) =>
+/** Returns the machines that the orders add. */
+function machinesToAdd(orders: readonly Order[]): Machines[] {
+  return orders.flatMap(({ component, add, each }) =>
     add.map(({ count, machines }) => {
       const nodes = count / machines;
       return {
@@ -201,14 +230,14 @@ function missing(needs: readonly Order[]): Machines[] {
 }
 
 /** Returns the machines that run only components that are not sized, such as Grafana, as the topology lists them. */
-function otherMachines(instances: readonly Instance[]): Machines[] {
+function unsizedMachines(instances: readonly Instance[]): Machines[] {
   return [...groupBy(instances, machineOf).values()]
     .filter((nodes) => nodes.every((node) => componentOf(node) === undefined))
-    .map((nodes) => machineUnder(nodes, []));
+    .map((nodes) => machineRunning(nodes, []));
 }
 
 /** Returns the number of machines that the total omits: they run no part of the database and have no price in the plan. */
-export function unpricedMachines({ cluster, plan }: Subject): number {
+export function unpricedMachineCount({ cluster, plan }: Subject): number {
   const isPriced = (key: string) => plan?.prices.nodes.has(key) === true;
   if (isPriced('node')) return 0;
   return [...groupBy(cluster.instances, machineOf).values()].filter((nodes) =>
@@ -216,43 +245,47 @@ export function unpricedMachines({ cluster, plan }: Subject): number {
   ).length;
 }
 
-/** Returns the hourly price of these machines. A machine with several components costs as much as its dearest component. */
+/** Returns the hourly price of these machines. A machine with several components costs as much as the most expensive one. */
 function totalPrice(
   machines: readonly Pick<Machines, 'count' | 'runs'>[],
   prices: HourlyPrice,
 ): number | undefined {
   let total = 0;
   for (const { count, runs } of machines) {
-    const own = runs.length === 0 ? [prices('other')] : runs.map(prices);
-    if (!own.every((price) => price !== undefined)) return undefined;
-    total += count * Math.max(...own);
+    const componentPrices = runs.length === 0 ? [prices('other')] : runs.map(prices);
+    if (!componentPrices.every((price) => price !== undefined)) return undefined;
+    total += count * Math.max(...componentPrices);
   }
   return total;
 }
 
-/** Returns the plan's prices for a cluster with `computeNodes` Compute Nodes, which run only in the scheduled hours. */
+/**
+ * Returns the plan's prices for a cluster with `computeNodes` Compute Nodes. The price of a Compute Node is reduced
+ * to the fraction of the time in which the plan's schedule runs it.
+ */
 function hourlyPrices(plan: Plan | undefined, computeNodes: number): HourlyPrice {
-  const duty = plan?.computeNodes.length && computeNodes > 0 ? scheduledNodes(plan) / computeNodes : 1;
+  const runningFraction =
+    plan?.computeNodes.length && computeNodes > 0 ? scheduledNodes(plan) / computeNodes : 1;
   return (payer) => {
     const price =
       (payer === 'other' ? undefined : plan?.prices.nodes.get(roleOf(payer))) ??
       plan?.prices.nodes.get('node');
     if (price === undefined) return payer === 'other' || isCompanion(payer) ? 0 : undefined;
-    return price.value.mid * (payer === 'tiflash-compute' ? duty : 1);
+    return price.value.mid * (payer === 'tiflash-compute' ? runningFraction : 1);
   };
 }
 
-function computeNodesOf(needs: readonly Order[]): number {
-  return needs.find(({ component }) => component === 'tiflash-compute')?.count.mid ?? 0;
+function computeNodesOf(orders: readonly Order[]): number {
+  return orders.find(({ component }) => component === 'tiflash-compute')?.count.mid ?? 0;
 }
 
-const hoursOfDay = 24;
+const hoursPerDay = 24;
 
 /** Returns the number of Compute Nodes that the plan's schedule runs, averaged over the day. */
 export function scheduledNodes({ computeNodes }: Plan): number {
   const nodeHours = computeNodes.reduce((sum, { from, to, replicas }) => {
-    const hours = to > from ? to - from : to - from + hoursOfDay;
+    const hours = to > from ? to - from : to - from + hoursPerDay;
     return sum + hours * replicas;
   }, 0);
-  return nodeHours / hoursOfDay;
+  return nodeHours / hoursPerDay;
 }

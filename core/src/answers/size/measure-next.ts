@@ -1,4 +1,7 @@
-/** Finds the measurements that narrow the counts most. Each is tried by fixing its quantity at the middle value. */
+/**
+ * Finds the measurements that would narrow the ranges of the node counts most. A measurement is tried by pinning the
+ * uncertain inputs that it determines to their middle values, and counting the nodes again.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -6,7 +9,7 @@ import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
-import { usualSampling } from '../../engines/formula/sampling';
+import { defaultSampling } from '../../engines/formula/sampling';
 import type { Description } from '../../model/description/describe';
 import type { Measurement, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
@@ -15,7 +18,7 @@ import type { Subject } from '../../model/sizing/subject';
 import { countersOf } from './count-nodes';
 
 /** The plan's keys, each with the formula or input that it determines. The easier measurements come first. */
-const settledBy: Readonly<Record<string, string>> = {
+const formulaByPlanKey: Readonly<Record<string, string>> = {
   'workload.data': 'data',
   'workload.qps': 'qps',
   'workload.reads': 'write_share',
@@ -34,7 +37,10 @@ const narrowsCounts = tr(
   'Measure {key} and add it to the plan. That narrows the range of {component} from {before} to about {after}.',
 );
 
-/** Returns the measurements that narrow a count, sorted by the number of machines that each makes certain. */
+/**
+ * Returns the measurements that narrow the range of a node count. The plan key that narrows the ranges most, summed
+ * over all components, comes first.
+ */
 export function measureNext(
   cluster: Description,
   needs: readonly Unrendered<Need>[],
@@ -43,24 +49,28 @@ export function measureNext(
   const { subject, sheet } = cluster.demand;
   if (needs.every(({ count }) => widthOf(count) === 0)) return [];
   const counters = countersOf(cluster, cluster.demand);
-  const tried = (key: string, of: Subject, pinned: readonly string[]) => {
-    const sampling = { ...usualSampling, pinned: new Set(pinned) };
-    const counts = countersOf(cluster, demandOf(of, of.profile, sampling)).map(({ count }, at) => {
-      // Fixing a value at its middle moves only the ends of the range, so the middle needs no new search.
-      const mid = counters[at]?.count({ month, end: 'mid' }) ?? 0;
-      const [low, high] = [count({ month, end: 'low' }), count({ month, end: 'high' })];
-      return { low: Math.min(low, mid), mid, high: Math.max(high, mid) };
-    });
-    return narrowed(key, needs, counts);
+  // Counts the nodes again with the `pinned` inputs at their middle values, and returns the ranges that narrow.
+  const tryMeasurement = (key: string, trialSubject: Subject, pinned: readonly string[]) => {
+    const sampling = { ...defaultSampling, pinned: new Set(pinned) };
+    const counts = countersOf(cluster, demandOf(trialSubject, trialSubject.profile, sampling)).map(
+      ({ count }, index) => {
+        // Fixing a value at its middle moves only the ends of the range, so the middle needs no new search.
+        const mid = counters[index]?.count({ month, end: 'mid' }) ?? 0;
+        const [low, high] = [count({ month, end: 'low' }), count({ month, end: 'high' })];
+        return { low: Math.min(low, mid), mid, high: Math.max(high, mid) };
+      },
+    );
+    return narrowedCounts(key, needs, counts);
   };
-  const measured = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
-  const ofFormulas = Object.entries(settledBy).flatMap(([key, name]) => {
-    if (measured.has(key)) return [];
-    // A measurement of today does not say how many queries there will be, so the QPS stays uncertain.
-    const pinned = sheet.uncertaintiesOf(name).filter((other) => other !== 'qps' || name === 'qps');
-    return pinned.length === 0 ? [] : tried(key, subject, pinned);
+  const measuredKeys = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
+  const formulaMeasurements = Object.entries(formulaByPlanKey).flatMap(([key, formula]) => {
+    if (measuredKeys.has(key)) return [];
+    // Leave the input `qps` uncertain unless it is the one measured. A measurement of today's load does not say how
+    // many queries there will be.
+    const pinned = sheet.uncertaintiesOf(formula).filter((input) => input !== 'qps' || formula === 'qps');
+    return pinned.length === 0 ? [] : tryMeasurement(key, subject, pinned);
   });
-  const ofGrowth = (['growth', 'qpsGrowth'] as const).flatMap((key) => {
+  const growthMeasurements = (['growth', 'qpsGrowth'] as const).flatMap((key) => {
     const { plan } = subject;
     const rate = plan?.workload[key];
     if (plan === undefined || rate === undefined || widthOf(rate.value) === 0) return [];
@@ -68,22 +78,26 @@ export function measureNext(
       ...plan.workload,
       [key]: { ...rate, value: { ...rate.value, ...exactly(rate.value.mid) } },
     };
-    return tried(`workload.${key}`, { ...subject, plan: { ...plan, workload } }, []);
+    return tryMeasurement(`workload.${key}`, { ...subject, plan: { ...plan, workload } }, []);
   });
   const byKey = groupBy(
-    [...ofFormulas, ...ofGrowth].sort((a, b) => gainOf(b) - gainOf(a)),
+    [...formulaMeasurements, ...growthMeasurements].sort((a, b) => gainOf(b) - gainOf(a)),
     ({ key }) => key,
   );
   return [...byKey.values()].sort((a, b) => sum(b.map(gainOf)) - sum(a.map(gainOf))).flat();
 }
 
-function narrowed(
+/**
+ * Returns one entry for each component whose range is narrower after measuring `key`. `needs` and `countsAfter` list
+ * the components in the same order.
+ */
+function narrowedCounts(
   key: string,
   needs: readonly Unrendered<Need>[],
-  measured: readonly Interval[],
+  countsAfter: readonly Interval[],
 ): Unrendered<Measurement>[] {
-  return needs.flatMap(({ component, count: before }, at) => {
-    const after = measured[at] ?? before;
+  return needs.flatMap(({ component, count: before }, index) => {
+    const after = countsAfter[index] ?? before;
     const args = { key, component: componentNames[component], before: textOf(before), after: textOf(after) };
     const sentence = message(narrowsCounts, args);
     return widthOf(after) < widthOf(before) ? [{ key, component, before, after, sentence }] : [];
@@ -98,6 +112,7 @@ function widthOf({ low, high }: Interval): number {
   return high - low;
 }
 
+/** Prints a range of counts. */
 function textOf({ low, high }: Interval): string {
   return low === high ? printNumber(low) : `${printNumber(low)}–${printNumber(high)}`;
 }

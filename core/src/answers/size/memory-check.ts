@@ -1,4 +1,9 @@
-/** Turns the memory budgets into a condition of the verdict of `size`. */
+/**
+ * Turns the memory budgets into a condition of the verdict of `size`.
+ * - A `Check` is a condition, and its `Trouble` says why it does not hold.
+ * - An excess is an amount (`bytes`) that does not fit into the available memory or limit (`availableBytes`).
+ * - An excess has `capped` if a process exceeds its own limit. `capped` is that process.
+ */
 
 import { fewest } from '../../base/collections/fewest';
 import { sum } from '../../base/collections/sum';
@@ -18,10 +23,10 @@ const tooLittle = tr('Too little memory on {scope}');
 const overcommitted = tr('Memory is overcommitted on {scope}');
 
 const messages = {
-  because: tr('{scope} needs {needed} of memory and has {total}: {cause}'),
-  failed: { ...tr('{scope} needs {needed} of memory and has {total}'), short: tooLittle },
-  killed: { ...tr('{scope} needs {needed} of memory, and its limit is {total}'), short: tooLittle },
-  above: tr('{name} uses more memory than expected'),
+  withCause: tr('{scope} needs {needed} of memory and has {total}: {cause}'),
+  tooLittle: { ...tr('{scope} needs {needed} of memory and has {total}'), short: tooLittle },
+  overLimit: { ...tr('{scope} needs {needed} of memory, and its limit is {total}'), short: tooLittle },
+  aboveExpected: tr('{name} uses more memory than expected'),
   later: tr('{scope} runs out of memory in month {month}'),
   overcommitted: tr('Memory is overcommitted: {scope} has {total}, and its limits allow {limit}'),
 };
@@ -38,38 +43,52 @@ const causes: Readonly<Record<string, Template>> = {
 /**
  * Returns the condition `memory`. It fails if a machine or Pod has too little memory today. It warns if that happens
  * within `horizon` months, if the processes' limits exceed the memory, or if more was measured than expected. An
- * unknown memory size is listed, and changes no verdict. A failure outweighs an order for the headline, unless the
- * nodes are ordered for their memory (`isOrdered`).
+ * unknown memory size is only listed as an assumption.
  */
-export function memoryCheck(cluster: Description, horizon: number, isOrdered: boolean): Check {
-  const unknown = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
-  const roles = unknown.flatMap(({ components }) => components.map(roleOf));
-  const sources = [...new Set(roles)].map((role) => `hardware.${role}.memory`);
-  const found = troubleOf(cluster, horizon) ?? observedTrouble(cluster);
-  const weight = found?.status === 'failed' && !isOrdered ? 1 : 0;
-  return { what: 'memory', trouble: found && { ...found, weight }, rests: [{ sources }] };
+export function memoryCheck(cluster: Description, horizon: number, ordersForMemory: boolean): Check {
+  const unknownBudgets = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
+  const roles = unknownBudgets.flatMap(({ components }) => components.map(roleOf));
+  const missingKeys = [...new Set(roles)].map((role) => `hardware.${role}.memory`);
+  const memoryTrouble = budgetTrouble(cluster, horizon) ?? observedTrouble(cluster);
+  // The higher weight gives this failure the headline, unless the order already adds nodes for memory.
+  const weight = memoryTrouble?.status === 'failed' && !ordersForMemory ? 1 : 0;
+  return {
+    what: 'memory',
+    trouble: memoryTrouble && { ...memoryTrouble, weight },
+    rests: [{ sources: missingKeys }],
+  };
 }
 
-function observedTrouble(cluster: Description, only?: Component): Trouble | undefined {
-  const above = observedMemory(cluster).find(
-    ({ isRisk, role }) => isRisk && (!only || roleOf(only) === role),
+/** Returns a warning if a role uses more memory than expected, according to the plan's measurements. */
+function observedTrouble(cluster: Description, onlyComponent?: Component): Trouble | undefined {
+  const excessiveUse = observedMemory(cluster).find(
+    ({ isRisk, role }) => isRisk && (!onlyComponent || roleOf(onlyComponent) === role),
   );
-  return above && trouble('warning', message(messages.above, { name: roleName(above.role) }));
+  return (
+    excessiveUse && trouble('warning', message(messages.aboveExpected, { name: roleName(excessiveUse.role) }))
+  );
 }
 
 /** Returns today's trouble of the machines or Pods on which each component runs. */
 export function memoryTroubles(cluster: Description): [component: Component, trouble: Trouble][] {
   const components = new Set(memoryBudgetsOf(cluster, 0).flatMap((budget) => budget.components));
   return [...components].flatMap((component): [Component, Trouble][] => {
-    const found = troubleOf(cluster, 0, component) ?? observedTrouble(cluster, component);
-    return found === undefined ? [] : [[component, found]];
+    const memoryTrouble = budgetTrouble(cluster, 0, component) ?? observedTrouble(cluster, component);
+    return memoryTrouble === undefined ? [] : [[component, memoryTrouble]];
   });
 }
 
-function troubleOf(cluster: Description, horizon: number, only?: Component): Trouble | undefined {
+/** Returns the trouble for the worst excess in the first month with too little memory, or else at the horizon. */
+function budgetTrouble(
+  cluster: Description,
+  horizon: number,
+  onlyComponent?: Component,
+): Trouble | undefined {
   const worstIn = (month: number) =>
     worstExcesses(
-      memoryBudgetsOf(cluster, month).filter(({ components }) => !only || components.includes(only)),
+      memoryBudgetsOf(cluster, month).filter(
+        ({ components }) => !onlyComponent || components.includes(onlyComponent),
+      ),
     )[0];
   const failsIn = (month: number) => worstIn(month)?.status === 'failed';
   const month = fewest(failsIn, horizon, horizon) ?? horizon;
@@ -78,9 +97,9 @@ function troubleOf(cluster: Description, horizon: number, only?: Component): Tro
   const { subject } = cluster.demand;
   const print = (bytes: number) => printBytes(bytes, familiesOf(subject.cluster, subject.plan).memory);
   const scope = worst.capped?.instance.id ?? worst.budget.scope;
-  const amount = worst.bytes / worst.ofBytes;
+  const amount = worst.bytes / worst.availableBytes;
   if (worst.status === 'warning') {
-    const args = { scope, total: print(worst.ofBytes), limit: print(worst.bytes) };
+    const args = { scope, total: print(worst.availableBytes), limit: print(worst.bytes) };
     return {
       ...trouble('warning', message(messages.overcommitted, args), message(overcommitted, args)),
       amount,
@@ -93,17 +112,17 @@ function troubleOf(cluster: Description, horizon: number, only?: Component): Tro
 
 /** Returns the headlines for a lack of memory. A part is named as the cause if it takes more than half of what is needed. */
 function failedHeadlines(
-  { bytes, ofBytes, capped, budget }: BudgetExcess,
+  { bytes, availableBytes: ofBytes, capped, budget }: BudgetExcess,
   scope: string,
   print: (bytes: number) => string,
 ): Message[] {
   const { parts } = capped?.needs ?? budget;
   const args = { scope, needed: print(bytes), total: print(ofBytes) };
-  const because = Object.entries(causes).flatMap(([name, cause]) => {
-    const taken = sum(parts.map((part) => (part.name === name ? part.bytes.mid : 0)));
-    return taken > bytes / 2
-      ? [message(messages.because, { ...args, cause: message(cause, { bytes: print(taken) }) })]
+  const headlinesWithCause = Object.entries(causes).flatMap(([name, cause]) => {
+    const partBytes = sum(parts.map((part) => (part.name === name ? part.bytes.mid : 0)));
+    return partBytes > bytes / 2
+      ? [message(messages.withCause, { ...args, cause: message(cause, { bytes: print(partBytes) }) })]
       : [];
   });
-  return [...because, message(capped ? messages.killed : messages.failed, args)];
+  return [...headlinesWithCause, message(capped ? messages.overLimit : messages.tooLittle, args)];
 }

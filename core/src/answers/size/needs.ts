@@ -1,14 +1,20 @@
 /**
- * Computes an order for each component: the needed count, the hardware, the locations, and the resource that decides.
- * A site is one tier of a component in one zone. A lack is a resource over its limit, or too few nodes for the
- * replicas.
+ * Computes an order for each component: the needed count, the hardware, the locations, and the resource that decides
+ * the count. A `Counter` searches for the node count of one component. A lack is a resource over its limit, or too
+ * few nodes for the replicas.
+ *
+ * In an order:
+ * - `because` names what decides the count: a resource, or `failures` if fewer nodes would not survive a failure.
+ * - `short` says from which month the present nodes are too few.
+ * - `each` is the hardware of one node.
+ * - `add` lists the new nodes, and their `like` is the id of the existing node that they copy.
  */
 
 import { fewest } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { Unrendered } from '../../base/messages/rendered';
-import { roundedUp } from '../../base/units/print';
+import { roundUpToPrintedBytes } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { leastDiskOf } from '../../model/budgets/disk/space';
@@ -21,9 +27,9 @@ import type { Component, Need, NodeMachine } from '../../model/results/size-resu
 import { instancesOf, roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
-import { diskParts } from '../../model/sizing/disk-parts';
+import { diskBytesReader } from '../../model/sizing/disk-parts';
 import { median, memoryOf } from '../../model/sizing/hardware';
-import { type Counter, countedInputs, countersOf, usualHorizon } from './count-nodes';
+import { type Counter, countedInputs, countersOf, defaultHorizon } from './count-nodes';
 import { newNodesOf, withMore } from './new-nodes';
 import { needSentence, type Order } from './order';
 import { type Counts, sitesOf } from './sites';
@@ -34,16 +40,19 @@ import { withOutOfService } from './verdict/out-of-service';
 const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
 
 /** A cache of orders by counters and horizon. The verdict, the cost and a rule all ask for the same orders. */
-const ordersBy = remembered((_: readonly Counter[]) => new Map<number, readonly Order[]>());
+const orderCache = remembered((_: readonly Counter[]) => new Map<number, readonly Order[]>());
 
-/** Returns what the cluster needs within `horizon` months. Every count is verified, unless the plan sets it by a formula. */
+/**
+ * Returns what the cluster needs within `horizon` months. Each count comes from a search, unless the plan sets it by
+ * a formula.
+ */
 export function ordersOf(
   cluster: Description,
-  horizon = usualHorizon,
+  horizon = defaultHorizon,
   demand = cluster.demand,
   counters = countersOf(cluster, demand),
 ): readonly Order[] {
-  return cached(ordersBy(counters), horizon, () => newOrders(cluster, horizon, demand, counters));
+  return cached(orderCache(counters), horizon, () => newOrders(cluster, horizon, demand, counters));
 }
 
 function newOrders(
@@ -52,14 +61,16 @@ function newOrders(
   demand: Demand,
   counters: readonly Counter[],
 ): Order[] {
-  const setsCounts = demand.subject.plan?.formulas.some(({ name }) => countFormula.test(name));
-  const sheet = setsCounts ? demand.sheet.with(countedInputs(cluster, demand, counters, horizon)) : undefined;
+  const planSetsCounts = demand.subject.plan?.formulas.some(({ name }) => countFormula.test(name));
+  const sheet = planSetsCounts
+    ? demand.sheet.with(countedInputs(cluster, demand, counters, horizon))
+    : undefined;
   const orders = counters.map((counter) => {
     const order = orderOf(cluster, demand, counter, horizon);
-    const own = sheet?.value(`${counter.component}_count`);
-    return own === undefined || Math.round(own.mid) === order.count.mid
+    const formulaCount = sheet?.value(`${counter.component}_count`);
+    return formulaCount === undefined || Math.round(formulaCount.mid) === order.count.mid
       ? order
-      : fixedOrder(cluster, demand, counter.component, own);
+      : fixedOrder(cluster, demand, counter.component, formulaCount);
   });
   const disks = demand === cluster.demand ? diskOrdersOf(cluster, horizon) : [];
   return [
@@ -69,7 +80,10 @@ function newOrders(
   ].map((order) => withOutOfService(order, cluster, demand, horizon));
 }
 
-/** Returns the order with the needed disk size for its nodes, if no disk of its component is known. */
+/**
+ * Returns the order with the disk size that its nodes need, if no disk of its component is known. In that case
+ * `disks` has an entry for the component without a `scope`.
+ */
 function withDisk(order: Order, disks: readonly DiskOrder[]): Order {
   const disk = disks.find(({ component, scope }) => component === order.component && scope === undefined);
   return disk === undefined ? order : { ...order, each: { ...order.each, diskBytes: disk.bytes } };
@@ -80,38 +94,42 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   const present = instancesOf(demand.subject.cluster, component).length;
   const count = counter.range(horizon);
   const { counts } = counter.smallest({ month: horizon, end: 'mid' });
-  const lacks = (tried: Counts, month: number) =>
-    search.lacks(tried, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
+  const lacksIn = (siteCounts: Counts, month: number) =>
+    search.lacks(siteCounts, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
   const isShort = count.mid > present;
   const reason = isShort || knowsLoad(demand, component) ? reasonFor(counter, demand, horizon) : null;
-  // Stores with unknown disks are kept because of their data.
+  // If the disk sizes are unknown, give disk space as the reason instead of `failures`. Any of the present stores may
+  // be needed for its space, so none may be called spare.
   const because =
     !isShort && reason === 'failures' && fillsUnknownDisks(demand, component) ? 'disk-space' : reason;
   const month = isShort
-    ? (fewest((tried) => lacks(search.today, tried).length > 0, 0, horizon) ?? horizon)
+    ? (fewest((candidateMonth) => lacksIn(search.today, candidateMonth).length > 0, 0, horizon) ?? horizon)
     : undefined;
   const add = newNodesOf(cluster, counts, component);
-  // The lacks are sorted by how far they exceed their limits, the worst first.
-  const failures = (month === undefined ? [] : lacks(search.today, month)).flatMap((lack) =>
+  // The failures under which the deciding resource is lacking, the worst first. An undefined entry means that it is
+  // lacking even with all nodes up.
+  const failures = (month === undefined ? [] : lacksIn(search.today, month)).flatMap((lack) =>
     'resource' in lack && lack.resource === because ? [lack.failure] : [],
   );
   const allUp = failures.includes(undefined);
-  const [worst] = because === 'disk-space' && !allUp ? failures : [];
-  const lost = worst === undefined ? undefined : widerLoss(cluster, component, worst);
+  const [worstFailure] = because === 'disk-space' && !allUp ? failures : [];
+  const lostLevel = worstFailure === undefined ? undefined : lostLevelOf(cluster, component, worstFailure);
   return {
     component,
     present,
     count,
     add,
-    each: eachOf(demand, component, add[0]?.like),
+    each: nodeHardwareOf(demand, component, add[0]?.like),
     because,
-    short: month === undefined ? null : { month, allUp, ...(lost && { lost }) },
+    short: month === undefined ? null : { month, allUp, ...(lostLevel && { lost: lostLevel }) },
     larger: null,
   };
 }
 
-/** Returns the level of a failure that the capacity model tried, or undefined if the failure takes only one store. */
-function widerLoss(cluster: Description, component: Component, failure: string): string | undefined {
+/** Returns the level that `failure` takes out, such as `zone` or `machine`. Undefined if it takes only one store. */
+function lostLevelOf(cluster: Description, component: Component, failure: string): string | undefined {
+  // `tolerance` says what the cluster must survive. `unit` is `machine` if a machine or a whole domain may fail, and
+  // `keys` are the labels that identify such a domain, from coarse to fine.
   const { unit, keys } = placedFleetOf(cluster).tolerance;
   if (unit !== 'machine') return undefined;
   const level = keys.at(-1);
@@ -129,13 +147,16 @@ function reasonFor(
 ): Resource | 'failures' {
   const outlook = { month, end: 'mid' } as const;
   const { counts } = smallest(outlook);
-  const own = [...counts].filter(([site]) => site.component === component).sort((a, b) => b[1] - a[1]);
-  const grown = own.filter(([site, machines]) => machines > site.present);
-  const fewer = new Map(counts);
-  // Try each site, because zones that are kept equal may have a machine or two to spare.
-  for (const [site, machines] of grown.length > 0 ? grown : own) {
-    fewer.set(site, Math.max(0, machines - 1));
-    const lacks = search.lacks(fewer, demand, outlook).filter((lack) => lack.component === component);
+  const componentSites = [...counts]
+    .filter(([site]) => site.component === component)
+    .sort((a, b) => b[1] - a[1]);
+  const grownSites = componentSites.filter(([site, machines]) => machines > site.present);
+  const reducedCounts = new Map(counts);
+  // Remove one machine from each site in turn, until something is lacking. One removal may not be enough, because
+  // zones that are kept equal may have a machine or two to spare.
+  for (const [site, machines] of grownSites.length > 0 ? grownSites : componentSites) {
+    reducedCounts.set(site, Math.max(0, machines - 1));
+    const lacks = search.lacks(reducedCounts, demand, outlook).filter((lack) => lack.component === component);
     const reason = lacks.find((lack) => !('resource' in lack)) ?? lacks[0];
     if (reason !== undefined) return 'resource' in reason ? reason.resource : 'failures';
   }
@@ -151,23 +172,23 @@ function fixedOrder(
 ): Order {
   const present = instancesOf(demand.subject.cluster, component).length;
   const count = { low: Math.round(low), mid: Math.round(mid), high: Math.round(high) };
-  const more = count.mid - present;
+  const missingCount = count.mid - present;
   return {
     component,
     present,
     count,
     add:
-      more > 0
-        ? newNodesOf(cluster, withMore(sitesOf(placedFleetOf(cluster), component), more), component)
+      missingCount > 0
+        ? newNodesOf(cluster, withMore(sitesOf(placedFleetOf(cluster), component), missingCount), component)
         : [],
-    each: eachOf(demand, component),
+    each: nodeHardwareOf(demand, component),
     because: null,
-    short: more > 0 ? { month: 0, allUp: false } : null,
+    short: missingCount > 0 ? { month: 0, allUp: false } : null,
     larger: null,
   };
 }
 
-/** Returns PD's order. Failures decide the count. One member leads, so more load needs larger machines, not more. */
+/** Returns PD's order. Failures decide the count. Only the leader does the work, so more load needs larger machines. */
 function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
   const { sheet, subject, works } = demand;
   const count = sheet.value('pd_count');
@@ -184,12 +205,15 @@ function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[]
   ];
 }
 
-/** Returns the order for one Prometheus. An unknown disk has the advised size, or more if the metrics need more. */
+/**
+ * Returns the order for one Prometheus. If its disk is unknown, it gets the advised size, or more if the metrics need
+ * more.
+ */
 function monitoringOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
   const { count, diskBytes } = demand.subject.shapes.monitoring;
   if (count === 0) return [];
   const order = fixedOrder(cluster, demand, 'monitoring', exactly(1));
-  const needed = diskBytes ?? roundedUp(leastDiskOf(cluster, 'monitoring', horizon));
+  const needed = diskBytes ?? roundUpToPrintedBytes(leastDiskOf(cluster, 'monitoring', horizon));
   const each = { ...order.each, diskBytes: Math.max(order.each.diskBytes, needed) };
   return [{ ...order, each, because: 'disk-space' }];
 }
@@ -210,36 +234,38 @@ export function needOf(
 ): Omit<Unrendered<Need>, 'costPerMonth' | 'safeCount'> {
   const countIn = monthlyCount(order, counters);
   // The load only grows, so if two months have equal counts, all months between them have that count too.
-  const between = (from: number, to: number): number[] => {
+  const countsBetween = (from: number, to: number): number[] => {
     if (to - from <= 1 || countIn(from) === countIn(to))
       return Array.from({ length: to - from }, () => countIn(from));
     const middle = (from + to) >> 1;
-    return [...between(from, middle), ...between(middle, to)];
+    return [...countsBetween(from, middle), ...countsBetween(middle, to)];
   };
-  const byMonth = [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
+  const byMonth = [...countsBetween(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
   return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, today) };
 }
 
 /**
- * Returns the hardware of the node with the id `like`, or else the median. Values come from the plan or the topology,
- * or else from TiDB's documentation. Nodes of a component that share a machine each get a part of it.
+ * Returns the hardware of one node of a component: that of the node with the id `templateId`, or else the median.
+ * Values come from the plan or the topology, or else from TiDB's documentation. Nodes of a component that share a
+ * machine each get a part of it.
  */
-function eachOf(
+function nodeHardwareOf(
   { subject: { cluster }, sheet }: Demand,
   component: Component,
-  like?: string | null,
+  templateId?: string | null,
 ): NodeMachine {
   const role = roleOf(component);
   const nodes = instancesOf(cluster, component);
-  const at = nodes.findIndex(({ id }) => id === like);
-  const stated = (values: readonly (number | undefined)[]) => values[at] ?? median(values);
+  const templateIndex = nodes.findIndex(({ id }) => id === templateId);
+  const statedValue = (values: readonly (number | undefined)[]) => values[templateIndex] ?? median(values);
 
-  const usual = (name: string) => sheet.value(name)?.mid ?? 0;
+  const defaultValue = (name: string) => sheet.value(name)?.mid ?? 0;
   const disk =
-    stated(nodes.map(diskParts(cluster))) ?? usual(role === 'tikv' ? 'store_disk' : `${role}_node_disk`);
+    statedValue(nodes.map(diskBytesReader(cluster))) ??
+    defaultValue(role === 'tikv' ? 'store_disk' : `${role}_node_disk`);
   return {
-    cores: stated(coresOf(nodes)) ?? usual(`${role}_node_cores`),
-    memoryBytes: Math.round(stated(memoryOf(nodes)) ?? usual(`${role}_node_memory`)),
+    cores: statedValue(coresOf(nodes)) ?? defaultValue(`${role}_node_cores`),
+    memoryBytes: Math.round(statedValue(memoryOf(nodes)) ?? defaultValue(`${role}_node_memory`)),
     diskBytes: role === 'tidb' || role === 'tiproxy' ? 0 : Math.round(disk),
   };
 }

@@ -1,4 +1,7 @@
-/** Generates the new machines of an order, with addresses and names that the cluster does not use. */
+/**
+ * Generates the new machines of an order, with addresses and names that the cluster does not use. An order's `add`
+ * has one entry for each location and each tier, which is a set of stores that the same placement rules may use.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
@@ -10,6 +13,7 @@ import { instancesOf, roleOf } from '../../model/sizing/components';
 import type { Order } from './order';
 
 export interface NewProcess {
+  /** The existing instance whose settings the process copies. Undefined for the first of a component. */
   readonly like: Instance | undefined;
   /** The labels, including the machine's own host label. */
   readonly labels: NewNodes['labels'];
@@ -24,7 +28,10 @@ export interface NewMachine {
 
 export type Ordered = readonly Pick<Order, 'component' | 'add'>[];
 
-/** Returns the new machines. Each address follows the nearest machine's, so it stays in its zone's subnet if possible. */
+/**
+ * Returns the new machines. Each gets the next free address after that of the nearest existing machine, so that it
+ * stays in its zone's subnet if possible.
+ */
 export function newMachinesOf(
   description: Description,
   orders: Ordered,
@@ -32,43 +39,45 @@ export function newMachinesOf(
 ): NewMachine[] {
   const { nodes, levels } = description;
   const { cluster, plan } = description.demand.subject;
-  const freeAddress = nameSource([
+  const freeAddress = freeNameGenerator([
     ...nodes.map(({ machineName }) => machineName),
     ...(plan?.hosts.keys() ?? []),
     ...usedAddresses,
   ]);
-  const freeName = nameSource(nodes.flatMap(({ name, domains }) => [name, ...domains.values()]));
+  const freeName = freeNameGenerator(nodes.flatMap(({ name, domains }) => [name, ...domains.values()]));
   return orders.flatMap(({ component, add }) => {
     const present = instancesOf(cluster, component);
     const entries = add.map((entry) => ({ ...entry, like: present.find(({ id }) => id === entry.like) }));
-    // A machine with stores of several tiers has an entry for each tier.
-    const kinds = groupBy(entries, ({ like, labels }) =>
+    // A machine with stores of several tiers has an entry for each tier. Group the entries of one machine again, by
+    // their location and by the host of `like`, the existing instance that the new nodes copy.
+    const entriesByMachineKind = groupBy(entries, ({ like, labels }) =>
       [like?.host?.value, ...levels.map((key) => labels[key])].join(),
     );
-    return [...kinds.values()].flatMap((parts) => {
-      const [{ labels, like }] = parts;
-      const models =
+    return [...entriesByMachineKind.values()].flatMap((tierEntries) => {
+      const [{ labels, like }] = tierEntries;
+      const templates =
         like?.host === undefined ? [like] : present.filter(({ host }) => host?.value === like.host?.value);
-      const near = nearestNode(description, component, labels);
+      const nearest = nearestNode(description, component, labels);
       const hostKey = levels.find(isMachineLevel) ?? levels.at(-1);
-      const count = Math.round(parts.reduce((total, { machines }) => total + machines, 0));
+      const count = Math.round(tierEntries.reduce((total, { machines }) => total + machines, 0));
       return Array.from({ length: count }, (): NewMachine => {
-        const address = freeAddress(near?.machineName ?? '10.0.1.1');
-        const model =
-          hostKey === undefined || hostKey in labels || near === undefined
+        const address = freeAddress(nearest?.machineName ?? '10.0.1.1');
+        // If the nearest machine has a host label, the new machine needs one too, and follows the same naming.
+        const nearestHostLabel =
+          hostKey === undefined || hostKey in labels || nearest === undefined
             ? undefined
-            : domainOf(near, hostKey);
-        const own =
-          hostKey === undefined || model === undefined
+            : domainOf(nearest, hostKey);
+        const hostLabels =
+          hostKey === undefined || nearestHostLabel === undefined
             ? {}
-            : { [hostKey]: model === near?.address ? address : freeName(model) };
-        const shared = Object.entries(labels).filter(([key, value]) =>
-          parts.every((part) => part.labels[key] === value),
+            : { [hostKey]: nearestHostLabel === nearest?.address ? address : freeName(nearestHostLabel) };
+        const commonLabels = Object.entries(labels).filter(([key, value]) =>
+          tierEntries.every((entry) => entry.labels[key] === value),
         );
-        const processes = models.map((one) => ({
-          like: one,
-          labels: { ...Object.fromEntries(shared), ...own },
-          name: one?.name && freeName(one.name.value),
+        const processes = templates.map((template) => ({
+          like: template,
+          labels: { ...Object.fromEntries(commonLabels), ...hostLabels },
+          name: template?.name && freeName(template.name.value),
         }));
         return { component, address, processes };
       });
@@ -78,20 +87,20 @@ export function newMachinesOf(
 
 /** Returns the last node in the same location, preferably of the same component. */
 function nearestNode({ nodes }: Description, component: Component, labels: NewNodes['labels']) {
-  let near = nodes;
+  let candidates = nodes;
   for (const [key, value] of Object.entries(labels)) {
-    const nearer = near.filter((node) => domainOf(node, key) === value);
-    if (nearer.length > 0) near = nearer;
+    const nearer = candidates.filter((node) => domainOf(node, key) === value);
+    if (nearer.length > 0) candidates = nearer;
   }
   return (
-    near.findLast(({ role }) => role === roleOf(component)) ??
-    near.findLast(({ role }) => role === 'tikv') ??
-    near.at(-1)
+    candidates.findLast(({ role }) => role === roleOf(component)) ??
+    candidates.findLast(({ role }) => role === 'tikv') ??
+    candidates.at(-1)
   );
 }
 
 /** Returns a function that counts up from a name to the next free name, and never returns a name twice. */
-function nameSource(used: readonly string[]): (after: string) => string {
+function freeNameGenerator(used: readonly string[]): (after: string) => string {
   const taken = new Set(used.map((name) => name.toLowerCase()));
   return (after) => {
     let name = successor(after);
@@ -101,6 +110,7 @@ function nameSource(used: readonly string[]): (after: string) => string {
   };
 }
 
+/** Returns the next IPv4 address, IPv6 address or host name. */
 function successor(name: string): string {
   if (/^\d{1,3}(?:\.\d{1,3}){3}$/.test(name)) {
     const [a = 0, b = 0, c = 0, d = 0] = name.split('.').map(Number);
@@ -110,9 +120,9 @@ function successor(name: string): string {
   if (name.includes(':'))
     return name.replace(/[\da-f]*$/i, (group) => (BigInt(`0x0${group}`) + 1n).toString(16));
   // Only the first part of a DNS name identifies the machine.
-  return name.replace(/^[^.]*/, (own) =>
-    /\d/.test(own)
-      ? own.replace(/\d+(?=\D*$)/, (digits) => String(BigInt(digits) + 1n).padStart(digits.length, '0'))
-      : `${own}-2`,
+  return name.replace(/^[^.]*/, (hostPart) =>
+    /\d/.test(hostPart)
+      ? hostPart.replace(/\d+(?=\D*$)/, (digits) => String(BigInt(digits) + 1n).padStart(digits.length, '0'))
+      : `${hostPart}-2`,
   );
 }

@@ -1,11 +1,14 @@
-/** Decides where the nodes go that given counts add to the fleet. */
+/**
+ * Turns a number of machines for each site into the new nodes of an order. A site's `model` is the typical machine
+ * that new ones copy. A tier is a set of stores that the same placement rules may use.
+ */
 
 import { groupBy } from '../../base/collections/maps';
-import { isAssumedValue } from '../../model/capacity/assumed-domains';
-import { ownValue, pathOf, processesOf } from '../../model/capacity/fleet';
+import { isAssumedDomain } from '../../model/capacity/assumed-domains';
+import { pathOf, processesOf, uniqueLabelValue } from '../../model/capacity/fleet';
 import type { Description } from '../../model/description/describe';
 import type { Component, NewNodes } from '../../model/results/size-result';
-import { machinesMost } from './search';
+import { maxMachines } from './search';
 import type { Counts, Site } from './sites';
 
 /** Returns one entry for each location and tier that gains nodes. Labels keep the cluster's spelling. */
@@ -14,30 +17,42 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
     .filter(([site]) => site.component === component)
     .flatMap(([site, count]) =>
       site.added(Math.max(0, count - site.present)).flatMap((group) =>
-        [...groupBy(group.processes, ({ labels }) => pathOf(labels)).values()].map((alike): NewNodes => {
-          const like = site.model.machines[0]?.[alike[0].index];
-          const keys = [...cluster.levels, ...(like?.labels ?? []).map(({ key }) => key)];
-          const labels = [...group.place, ...alike[0].labels]
-            .filter(([key, value]) => key !== 'engine' && value !== ownValue && !isAssumedValue(value))
-            .map(([key, value]) => [keys.find((written) => written.toLowerCase() === key) ?? key, value]);
-          return {
-            labels: Object.fromEntries(labels),
-            count: group.count * alike.length,
-            machines: (group.count * alike.length) / group.processes.length,
-            like: like?.id ?? null,
-          };
-        }),
+        [...groupBy(group.processes, ({ labels }) => pathOf(labels)).values()].map(
+          (tierProcesses): NewNodes => {
+            const copiedNode = site.model.machines[0]?.[tierProcesses[0].index];
+            const writtenKeys = [...cluster.levels, ...(copiedNode?.labels ?? []).map(({ key }) => key)];
+            // Leave out the labels that say nothing about where to add a machine: `engine`, a machine's own host name
+            // (`uniqueLabelValue`), and guessed values.
+            const labels = [...group.location, ...tierProcesses[0].labels]
+              .filter(
+                ([key, value]) => key !== 'engine' && value !== uniqueLabelValue && !isAssumedDomain(value),
+              )
+              .map(([key, value]) => [
+                writtenKeys.find((spelling) => spelling.toLowerCase() === key) ?? key,
+                value,
+              ]);
+            return {
+              labels: Object.fromEntries(labels),
+              count: group.count * tierProcesses.length,
+              machines: (group.count * tierProcesses.length) / group.processes.length,
+              like: copiedNode?.id ?? null,
+            };
+          },
+        ),
       ),
     );
 }
 
-/** Returns counts with at least `more` additional nodes. Each machine goes to the site that has the fewest. */
-export function withMore(sites: readonly Site[], more: number): Counts {
+/**
+ * Returns the number of machines for each site after at least `extraNodes` nodes are added. Each new machine goes to
+ * the site that has the fewest machines.
+ */
+export function withMore(sites: readonly Site[], extraNodes: number): Counts {
   const counts = new Map(sites.map((site) => [site, site.present]));
-  for (let left = Math.min(more, machinesMost); left > 0 && sites.length > 0; ) {
+  for (let nodesLeft = Math.min(extraNodes, maxMachines); nodesLeft > 0 && sites.length > 0; ) {
     const [site, count] = [...counts].reduce((a, b) => (b[1] < a[1] ? b : a));
     counts.set(site, count + 1);
-    left -= processesOf(site.model, site.component).length;
+    nodesLeft -= processesOf(site.model, site.component).length;
   }
   return counts;
 }

@@ -1,4 +1,4 @@
-/** Builds the edits that keep a plan's measurements true when the cluster changes. */
+/** Builds the edits that keep a plan's measurements (`observed`) true when the cluster changes. */
 
 import { sum } from '../../base/collections/sum';
 import { replaceScalar } from '../../base/text/edit/edit';
@@ -13,8 +13,11 @@ import { coresOf } from '../../model/sizing/core-pools';
 
 /**
  * Returns edits that rescale the observed values. They are means over the nodes, so more nodes give a lower mean.
- * `changed` has the models of the new nodes, or with a `sign` of -1 the nodes that leave. Each new machine has its
- * own list, because the nodes in one list share the cores of their host.
+ *
+ * `changed` has lists of nodes, and the nodes in one list share the cores of their host.
+ * - If `sign` is 1, machines are added. Each list stands for a new machine, and has the existing instances that the
+ *   new nodes are modelled on.
+ * - If `sign` is -1, the lists have the nodes that leave.
  */
 export function rescaleObserved(
   { demand }: Description,
@@ -22,23 +25,26 @@ export function rescaleObserved(
   sign: 1 | -1,
 ): Edit[] {
   const { cluster, plan } = demand.subject;
-  const tiflash = instancesOf(cluster, 'tiflash-compute').length > 0 ? 'tiflash-compute' : 'tiflash';
-  const keys = [
+  const queryingTiflash = instancesOf(cluster, 'tiflash-compute').length > 0 ? 'tiflash-compute' : 'tiflash';
+  const componentByKey = [
     ['storeUsed', 'tikv'],
     ['tikvCpu', 'tikv'],
     ['tidbCpu', 'tidb'],
-    ['tiflashCpu', tiflash],
-    ['tiflashDiskBandwidth', tiflash],
-    ['tiflashNetwork', tiflash],
+    ['tiflashCpu', queryingTiflash],
+    ['tiflashDiskBandwidth', queryingTiflash],
+    ['tiflashNetwork', queryingTiflash],
   ] as const;
-  return keys.flatMap(([key, component]) => {
-    const usual = demand.sheet.value(`${roleOf(component)}_node_cores`)?.mid ?? 1;
-    const weight = (nodes: readonly Instance[]) =>
-      key.endsWith('Cpu') ? sum(coresOf(nodes).map((cores) => cores ?? usual)) : nodes.length;
-    const before = weight(instancesOf(cluster, component));
-    const added =
-      sign * sum(changed.map((nodes) => weight(nodes.filter((node) => componentOf(node) === component))));
-    return added === 0 ? [] : scaleObserved(plan, key, before / (before + added));
+  return componentByKey.flatMap(([key, component]) => {
+    const defaultCores = demand.sheet.value(`${roleOf(component)}_node_cores`)?.mid ?? 1;
+    // A CPU measurement is a mean over the cores, and any other is a mean over the nodes.
+    const capacityOf = (nodes: readonly Instance[]) =>
+      key.endsWith('Cpu') ? sum(coresOf(nodes).map((cores) => cores ?? defaultCores)) : nodes.length;
+    const capacityBefore = capacityOf(instancesOf(cluster, component));
+    const capacityAdded =
+      sign * sum(changed.map((nodes) => capacityOf(nodes.filter((node) => componentOf(node) === component))));
+    return capacityAdded === 0
+      ? []
+      : scaleObserved(plan, key, capacityBefore / (capacityBefore + capacityAdded));
   });
 }
 
@@ -47,17 +53,23 @@ export function scaleObserved(plan: Plan | undefined, key: keyof Observed, facto
   return scaleNumbers(find(asMap(find(plan?.root, 'observed')?.value), key)?.value, factor);
 }
 
-/** Scales each number and rounds it down to four digits, so that rounding never takes an accepted cluster over a limit. */
+/**
+ * Returns edits that scale each number in a YAML value. Numbers are rounded down to four digits, so that rounding
+ * never takes a cluster over a limit.
+ */
 function scaleNumbers(source: YamlNode | undefined, factor: number): readonly Edit[] {
   const node = resolve(source);
   if (node?.kind !== 'scalar') {
-    const inner = asSequence(node)?.items ?? asMap(node)?.pairs.map(({ value }) => value) ?? [];
-    return inner.flatMap((one) => scaleNumbers(one, factor));
+    const children = asSequence(node)?.items ?? asMap(node)?.pairs.map(({ value }) => value) ?? [];
+    return children.flatMap((one) => scaleNumbers(one, factor));
   }
   const text = node.text.replace(new RegExp(numberPattern.source), (digits) => {
     const value = Number(digits.replace(/[_,]/g, '')) * factor;
-    const step = 10 ** (Math.floor(Math.log10(value)) - 3);
-    return value > 0 ? String(Number((Math.floor(value / step + 1e-9) * step).toPrecision(4))) : digits;
+    // The place value of the fourth significant digit, such as 10 for 12345.
+    const lastDigitUnit = 10 ** (Math.floor(Math.log10(value)) - 3);
+    return value > 0
+      ? String(Number((Math.floor(value / lastDigitUnit + 1e-9) * lastDigitUnit).toPrecision(4)))
+      : digits;
   });
   return node.style === 'plain' ? [{ at: source ?? node, newText: text }] : replaceScalar(node, text);
 }

@@ -1,4 +1,4 @@
-/** Words what to order. The command line, the lenses and the report share these sentences. */
+/** Builds the sentences that say what to order. The command line, the lenses and the report share them. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -13,9 +13,17 @@ import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, scopeName } from '../../model/sizing/components';
 import type { Families } from '../../model/sizing/families';
 import { dateAfter, monthName } from './dates';
-import { replacement } from './verdict/out-of-service';
+import { dueReplacement } from './verdict/out-of-service';
 
-/** A `Need` without the fields that only the answer of `size` shows. */
+/**
+ * What one component needs.
+ * - `because` names what decides the count. It is null if no computed limit does.
+ * - `short` says from which month the present nodes are too few, and is null if they are enough. Its `allUp` is true
+ *   if they are too few even without a failure.
+ * - `larger` asks for larger machines.
+ * - `each` is the hardware of one node.
+ * - `add` lists the missing nodes by location.
+ */
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount'>;
 
 const messages = {
@@ -28,13 +36,13 @@ const messages = {
   sentence: tr('{order}.'),
   atLimit: tr('No machines to order. {limited} It uses {use} now.'),
   unknown: tr('Fill in data and qps in the plan to see how many machines are needed.'),
-  all: tr('{mid} {name}'),
+  count: tr('{mid} {name}'),
   range: tr('{mid} {name} ({low} to {high})'),
-  some: tr('{mid} of {present} {name}'),
+  countOfPresent: tr('{mid} of {present} {name}'),
   needs: tr('Needs {nodes}.'),
   lacks: tr('Needs {total}, has {present}.'),
   where: tr('Add {places}.'),
-  place: tr('{count} in {labels}'),
+  countInLocation: tr('{count} in {labels}'),
   larger: tr(
     'Order larger machines for PD, with {cores} cores instead of {own}. One leader does all the work.',
   ),
@@ -46,14 +54,14 @@ const messages = {
   repairLater: tr('From {when}, a lost {lost} could not be repaired within the usable disk space.'),
   faster: tr('Faster disks would also help.'),
   failures: tr('Fewer would not survive a failure.'),
-  own: tr('The count comes from a formula in the plan.'),
+  fromFormula: tr('The count comes from a formula in the plan.'),
   cores: tr('{cores} cores'),
 };
 
 /** Returns true if nothing has to be ordered, or undefined if the load is unknown. */
 export function isEnough(needs: readonly Order[]): boolean | undefined {
   if (needs.some(({ short, larger }) => short !== null || larger !== null)) return false;
-  return loaded(needs).length > 0 ? true : undefined;
+  return withKnownLoad(needs).length > 0 ? true : undefined;
 }
 
 /** Returns true if the data fits with all nodes up, but the copies to rebuild after a failure do not. */
@@ -62,42 +70,49 @@ export function lacksRepairRoom({ because, short }: Order): boolean {
 }
 
 /** Returns what is lost in the failure that decides the order: `store`, `machine`, or a level such as `zone`. */
-export function lossOf({ short }: Order): string {
+export function decidingLossOf({ short }: Order): string {
   return short?.lost ?? 'store';
 }
 
-function loaded<One extends Order>(needs: readonly One[]): One[] {
+/** Returns the orders whose counts follow from a known load. */
+function withKnownLoad<One extends Order>(needs: readonly One[]): One[] {
   return needs.filter(
     ({ because, component }) => because !== null && component !== 'pd' && component !== 'monitoring',
   );
 }
 
-/** What the answer of `size` needs besides the counts. */
+/** What the answer of the `size` command needs besides the counts. */
 export interface OrderContext {
+  /** The use of each resource, the one closest to its limit first. */
   readonly uses: readonly Use[];
   /** The messages with the sizes that unknown disks must have. */
   readonly disks: readonly Message[];
   /** The number of months for which the counts hold. Undefined if the plan gives no growth. */
   readonly months: number | undefined;
+  /** The byte units to print: binary (GiB) or decimal (GB). */
   readonly families: Families;
-
+  /** Today's date, from which the months are counted. */
   readonly today: string | undefined;
 }
 
 /** Returns the answer of `size`: what to order of each component, or that nothing is needed. */
 export function orderSentence(needs: readonly Unrendered<Need>[], context: OrderContext): Message {
   const { uses, disks, months, today } = context;
-  const [first] = uses;
-  const due = replacement(needs)?.sentence;
-  const orders = [
+  const [tightestUse] = uses;
+  const replacementSentence = dueReplacement(needs)?.sentence;
+  const sentences = [
     ...needs.flatMap((need) => orderMessages(need, context)),
-    ...[...(due ? [due] : []), ...disks].map((order) => message(messages.sentence, { order })),
+    ...[...(replacementSentence ? [replacementSentence] : []), ...disks].map((text) =>
+      message(messages.sentence, { order: text }),
+    ),
   ];
-  if (orders.length > 0) return paragraph(orders);
-  const known = loaded(needs);
-  if (known.length === 0) return message(messages.unknown);
-  if (first !== undefined && first.month !== null) {
-    const { scope, resource, use, month } = first;
+  if (sentences.length > 0) return paragraph(sentences);
+  const loadedNeeds = withKnownLoad(needs);
+  if (loadedNeeds.length === 0) return message(messages.unknown);
+  // There is nothing to order, but a resource may still exceed its limit. `month` says when, and is null if it does
+  // not within the horizon.
+  if (tightestUse !== undefined && tightestUse.month !== null) {
+    const { scope, resource, use, month } = tightestUse;
     const args = {
       name: scopeName(scope),
       resource: message(resourceNames[resource]),
@@ -106,7 +121,7 @@ export function orderSentence(needs: readonly Unrendered<Need>[], context: Order
     const limited = message(month === 0 ? messages.now : messages.later, args);
     return message(messages.atLimit, { limited, use: printShare(use) });
   }
-  const nodes = known.map(enough);
+  const nodes = loadedNeeds.map(neededNodesText);
   return message(months === undefined ? messages.nothingToday : messages.nothing, {
     months: months ?? 0,
     nodes: listOf(nodes),
@@ -117,55 +132,64 @@ function orderMessages(need: Unrendered<Need>, { families, today }: OrderContext
   const { component, present, count, short, larger, each } = need;
   const upgrade = larger === null ? [] : [message(messages.larger, { cores: larger.cores, own: each.cores })];
   if (short === null) return upgrade;
-  const places = newDomains(need);
+  const locations = newLocationsText(need);
   return [
     message(present === 0 ? messages.first : messages.more, {
       name: componentNames[component],
       more: count.mid - present,
-      total: total(need),
+      total: totalText(need),
       machine: machineText(each, families),
     }),
-    ...reasons(need, today),
-    ...(places === '' ? [] : [message(messages.where, { places })]),
+    ...orderReasons(need, today),
+    ...(locations === '' ? [] : [message(messages.where, { places: locations })]),
     ...upgrade,
   ];
 }
 
 /** Returns the sentence on what one component needs. */
 export function needSentence(need: Order, today?: string): Message {
-  if (need.short === null) return message(messages.needs, { nodes: enough(need) });
-  const lacks = message(messages.lacks, { total: total(need), present: need.present });
-  return paragraph([lacks, ...reasons(need, today)]);
+  if (need.short === null) return message(messages.needs, { nodes: neededNodesText(need) });
+  const lacks = message(messages.lacks, { total: totalText(need), present: need.present });
+  return paragraph([lacks, ...orderReasons(need, today)]);
 }
 
-function enough({ component, present, count: { mid } }: Order): Message {
-  return message(mid < present ? messages.some : messages.all, {
+/** Names the needed nodes, such as `3 TiKV`, or `3 of 5 TiKV` if some are spare. */
+function neededNodesText({ component, present, count: { mid } }: Order): Message {
+  return message(mid < present ? messages.countOfPresent : messages.count, {
     name: componentNames[component],
     mid,
     present,
   });
 }
 
-function total({ component, count }: Order): Message {
-  return message(count.low === count.high ? messages.all : messages.range, {
+/** Names the needed nodes with their range, such as `6 TiKV (5 to 8)`. */
+function totalText({ component, count }: Order): Message {
+  return message(count.low === count.high ? messages.count : messages.range, {
     name: componentNames[component],
     ...count,
   });
 }
 
 /** Returns sentences on why and from when the nodes are too few. */
-export function reasons(order: Order, today: string | undefined): Message[] {
+export function orderReasons(order: Order, today: string | undefined): Message[] {
   const { component, because, short } = order;
-  if (because === null) return [message(messages.own)];
+  if (because === null) return [message(messages.fromFormula)];
   if (because === 'failures' || short === null) return [message(messages.failures)];
   const { month, allUp } = short;
   const when = monthName({ month, date: dateAfter(today, month) });
   if (lacksRepairRoom(order))
-    return [message(month === 0 ? messages.repairNow : messages.repairLater, { when, lost: lossOf(order) })];
-  const [now, later] = allUp ? [messages.now, messages.later] : [messages.failedNow, messages.failedLater];
+    return [
+      message(month === 0 ? messages.repairNow : messages.repairLater, { when, lost: decidingLossOf(order) }),
+    ];
+  const [nowTemplate, laterTemplate] = allUp
+    ? [messages.now, messages.later]
+    : [messages.failedNow, messages.failedLater];
   const args = { name: componentNames[component], resource: message(resourceNames[because]), when };
-  const isDisk = because === 'iops' || because === 'disk-bandwidth';
-  return [message(month === 0 ? now : later, args), ...(isDisk ? [message(messages.faster)] : [])];
+  const isDiskSpeed = because === 'iops' || because === 'disk-bandwidth';
+  return [
+    message(month === 0 ? nowTemplate : laterTemplate, args),
+    ...(isDiskSpeed ? [message(messages.faster)] : []),
+  ];
 }
 
 /** Describes a machine, such as `16 cores, 64 GiB and 2 TB`. */
@@ -178,21 +202,24 @@ function machineText({ cores, memoryBytes, diskBytes }: NodeMachine, { memory, d
   return listOf(parts);
 }
 
-/** The maximum number of locations to list. More are summed up by their coarsest label. */
-const placesMost = 5;
+/** The maximum number of locations to list. If there are more, they are summed up by their coarsest label. */
+const maxLocations = 5;
 
 /** Returns the locations of the new nodes, such as `1 in z1 and 2 in z2`. Empty if there are no labels or too many. */
-export function newDomains({ add }: Order): Wording {
+export function newLocationsText({ add }: Order): Wording {
   const byLabels = groupBy(add, ({ labels }) =>
     pathOf(
       Object.entries(labels)
         .map(([key, value]) => [levelWord(key), value] as const)
-        .slice(0, add.length > placesMost ? 1 : undefined),
+        .slice(0, add.length > maxLocations ? 1 : undefined),
     ),
   );
-  if (byLabels.has('') || byLabels.size === 0 || byLabels.size > placesMost) return '';
-  const places = [...byLabels].map(([labels, own]) =>
-    message(messages.place, { labels: partName(labels), count: sum(own.map(({ count }) => count)) }),
+  if (byLabels.has('') || byLabels.size === 0 || byLabels.size > maxLocations) return '';
+  const locations = [...byLabels].map(([labels, newNodes]) =>
+    message(messages.countInLocation, {
+      labels: partName(labels),
+      count: sum(newNodes.map(({ count }) => count)),
+    }),
   );
-  return listOf(places);
+  return listOf(locations);
 }

@@ -7,7 +7,7 @@ import { componentNames } from '../../model/sizing/components';
 import type { Demand } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
 import type { Counter } from './count-nodes';
-import { machinesMost } from './search';
+import { maxMachines } from './search';
 
 const messages = {
   resource: tr(
@@ -19,20 +19,26 @@ const messages = {
   replicas: tr(
     'The replicas need more than {most} machines with {component}, the limit of Regionwise. Check their number.',
   ),
-  high: tr('The range of {component} ends at {most} machines, the limit of Regionwise. More may be needed.'),
+  highEstimate: tr(
+    'The range of {component} ends at {most} machines, the limit of Regionwise. More may be needed.',
+  ),
 };
 
-/** Returns why even the largest counts are not enough for this outlook, or undefined if some count is enough. */
+/**
+ * Returns why even the largest node counts are not enough for this outlook, or undefined if some count is enough. A
+ * `Counter` searches for the node count of one component.
+ */
 export function outOfReach(
   counters: readonly Counter[],
   demand: Demand,
   outlook: Outlook,
 ): Message | undefined {
-  const failed = counters.find(({ smallest }) => !smallest(outlook).isAccepted);
-  const [lack] = failed?.search.lacks(failed.smallest(outlook).counts, demand, outlook) ?? [];
+  const unsatisfied = counters.find(({ smallest }) => !smallest(outlook).isAccepted);
+  // A lack is a resource that is over its limit, or too few nodes for the replicas.
+  const [lack] = unsatisfied?.search.lacks(unsatisfied.smallest(outlook).counts, demand, outlook) ?? [];
   if (lack === undefined) return undefined;
-  const args = { component: componentNames[lack.component], most: printNumber(machinesMost) };
-  if (outlook.end === 'high') return message(messages.high, args);
+  const args = { component: componentNames[lack.component], most: printNumber(maxMachines) };
+  if (outlook.end === 'high') return message(messages.highEstimate, args);
   if (!('resource' in lack)) return message(messages.replicas, args);
   if (lack.isDeadline) return message(messages.deadline, { ...args, factor: printNumber(lack.use) });
   return message(messages.resource, {

@@ -1,10 +1,16 @@
-/** Builds the conditions of the verdict of `size`. */
+/**
+ * Builds the verdict of the `size` command and its conditions.
+ * - A `Check` is a condition. Its `trouble` says why it does not hold, and `rests` lists the assumptions behind it.
+ * - A *guess* is the use of a resource, if that use rests on an assumption. Its `missing` says which kind of
+ *   information would settle it.
+ * - A `Step` is the nodes of one component to add in one month.
+ */
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
-import { grows } from '../../model/capacity/limit/deciding';
+import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -16,9 +22,9 @@ import { roleOf, scopeName } from '../../model/sizing/components';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
 import { ifBySubnet } from '../conditions/likely';
 import { limitChecks } from '../conditions/limits';
-import { guessBehind } from '../objectives/capacity';
+import { unknownIfGuessed } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
-import type { ObjectiveJudgement } from '../objectives/objectives';
+import type { NamedObjectiveJudgement } from '../objectives/objectives';
 import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
 import { diskCheck } from './verdict/disks';
@@ -61,18 +67,20 @@ export function sizeOutcome(
   horizon: number,
 ): Unrendered<AnswerOutcome> {
   const months = monthsAhead(cluster, horizon);
-  const enough = months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
-  const isFine = (check: Check) => check.trouble?.likelyHolds === true;
-  const outcome = verdictOf(checks, [enough]);
-  if (outcome.status !== 'unknown' || !checks.some(isFine)) return outcome;
-  // The guessed zones leave the mark unknown, but the headline says what the other conditions find.
+  const enoughHeadline =
+    months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
+  const holdsByGuessedZones = (check: Check) => check.trouble?.likelyHolds === true;
+  const outcome = verdictOf(checks, [enoughHeadline]);
+  if (outcome.status !== 'unknown' || !checks.some(holdsByGuessedZones)) return outcome;
+  // A condition that holds only if the zones are as guessed from the subnets leaves the mark unknown. The headline
+  // still says what the other conditions find.
   const {
     status,
     headline,
     short = headline,
   } = verdictOf(
-    checks.filter((check) => !isFine(check)),
-    [enough],
+    checks.filter((check) => !holdsByGuessedZones(check)),
+    [enoughHeadline],
   );
   if (status === 'unknown') return { ...outcome, headline, short };
   return { ...outcome, ...headlineOf('unknown', ...[headline, short].map(ifBySubnet)) };
@@ -91,11 +99,11 @@ export function sizeChecks(
     readonly horizon: number;
     readonly steps?: readonly Step[] | undefined;
   },
-  objectives: readonly ObjectiveJudgement[],
+  objectives: readonly NamedObjectiveJudgement[],
   losses: readonly Check[],
 ): Check[] {
   const guesses = guessesOf(cluster);
-  const order = orderTrouble(needs, steps, guesses);
+  const missingNodes = orderTrouble(needs, steps, guesses);
   // An unknown disk is reported by the condition `disks` instead.
   const guess = guesses.find(({ resource, missing }) => resource !== 'disk-space' || missing !== 'hardware');
   const { knowsData, knowsQueries } = cluster.demand.subject.workload;
@@ -103,7 +111,8 @@ export function sizeChecks(
     {
       what: 'nodes',
       trouble:
-        order ?? (isEnough(needs) === undefined ? trouble('unknown', message(messages.noLoad)) : undefined),
+        missingNodes ??
+        (isEnough(needs) === undefined ? trouble('unknown', message(messages.noLoad)) : undefined),
       rests: [
         { sources: [...(knowsData ? [] : ['workload.data']), ...(knowsQueries ? [] : ['workload.qps'])] },
         { sources: needs.some(isUnsizedChangefeed) ? ['workload.cdc'] : [] },
@@ -112,8 +121,8 @@ export function sizeChecks(
     },
     {
       what: 'machines',
-      // An order already names the limit, and the guess behind it.
-      trouble: largerPd(needs) ?? (order === undefined ? limitTrouble(uses, guess) : undefined),
+      // If there is an order, its headline already names the limit and any guess behind it.
+      trouble: largerPdTrouble(needs) ?? (missingNodes === undefined ? limitTrouble(uses, guess) : undefined),
       rests: guess === undefined ? [] : guesses.map(assumptionBehind),
     },
     memoryCheck(
@@ -129,41 +138,48 @@ export function sizeChecks(
     ...stateChecks(needs),
     ...losses,
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
-    ...limitChecks(cluster, horizon, speedMonths(needs, horizon)),
+    ...limitChecks(cluster, horizon, diskSpeedMonths(needs, horizon)),
   ];
 }
 
-function largerPd(needs: readonly Order[]): Trouble | undefined {
+function largerPdTrouble(needs: readonly Order[]): Trouble | undefined {
   const larger = needs.find((need) => need.larger !== null)?.larger;
   return larger ? trouble('failed', message(messages.larger, larger)) : undefined;
 }
 
-/** Returns the trouble for a limit that more nodes do not lift, or else for a use that rests on a guess. */
+/** Returns the trouble for a resource that runs out even with more nodes, or else for a use that rests on a guess. */
 function limitTrouble(uses: SizeResult['uses'], guess: Judgement | undefined): Trouble | undefined {
-  const limited = uses.find(({ month, resource }) => month !== null && resource !== 'memory');
-  if (limited === undefined) return guess && trouble('unknown', message(messages[guess.missing ?? 'places']));
-  const args = { scope: scopeName(limited.scope), resource: message(resourceNames[limited.resource]) };
+  // A use has a `month` if it exceeds its limit within the horizon.
+  const limitedUse = uses.find(({ month, resource }) => month !== null && resource !== 'memory');
+  if (limitedUse === undefined)
+    return guess && trouble('unknown', message(messages[guess.missing ?? 'places']));
+  const args = { scope: scopeName(limitedUse.scope), resource: message(resourceNames[limitedUse.resource]) };
   return trouble('warning', message(messages.limited, args));
 }
 
+/** Returns the key of the plan that would settle a guess. */
 function assumptionBehind({ component, resource, missing }: Usage & Judgement): Assumption {
   const key = `hardware.${roleOf(component)}.${resource === 'cpu' ? 'cpu' : 'disk'}`;
   return { sources: [missing === 'hardware' ? key : 'workload.tables'] };
 }
 
+/** Returns true for TiCDC if its load is unknown, so that no resource decides its count (`because` is null). */
 function isUnsizedChangefeed({ component, because }: Order): boolean {
   return component === 'ticdc' && because === null;
 }
 
-/** Returns the months for which the disk speed is checked. It applies to today's stores, so it ends when more are due. */
-export function speedMonths(needs: readonly Order[], horizon: number): number {
-  const due = needs.find(({ component }) => component === 'tikv')?.short?.month;
-  return due === undefined ? horizon : Math.max(0, due - 1);
+/**
+ * Returns the number of months for which the disk speed is checked. The check is about today's stores, so it ends
+ * when more stores must be added.
+ */
+export function diskSpeedMonths(needs: readonly Order[], horizon: number): number {
+  const dueMonth = needs.find(({ component }) => component === 'tikv')?.short?.month;
+  return dueMonth === undefined ? horizon : Math.max(0, dueMonth - 1);
 }
 
 /** Returns the months for which an answer holds. Undefined if the plan gives no growth, so later months are unknown. */
 export function monthsAhead({ demand }: Description, horizon: number): number | undefined {
-  return grows(demand) ? horizon : undefined;
+  return hasGrowth(demand) ? horizon : undefined;
 }
 
 /** Returns the trouble for nodes that are missing now or within the horizon, or undefined if none are. */
@@ -172,11 +188,11 @@ export function orderTrouble(
   steps: readonly Step[],
   guesses: readonly Usage[],
 ): Trouble | undefined {
-  const short = needs.filter((need) => need.short !== null);
-  if (short.length === 0) return undefined;
-  const month = Math.min(...short.map((need) => need.short?.month ?? 0));
-  const headlines = orderHeadlines(short, steps);
-  const isGuessed = short.every(({ component, because }) =>
+  const shortNeeds = needs.filter((need) => need.short !== null);
+  if (shortNeeds.length === 0) return undefined;
+  const month = Math.min(...shortNeeds.map((need) => need.short?.month ?? 0));
+  const headlines = orderHeadlines(shortNeeds, steps);
+  const isGuessed = shortNeeds.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),
   );
   return isGuessed
@@ -184,9 +200,10 @@ export function orderTrouble(
     : trouble(shortageMark(month), ...headlines);
 }
 
+/** Returns the condition for one objective of the plan. */
 function objectiveCheck(
   cluster: Description,
-  { objective, status, missing = 'places', message: why, likelyHolds }: ObjectiveJudgement,
+  { objective, status, missing = 'places', message: why, likelyHolds }: NamedObjectiveJudgement,
 ): Check {
   const what = `objectives.${objective}`;
   if (status === 'missed')
@@ -200,19 +217,19 @@ function objectiveCheck(
       ? []
       : [...quorumAssumptions(cluster), ...pdAssumptions(cluster)];
   if (status === 'met') return { what, rests };
-  const sources = { hardware: 'hardware', workload: 'workload', measurement: 'observed' };
-  const gap = missing === 'places' ? locationAssumption(cluster) : { sources: [sources[missing]] };
-  const found =
+  const planKeys = { hardware: 'hardware', workload: 'workload', measurement: 'observed' };
+  const missingFact = missing === 'places' ? locationAssumption(cluster) : { sources: [planKeys[missing]] };
+  const unknownTrouble =
     likelyHolds === undefined
       ? trouble('unknown', message(messages[missing]))
       : { ...trouble('unknown', why), likelyHolds };
-  return { what, trouble: found, rests: [gap, ...rests] };
+  return { what, trouble: unknownTrouble, rests: [missingFact, ...rests] };
 }
 
 /** Returns the usages that rest on a guess, such as disks of an assumed size. */
 export function guessesOf(cluster: Description): (Usage & Judgement)[] {
   return usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap((usage) => {
-    const guess = guessBehind(cluster, usage);
+    const guess = unknownIfGuessed(cluster, usage);
     return guess === undefined ? [] : [{ ...usage, ...guess }];
   });
 }

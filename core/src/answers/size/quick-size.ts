@@ -1,4 +1,7 @@
-/** Computes the verdict of `size` with its bars and its curve, fast enough for a slider. */
+/**
+ * Computes the verdict of the `size` command, its budgets (which are drawn as bars), and the curve of the tightest
+ * resource. The computation is fast enough to follow a slider of *What if*.
+ */
 
 import type { Language } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
@@ -11,7 +14,7 @@ import type { QuickSizeResult } from '../../model/results/size-result';
 import { fillSheet } from '../../model/sizing/sheet';
 import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
-import { countersOf, usualHorizon as horizon } from './count-nodes';
+import { countersOf, defaultHorizon as horizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
 import { figureOf, figureRows } from './figures/rows';
 import { withLasting } from './lasting';
@@ -21,12 +24,12 @@ import { outOfReach } from './out-of-reach';
 import { judgeOrders } from './size';
 
 /** Matches the figures that are shown below the bars. None of them depends on a node count. */
-const ownFigures =
+const quickFigureNames =
   /^storage\.(?:logical|replicated|provisioned)$|^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
 
 /**
- * Returns a subset of `sizeCluster` for the usual horizon. It leaves out what needs further searches: the ranges of
- * the counts, the counts of the other profile, and what to measure next.
+ * Returns a subset of the result of `sizeCluster` for the default horizon. It leaves out what needs further searches:
+ * the ranges of the counts and of the figures, the counts of the other profile, and what to measure next.
  */
 export function quickSize(
   described: Description,
@@ -38,14 +41,16 @@ export function quickSize(
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { ok: false, problem };
   const orders = ordersOf(described, horizon);
-  const steps = orders
+  const additions = orders
     .flatMap((order) => firstAdditions(order, monthlyCount(order, counters), horizon, today))
     .sort((a, b) => a.month - b.month);
-  const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, steps);
+  // The argument `undefined` selects no particular objectives, so all of them are judged.
+  const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, additions);
   const { profile } = demand.subject;
-  const other = otherProfile(profile);
+  const comparedProfile = otherProfile(profile);
   const context = figureContextOf(described, language);
-  const [own, second] = [demand.sheet.with(hotDataInputs(described)), fillSheet(demand.subject, other).sheet];
+  const mainSheet = demand.sheet.with(hotDataInputs(described)).withoutRanges();
+  const comparedSheet = fillSheet(demand.subject, comparedProfile).sheet.withoutRanges();
   const result: Unrendered<QuickSizeResult> = {
     outcome: withLasting(outcome, described, orders, horizon),
     profile,
@@ -61,8 +66,10 @@ export function quickSize(
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     figures: figureRows.flatMap((row) => [
-      ...(ownFigures.test(row.name) ? figureOf(context, own, row, '') : []),
-      ...(row.name === 'storage.provisioned' ? figureOf(context, second, row, `@${other}`) : []),
+      ...(quickFigureNames.test(row.name) ? figureOf(context, mainSheet, row, '') : []),
+      ...(row.name === 'storage.provisioned'
+        ? figureOf(context, comparedSheet, row, `@${comparedProfile}`)
+        : []),
     ]),
     curve: limitCurve(described, counters, orders, { ...options, horizon }),
   };

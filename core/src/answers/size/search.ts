@@ -1,7 +1,9 @@
 /**
- * Searches for the smallest fleet that the capacity model accepts. It varies the number of machines at each site. A
- * site is the machines of one component in one zone that the same placement rules may use (a tier). A lack is a
- * resource over its limit, or too few nodes for the replicas.
+ * Searches for the smallest fleet that has enough capacity, by varying the number of machines at each site.
+ * - A tier is a set of stores that the same placement rules may use.
+ * - A site is the machines of one component and one tier in one zone. `present` is their number today, and `model` is
+ *   the typical machine, which new machines copy.
+ * - A lack is a resource over its limit, or too few nodes for the replicas.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -13,25 +15,26 @@ import {
   beyondLimits,
   type judgedUsages,
   lacksNodes,
-  lacksRoom,
+  lacksNodesForLoad,
+  type NodeShortage,
   needsNodes,
   type Shortfall,
-  type TooFew,
   tooFewOf,
 } from '../../model/capacity/judge';
-import { fillsUnknownDisks, onStatedDisks } from '../../model/capacity/stated-disks';
+import { fillsUnknownDisks, withoutGuessedDisks } from '../../model/capacity/stated-disks';
 import type { Component } from '../../model/results/size-result';
 import { type Demand, knowsLoad } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
 import { type Counts, resized, type Site, sitesOf } from './sites';
 
 /** The maximum number of machines of one component. No published cluster comes near it. */
-export const machinesMost = 10_000;
+export const maxMachines = 10_000;
 
-export interface Smallest {
+/** The result of a search. */
+export interface SmallestFleet {
   readonly counts: Counts;
   readonly fleet: Fleet;
-  /** False if even `machinesMost` machines are not enough. `fleet` then has that many. */
+  /** False if even the maximum number of machines is not enough. `fleet` then has that many. */
   readonly isAccepted: boolean;
 }
 
@@ -47,8 +50,9 @@ interface Lifetime {
 export function searchesOf(fleet: Fleet, components: readonly Component[]): Search[] {
   let sets = components.map((component) => [component]);
   for (const { processes } of fleet.groups) {
-    const met = sets.filter((set) => processes.some(({ component }) => set.includes(component)));
-    if (met.length > 1) sets = [met.flat(), ...sets.filter((set) => !met.includes(set))];
+    const sharingSets = sets.filter((set) => processes.some(({ component }) => set.includes(component)));
+    if (sharingSets.length > 1)
+      sets = [sharingSets.flat(), ...sets.filter((set) => !sharingSets.includes(set))];
   }
   return sets.map((set) => new Search(fleet, set));
 }
@@ -60,8 +64,8 @@ export function searchesOf(fleet: Fleet, components: readonly Component[]): Sear
 export class Search {
   readonly sites: readonly Site[];
   readonly today: Counts;
-  private readonly base: Fleet;
-  private readonly tried = new Map<string, Fleet>();
+  private readonly baseFleet: Fleet;
+  private readonly fleetCache = new Map<string, Fleet>();
   private readonly lifetimes = remembered((_: Demand) => new Map<Outlook['end'], Map<Fleet, Lifetime>>());
 
   constructor(
@@ -70,7 +74,7 @@ export class Search {
   ) {
     this.sites = components.flatMap((component) => sitesOf(fleet, component));
     this.today = new Map(this.sites.map((site) => [site, site.present]));
-    this.base = {
+    this.baseFleet = {
       ...fleet,
       groups: fleet.groups.filter(({ processes }) =>
         processes.some(({ component }) => components.includes(component)),
@@ -79,25 +83,29 @@ export class Search {
   }
 
   /** Returns the lacks in a fleet with these counts that more nodes of these components would fix, the worst first. */
-  lacks(counts: Counts, demand: Demand, outlook: Outlook): (Shortfall | TooFew)[] {
-    const [fleet, own] = [this.fleetWith(counts), this.partOf(demand)];
-    return [...beyondLimits(fleet, own, outlook).filter(needsNodes), ...tooFewOf(fleet, own)].filter(
-      this.isOurs,
-    );
+  lacks(counts: Counts, demand: Demand, outlook: Outlook): (Shortfall | NodeShortage)[] {
+    const [fleet, ownDemand] = [this.fleetWith(counts), this.ownPartOf(demand)];
+    return [
+      ...beyondLimits(fleet, ownDemand, outlook).filter(needsNodes),
+      ...tooFewOf(fleet, ownDemand),
+    ].filter(this.isOwnComponent);
   }
 
   /** Returns the usages that `usagesOf` computes for a fleet with these counts, limited to these components. */
   usages(counts: Counts, demand: Demand, outlook: Outlook, usagesOf: typeof judgedUsages): Shortfall[] {
-    return usagesOf(this.fleetWith(counts), this.partOf(demand), outlook).filter(this.isOurs);
+    return usagesOf(this.fleetWith(counts), this.ownPartOf(demand), outlook).filter(this.isOwnComponent);
   }
 
-  private readonly isOurs = ({ component }: { readonly component: Component }) =>
+  private readonly isOwnComponent = ({ component }: { readonly component: Component }) =>
     this.components.includes(component);
 
-  private partOf(demand: Demand): Demand {
+  /** Returns the part of a demand that concerns these components and PD. Disks of unknown size have no limit in it. */
+  private ownPartOf(demand: Demand): Demand {
     return {
       ...demand,
-      works: onStatedDisks(demand).works.filter((work) => this.isOurs(work) || work.component === 'pd'),
+      works: withoutGuessedDisks(demand).works.filter(
+        (work) => this.isOwnComponent(work) || work.component === 'pd',
+      ),
     };
   }
 
@@ -106,92 +114,106 @@ export class Search {
    * and then removes as many as it can. If a component needs no new machines, its count may fall below today's.
    * Machines are never moved.
    */
-  smallest(demand: Demand, outlook: Outlook, accepts = this.acceptsIn(demand, outlook)): Smallest {
-    const guess = (sites: readonly Site[]) => firstGuess(sites, onStatedDisks(demand), outlook);
+  smallest(demand: Demand, outlook: Outlook, accepts = this.acceptsIn(demand, outlook)): SmallestFleet {
+    const guess = (sites: readonly Site[]) => firstGuess(sites, withoutGuessedDisks(demand), outlook);
     let counts = this.today;
     if (!accepts(counts)) {
-      const at = (level: number): Counts =>
-        new Map(this.sites.map((site) => [site, Math.max(site.present, level)]));
-      const most = Math.floor((machinesMost * this.components.length) / this.sites.length);
+      const raisedTo = (perSite: number): Counts =>
+        new Map(this.sites.map((site) => [site, Math.max(site.present, perSite)]));
+      const maxPerSite = Math.floor((maxMachines * this.components.length) / this.sites.length);
       // Usage falls roughly in proportion to the number of machines. Evaluating one fleet therefore shows by what
       // factor to correct the first guess, which ignores failures and uneven zones.
-      const first = Math.min(most, Math.max(guess(this.sites), Math.min(...counts.values())));
-      const excess = this.lacks(at(first), demand, outlook).map((lack) =>
+      const firstPerSite = Math.min(maxPerSite, Math.max(guess(this.sites), Math.min(...counts.values())));
+      // `scalable` is the highest use that more nodes can lower.
+      const excess = this.lacks(raisedTo(firstPerSite), demand, outlook).map((lack) =>
         'limit' in lack ? lack.scalable / lack.limit : 1,
       );
-      const level = fewest((tried) => accepts(at(tried)), Math.ceil(first * Math.max(1, ...excess)), most);
-      counts = at(level ?? most);
-      if (level === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
-      // `level` is the machine count that the neediest sites require. Sites that need far fewer start from their own
-      // guess, to save steps.
-      const start = (sites: readonly Site[]) => (guess(sites) < level / 2 ? guess(sites) : machinesMost);
-      counts = this.traded(this.trimmedOrder(counts, this.sites, accepts, start), accepts);
+      const perSite = fewest(
+        (candidate) => accepts(raisedTo(candidate)),
+        Math.ceil(firstPerSite * Math.max(1, ...excess)),
+        maxPerSite,
+      );
+      counts = raisedTo(perSite ?? maxPerSite);
+      if (perSite === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
+      // Every site now has at least `perSite` machines, but only some sites need that many, so trim the others. If a
+      // site's own guess is less than half of `perSite`, its search starts at that guess, which saves steps.
+      const trimGuess = (sites: readonly Site[]) => (guess(sites) < perSite / 2 ? guess(sites) : maxMachines);
+      counts = this.traded(this.withoutSpareNewMachines(counts, this.sites, accepts, trimGuess), accepts);
     }
-    for (const [component, own] of groupBy(this.sites, (site) => site.component)) {
+    // Try fewer machines than today for each component that has a known load and needs no new machines.
+    for (const [component, componentSites] of groupBy(this.sites, (site) => site.component)) {
       if (!knowsLoad(demand, component) || fillsUnknownDisks(demand, component)) continue;
-      if (own.some((site) => counts.get(site) !== site.present)) continue;
-      const tiers = groupBy(own, ({ tier }) => tier);
+      if (componentSites.some((site) => counts.get(site) !== site.present)) continue;
+      const tiers = groupBy(componentSites, ({ tier }) => tier);
       // A placement rule that spans several tiers keeps its copies apart only if every site keeps a machine.
-      const least = tiers.size > 1 ? 1 : 0;
+      const minPerSite = tiers.size > 1 ? 1 : 0;
       for (const sites of tiers.values())
-        counts = this.trimmed(counts, sites, () => least, accepts, guess(sites));
+        counts = this.trimmed(counts, sites, () => minPerSite, accepts, guess(sites));
     }
     return { counts, fleet: this.fleetWith(counts), isAccepted: true };
   }
 
-  /** Returns the smallest fleet that is enough for `demand`, and that fails in at most `misses` of the `futures`. */
-  safest(demand: Demand, outlook: Outlook, futures: readonly Demand[], misses: number): Smallest {
-    const usual = this.smallest(demand, outlook);
+  /** Returns the smallest fleet that is enough for `demand`, and that fails in at most `maxMisses` of the `futures`. */
+  safest(demand: Demand, outlook: Outlook, futures: readonly Demand[], maxMisses: number): SmallestFleet {
+    const baseline = this.smallest(demand, outlook);
     const isShort = (counts: Counts, future: Demand) =>
-      lacksRoom(this.fleetWith(counts), future, outlook, this.components);
-    const parts = futures.map((future) => this.partOf(future));
-    const doubtful = parts.filter((future) => isShort(usual.counts, future));
-    if (doubtful.length <= misses) return usual;
-    // More machines are never worse, so each judgement also settles larger or smaller fleets.
-    const known = doubtful.map((future) => ({ future, short: [usual.counts], enough: [] as Counts[] }));
-    const isMissed = (counts: Counts, { future, short, enough }: (typeof known)[number]) => {
+      lacksNodesForLoad(this.fleetWith(counts), future, outlook, this.components);
+    const ownFutures = futures.map((future) => this.ownPartOf(future));
+    const futuresAtRisk = ownFutures.filter((future) => isShort(baseline.counts, future));
+    if (futuresAtRisk.length <= maxMisses) return baseline;
+    // For each future, record the counts that were too few and those that were enough. More machines are never worse:
+    // a fleet below a failed one fails too, and a fleet above a sufficient one is enough too.
+    const records = futuresAtRisk.map((future) => ({
+      future,
+      short: [baseline.counts],
+      enough: [] as Counts[],
+    }));
+    const isMissed = (counts: Counts, { future, short, enough }: (typeof records)[number]) => {
       if (short.some((other) => covers(other, counts))) return true;
       if (enough.some((other) => covers(counts, other))) return false;
-      const lacks = isShort(counts, future);
-      (lacks ? short : enough).push(counts);
-      return lacks;
+      const fallsShort = isShort(counts, future);
+      (fallsShort ? short : enough).push(counts);
+      return fallsShort;
     };
-    const acceptsUsual = this.acceptsIn(demand, outlook);
+    const acceptsBaseline = this.acceptsIn(demand, outlook);
     return this.smallest(demand, outlook, (counts) => {
       let missed = 0;
-      if (!covers(counts, usual.counts) && (covers(usual.counts, counts) || !acceptsUsual(counts)))
+      if (!covers(counts, baseline.counts) && (covers(baseline.counts, counts) || !acceptsBaseline(counts)))
         return false;
-      return !known.some((one) => isMissed(counts, one) && ++missed > misses);
+      return !records.some((one) => isMissed(counts, one) && ++missed > maxMisses);
     });
   }
 
-  /** Returns a cached test of counts. The load only grows, so one result also settles all earlier or all later months. */
+  /**
+   * Returns a function that tests whether a fleet with given counts is enough, and caches its results. The load only
+   * grows, so a fleet that is enough in one month is enough in all earlier months. A fleet that is short stays short.
+   */
   private acceptsIn(demand: Demand, outlook: Outlook): Accepts {
     const { month, end } = outlook;
-    const own = this.partOf(demand);
+    const ownDemand = this.ownPartOf(demand);
     const lifetimes = cached(this.lifetimes(demand), end, () => new Map<Fleet, Lifetime>());
     return (counts) => {
       const fleet = this.fleetWith(counts);
-      const known = cached(lifetimes, fleet, () => ({ enoughUpTo: -1, shortFrom: Number.POSITIVE_INFINITY }));
-      if (month > known.enoughUpTo && month < known.shortFrom)
-        known[lacksNodes(fleet, own, outlook, this.components) ? 'shortFrom' : 'enoughUpTo'] = month;
-      return month <= known.enoughUpTo;
+      const lifetime = cached(lifetimes, fleet, () => ({
+        enoughUpTo: -1,
+        shortFrom: Number.POSITIVE_INFINITY,
+      }));
+      if (month > lifetime.enoughUpTo && month < lifetime.shortFrom)
+        lifetime[lacksNodes(fleet, ownDemand, outlook, this.components) ? 'shortFrom' : 'enoughUpTo'] = month;
+      return month <= lifetime.enoughUpTo;
     };
   }
 
-  /**
-   * Returns the counts without the new machines that these sites do not need. `guess` gives the first count that each
-   * search tries.
-   */
-  private trimmedOrder(
+  /** Returns the counts without the new machines that these sites do not need. `guess` gives the first count to try. */
+  private withoutSpareNewMachines(
     start: Counts,
     sites: readonly Site[],
     accepts: Accepts,
-    guess = (_: readonly Site[]) => machinesMost,
+    guess = (_: readonly Site[]) => maxMachines,
   ): Counts {
     let counts = start;
-    for (const alike of groupBy(sites, hardwareKey).values())
-      counts = this.trimmed(counts, alike, ({ present }) => present, accepts, guess(alike));
+    for (const equalSites of groupBy(sites, hardwareKey).values())
+      counts = this.trimmed(counts, equalSites, ({ present }) => present, accepts, guess(equalSites));
     return counts;
   }
 
@@ -199,57 +221,69 @@ export class Search {
   private traded(start: Counts, accepts: Accepts): Counts {
     let counts = start;
     for (const component of this.components) {
-      const own = this.sites.filter((site) => site.component === component);
-      const others = this.sites.filter((site) => site.component !== component);
-      while (others.some((site) => counts.get(site) !== site.present)) {
-        const more = new Map(
+      const componentSites = this.sites.filter((site) => site.component === component);
+      const otherSites = this.sites.filter((site) => site.component !== component);
+      while (otherSites.some((site) => counts.get(site) !== site.present)) {
+        const increased = new Map(
           [...counts].map(([site, count]) => [
             site,
-            own.includes(site) ? Math.floor(count * 1.1) + 1 : count,
+            componentSites.includes(site) ? Math.floor(count * 1.1) + 1 : count,
           ]),
         );
-        const tried = this.trimmedOrder(more, [...others, ...own], accepts);
-        if (sum([...tried.values()]) >= sum([...counts.values()]) || !accepts(tried)) break;
-        counts = tried;
+        const candidate = this.withoutSpareNewMachines(
+          increased,
+          [...otherSites, ...componentSites],
+          accepts,
+        );
+        if (sum([...candidate.values()]) >= sum([...counts.values()]) || !accepts(candidate)) break;
+        counts = candidate;
       }
     }
     return counts;
   }
 
-  /** Removes machines from the largest of these sites while `accepts` holds. `guess` is a count for one site. */
+  /**
+   * Removes machines from the largest of these sites while `accepts` holds. `guess` is the first count to try for a
+   * site.
+   */
   private trimmed(
     counts: Counts,
     sites: readonly [Site, ...Site[]],
-    least: (site: Site) => number,
+    minMachinesOf: (site: Site) => number,
     accepts: Accepts,
     guess: number,
   ): Counts {
-    const steps = this.keepsZonesEqual(sites[0]) ? 1 : sites.length;
-    const at = (step: number): Counts =>
+    // A step stands for one set of counts, and a higher step has more machines. If the zones must stay equal, each
+    // step adds a machine to every site. Otherwise each step adds a machine to one site, in turn.
+    const stepsPerRound = this.keepsZonesEqual(sites[0]) ? 1 : sites.length;
+    const countsAt = (step: number): Counts =>
       new Map([
         ...counts,
         ...sites.map((site, index): [Site, number] => {
-          const level = Math.ceil((step - (index % steps)) / steps);
-          return [site, Math.min(counts.get(site) ?? 0, Math.max(least(site), level))];
+          const perSite = Math.ceil((step - (index % stepsPerRound)) / stepsPerRound);
+          return [site, Math.min(counts.get(site) ?? 0, Math.max(minMachinesOf(site), perSite))];
         }),
       ]);
-    const most = steps * Math.max(...sites.map((site) => counts.get(site) ?? 0));
-    return at(fewest((step) => accepts(at(step)), steps * guess, most) ?? most);
+    const maxStep = stepsPerRound * Math.max(...sites.map((site) => counts.get(site) ?? 0));
+    return countsAt(fewest((step) => accepts(countsAt(step)), stepsPerRound * guess, maxStep) ?? maxStep);
   }
 
-  /** Returns true if zones must have equal counts. If each zone has a copy of all data, a smaller zone fills up first. */
+  /**
+   * Returns true if the zones must have equal counts. That is so if each zone has a copy of all data, because a
+   * smaller zone would then fill up first.
+   */
   private keepsZonesEqual({ component, tier, model }: Site): boolean {
     const zones = this.sites.filter((site) => site.component === component && site.tier === tier).length;
     return (
       component === 'tikv' &&
       processesOf(model, component).some(({ rules }) =>
-        rules.some((index) => zones <= (this.base.rules[index]?.count ?? 0)),
+        rules.some((index) => zones <= (this.baseFleet.rules[index]?.count ?? 0)),
       )
     );
   }
 
   private fleetWith(counts: Counts): Fleet {
-    return cached(this.tried, [...counts.values()].join(), () => resized(this.base, counts));
+    return cached(this.fleetCache, [...counts.values()].join(), () => resized(this.baseFleet, counts));
   }
 }
 
@@ -269,11 +303,11 @@ function hardwareKey({ component, tier, groups }: Site): string {
 
 /** Returns the machines that each site would need if the totals were spread evenly and nothing failed. */
 function firstGuess(sites: readonly Site[], { works, subject }: Demand, outlook: Outlook): number {
-  const guesses = works.map(({ component, amount, usual, limit }) => {
+  const guesses = works.map(({ component, amount, typicalCapacity, limit }) => {
     const nodes = sum(
       sites.map((site) => (site.component === component ? processesOf(site.model, component).length : 0)),
     );
-    return Math.ceil(amount(outlook, subject.replicas) / ((usual ?? 0) * limit * nodes));
+    return Math.ceil(amount(outlook, subject.replicas) / ((typicalCapacity ?? 0) * limit * nodes));
   });
   return Math.max(1, ...guesses.filter(Number.isFinite));
 }

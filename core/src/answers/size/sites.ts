@@ -1,4 +1,8 @@
-/** Defines the sites at which machines of a component can be added or removed. A site is one tier in one zone. */
+/**
+ * Defines the sites at which machines of a component can be added or removed. A site is one tier in one zone. A
+ * `Group` is a number of equal machines: `place` is their location, and `pools` are their resources, such as cores
+ * and disks. The `foreign` part of a pool is used by others.
+ */
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
@@ -10,10 +14,10 @@ import {
   type Fleet,
   type Group,
   type Labels,
-  ownValue,
-  partOf,
   pathOf,
   processesOf,
+  subgroupOf,
+  uniqueLabelValue,
 } from '../../model/capacity/fleet';
 import { poolsOf } from '../../model/capacity/pools';
 import type { Component } from '../../model/results/size-result';
@@ -23,10 +27,10 @@ export interface Site {
   readonly component: Component;
   /** The key of the tier. Stores that the same placement rules may use form one tier. */
   readonly tier: string;
-  /** The machines that run the component here today. */
+  /** The machines that run the component here today. `present` is their number. */
   readonly groups: readonly Group[];
   readonly present: number;
-  /** The usual machine of the tier. New machines copy it, but run only this component. */
+  /** The typical machine of the tier. New machines copy it, but run only this component. */
   readonly model: Group;
   /** Returns `count` new machines, placed in the racks that have the fewest. */
   readonly added: (count: number) => Group[];
@@ -36,32 +40,42 @@ export interface Site {
 
 /** Returns a component's sites. TiKV grows where its tier is today. Other components may use any failure domain of TiKV. */
 export function sitesOf(fleet: Fleet, component: Component): Site[] {
-  const running = (wanted: Component) =>
+  const groupsRunning = (wanted: Component) =>
     fleet.groups.filter((group) => processesOf(group, wanted).length > 0);
-  const own = running(component);
-  const stores = running('tikv');
-  const zoneOf = zoneReader(stores);
-  const keys = fleet.tolerance.keys.filter((key) => !isMachineLevel(key));
-  const tiers = groupBy(own.length > 0 ? own : [firstMachine(fleet, component)], (group) =>
-    [...new Set(processesOf(group, component).map(({ rules }) => rules.join()))].sort().join(' '),
+  const componentGroups = groupsRunning(component);
+  const tikvGroups = groupsRunning('tikv');
+  const zoneOf = zoneReader(tikvGroups);
+  const domainKeys = fleet.tolerance.keys.filter((key) => !isMachineLevel(key));
+  const tiers = groupBy(
+    componentGroups.length > 0 ? componentGroups : [firstMachine(fleet, component)],
+    (group) => [...new Set(processesOf(group, component).map(({ rules }) => rules.join()))].sort().join(' '),
   );
   return [...tiers].flatMap(([tier, members]) => {
-    const model = usualMachine(members, component);
-    const spreads = component !== 'tikv' && tiers.size === 1 && keys.length > 0 && stores.length > 0;
-    const slotOf = ({ place }: Group): Labels =>
-      new Map([...place].filter(([key]) => (spreads ? keys.includes(key) : !isMachineLevel(key))));
+    const model = typicalMachine(members, component);
+    const followsTikvDomains =
+      component !== 'tikv' && tiers.size === 1 && domainKeys.length > 0 && tikvGroups.length > 0;
+    // A slot is a location in which new machines may be placed.
+    const slotOf = ({ location }: Group): Labels =>
+      new Map(
+        [...location].filter(([key]) =>
+          followsTikvDomains ? domainKeys.includes(key) : !isMachineLevel(key),
+        ),
+      );
     const slots = [
       ...groupBy(
-        [...(own.length > 0 || !spreads ? members : []), ...(spreads ? stores : [])].map(slotOf),
+        [
+          ...(componentGroups.length > 0 || !followsTikvDomains ? members : []),
+          ...(followsTikvDomains ? tikvGroups : []),
+        ].map(slotOf),
         pathOf,
       ),
     ]
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([, [slot]]) => slot);
-    return [...groupBy(slots, zoneOf)].map(([zone, places]): Site => {
+    return [...groupBy(slots, zoneOf)].map(([zone, zoneSlots]): Site => {
       const groups = members.filter((group) => group.count > 0 && zoneOf(slotOf(group)) === zone);
-      const additions = evenOrder(
-        places.map((place) => newMachine(model, component, place)),
+      const additions = evenDistributor(
+        zoneSlots.map((location) => newMachine(model, component, location)),
         groups,
         1,
       );
@@ -74,7 +88,7 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
         model,
         present: sum(groups.map(({ count }) => count)),
         added: (count) => [...additions(count)].map(([group, machines]) => ({ ...group, count: machines })),
-        removed: evenOrder(
+        removed: evenDistributor(
           groups.toSorted((a, b) => rank(a) - rank(b)),
           groups,
           -1,
@@ -85,49 +99,50 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
 }
 
 /** Returns a function that gives a location's zone. Zones are the domains of the coarsest level that has several. */
-function zoneReader(stores: readonly Group[]): (place: Labels) => string {
-  const key = [...(stores[0]?.place.keys() ?? [])].find(
-    (level) => new Set(stores.map(({ place }) => place.get(level))).size > 1,
+function zoneReader(tikvGroups: readonly Group[]): (location: Labels) => string {
+  const key = [...(tikvGroups[0]?.location.keys() ?? [])].find(
+    (level) => new Set(tikvGroups.map(({ location }) => location.get(level))).size > 1,
   );
-  return (place) => place.get(key ?? '')?.toLowerCase() ?? '';
+  return (location) => location.get(key ?? '')?.toLowerCase() ?? '';
 }
 
 /** Returns the plan's machine for the component, or else the median machine by disks and cores. */
-function usualMachine(groups: readonly [Group, ...Group[]], component: Component): Group {
+function typicalMachine(groups: readonly [Group, ...Group[]], component: Component): Group {
   const disks = (group: Group) => sum(processesOf(group, component).map((one) => diskOf(group, one)));
   const cores = ({ pools }: Group) => pools.find(({ resource }) => resource === 'cpu')?.capacity ?? 0;
-  const standard = groups.filter(({ isSpecial }) => !isSpecial);
+  const standard = groups.filter(({ hasOwnHardware: isSpecial }) => !isSpecial);
   const sorted = (standard.length > 0 ? standard : groups).toSorted(
     (a, b) => disks(a) - disks(b) || cores(a) - cores(b),
   );
-  let left = sum(sorted.map(({ count }) => count)) / 2;
+  let machinesLeft = sum(sorted.map(({ count }) => count)) / 2;
   for (const group of sorted) {
-    left -= group.count;
-    if (left <= 0) return group;
+    machinesLeft -= group.count;
+    if (machinesLeft <= 0) return group;
   }
   return groups[0];
 }
 
-function newMachine(model: Group, component: Component, place: Labels): Group {
+/** Returns a copy of `model` in another location. It runs only `component`, and nothing of other clusters. */
+function newMachine(model: Group, component: Component, location: Labels): Group {
   const processes = processesOf(model, component).map((one) => ({
     ...one,
     diskWeight: diskOf(model, one),
     labels: new Map(
       [...one.labels].map(([key, value]) => [
         key,
-        isMachineLevel(key) ? ownValue : (place.get(key) ?? value),
+        isMachineLevel(key) ? uniqueLabelValue : (location.get(key) ?? value),
       ]),
     ),
   }));
-  const isSame =
+  const isSameAsModel =
     processes.length === model.processes.length && model.pools.every(({ foreign }) => foreign === 0);
   const pools = model.pools.map((pool) => ({ ...pool, foreign: 0, growing: 0 }));
   return {
     count: 1,
-    kind: isSame ? model.kind : `${model.kind} ${component}`,
+    kind: isSameAsModel ? model.kind : `${model.kind} ${component}`,
     processes,
     pools,
-    place,
+    location,
     machines: [],
   };
 }
@@ -142,49 +157,53 @@ function firstMachine({ rules }: Fleet, component: Component): Group {
     [{ node: { role: roleOf(component) }, hardware: undefined, diskBytes: undefined }],
     {},
   );
-  return { count: 0, kind: component, processes, pools, place: new Map(), machines: [] };
+  return { count: 0, kind: component, processes, pools, location: new Map(), machines: [] };
 }
 
 /**
- * Returns a function that says how often each choice is taken in `count` steps that keep the locations as even as
- * possible.
+ * Returns a function that distributes `count` additions (`step` 1) or removals (-1) over the `choices`, and gives the
+ * number for each. Each step picks the choice that keeps the machines per location most even, coarse levels first.
+ * Steps are computed once and reused.
  */
-function evenOrder(
+function evenDistributor(
   choices: readonly Group[],
   present: readonly Group[],
   step: 1 | -1,
 ): (count: number) => Map<Group, number> {
-  const places = new Map<string, { machines: number }>();
-  const around = ({ place }: Group) =>
-    [...place].map((_, depth, all) =>
-      cached(places, pathOf(all.slice(0, depth + 1)), () => ({ machines: 0 })),
+  const counterByPath = new Map<string, { machines: number }>();
+  // Returns the machine counters of the locations that contain a group, from coarse to fine.
+  const countersOf = ({ location }: Group) =>
+    [...location].map((_, depth, labels) =>
+      cached(counterByPath, pathOf(labels.slice(0, depth + 1)), () => ({ machines: 0 })),
     );
-  for (const group of present) for (const place of around(group)) place.machines += group.count;
-  let open = choices.map((group) => ({
+  for (const group of present) for (const counter of countersOf(group)) counter.machines += group.count;
+  let candidates = choices.map((group) => ({
     group,
-    path: around(group),
+    path: countersOf(group),
     left: step > 0 ? Number.POSITIVE_INFINITY : group.count,
   }));
-  const steps = new Map<Group, number[]>(choices.map((group) => [group, []]));
-  let taken = 0;
+  // For each choice, the numbers of the steps that picked it.
+  const picksByGroup = new Map<Group, number[]>(choices.map((group) => [group, []]));
+  let stepsTaken = 0;
   return (count) => {
-    while (taken < count && open.length > 0) {
-      const next = open.reduce((best, other) => {
-        const depth = best.path.findIndex(({ machines }, at) => machines !== other.path[at]?.machines);
+    while (stepsTaken < count && candidates.length > 0) {
+      const next = candidates.reduce((best, other) => {
+        const depth = best.path.findIndex(({ machines }, index) => machines !== other.path[index]?.machines);
         return depth >= 0 &&
           step * ((other.path[depth]?.machines ?? 0) - (best.path[depth]?.machines ?? 0)) < 0
           ? other
           : best;
       });
-      for (const place of next.path) place.machines += step;
-      if (--next.left === 0) open = open.filter((one) => one !== next);
-      steps.get(next.group)?.push(taken++);
+      for (const counter of next.path) counter.machines += step;
+      if (--next.left === 0) candidates = candidates.filter((one) => one !== next);
+      picksByGroup.get(next.group)?.push(stepsTaken++);
     }
-    const times = [...steps].map(([group, own]) => {
-      const machines = fewest((times) => (own[times] ?? count) >= count, 0, own.length);
+    const pickCounts = [...picksByGroup].map(([group, picks]) => {
+      // Count the group's picks among the first `count` steps.
+      const machines = fewest((index) => (picks[index] ?? count) >= count, 0, picks.length);
       return [group, machines ?? 0] as const;
     });
-    return new Map(times.filter(([, machines]) => machines > 0));
+    return new Map(pickCounts.filter(([, machines]) => machines > 0));
   };
 }
 
@@ -193,24 +212,26 @@ export type Counts = ReadonlyMap<Site, number>;
 
 /** Returns the fleet with these counts. */
 export function resized(fleet: Fleet, counts: Counts): Fleet {
-  const cuts = [...counts].flatMap(([site, count]) =>
+  const removals = [...counts].flatMap(([site, count]) =>
     [...site.removed(Math.max(0, site.present - count))].map(([group, machines]) => ({
       group,
       machines,
       component: site.component,
     })),
   );
-  const byGroup = groupBy(cuts, ({ group }) => group);
+  const byGroup = groupBy(removals, ({ group }) => group);
   const kept = fleet.groups.flatMap((group) => {
-    const own = byGroup.get(group);
-    if (own === undefined) return group;
-    // All components leave the first machines of the group, so that whole machines become free.
-    const starts = [...new Set([0, ...own.map(({ machines }) => machines)])].sort((a, b) => a - b);
-    return starts.flatMap((start, at) => {
+    const groupRemovals = byGroup.get(group);
+    if (groupRemovals === undefined) return group;
+    // Each component leaves the first machines of the group, so that whole machines become free. The group is split
+    // wherever the set of remaining components changes.
+    const starts = [...new Set([0, ...groupRemovals.map(({ machines }) => machines)])].sort((a, b) => a - b);
+    return starts.flatMap((start, index) => {
       const processes = group.processes.filter(
-        ({ component }) => !own.some((cut) => cut.component === component && cut.machines > start),
+        ({ component }) =>
+          !groupRemovals.some((removal) => removal.component === component && removal.machines > start),
       );
-      return partOf(group, start, (starts[at + 1] ?? group.count) - start, processes);
+      return subgroupOf(group, start, (starts[index + 1] ?? group.count) - start, processes);
     });
   });
   const added = [...counts].flatMap(([site, count]) => site.added(Math.max(0, count - site.present)));

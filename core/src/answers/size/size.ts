@@ -1,4 +1,8 @@
-/** Answers `size`: computes what a workload needs of a cluster, and what the cluster has. */
+/**
+ * Answers the `size` command: computes what a workload needs of a cluster, and what the cluster has. A figure is a
+ * named value with its derivation. A profile is one of two alternative sets of sizing formulas, and the answer has
+ * the figures of both.
+ */
 
 import { type Language, localized, type Message, withoutRepeats } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
@@ -19,7 +23,7 @@ import { sources } from '../../model/sizing/assumptions';
 import { billedMonthInputs } from '../../model/sizing/billed-month';
 import type { Demand } from '../../model/sizing/demand';
 import { demandOf } from '../../model/sizing/demand';
-import { value } from '../../model/sizing/given';
+import { givenValue } from '../../model/sizing/given';
 import { speedNotes } from '../conditions/disk-speed';
 import { withOutageFirst } from '../judge/outage-first';
 import { judgedOutcome } from '../objectives/judgement';
@@ -29,7 +33,7 @@ import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
 import { billOf, totalOf } from './bill';
 import { bottleneckOf } from './bottleneck';
-import { countedInputs, countersOf, usualHorizon } from './count-nodes';
+import { countedInputs, countersOf, defaultHorizon } from './count-nodes';
 import { capacityFigures, presentFigures } from './figures/capacity';
 import { figureContextOf } from './figures/figure';
 import { cacheFigures, memoryFigures } from './figures/memory';
@@ -38,7 +42,7 @@ import { spaceFigures } from './figures/space';
 import { tableFigures } from './figures/tables';
 import { forecastOf, growthOf } from './growth';
 import { headroomOf } from './headroom';
-import { lastsOf, safeCountsOf, withLasting } from './lasting';
+import { lastingShareOf, safeCountsOf, withLasting } from './lasting';
 import { limitCurve } from './limit-curve';
 import { costOf, machineInputs } from './machines';
 import { measureNext } from './measure-next';
@@ -46,7 +50,7 @@ import { needOf, ordersOf } from './needs';
 import type { Order } from './order';
 import { isEnough, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
-import { monthsAhead, sizeChecks, sizeOutcome, speedMonths } from './outcome';
+import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome } from './outcome';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
@@ -60,20 +64,21 @@ export interface SizeOptions {
   readonly today?: string | undefined;
 }
 
-/** Computes the figures with their assumptions. Returns a problem if no count is enough. */
+/** Computes the figures with their assumptions. Returns a problem if no number of nodes is enough. */
 function computeFigures(described: Description, options: SizeOptions) {
-  const { language, horizon = usualHorizon } = options;
+  const { language, horizon = defaultHorizon } = options;
   const { demand } = described;
   const { subject } = demand;
-  const other = otherProfile(subject.profile);
+  const comparedProfile = otherProfile(subject.profile);
   const { counters, orders, sheet } = countedSheet(described, demand, horizon);
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { ok: false, problem } as const;
-  const capped = outOfReach(counters, demand, { month: horizon, end: 'high' });
-  const second = countedSheet(described, demandOf(subject, other), horizon);
+  // The high estimates may be beyond any number of nodes. That is no error, and is listed among the assumptions.
+  const highEndProblem = outOfReach(counters, demand, { month: horizon, end: 'high' });
+  const compared = countedSheet(described, demandOf(subject, comparedProfile), horizon);
   const context = figureContextOf(described, language);
 
-  const own = [
+  const mainFigures = [
     ...figuresOf(context, sheet, ''),
     ...presentFigures(context),
     ...capacityFigures(context),
@@ -82,10 +87,10 @@ function computeFigures(described: Description, options: SizeOptions) {
     ...tableFigures(context),
     ...spaceFigures(context, horizon),
   ];
-  const figures = [...own, ...figuresOf(context, second.sheet, `@${other}`)];
+  const figures = [...mainFigures, ...figuresOf(context, compared.sheet, `@${comparedProfile}`)];
   const assumptions = [
     ...sizeAssumptions(described, horizon, sheet),
-    ...(capped === undefined ? [] : [capped]),
+    ...(highEndProblem === undefined ? [] : [highEndProblem]),
   ];
   const growth = growthOf(described, options.today);
   return { ok: true, counters, orders, sheet, context, figures, assumptions, growth } as const;
@@ -95,38 +100,44 @@ export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>
 
 /** Returns only the figures, growth and assumptions of `sizeCluster`, for a hover. It judges no failure and no future. */
 export function sizeFigures(described: Description, options: SizeOptions): Result<SizeFigures> {
-  const found = computeFigures(described, options);
-  if (!found.ok) return found;
+  const computed = computeFigures(described, options);
+  if (!computed.ok) return computed;
 
-  const words = { growth: found.growth, assumptions: withoutRepeats(found.assumptions) };
+  const texts = { growth: computed.growth, assumptions: withoutRepeats(computed.assumptions) };
   return {
     ok: true,
-    result: { figures: found.figures, ...rendered<Omit<SizeFigures, 'figures'>>(words, options.language) },
+    result: { figures: computed.figures, ...rendered<Omit<SizeFigures, 'figures'>>(texts, options.language) },
   };
 }
 
-/** Sizes one cluster, or returns a problem if no count is enough. Without a plan it reports only capacities and counts. */
+/**
+ * Sizes one cluster, or returns a problem if no number of nodes is enough. Without a plan it reports only capacities
+ * and counts.
+ */
 export function sizeCluster(described: Description, options: SizeOptions): Result<SizeResult> {
-  const found = computeFigures(described, options);
-  if (!found.ok) return found;
-  const { counters, orders, sheet, context, figures, assumptions, growth } = found;
-  const { language, today, horizon = usualHorizon } = options;
+  const computed = computeFigures(described, options);
+  if (!computed.ok) return computed;
+  const { counters, orders, sheet, context, figures, assumptions, growth } = computed;
+  const { language, today, horizon = defaultHorizon } = options;
   const { subject } = described.demand;
   const { cluster, profile } = subject;
+  // An order's safe count is the number of nodes that is enough in 80 % of the futures.
   const safeCounts = safeCountsOf(described, orders, horizon);
-  const needs = orders.map((order, at) => ({
+  const needs = orders.map((order, index) => ({
     ...needOf(order, counters, horizon, today),
-    safeCount: safeCounts[at]?.safe ?? order.count.mid,
+    safeCount: safeCounts[index]?.safe ?? order.count.mid,
     costPerMonth: costOf(order.component, subject, orders),
   }));
   const latency = judgeLatency(described);
   const additions = additionsOf(needs, subject, today);
   const { outcome, uses, objectives } = judgeOrders(described, needs, horizon, undefined, additions);
+  // If an objective is missed, the answer says so instead of what to order. The objective `p99` is left out here,
+  // because the field `latency` reports it.
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
   const notes = [
     ...smallFirstDiskNotes(cluster),
     ...unknownDiskNotes(described, horizon),
-    ...speedNotes(described, speedMonths(needs, horizon)),
+    ...speedNotes(described, diskSpeedMonths(needs, horizon)),
   ];
   const bill = billOf(described, horizon);
   const result: Unrendered<SizeResult> = {
@@ -145,7 +156,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
           today,
         }),
     needs,
-    lasts: lastsOf(described, orders, horizon),
+    lasts: lastingShareOf(described, orders, horizon),
     bill,
     ...(currencyOf(subject.plan) !== 'USD' && { currency: currencyOf(subject.plan) }),
     costPerMonth: bill.length === 0 ? null : totalOf(bill),
@@ -156,10 +167,12 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     latency:
       latency === undefined
         ? null
-        : localized((own) => formatOutcome(rendered(judgedOutcome(latency, 'p99'), own))),
+        : localized((latencyLanguage) =>
+            formatOutcome(rendered(judgedOutcome(latency, 'p99'), latencyLanguage)),
+          ),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
-    memoryUse: observedMemory(described).map(({ at: _, seenBytes: __, isRisk: ___, ...use }) => use),
+    memoryUse: observedMemory(described).map(({ at: _, availableBytes: __, isRisk: ___, ...use }) => use),
     headroom: headroomOf(described),
     durations: durationsOf(described, horizon),
     figures: [],
@@ -185,42 +198,50 @@ export function sizeAssumptions(
   return [...assumptionsOf(described, sheet), ...described.demand.assumptions];
 }
 
-/** Returns the verdict of `size` for these orders and the objectives in `names`. It computes no range and no figure. */
+/**
+ * Returns the verdict for the orders in `needs` and the objectives in `objectiveNames`. It computes no range and no
+ * figure. `steps` say how many nodes to add in which month.
+ */
 export function judgeOrders(
   described: Description,
   needs: readonly Order[],
   horizon: number,
-  names: readonly ('survive' | 'rpo' | 'p99' | 'restore')[] = ['survive', 'rpo', 'p99', 'restore'],
+  objectiveNames: readonly ('survive' | 'rpo' | 'p99' | 'restore')[] = ['survive', 'rpo', 'p99', 'restore'],
   steps?: readonly Step[],
 ) {
   const { plan } = described.demand.subject;
   const uses = usesOf(described, horizon);
-  // An order provides the headline whatever else is missed. A slow restore is still judged, as the order may not fix
-  // it.
-  const only = names.filter(
+  // If nodes must be ordered, skip the objectives, because the order provides the headline. `restore` is judged even
+  // then, as the order may not fix a slow restore.
+  const objectivesToJudge = objectiveNames.filter(
     (name) => plan?.objectives[name] && (isEnough(needs) !== false || name === 'restore'),
   );
+  // An order's `short` is null if the present nodes are enough.
   const addsStores = needs.some(({ component, short }) => component === 'tikv' && short !== null);
-  const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'sample' })).filter(
-    ({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'),
-  );
+  // A restore that misses its objective for lack of capacity is left out if the order adds stores.
+  const objectives = toEnd(
+    judgingObjectives(described, horizon, { only: objectivesToJudge, depth: 'sample' }),
+  ).filter(({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'));
   const losses = sizeLossChecks(described, horizon);
   const checks = sizeChecks(described, { needs, uses, horizon, steps }, objectives, losses);
   return { outcome: sizeOutcome(described, checks, horizon), uses, objectives };
 }
 
-/** Returns the formulas of a demand with the counts, the machines and their prices filled in. */
-function countedSheet(cluster: Description, demand: Demand, horizon: number) {
+/**
+ * Returns the sheet of a demand with the node counts, the machines and their prices filled in. Also returns the
+ * orders, and the counters, each of which searches for the node count of one component.
+ */
+function countedSheet(described: Description, demand: Demand, horizon: number) {
   const { subject, sheet } = demand;
-  const counters = countersOf(cluster, demand);
-  const orders = ordersOf(cluster, horizon, demand, counters);
-  const given: [string, GivenValue][] = [
-    ...countedInputs(cluster, demand, counters, horizon),
+  const counters = countersOf(described, demand);
+  const orders = ordersOf(described, horizon, demand, counters);
+  const inputs: [string, GivenValue][] = [
+    ...countedInputs(described, demand, counters, horizon),
     ...machineInputs(subject, orders),
-    ...hotDataInputs(cluster),
-    ...durationInputs(cluster, demand, horizon),
+    ...hotDataInputs(described),
+    ...durationInputs(described, demand, horizon),
     ...billedMonthInputs(demand, horizon),
-    ['cpu_skew', value(cpuSkew(cluster, demand), sources.topology)],
+    ['cpu_skew', givenValue(cpuSkew(described, demand), sources.topology)],
   ];
-  return { counters, orders, sheet: sheet.with(given) };
+  return { counters, orders, sheet: sheet.with(inputs) };
 }

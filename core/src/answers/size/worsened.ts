@@ -1,4 +1,7 @@
-/** Compares two states of one cluster by the conditions of `size` for today's load, and by the conditions of `survive`. */
+/**
+ * Compares two states of one cluster by the conditions of the commands `size` (for today's load) and `survive`.
+ * `Steps` is a generator that yields during long work.
+ */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
@@ -39,11 +42,14 @@ const messages = {
   sentence: tr('{order}.'),
   allUp: tr('Even if nothing fails, {why}.'),
   loss: tr('If {domain} fails, {why}.'),
-  open: tr('It is not known whether the cluster survives the loss of one {level}: {why}.'),
+  unknownLoss: tr('It is not known whether the cluster survives the loss of one {level}: {why}.'),
   noAnswer: tr('Cannot tell what it survives'),
 };
 
-/** The tolerances for comparing amounts. A dump and PD's balance differ by this much, and so do two samples of Regions. */
+/**
+ * Amounts that differ by less than this count as equal. Two samples of Regions, or a dump and a prediction, differ by
+ * so much.
+ */
 const noise = { quorums: 0.05, others: 0.01 };
 
 /** The faults of the later state. */
@@ -60,29 +66,30 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
   const old: Fault[] = [];
   // Most changes end without a fault, so the earlier state is judged only if the later state has faults.
   function* comparing(faultsOf: (cluster: Description) => Steps<Fault[]>): Steps<void> {
-    const found = yield* faultsOf(later);
-    const known = found.length === 0 ? [] : yield* faultsOf(earlier);
-    for (const fault of found) {
+    const laterFaults = yield* faultsOf(later);
+    const earlierFaults = laterFaults.length === 0 ? [] : yield* faultsOf(earlier);
+    for (const fault of laterFaults) {
       const { what, part, status, amount } = fault;
-      const same = known.filter(
+      const matchingFaults = earlierFaults.filter(
         (one) => one.what === what && one.part === part && !isWorse(status, one.status),
       );
-      const least = amount - (what === 'quorums' ? noise.quorums : noise.others);
-      if (same.some((one) => one.status !== status || one.amount >= least)) old.push(fault);
-      // New stores change the fraction of Regions that a loss takes, even on the way to an objective. That is not
+      const minEqualAmount = amount - (what === 'quorums' ? noise.quorums : noise.others);
+      if (matchingFaults.some((one) => one.status !== status || one.amount >= minEqualAmount))
+        old.push(fault);
+      // A loss that already broke quorums may take a larger fraction of Regions after stores are added. That is not
       // fatal.
-      else worse.push(what === 'quorums' && same.length > 0 ? { ...fault, isFatal: false } : fault);
+      else worse.push(what === 'quorums' && matchingFaults.length > 0 ? { ...fault, isFatal: false } : fault);
     }
   }
   yield* comparing(allUpFaults);
-  const names = new Set([later, earlier].flatMap((cluster) => judgedLevels(cluster).map(nameOf)));
-  for (const level of [...names].reverse())
+  const levelNames = new Set([later, earlier].flatMap((cluster) => judgedLevels(cluster).map(nameOf)));
+  for (const level of [...levelNames].reverse())
     if (levelsOf(later).some((one) => nameOf(one) === level))
       yield* comparing((cluster) => lossFaults(cluster, level));
   yield* comparing(objectiveFaults);
   yield* comparing((cluster) => sizeFaults(cluster));
-  const rank = (a: Fault, b: Fault) => Number(isWorse(a.status, b.status));
-  worse.sort((a, b) => Number(b.isFatal) - Number(a.isFatal) || rank(b, a) - rank(a, b));
+  const worseThan = (a: Fault, b: Fault) => Number(isWorse(a.status, b.status));
+  worse.sort((a, b) => Number(b.isFatal) - Number(a.isFatal) || worseThan(b, a) - worseThan(a, b));
   return { worse, old };
 }
 
@@ -96,13 +103,19 @@ function requiredLevel(cluster: Description): FailureLevel | undefined {
   return wanted && wanted.unit !== 'nothing' ? levels[levelIndex(levels, wanted)] : undefined;
 }
 
-/** Returns all levels, including those above the objective, because a change must not give up a loss survived today. */
+/**
+ * Returns all levels, including those coarser than the objective. A change must not give up a loss that is survived
+ * today.
+ */
 function judgedLevels(cluster: Description): FailureLevel[] {
   const required = requiredLevel(cluster);
   return [...(required ? [required] : []), ...levelsFrom(levelsOf(cluster), undefined)];
 }
 
-/** Returns a level's name for comparing two states. A label may represent the machines in only one of the states. */
+/**
+ * Returns a level's name for comparing two states. The machine level is always `machine`, because a label such as
+ * `host` may name it in only one of the states.
+ */
 function nameOf({ level, isMachine }: FailureLevel): string {
   return isMachine ? 'machine' : levelWord(level).toLowerCase();
 }
@@ -123,18 +136,22 @@ function* allUpFaults(cluster: Description): Steps<Fault[]> {
 function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
   const models = modelsToJudge(cluster, 'sample');
   if (models === undefined) return [];
-  const own = models[0].levels.filter((one) => nameOf(one) === name);
+  const namedLevels = models[0].levels.filter((failureLevel) => nameOf(failureLevel) === name);
   const faults: Fault[] = [];
-  for (const one of own.length > 0 ? own : judgedLevels(cluster)) {
-    const level = levelWord(one.level);
-    for (const { domains, after } of yield* judgingLosses(models, one.domains))
+  for (const failureLevel of namedLevels.length > 0 ? namedLevels : judgedLevels(cluster)) {
+    const level = levelWord(failureLevel.level);
+    for (const { domains, after } of yield* judgingLosses(models, failureLevel.domains))
       for (const { why, ...fault } of breachFaults(cluster, after)) {
         const domain = partName(domains[0].path, { withLevel: true });
         faults.push({
           ...fault,
           level,
-          isFatal: fault.status === 'failed' && one === requiredLevel(cluster),
-          why: message(fault.status === 'unknown' ? messages.open : messages.loss, { level, domain, why }),
+          isFatal: fault.status === 'failed' && failureLevel === requiredLevel(cluster),
+          why: message(fault.status === 'unknown' ? messages.unknownLoss : messages.loss, {
+            level,
+            domain,
+            why,
+          }),
         });
       }
   }
@@ -144,17 +161,17 @@ function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
 /** Returns the breaches as faults. `breachesOf` reports only the busiest resource, so each resource is also judged alone. */
 function breachFaults(cluster: Description, after: AfterLoss): Omit<Fault, 'isFatal'>[] {
   const { busy } = after.load;
-  const alone = busy
+  const perResource = busy
     .filter(({ scope }) => cluster.nodes.some(({ role }) => role === scope))
     .flatMap((one) =>
-      breachesOf(cluster, { ...after, load: { busy: [one], open: [] } })
+      breachesOf(cluster, { ...after, load: { busy: [one], possiblyOverloadedRoles: [] } })
         .filter(({ cause }) => cause === 'busy' || cause === 'overload')
         .map((breach) => ({ ...breach, part: `${one.scope} ${one.resource}`, resource: one.resource })),
     );
-  const all = breachesOf(cluster, after).map((breach) =>
+  const overall = breachesOf(cluster, after).map((breach) =>
     breach.what === 'load' ? { ...breach, resource: busy[0]?.resource } : breach,
   );
-  return [...all, ...alone];
+  return [...overall, ...perResource];
 }
 
 function* objectiveFaults(cluster: Description): Steps<Fault[]> {
@@ -163,7 +180,8 @@ function* objectiveFaults(cluster: Description): Steps<Fault[]> {
     if (status === 'met') return [];
     const what = `objectives.${objective}`;
     const fault = faultOf(what, { status: status === 'missed' ? 'failed' : 'unknown', headlines: [why] });
-    // Using up the reserve for a failure is no reason to refuse a change.
+    // The `headroom` objective is not fatal if it is missed only after a failure, because that only uses up the
+    // reserve.
     const isFatal = status === 'missed' && (objective !== 'headroom' || shortfall?.failure === undefined);
     return { ...fault, isFatal, amount: shortfall?.use ?? 0, resource: shortfall?.resource };
   });
@@ -172,14 +190,14 @@ function* objectiveFaults(cluster: Description): Steps<Fault[]> {
 function* sizeFaults(cluster: Description): Steps<Fault[]> {
   const needs = ordersOf(cluster, 0);
   yield;
-  const orders = needs.flatMap((need): Fault[] => {
+  const missingNodeFaults = needs.flatMap((need): Fault[] => {
     const { component, count, present, short } = need;
     const step = { component, month: 0, date: null, more: count.mid - present, count: count.mid };
-    const found = short && orderTrouble([need], [step], guessesOf(cluster));
-    if (!found) return [];
+    const unmet = short && orderTrouble([need], [step], guessesOf(cluster));
+    if (!unmet) return [];
     return [
       {
-        ...faultOf('nodes', found),
+        ...faultOf('nodes', unmet),
         part: component,
         amount: step.more,
         // The sentence is lazy because the count's range costs two more searches, and most faults are old and never
@@ -190,18 +208,24 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
       },
     ];
   });
-  const memory = memoryTroubles(cluster).map(([part, found]) => ({
-    ...faultOf('memory', found),
+  const memoryFaults = memoryTroubles(cluster).map(([part, unmet]) => ({
+    ...faultOf('memory', unmet),
     part,
-    isFatal: found.status === 'failed',
+    isFatal: unmet.status === 'failed',
   }));
-  const others = sizeChecks(cluster, { needs, uses: usesOf(cluster, 0), horizon: 0 }, [], []).flatMap(
-    ({ what, trouble: found }) =>
-      found && what !== 'nodes' && what !== 'memory' ? faultOf(what, found) : [],
+  const otherFaults = sizeChecks(cluster, { needs, uses: usesOf(cluster, 0), horizon: 0 }, [], []).flatMap(
+    ({ what, trouble: unmet }) =>
+      unmet && what !== 'nodes' && what !== 'memory' ? faultOf(what, unmet) : [],
   );
-  return [...orders, ...memory, ...others];
+  return [...missingNodeFaults, ...memoryFaults, ...otherFaults];
 }
 
-function faultOf(what: string, { status, amount = 0, headlines: [order] }: Trouble): Fault {
-  return { what, status, amount, isFatal: false, why: message(messages.sentence, { order: order ?? what }) };
+function faultOf(what: string, { status, amount = 0, headlines: [headline] }: Trouble): Fault {
+  return {
+    what,
+    status,
+    amount,
+    isFatal: false,
+    why: message(messages.sentence, { order: headline ?? what }),
+  };
 }

@@ -1,11 +1,14 @@
-/** Lists the assumptions of `survive` about the cluster's state, labels and locations. */
+/**
+ * Lists the assumptions of the `survive` command about the cluster's state, labels and locations. Each data class has
+ * its own `SurvivalModel`. A `RulePart` of that model stands for the copies that one placement rule asks for.
+ */
 
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { unlistedLabels } from '../../model/description/failures/levels';
 import { domainOf } from '../../model/description/nodes';
-import { assumed } from '../../model/sizing/assumptions';
-import { listed } from '../conditions/name-lists';
+import { assumptionTexts } from '../../model/sizing/assumptions';
+import { abbreviatedList } from '../conditions/name-lists';
 import type { RulePart } from '../judge/copies/rule-parts';
 import type { SurvivalModel, SurvivalModels } from '../judge/model';
 import { placementAssumptions } from './placement-assumptions';
@@ -17,11 +20,11 @@ const messages = {
   learners: tr('Learners have no vote in a quorum, and lost data is not restored from them.'),
   witnesses: tr('A witness votes and holds no data.'),
   missing: tr('The cluster is incomplete. It has no {missing}.'),
-  state: tr(
+  noDump: tr(
     'No state of a running cluster was given, so PD uses the settings of this file and its default placement rules.',
   ),
-  stateBesideRules: tr('No state of a running cluster was given, so PD uses the settings of this file.'),
-  running: tr('PD’s stores and settings come from the dumps ({what}).'),
+  noDumpButRules: tr('No state of a running cluster was given, so PD uses the settings of this file.'),
+  fromDumps: tr('PD’s stores and settings come from the dumps ({what}).'),
   isolationIgnored: tr(
     'isolation-level {level} is not one of the location-labels. PD refuses it, and it is ignored here.',
   ),
@@ -44,7 +47,7 @@ const messages = {
   caseDrift: tr(
     'Values of {level} differ only in case. PD treats them as one place when it spreads copies, and as several for isolation-level. Here they fail together.',
   ),
-  placeUnknown: tr('The {level} of {role} {names} is unknown, so it is not assumed to survive.'),
+  locationUnknown: tr('The {level} of {role} {names} is unknown, so it is not assumed to survive.'),
   noPd: tr('The file has no PD, so it is not known whether PD serves.'),
   noTidb: tr('The file has no TiDB. It is assumed to serve.'),
   balancer: tr(
@@ -54,85 +57,104 @@ const messages = {
   microservices: tr('PD’s separate {roles} services are not counted.'),
 };
 
+/** Adds one sentence to the list of assumptions. */
 type Note = (template: Template, args?: Arguments) => void;
 
 /** Returns everything that the answer of `survive` assumes, one sentence each. */
 export function assumptionsOf(models: SurvivalModels): Message[] {
-  const lines: Message[] = [];
-  const note: Note = (template, args) => lines.push(message(template, args));
+  const assumptions: Message[] = [];
+  const note: Note = (template, args) => assumptions.push(message(template, args));
   const model = models.main;
-  const { cluster, where } = model;
+  const { cluster, byRole } = model;
   if (cluster.missing.length > 0) note(messages.missing, { missing: cluster.missing.join(', ') });
-  if (cluster.dumps.length > 0) note(messages.running, { what: cluster.dumps.join(', ') });
+  if (cluster.dumps.length > 0) note(messages.fromDumps, { what: cluster.dumps.join(', ') });
   else if (cluster.standings.replicas !== 'unknown')
-    note(cluster.ruleAssumptions.length === 0 ? messages.state : messages.stateBesideRules);
-  lines.push(...cluster.unknownFacts, ...cluster.commonAssumptions, ...cluster.ruleAssumptions);
-  const parts = [model, ...models.others].flatMap((one) => one.parts);
-  const names = models.others.flatMap(({ data }) => data.names);
-  if (names.length > 0) note(messages.classes, { names: listed(names) });
-  if (parts.some(({ votes }) => !votes)) note(messages.learners);
-  if (parts.some(({ hasData }) => !hasData)) note(messages.witnesses);
-  lines.push(...placementAssumptions(model));
+    note(cluster.ruleAssumptions.length === 0 ? messages.noDump : messages.noDumpButRules);
+  assumptions.push(...cluster.unknownFacts, ...cluster.commonAssumptions, ...cluster.ruleAssumptions);
+  const ruleParts = [model, ...models.others].flatMap((one) => one.ruleParts);
+  const classNames = models.others.flatMap(({ dataClass }) => dataClass.names);
+  if (classNames.length > 0) note(messages.classes, { names: abbreviatedList(classNames) });
+  if (ruleParts.some(({ votes }) => !votes)) note(messages.learners);
+  if (ruleParts.some(({ hasData }) => !hasData)) note(messages.witnesses);
+  assumptions.push(...placementAssumptions(model));
   noteLabels(model, note);
   noteLocations(model, note);
-  if (where.pd.length === 0) note(messages.noPd);
-  if (cluster.demand.subject.isTikvAlone) note(assumed.tikvAlone);
-  else note(where.tidb.length === 0 ? messages.noTidb : messages.balancer);
-  lines.push(...loadAssumptions(cluster));
+  if (byRole.pd.length === 0) note(messages.noPd);
+  if (cluster.demand.subject.isTikvAlone) note(assumptionTexts.tikvAlone);
+  else note(byRole.tidb.length === 0 ? messages.noTidb : messages.balancer);
+  assumptions.push(...loadAssumptions(cluster));
+  // `refill` simulates whether the lost copies find room. It returns undefined if the data or the disks are unknown.
   if (model.refill() === undefined) note(messages.room);
   const roles = ['tso', 'scheduling'].filter((role) => cluster.nodes.some((node) => node.role === role));
   if (roles.length > 0) note(messages.microservices, { roles: roles.join(', ') });
-  return lines;
+  return assumptions;
 }
 
+/** Notes the location labels that are ignored, missing or inconsistent. */
 function noteLabels(model: SurvivalModel, note: Note): void {
-  const { cluster, where, levels } = model;
+  const { cluster, byRole, levels } = model;
   const locationLabels = cluster.levels;
   if (cluster.refusedIsolation !== undefined)
     note(messages.isolationIgnored, { level: cluster.refusedIsolation });
-  const unlisted = unlistedLabels(locationLabels, where);
+  const unlisted = unlistedLabels(locationLabels, byRole);
   if (unlisted.length > 0 && cluster.standings.locationLabels !== 'unknown')
     note(messages.labelsIgnored, { labels: unlisted.join(', ') });
-  const pods = where.stores.filter(({ address }) => address === undefined);
-  const unknown = locationLabels.filter((level) => pods.some((node) => domainOf(node, level) === undefined));
+  // Only a Pod has no address.
+  const pods = byRole.stores.filter(({ address }) => address === undefined);
+  const unknownPodLabels = locationLabels.filter((level) =>
+    pods.some((node) => domainOf(node, level) === undefined),
+  );
   if (model.labelsUnknown)
-    note(messages.podsUnknown, { levels: unknown.join(', '), level: unknown[0] ?? '' });
+    note(messages.podsUnknown, { levels: unknownPodLabels.join(', '), level: unknownPodLabels[0] ?? '' });
   if (pods.length > 0) note(messages.pods);
   for (const level of cluster.standings.storeLabels === 'unknown' ? [] : locationLabels) {
-    const lacking = where.stores.filter((node) => {
+    const unlabelledStores = byRole.stores.filter((node) => {
       return node.address !== undefined && domainOf(node, level) === undefined;
     });
-    if (lacking.length === 0) continue;
-    if (lacking.length === where.stores.length) note(messages.levelMissing, { level });
-    else note(messages.labelMissing, { stores: listed(lacking.map(({ id }) => id)), level });
+    if (unlabelledStores.length === 0) continue;
+    if (unlabelledStores.length === byRole.stores.length) note(messages.levelMissing, { level });
+    else
+      note(messages.labelMissing, { stores: abbreviatedList(unlabelledStores.map(({ id }) => id)), level });
   }
+  // A torn machine has stores with different location labels.
   for (const [store] of model.tornMachines) {
-    const machine = where.stores[store ?? -1]?.machineName;
+    const machine = byRole.stores[store ?? -1]?.machineName;
     if (machine !== undefined) note(messages.torn, { machine });
   }
-  for (const part of model.parts) {
-    const isolated = levels.find(({ level }) => level === part.locations.levels[part.isolationIndex]);
-    if (isolated !== undefined && hasCaseDrift(part)) note(messages.caseDrift, { level: isolated.level });
+  for (const part of model.ruleParts) {
+    const isolationLevel = levels.find(({ level }) => level === part.locations.levels[part.isolationIndex]);
+    if (isolationLevel !== undefined && hasCaseDrift(part))
+      note(messages.caseDrift, { level: isolationLevel.level });
   }
 }
 
-/** Returns true if two label values are one location for PD's score but two locations for its isolation level. */
+/**
+ * Returns true if two locations differ only in case, down to the isolation level. PD's score treats them as one
+ * location, but its isolation level treats them as two.
+ */
 function hasCaseDrift({ locations, isolationIndex }: RulePart): boolean {
   const tuples = locations.values.map((values) => JSON.stringify(values.slice(0, isolationIndex + 1)));
-  const folded = new Set(tuples.map((tuple) => tuple.toLowerCase()));
-  return isolationIndex >= 0 && folded.size < new Set(tuples).size;
+  const lowerCased = new Set(tuples.map((tuple) => tuple.toLowerCase()));
+  return isolationIndex >= 0 && lowerCased.size < new Set(tuples).size;
 }
 
-function noteLocations({ where, levels }: SurvivalModel, note: Note): void {
-  for (const kind of ['pd', 'tidb'] as const) {
-    const stated = new Set<string>();
+/** Notes the PD members and TiDB servers of unknown location, which a failure domain lists under `possibleMembers`. */
+function noteLocations({ byRole, levels }: SurvivalModel, note: Note): void {
+  for (const role of ['pd', 'tidb'] as const) {
+    const reported = new Set<string>();
     for (const { level, domains } of levels) {
-      const unknown = [...new Set(domains.flatMap(({ perhaps }) => perhaps[kind]))].sort((a, b) => a - b);
-      const names = unknown.flatMap((index) => where[kind][index]?.name ?? []);
+      const unlocatedIndexes = [
+        ...new Set(domains.flatMap(({ possibleMembers }) => possibleMembers[role])),
+      ].sort((a, b) => a - b);
+      const nodeNames = unlocatedIndexes.flatMap((index) => byRole[role][index]?.name ?? []);
       // A node in an unknown zone is also in an unknown rack, so it is reported only once.
-      if (unknown.length === 0 || stated.has(names.join())) continue;
-      stated.add(names.join());
-      note(messages.placeUnknown, { role: kind === 'pd' ? 'PD' : 'TiDB', names: listed(names), level });
+      if (unlocatedIndexes.length === 0 || reported.has(nodeNames.join())) continue;
+      reported.add(nodeNames.join());
+      note(messages.locationUnknown, {
+        role: role === 'pd' ? 'PD' : 'TiDB',
+        names: abbreviatedList(nodeNames),
+        level,
+      });
     }
   }
 }

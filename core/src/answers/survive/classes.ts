@@ -1,6 +1,9 @@
 /**
- * Groups single failures and pairs of failures into classes of equivalent failures. Positions refer to the placement
- * tree, which nests the stores by their location labels. A part is a child of a tree node, or a machine in a leaf.
+ * Groups single failures and pairs of failures into classes of equivalent failures.
+ * - The placement tree nests the stores by their location labels.
+ * - A part of a tree node is one of its children or, in a leaf, one of its machines.
+ * - A `DomainPosition` is the position of a failure domain in that tree. Its `key` is equal for equivalent domains,
+ *   and its `chain` has the ids of the tree nodes that contain the domain.
  */
 
 import { append } from '../../base/collections/maps';
@@ -18,10 +21,10 @@ export interface FailureClass {
 }
 
 /** The maximum number of failures of a class over which a sample is averaged. */
-const alikeMax = 128;
+const maxExamples = 128;
 
 /** Groups and counts failures by their keys. */
-export class Classes {
+export class FailureClasses {
   private readonly byKey = new Map<
     number | string,
     { example: FailureDomain[]; count: number; members: FailureDomain[][]; alike: FailureDomain[][] }
@@ -31,8 +34,8 @@ export class Classes {
 
   /** Adds `count` failures that are equivalent to the failure of `a`, or of `a` and `b`. */
   put(key: number | string, a: DomainPosition, b: DomainPosition | undefined, count: number): void {
-    const known = this.byKey.get(key);
-    if (known === undefined) {
+    const existing = this.byKey.get(key);
+    if (existing === undefined) {
       const failed = domainsOf(a, b);
       this.byKey.set(key, {
         example: failed,
@@ -42,17 +45,17 @@ export class Classes {
       });
       return;
     }
-    known.count += count;
-    if (!this.keepMembers && known.alike.length >= alikeMax) return;
+    existing.count += count;
+    if (!this.keepMembers && existing.alike.length >= maxExamples) return;
     const failed = domainsOf(a, b);
-    if (this.keepMembers) known.members.push(failed);
-    if (known.alike.length < alikeMax) known.alike.push(failed);
+    if (this.keepMembers) existing.members.push(failed);
+    if (existing.alike.length < maxExamples) existing.alike.push(failed);
   }
 
   /** Adds another example to a class without changing its count. */
-  putAlike(key: number, a: DomainPosition, b: DomainPosition): void {
-    const known = this.byKey.get(key);
-    if (known !== undefined && known.alike.length < alikeMax) known.alike.push(domainsOf(a, b));
+  addExample(key: number, a: DomainPosition, b: DomainPosition): void {
+    const existing = this.byKey.get(key);
+    if (existing !== undefined && existing.alike.length < maxExamples) existing.alike.push(domainsOf(a, b));
   }
 
   all(): readonly FailureClass[] {
@@ -68,150 +71,170 @@ function domainsOf(a: DomainPosition, b: DomainPosition | undefined): FailureDom
 export function everyPair(
   positions: readonly DomainPosition[],
   equivalence: Equivalence,
-  classes: Classes,
+  classes: FailureClasses,
 ): void {
   positions.forEach((a, index) => {
-    for (let other = index + 1; other < positions.length; other++) {
-      const b = positions[other];
-      if (b !== undefined) classes.put(equivalence.pair(a, b), a, b, 1);
+    for (let otherIndex = index + 1; otherIndex < positions.length; otherIndex++) {
+      const b = positions[otherIndex];
+      if (b !== undefined) classes.put(equivalence.pairKey(a, b), a, b, 1);
     }
   });
 }
 
-/** The domains with one key inside one enclosing node of the placement tree, grouped by the part that holds them. */
-interface Row {
+/**
+ * A set of domains with equal keys inside one tree node. `path` leads to that tree node, and `byPart` groups the
+ * domains by the part that holds them.
+ */
+interface DomainSet {
   readonly path: readonly number[];
   readonly byPart: Map<number, DomainPosition[]>;
-  /** True if the domain has stores of unknown location. These also fail with other domains, so it forms its own row. */
+  /**
+   * True if the set is a single domain that may have stores of unknown location. Those stores may be in any other
+   * domain too.
+   */
   readonly isLone: boolean;
   count: number;
 }
 
 /**
  * Adds the pairs of a level without examining each, because ten thousand Pods have fifty million pairs. Domains with
- * equal keys in different parts of one location look the same to any domain elsewhere, so those pairs are counted by
+ * equal keys in different parts of one tree node look the same to any domain elsewhere, so those pairs are counted by
  * multiplication. Pairs within one part are examined individually.
  */
 export function countPairs(
   positions: readonly DomainPosition[],
   equivalence: Equivalence,
-  classes: Classes,
+  classes: FailureClasses,
 ): void {
-  const rows = rowsOf(positions);
-  rows.forEach((row, index) => {
-    countInside(row, equivalence, classes);
-    for (let other = index + 1; other < rows.length; other++) {
-      const next = rows[other];
-      if (next !== undefined) countAcross(row, next, equivalence, classes);
+  const sets = domainSetsOf(positions);
+  sets.forEach((domainSet, index) => {
+    countInside(domainSet, equivalence, classes);
+    for (let otherIndex = index + 1; otherIndex < sets.length; otherIndex++) {
+      const otherSet = sets[otherIndex];
+      if (otherSet !== undefined) countAcross(domainSet, otherSet, equivalence, classes);
     }
   });
 }
 
-function rowsOf(positions: readonly DomainPosition[]): Row[] {
-  const rows = new Map<string, Row>();
+function domainSetsOf(positions: readonly DomainPosition[]): DomainSet[] {
+  const sets = new Map<string, DomainSet>();
   positions.forEach((position, index) => {
-    const { path, part } = enclosingDomain(position, index);
-    const isLone = position.domain.perhaps.stores.length > 0;
-    const key = `${position.key} ${position.perhaps} ${isLone ? index : ''} ${path.join('/')}`;
-    const row = rows.get(key) ?? { path, byPart: new Map<number, DomainPosition[]>(), isLone, count: 0 };
-    append(row.byPart, part, position);
-    row.count++;
-    rows.set(key, row);
+    const { path, part } = enclosingPart(position, index);
+    const isLone = position.domain.possibleMembers.stores.length > 0;
+    const key = `${position.key} ${position.unlocatedKey} ${isLone ? index : ''} ${path.join('/')}`;
+    const domainSet = sets.get(key) ?? {
+      path,
+      byPart: new Map<number, DomainPosition[]>(),
+      isLone,
+      count: 0,
+    };
+    append(domainSet.byPart, part, position);
+    domainSet.count++;
+    sets.set(key, domainSet);
   });
-  return [...rows.values()];
+  return [...sets.values()];
 }
 
-/** The number of parts from which a location has its own rows. With fewer, its domains join the enclosing location's row. */
-const partsMin = 16;
+/** A tree node needs at least this many parts to get its own sets. With fewer, its domains join the sets of its parent. */
+const minParts = 16;
 
-/** Returns the path of a location in which one part contains the whole domain, and that part. */
-function enclosingDomain(
-  { chain, parts, partsThere }: DomainPosition,
+/** Finds a part that contains the whole domain. Returns that part, and the path to the tree node that it belongs to. */
+function enclosingPart(
+  { chain, parts, partCount }: DomainPosition,
   index: number,
 ): { readonly path: readonly number[]; readonly part: number } {
-  const [only, second] = parts;
-  if (only !== undefined && second === undefined && partsThere >= partsMin)
-    return { path: chain, part: only };
+  const [onlyPart, second] = parts;
+  if (onlyPart !== undefined && second === undefined && partCount >= minParts)
+    return { path: chain, part: onlyPart };
   // A domain without a store has no location, so it gets a unique part.
   return { path: chain.slice(0, -1), part: chain.at(-1) ?? -1 - index };
 }
 
-function countInside({ byPart, count }: Row, equivalence: Equivalence, classes: Classes): void {
-  let together = 0;
-  for (const there of byPart.values()) {
-    together += (there.length * (there.length - 1)) / 2;
-    everyPair(there, equivalence, classes);
+/** Adds the pairs whose domains are both in one set. */
+function countInside({ byPart, count }: DomainSet, equivalence: Equivalence, classes: FailureClasses): void {
+  let pairsInSamePart = 0;
+  for (const partDomains of byPart.values()) {
+    pairsInSamePart += (partDomains.length * (partDomains.length - 1)) / 2;
+    everyPair(partDomains, equivalence, classes);
   }
-  const apart = (count * (count - 1)) / 2 - together;
-  const firsts = [...byPart.values()].flatMap(([first]) => first ?? []);
-  const [a, b] = firsts;
-  if (apart === 0 || a === undefined || b === undefined) return;
-  const key = equivalence.pair(a, b);
-  classes.put(key, a, b, apart);
-  for (let at = 1; at + 1 < Math.min(firsts.length, alikeMax); at++) {
-    const [one, other] = [firsts[at], firsts[at + 1]];
-    if (one !== undefined && other !== undefined) classes.putAlike(key, one, other);
+  const pairsApart = (count * (count - 1)) / 2 - pairsInSamePart;
+  const firstOfEachPart = [...byPart.values()].flatMap(([first]) => first ?? []);
+  const [a, b] = firstOfEachPart;
+  if (pairsApart === 0 || a === undefined || b === undefined) return;
+  const key = equivalence.pairKey(a, b);
+  classes.put(key, a, b, pairsApart);
+  for (let index = 1; index + 1 < Math.min(firstOfEachPart.length, maxExamples); index++) {
+    const [one, other] = [firstOfEachPart[index], firstOfEachPart[index + 1]];
+    if (one !== undefined && other !== undefined) classes.addExample(key, one, other);
   }
 }
 
-function countAcross(one: Row, other: Row, equivalence: Equivalence, classes: Classes): void {
-  let apart = one.count * other.count;
-  for (const [there, others] of sharedParts(one, other)) {
-    apart -= there.length * others.length;
-    for (const a of there) for (const b of others) classes.put(equivalence.pair(a, b), a, b, 1);
+/** Adds the pairs with one domain from each of two sets. */
+function countAcross(
+  one: DomainSet,
+  other: DomainSet,
+  equivalence: Equivalence,
+  classes: FailureClasses,
+): void {
+  let pairsApart = one.count * other.count;
+  for (const [partDomains, otherDomains] of sharedParts(one, other)) {
+    pairsApart -= partDomains.length * otherDomains.length;
+    for (const a of partDomains)
+      for (const b of otherDomains) classes.put(equivalence.pairKey(a, b), a, b, 1);
   }
-  const pair = apart > 0 ? firstApart(one, other) : undefined;
+  const pair = pairsApart > 0 ? firstApart(one, other) : undefined;
   if (pair === undefined) return;
-  const key = equivalence.pair(...pair);
-  classes.put(key, ...pair, apart);
-  for (const [a, b] of moreApart(one, other)) classes.putAlike(key, a, b);
+  const key = equivalence.pairKey(...pair);
+  classes.put(key, ...pair, pairsApart);
+  for (const [a, b] of moreApart(one, other)) classes.addExample(key, a, b);
 }
 
-/** Returns more pairs of domains, one from each row, that have no part in common. */
-function moreApart(one: Row, other: Row): (readonly [DomainPosition, DomainPosition])[] {
+/** Returns more pairs of domains, one from each set, that have no part in common. */
+function moreApart(one: DomainSet, other: DomainSet): (readonly [DomainPosition, DomainPosition])[] {
   if (one.isLone || other.isLone) return [];
-  const others = [...other.byPart].slice(1, alikeMax);
-  return [...one.byPart].slice(1, alikeMax).flatMap(([part, [a]], at) => {
-    const [otherPart, [b]] = others[(at + 1) % Math.max(1, others.length)] ?? [part, []];
-    if (a === undefined || b === undefined || isInside(one, part, other, otherPart)) return [];
+  const otherParts = [...other.byPart].slice(1, maxExamples);
+  return [...one.byPart].slice(1, maxExamples).flatMap(([part, [a]], index) => {
+    const [otherPart, [b]] = otherParts[(index + 1) % Math.max(1, otherParts.length)] ?? [part, []];
+    if (a === undefined || b === undefined || partsOverlap(one, part, other, otherPart)) return [];
     return [[a, b] as const];
   });
 }
 
-/** Returns the domains of two rows that have, or may have, stores in the same part. */
+/** Returns the lists of domains of two sets that have, or may have, stores in the same part. */
 function sharedParts(
-  one: Row,
-  other: Row,
+  one: DomainSet,
+  other: DomainSet,
 ): (readonly [readonly DomainPosition[], readonly DomainPosition[]])[] {
   if (one.path.length > other.path.length) {
-    return sharedParts(other, one).map(([others, there]) => [there, others]);
+    return sharedParts(other, one).map(([otherDomains, partDomains]) => [partDomains, otherDomains]);
   }
-  const all = [...other.byPart.values()].flat();
-  if (one.isLone || other.isLone) return [[[...one.byPart.values()].flat(), all]];
+  const allOtherDomains = [...other.byPart.values()].flat();
+  if (one.isLone || other.isLone) return [[[...one.byPart.values()].flat(), allOtherDomains]];
   if (one.path.some((node, depth) => node !== other.path[depth])) return [];
-  const inside = other.path[one.path.length];
-  if (inside !== undefined) {
-    const around = one.byPart.get(inside);
-    return around === undefined ? [] : [[around, all]];
+  const partOnPath = other.path[one.path.length];
+  if (partOnPath !== undefined) {
+    const domainsOnPath = one.byPart.get(partOnPath);
+    return domainsOnPath === undefined ? [] : [[domainsOnPath, allOtherDomains]];
   }
-  return [...one.byPart].flatMap(([part, there]) => {
-    const others = other.byPart.get(part);
-    return others === undefined ? [] : [[there, others] as const];
+  return [...one.byPart].flatMap(([part, partDomains]) => {
+    const otherDomains = other.byPart.get(part);
+    return otherDomains === undefined ? [] : [[partDomains, otherDomains] as const];
   });
 }
 
-/** Returns one domain of each row such that they share no part. Trying two parts of each row is enough. */
-function firstApart(one: Row, other: Row): readonly [DomainPosition, DomainPosition] | undefined {
+/** Returns one domain of each set such that they share no part. Trying two parts of each set is enough. */
+function firstApart(one: DomainSet, other: DomainSet): readonly [DomainPosition, DomainPosition] | undefined {
   for (const [part, [a]] of [...one.byPart].slice(0, 2)) {
     for (const [otherPart, [b]] of [...other.byPart].slice(0, 2)) {
-      if (a !== undefined && b !== undefined && !isInside(one, part, other, otherPart)) return [a, b];
+      if (a !== undefined && b !== undefined && !partsOverlap(one, part, other, otherPart)) return [a, b];
     }
   }
   return undefined;
 }
 
-function isInside(one: Row, part: number, other: Row, otherPart: number): boolean {
-  if (one.path.length > other.path.length) return isInside(other, otherPart, one, part);
+/** Returns true if a part of one set equals or contains a part of the other. */
+function partsOverlap(one: DomainSet, part: number, other: DomainSet, otherPart: number): boolean {
+  if (one.path.length > other.path.length) return partsOverlap(other, otherPart, one, part);
   if (one.path.some((node, depth) => node !== other.path[depth])) return false;
   return part === (other.path[one.path.length] ?? otherPart);
 }

@@ -1,55 +1,63 @@
-/** Finds the smallest combinations of failures that a cluster does not survive. */
+/**
+ * Finds the smallest combinations of failures that a cluster does not survive. Equivalent failures form a class,
+ * which is judged once by its `example`.
+ */
 
-import { type FailureDomain, type FailureLevel, kinds } from '../../model/description/failures/levels';
+import { type FailureDomain, type FailureLevel, memberRoles } from '../../model/description/failures/levels';
 import type { CutResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { type Damage, damageOf } from '../judge/damage';
 import type { SurvivalModel } from '../judge/model';
-import { Classes, type FailureClass } from './classes';
+import { type FailureClass, FailureClasses } from './classes';
 import type { JudgedClass } from './matrix';
 
 /**
  * Returns the cuts: the minimal sets of one or two domains whose failure breaks a quorum or stops the service. A pair
- * may span two levels, but neither member may be a cut by itself or contain the other. Single stores are left to the
- * matrix, because what fails is a machine. Yields every few milliseconds.
+ * may span two levels, but neither member may be a cut by itself or contain the other. The level of single stores is
+ * skipped, because the smallest unit of a cut is a machine. Yields every few milliseconds.
  */
 export function* cutsOf(
   model: SurvivalModel,
-  judged: ReadonlyMap<FailureLevel, readonly JudgedClass[]>,
+  classesByLevel: ReadonlyMap<FailureLevel, readonly JudgedClass[]>,
 ): Generator<void, CutResult[]> {
   const levels = model.levels.filter(({ level }) => level !== 'store');
-  const classes = levels.flatMap((level) => judged.get(level) ?? []);
-  const cuts = classes.filter(
+  const classes = levels.flatMap((level) => classesByLevel.get(level) ?? []);
+  const fatalClasses = classes.filter(
     ({ judgement }) => judgement.unavailable > 0 || stopsService(judgement.service),
   );
-  const single = new Set(
-    cuts.filter(({ example }) => example.length === 1).map(({ example: [domain] }) => keyOf(model, domain)),
+  const singleCutKeys = new Set(
+    fatalClasses
+      .filter(({ example }) => example.length === 1)
+      .map(({ example: [domain] }) => keyOf(model, domain)),
   );
-  const isCut = (domain: FailureDomain) => single.has(keyOf(model, domain));
-  const found: CutResult[] = cuts
+  const isCut = (domain: FailureDomain) => singleCutKeys.has(keyOf(model, domain));
+  const results: CutResult[] = fatalClasses
     .filter(({ example }) => example.length === 1 || !example.some(isCut))
-    .map(({ example, count, judgement }) => cut({ example, count }, judgement, judgement.service));
+    .map(({ example, count, judgement }) => cutResult({ example, count }, judgement, judgement.service));
+  // The classes above are within one level. Now judge the pairs that span two levels. `alike` holds more failures of
+  // the same class, over which the damage is averaged.
   for (const [index, coarse] of levels.entries()) {
     for (const fine of levels.slice(index + 1)) {
       for (const pair of crossPairs(model, coarse, fine, isCut)) {
         const damage: Damage = damageOf(model, pair.example, pair.alike);
         if (damage.shares.unavailable > 0 || stopsService(damage.service)) {
-          found.push(cut(pair, damage.shares, damage.service));
+          results.push(cutResult(pair, damage.shares, damage.service));
         }
         yield;
       }
     }
   }
-  return found.sort(
+  return results.sort(
     (a, b) => a.domains.length - b.domains.length || b.unavailable - a.unavailable || b.lost - a.lost,
   );
 }
 
+/** Returns a key that is equal for equivalent domains. */
 function keyOf({ equivalence }: SurvivalModel, domain: FailureDomain | undefined): number {
   return domain === undefined ? -1 : equivalence.positionOf(domain).key;
 }
 
-function cut(
+function cutResult(
   { example, count }: Pick<FailureClass, 'example' | 'count'>,
   { unavailable, lost }: { readonly unavailable: number; readonly lost: number },
   service: CutResult['service'],
@@ -64,15 +72,18 @@ function crossPairs(
   fine: FailureLevel,
   isCut: (domain: FailureDomain) => boolean,
 ): readonly FailureClass[] {
-  const open = ({ domains }: FailureLevel) =>
+  const nonCutPositions = ({ domains }: FailureLevel) =>
     domains.filter((domain) => !isCut(domain)).map((domain) => equivalence.positionOf(domain));
-  const [large, small] = [open(coarse), open(fine)];
-  const classes = new Classes(false);
-  for (const a of large) {
-    const inside = kinds.map((kind) => new Set(a.domain[kind]));
-    for (const b of small) {
-      const overlaps = kinds.some((kind, at) => b.domain[kind].some((member) => inside[at]?.has(member)));
-      if (!overlaps) classes.put(equivalence.pair(a, b), a, b, 1);
+  const [coarsePositions, finePositions] = [nonCutPositions(coarse), nonCutPositions(fine)];
+  // The argument `false` means that the individual pairs are only counted, and not kept.
+  const classes = new FailureClasses(false);
+  for (const a of coarsePositions) {
+    const memberSets = memberRoles.map((role) => new Set(a.domain[role]));
+    for (const b of finePositions) {
+      const overlaps = memberRoles.some((role, index) =>
+        b.domain[role].some((member) => memberSets[index]?.has(member)),
+      );
+      if (!overlaps) classes.put(equivalence.pairKey(a, b), a, b, 1);
     }
   }
   return classes.all();

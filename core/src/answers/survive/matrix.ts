@@ -1,17 +1,21 @@
-/** Builds the matrix of `survive`: the result of each single failure and each pair of failures on a level. */
+/**
+ * Builds the matrix of the `survive` command: the result of each single failure and each pair of failures on a level.
+ * Equivalent failures form a class, which is judged once. `Equivalence` gives each domain a position, whose `key` is
+ * equal for domains with equivalent locations.
+ */
 
 import { cached } from '../../base/collections/maps';
 import type { Unrendered } from '../../base/messages/rendered';
 import { asLikely } from '../../model/description/failures/failed-domain';
 import type { FailureDomain, FailureLevel } from '../../model/description/failures/levels';
-import { kinds, loneDomains, membersAmong } from '../../model/description/failures/levels';
+import { allSingleDomains, memberRoles, membersAmong } from '../../model/description/failures/levels';
 import { bucketPath, hasBucket } from '../../model/results/bucket';
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, LevelResult, LoneResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import type { Equivalence } from '../judge/equivalence';
 import type { SurvivalModel } from '../judge/model';
-import { Classes, countPairs, everyPair, type FailureClass } from './classes';
+import { countPairs, everyPair, type FailureClass, FailureClasses } from './classes';
 
 export interface MatrixOptions {
   /** True to list every failure, instead of one for each class of equivalent failures. */
@@ -28,9 +32,10 @@ export interface JudgedClass extends FailureClass {
   readonly judgement: Judgement;
 }
 
+/** Judges one failure. If Regions are sampled, the result is averaged over `equivalentFailures`. */
 export type Judge = (
   failed: readonly FailureDomain[],
-  alike: readonly (readonly FailureDomain[])[],
+  equivalentFailures: readonly (readonly FailureDomain[])[],
 ) => Judgement;
 
 /** Judges the single domains and the pairs of a level, and returns their classes worst first. Yields every few ms. */
@@ -38,57 +43,68 @@ export function* judgingLevel(
   { domains }: FailureLevel,
   equivalence: Equivalence,
   judge: Judge,
-  { all: listed = false }: MatrixOptions,
-  count?: Count,
+  { all: listsAll = false }: MatrixOptions,
+  countedKeyOf?: CountedKeyOf,
 ): Generator<void, JudgedClass[]> {
-  if (count !== undefined && domains.length <= countedMax) {
-    return yield* judged(yield* countedClasses(domains, equivalence, count, listed), judge);
+  if (countedKeyOf !== undefined && domains.length <= maxCountedDomains) {
+    return yield* judgingClasses(yield* countedClasses(domains, equivalence, countedKeyOf, listsAll), judge);
   }
   const positions = domains.map((domain) => equivalence.positionOf(domain));
-  const singles = new Classes(listed);
+  const singles = new FailureClasses(listsAll);
   for (const position of positions) singles.put(position.key, position, undefined, 1);
-  const pairs = new Classes(listed);
-  if (listed) everyPair(positions, equivalence, pairs);
+  const pairs = new FailureClasses(listsAll);
+  if (listsAll) everyPair(positions, equivalence, pairs);
   else countPairs(positions, equivalence, pairs);
-  return yield* judged([...singles.all(), ...pairs.all()], judge);
+  return yield* judgingClasses([...singles.all(), ...pairs.all()], judge);
 }
 
-function* judged(classes: readonly FailureClass[], judge: Judge): Generator<void, JudgedClass[]> {
-  const found: JudgedClass[] = [];
-  for (const each of classes) {
-    found.push({ ...each, judgement: judge(each.example, each.alike) });
+function* judgingClasses(classes: readonly FailureClass[], judge: Judge): Generator<void, JudgedClass[]> {
+  const results: JudgedClass[] = [];
+  for (const failureClass of classes) {
+    results.push({ ...failureClass, judgement: judge(failureClass.example, failureClass.alike) });
     yield;
   }
-  return found.sort(worstFirst);
+  return results.sort(worstFirst);
 }
 
-/** Returns the counted fractions of a failure as text. Failures are equivalent only if these texts are equal too. */
-type Count = (failed: readonly FailureDomain[]) => string;
+/**
+ * A function that returns a key for the fractions of Regions that a failure affects, counted in a dump or a sample.
+ * Two failures are equivalent only if both their locations and these keys are equal.
+ */
+type CountedKeyOf = (failed: readonly FailureDomain[]) => string;
 
-/** The maximum number of domains for which every pair is counted. Above it, one pair represents all equivalent pairs. */
-export const countedMax = 300;
+/**
+ * The maximum number of domains for which Regions are counted for every pair. Above it, one pair represents all
+ * equivalent pairs.
+ */
+export const maxCountedDomains = 300;
 
+/** Returns the classes of single failures and of pairs, by both their locations and their counted Regions. */
 function* countedClasses(
   domains: readonly FailureDomain[],
   equivalence: Equivalence,
-  count: Count,
-  listed: boolean,
+  countedKeyOf: CountedKeyOf,
+  listsAll: boolean,
 ): Generator<void, readonly FailureClass[]> {
   const positions = domains.map((domain) => equivalence.positionOf(domain));
   const keys = new Map<string, number>();
-  const numbered = (place: number, counted: string) => cached(keys, `${place} ${counted}`, () => keys.size);
-  const [singles, pairs] = [new Classes(listed), new Classes(listed)];
+  const classKeyOf = (locationKey: number, countedKey: string) =>
+    cached(keys, `${locationKey} ${countedKey}`, () => keys.size);
+  const [singles, pairs] = [new FailureClasses(listsAll), new FailureClasses(listsAll)];
   for (const [index, a] of positions.entries()) {
-    singles.put(numbered(a.key, count([a.domain])), a, undefined, 1);
+    singles.put(classKeyOf(a.key, countedKeyOf([a.domain])), a, undefined, 1);
     for (const b of positions.slice(index + 1)) {
-      pairs.put(numbered(equivalence.pair(a, b), count([a.domain, b.domain])), a, b, 1);
+      pairs.put(classKeyOf(equivalence.pairKey(a, b), countedKeyOf([a.domain, b.domain])), a, b, 1);
     }
     yield;
   }
   return [...singles.all(), ...pairs.all()];
 }
 
-/** Returns the result for a level, with either the classes or their individual members. */
+/**
+ * Returns the result for a level. It has one entry for each failure if the classes kept their `members`, and
+ * otherwise one entry for each class.
+ */
 export function levelResult(
   { level, domains, ofPods }: FailureLevel,
   classes: readonly JudgedClass[],
@@ -123,51 +139,59 @@ function worstFirst(one: JudgedClass, other: JudgedClass): number {
     b.lost - a.lost ||
     b.unavailable - a.unavailable ||
     b.range.high - a.range.high ||
-    outage(b) - outage(a) ||
+    outageRank(b) - outageRank(a) ||
     (overloadOf(b)?.at ?? 0) - (overloadOf(a)?.at ?? 0) ||
     b.degraded - a.degraded ||
     other.count - one.count
   );
 }
 
-function outage({ service }: Judgement): number {
+/** Ranks the state of the service: 2 if it stops, 1 if it is impaired or unknown, and 0 if it is fine. */
+function outageRank({ service }: Judgement): number {
   return stopsService(service) ? 2 : service.ok ? 0 : 1;
 }
 
 /**
- * Judges the loss of each domain, machine and process alone, and of S3, for a drawing in which each can be selected.
- * Equivalent losses are judged once. Yields every few milliseconds.
+ * Judges the single loss of each domain, machine and process, and of S3. The results are for the drawing of the
+ * cluster, in which each can be selected. Equivalent losses are judged once. Yields every few milliseconds.
  */
 export function* judgingAlone(
-  { cluster, levels, where, equivalence }: SurvivalModel,
+  { cluster, levels, byRole, equivalence }: SurvivalModel,
   judge: Judge,
-  count?: Count,
+  countedKeyOf?: CountedKeyOf,
 ): Generator<void, Unrendered<LoneResult>[]> {
-  const domains = loneDomains(levels, where, cluster.nodes);
-  const classes = new Classes(true);
+  const domains = allSingleDomains(levels, byRole, cluster.nodes);
+  const classes = new FailureClasses(true);
   for (const domain of domains) {
     const position = equivalence.positionOf(domain);
-    const counted = count === undefined || domains.length > countedMax ? '' : count([domain]);
-    const guess = domain.likely && equivalence.positionOf(domain.likely).key;
-    classes.put(`${position.key} ${guess} ${counted}`, position, undefined, 1);
+    const countedKey =
+      countedKeyOf === undefined || domains.length > maxCountedDomains ? '' : countedKeyOf([domain]);
+    // `likely` is the same domain, assuming that each machine without a zone is in the zone of its subnet.
+    const guessedKey = domain.likely && equivalence.positionOf(domain.likely).key;
+    classes.put(`${position.key} ${guessedKey} ${countedKey}`, position, undefined, 1);
     yield;
   }
-  const found: Unrendered<LoneResult>[] = [];
-  for (const { example, alike, members } of classes.all()) {
-    const judgement = judge(example, alike);
+  const results: Unrendered<LoneResult>[] = [];
+  for (const { example, alike: equivalentFailures, members } of classes.all()) {
+    const judgement = judge(example, equivalentFailures);
     for (const [domain] of members) {
       if (domain === undefined) continue;
-      const ids = kinds.flatMap((kind) =>
-        asLikely(domain)[kind].map((index) => where[kind][index]?.id ?? ''),
+      const ids = memberRoles.flatMap((kind) =>
+        asLikely(domain)[kind].map((index) => byRole[kind][index]?.id ?? ''),
       );
-      found.push({ domains: [domain.path], count: 1, ...judgement, members: ids });
+      results.push({ domains: [domain.path], count: 1, ...judgement, members: ids });
     }
     yield;
   }
-  if (hasBucket(where.tiflash)) {
-    const nobody = membersAmong(where, []);
-    const bucket = [{ ...nobody, path: bucketPath, perhaps: nobody }];
-    found.push({ domains: [bucketPath], count: 1, ...judge(bucket, [bucket]), members: [bucketPath] });
+  if (hasBucket(byRole.tiflash)) {
+    const noMembers = membersAmong(byRole, []);
+    const s3Failure = [{ ...noMembers, path: bucketPath, possibleMembers: noMembers }];
+    results.push({
+      domains: [bucketPath],
+      count: 1,
+      ...judge(s3Failure, [s3Failure]),
+      members: [bucketPath],
+    });
   }
-  return found;
+  return results;
 }

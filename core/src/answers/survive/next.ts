@@ -1,12 +1,12 @@
-/** Suggests what to add to the files if `survive` lacks a location. */
+/** Suggests what to add to the files if the `survive` command does not know where some nodes are. */
 
 import { roleName } from '../../base/facts/roles';
 import { message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
-import { takesSites, unnamedZoneSpread } from '../../input/formats/operator/domains';
+import { unnamedZoneSpread, wouldSitesLocateStores } from '../../input/formats/operator/domains';
 import type { Description } from '../../model/description/describe';
-import { kinds } from '../../model/description/failures/levels';
+import { memberRoles } from '../../model/description/failures/levels';
 import { levelWord } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
 import type { SurvivalModel } from '../judge/model';
@@ -24,33 +24,39 @@ const messages = {
   nodes: tr('{count} {name}'),
 };
 
-/** Returns one step for the coarsest level with unknown locations, or no step if all locations are known. */
+/** Returns at most one step: for the coarsest level with unknown locations, or else for missing PD members. */
 export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<NextStep>[] {
   if (cluster.isKubernetes) return cluster.unknownLabels.length === 0 ? [] : [podStep(cluster)];
   const steps = levels.flatMap(({ level, domains }) => {
-    const nodes = kinds.flatMap((kind) => {
-      const count = new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
+    const unlocatedNodes = memberRoles.flatMap((role) => {
+      // `possibleMembers` lists the nodes of unknown location that may be in a domain.
+      const count = new Set(domains.flatMap(({ possibleMembers }) => possibleMembers[role])).size;
       return count === 0
         ? []
-        : message(messages.nodes, { count, name: roleName(kind === 'stores' ? 'tikv' : kind) });
+        : message(messages.nodes, { count, name: roleName(role === 'stores' ? 'tikv' : role) });
     });
-    const args = { level: levelWord(level), nodes: listOf(nodes) };
-    return nodes.length === 0 ? [] : { title: message(messages.hosts, args), commands: [], keys: ['hosts'] };
+    const args = { level: levelWord(level), nodes: listOf(unlocatedNodes) };
+    return unlocatedNodes.length === 0
+      ? []
+      : { title: message(messages.hosts, args), commands: [], keys: ['hosts'] };
   });
   const lacksPd =
     cluster.standings.memberStates !== 'unknown' && !cluster.nodes.some(({ role }) => role === 'pd');
   return [...steps, ...(lacksPd ? [{ title: message(messages.pd), commands: [] }] : [])].slice(0, 1);
 }
 
-/** Returns the step that locates Pods. The names of the zones help only for Pods that the manifest spreads evenly. */
+/**
+ * Returns the step that locates Pods. The plan's `sites` key names the zones, which helps only if the manifest
+ * spreads the Pods evenly over them. Otherwise the step asks for that spread or for a dump.
+ */
 function podStep({ kind, demand }: Description): Unrendered<NextStep> {
   const commands = ['kubectl get nodes --show-labels'];
   const { cluster } = demand.subject;
-  if (takesSites(cluster)) return { title: message(messages.sites), commands, keys: ['sites'] };
-  const isSpread = cluster.kubernetes?.podSets.every(
+  if (wouldSitesLocateStores(cluster)) return { title: message(messages.sites), commands, keys: ['sites'] };
+  const areTikvPodsSpread = cluster.kubernetes?.podSets.every(
     (set) => set.role !== 'tikv' || set.scheduling.zones?.even || unnamedZoneSpread(set),
   );
-  if (isSpread) return { title: message(messages.dump), commands: [] };
+  if (areTikvPodsSpread) return { title: message(messages.dump), commands: [] };
   const key = kind === 'operator-v2' ? 'schedulePolicies' : 'topologySpreadConstraints';
   return { title: message(messages.spread, { key }), commands };
 }

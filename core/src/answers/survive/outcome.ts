@@ -1,4 +1,8 @@
-/** Builds the verdict of `survive` from the single losses of each level. `size` and `check` report the same losses. */
+/**
+ * Builds the verdict of the `survive` command from the single losses of each level. `size` and `check` report the
+ * same losses. A `Check` is a condition: its `trouble` says why it does not hold, and `rests` lists the assumptions
+ * that it rests on. Among troubles with the same mark, the highest `weight` provides the headline.
+ */
 
 import { spareMembers } from '../../base/facts/majority';
 import { roleName } from '../../base/facts/roles';
@@ -91,47 +95,55 @@ export function* surviveOutcome(
   safety: Unrendered<Safety> | undefined,
 ): Generator<void, Unrendered<AnswerOutcome>> {
   if (models === undefined) return unknownOutcome();
-  const [{ cluster, levels: all }] = models;
+  const [{ cluster, levels: allLevels }] = models;
   const wanted = safety ? surviveLevel(safety.level) : cluster.demand.subject.plan?.objectives.survive;
-  const levels = yield* judgingLevels(models, levelsFrom(all, wanted));
+  const levels = yield* judgingLevels(models, levelsFrom(allLevels, wanted));
   const [coarsest] = levels;
   if (coarsest === undefined) return unknownOutcome();
   const level = safety === undefined ? lossName(cluster, coarsest.level) : levelWord(safety.level);
   const [unknownLabel] = wanted === undefined ? cluster.unknownLabels : [];
-  const hasDomains = levels.some(({ level: own }) => !own.isMachine && own.level !== 'store');
+  const hasLevelAboveMachines = levels.some(
+    ({ level: failureLevel }) => !failureLevel.isMachine && failureLevel.level !== 'store',
+  );
   const checks = levelChecks(cluster, levels).map((check): Check => {
-    const { what, trouble: found, rests = [] } = check;
-    // A plan with `survive: none` accepts what a loss breaks. An infinite weight marks a fault that exists without
-    // any loss.
-    if (wanted?.unit === 'nothing' && found?.status === 'failed' && Number.isFinite(found.weight))
-      return { ...check, trouble: { ...found, status: 'warning' } };
+    const { what, trouble: lossTrouble, rests = [] } = check;
+    // With `survive: none` the plan accepts the damage of a loss, so a failure becomes a warning. A trouble of
+    // infinite weight exists even without a loss, and stays a failure.
+    if (wanted?.unit === 'nothing' && lossTrouble?.status === 'failed' && Number.isFinite(lossTrouble.weight))
+      return { ...check, trouble: { ...lossTrouble, status: 'warning' } };
     if (what !== 'quorums') return check;
     return {
       what,
-      trouble: unknownLabel === undefined || found?.status === 'failed' ? found : cannotTell(unknownLabel),
-      rests: hasDomains ? rests : [...rests, locationAssumption(cluster)],
+      trouble:
+        unknownLabel === undefined || lossTrouble?.status === 'failed'
+          ? lossTrouble
+          : cannotTell(unknownLabel),
+      rests: hasLevelAboveMachines ? rests : [...rests, locationAssumption(cluster)],
     };
   });
-  const asked = objectiveChecks(cluster, all, wanted, safety);
-  return verdictOf([...checks, ...asked], [message(messages.survives, { level })]);
+  const requiredLevelChecks = objectiveChecks(cluster, allLevels, wanted, safety);
+  return verdictOf([...checks, ...requiredLevelChecks], [message(messages.survives, { level })]);
 }
 
-/** Returns the conditions for the losses of these levels. The finest failing level, being likeliest, gives the headline. */
+/**
+ * Returns the conditions for the losses of these levels. The finest level that fails gives the headline, because its
+ * losses are the most likely.
+ */
 export function levelChecks(cluster: Description, levels: readonly LossLevel[]): Check[] {
   return lossChecks(
     cluster,
-    levels.flatMap(({ level: own, losses }, depth) => {
-      const level = lossName(cluster, own);
-      const survives = [message(messages.survives, { level }), message(messages.aDomain, { level })];
+    levels.flatMap(({ level: failureLevel, losses }, depth) => {
+      const level = lossName(cluster, failureLevel);
+      const survivesHeadlines = [message(messages.survives, { level }), message(messages.aDomain, { level })];
       return losses.map(({ after }) => ({
         after,
-        survives,
+        survives: survivesHeadlines,
         level,
         weight: depth + 1,
         breaks: (breach: Breach) =>
           breach.status === 'unknown'
-            ? doubts(cluster, breach, losses, after, level)
-            : (onTopOfOutage(cluster, breach, level) ?? [harm(cluster, breach, after, level)]),
+            ? doubtHeadlines(cluster, breach, losses, after, level)
+            : (alreadyDownHeadlines(cluster, breach, level) ?? [harmHeadline(cluster, breach, after, level)]),
       }));
     }),
   );
@@ -144,7 +156,7 @@ export function lossName(cluster: Description, { level, ofPods }: FailureLevel):
 }
 
 /** Returns headlines that begin with the nodes that are already down, if one more loss breaks their quorum. */
-function onTopOfOutage(
+function alreadyDownHeadlines(
   cluster: Description,
   { cause, amount }: Breach,
   level: string,
@@ -153,13 +165,14 @@ function onTopOfOutage(
   const count = [...absentNodes(cluster).silent].filter((node) => node.role === role).length;
   if (role === undefined || count === 0) return undefined;
   const down = message(count === 1 ? messages.isDown : messages.areDown, { count, role: roleName(role) });
-  const harm = message(amount < 1 ? messages.takeOffline : messages.stop, { share: printShare(amount) });
+  const harmText = message(amount < 1 ? messages.takeOffline : messages.stop, { share: printShare(amount) });
   return [messages.oneMoreLevel, messages.oneMore].map((template) =>
-    message(template, { down, level, harm }),
+    message(template, { down, level, harm: harmText }),
   );
 }
 
-function harm(
+/** Returns the headline for a breach that is certain. */
+function harmHeadline(
   cluster: Description,
   { cause, amount }: Breach,
   { service, load }: AfterLoss,
@@ -177,10 +190,10 @@ function harm(
       return message(messages.noProxy, args);
     case 'overload': {
       const [worst] = load.busy;
-      const already = overloadToday(cluster);
-      return message(already ? messages.overloaded : messages.overload, {
+      const presentOverload = overloadToday(cluster);
+      return message(presentOverload ? messages.overloaded : messages.overload, {
         level,
-        scope: scopeName((already ?? worst)?.scope ?? ''),
+        scope: scopeName((presentOverload ?? worst)?.scope ?? ''),
       });
     }
     default:
@@ -189,30 +202,37 @@ function harm(
 }
 
 /** Returns the headlines that say what the survival depends on. */
-function doubts(
+function doubtHeadlines(
   { nodes }: Description,
   { cause }: Breach,
   losses: readonly Loss[],
   { quorums }: AfterLoss,
   level: string,
 ): Message[] {
-  const where = nodesByRole(nodes);
-  const likely = (condition: Message) => message(messages.likely, { level, condition });
-  const spread = (role: 'tidb' | 'tiproxy') => message(messages.spread, { level, role: roleName(role) });
-  if (cause === 'offline' && quorums.onlyIf !== undefined) return [likely(quorums.onlyIf)];
-  if (cause === 'no-tidb' && where.tidb.length > 1) return [likely(spread('tidb'))];
-  if (cause === 'no-tiproxy' && where.tiproxy.length > 1) return [likely(spread('tiproxy'))];
+  const byRole = nodesByRole(nodes);
+  const survivesIf = (condition: Message) => message(messages.likely, { level, condition });
+  const spreadCondition = (role: 'tidb' | 'tiproxy') =>
+    message(messages.spread, { level, role: roleName(role) });
+  if (cause === 'offline' && quorums.onlyIf !== undefined) return [survivesIf(quorums.onlyIf)];
+  if (cause === 'no-tidb' && byRole.tidb.length > 1) return [survivesIf(spreadCondition('tidb'))];
+  if (cause === 'no-tiproxy' && byRole.tiproxy.length > 1) return [survivesIf(spreadCondition('tiproxy'))];
   if (cause !== 'no-majority') return [message(messages.unknown, { level })];
-  const members = where.pd.length;
-  if (members === 0) return [message(messages.noPd, { level })];
-  const pd = message(members < 3 ? messages.fewPd : members === 3 ? messages.threePd : messages.manyPd, {
-    level,
-    most: spareMembers(members),
-  });
-  const isTidbOpen = losses.some(({ after }) => after.service.tidb === 0);
-  return isTidbOpen
-    ? [likely(message(messages.both, { pd, tidb: spread('tidb') })), likely(pd)]
-    : [likely(pd)];
+  const pdCount = byRole.pd.length;
+  if (pdCount === 0) return [message(messages.noPd, { level })];
+  const pdCondition = message(
+    pdCount < 3 ? messages.fewPd : pdCount === 3 ? messages.threePd : messages.manyPd,
+    {
+      level,
+      most: spareMembers(pdCount),
+    },
+  );
+  const mayLoseAllTidb = losses.some(({ after }) => after.service.tidb === 0);
+  return mayLoseAllTidb
+    ? [
+        survivesIf(message(messages.both, { pd: pdCondition, tidb: spreadCondition('tidb') })),
+        survivesIf(pdCondition),
+      ]
+    : [survivesIf(pdCondition)];
 }
 
 function cannotTell(level: string): Trouble {
@@ -220,8 +240,8 @@ function cannotTell(level: string): Trouble {
 }
 
 /**
- * Returns the check of the level that `--require` or the plan asks for. Other checks give the reason if that level is
- * not survived.
+ * Returns the condition for the level that `--require` or the plan asks for. It only says whether that level is
+ * survived or unknown, because the other conditions give the reasons.
  */
 function objectiveChecks(
   cluster: Description,
@@ -231,11 +251,15 @@ function objectiveChecks(
 ): Check[] {
   if (wanted === undefined || wanted.unit === 'nothing') return [];
   const level = levelWord(wanted.value);
-  const own = levels[levelIndex(levels, wanted)];
-  const hasLevel = own !== undefined && !(wanted.unit === 'machine' && own.ofPods && !arePodsApart(cluster));
-  const isOpen = safety === undefined ? !hasLevel : safety.answer === 'unknown';
-  const open = isOpen ? { ...cannotTell(level), weight: hasLevel ? -1 : 1 } : undefined;
-  const missed = safety?.answer === 'unsafe' && trouble('failed', message(messages.unsafe, { level }));
+  const failureLevel = levels[levelIndex(levels, wanted)];
+  const hasLevel =
+    failureLevel !== undefined &&
+    !(wanted.unit === 'machine' && failureLevel.ofPods && !arePodsApart(cluster));
+  const isUnknown = safety === undefined ? !hasLevel : safety.answer === 'unknown';
+  const unknownTrouble = isUnknown ? { ...cannotTell(level), weight: hasLevel ? -1 : 1 } : undefined;
+  const unsafeTrouble = safety?.answer === 'unsafe' && trouble('failed', message(messages.unsafe, { level }));
   const what = safety === undefined ? 'level' : 'require';
-  return [{ what, trouble: missed || open, rests: isOpen ? [locationAssumption(cluster)] : [] }];
+  return [
+    { what, trouble: unsafeTrouble || unknownTrouble, rests: isUnknown ? [locationAssumption(cluster)] : [] },
+  ];
 }

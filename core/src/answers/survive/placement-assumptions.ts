@@ -3,12 +3,12 @@
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { listed } from '../conditions/name-lists';
-import { spreadOf } from '../judge/copies/region-sample';
+import { abbreviatedList } from '../conditions/name-lists';
+import { marginOfError } from '../judge/copies/region-sample';
 import type { RulePart } from '../judge/copies/rule-parts';
 import type { SurvivalModel } from '../judge/model';
 import { ruleWords } from '../judge/rule-text';
-import { countedMax } from './matrix';
+import { maxCountedDomains } from './matrix';
 
 const messages = {
   sample: tr(
@@ -23,11 +23,11 @@ const messages = {
     'It is not known how full the disks are. {fill} is assumed, and the shares of unequal disks depend on it.',
   ),
   counted: tr('Shares are counted over the {count} Regions of the dump, by their peers and roles.'),
-  sampled: tr(
+  manyDomains: tr(
     'There are more than {max} domains of {level}. One pair is counted for all pairs in equivalent places.',
   ),
   down: tr('Already failed, and counted as failed in every case: {stores}.'),
-  settled: tr(
+  byFormula: tr(
     'Shares are averages over the placements that PD arrives at, with disks of equal size. The range covers all such placements.',
   ),
   uneven: tr(
@@ -39,47 +39,58 @@ const messages = {
   inexact: tr(
     'Labels are missing or differ in case, and finer labels repeat, so the places do not nest. The shares are approximate, and the range covers any placement.',
   ),
-  nowhere: tr(
+  unmatchedRule: tr(
     'Ignored, because no store matches it: {rule}. PD refuses such a rule when it is set. If a rule loses its last store later, its copies are missing, and balance-region moves no Region under it.',
   ),
-  placed: tr('Only {placed} of {replicas} copies of a Region have a place, even without a failure.'),
+  tooFewPlaced: tr('Only {placed} of {replicas} copies of a Region have a place, even without a failure.'),
 };
 
-/** Returns how the placement of one class of data is obtained: counted from a dump or a sample, or by formula. */
+/**
+ * Returns the assumptions about the placement of one data class. They depend on how the placement is obtained: it is
+ * counted in a dump (`copysets`), counted in a sample, or computed by formula. Each of the `ruleParts` models the
+ * copies of one placement rule.
+ */
 export function placementAssumptions(model: SurvivalModel): Message[] {
-  const { cluster, parts, copysets, down, where, levels, nowhere } = model;
-  if (where.stores.length === 0) return [];
-  const lines: Message[] = [];
-  const note = (template: Template, args?: Arguments) => lines.push(message(template, args));
-  for (const rule of nowhere) note(messages.nowhere, { rule: ruleWords(rule) });
+  const { cluster, ruleParts, copysets, down, byRole, levels, unmatchedRules } = model;
+  if (byRole.stores.length === 0) return [];
+  const assumptions: Message[] = [];
+  const note = (template: Template, args?: Arguments) => assumptions.push(message(template, args));
+  for (const rule of unmatchedRules) note(messages.unmatchedRule, { rule: ruleWords(rule) });
   const { regions } = cluster;
-  const steady = model.steady();
+  const sample = model.regionSample();
   if (copysets !== undefined && regions !== undefined) {
     note(messages.counted, { count: regions.count });
     for (const { level, domains } of levels) {
-      if (domains.length > countedMax) note(messages.sampled, { level, max: countedMax });
+      if (domains.length > maxCountedDomains) note(messages.manyDomains, { level, max: maxCountedDomains });
     }
-  } else if (steady !== undefined) {
-    note(messages.sample, { count: steady.count, spread: printShare(spreadOf(steady, 0.5, 1)) });
-    if (model.hasCounts) note(messages.byCounts);
-    if (steady.stuckShare > 0) note(messages.stuck, { share: printShare(steady.stuckShare) });
-    if (model.engine.disks === 'equal') note(messages.equalDisks);
-    if (model.engine.disks === 'assumed') note(messages.fill, { fill: printShare(assumedFill.mid) });
+  } else if (sample !== undefined) {
+    // The margin of error is largest for a fraction of 0.5 and a single failure.
+    note(messages.sample, { count: sample.count, spread: printShare(marginOfError(sample, 0.5, 1)) });
+    if (model.followsRegionCounts) note(messages.byCounts);
+    if (sample.stuckShare > 0) note(messages.stuck, { share: printShare(sample.stuckShare) });
+    if (model.sampleInput.disks === 'equal') note(messages.equalDisks);
+    if (model.sampleInput.disks === 'assumed') note(messages.fill, { fill: printShare(assumedFill.mid) });
   } else {
-    note(messages.settled);
-    const isKnown = ({ spreads, tree, placed }: RulePart) => spreads.areLoadsKnown(tree.root.shape, placed);
-    if (!parts.every(({ spreads, tree, placed }) => spreads.isEven(tree.root.shape, placed))) {
+    note(messages.byFormula);
+    // `isEven` is false if PD has to choose among unequal failure domains. `areLoadsKnown` is false if such choices
+    // are nested.
+    const hasKnownLoads = ({ spreads, tree, placed }: RulePart) =>
+      spreads.areLoadsKnown(tree.root.shape, placed);
+    if (!ruleParts.every(({ spreads, tree, placed }) => spreads.isEven(tree.root.shape, placed))) {
       note(messages.uneven);
     }
-    if (!parts.every(isKnown)) note(messages.loadsUnknown);
+    if (!ruleParts.every(hasKnownLoads)) note(messages.loadsUnknown);
   }
-  if (copysets === undefined && !parts.every(({ tree }) => tree.exact)) note(messages.inexact);
+  // A `tree` of failure domains is `exact` if it gives PD's score for every pair of stores. Missing labels can
+  // prevent that.
+  if (copysets === undefined && !ruleParts.every(({ tree }) => tree.exact)) note(messages.inexact);
   if (down.size > 0) {
-    const names = [...down].flatMap((index) => where.stores[index]?.name ?? []);
-    note(messages.down, { stores: listed(names) });
+    const names = [...down].flatMap((index) => byRole.stores[index]?.name ?? []);
+    note(messages.down, { stores: abbreviatedList(names) });
   }
-  const placed = Math.min(model.placed, steady?.fewest ?? model.placed);
+  // The number of voters that PD can place, against the `replicas` that the rules require.
+  const placed = Math.min(model.placed, sample?.fewestVoters ?? model.placed);
   const { replicas } = model;
-  if (placed < replicas && !model.labelsUnknown) note(messages.placed, { placed, replicas });
-  return lines;
+  if (placed < replicas && !model.labelsUnknown) note(messages.tooFewPlaced, { placed, replicas });
+  return assumptions;
 }

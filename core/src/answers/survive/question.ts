@@ -19,6 +19,7 @@ export interface SafetyRequest {
   readonly require?: string;
 }
 
+/** A request with its names resolved. `domains` are the domains of `level`, any one of which must be able to fail. */
 export interface SafetyQuestion {
   readonly down: readonly FailedDomain[];
   readonly level: string;
@@ -27,7 +28,7 @@ export interface SafetyQuestion {
   readonly isUnknown: boolean;
 }
 
-const noNode = tr(
+const s3IsNoNode = tr(
   '`--down` takes nodes. To see what the loss of S3 does, run `regionwise simulate --fail s3`.',
 );
 
@@ -36,43 +37,46 @@ const noLevel = tr('This cluster has no level “{level}”. Available: {known}.
 /** Resolves a request. If the cluster lacks a domain or level, it returns a problem that lists the available ones. */
 export function safetyQuestion(
   cluster: Description,
-  { down = [], require: wanted = 'machine' }: SafetyRequest,
+  { down = [], require: wantedLevel = 'machine' }: SafetyRequest,
 ): Result<SafetyQuestion> {
-  const gone: FailedDomain[] = [];
+  const failedDomains: FailedDomain[] = [];
   for (const expression of down) {
-    const found = resolveFailure(cluster, expression);
-    if (!found.ok) return found;
-    if (found.result.some(isBucket)) return { ok: false, problem: message(noNode) };
-    gone.push(...found.result);
+    const resolved = resolveFailure(cluster, expression);
+    if (!resolved.ok) return resolved;
+    if (resolved.result.some(isBucket)) return { ok: false, problem: message(s3IsNoNode) };
+    failedDomains.push(...resolved.result);
   }
   const choices = levelChoices(cluster);
   const chosen = choices.find(({ level }) =>
-    [level, levelWord(level)].some((name) => name.toLowerCase() === wanted.toLowerCase()),
+    [level, levelWord(level)].some((name) => name.toLowerCase() === wantedLevel.toLowerCase()),
   );
-  if (chosen !== undefined) return { ok: true, result: { ...chosen, down: gone } };
-  const known = [...new Set(choices.map(({ level }) => level))].join(', ');
-  return { ok: false, problem: message(noLevel, { level: wanted, known }) };
+  if (chosen !== undefined) return { ok: true, result: { ...chosen, down: failedDomains } };
+  const availableLevels = [...new Set(choices.map(({ level }) => level))].join(', ');
+  return { ok: false, problem: message(noLevel, { level: wantedLevel, known: availableLevels }) };
 }
 
 /** Returns the levels that a request may name. If two have the same name, the first is used. */
 function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
-  const where = nodesByRole(cluster.nodes);
-  const levels = failureLevels(cluster.levels, where);
+  const byRole = nodesByRole(cluster.nodes);
+  const levels = failureLevels(cluster.levels, byRole);
+  // `ofPods` means that no file says which Pods share a Kubernetes Node, so each Pod counts as a machine.
   const { domains: machines = [], ofPods = false } = levels.find(({ isMachine }) => isMachine) ?? {};
   const mayShareNodes = ofPods && !arePodsApart(cluster);
   return [
     ...levels.map(({ level, domains, isMachine }) => ({
       level,
-      // A host label omits the machines without a store and may split one machine in two, so the machines are added.
+      // For a host label, the real machines are tried in addition to its domains. The label does not cover machines
+      // without a store, and may split one machine in two.
       domains: isMachineLevel(level) && !isMachine ? [...domains, ...machines] : domains,
       isUnknown: isMachine && mayShareNodes,
     })),
+    // These names are accepted even if the cluster has no such failure level.
     ...[...cluster.levels, 'host', 'machine'].map((level) =>
       isMachineLevel(level)
         ? { level, domains: machines, isUnknown: mayShareNodes }
         : { level, domains: [], isUnknown: true },
     ),
     ...(ofPods ? [{ level: 'Pod', domains: machines, isUnknown: false }] : []),
-    { level: 'store', domains: storeDomains(where), isUnknown: false },
+    { level: 'store', domains: storeDomains(byRole), isUnknown: false },
   ];
 }

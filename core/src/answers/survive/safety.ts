@@ -1,4 +1,7 @@
-/** Decides whether any one more domain of a level may fail now, for every class of data. */
+/**
+ * Decides whether the cluster survives if one more domain of a level fails now, whichever domain that is. `Models`
+ * has one model for each data class, and the main class comes first.
+ */
 
 import { unhashed } from '../../base/findings/fingerprint';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -12,8 +15,8 @@ import { levelWord, partName } from '../../model/results/names';
 import type { Safety } from '../../model/results/safety';
 import { stopsService } from '../../model/results/service';
 import { type AfterLoss, type Breach, breachesOf, worstBreachFirst } from '../conditions/breaches';
-import { type Likely, likelyOf } from '../conditions/likely';
-import { placementDoubt } from '../conditions/placement';
+import { type LikelyOutcome, likelyOutcomeOf } from '../conditions/likely';
+import { placementProviso } from '../conditions/placement';
 import { afterLoss, type Models } from '../judge/after-loss';
 import { nodesLost } from '../judge/damage';
 import { judgingLosses } from '../judge/losses';
@@ -43,12 +46,15 @@ interface Trouble {
   readonly paths: readonly string[];
 }
 
-/** The answer to a question of safety, with its reasons. */
+/**
+ * The answer to a question of safety, with its reasons. `unsafe` and `unknown` list the paths of the domains with
+ * that answer.
+ */
 export interface SafetyJudgement extends Pick<Safety, 'answer' | 'unsafe' | 'unknown'> {
   /** The reason why the answer is unsafe or unknown. */
   readonly why?: Message;
-  /** The likely outcome of an unknown answer if the zones follow the subnets. It changes only the wording. */
-  readonly likely?: Likely | undefined;
+  /** What an unknown answer would be if the zones are as guessed from the subnets. It changes only the wording. */
+  readonly likely?: LikelyOutcome | undefined;
   /** The troubles, worst first. */
   readonly troubles: readonly Trouble[];
   /** True if the files do not say enough to try every failure. */
@@ -65,33 +71,34 @@ export function* judgingSafety(models: Models, question: SafetyQuestion): Genera
   const troubles = [{ domains: [], after: afterLoss(models, []) }, ...losses].flatMap((loss) =>
     troubleOf(models[0], loss),
   );
+  // Certain troubles come first, and among them those that exist without a further failure.
   const rank = ({ isCertain, paths }: Trouble) => (isCertain ? 1 + Number(paths.length === 0) : 0);
   troubles.sort((a, b) => rank(b) - rank(a) || b.weight - a.weight);
   const unsafe = new Set(troubles.flatMap(({ isCertain, paths }) => (isCertain ? paths : [])));
   const unknown = new Set(troubles.flatMap(({ paths }) => paths).filter((path) => !unsafe.has(path)));
   const [[main], [worst]] = [models, troubles];
-  const gap = gapIn(main, question);
+  const missingFact = missingFactIn(main, question);
   const notes = downMessage(main, question);
-  const found = {
+  const commonFields = {
     troubles,
     notes,
-    isPartial: gap !== undefined,
+    isPartial: missingFact !== undefined,
     examples,
     unsafe: [...unsafe],
     unknown: [...unknown],
   };
-  if (worst?.isCertain) return { ...found, answer: 'unsafe', why: worst.why };
-  const why = gap ?? worst?.why;
+  if (worst?.isCertain) return { ...commonFields, answer: 'unsafe', why: worst.why };
+  const why = missingFact ?? worst?.why;
   if (why !== undefined) {
-    const likely = gap
+    const likely = missingFact
       ? undefined
-      : likelyOf(
+      : likelyOutcomeOf(
           main.cluster,
           losses.map(({ after }) => after),
         );
-    return { ...found, answer: 'unknown', why, likely };
+    return { ...commonFields, answer: 'unknown', why, likely };
   }
-  return { ...found, answer: 'safe', notes: [...notes, ...uncheckedLoad(main.cluster)] };
+  return { ...commonFields, answer: 'safe', notes: [...notes, ...uncheckedLoad(main.cluster)] };
 }
 
 /** Returns the judgement for a cluster whose failures cannot be computed. */
@@ -115,41 +122,43 @@ export function safetyOf(
 ): Unrendered<Safety> {
   const domain = partName(troubles[0]?.paths[0] ?? '');
   const template = answer === 'unsafe' && domain === '' ? messages.already : messages[answer];
-  const parts = [message(template, { level: levelWord(level), domain, why: why ?? '' }), ...notes];
-  const sentence = paragraph(parts);
+  const sentences = [message(template, { level: levelWord(level), domain, why: why ?? '' }), ...notes];
+  const sentence = paragraph(sentences);
   return { answer, sentence, level, down: down.map(({ path }) => path), unsafe, unknown };
 }
 
-function gapIn(
-  { cluster, where }: SurvivalModel,
+/** Returns what the files do not say, if that prevents trying every failure. */
+function missingFactIn(
+  { cluster, byRole }: SurvivalModel,
   { isUnknown, level, domains }: SafetyQuestion,
 ): Message | undefined {
-  const missing = where.stores.length === 0 ? ['TiKV'] : cluster.missing;
+  const missing = byRole.stores.length === 0 ? ['TiKV'] : cluster.missing;
   if (missing.length > 0) return message(messages.missing, { missing: listOf(missing) });
   if (isUnknown) return message(messages.unknownLevel, { level: levelWord(level) });
-  const largest = Math.max(0, ...domains.map(({ stores }) => stores.length));
-  const condition = placementDoubt(cluster, largest, levelWord(level));
+  const maxStoresPerDomain = Math.max(0, ...domains.map(({ stores }) => stores.length));
+  const condition = placementProviso(cluster, maxStoresPerDomain, levelWord(level));
   return condition && message(messages.onlyIf, { condition });
 }
 
 /** Returns a message that names the domains given as down, and the nodes that the files show as down. */
 function downMessage({ cluster }: SurvivalModel, question: SafetyQuestion): Message[] {
-  const given = new Set(question.down.flatMap(({ nodes }) => nodes));
-  const dumped = [...absentNodes(cluster).silent].filter((node) => !given.has(node));
+  const namedAsDown = new Set(question.down.flatMap(({ nodes }) => nodes));
+  const downInFiles = [...absentNodes(cluster).silent].filter((node) => !namedAsDown.has(node));
   const names = [
     ...question.down.map(({ path }) => partName(path)),
-    ...dumped.map(({ role, id, name }) => partName(processDomain(role, id, name))),
+    ...downInFiles.map(({ role, id, name }) => partName(processDomain(role, id, name))),
   ];
   return names.length === 0 ? [] : [message(messages.down, { names: listOf(names) })];
 }
 
-/** Returns the worst breach of a loss that makes it unsafe or may do so. Warnings are ignored. */
+/** Returns the trouble for the worst breach of a loss, or nothing if the loss is safe. Warnings are ignored. */
 function troubleOf(
   model: SurvivalModel,
   { domains, after }: { domains: readonly FailureDomain[]; after: AfterLoss },
 ): Trouble[] {
   const { cluster } = model;
-  // `gapIn` reports unknown labels, and the answer's notes report unknown cores.
+  // Drop the doubts about labels (`onlyIf`), because `missingFactIn` reports them. Drop unknown cores too, because
+  // the answer's notes mention them.
   const breaches = breachesOf(cluster, { ...after, quorums: { ...after.quorums, onlyIf: undefined } }).filter(
     ({ status, what, cause }) =>
       status !== 'warning' &&
@@ -157,21 +166,27 @@ function troubleOf(
       cause !== 'unknown-cores' &&
       (what !== 'tiproxy' || after.service.needsTiproxy),
   );
+  // If the service stops as well, that breach is reported before the offline Regions.
   const rank = ({ cause }: Breach) => Number(cause === 'offline' && stopsService(after.service));
   const [worst] = breaches.sort(
     (a, b) => (a.status === b.status ? rank(a) - rank(b) : 0) || worstBreachFirst(a, b),
   );
   if (worst === undefined) return [];
-  const { lost, offline, mostOffline } = after.quorums;
+  // These are fractions of the Regions. `maxOffline` assumes the worst for copies whose location is unknown.
+  const { lost, offline, maxOffline } = after.quorums;
   const isCertain = worst.status === 'failed';
-  const unplaced = [...nodesLost(model, domains.slice(0, 1)).perhaps].filter(
+  // `perhaps` has the nodes that may be lost too, because their location is unknown.
+  const unlocatedNodes = [...nodesLost(model, domains.slice(0, 1)).perhaps].filter(
     ({ role }) => role !== 'tiflash',
   );
   return [
     {
       isCertain,
-      why: isCertain || worst.what === 'quorums' ? worst.why : unhashed(unknownLocation(cluster, unplaced)),
-      kind: mostOffline > 0 ? 'quorum' : isCertain && worst.what === 'load' ? 'overload' : 'service',
+      why:
+        isCertain || worst.what === 'quorums'
+          ? worst.why
+          : unhashed(unknownLocation(cluster, unlocatedNodes)),
+      kind: maxOffline > 0 ? 'quorum' : isCertain && worst.what === 'load' ? 'overload' : 'service',
       weight: lost + offline + Number(stopsService(after.service)),
       paths: domains.map(({ path }) => path),
     },

@@ -1,4 +1,8 @@
-/** Answers `survive`: which failures a cluster survives, and what each does to its data and service. */
+/**
+ * Answers the `survive` command: which failures a cluster survives, and what each does to its data and service. There
+ * is one model for each class of data. A cut is a minimal set of one or two failure domains whose loss the cluster
+ * does not survive.
+ */
 
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -12,14 +16,14 @@ import type { DataClassResult, SurviveResult } from '../../model/results/results
 import type { Safety } from '../../model/results/safety';
 import { verdictSentence } from '../../model/results/verdict';
 import { type Breach, breachesOf, worstBreachFirst } from '../conditions/breaches';
-import { likelyOf } from '../conditions/likely';
+import { likelyOutcomeOf } from '../conditions/likely';
 import { afterLoss, type Models } from '../judge/after-loss';
-import { failureKeyOf, judge } from '../judge/damage';
+import { refusedRulePart, whyNotComputable } from '../judge/computable';
+import { failureFigures, failureKeyOf } from '../judge/damage';
 import { survivalClasses } from '../judge/data-classes';
 import { acceptedModels, type Depth, modelsToJudge } from '../judge/losses';
 import { type SurvivalModel, type SurvivalModels, survivalModels } from '../judge/model';
 import { withOutageFirst } from '../judge/outage-first';
-import { beyondReach, refusedPart } from '../judge/reach';
 import { ruleWords } from '../judge/rule-text';
 import { assumptionsOf } from './assumptions';
 import { cutsOf } from './cuts';
@@ -45,18 +49,19 @@ export interface SurviveOptions extends MatrixOptions {
 
 const messages = {
   noStores: tr('The cluster has no TiKV store.'),
-  nowhere: tr('No store matches the rule “{rule}”.'),
+  unmatchedRule: tr('No store matches the rule “{rule}”.'),
   refused: tr(
     'No store matches the rule “{rule}”. PD refuses such a rule, and the data stays where other rules put it.',
   ),
 };
 
 /** The default number of cuts to report. The worst cuts of each size come first. */
-const cutsMax = 20;
+const defaultMaxCuts = 20;
 
 /**
  * Computes the effect on data, service and repair of losing each failure domain, each pair and the smallest cuts.
- * Data under its own policies or placement rules gets a separate answer. Some yields carry the fraction that is done.
+ * Data under its own policies or placement rules gets a separate answer. Some of the yielded values are the fraction
+ * of the work that is done.
  */
 export function* surviving(
   cluster: Description,
@@ -65,11 +70,15 @@ export function* surviving(
 ): Generator<unknown, SurviveResult> {
   const result = withOutageFirst(yield* judgingFailures(cluster, options, question), cluster);
   const { now, verdict } = result;
-  const first = now && { verdict: paragraph([now.sentence, verdict]), next: now.next };
-  return rendered<SurviveResult>({ ...result, ...first }, options.language);
+  // `now` is an ongoing outage. It leads the verdict, and its recovery steps replace the other next steps.
+  const outageFields = now && { verdict: paragraph([now.sentence, verdict]), next: now.next };
+  return rendered<SurviveResult>({ ...result, ...outageFields }, options.language);
 }
 
-/** Returns only the outcome of `surviving`. Single failures decide it, so it takes a fraction of the time. */
+/**
+ * Returns only the `outcome` field of the result of `surviving`. That field depends on single failures alone, so this
+ * function is much faster.
+ */
 export function* survivalOutcome(
   cluster: Description,
   language: Language,
@@ -85,24 +94,24 @@ function* judgingFailures(
 ): Generator<unknown, Unrendered<SurviveResult>> {
   const schema = 'regionwise/survive/1';
   const down = [...absentNodes(cluster).silent].map(({ id }) => id);
-  const result = {
+  const commonFields = {
     ...(down.length > 0 && { down }),
     cluster: cluster.name,
     path: cluster.path,
     stores: cluster.nodes.filter(({ role }) => role === 'tikv').length,
   };
   const classes = survivalClasses(cluster);
-  const beyond = beyondReach(classes);
-  if (beyond !== undefined) {
+  const whyUnknown = whyNotComputable(classes);
+  if (whyUnknown !== undefined) {
     const replicas = voterCount(classes[0]?.rules ?? []);
-    const safety = question && safetyOf(unknownSafety(beyond), question);
+    const safety = question && safetyOf(unknownSafety(whyUnknown), question);
     return {
       schema,
       outcome: unknownOutcome(),
       ...(safety && { safety }),
-      ...result,
+      ...commonFields,
       replicas,
-      verdict: beyond,
+      verdict: whyUnknown,
       levels: [],
       cuts: [],
       next: [],
@@ -110,21 +119,22 @@ function* judgingFailures(
     };
   }
   const models = survivalModels(cluster, question?.down);
-  const toJudge = acceptedModels(models)?.sample;
-  const main = yield* answering(models.main, options, toJudge);
-  const others: Unrendered<DataClassResult>[] = [];
-  for (const model of models.others) others.push(yield* classResult(model, options));
+  // These are the models whose rules PD accepts, prepared for judging with a sample of Regions.
+  const accepted = acceptedModels(models)?.sample;
+  const mainAnswer = yield* answering(models.main, options, accepted);
+  const otherAnswers: Unrendered<DataClassResult>[] = [];
+  for (const model of models.others) otherAnswers.push(yield* classResult(model, options));
   const safety = question && safetyOf(yield* judgingModels(models, question, 'sample'), question);
-  const outcome = yield* surviveOutcome(toJudge, safety);
+  const outcome = yield* surviveOutcome(accepted, safety);
   return {
     schema,
     outcome,
     ...(safety && { safety }),
-    ...result,
+    ...commonFields,
     replicas: models.main.replicas,
     verdict: verdictWords(models.main, outcome),
-    ...main,
-    ...(others.length === 0 ? {} : { classes: others }),
+    ...mainAnswer,
+    ...(otherAnswers.length === 0 ? {} : { classes: otherAnswers }),
     next: locationSteps(models.main),
     assumptions: assumptionsOf(models),
   };
@@ -135,58 +145,69 @@ export function* answeringSafety(
   cluster: Description,
   question: SafetyQuestion,
 ): Generator<unknown, Unrendered<Safety>> {
-  return safetyOf(yield* examiningSafety(cluster, question), question);
+  return safetyOf(yield* answeringSafetyWithReasons(cluster, question), question);
 }
 
 /** Answers one question of safety, and returns the reasons too. */
-export function* examiningSafety(
+export function* answeringSafetyWithReasons(
   cluster: Description,
   question: SafetyQuestion,
   depth: Depth = 'sample',
 ): Generator<unknown, SafetyJudgement> {
-  const beyond = beyondReach(survivalClasses(cluster));
-  if (beyond !== undefined) return unknownSafety(beyond);
+  const whyUnknown = whyNotComputable(survivalClasses(cluster));
+  if (whyUnknown !== undefined) return unknownSafety(whyUnknown);
   return yield* judgingModels(survivalModels(cluster, question.down), question, depth);
 }
 
 function* judgingModels(
-  all: SurvivalModels,
+  allModels: SurvivalModels,
   question: SafetyQuestion,
   depth: Depth,
 ): Generator<unknown, SafetyJudgement> {
-  const models = acceptedModels(all)?.[depth];
-  return models === undefined ? unknownSafety(refusal(all.main)) : yield* judgingSafety(models, question);
+  const models = acceptedModels(allModels)?.[depth];
+  return models === undefined
+    ? unknownSafety(refusalMessage(allModels.main))
+    : yield* judgingSafety(models, question);
 }
 
-/** The fractions of the run time after the layout of the Regions and after all levels, measured on 1,000 stores. */
-const [settledShare, judgedShare] = [0.4, 0.9];
+/** The progress to report once the Regions are laid out, and once all levels are judged. Measured on 1,000 stores. */
+const [progressAfterLayout, progressAfterLevels] = [0.4, 0.9];
 
 type Answer = Pick<Unrendered<SurviveResult>, 'levels' | 'cuts' | 'alone'>;
 
-/** Judges the levels and cuts for one class of data. `whole` has the models of all data, which decide a drawing's marks. */
+/**
+ * Judges the levels and cuts for one class of data. With the option `alone`, it also judges the loss of each single
+ * location and process. The marks of those losses come from `allModels`, because the drawing that shows them covers
+ * all data.
+ */
 function* answering(
   model: SurvivalModel,
   options: SurviveOptions,
-  whole: Models = [model],
+  allModels: Models = [model],
 ): Generator<unknown, Answer> {
-  const { all, top } = options;
-  if (refusedPart(model) !== undefined) return { levels: [], cuts: [] };
-  yield* model.settling();
-  yield* model.refilling();
-  yield settledShare;
-  const keyOf = failureKeyOf(model);
-  const judged = new Map<FailureLevel, JudgedClass[]>();
+  const { all: listsAll, top } = options;
+  if (refusedRulePart(model) !== undefined) return { levels: [], cuts: [] };
+  yield* model.buildingSample();
+  yield* model.preparingRefill();
+  yield progressAfterLayout;
+  const countedKeyOf = failureKeyOf(model);
+  const classesByLevel = new Map<FailureLevel, JudgedClass[]>();
   for (const level of model.levels) {
-    const answer = judgeOf([model]);
-    judged.set(level, yield* judgingLevel(level, model.equivalence, answer, options, keyOf));
-    yield settledShare + ((judgedShare - settledShare) * judged.size) / model.levels.length;
+    const judgeFailure = judgeOf([model]);
+    classesByLevel.set(
+      level,
+      yield* judgingLevel(level, model.equivalence, judgeFailure, options, countedKeyOf),
+    );
+    yield progressAfterLayout +
+      ((progressAfterLevels - progressAfterLayout) * classesByLevel.size) / model.levels.length;
   }
-  const levels = [...judged].map(([level, classes]) => levelResult(level, classes, options));
-  const alone = options.alone === true ? yield* judgingAlone(model, judgeOf(whole), keyOf) : undefined;
-  const cuts = yield* cutsOf(model, judged);
+  const levels = [...classesByLevel].map(([level, classes]) => levelResult(level, classes, options));
+  const alone =
+    options.alone === true ? yield* judgingAlone(model, judgeOf(allModels), countedKeyOf) : undefined;
+  const cuts = yield* cutsOf(model, classesByLevel);
   return {
     levels,
-    cuts: all === true ? cuts : cuts.slice(0, top ?? cutsMax),
+    cuts: listsAll === true ? cuts : cuts.slice(0, top ?? defaultMaxCuts),
     ...(alone === undefined ? {} : { alone }),
   };
 }
@@ -195,13 +216,13 @@ function* answering(
 export function judgeOf(models: Models): Judge {
   const [model] = models;
   const toResult = ({ what, status, cause, why }: Breach) => ({ what, status, cause, reason: why });
-  return (failed, alike) => {
-    const after = afterLoss(models, failed, alike);
-    const likely = after.likely && likelyOf(model.cluster, [after]);
+  return (failed, equivalentFailures) => {
+    const after = afterLoss(models, failed, equivalentFailures);
+    const likely = after.likely && likelyOutcomeOf(model.cluster, [after]);
     return {
       breaches: breachesOf(model.cluster, after).sort(worstBreachFirst).map(toResult),
       ...(likely && { likely: likely.breach ? [toResult(likely.breach)] : [] }),
-      ...judge(model, failed, alike),
+      ...failureFigures(model, failed, equivalentFailures),
     };
   };
 }
@@ -210,27 +231,31 @@ function* classResult(
   model: SurvivalModel,
   options: SurviveOptions,
 ): Generator<unknown, Unrendered<DataClassResult>> {
-  const { names, rules } = model.data;
+  const { names, rules } = model.dataClass;
   return {
     names,
     rules: rules.map(ruleWords),
     replicas: model.replicas,
     verdict: verdictWords(model, yield* surviveOutcome([model], undefined)),
     ...(yield* answering(model, { ...options, alone: false })),
-    assumptions: refusedPart(model) === undefined ? placementAssumptions(model) : [],
+    assumptions: refusedRulePart(model) === undefined ? placementAssumptions(model) : [],
   };
 }
 
 /** Returns the JSON key `verdict`: the outcome in sentences, and the rules of the model's data that PD does not follow. */
 function verdictWords(model: SurvivalModel, outcome: Unrendered<AnswerOutcome>): Message {
-  if (model.where.stores.length === 0) return message(messages.noStores);
-  if (refusedPart(model) !== undefined) return refusal(model);
-  const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
-  const refusals = model.data.parts.has(0) ? model.cluster.refusedRules : [];
-  return paragraph([verdictSentence(outcome), ...nowhere, ...refusals]);
+  if (model.byRole.stores.length === 0) return message(messages.noStores);
+  if (refusedRulePart(model) !== undefined) return refusalMessage(model);
+  const unmatchedRules = model.unmatchedRules.map((rule) =>
+    message(messages.unmatchedRule, { rule: ruleWords(rule) }),
+  );
+  // The cluster's refused rules are reported once, with the main class of data, which has the index 0.
+  const refusals = model.dataClass.classIndexes.has(0) ? model.cluster.refusedRules : [];
+  return paragraph([verdictSentence(outcome), ...unmatchedRules, ...refusals]);
 }
 
-function refusal(model: SurvivalModel): Message {
-  const refused = refusedPart(model);
+/** Returns the message for a model with a rule that no store matches. */
+function refusalMessage(model: SurvivalModel): Message {
+  const refused = refusedRulePart(model);
   return message(messages.refused, { rule: refused === undefined ? '' : ruleWords(refused.rule) });
 }

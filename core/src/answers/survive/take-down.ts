@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Message, message, tr } from '../../base/messages/message';
 import { rendered, type Words } from '../../base/messages/rendered';
-import { podsInTurn } from '../../input/formats/operator/domains';
+import { podsWithAssumedZone } from '../../input/formats/operator/domains';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
@@ -15,7 +15,7 @@ import { statusMarks } from '../../model/results/outcome';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import type { Breach } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
-import { listed } from '../conditions/name-lists';
+import { abbreviatedList } from '../conditions/name-lists';
 import { wideDomains } from '../diagnosis/advice/whole-domains';
 import { companionLosses } from '../judge/companions';
 import { acceptedModels, judgingLosses, modelsToJudge } from '../judge/losses';
@@ -42,7 +42,8 @@ const messages = {
 
 /**
  * Returns the answers by node id, yielding every few milliseconds. The nodes that the files show as down count as
- * failed, and so do the `simulated` domains. A machine that is down gets no answer.
+ * failed, and so do the domains in `simulated`, which are down in the simulation. A machine that is down gets no
+ * answer.
  */
 export function* judgingTakeDowns(
   cluster: Description,
@@ -50,44 +51,50 @@ export function* judgingTakeDowns(
   language: Language,
 ): Generator<void, Map<string, TakeDown>> {
   const answers = new Map<string, TakeDown>();
+  // Continue only if the failures of this cluster can be computed. With the depth `sample`, Regions are placed where no
+  // formula is exact.
   const models =
     modelsToJudge(cluster, 'sample') && acceptedModels(survivalModels(cluster, simulated))?.sample;
   if (models === undefined) return answers;
-  const [{ where }] = models;
-  const silent = [...absentNodes(cluster).silent];
-  const down = new Set([...silent, ...simulated.flatMap(({ nodes }) => nodes)]);
+  const [{ byRole }] = models;
+  const downInFiles = [...absentNodes(cluster).silent];
+  const down = new Set([...downInFiles, ...simulated.flatMap(({ nodes }) => nodes)]);
+  // Each machine becomes a failure domain, unless it is down already. `possibleMembers`, the nodes that may or may not
+  // be in a domain, is empty for a machine.
   const machines = [...groupBy(cluster.nodes, ({ machineName }) => machineName)]
     .filter(([, nodes]) => nodes.some((node) => !down.has(node)))
     .map(([path, nodes]) => ({
       path,
       nodes,
-      ...membersAmong(where, nodes),
-      perhaps: membersAmong(where, []),
+      ...membersAmong(byRole, nodes),
+      possibleMembers: membersAmong(byRole, []),
     }));
-  const nodesOn = new Map(machines.map(({ path, nodes }) => [path, nodes]));
-  const counted = countedAsDown(cluster, silent, simulated);
-  const survives = [message(messages.yes)];
-  const breaks = ({ status, why }: Breach) => [
+  const nodesByMachine = new Map(machines.map(({ path, nodes }) => [path, nodes]));
+  const downNotes = countedAsDown(cluster, downInFiles, simulated);
+  const survivesHeadlines = [message(messages.yes)];
+  const breachHeadlines = ({ status, why }: Breach) => [
     message(status === 'failed' ? messages.no : messages.unknown, { why }),
   ];
+  // Machines whose loss has the same effect are judged together, as `domains`. `after` is the state after that loss.
   for (const { domains, after } of yield* judgingLosses(models, machines)) {
-    const checks = lossChecks(cluster, [{ after, survives, breaks }]);
-    const guess = guessCheck(cluster, simulated, down, domains[0].stores.length > 0);
-    const { status, conditions, assumes } = verdictOf([...checks, ...guess], survives);
-    // Use the condition's reason, which is complete. A headline could be shortened.
+    const checks = lossChecks(cluster, [{ after, survives: survivesHeadlines, breaks: breachHeadlines }]);
+    const assumedZoneChecks = checkAssumedZones(cluster, simulated, down, domains[0].stores.length > 0);
+    const { status, conditions, assumes } = verdictOf([...checks, ...assumedZoneChecks], survivesHeadlines);
+    // The answer is the reason of the condition that decides the status. The verdict's headline is not used, because it
+    // may be shortened.
     const answer = conditions.find((one) => one.status === status)?.reason ?? message(messages.yes);
     for (const { path } of domains) {
-      const nodes = nodesOn.get(path) ?? [];
-      const own = companionLosses(
+      const nodes = nodesByMachine.get(path) ?? [];
+      const companionNotes = companionLosses(
         cluster.nodes,
-        [...simulated, { path, nodes, perhaps: [] }],
+        [...simulated, { path, nodes, possibleNodes: [] }],
         status !== 'failed',
       )
         .filter(({ role }) => nodes.some((node) => node.role === role))
         .map(({ sentence }) => sentence);
-      const notes = [...own, ...counted, ...(assumes === undefined ? [] : [assumes])];
-      const found = rendered<TakeDown>({ status, answer, notes }, language);
-      for (const { id } of nodes) answers.set(id, found);
+      const notes = [...companionNotes, ...downNotes, ...(assumes === undefined ? [] : [assumes])];
+      const takeDown = rendered<TakeDown>({ status, answer, notes }, language);
+      for (const { id } of nodes) answers.set(id, takeDown);
     }
   }
   return answers;
@@ -100,8 +107,11 @@ export function takeDownLines({ status, answer, notes }: TakeDown, language: Lan
   return [formatIn(language)(messages.question, { mark, answer }), ...notes];
 }
 
-/** Returns an unknown condition if guessed zones matter. They matter only if a zone or another store is already down. */
-function guessCheck(
+/**
+ * Returns a condition with the mark unknown if the answer depends on Pods whose zones are only assumed. Zones matter
+ * only if a whole zone is already down, or if this machine has a store and another store is down.
+ */
+function checkAssumedZones(
   cluster: Description,
   simulated: readonly FailedDomain[],
   down: ReadonlySet<Node>,
@@ -109,7 +119,7 @@ function guessCheck(
 ): Check[] {
   const needsZones =
     wideDomains(simulated).length > 0 || (hasStore && [...down].some(({ role }) => role === 'tikv'));
-  if (!needsZones || podsInTurn(cluster.demand.subject.cluster).length === 0) return [];
+  if (!needsZones || podsWithAssumedZone(cluster.demand.subject.cluster).length === 0) return [];
   return [
     {
       what: 'zones',
@@ -118,15 +128,20 @@ function guessCheck(
   ];
 }
 
+/** Returns sentences that name what already counts as down. */
 function countedAsDown(
   { nodes }: Description,
-  silent: readonly Node[],
+  downInFiles: readonly Node[],
   simulated: readonly FailedDomain[],
 ): Message[] {
-  const parts = simulated.map(({ path }) => partName(path, { among: nodes }));
+  const simulatedNames = simulated.map(({ path }) => partName(path, { among: nodes }));
   const sentences = [
-    ...(silent.length > 0 ? [message(messages.down, { names: listed(silent.map(({ name }) => name)) })] : []),
-    ...(parts.length > 0 ? [message(messages.simulated, { names: listed(parts) })] : []),
+    ...(downInFiles.length > 0
+      ? [message(messages.down, { names: abbreviatedList(downInFiles.map(({ name }) => name)) })]
+      : []),
+    ...(simulatedNames.length > 0
+      ? [message(messages.simulated, { names: abbreviatedList(simulatedNames) })]
+      : []),
   ];
   return sentences.length > 0 ? sentences : [message(messages.allUp)];
 }

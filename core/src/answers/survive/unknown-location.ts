@@ -1,4 +1,4 @@
-/** Words the case that the location of PD members or TiDB servers is unknown. */
+/** Explains that the location of PD members or TiDB servers is unknown. */
 
 import type { Role } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -6,27 +6,30 @@ import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import type { Node } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
-import { listed } from '../conditions/name-lists';
+import { abbreviatedList } from '../conditions/name-lists';
 
 const messages = {
-  plan: tr('the {level} of {names} is unknown. Add labels to the hosts in the plan'),
-  location: tr('the location of {names} is unknown. Add labels to the hosts in the plan'),
+  levelUnknown: tr('the {level} of {names} is unknown. Add labels to the hosts in the plan'),
+  locationUnknown: tr('the location of {names} is unknown. Add labels to the hosts in the plan'),
   pods: tr('the Node of {names} is unknown. `kubectl get pod -o wide` shows it'),
   unlisted: tr('the files list no PD member'),
 };
 
-/** Names the coarsest label that all these nodes lack, and how to add it. The caller adds the full stop. */
+/**
+ * Returns a clause that names the coarsest label that all these nodes lack, and says how to add the label. An empty
+ * `nodes` means that the files list no PD. The caller adds the full stop.
+ */
 export function unknownLocation(
   { isKubernetes, view }: Pick<Description, 'isKubernetes' | 'view'>,
   nodes: readonly Node[],
 ): Message {
   if (nodes.length === 0) return message(messages.unlisted);
-  const names = listed([...new Set(nodes.map(({ name }) => name))]);
+  const names = abbreviatedList([...new Set(nodes.map(({ name }) => name))]);
   if (isKubernetes) return message(messages.pods, { names });
   const level = view.config.replication.locationLabels.find((key) =>
     nodes.every(({ domains }) => !domains.has(key.toLowerCase())),
   );
-  return message(level === undefined ? messages.location : messages.plan, {
+  return message(level === undefined ? messages.locationUnknown : messages.levelUnknown, {
     names,
     level: levelWord(level ?? ''),
   });
@@ -34,5 +37,5 @@ export function unknownLocation(
 
 /** Returns the nodes of a role that may be in the failed domains. */
 export function perhapsFailed(domains: readonly FailedDomain[], role: Role): readonly Node[] {
-  return domains.flatMap(({ perhaps }) => perhaps.filter((node) => node.role === role));
+  return domains.flatMap(({ possibleNodes }) => possibleNodes.filter((node) => node.role === role));
 }

@@ -1,4 +1,7 @@
-/** Computes what Regions still lack long after a failure, once PD's checkers have done what they can. */
+/**
+ * Computes what Regions still lack long after a failure, once PD's checkers have done what they can. A Region is then
+ * `well` (unaffected), `helped` (it got a new copy) or `blocked` (PD cannot repair it).
+ */
 
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
@@ -6,10 +9,11 @@ import { highestSafeFill, withoutLowSpaceLimit } from '../../simulator/pd/assume
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { Refill } from '../../simulator/pd/refill';
 import { World } from '../../simulator/pd/world';
-import { type Census, censusOf, type Judged, judged } from '../diagnosis/census';
-import { blocked, type Circumstances } from '../diagnosis/want';
+import { type Census, censusOf, type RegionWithNeed, regionsWithNeeds } from '../diagnosis/census';
+import { blockedFor, type Circumstances } from '../diagnosis/region-need';
 
 export interface Aftermath {
+  /** The number of Regions in each state. */
   readonly census: Census;
   /** The cluster after the repair. */
   readonly cluster: Description;
@@ -19,48 +23,66 @@ export interface Aftermath {
   readonly roomUpTo?: number;
 }
 
-/** Simulates the repair after a failure. `failed` has PD's ids of the failed stores. */
+/**
+ * Simulates the repair after a failure. `layout` has the sampled Regions before the failure, whose ids count from 1.
+ * `failed` has PD's ids of the failed stores.
+ */
 export function aftermathOf(
-  whole: Description,
+  described: Description,
   layout: Layout,
   failed: ReadonlySet<number>,
   circumstances: Circumstances,
 ): Aftermath {
-  const cluster = withoutLowSpaceLimit(whole);
-  const places = [...cluster.stores.keys()].filter((at) => failed.has(cluster.stores[at]?.store.id ?? 0));
-  const { world, lacking, together } = new Refill(cluster, layout).after(
-    places,
-    new Set(whole.classes.keys()),
+  const cluster = withoutLowSpaceLimit(described);
+  const failedStoreIndexes = [...cluster.stores.keys()].filter((index) =>
+    failed.has(cluster.stores[index]?.store.id ?? 0),
   );
-  const short = new Set(lacking.map(({ id }) => id));
-  const later = function* (): Generator<Judged, void, undefined> {
-    for (const one of judged(world.now, world.regions, circumstances)) {
-      const isMoved = one.region.peers !== layout.regions[one.region.id - 1]?.peers;
-      const isShort = short.has(one.region.id);
+  // `Refill` runs PD's repair, here for all data classes. `lacking` has the Regions that still miss a copy.
+  const { world, lacking, together } = new Refill(cluster, layout).after(
+    failedStoreIndexes,
+    new Set(described.classes.keys()),
+  );
+  const lackingIds = new Set(lacking.map(({ id }) => id));
+  const finalStates = function* (): Generator<RegionWithNeed, void, undefined> {
+    for (const judgedRegion of regionsWithNeeds(world.now, world.regions, circumstances)) {
+      const hasNewPeers = judgedRegion.region.peers !== layout.regions[judgedRegion.region.id - 1]?.peers;
+      const lacksCopy = lackingIds.has(judgedRegion.region.id);
       // A Region with all its copies, one of them on a leaving store, is not affected by the failure.
-      const isWhole =
-        !isShort && isOnLeaving(whole, one.region) && world.copiesOf(one.region) === one.region.peers.length;
-      yield settled(isWhole ? { ...one, want: { what: 'well' } } : one, isShort, isMoved);
+      const isUnaffected =
+        !lacksCopy &&
+        hasPeerOnLeavingStore(described, judgedRegion.region) &&
+        world.liveCopiesOf(judgedRegion.region) === judgedRegion.region.peers.length;
+      yield finalStateOf(
+        isUnaffected ? { ...judgedRegion, want: { what: 'well' } } : judgedRegion,
+        lacksCopy,
+        hasNewPeers,
+      );
     }
   };
-  const before = new World(whole, layout);
-  const momentsOf = (one: World) => [...whole.stores.keys()].map((place) => one.momentOf(place));
-  const fill = highestSafeFill(whole, momentsOf(before), momentsOf(world));
+  const before = new World(described, layout);
+  // A store's moment is a snapshot of its figures, such as its disk usage.
+  const momentsOf = (someWorld: World) =>
+    [...described.stores.keys()].map((storeIndex) => someWorld.figuresOf(storeIndex));
+  const maxSafeFill = highestSafeFill(described, momentsOf(before), momentsOf(world));
   return {
-    census: censusOf(later(), layout.weight),
+    census: censusOf(finalStates(), layout.weight),
     cluster: { ...cluster, view: world.now },
     together,
-    ...(fill === undefined ? {} : { roomUpTo: fill }),
+    ...(maxSafeFill === undefined ? {} : { roomUpTo: maxSafeFill }),
   };
 }
 
-function isOnLeaving({ storeById }: Description, { peers }: Region): boolean {
+function hasPeerOnLeavingStore({ storeById }: Description, { peers }: Region): boolean {
   return peers.some(({ storeId }) => storeById.get(storeId)?.state === 'Offline');
 }
 
-/** Returns a Region's final state. Temporary blocks have ended by then, and a Region with a new copy counts as helped. */
-function settled({ region, want }: Judged, isShort: boolean, isMoved: boolean): Judged {
-  if (isShort) return { region, want: want.what === 'blocked' ? want : blocked('unexplained') };
+/** Returns a Region's final state. Temporary obstacles have ended by then, and a Region with a new copy counts as helped. */
+function finalStateOf(
+  { region, want }: RegionWithNeed,
+  lacksCopy: boolean,
+  hasNewPeers: boolean,
+): RegionWithNeed {
+  if (lacksCopy) return { region, want: want.what === 'blocked' ? want : blockedFor('unexplained') };
   if (want.what === 'blocked' && !want.isTemporary) return { region, want };
-  return { region, want: { what: isMoved ? 'helped' : 'well' } };
+  return { region, want: { what: hasNewPeers ? 'helped' : 'well' } };
 }

@@ -1,4 +1,4 @@
-/** Builds the next steps for states that only a dump shows. */
+/** Builds the next steps for states that only a dump shows. A step's `unless` is the warning that is shown with it. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -9,9 +9,9 @@ import type { Description } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
 import { pdCommand } from '../actions/pd-ctl';
 import { resumeScheduler } from '../actions/pd-scheduling';
-import { tikvRead } from '../actions/unsafe-recovery';
-import { withOwnSetup } from '../diagnosis/advice/next-steps';
-import { subjectOf } from '../diagnosis/advice/subject';
+import { tikvCtlCommand } from '../actions/unsafe-recovery';
+import { commandTargetOf } from '../diagnosis/advice/command-target';
+import { commandsWithSetup } from '../diagnosis/advice/next-steps';
 
 const messages = {
   resume: tr('Resume {name}, unless a restore or an import has paused it.'),
@@ -23,31 +23,40 @@ const messages = {
   ),
 };
 
-/** Returns steps for paused schedulers and leaderless Regions. `leaderless` is an example Region from the dump. */
+/**
+ * Returns steps for paused schedulers and leaderless Regions. `leaderless` is one Region without a leader from the
+ * dump, which the commands use as an example.
+ */
 export function dumpSteps(cluster: Description, leaderless: Region | undefined): Unrendered<NextStep>[] {
-  const access = subjectOf(cluster, []);
+  const commandTarget = commandTargetOf(cluster, []);
   const steps = cluster.schedulers.paused.map((type): Unrendered<NextStep> => {
     const name = schedulerOf(type)?.name ?? type;
-    return { title: message(messages.resume, { name }), ...withOwnSetup([resumeScheduler(name)], access) };
+    return {
+      title: message(messages.resume, { name }),
+      ...commandsWithSetup([resumeScheduler(name)], commandTarget),
+    };
   });
-  const answers = (id: number) => {
+  const isReachable = (id: number) => {
     const store = cluster.storeById.get(id)?.store;
     return store !== undefined && !isDisconnected(store, cluster.view.nowMs);
   };
-  // A Region that the user describes by its stores has the id 0, which no command accepts.
-  if (leaderless?.id && leaderless.peers.every(({ storeId }) => answers(storeId))) {
+  // Skip a Region with the id 0, which no command accepts. A Region has that id if the user described it only by its
+  // stores.
+  if (leaderless?.id && leaderless.peers.every(({ storeId }) => isReachable(storeId))) {
     const id = String(leaderless.id);
     steps.unshift({
       title: message(messages.leaderless, { id }),
-      ...withOwnSetup(
+      ...commandsWithSetup(
         [
           pdCommand(`region ${id}`),
           ...leaderless.peers.flatMap(({ storeId }) => {
             const node = cluster.storeById.get(storeId)?.node;
-            return node?.role === 'tikv' ? tikvRead(access, node.id, `raft region -r ${id}`) : [];
+            return node?.role === 'tikv'
+              ? tikvCtlCommand(commandTarget, node.id, `raft region -r ${id}`)
+              : [];
           }),
         ],
-        access,
+        commandTarget,
       ),
       unless: message(messages.dataLoss),
     });

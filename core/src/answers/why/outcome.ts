@@ -1,10 +1,13 @@
-/** Builds the conditions of the verdict of `why`. */
+/**
+ * Builds the verdict of the `why` command from its conditions. In a condition, `what` is its name, `trouble` is set
+ * if it does not hold, and `rests` has the assumptions that it rests on.
+ */
 
 import { message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
-import { areRulesOpen } from '../../model/description/facts';
+import { dependsOnUnknownRules } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
 import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -19,7 +22,7 @@ import {
 import type { Breach } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
 import { afterNamedLoss } from '../judge/losses';
-import type { Supposed } from './supposed';
+import type { Hypothesis } from './hypothesis';
 
 const messages = {
   noPd: tr('PD has no majority and schedules nothing'),
@@ -29,17 +32,20 @@ const messages = {
   unknown: tr('Cannot tell: the location of some nodes is unknown'),
   room: tr('Cannot tell whether the repair fits: the data or the disks are unknown'),
   rules: tr('Cannot tell: PD’s placement rules are unknown'),
-  refused: tr('PD would refuse some rules, and goes on without them'),
-  free: tr('Nothing blocks PD’s scheduling'),
+  rulesRefused: tr('PD would refuse some rules, and goes on without them'),
+  nothingBlocks: tr('Nothing blocks PD’s scheduling'),
   waits: tr('The lost copies wait for {failure} to return'),
   survives: tr('Survives the loss of {failure}'),
   fails: { ...tr('If {failure} fails, {why}'), short: tr('One failure can stop the service') },
-  open: tr('Cannot tell: {why}'),
+  cannotTell: tr('Cannot tell: {why}'),
   repairs: tr('Nothing blocks the repair'),
 };
 
-/** The reasons for which copies wait for their zone or machine by design. */
-const waiting: readonly string[] = [
+/**
+ * The reasons for a blocked repair which mean that the rules allow no other store for a lost copy. Such a copy waits
+ * until its zone or machine returns.
+ */
+const waitingReasons: readonly string[] = [
   'isolation',
   'every-store-has-one',
   'fitting-have-one',
@@ -47,62 +53,82 @@ const waiting: readonly string[] = [
   'removing',
 ];
 
-/** Returns the verdict on PD's scheduling. A supposed failure also gets the conditions that every command gives it. */
+/**
+ * Returns the verdict on PD's scheduling. After a hypothetical failure, the verdict also has the conditions that all
+ * commands check for a loss. The `verdict` in the parameters is only a field of the `WhyResult`, whose `ok` is true
+ * if nothing blocks PD.
+ */
 export function whyOutcome(
-  { service, whole, failed, domains }: Supposed,
+  { service, described: cluster, failedStoreIds, domains }: Hypothesis,
   { verdict, overall, store }: Pick<Unrendered<WhyResult>, 'verdict' | 'overall' | 'store'>,
-  noQuorum: number,
+  noQuorumShare: number,
 ): Unrendered<AnswerOutcome> {
   const { stuck = 0, count = 1 } = overall?.regions ?? {};
   const share = printShare(stuck / count);
-  const when = (isTrue: boolean, status: Trouble['status'], template: Template) =>
+  const troubleIf = (isTrue: boolean, status: Trouble['status'], template: Template) =>
     isTrue ? trouble(status, message(template, { share })) : undefined;
-  const after = domains.length === 0 ? undefined : afterNamedLoss(whole, domains);
-  const failure = listOf([...new Set(domains.map(({ path }) => partName(path, { among: whole.nodes })))]);
-  const waits =
-    after !== undefined &&
+  const afterLoss = domains.length === 0 ? undefined : afterNamedLoss(cluster, domains);
+  const failure = listOf([...new Set(domains.map(({ path }) => partName(path, { among: cluster.nodes })))]);
+  const allStuckCopiesWait =
+    afterLoss !== undefined &&
     stuck > 0 &&
-    overall?.blockedBy.every(({ reason }) => waiting.includes(reason)) === true;
-  const breaks = ({ status, why }: Breach) => [
-    message(status === 'failed' ? messages.fails : messages.open, { failure, why }),
+    overall?.blockedBy.every(({ reason }) => waitingReasons.includes(reason)) === true;
+  const breachHeadlines = ({ status, why }: Breach) => [
+    message(status === 'failed' ? messages.fails : messages.cannotTell, { failure, why }),
   ];
-  const losses =
-    after && lossChecks(whole, [{ after, survives: [message(messages.survives, { failure })], breaks }]);
-  const ofLoss = losses?.find(({ what }) => what === 'pd')?.trouble;
-  const isOpen = service.pd === 'unknown' || whole.openIsolation.length > 0;
-  const location = isOpen ? [locationAssumption(whole)] : [];
+  const lossConditions =
+    afterLoss &&
+    lossChecks(cluster, [
+      { after: afterLoss, survives: [message(messages.survives, { failure })], breaks: breachHeadlines },
+    ]);
+  const pdLossTrouble = lossConditions?.find(({ what }) => what === 'pd')?.trouble;
+  // `openIsolation` is not empty if unknown labels decide whether `isolation-level` allows a repair.
+  const dependsOnUnknownLocations = service.pd === 'unknown' || cluster.openIsolation.length > 0;
+  const locationAssumptions = dependsOnUnknownLocations ? [locationAssumption(cluster)] : [];
   const pd = {
     what: 'pd',
     trouble:
-      when(service.pd === 'lost', 'failed', messages.noPd) ??
-      (ofLoss?.likelyHolds === undefined ? undefined : ofLoss) ??
-      when(service.pd === 'unknown', 'unknown', messages.unknown),
-    rests: [...location, ...pdAssumptions(whole)],
+      troubleIf(service.pd === 'lost', 'failed', messages.noPd) ??
+      // If the zones are guessed from subnets, `lossChecks` says whether PD is likely to survive (`likelyHolds`).
+      // Prefer that trouble to a plain "cannot tell".
+      (pdLossTrouble?.likelyHolds === undefined ? undefined : pdLossTrouble) ??
+      troubleIf(service.pd === 'unknown', 'unknown', messages.unknown),
+    rests: [...locationAssumptions, ...pdAssumptions(cluster)],
   };
   const scheduling = {
     what: 'scheduling',
     trouble:
-      when(noQuorum > 0 && !verdict.ok, 'failed', messages.noQuorum) ??
-      when(whole.openIsolation.length > 0, 'unknown', messages.unknown) ??
-      when(!verdict.ok && !waits, 'warning', stuck > 0 ? messages.stuck : messages.blocked) ??
-      when(store !== undefined && areRulesOpen(whole, store), 'unknown', messages.rules) ??
-      when(whole.refusedRules.length > 0, 'warning', messages.refused),
-    rests: [...location, ...quorumAssumptions(whole)],
+      troubleIf(noQuorumShare > 0 && !verdict.ok, 'failed', messages.noQuorum) ??
+      troubleIf(cluster.openIsolation.length > 0, 'unknown', messages.unknown) ??
+      troubleIf(
+        !verdict.ok && !allStuckCopiesWait,
+        'warning',
+        stuck > 0 ? messages.stuck : messages.blocked,
+      ) ??
+      troubleIf(store !== undefined && dependsOnUnknownRules(cluster, store), 'unknown', messages.rules) ??
+      troubleIf(cluster.refusedRules.length > 0, 'warning', messages.rulesRefused),
+    rests: [...locationAssumptions, ...quorumAssumptions(cluster)],
   };
   const room = {
     what: 'room',
-    trouble: when(failed.size > 0 && !waits && !knowsFill({ cluster: whole }), 'unknown', messages.room),
-    rests: roomAssumptions(whole),
+    trouble: troubleIf(
+      failedStoreIds.size > 0 && !allStuckCopiesWait && !knowsFill({ cluster }),
+      'unknown',
+      messages.room,
+    ),
+    rests: roomAssumptions(cluster),
   };
-  const others = losses?.filter(({ what }) => what !== 'pd') ?? [{ what: 'repair', rests: room.rests }];
+  const otherConditions = lossConditions?.filter(({ what }) => what !== 'pd') ?? [
+    { what: 'repair', rests: room.rests },
+  ];
   // After a failure only the lost copies are judged. Other copies may still wait as they did before.
-  const good = waits
+  const okHeadline = allStuckCopiesWait
     ? messages.waits
-    : failed.size > 0 && overall !== undefined
+    : failedStoreIds.size > 0 && overall !== undefined
       ? messages.repairs
-      : messages.free;
+      : messages.nothingBlocks;
   return verdictOf(
-    [pd, scheduling, ...(failed.size > 0 ? [room] : []), ...others],
-    [message(good, { failure })],
+    [pd, scheduling, ...(failedStoreIds.size > 0 ? [room] : []), ...otherConditions],
+    [message(okHeadline, { failure })],
   );
 }

@@ -1,103 +1,138 @@
 /**
- * Answers `why` for a whole cluster: what PD does for its Regions now, or has done long after a supposed failure. The
- * census counts each Region as `well` (healthy), `helped` (PD repairs it) or `stuck` (PD cannot repair it).
+ * Answers the `why` command for a whole cluster: what PD does for its Regions now, or has done long after a
+ * hypothetical failure.
+ *
+ * A census counts the Regions in three states:
+ * - `well`: the Region is healthy.
+ * - `helped`: PD repairs it.
+ * - `stuck`: PD cannot repair it.
+ *
+ * The Regions have one of three origins:
+ * - `whole`: a complete dump.
+ * - `listed`: a partial dump.
+ * - `made`: a generated sample.
  */
 
 import type { Region } from '../../engines/placement/model/region';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { downTimeMs } from '../../engines/placement/store/state';
-import { type Census, censusOf, judged } from '../diagnosis/census';
+import { type Census, censusOf, regionsWithNeeds } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
-import { type Origin, type OverallAnswer, whyOverall } from '../diagnosis/overall';
+import { type OverallAnswer, type RegionSource, whyOverall } from '../diagnosis/overall';
 import { type Aftermath, aftermathOf } from './aftermath';
-import type { Supposed } from './supposed';
+import type { Hypothesis } from './hypothesis';
 import { verdictAfter } from './verdict';
 
 export function answerOverall(
-  supposed: Supposed,
+  hypothesis: Hypothesis,
   explainer: Explainer,
   index: RegionIndex | undefined,
 ): OverallAnswer & { readonly census: Census } {
-  const { domains, circumstances } = supposed;
-  const origin = originOf(supposed);
-  const after = aftermath(supposed);
-  const found = after?.census ?? withOutageShare(supposed, origin, censusNow(supposed, origin));
-  // Simulated Regions are numbered from 1, so map their ids back to those of the dump. Regions that are read directly
-  // keep their ids.
-  const isNumbered = after !== undefined || origin === 'made';
-  const census = isNumbered ? withExamples(supposed, found) : found;
-  const later = after === undefined ? explainer : new Explainer(after.cluster);
-  const { why, ...verdict } = whyOverall({ explainer, later, census, origin, circumstances, index });
+  const { domains, circumstances } = hypothesis;
+  const origin = originOf(hypothesis);
+  const afterRepair = aftermathIfRepaired(hypothesis);
+  const rawCensus = afterRepair?.census ?? withOutageShare(hypothesis, origin, censusNow(hypothesis, origin));
+  // Sampled Regions are numbered from 1, so their ids must be mapped back to those of the dump.
+  const isSampled = afterRepair !== undefined || origin === 'made';
+  const census = isSampled ? withDumpedExampleIds(hypothesis, rawCensus) : rawCensus;
+  const censusExplainer = afterRepair === undefined ? explainer : new Explainer(afterRepair.cluster);
+  const { why, ...verdict } = whyOverall({
+    explainer,
+    censusExplainer,
+    census,
+    origin,
+    circumstances,
+    index,
+  });
   if (domains.length === 0) return { why, ...verdict, census };
-  const { together = 0, roomUpTo } = after ?? {};
+  // `together` is the fraction of the Regions that the repair leaves with several copies on one machine. If the amount
+  // of data is unknown, `roomUpTo` is the highest disk fill at which all copies find room.
+  const { together = 0, roomUpTo } = afterRepair ?? {};
   const outcome = { counts: census.counts, blockedBy: why.blockedBy, together, roomUpTo };
-  return { why, ...verdictAfter(supposed, outcome), census };
+  return { why, ...verdictAfter(hypothesis, outcome), census };
 }
 
-/** Returns the source of the Regions. For a failure, a partial dump is not representative, so Regions are generated. */
-function originOf({ whole: { regions }, domains }: Supposed): Origin {
+/** Returns the origin of the Regions. For a failure, a partial dump is not representative, so Regions are generated. */
+function originOf({ described: { regions }, domains }: Hypothesis): RegionSource {
   if (regions?.isWhole === true) return 'whole';
   return regions === undefined || domains.length > 0 ? 'made' : 'listed';
 }
 
 /** Returns the state after the repair. Undefined if no store fails or PD cannot schedule, so that no Region moves. */
-function aftermath(supposed: Supposed): Aftermath | undefined {
-  const { isHalted, isPdLost } = supposed.circumstances;
-  if (supposed.failed.size === 0 || isHalted || isPdLost === true) return undefined;
-  return aftermathOf(supposed.whole, supposed.layout, supposed.failed, supposed.circumstances);
+function aftermathIfRepaired(hypothesis: Hypothesis): Aftermath | undefined {
+  const { isHalted, isPdLost } = hypothesis.circumstances;
+  if (hypothesis.failedStoreIds.size === 0 || isHalted || isPdLost === true) return undefined;
+  return aftermathOf(
+    hypothesis.described,
+    hypothesis.layout,
+    hypothesis.failedStoreIds,
+    hypothesis.circumstances,
+  );
 }
 
-function censusNow(supposed: Supposed, origin: Origin): Census {
-  const { cluster, circumstances } = supposed;
-  const weight = origin === 'made' ? supposed.layout.weight : 1;
-  return censusOf(judged(cluster.view, regionsNow(supposed, origin), circumstances), weight);
+function censusNow(hypothesis: Hypothesis, origin: RegionSource): Census {
+  const { cluster, circumstances } = hypothesis;
+  const weight = origin === 'made' ? hypothesis.layout.weight : 1;
+  return censusOf(regionsWithNeeds(cluster.view, regionsNow(hypothesis, origin), circumstances), weight);
 }
 
 /**
- * Scales the count of Regions without a quorum to the fraction that `survive` reports for an outage that exists
- * already. The sample of generated Regions is too coarse to give that fraction.
+ * Corrects the count of generated Regions without a quorum, for an outage that exists already. The sample is too
+ * coarse, so the count is set to the fraction that the `survive` command reports.
  */
-function withOutageShare({ outage, failed }: Supposed, origin: Origin, census: Census): Census {
+function withOutageShare(
+  { outage, failedStoreIds }: Hypothesis,
+  origin: RegionSource,
+  census: Census,
+): Census {
   const { counts, stuck } = census;
+  // `stuck` groups the Regions by the reason why PD cannot repair them (`want.reason`).
   const leaderless = stuck.find(({ want }) => want.reason === 'no-leader');
-  if (origin !== 'made' || failed.size > 0 || outage === undefined || leaderless === undefined) return census;
-  const wanted = Math.max(1, Math.round(outage.unavailable * counts.count));
-  const more = Math.min(wanted - leaderless.regions, counts.well + counts.helped);
-  const well = Math.max(0, counts.well - more);
+  if (origin !== 'made' || failedStoreIds.size > 0 || outage === undefined || leaderless === undefined)
+    return census;
+  const targetCount = Math.max(1, Math.round(outage.unavailable * counts.count));
+  const addedStuckCount = Math.min(targetCount - leaderless.regions, counts.well + counts.helped);
+  const well = Math.max(0, counts.well - addedStuckCount);
   return {
     ...census,
     counts: {
       ...counts,
       well,
-      helped: counts.count - well - counts.stuck - more,
-      stuck: counts.stuck + more,
+      helped: counts.count - well - counts.stuck - addedStuckCount,
+      stuck: counts.stuck + addedStuckCount,
     },
-    stuck: stuck.map((group) => (group === leaderless ? { ...group, regions: group.regions + more } : group)),
+    stuck: stuck.map((group) =>
+      group === leaderless ? { ...group, regions: group.regions + addedStuckCount } : group,
+    ),
   };
 }
 
-function* regionsNow(supposed: Supposed, origin: Origin): Generator<Region, void, undefined> {
-  const { whole, failed } = supposed;
+/** Yields the Regions as they are after the failure, before PD has repaired any. */
+function* regionsNow(hypothesis: Hypothesis, origin: RegionSource): Generator<Region, void, undefined> {
+  const { described, failedStoreIds } = hypothesis;
   if (origin !== 'made') {
-    for (const region of whole.regions?.all() ?? []) yield supposed.after(region);
+    for (const region of described.regions?.all() ?? []) yield hypothesis.regionAfterFailure(region);
     return;
   }
   // Mark the generated peers as down on the stores that a dump shows as down. An Offline store may be down too.
-  const { nowMs, config } = whole.view;
-  const down = whole.stores.flatMap(({ state, store }) => {
-    const isLost = state === 'Offline' && downTimeMs(store, nowMs) > config.schedule.maxStoreDownMs;
-    return state === 'Down' || isLost ? [store.id] : [];
+  const { nowMs, config } = described.view;
+  const down = described.stores.flatMap(({ state, store }) => {
+    const isOfflineAndDown = state === 'Offline' && downTimeMs(store, nowMs) > config.schedule.maxStoreDownMs;
+    return state === 'Down' || isOfflineAndDown ? [store.id] : [];
   });
-  const silent = new Set([...failed, ...down]);
-  for (const region of supposed.layout.regions) yield supposed.after(region, silent);
+  const silent = new Set([...failedStoreIds, ...down]);
+  for (const region of hypothesis.layout.regions) yield hypothesis.regionAfterFailure(region, silent);
 }
 
-/** Returns the census with the dump's Region ids in its examples. A Region that is not from the dump has the id 0. */
-function withExamples({ whole: { regions }, layout }: Supposed, census: Census): Census {
+/**
+ * Returns the census with the dump's Region ids in its examples. The sample takes evenly spaced Regions of the dump, so
+ * the id of a sampled Region gives its position in the dump. A Region that is not from the dump gets the id 0.
+ */
+function withDumpedExampleIds({ described: { regions }, layout }: Hypothesis, census: Census): Census {
   const idOf = ({ id, startKey }: Region): number => {
     if (regions === undefined || !layout.isDumped) return 0;
-    const found = regions.at(Math.floor(((id - 0.5) * regions.count) / layout.regions.length));
-    return found?.startKey === startKey ? found.id : 0;
+    const dumpedRegion = regions.at(Math.floor(((id - 0.5) * regions.count) / layout.regions.length));
+    return dumpedRegion?.startKey === startKey ? dumpedRegion.id : 0;
   };
   const stuck = census.stuck.map((group) => {
     return { ...group, example: { ...group.example, id: idOf(group.example) } };

@@ -1,4 +1,7 @@
-/** Words the answer of `why` for a supposed failure. */
+/**
+ * Builds the sentence with which the `why` command answers for a hypothetical failure. In this file a verdict is the
+ * result field of that name: a sentence and an `ok` flag.
+ */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
@@ -10,11 +13,11 @@ import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { isBucket } from '../../model/results/bucket';
 import { partName } from '../../model/results/names';
 import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
-import { togetherMessage } from '../../simulator/pd/together';
+import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { repairWords } from '../diagnosis/messages/repair';
-import { backlogOf, bucketMessages } from '../judge/without-bucket';
+import { backlogOf, s3OutageMessages } from '../judge/without-bucket';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
-import type { Supposed } from './supposed';
+import type { Hypothesis } from './hypothesis';
 
 const messages = {
   noPd: tr(
@@ -28,68 +31,98 @@ const messages = {
   nothing: tr('No Region loses a copy with {failed}, so PD has nothing to repair.'),
 };
 
-/** The state of the Regions after a failure and its repair. */
-export interface Outcome {
+/**
+ * The state of the Regions after a failure and its repair. `counts` says how many PD has repaired (`helped`) and
+ * cannot repair (`stuck`).
+ */
+export interface RepairOutcome {
   readonly counts: Omit<RegionCounts, 'source'>;
   readonly blockedBy: readonly Unrendered<BlockedBy>[];
+  /** The fraction of Regions that now have several copies on one machine. */
   readonly together: number;
+  /** If the amount of data is unknown, the highest disk fill at which all copies find room. */
   readonly roomUpTo: number | undefined;
 }
 
 type Verdict = Unrendered<WhyResult>['verdict'];
 
 /** Returns the verdict after a failure. It reports lost quorums first, and then the repair. */
-export function verdictAfter(supposed: Supposed, outcome: Outcome): Verdict {
+export function verdictAfter(hypothesis: Hypothesis, outcome: RepairOutcome): Verdict {
   const { counts, blockedBy } = outcome;
   const share = (regions: number) => printShare(regions / Math.max(1, counts.count));
-  const withReason = (template: Template, isMeant: (reason: string) => boolean): Message[] =>
+  const withReason = (template: Template, matchesReason: (reason: string) => boolean): Message[] =>
     blockedBy
-      .filter(({ reason }) => isMeant(reason))
+      .filter(({ reason }) => matchesReason(reason))
       .map(({ regions, sentence }) => message(template, { share: share(regions), why: sentence }));
-  const quorums = withReason(messages.noQuorum, (reason) => reason === 'no-leader');
-  const stays = withReason(messages.stays, (reason) => reason !== 'no-leader');
-  const bucket = supposed.domains.some(isBucket) ? bucketMessages(backlogOf(supposed.whole)) : [];
-  const parts = [...quorums, ...stays, ...repaired(supposed, outcome, stays.length > 0), ...bucket];
-  const verdict = withPd(supposed, { ok: counts.stuck === 0, sentence: paragraph(parts) });
-  if (supposed.service.pd !== 'lost') return verdict;
-  return { ok: false, sentence: paragraph([verdict.sentence, paragraph(quorums)]) };
+  const noQuorumSentences = withReason(messages.noQuorum, (reason) => reason === 'no-leader');
+  const missingCopySentences = withReason(messages.stays, (reason) => reason !== 'no-leader');
+  // If TiFlash's S3 bucket fails, add the sentences on what that does.
+  const bucketSentences = hypothesis.domains.some(isBucket)
+    ? s3OutageMessages(backlogOf(hypothesis.described))
+    : [];
+  const parts = [
+    ...noQuorumSentences,
+    ...missingCopySentences,
+    ...repairSentences(hypothesis, outcome, missingCopySentences.length > 0),
+    ...bucketSentences,
+  ];
+  const verdict = withPdMajorityChecked(hypothesis, { ok: counts.stuck === 0, sentence: paragraph(parts) });
+  // If PD is lost, the verdict now speaks only of PD, so add the sentences on lost quorums again.
+  if (hypothesis.service.pd !== 'lost') return verdict;
+  return { ok: false, sentence: paragraph([verdict.sentence, paragraph(noQuorumSentences)]) };
 }
 
-/** Replaces the verdict if PD has lost its majority. If that is unknown, it adds a sentence on how to find out. */
-export function withPd({ service, domains, whole }: Supposed, verdict: Verdict): Verdict {
+/**
+ * Replaces the verdict if PD has lost its majority. If PD's majority is unknown, it adds a sentence on how to find
+ * out.
+ */
+export function withPdMajorityChecked(
+  { service, domains, described }: Hypothesis,
+  verdict: Verdict,
+): Verdict {
   if (service.pd === 'quorum') return verdict;
   if (service.pd === 'lost') {
     const lost = [
-      ...deadMembers(whole.nodes),
+      ...deadMembers(described.nodes),
       ...domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd')),
     ];
     const members = listOf([...new Set(lost.map(({ name }) => name))]);
     return { ok: false, sentence: message(messages.noPd, { members }) };
   }
-  const why = unknownLocation(whole, perhapsFailed(domains, 'pd'));
+  const why = unknownLocation(described, perhapsFailed(domains, 'pd'));
   const doubt = message(messages.perhapsPd, { why });
   return { ...verdict, sentence: paragraph([verdict.sentence, doubt]) };
 }
 
-function repaired(
-  { whole, domains, failed: lost }: Supposed,
-  { counts, together, roomUpTo }: Outcome,
-  isShort: boolean,
+/** Returns the sentences on what PD has repaired, and the caveats. */
+function repairSentences(
+  { described, domains, failedStoreIds }: Hypothesis,
+  { counts, together, roomUpTo }: RepairOutcome,
+  areCopiesMissing: boolean,
 ): readonly Message[] {
   const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
-  const isReplaced = isShort && stores.size > 0 && stores.size <= whole.failoverPods;
-  const failed = listOf(domains.map(({ path }) => partName(path, { among: whole.nodes })));
+  // `failoverPods` is the most Pods that TiDB Operator adds to replace TiKV stores that stay down.
+  const getsFailoverPods = areCopiesMissing && stores.size > 0 && stores.size <= described.failoverPods;
+  const failedDomainNames = listOf(domains.map(({ path }) => partName(path, { among: described.nodes })));
   const share = printShare(counts.helped / Math.max(1, counts.count));
-  // If no store fails, PD may still have other work, which is not due to the failure.
-  const isHelped = lost.size > 0 && counts.helped > 0;
+  // If no store fails, PD may still have other work, which is not due to the failure. `silent` are the nodes that
+  // already do not answer.
+  const hasRepairedCopies = failedStoreIds.size > 0 && counts.helped > 0;
   const hasOtherWork =
-    counts.helped > 0 || [...absentNodes(whole).silent].some(({ role }) => role === 'tikv');
-  const done = isHelped ? messages.helped : hasOtherWork ? messages.nothingMore : messages.nothing;
-  const open = isHelped ? whole.openIsolation[0] : undefined;
+    counts.helped > 0 || [...absentNodes(described).silent].some(({ role }) => role === 'tikv');
+  const summaryTemplate = hasRepairedCopies
+    ? messages.helped
+    : hasOtherWork
+      ? messages.nothingMore
+      : messages.nothing;
+  // Set if unknown labels decide whether `isolation-level` allows the repair.
+  const isolationDoubt = hasRepairedCopies ? described.openIsolation[0] : undefined;
   return [
-    ...(counts.stuck > 0 ? [] : ifIsolationAllows(open, message(done, { failed, share }))),
-    ...(isReplaced ? [message(repairWords.failover)] : []),
-    ...togetherMessage(together),
+    ...(counts.stuck > 0
+      ? []
+      : ifIsolationAllows(isolationDoubt, message(summaryTemplate, { failed: failedDomainNames, share }))),
+    ...(getsFailoverPods ? [message(repairWords.failover)] : []),
+    ...sameMachineMessage(together),
     ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
   ];
 }

@@ -1,4 +1,7 @@
-/** Answers `why`, a question about PD's decisions on one cluster, with the placement engine. */
+/**
+ * Answers the `why` command, which asks about PD's decisions on one cluster, by running the model of PD's placement
+ * logic.
+ */
 
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -12,21 +15,21 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import type { WhyResult } from '../../model/results/why-result';
-import { withSetup } from '../diagnosis/advice/next-steps';
-import { namedObstacle, obstacleOf } from '../diagnosis/advice/obstacle';
-import { type Reached, stepsFrom } from '../diagnosis/advice/reached';
+import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
+import { obstaclesOfBlockedRegion, obstaclesOfWhyObstacle } from '../diagnosis/advice/obstacle';
+import { nextStepsFrom, type ReachedState } from '../diagnosis/advice/reached';
 import { type Census, censusOf } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
+import { findRegion, findStore } from '../diagnosis/find-store-or-region';
 import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
-import { findRegion, findStore } from '../diagnosis/subject';
-import { canStayDown } from '../judge/losses';
+import { nodesThatCanStayDown } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
 import { dumpSteps, leaderlessOn } from './dump-steps';
+import { Hypothesis } from './hypothesis';
 import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
-import { Supposed } from './supposed';
-import { withPd } from './verdict';
+import { withPdMajorityChecked } from './verdict';
 
 export interface WhyRequest {
   readonly language: Language;
@@ -34,7 +37,7 @@ export interface WhyRequest {
   readonly store?: string;
   /** The Region to ask about, as an id from the dump or as a list of its stores. */
   readonly region?: string;
-  /** The failure domains that are supposed to have been down for longer than `max-store-down-time`. */
+  /** The failure domains to treat as down for longer than `max-store-down-time`. */
   readonly fail?: string;
 }
 
@@ -44,7 +47,9 @@ const messages = {
   choice: tr('Does PD choose store {store} for Region {region}, and why?'),
   overall: tr('Which operators does PD make, and why?'),
   further: tr('After the further failure: {answer}'),
-  made: tr('No dump lists all Regions: they are assumed to be where PD’s rules and balancing put them.'),
+  generatedRegions: tr(
+    'No dump lists all Regions: they are assumed to be where PD’s rules and balancing put them.',
+  ),
   manyRegions: tr(
     'Schedulers are explained by the stores’ scores: the dump has too many Regions ({count}) to look at each.',
   ),
@@ -52,36 +57,41 @@ const messages = {
 };
 
 /** The maximum number of Regions to index. With more, the schedulers' search would take minutes. */
-const indexedMost = 100_000;
+const maxIndexedRegions = 100_000;
 
 export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: WhyRequest): Result<WhyResult> {
-  const whole = describeCluster(cluster, plan);
-  if (whole.stores.length === 0) return { ok: false, problem: message(messages.noStores) };
-  const failure = request.fail === undefined ? undefined : resolveFailure(whole, request.fail);
+  const described = describeCluster(cluster, plan);
+  if (described.stores.length === 0) return { ok: false, problem: message(messages.noStores) };
+  const failure = request.fail === undefined ? undefined : resolveFailure(described, request.fail);
   if (failure !== undefined && !failure.ok) return failure;
-  const answer = new Question(whole, failure?.result ?? [], request).answer();
+  const answer = new Question(described, failure?.result ?? [], request).answer();
   return answer.ok ? { ok: true, result: rendered(answer.result, request.language) } : answer;
 }
 
-/** The findings of an answer from which the next steps are built. */
-type Findings = { readonly leaderless?: Region | undefined } & Pick<
-  Reached,
-  'noQuorum' | 'lost' | 'missing' | 'obstacles' | 'about'
+/**
+ * The facts from which the next steps are built. `leaderless` is an example of a Region without a leader, and `about`
+ * has the ids of the stores that the question concerns.
+ */
+type AdviceFacts = { readonly leaderless?: Region | undefined } & Pick<
+  ReachedState,
+  'noQuorumShare' | 'noCopyShare' | 'missingCopyShare' | 'obstacles' | 'about'
 >;
 
+/** One question of the `why` command: about a Region, a store or the whole cluster. */
 class Question {
-  private readonly supposed: Supposed;
+  /** The cluster after the failure in `request.fail`, if the request has one. */
+  private readonly hypothesis: Hypothesis;
   private readonly explainer: Explainer;
   private readonly assumptions: Message[];
 
   constructor(
-    private readonly whole: Description,
+    private readonly described: Description,
     domains: readonly FailedDomain[],
     private readonly request: WhyRequest,
   ) {
-    this.supposed = new Supposed(whole, domains);
-    this.explainer = new Explainer(this.supposed.cluster);
-    this.assumptions = [...whole.assumptions];
+    this.hypothesis = new Hypothesis(described, domains);
+    this.explainer = new Explainer(this.hypothesis.cluster);
+    this.assumptions = [...described.assumptions];
   }
 
   answer(): Result<Unrendered<WhyResult>> {
@@ -91,116 +101,127 @@ class Question {
   }
 
   private ofStore(name: string): Result<Unrendered<WhyResult>> {
-    const { cluster, circumstances } = this.supposed;
-    const found = findStore(cluster, name);
-    if (!found.ok) return found;
+    const { cluster, circumstances } = this.hypothesis;
+    const storeLookup = findStore(cluster, name);
+    if (!storeLookup.ok) return storeLookup;
     const index = this.index();
-    const { why, obstacles, ...verdict } = whyStore(this.explainer, found.result, circumstances, index);
+    const { why, obstacles, ...verdict } = whyStore(this.explainer, storeLookup.result, circumstances, index);
     const question = message(messages.store, { store: why.address });
-    // Whether a store can leave depends on its Regions, not on the store.
-    const leaving =
-      found.result.state === 'Offline' && found.result.node.role === 'tikv'
-        ? this.findings(answerOverall(this.supposed, this.explainer, index).census)
+    // Whether a leaving store can be emptied depends on where its Regions can go, so examine the Regions too.
+    const leavingFacts =
+      storeLookup.result.state === 'Offline' && storeLookup.result.node.role === 'tikv'
+        ? this.adviceFactsOf(answerOverall(this.hypothesis, this.explainer, index).census)
         : undefined;
     return this.result(
       question,
-      withPd(this.supposed, verdict),
+      withPdMajorityChecked(this.hypothesis, verdict),
       { store: why },
       {
-        noQuorum: 0,
-        lost: 0,
-        missing: leaving?.missing ?? 0,
+        noQuorumShare: 0,
+        noCopyShare: 0,
+        missingCopyShare: leavingFacts?.missingCopyShare ?? 0,
         obstacles: [
-          ...(leaving?.obstacles ?? []),
-          ...obstacles.flatMap((one) => namedObstacle(cluster, one)),
+          ...(leavingFacts?.obstacles ?? []),
+          ...obstacles.flatMap((obstacle) => obstaclesOfWhyObstacle(cluster, obstacle)),
         ],
         about: new Set([why.id]),
-        leaderless: index === undefined ? undefined : leaderlessOn(this.whole, why.id),
+        leaderless: index === undefined ? undefined : leaderlessOn(this.described, why.id),
       },
     );
   }
 
   private ofRegion(text: string, storeName: string | undefined): Result<Unrendered<WhyResult>> {
-    const { cluster, circumstances } = this.supposed;
-    const found = findRegion(cluster, text);
-    if (!found.ok) return found;
+    const { cluster, circumstances } = this.hypothesis;
+    const regionLookup = findRegion(cluster, text);
+    if (!regionLookup.ok) return regionLookup;
     const store = storeName === undefined ? undefined : findStore(cluster, storeName);
     if (store !== undefined && !store.ok) return store;
-    const region = this.supposed.after(found.result);
+    const region = this.hypothesis.regionAfterFailure(regionLookup.result);
     const storeId = store?.result.store.id;
+    // `why` is the explanation, and `want` is what the Region needs from PD.
     const { why, want, ...verdict } = whyRegion(this.explainer, region, circumstances, storeId);
     const args = { region: this.explainer.region(region), store: store?.result.node.id ?? '' };
     const question = message(store === undefined ? messages.region : messages.choice, args);
     const about = new Set(region.peers.map((peer) => peer.storeId));
-    const findings = { ...this.findings(censusOf([{ region, want }])), about };
-    return this.result(question, withPd(this.supposed, verdict), { region: why }, findings);
+    const facts = { ...this.adviceFactsOf(censusOf([{ region, want }])), about };
+    return this.result(question, withPdMajorityChecked(this.hypothesis, verdict), { region: why }, facts);
   }
 
   private overall(): Result<Unrendered<WhyResult>> {
-    const { why, census, ...verdict } = answerOverall(this.supposed, this.explainer, this.index());
-    const findings = this.findings(census);
-    const { domains, cluster } = this.supposed;
+    const { why, census, ...verdict } = answerOverall(this.hypothesis, this.explainer, this.index());
+    const facts = this.adviceFactsOf(census);
+    const { domains, cluster } = this.hypothesis;
     // After a failure, only the obstacles that block the lost copies matter.
-    const others = domains.length > 0 ? [] : why.obstacles.flatMap((one) => namedObstacle(cluster, one));
+    const generalObstacles =
+      domains.length > 0
+        ? []
+        : why.obstacles.flatMap((obstacle) => obstaclesOfWhyObstacle(cluster, obstacle));
     return this.result(
       message(messages.overall),
       verdict,
       { overall: why },
       {
-        ...findings,
-        obstacles: [...findings.obstacles, ...others],
+        ...facts,
+        obstacles: [...facts.obstacles, ...generalObstacles],
       },
     );
   }
 
-  private findings({ counts, stuck, lost }: Census): Findings {
+  /**
+   * Converts a census of the Regions into fractions and obstacles. `stuck` groups the Regions that PD cannot repair by
+   * their reason (`want.reason`), and `lost` counts the Regions without any voter left.
+   */
+  private adviceFactsOf({ counts, stuck, lost }: Census): AdviceFacts {
     const count = Math.max(1, counts.count);
-    const leaderless = stuck.reduce(
+    const leaderlessCount = stuck.reduce(
       (sum, { want, regions }) => sum + (want.reason === 'no-leader' ? regions : 0),
       0,
     );
     return {
       leaderless: stuck.find(({ want }) => want.reason === 'no-leader')?.example,
-      noQuorum: leaderless / count,
-      lost: lost / count,
-      missing: (counts.stuck - leaderless) / count,
-      obstacles: stuck.flatMap(({ want }) => obstacleOf(this.whole, want)),
+      noQuorumShare: leaderlessCount / count,
+      noCopyShare: lost / count,
+      missingCopyShare: (counts.stuck - leaderlessCount) / count,
+      obstacles: stuck.flatMap(({ want }) => obstaclesOfBlockedRegion(this.described, want)),
     };
   }
 
   /** Returns the dump's Regions indexed by store, or undefined if there is no dump or it has too many Regions. */
   private index(): RegionIndex | undefined {
-    const { regions } = this.whole;
+    const { regions } = this.described;
     if (regions === undefined) return undefined;
-    if (regions.count > indexedMost) {
+    if (regions.count > maxIndexedRegions) {
       this.assumptions.push(message(messages.manyRegions, { count: regions.count }));
       return undefined;
     }
-    return new RegionIndex([...regions.all()].map((region) => this.supposed.after(region)));
+    return new RegionIndex([...regions.all()].map((region) => this.hypothesis.regionAfterFailure(region)));
   }
 
   private result(
     question: Message,
     verdict: Unrendered<WhyResult>['verdict'],
     part: Pick<Unrendered<WhyResult>, 'overall' | 'store' | 'region'>,
-    findings: Findings,
+    facts: AdviceFacts,
   ): Result<Unrendered<WhyResult>> {
-    const { domains, service, hasMade } = this.supposed;
-    const reached = { cluster: this.whole, domains, service, ...findings };
-    const assumptions = [...this.assumptions, ...(hasMade ? [message(messages.made)] : [])];
+    const { domains, service, usesGeneratedRegions } = this.hypothesis;
+    const reached = { cluster: this.described, domains, service, ...facts };
+    const assumptions = [
+      ...this.assumptions,
+      ...(usesGeneratedRegions ? [message(messages.generatedRegions)] : []),
+    ];
     const result: Unrendered<WhyResult> = {
       schema: 'regionwise/why/1',
-      outcome: whyOutcome(this.supposed, { verdict, ...part }, findings.noQuorum),
-      cluster: this.whole.name,
-      path: this.whole.path,
+      outcome: whyOutcome(this.hypothesis, { verdict, ...part }, facts.noQuorumShare),
+      cluster: this.described.name,
+      path: this.described.path,
       question,
       failed: domains.map(({ path }) => path),
       verdict,
       next: verdict.ok
         ? []
-        : withSetup([
-            ...(domains.length === 0 ? dumpSteps(this.whole, findings.leaderless) : []),
-            ...stepsFrom({ ...reached, canStayDown: canStayDown(this.whole, domains) }),
+        : withoutRepeatedSetup([
+            ...(domains.length === 0 ? dumpSteps(this.described, facts.leaderless) : []),
+            ...nextStepsFrom({ ...reached, canStayDown: nodesThatCanStayDown(this.described, domains) }),
           ]),
       ...part,
       assumptions,
@@ -208,19 +229,26 @@ class Question {
     return { ok: true, result: this.withOutage(result) };
   }
 
-  /** Puts an ongoing outage first. Its recovery replaces all other steps, unless a failure is supposed. */
-  private withOutage(plain: Unrendered<WhyResult>): Unrendered<WhyResult> {
-    const result = withOutageFirst(plain, this.whole);
+  /**
+   * Puts an outage that the dumps already show (`now`) before the answer. The steps that recover from the outage
+   * replace the answer's next steps, unless the question has a hypothetical failure.
+   */
+  private withOutage(answer: Unrendered<WhyResult>): Unrendered<WhyResult> {
+    const result = withOutageFirst(answer, this.described);
     const { now, overall, verdict, next } = result;
     if (now === undefined) return result;
-    const isSupposed = this.supposed.domains.length > 0;
-    const isCovered = !isSupposed && (now.isPdLost || overall !== undefined);
-    const own = isSupposed ? message(messages.further, { answer: verdict.sentence }) : verdict.sentence;
-    const sentences = isCovered ? [now.sentence] : [now.sentence, own];
+    const hasHypotheticalFailure = this.hypothesis.domains.length > 0;
+    // The sentence on the outage already answers a question about the whole cluster, and any question while PD is
+    // lost.
+    const isAnsweredByOutage = !hasHypotheticalFailure && (now.isPdLost || overall !== undefined);
+    const answerSentence = hasHypotheticalFailure
+      ? message(messages.further, { answer: verdict.sentence })
+      : verdict.sentence;
+    const sentences = isAnsweredByOutage ? [now.sentence] : [now.sentence, answerSentence];
     return {
       ...result,
       verdict: { ok: false, sentence: paragraph(sentences) },
-      next: isSupposed ? next : now.next,
+      next: hasHypotheticalFailure ? next : now.next,
     };
   }
 }

@@ -1,15 +1,15 @@
 /**
- * Returns the smallest count from 0 to `most` that is enough, or undefined if there is none. Every count above a
+ * Returns the smallest count from 0 to `maxCount` that is enough, or undefined if there is none. Every count above a
  * sufficient count must be enough too. The search starts at `guess`.
  */
 export function fewest(
   isEnough: (count: number) => boolean,
   guess: number,
-  most: number,
+  maxCount: number,
 ): number | undefined {
-  const guesses = guessing(guess, most);
-  let step = guesses.next();
-  while (step.done !== true) step = guesses.next(isEnough(step.value));
+  const search = searchCounts(guess, maxCount);
+  let step = search.next();
+  while (step.done !== true) step = search.next(isEnough(step.value));
   return step.value;
 }
 
@@ -17,23 +17,28 @@ export function fewest(
 export function* fewestInSteps(
   isEnough: (count: number) => Generator<unknown, boolean>,
   guess: number,
-  most: number,
+  maxCount: number,
 ): Generator<unknown, number | undefined> {
-  const guesses = guessing(guess, most);
-  let step = guesses.next();
-  while (step.done !== true) step = guesses.next(yield* isEnough(step.value));
+  const search = searchCounts(guess, maxCount);
+  let step = search.next();
+  while (step.done !== true) step = search.next(yield* isEnough(step.value));
   return step.value;
 }
 
-function* guessing(guess: number, most: number): Generator<number, number | undefined, boolean> {
+/**
+ * Yields each count to try, and is told through `candidate` whether that count was enough. The search moves away from
+ * `guess` in doubling strides until it has passed the answer, and then bisects.
+ */
+function* searchCounts(guess: number, maxCount: number): Generator<number, number | undefined, boolean> {
+  // The answer lies above `low`, which is too few, and at or below `high`. Both start outside the allowed counts.
   let low = -1;
-  let high = most + 1;
-  let next = Math.max(0, Math.min(most, guess));
+  let high = maxCount + 1;
+  let candidate = Math.max(0, Math.min(maxCount, guess));
   for (let stride = 1; high - low > 1; stride *= 2) {
-    if (yield next) high = next;
-    else low = next;
-    if (high > most) next = Math.min(most, low + stride);
-    else next = low < 0 ? Math.max(0, high - stride) : (low + high) >> 1;
+    if (yield candidate) high = candidate;
+    else low = candidate;
+    if (high > maxCount) candidate = Math.min(maxCount, low + stride);
+    else candidate = low < 0 ? Math.max(0, high - stride) : (low + high) >> 1;
   }
-  return high > most ? undefined : high;
+  return high > maxCount ? undefined : high;
 }

@@ -1,7 +1,9 @@
+/** Small helpers that fill a `Map` or group items with one. */
+
 /** Returns the value at `key`. A missing value is computed with `make` and stored. */
 export function cached<Key, Value>(map: Map<Key, Value>, key: Key, make: (key: Key) => Value): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
+  const existing = map.get(key);
+  if (existing !== undefined) return existing;
   const value = make(key);
   map.set(key, value);
   return value;
@@ -24,17 +26,17 @@ export function groupBy<Item, Key>(
   return groups;
 }
 
-/** Returns each item whose key an earlier item has, together with the first item of that key. */
+/** Finds the items whose key is not unique. Each such item is returned as `again`, with the first item of its key. */
 export function repeats<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => string,
 ): { first: Item; again: Item }[] {
-  const seen = new Map<string, Item>();
-  const found = [];
+  const firstByKey = new Map<string, Item>();
+  const pairs = [];
   for (const again of items) {
-    const first = seen.get(keyOf(again));
-    if (first === undefined) seen.set(keyOf(again), again);
-    else found.push({ first, again });
+    const first = firstByKey.get(keyOf(again));
+    if (first === undefined) firstByKey.set(keyOf(again), again);
+    else pairs.push({ first, again });
   }
-  return found;
+  return pairs;
 }

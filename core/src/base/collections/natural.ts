@@ -1,16 +1,16 @@
 /** Sorts numbered names in natural order: `h1`, `h2`, … `h10`. */
 
-/** The size of the cache of sort keys. It holds the names of one large cluster, which are sorted at every keystroke. */
-const keysKept = 10_000;
-const keys = new Map<string, string>();
+/** The most entries of the cache below. It fits the names of one large cluster, which are sorted at every keystroke. */
+const maxCachedKeys = 10_000;
+const sortKeyCache = new Map<string, string>();
 
 /** Returns a sort key with zero-padded numbers, so that `h2` sorts before `h10`. */
 function naturalKey(name: string): string {
-  const before = keys.get(name);
-  if (before !== undefined) return before;
+  const cachedKey = sortKeyCache.get(name);
+  if (cachedKey !== undefined) return cachedKey;
   const key = name.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
-  if (keys.size >= keysKept) keys.clear();
-  keys.set(name, key);
+  if (sortKeyCache.size >= maxCachedKeys) sortKeyCache.clear();
+  sortKeyCache.set(name, key);
   return key;
 }
 
@@ -30,14 +30,16 @@ function compareTexts(one: string, other: string): number {
   return one < other ? -1 : Number(one > other);
 }
 
-/** Returns the next name of a series, such as `pd-4` after `pd-3`. Undefined if the last name ends in no number. */
-export function following(names: readonly string[]): string | undefined {
-  let last = '';
-  let lastKey = '';
+/** Returns the name after the highest of `names`, such as `pd-4` after `pd-3`. Undefined if that name ends in no number. */
+export function nextNumberedName(names: readonly string[]): string | undefined {
+  let highestName = '';
+  let highestKey = '';
   for (const name of names) {
     const key = naturalKey(name);
-    if (key > lastKey) [last, lastKey] = [name, key];
+    if (key > highestKey) [highestName, highestKey] = [name, key];
   }
-  const [, lead, digits = ''] = /^(.*?)(\d+)$/.exec(last) ?? [];
-  return lead === undefined ? undefined : `${lead}${String(Number(digits) + 1).padStart(digits.length, '0')}`;
+  const [, prefix, digits = ''] = /^(.*?)(\d+)$/.exec(highestName) ?? [];
+  return prefix === undefined
+    ? undefined
+    : `${prefix}${String(Number(digits) + 1).padStart(digits.length, '0')}`;
 }

@@ -1,26 +1,30 @@
+/**
+ * Memoizes functions by the identity of their arguments. After a keystroke in the editor, the parser reuses the
+ * objects of all unchanged text, so a memoized function only runs again for the edited part.
+ */
+
 /** Returns a function that calls `make` once and then returns the cached value. */
 export function once<Value>(make: () => Value): () => Value {
-  let made: { readonly value: Value } | undefined;
+  let cache: { readonly value: Value } | undefined;
   return () => {
-    made ??= { value: make() };
-    return made.value;
+    cache ??= { value: make() };
+    return cache.value;
   };
 }
 
 /**
- * Memoizes a pure function of an object, for as long as the object lives. The nodes of unchanged text are reused
- * after a keystroke, so only the edited instance is computed again. `given` must encode every other input of `make`.
- * A different `given` replaces the cached value.
+ * Memoizes a pure function of an object, for as long as the object lives. `otherInputs` must encode every other input
+ * of `make`. A call with different `otherInputs` replaces the cached value.
  */
 export function remembered<Key extends object, Value>(
-  make: (key: Key, given: string) => Value,
-): (key: Key, given?: string) => Value {
-  const known = new WeakMap<Key, { readonly given: string; readonly value: Value }>();
-  return (key, given = '') => {
-    const before = known.get(key);
-    if (before !== undefined && before.given === given) return before.value;
-    const value = make(key, given);
-    known.set(key, { given, value });
+  make: (key: Key, otherInputs: string) => Value,
+): (key: Key, otherInputs?: string) => Value {
+  const cache = new WeakMap<Key, { readonly otherInputs: string; readonly value: Value }>();
+  return (key, otherInputs = '') => {
+    const previous = cache.get(key);
+    if (previous !== undefined && previous.otherInputs === otherInputs) return previous.value;
+    const value = make(key, otherInputs);
+    cache.set(key, { otherInputs, value });
     return value;
   };
 }
@@ -31,102 +35,107 @@ export function rememberedPair<
   B extends object,
   Value extends object | string | number | boolean,
 >(make: (a: A, b: B) => Value): (a: A, b: B) => Value {
-  const known = new WeakMap<A, WeakMap<B, Value>>();
-  // Most callers pass many `b` in a row for one `a`.
-  let last: A | undefined;
-  let ofLast = new WeakMap<B, Value>();
+  const cache = new WeakMap<A, WeakMap<B, Value>>();
+  // Most callers pass the same `a` many times in a row, so the inner cache of the latest `a` is kept at hand.
+  let lastA: A | undefined;
+  let cacheOfLastA = new WeakMap<B, Value>();
   return (a, b) => {
-    if (a !== last) {
-      ofLast = known.get(a) ?? new WeakMap();
-      known.set(a, ofLast);
-      last = a;
+    if (a !== lastA) {
+      cacheOfLastA = cache.get(a) ?? new WeakMap();
+      cache.set(a, cacheOfLastA);
+      lastA = a;
     }
-    const before = ofLast.get(b);
-    if (before !== undefined) return before;
-    // `make` may call this function with another `a`.
-    const ofA = ofLast;
+    const previous = cacheOfLastA.get(b);
+    if (previous !== undefined) return previous;
+    // Save `cacheOfLastA` before calling `make`, which may replace it by calling this function with another `a`.
+    const cacheOfA = cacheOfLastA;
     const value = make(a, b);
-    ofA.set(b, value);
+    cacheOfA.set(b, value);
     return value;
   };
 }
 
 /**
  * Memoizes a function of a list, for as long as the list holds the same objects in the same order. Comparing the
- * objects by identity is much faster than reading them. One value is cached for each `given`, which must encode every
- * other input of `make`.
+ * objects by identity is much faster than reading them. One value is cached for each `otherInputs`, which must encode
+ * every other input of `make`.
  */
 export function rememberedOver<Item extends object, Value>(
-  make: (items: readonly Item[], given: string) => Value,
-): (items: readonly Item[], given?: string) => Value {
-  const known = new WeakMap<Item, { readonly items: readonly Item[]; readonly values: Map<string, Value> }>();
-  return (items, given = '') => {
+  make: (items: readonly Item[], otherInputs: string) => Value,
+): (items: readonly Item[], otherInputs?: string) => Value {
+  const cache = new WeakMap<Item, { readonly items: readonly Item[]; readonly values: Map<string, Value> }>();
+  return (items, otherInputs = '') => {
     const [first] = items;
-    if (first === undefined) return make(items, given);
-    const before = known.get(first);
+    if (first === undefined) return make(items, otherInputs);
+    const previous = cache.get(first);
     const values =
-      before !== undefined && isSame(before.items, items) ? before.values : new Map<string, Value>();
-    const value = values.has(given) ? (values.get(given) as Value) : make(items, given);
-    known.set(first, { items, values: values.set(given, value) });
+      previous !== undefined && hasSameItems(previous.items, items)
+        ? previous.values
+        : new Map<string, Value>();
+    const value = values.has(otherInputs) ? (values.get(otherInputs) as Value) : make(items, otherInputs);
+    cache.set(first, { items, values: values.set(otherInputs, value) });
     return value;
   };
 }
 
 /**
- * Returns a memoized `map`, for a list that changes little between calls. Each item is compared with the previous
- * list by index, which is ten times faster than a cache lookup. If no value has changed, the previous array of values
- * is returned. `given` must identify every other input of `make`.
+ * Returns a memoized version of `items.map(make)`, for a list that changes little between calls. Each item is
+ * compared with the previous list by index, which is ten times faster than a cache lookup. If no value has changed,
+ * the previous array of values is returned. `otherInputs` must identify every other input of `make`.
  */
 export function rememberedEach<Item extends object, Value>(): (
   items: readonly Item[],
-  given: unknown,
+  otherInputs: unknown,
   make: (item: Item) => Value,
 ) => readonly Value[] {
-  const known = new WeakMap<Item, Row<Item, Value>>();
-  return (items, given, make) => {
+  const cache = new WeakMap<Item, MappedList<Item, Value>>();
+  return (items, otherInputs, make) => {
     const ends = [items[0], items.at(-1)].filter((item) => item !== undefined);
-    const before = ends.map((item) => known.get(item)).find((row) => row !== undefined);
-    const isSame = before !== undefined && before.given === given;
-    const values = isSame ? carriedOver(before, items, make) : items.map((item) => make(item));
-    // The row is cached under the first and the last item, so it survives an edit of either. Old entries are freed.
-    for (const item of before?.ends ?? []) known.delete(item);
-    for (const item of ends) known.set(item, { items, given, values, ends });
+    const previous = ends.map((item) => cache.get(item)).find((list) => list !== undefined);
+    const isReusable = previous !== undefined && previous.otherInputs === otherInputs;
+    const values = isReusable ? mapChangedItems(previous, items, make) : items.map((item) => make(item));
+    // The list is cached under its first and its last item, so it is still found after an edit of either one.
+    for (const item of previous?.ends ?? []) cache.delete(item);
+    for (const item of ends) cache.set(item, { items, otherInputs, values, ends });
     return values;
   };
 }
 
 /** A cached list with the value that was computed for each item. */
-interface Row<Item, Value> {
+interface MappedList<Item, Value> {
   readonly items: readonly Item[];
-  readonly given: unknown;
+  readonly otherInputs: unknown;
   readonly values: readonly Value[];
+  /** The first and the last item, which are the keys of this list in the cache. */
   readonly ends: readonly Item[];
 }
 
-function carriedOver<Item, Value>(
-  before: Row<Item, Value>,
+/** Maps `items` with `make`, but takes the value of each unchanged item from the previous list. */
+function mapChangedItems<Item, Value>(
+  previous: MappedList<Item, Value>,
   items: readonly Item[],
   make: (item: Item) => Value,
 ): readonly Value[] {
-  const shift = items.length - before.items.length;
+  const shift = items.length - previous.items.length;
   if (shift !== 0) {
-    return items.map((item, at) => {
-      if (item === before.items[at]) return before.values[at] as Value;
-      return item === before.items[at - shift] ? (before.values[at - shift] as Value) : make(item);
+    // Items were added or removed. Those before the edit keep their index, and those after it have moved by `shift`.
+    return items.map((item, index) => {
+      if (item === previous.items[index]) return previous.values[index] as Value;
+      return item === previous.items[index - shift] ? (previous.values[index - shift] as Value) : make(item);
     });
   }
   // Most keystrokes change no value, so the list is copied only when one does.
   let values: Value[] | undefined;
-  for (let at = 0; at < items.length; at++) {
-    if (items[at] === before.items[at]) continue;
-    const value = make(items[at] as Item);
-    if (value === before.values[at]) continue;
-    values ??= before.values.slice();
-    values[at] = value;
+  for (let index = 0; index < items.length; index++) {
+    if (items[index] === previous.items[index]) continue;
+    const value = make(items[index] as Item);
+    if (value === previous.values[index]) continue;
+    values ??= previous.values.slice();
+    values[index] = value;
   }
-  return values ?? before.values;
+  return values ?? previous.values;
 }
 
-function isSame(one: readonly object[], other: readonly object[]): boolean {
+function hasSameItems(one: readonly object[], other: readonly object[]): boolean {
   return one.length === other.length && one.every((item, index) => item === other[index]);
 }

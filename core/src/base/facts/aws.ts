@@ -10,22 +10,33 @@ export interface PriceOrigin {
   readonly date: string;
 }
 
+/** The AWS region to which the prices apply. */
 export const awsRegion = 'us-east-1';
 
+/** The source of each kind of price in this file. */
 export const awsOrigins = {
-  /** `pkg/providers/pricing/zz_generated.pricing_aws.go` at 031e72b, which is generated from AWS's Price List. */
+  /**
+   * From `pkg/providers/pricing/zz_generated.pricing_aws.go` at commit 031e72b of the repository in `source`. That
+   * file is generated from AWS's Price List.
+   */
   instances: { source: 'aws/karpenter-provider-aws', date: '2026-01-19' },
-  /** Second-hand: from a public extract of the offer AmazonEC2. Infracost's test of EBS volumes has the same figures. */
+  /**
+   * From a third party's public extract of the Price List's section AmazonEC2. The cost tool Infracost has the same
+   * figures in its test of EBS volumes.
+   */
   volumes: { source: 'AWS Price List (extract)', date: '2026-09-25' },
-  /** From the same extract, of the offer AmazonS3. */
+  /** From the same extract, section AmazonS3. */
   s3: { source: 'AWS Price List (extract)', date: '2026-09-26' },
-  /** `net.intra.region` and `net.inter.region` in `hardware/profiles/pricing/aws`, last changed in b544f7c. */
+  /**
+   * From `net.intra.region` and `net.inter.region` in `hardware/profiles/pricing/aws`, at commit b544f7c of the
+   * repository in `source`.
+   */
   traffic: { source: 'Netflix-Skunkworks/service-capacity-modeling', date: '2025-01-30' },
 } satisfies Record<string, PriceOrigin>;
 
 /**
- * Instance types with their hourly prices. All are Intel, because the model counts cores and does not distinguish
- * processors. The sizes of the local disks are from Netflix's profiles.
+ * Instance types with their hourly prices. All are Intel, because sizing counts cores and does not distinguish
+ * processors. `localGib` is the size of the local disks, from the hardware profiles in Netflix's repository above.
  */
 export const awsInstances = {
   'c6i.xlarge': { cores: 4, memoryGib: 8, localGib: 0, hourly: 0.17 },
@@ -44,8 +55,8 @@ export const awsInstances = {
 } as const;
 
 /**
- * The 4 KiB operations per second of the local disks, from Netflix's profiles. The profiles state no bandwidth, so
- * the bandwidth of these small writes is used as a lower bound.
+ * The 4 KiB reads and writes per second of the local disks, from the same profiles. The profiles state no bandwidth,
+ * so callers use `writes` times 4 KiB as a lower bound of it.
  */
 export const localDisks = {
   'm6id.4xlarge': { reads: 268_332, writes: 134_168 },

@@ -21,38 +21,51 @@ export function isCompanion(role: string): role is CompanionRole {
   return companionRoles.some((one) => one === role);
 }
 
+/** The hardware of one node. */
 export interface NodeShape {
   readonly cpuCores: number;
   readonly memoryBytes: number;
-  /** 0 for TiDB, which stores no data. TiKV's disk is sized from the amount of data. */
+  /**
+   * The size of the data disk. It is 0 for a component that stores no data. For TiKV, sizing computes the size from
+   * the amount of data.
+   */
   readonly diskBytes: number;
 }
 
 const gb = 1e9;
 
-/** TiDB documentation, hardware-and-software-requirements (v8.5), production; tiproxy-deployment-topology for monitoring's disk. */
-const companions: Readonly<Record<CompanionRole, NodeShape>> = {
+/**
+ * The hardware for production, from the page hardware-and-software-requirements of TiDB's documentation (v8.5). The
+ * disk of monitoring is from the page tiproxy-deployment-topology.
+ */
+const companionShapes: Readonly<Record<CompanionRole, NodeShape>> = {
   tiproxy: { cpuCores: 8, memoryBytes: 16 * gb, diskBytes: 0 },
   ticdc: { cpuCores: 16, memoryBytes: 64 * gb, diskBytes: 500 * gb },
   monitoring: { cpuCores: 8, memoryBytes: 16 * gb, diskBytes: 500 * gb },
 };
 
-/** The hardware of the worked example in TiDB's capacity-planning text. For TiFlash, the low end of its range. */
+/**
+ * The hardware of the worked example in TiDB's capacity-planning text. That text gives a range for TiFlash, of which
+ * this is the low end.
+ */
 const textbook: Readonly<Record<SizedRole, NodeShape>> = {
   tidb: { cpuCores: 16, memoryBytes: 32 * gb, diskBytes: 0 },
   tikv: { cpuCores: 16, memoryBytes: 64 * gb, diskBytes: 1500 * gb },
   pd: { cpuCores: 4, memoryBytes: 16 * gb, diskBytes: 100 * gb },
   tiflash: { cpuCores: 16, memoryBytes: 64 * gb, diskBytes: 1000 * gb },
-  ...companions,
+  ...companionShapes,
 };
 
-/** TiDB documentation, hardware-and-software-requirements (v8.5), production. */
+/**
+ * The hardware for physical machines in production. Source: TiDB documentation, hardware-and-software-requirements
+ * (v8.5).
+ */
 const physical: Readonly<Record<SizedRole, NodeShape>> = {
   tidb: { cpuCores: 16, memoryBytes: 48 * gb, diskBytes: 0 },
   tikv: { cpuCores: 16, memoryBytes: 64 * gb, diskBytes: 1500 * gb },
   pd: { cpuCores: 8, memoryBytes: 16 * gb, diskBytes: 100 * gb },
   tiflash: { cpuCores: 48, memoryBytes: 128 * gb, diskBytes: 2000 * gb },
-  ...companions,
+  ...companionShapes,
 };
 
 /** The hardware for development and tests. Source: TiDB documentation, hardware-and-software-requirements (v8.5). */
@@ -73,10 +86,13 @@ export interface DiskSpeed {
   readonly iops: number;
 }
 
-/** The 400 MiB/s that "Deploy TiDB on AWS EKS" advises for TiKV, about a SATA SSD, and the IOPS of a large gp3 volume. */
+/**
+ * The speed of a typical SSD. The bandwidth is what "Deploy TiDB on AWS EKS" advises for TiKV, and is about that of a
+ * SATA SSD. The IOPS are those of a large AWS gp3 volume.
+ */
 export const ordinarySsd: DiskSpeed = { bandwidth: 400 * 1024 ** 2, iops: 16_000 };
 
-/** The speed of a gp3 volume without extra charges. */
+/** The speed of an AWS gp3 volume for which no extra IOPS or bandwidth is bought. */
 export const slowestSsd: DiskSpeed = { bandwidth: 125 * 1024 ** 2, iops: 3000 };
 
 /** The largest recommended size of a store. The documentation says 4 TB; a disk of 4 TiB is accepted too. */
@@ -85,8 +101,10 @@ export const advisedStoreBytes = 4 * 1024 ** 4;
 /** The smallest recommended disk for PD. It must hold PD's data, write-ahead log and log files. */
 export const advisedPdBytes = 20 * gb;
 
+/** The two sets of recommended hardware. */
 export const advisedShapes = { textbook, physical } as const;
 
+/** The name of the source of each set, for reports. */
 export const shapeSource: Readonly<Record<keyof typeof advisedShapes, Template>> = {
   textbook: tr('TiDB capacity-planning text'),
   physical: tr('TiDB documentation: hardware-and-software-requirements'),

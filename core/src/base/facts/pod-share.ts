@@ -4,7 +4,10 @@ import type { NodeShape } from './hardware';
 
 const gib = 1024 ** 3;
 
-/** The reserved fraction of each tier of memory. `upTo` is in GiB. Source: GKE documentation, "Plan node sizes". */
+/**
+ * The fraction that Kubernetes reserves of each tier of a Node's memory. A tier reaches from the previous `upTo` to
+ * its own, in GiB. Source: GKE documentation, "Plan node sizes".
+ */
 const memoryTiers = [
   { upTo: 4, reserved: 0.25 },
   { upTo: 8, reserved: 0.2 },
@@ -14,22 +17,23 @@ const memoryTiers = [
 ];
 
 /** The assumed reserve for the eviction threshold and for DaemonSets, such as network, volume and log agents. */
-const daemons = { cores: 0.4, gib: 1 };
+const daemonReserve = { cores: 0.4, gib: 1 };
 
 /**
  * Returns the most that the only Pod of a Node can request, rounded down. The kubelet and the system reserve the
  * rest, and a Pod that requests more stays Pending. Source: Kubernetes documentation, "Reserve Compute Resources for
  * System Daemons".
  */
-export function podShareOf<Machine extends Omit<NodeShape, 'diskBytes'>>(node: Machine): Machine {
-  const total = node.memoryBytes / gib;
-  let memory = total - daemons.gib;
-  memoryTiers.forEach(({ upTo, reserved }, at) => {
-    memory -= reserved * Math.max(0, Math.min(total, upTo) - (memoryTiers[at - 1]?.upTo ?? 0));
+export function podShareOf<Machine extends Omit<NodeShape, 'diskBytes'>>(machine: Machine): Machine {
+  const totalGib = machine.memoryBytes / gib;
+  let availableGib = totalGib - daemonReserve.gib;
+  memoryTiers.forEach(({ upTo, reserved }, index) => {
+    availableGib -= reserved * Math.max(0, Math.min(totalGib, upTo) - (memoryTiers[index - 1]?.upTo ?? 0));
   });
-  // GKE reserves 80 millicores of the first four cores, and 0.25 % of the others.
-  const cores = node.cpuCores * 0.9975 - 0.07 - daemons.cores;
-  return { ...node, cpuCores: roundedDown(cores), memoryBytes: roundedDown(memory) * gib };
+  // GKE reserves 0.08 cores of the first four cores, and 0.25 % of each further core. That equals 0.25 % of all cores
+  // plus 0.07 cores.
+  const availableCores = machine.cpuCores * 0.9975 - 0.07 - daemonReserve.cores;
+  return { ...machine, cpuCores: roundedDown(availableCores), memoryBytes: roundedDown(availableGib) * gib };
 }
 
 /** Rounds down to a whole number. An amount below 4 is rounded down to quarters, but to no less than 0.25. */

@@ -9,9 +9,10 @@ export type CostPerQuery = (typeof costsPerQuery)[number];
 const range = (low: number, mid: number, high: number): Interval => ({ low, mid, high });
 
 /**
- * The CPU time of a query as a multiple of sysbench's. The banking application in performance-tuning-practices (TiDB
- * documentation) took 0.8 to 1.3 times sysbench's time on TiDB if the driver cached prepared statements, and 2.5 to
- * 3.3 times otherwise. On TiKV it took no more than sysbench, but TPC-C takes 1.8 times as much.
+ * The CPU time of a query as a multiple of the CPU time of a sysbench query. `unknown` applies if the plan has no
+ * `costPerQuery`. The figures rest on the banking application in performance-tuning-practices (TiDB documentation).
+ * On TiDB it took 0.8 to 1.3 times sysbench's time if the driver cached prepared statements, and 2.5 to 3.3 times
+ * otherwise. On TiKV it took no more than sysbench. TiKV's highest factor, 1.8, is that of the TPC-C benchmark.
  */
 export const queryFactors: Readonly<Record<CostPerQuery | 'unknown', Record<'tidb' | 'tikv', Interval>>> = {
   simple: { tidb: range(1, 1, 1), tikv: range(1, 1, 1) },

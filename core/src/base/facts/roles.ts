@@ -15,11 +15,11 @@ export type Role =
   | 'alertmanager'
   | 'other';
 
-const names = new Map(
+const displayNames = new Map(
   ['PD', 'TiDB', 'TiKV', 'TiFlash', 'TiProxy', 'TiCDC'].map((name) => [name.toLowerCase(), name]),
 );
 
 /** Returns the usual spelling of a role, such as `TiKV`. Any other word is returned unchanged. */
 export function roleName(role: string): string {
-  return names.get(role) ?? role;
+  return displayNames.get(role) ?? role;
 }

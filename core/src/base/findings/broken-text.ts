@@ -1,6 +1,6 @@
 /**
- * Explains that a question has no answer because a file has a syntax error or is empty. That cause is reported first,
- * because any missing content is only its consequence.
+ * Builds the messages with which a command refuses to answer, because a file has a syntax error or is empty. Commands
+ * check this first, because a complaint about missing content would hide the real cause.
  */
 
 import { type Message, message, tr } from '../messages/message';
@@ -10,7 +10,7 @@ import { absolute } from '../text/tree/place';
 import { syntaxFinding } from './syntax';
 import { withoutSecrets } from './without-secrets';
 
-interface ReadFile {
+interface InputFile {
   readonly path: string;
   readonly parsed: ParsedFile;
 }
@@ -21,13 +21,13 @@ const messages = {
 };
 
 /** The codes of typing mistakes that the parser corrects, so that the whole text is still read. */
-const respelled = ['yaml/tab', 'yaml/full-width'];
+const toleratedCodes = ['yaml/tab', 'yaml/full-width'];
 
 /** Returns the first syntax error that prevents a part of these files from being read. Lines count from 1. */
-export function firstSyntaxError(files: readonly ReadFile[]) {
+export function firstSyntaxError(files: readonly InputFile[]) {
   for (const { path, parsed } of files) {
     const error = parsed.problems
-      .filter(({ code }) => !respelled.includes(code))
+      .filter(({ code }) => !toleratedCodes.includes(code))
       .map(syntaxFinding)
       .find(({ severity }) => severity === 'error');
     if (error === undefined) continue;
@@ -38,13 +38,14 @@ export function firstSyntaxError(files: readonly ReadFile[]) {
 }
 
 /** Returns a message about the first syntax error in these files, or undefined if there is none. */
-export function syntaxRefusal(files: readonly ReadFile[]): Message | undefined {
+export function syntaxRefusal(files: readonly InputFile[]): Message | undefined {
   const error = firstSyntaxError(files);
   return error && message(messages.syntax, error);
 }
 
 /** Returns a message that names the first file with only comments and white space, or undefined if there is none. */
-export function emptyRefusal(files: readonly ReadFile[]): Message | undefined {
+export function emptyRefusal(files: readonly InputFile[]): Message | undefined {
+  // The pattern matches a line with content, which is neither blank, a comment nor the document marker `---`.
   const empty = files.find(({ parsed }) => !/^[ \t]*(?!---\s*$)[^#\s]/m.test(parsed.text));
   return empty && message(messages.empty, { path: empty.path });
 }

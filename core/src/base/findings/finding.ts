@@ -1,3 +1,5 @@
+/** Defines findings, which are the problems that Regionwise reports in a file, and their fixes. */
+
 import type { Message } from '../messages/message';
 import { type Arguments, message, type Template, tr } from '../messages/message';
 import type { Edit, Place } from '../text/tree/node';
@@ -5,6 +7,7 @@ import type { Edit, Place } from '../text/tree/node';
 /** The severity of a finding. `rules/rule.ts` defines what each value means. */
 export type Severity = 'error' | 'warning' | 'information' | 'hint';
 
+/** Another place that helps to understand a finding, such as the first occurrence of a duplicate key. */
 export interface Related {
   readonly at: Place;
   readonly message: Message;
@@ -16,10 +19,16 @@ export type { Edit };
 
 export interface Fix {
   readonly title: Message;
-  /** True if the fix changes the cluster's behaviour only as the finding asks, or not at all. Fix-all applies safe fixes. */
+  /**
+   * True if the fix changes the cluster's behaviour only as the finding asks, or not at all. The editor's "Fix all"
+   * command applies only safe fixes.
+   */
   readonly safe: boolean;
   readonly edits: readonly Edit[];
-  /** True if `edits` is computed on first access, so diagnostics omit it. A fix without edits is not offered. */
+  /**
+   * True if `edits` is a getter that computes them on first access. The editor's diagnostics then do not include the
+   * edits. If the list turns out to be empty, the fix is not offered.
+   */
   readonly isDeferred?: true;
   /** Further places at which an editor offers the fix. They may be in another file. */
   readonly alsoAt?: readonly Place[];
@@ -33,20 +42,25 @@ export interface Finding {
   readonly at: Place;
   readonly related: readonly Related[];
   readonly fixes: readonly Fix[];
-  /** Path of the value as TiDB Operator or the API server spells it. */
+  /** The path of the faulty value, as TiDB Operator or the Kubernetes API server spells it in its own errors. */
   readonly upstreamPath?: string;
-  /** The names of the message's arguments that may differ between repeats of the finding. Copied from the rule. */
+  /**
+   * The names of the message's arguments that may differ from place to place. Findings that differ only in these
+   * arguments count as repeats of one finding.
+   */
   readonly perPlace?: readonly string[];
+  /** A key for what the finding is about, usually its rule's code. The JSON result passes it on. */
   readonly topic?: string;
+  /** The editor strikes through text that is `deprecated`, and fades text that is `unnecessary`. */
   readonly tags?: readonly ('deprecated' | 'unnecessary')[];
 }
 
-/** The optional parts of a finding. `args` fill its template. */
+/** The optional parts of a finding. `args` are the arguments of its message. */
 export interface Details extends Partial<Pick<Finding, 'related' | 'fixes' | 'upstreamPath' | 'topic'>> {
   readonly args?: Arguments;
 }
 
-/** Returns a finding. File readers use this function; rules return violations instead. */
+/** Returns a finding. The code that reads files uses this function; rules return violations instead. */
 export function newFinding(
   code: string,
   severity: Severity,

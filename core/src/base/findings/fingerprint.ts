@@ -7,25 +7,27 @@ import type { Finding } from './finding';
  * same fingerprint.
  */
 export function fingerprint({ message, upstreamPath = '' }: Finding): string {
-  return fnv1a(`${upstreamPath}\n${named(message.args)}`);
+  return fnv1a(`${upstreamPath}\n${serializeArguments(message.args)}`);
 }
 
 /**
- * Wraps an argument so that fingerprints ignore it. Use it for an estimate or a list of names, which may change while
- * the finding stays the same.
+ * Wraps an argument of a message so that fingerprints ignore it: the wrapper renders the same text, but has no
+ * arguments to hash. Use it for an estimate or a list of names, which may change while the finding stays the same.
  */
 export function unhashed(argument: Message): Message {
   return localized((language) => render(argument, language));
 }
 
-function named(args: Arguments): string {
+/** Returns the arguments as `name=value` pairs, sorted by name. A nested message contributes only its own arguments. */
+function serializeArguments(args: Arguments): string {
   return Object.keys(args)
     .sort()
-    .map((hole) => {
-      const value = args[hole];
-      if (typeof value !== 'object') return `${hole}=${JSON.stringify(value)}`;
-      // A printed number counts as its English text, which is what the stored baselines have hashed.
-      return `${hole}=${'text' in value ? JSON.stringify(value.text) : `(${named(value.args)})`}`;
+    .map((name) => {
+      const value = args[name];
+      if (typeof value !== 'object') return `${name}=${JSON.stringify(value)}`;
+      // A message with a `text` field is a formatted number. Its English text is hashed, and not its arguments,
+      // because the fingerprints that users have stored in baseline files were computed that way.
+      return `${name}=${'text' in value ? JSON.stringify(value.text) : `(${serializeArguments(value.args)})`}`;
     })
     .join();
 }
@@ -33,8 +35,8 @@ function named(args: Arguments): string {
 /** Returns the 64-bit FNV-1a hash of a text's UTF-16 code units. See http://www.isthe.com/chongo/tech/comp/fnv/. */
 export function fnv1a(text: string): string {
   let hash = 0xcbf29ce484222325n;
-  for (let at = 0; at < text.length; at++) {
-    hash = BigInt.asUintN(64, (hash ^ BigInt(text.charCodeAt(at))) * 0x100000001b3n);
+  for (let index = 0; index < text.length; index++) {
+    hash = BigInt.asUintN(64, (hash ^ BigInt(text.charCodeAt(index))) * 0x100000001b3n);
   }
   return hash.toString(16).padStart(16, '0');
 }

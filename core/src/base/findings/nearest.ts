@@ -2,27 +2,29 @@
 import { editDistance, nearestWords } from '../collections/nearest-words';
 
 /** Longer names get no suggestion, because the edit distance takes quadratic time. */
-const lengthMax = 64;
+const maxNameLength = 64;
 
 /** Returns the candidate most similar to `name`, ignoring case and `-` versus `_`. Undefined if none is close. */
 export function nearest(name: string, candidates: Iterable<string>): string | undefined {
-  if (name.length > lengthMax) return undefined;
-  // The difference in length is a lower bound of the distance, and rules out most candidates.
-  const byPlain = new Map<string, string>();
+  if (name.length > maxNameLength) return undefined;
+  // `nearestWords` allows edits in a third of the letters. A greater difference in length needs more edits than that,
+  // so such candidates are dropped before the slow comparison.
+  const byNormalizedName = new Map<string, string>();
   for (const candidate of candidates) {
-    const allowed = Math.floor(Math.max(name.length, candidate.length) / 3);
-    if (Math.abs(name.length - candidate.length) <= allowed) byPlain.set(plain(candidate), candidate);
+    const maxDistance = Math.floor(Math.max(name.length, candidate.length) / 3);
+    if (Math.abs(name.length - candidate.length) <= maxDistance)
+      byNormalizedName.set(normalize(candidate), candidate);
   }
-  const [best] = nearestWords(plain(name), [...byPlain.keys()]);
-  return best === undefined ? undefined : byPlain.get(best);
+  const [best] = nearestWords(normalize(name), [...byNormalizedName.keys()]);
+  return best === undefined ? undefined : byNormalizedName.get(best);
 }
 
 /** Returns whether two names differ by at most one edit, ignoring case and `-` versus `_`. */
 export function isNearMatch(name: string, candidate: string): boolean {
   if (Math.abs(name.length - candidate.length) > 1) return false;
-  return editDistance(plain(name), plain(candidate)) <= 1;
+  return editDistance(normalize(name), normalize(candidate)) <= 1;
 }
 
-function plain(name: string): string {
+function normalize(name: string): string {
   return name.toLowerCase().replaceAll('-', '_');
 }

@@ -1,4 +1,7 @@
-/** The codes of syntax findings. `yaml/too-large` has no page, because its message is explanation enough. */
+/**
+ * The codes of the syntax findings that have a page in the documentation. `yaml/too-large` is not listed, because its
+ * message is explanation enough.
+ */
 import { tr } from '../messages/message';
 import type { Described } from './described';
 

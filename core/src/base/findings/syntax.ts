@@ -1,3 +1,5 @@
+/** Turns the problems that the YAML and JSON parsers report into findings with messages and fixes. */
+
 import { jsonFixes, jsonMessages } from '../messages/json';
 import { message, type Template } from '../messages/message';
 import { syntaxFixes, syntaxMessages, textMessages, yamlFixes } from '../messages/syntax';
@@ -6,12 +8,12 @@ import type { Finding, Fix, Severity } from './finding';
 import { newFinding } from './finding';
 
 /**
- * Returns a file's syntax problems as findings, in the same order. `deployed` is true if the file describes a
- * cluster. An exceeded parser limit is then an error, because a part of the cluster was not checked.
+ * Returns a file's syntax problems as findings, in the same order. Exceeding the parser's limit of size or depth is
+ * an error if the file describes a cluster, because a part of the cluster was not checked. Otherwise it is a warning.
  */
-export function syntaxFindings(file: ParsedFile, deployed = true): readonly Finding[] {
-  const found = file.problems.map(syntaxFinding);
-  return deployed ? found : found.map(downgradeLimit);
+export function syntaxFindings(file: ParsedFile, describesCluster = true): readonly Finding[] {
+  const findings = file.problems.map(syntaxFinding);
+  return describesCluster ? findings : findings.map(downgradeLimit);
 }
 
 /** Returns the finding for a file that is not in UTF-8. It points at the first non-ASCII character. */
@@ -40,7 +42,10 @@ export function syntaxFinding(problem: SyntaxProblem): Finding {
   };
 }
 
-/** Returns `error` for text that deployment tools reject or that was not checked. A template is valid once rendered. */
+/**
+ * Returns `error` for text that deployment tools reject or that was not checked. A file with placeholders, such as a
+ * Helm template, may be valid after they are filled in, so it only gets `information`.
+ */
 function severityOf({ code }: SyntaxProblem): Severity {
   if (code === 'yaml/template') return 'information';
   return code === 'json/duplicate-key' ? 'warning' : 'error';
@@ -49,7 +54,7 @@ function severityOf({ code }: SyntaxProblem): Severity {
 function templateOf(problem: SyntaxProblem): Template {
   switch (problem.code) {
     case 'yaml/syntax':
-      return syntaxMessages[reasonIn(syntaxMessages, problem)];
+      return syntaxMessages[reasonKeyIn(syntaxMessages, problem)];
     case 'yaml/binary':
       return binaryTemplate(problem.args.reason);
     case 'yaml/duplicate-key':
@@ -57,7 +62,7 @@ function templateOf(problem: SyntaxProblem): Template {
     case 'yaml/tab':
       return textMessages.tab;
     case 'yaml/full-width':
-      return isSpace(problem) ? textMessages.wideSpace : textMessages.fullWidth;
+      return expectsSpace(problem) ? textMessages.wideSpace : textMessages.fullWidth;
     case 'yaml/undefined-alias':
       return textMessages.undefinedAlias;
     case 'yaml/alias-expansion':
@@ -69,14 +74,14 @@ function templateOf(problem: SyntaxProblem): Template {
     case 'yaml/template':
       return problem.args.count === 1 ? textMessages.template : textMessages.templates;
     case 'json/syntax':
-      return jsonMessages[reasonIn(jsonMessages, problem)];
+      return jsonMessages[reasonKeyIn(jsonMessages, problem)];
     case 'json/duplicate-key':
       return textMessages.jsonDuplicateKey;
   }
 }
 
-/** Returns whether the expected character is a space. The parser reports invisible characters by code point. */
-function isSpace({ args }: SyntaxProblem): boolean {
+/** Returns whether a look-alike character stands where a space is needed. The parser names a space by its code point. */
+function expectsSpace({ args }: SyntaxProblem): boolean {
   return args.wanted === 'U+0020';
 }
 
@@ -90,28 +95,29 @@ function fixesOf(problem: SyntaxProblem): readonly Fix[] {
   const { repair } = problem;
   const title = repair === undefined ? undefined : fixTitle(problem);
   if (repair === undefined || title === undefined) return [];
-  const safe = problem.code === 'yaml/full-width' || problem.code === 'yaml/tab' || isSafeJson(problem);
+  const safe = problem.code === 'yaml/full-width' || problem.code === 'yaml/tab' || isSafeJsonRepair(problem);
   return [{ title: message(title, problem.args), safe, edits: repair }];
 }
 
 /** Returns whether a JSON repair is safe. Removing a comment is not, because that loses what the user wrote. */
-function isSafeJson(problem: SyntaxProblem): boolean {
+function isSafeJsonRepair(problem: SyntaxProblem): boolean {
   return (
     problem.code === 'json/syntax' &&
-    ['trailing-comma', 'single-quotes'].includes(reasonIn(jsonMessages, problem))
+    ['trailing-comma', 'single-quotes'].includes(reasonKeyIn(jsonMessages, problem))
   );
 }
 
 function fixTitle(problem: SyntaxProblem): Template | undefined {
-  if (problem.code === 'yaml/full-width') return isSpace(problem) ? syntaxFixes.blank : syntaxFixes.replace;
+  if (problem.code === 'yaml/full-width')
+    return expectsSpace(problem) ? syntaxFixes.blank : syntaxFixes.replace;
   if (problem.code === 'yaml/tab') return syntaxFixes.spaces;
-  if (problem.code === 'json/syntax') return jsonFixes[reasonIn(jsonMessages, problem)];
+  if (problem.code === 'json/syntax') return jsonFixes[reasonKeyIn(jsonMessages, problem)];
   if (problem.code !== 'yaml/syntax') return undefined;
-  return yamlFixes[reasonIn(syntaxMessages, problem)];
+  return yamlFixes[reasonKeyIn(syntaxMessages, problem)];
 }
 
-/** Returns the reason of a problem as a key of the table of its messages. */
-function reasonIn<Reason extends string>(
+/** Returns the problem's `reason` if `table` has a message for it, and `unexpected` otherwise. */
+function reasonKeyIn<Reason extends string>(
   table: Readonly<Record<Reason | 'unexpected', Template>>,
   { args }: SyntaxProblem,
 ): Reason | 'unexpected' {

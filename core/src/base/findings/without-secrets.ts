@@ -1,56 +1,61 @@
-/** Keeps secrets out of findings, so that a rule can quote a value without asking what it is. */
+/** Masks the secrets in findings, so that a rule can quote any value without checking whether it is a secret. */
 
 import type { Message } from '../messages/message';
 import { secretsOf } from '../secrets/in-file';
 import type { Secret } from '../secrets/in-tree';
 import { secretsInText } from '../secrets/patterns/in-text';
 import { isSecretName } from '../secrets/patterns/names';
-import { cover } from '../secrets/patterns/span';
+import { maskText } from '../secrets/patterns/span';
 import type { ParsedFile, Place } from '../text/tree/node';
 import { absolute, sourceOf } from '../text/tree/place';
 import type { Edit, Finding, Fix } from './finding';
 
 /**
  * Returns the finding with secrets masked in its message, its related places and the titles of its fixes. Only the
- * secrets at the finding's own places are masked. Masking the password `tidb` in all other messages would reveal it.
+ * secrets at the finding's own places are masked. If the password were `tidb`, masking that word in unrelated
+ * messages would give it away.
  */
 export function withoutSecrets(finding: Finding, file: ParsedFile): Finding {
-  const isBroken = file.problems.length > 0 && /^(?:yaml|json)\//.test(finding.code);
-  if (!isBroken && secretsOf(file).length === 0) return finding;
-  const texts = [
-    ...textsAt([finding.at, ...finding.related.map(({ at }) => at)], file),
-    ...(isBroken ? textsOnLine(finding.at) : []),
+  const isSyntaxFinding = file.problems.length > 0 && /^(?:yaml|json)\//.test(finding.code);
+  if (!isSyntaxFinding && secretsOf(file).length === 0) return finding;
+  const secretTexts = [
+    ...secretTextsAt([finding.at, ...finding.related.map(({ at }) => at)], file),
+    ...(isSyntaxFinding ? secretTextsOnLine(finding.at) : []),
   ];
-  if (texts.length === 0) return finding;
-  const hide = (message: Message) => covered(message, texts);
+  if (secretTexts.length === 0) return finding;
+  const mask = (message: Message) => maskMessage(message, secretTexts);
   return {
     ...finding,
-    message: hide(finding.message),
-    related: finding.related.map((related) => ({ ...related, message: hide(related.message) })),
-    // The edits of a deferred fix are a getter, which a spread would run.
+    message: mask(finding.message),
+    related: finding.related.map((related) => ({ ...related, message: mask(related.message) })),
+    // A fix may compute its `edits` in a slow getter. A spread would run the getter, so the descriptors are copied.
     fixes: finding.fixes.map((fix) =>
       Object.defineProperties({} as Fix, {
         ...Object.getOwnPropertyDescriptors(fix),
-        title: { value: hide(fix.title), enumerable: true },
+        title: { value: mask(fix.title), enumerable: true },
       }),
     ),
   };
 }
 
-/** Returns whether the new text of these edits contains a secret, such as a moved one. `files` is keyed by path. */
+/**
+ * Returns whether the new text of these edits contains a secret. That is either a secret from the text that they
+ * replace, or text that matches the pattern of a secret. `files` is keyed by path.
+ */
 export function writesSecret(edits: readonly Edit[], files: ReadonlyMap<string, ParsedFile>): boolean {
-  const moved = edits.flatMap(({ at }) => {
+  const replacedSecrets = edits.flatMap(({ at }) => {
     const file = files.get(at.block.path);
-    return file === undefined ? [] : textsAt([at], file);
+    return file === undefined ? [] : secretTextsAt([at], file);
   });
   return edits.some(
     ({ newText }) =>
-      moved.some((text) => coverIn(newText, text) !== newText) || secretsInText(newText).length > 0,
+      replacedSecrets.some((text) => maskSecretIn(newText, text) !== newText) ||
+      secretsInText(newText).length > 0,
   );
 }
 
-/** Returns the secrets whose pairs overlap these places, in the spellings that a message may have. */
-function textsAt(places: readonly Place[], file: ParsedFile): string[] {
+/** Returns the texts of the secrets whose key or value overlaps these places, in every spelling that a message may use. */
+function secretTextsAt(places: readonly Place[], file: ParsedFile): string[] {
   const overlaps = (one: Place, other: Place) => {
     const [a, b] = [absolute(one), absolute(other)];
     return one.block.path === other.block.path && a.from < b.to && b.from < a.to;
@@ -60,42 +65,57 @@ function textsAt(places: readonly Place[], file: ParsedFile): string[] {
     .flatMap(spellings);
 }
 
+/** Returns the ways in which a secret may be quoted: as in the file, decoded, and escaped for either kind of quotes. */
 function spellings({ scalar, spans }: Secret): string[] {
   const texts = spans.map(({ from, to }) => scalar.text.slice(from, to).trim());
-  const written = texts[0] === scalar.text.trim() ? [sourceOf(scalar)] : [];
+  const sourceTexts = texts[0] === scalar.text.trim() ? [sourceOf(scalar)] : [];
   return [
-    ...written,
+    ...sourceTexts,
     ...texts.flatMap((text) => [text, JSON.stringify(text).slice(1, -1), text.replaceAll("'", "''")]),
   ];
 }
 
-function textsOnLine({ block, from, to }: Place): string[] {
-  const before = block.text.slice(Math.max(0, from - 500), from).replace(/^[\s\S]*\n/, '');
-  const line = before + block.text.slice(from, Math.min(to, from + 500) + 500).replace(/\n[\s\S]*/, '');
+/**
+ * Returns the secrets that start on the line of a place, at or before it. They are found by patterns in the raw text,
+ * because the parsed tree is unreliable at a syntax error. At most 500 characters on each side are searched.
+ */
+function secretTextsOnLine({ block, from, to }: Place): string[] {
+  const lineBeforePlace = block.text.slice(Math.max(0, from - 500), from).replace(/^[\s\S]*\n/, '');
+  const line =
+    lineBeforePlace + block.text.slice(from, Math.min(to, from + 500) + 500).replace(/\n[\s\S]*/, '');
   return secretsInText(line)
-    .filter((span) => span.from <= before.length)
+    .filter((span) => span.from <= lineBeforePlace.length)
     .map((span) => line.slice(span.from, span.to));
 }
 
-function covered({ template, args }: Message, secrets: readonly string[]): Message {
-  const hide = (text: string) => {
-    // With `pasword: password`, the message must still name the right key.
+/** Returns the message with the secrets masked in its arguments and in those of nested messages. */
+function maskMessage({ template, args }: Message, secrets: readonly string[]): Message {
+  const maskArgument = (text: string) => {
+    // The name of a secret key stays readable. With `pasword: password`, the message must still suggest `password`.
     if (/^[a-z_.-]+$/.test(text) && isSecretName(text) && !/secret$/.test(text)) return text;
-    const part = text.replace(/^["']|["'…]$/g, '').toLowerCase();
-    const isPart = part.length >= 4 && secrets.some((secret) => secret.toLowerCase().includes(part));
-    return isPart ? cover(text) : secrets.reduce(coverIn, text);
+    // An argument may be a quoted or shortened excerpt of a secret. It is then masked as a whole.
+    const excerpt = text.replace(/^["']|["'…]$/g, '').toLowerCase();
+    const isExcerptOfSecret =
+      excerpt.length >= 4 && secrets.some((secret) => secret.toLowerCase().includes(excerpt));
+    return isExcerptOfSecret ? maskText(text) : secrets.reduce(maskSecretIn, text);
   };
-  const entries = Object.entries(args).map(([hole, value]) => [
-    hole,
-    typeof value === 'object' ? covered(value, secrets) : typeof value === 'string' ? hide(value) : value,
+  const entries = Object.entries(args).map(([name, value]) => [
+    name,
+    typeof value === 'object'
+      ? maskMessage(value, secrets)
+      : typeof value === 'string'
+        ? maskArgument(value)
+        : value,
   ]);
   return { template, args: Object.fromEntries(entries) };
 }
 
 /** Masks a secret unless it is short and part of a longer name, like the password `secret` in `secret-access-key`. */
-function coverIn(text: string, secret: string): string {
-  const continuesName = (at: number) => /[\w.-]/.test(text[at] ?? '');
-  return text.replaceAll(secret, (found, at: number) =>
-    secret.length < 8 && (continuesName(at - 1) || continuesName(at + found.length)) ? found : cover(found),
+function maskSecretIn(text: string, secret: string): string {
+  const continuesName = (index: number) => /[\w.-]/.test(text[index] ?? '');
+  return text.replaceAll(secret, (match, index: number) =>
+    secret.length < 8 && (continuesName(index - 1) || continuesName(index + match.length))
+      ? match
+      : maskText(match),
   );
 }

@@ -5,7 +5,10 @@ import chinese from '../../../locales/zh-cn.json';
 export type Language = 'en' | 'zh-cn';
 
 interface Catalogue {
-  /** The translations by key; null if not translated yet. The build makes this property lazy, to save start-up time. */
+  /**
+   * The translations by `catalogueKey`, or null for a text that is not translated yet. The bundler turns this
+   * property into a getter that loads them on first use, to save start-up time.
+   */
   readonly messages: Readonly<Record<string, string | null>>;
 }
 
@@ -15,11 +18,11 @@ export const languages = ['en', ...Object.keys(catalogues)] as readonly Language
 
 /** Returns the language of a tag or a locale, such as `zh-Hans` or `zh_CN.UTF-8`. Falls back to English. */
 export function languageOfTag(tag: string | undefined): Language {
-  const primary = (name = '') => /^[a-z]*/.exec(name.toLowerCase())?.[0];
-  return languages.find((language) => primary(language) === primary(tag)) ?? 'en';
+  const primarySubtag = (name = '') => /^[a-z]*/.exec(name.toLowerCase())?.[0];
+  return languages.find((language) => primarySubtag(language) === primarySubtag(tag)) ?? 'en';
 }
 
-/** Returns the key of a text in the catalogues. */
+/** Returns the key of a text in the catalogues. `context` distinguishes equal English texts with different meanings. */
 export function catalogueKey(english: string, context: string | undefined): string {
   return context === undefined ? english : `${english} [${context}]`;
 }

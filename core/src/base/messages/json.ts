@@ -1,6 +1,6 @@
 import { type Template, tr } from './message';
 
-/** The messages of `json/syntax`, by reason. `{found}` is the text at the error. */
+/** The message for each reason of a finding with the code `json/syntax`. `{found}` is the text at the error. */
 export const jsonMessages = {
   comment: tr('JSON has no comments: PD refuses the file. Remove it.'),
   'trailing-comma': tr('JSON allows no comma after the last item: remove it.'),

@@ -12,9 +12,10 @@ export function escapeMarkdown(text: string): string {
 /** Returns the text as a code span on one line. Its delimiters are longer than any run of backticks in it. */
 export function codeSpan(text: string): string {
   const line = sanitizeLine(text);
-  const longest = (line.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 0);
-  const ticks = '`'.repeat(longest + 1);
-  // Markdown strips one space from each end. An empty span needs the spaces, or its backticks pair with later ones.
-  const space = longest > 0 || line === '' ? ' ' : '';
-  return `${ticks}${space}${line}${space}${ticks}`;
+  const longestRun = (line.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length), 0);
+  const delimiter = '`'.repeat(longestRun + 1);
+  // The padding separates the delimiters from backticks in the text, and Markdown strips it again. An empty text
+  // needs padding too, or its two delimiters would read as one opening delimiter.
+  const padding = longestRun > 0 || line === '' ? ' ' : '';
+  return `${delimiter}${padding}${line}${padding}${delimiter}`;
 }

@@ -17,22 +17,33 @@ export interface Template {
   readonly context?: string;
   /** Builds the text in another language, for a template that has no catalogue entry of its own. */
   readonly compose?: (language: Language) => string;
-  /** A short form, for a headline that must also fit a lens. It may omit holes. */
+  /** A shorter version of the text, for a headline that is also shown in a lens. It may omit holes. */
   readonly short?: Template;
 }
 
-/** A translation writes `{level:term}` where a level is a noun of its sentence, and `{level}` where it is a label's key. */
-const [holes, asTerm] = [/\{(\w+)(?::term)?\}/g, ':term}'];
+/**
+ * Matches a hole. In a translation, a hole may end in `:term`, as in `{level:term}`. Its value, such as `zone`, is
+ * then translated as a noun. Without the suffix, the value stays as it is, because it is the key of a label.
+ */
+const holePattern = /\{(\w+)(?::term)?\}/g;
+const termHoleEnding = ':term}';
 
-/** Chinese has spaces around a Latin word, and none around a translated one. */
+/**
+ * Matches a space between two Chinese characters. A Chinese template has spaces around a hole, for a Latin word. If
+ * the hole is filled with a translated term, those spaces must go.
+ */
 const spaceInChinese = /(?<=\p{Script=Han}) (?=\p{Script=Han})/gu;
 
-/** The values that are inserted into a template's own text. A nested template may have holes of its own. */
+/**
+ * Values that fill some holes when a template is created, before it has any arguments. A value that is a template may
+ * bring holes of its own.
+ */
 type Parts = Readonly<Record<string, string | number | Template>>;
 
 /**
- * Marks an English text for translation. It must be a string literal, so that the catalogues can be checked against the code.
- * `parts` fills some holes at once, with constants or other templates. Text from a user's file belongs in a message's arguments.
+ * Marks an English text for translation. It must be a string literal, so that the translations can be checked against
+ * the code. `parts` fills some holes immediately, with constants or other templates. Text from a user's file belongs
+ * in a message's arguments instead.
  */
 export function tr(en: string, parts?: Parts): Template {
   return parts === undefined ? { en } : withParts({ en }, parts);
@@ -46,7 +57,7 @@ export function trAs(context: string, en: string, parts?: Parts): Template {
 /** Returns a template with some of its holes filled. The others stay for the arguments of a message. */
 export function withParts(template: Template, parts: Parts): Template {
   return composed((language) =>
-    translate(template, language).replace(holes, (hole, name: string) => {
+    translate(template, language).replace(holePattern, (hole, name: string) => {
       const part = parts[name] ?? hole;
       return typeof part === 'object' ? translate(part, language) : String(part);
     }),
@@ -92,32 +103,34 @@ export function message(template: Template, args: Arguments = {}): Message {
 /**
  * Returns the text of a message with its holes filled. A hole without an argument stays visible, so that the mistake
  * is noticed. Arguments may come from a user's file, so line breaks and control characters in them are replaced, and
- * passwords in addresses are masked.
+ * passwords in URLs are masked.
  */
 export function render(wording: Wording, language: Language): string {
   if (typeof wording === 'string') return sanitizeLine(coverAddresses(wording));
   const { template, args } = wording;
   const text = translate(template, language);
-  const whole = text.replace(holes, (hole, name: string) => {
-    // The text of a list may contain a name from the user, such as `{constructor}`.
+  const filledText = text.replace(holePattern, (hole, name: string) => {
+    // A composed text may contain a user's name that looks like a hole, such as `{constructor}`. That name must not
+    // match an inherited property of `args`.
     const value = Object.hasOwn(args, name) ? args[name] : undefined;
     if (value === undefined) return hole;
-    const filling = typeof value === 'number' ? String(value) : render(value, language);
-    return hole.endsWith(asTerm) ? withTerms(filling, language) : filling;
+    const valueText = typeof value === 'number' ? String(value) : render(value, language);
+    return hole.endsWith(termHoleEnding) ? withTerms(valueText, language) : valueText;
   });
-  return text.includes(asTerm) ? whole.replace(spaceInChinese, '') : whole;
+  return text.includes(termHoleEnding) ? filledText.replace(spaceInChinese, '') : filledText;
 }
 
-const terms = new Map(
+/** The names of the common levels, as translatable nouns, by their English text. */
+const levelTerms = new Map(
   [trAs('term', 'zone'), trAs('term', 'rack'), trAs('term', 'host'), trAs('term', 'machine')].map((term) => [
     term.en,
     term,
   ]),
 );
 
-/** Translates the usual level names in a text such as `zone z3`. Keys (`zone=z3`) and names (`zone-a`) are unchanged. */
+/** Translates the level names in a text such as `zone z3`. Labels (`zone=z3`) and names (`zone-a`) are unchanged. */
 export function withTerms(text: string, language: Language): string {
-  return text.replace(/[\w./=-]+/g, (word) => translate(terms.get(word), language) ?? word);
+  return text.replace(/[\w./=-]+/g, (word) => translate(levelTerms.get(word), language) ?? word);
 }
 
 /** A function that fills a template in a fixed language. */
@@ -140,6 +153,7 @@ export function localized(compose: (language: Language) => string): Message {
 /** Returns the wordings without duplicates, compared by their English text. */
 export function withoutRepeats(wordings: readonly Wording[]): Wording[] {
   const seen = new Set<string>();
+  // The set grows only if the text is new.
   return wordings.filter((wording) => seen.size < seen.add(render(wording, 'en')).size);
 }
 

@@ -13,6 +13,7 @@ import {
   type Wording,
 } from './message';
 
+/** The separators. The first argument of `trAs` tells the translator where each one is used. */
 const signs = {
   colon: trAs('colon', ': '),
   semicolon: trAs('semicolon', '; '),
@@ -22,6 +23,7 @@ const signs = {
   sentence: trAs('between sentences', ' '),
 };
 
+/** The parentheses around a remark that follows a word. */
 const remark = trAs('remark behind a word', ' ({text})');
 
 const conjunctions = { and: trAs('in a list', 'and'), or: trAs('in a list', 'or') };
@@ -30,11 +32,11 @@ type Punctuation = Readonly<Record<keyof typeof signs, string>> & {
   readonly remark: (text: string) => string;
 };
 
-const known = new Map<Language, Punctuation>();
+const punctuationCache = new Map<Language, Punctuation>();
 
 /** Returns the punctuation marks of a language. */
 export function punctuation(language: Language): Punctuation {
-  return cached(known, language, () => ({
+  return cached(punctuationCache, language, () => ({
     colon: translate(signs.colon, language),
     semicolon: translate(signs.semicolon, language),
     comma: translate(signs.comma, language),
@@ -45,23 +47,29 @@ export function punctuation(language: Language): Punctuation {
   }));
 }
 
-/** Returns a list such as `PD, TiKV and TiDB`. There is no space between two Chinese characters. */
-export function joinList(items: readonly string[], language: Language, word: 'and' | 'or' = 'and'): string {
-  const some = items.slice(0, -1).join(punctuation(language).comma);
+/** Returns a list such as `PD, TiKV and TiDB`. */
+export function joinList(
+  items: readonly string[],
+  language: Language,
+  conjunctionKey: 'and' | 'or' = 'and',
+): string {
+  const allButLast = items.slice(0, -1).join(punctuation(language).comma);
   const last = items.at(-1) ?? '';
-  if (some === '') return last;
-  const conjunction = translate(conjunctions[word], language);
-  const space = (letter = '') => (letter < '\u2e80' || conjunction < '\u2e80' ? ' ' : '');
-  return `${some}${space(some.at(-1))}${conjunction}${space(last[0])}${last}`;
+  if (allButLast === '') return last;
+  const conjunction = translate(conjunctions[conjunctionKey], language);
+  // A space separates the conjunction from each neighbouring character, unless both are Chinese. Chinese characters
+  // start at U+2E80.
+  const spaceBeside = (letter = '') => (letter < '\u2e80' || conjunction < '\u2e80' ? ' ' : '');
+  return `${allButLast}${spaceBeside(allButLast.at(-1))}${conjunction}${spaceBeside(last[0])}${last}`;
 }
 
 /** Returns a message that lists the items like `joinList`. */
-export function listOf(items: readonly Wording[], word: 'and' | 'or' = 'and'): Message {
+export function listOf(items: readonly Wording[], conjunctionKey: 'and' | 'or' = 'and'): Message {
   return localized((language) =>
     joinList(
       items.map((item) => render(item, language)),
       language,
-      word,
+      conjunctionKey,
     ),
   );
 }

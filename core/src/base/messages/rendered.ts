@@ -2,7 +2,10 @@
 
 import { type Language, type Message, render, type Wording } from './message';
 
-/** Marks a string of a result that is in the reader's language. Any string is assignable to it. */
+/**
+ * The type of a result's field that holds translated text. The optional property never exists at run time; it only
+ * lets `Unrendered` recognize the field. Any string is assignable to this type.
+ */
 export type Words = string & { readonly inReadersLanguage?: true };
 
 /** A result before translation: each field of the type `Words` may still be a message. */
@@ -23,21 +26,24 @@ function renderAll(value: unknown, language: Language): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) {
     const items = value.map((item) => renderAll(item, language));
-    return items.some((item, at) => item !== value[at]) ? items : value;
+    return items.some((item, index) => item !== value[index]) ? items : value;
   }
   if (isMessage(value)) return render(value, language);
   const fields = value as Record<string, unknown>;
   let copy = fields;
   for (const key in fields) {
-    const field = renderAll(fields[key], language);
-    if (field === fields[key]) continue;
+    const renderedField = renderAll(fields[key], language);
+    if (renderedField === fields[key]) continue;
     if (copy === fields) copy = { ...fields };
-    copy[key] = field;
+    copy[key] = renderedField;
   }
   return copy;
 }
 
-/** Returns whether a value is a message. A store may have a label named `template`, but a label's value is a string. */
+/**
+ * Returns whether a value is a message. The labels of a store may also have a key `template`, but its value is then a
+ * string, so the type of the value tells the two apart.
+ */
 function isMessage(value: object): value is Message {
   return 'template' in value && typeof value.template === 'object';
 }

@@ -1,5 +1,5 @@
 /** Matches invisible characters that can change how a text is displayed. Tabs and line feeds are allowed. */
-const hidden = new RegExp(
+const hiddenCharacters = new RegExp(
   `[${[
     // Control characters, which can colour, erase or retitle a terminal.
     '\\u0000-\\u0008\\u000b-\\u001f\\u007f-\\u009f',
@@ -17,7 +17,7 @@ const hidden = new RegExp(
 
 /** Makes untrusted text safe to display. Each UTF-16 unit of a hidden character becomes U+FFFD, so columns do not shift. */
 export function sanitize(text: string): string {
-  return text.replace(hidden, ({ length }) => '\ufffd'.repeat(length));
+  return text.replace(hiddenCharacters, ({ length }) => '\ufffd'.repeat(length));
 }
 
 /** Works like `sanitize`, and also replaces line breaks with a space. */
@@ -26,7 +26,7 @@ export function sanitizeLine(text: string): string {
 }
 
 /** Replaces the hidden characters in a JSON text with `\uXXXX` escapes. The JSON's value is unchanged. */
-export function spellOut(json: string): string {
-  const number = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return json.replace(hidden, (found) => found.split('').map(number).join(''));
+export function escapeHiddenCharacters(json: string): string {
+  const unicodeEscape = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return json.replace(hiddenCharacters, (match) => match.split('').map(unicodeEscape).join(''));
 }

@@ -1,6 +1,6 @@
 import { type Template, tr } from './message';
 
-/** The messages of `yaml/syntax`, by reason. `{found}` is the text at the error. */
+/** The message for each reason of a finding with the code `yaml/syntax`. `{found}` is the text at the error. */
 export const syntaxMessages = {
   'unclosed-quote': tr('This quote is never closed.'),
   'unclosed-bracket': tr('This bracket is never closed.'),
@@ -31,7 +31,7 @@ export const syntaxMessages = {
 
 export type SyntaxReason = keyof typeof syntaxMessages;
 
-/** The messages of the other syntax codes. */
+/** The messages of the syntax findings with other codes, such as `yaml/tab` and `json/duplicate-key`. */
 export const textMessages = {
   duplicateKey: tr('The key `{key}` occurs twice in this mapping; the deployers refuse that.'),
   jsonDuplicateKey: tr('The key `{key}` occurs twice in this object; PD silently uses the last value.'),
@@ -61,7 +61,10 @@ export const textMessages = {
   ),
 };
 
-/** Titles of the quick fixes. */
+/**
+ * The titles of the quick fixes for a look-alike character (`replace`), a look-alike space (`blank`) and tabs
+ * (`spaces`).
+ */
 export const syntaxFixes = {
   replace: tr('Replace it by “{wanted}”'),
   blank: tr('Replace it by a plain space'),

@@ -6,7 +6,7 @@ import type { ParsedFile } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
 import { type Secret, secretsIn, spansAsWritten } from './in-tree';
 import { secretsInComments, secretsInText } from './patterns/in-text';
-import { cover, replaced, type Span } from './patterns/span';
+import { maskText, replaceSpans, type Span } from './patterns/span';
 
 /** Returns the secrets in the values of all documents of a file. */
 export const secretsOf = remembered(({ documents }: ParsedFile): readonly Secret[] =>
@@ -18,14 +18,22 @@ export function coveredText(path: string, text: string): string {
   const parsed = parseFile(path, text);
   const isWhollyParsed = parsed.problems.length === 0 && parsed.documents.length > 0;
   const spans = [
-    ...secretsOf(parsed).flatMap((secret) => [...spansAsWritten(secret), ...misread(secret, text)]),
+    ...secretsOf(parsed).flatMap((secret) => [
+      ...spansAsWritten(secret),
+      ...spansOfMisparsedSecret(secret, text),
+    ]),
+    // The parsed values do not include comments, so the comments are searched too. After a syntax error, the parser
+    // may have skipped other text as well, so the whole text is searched.
     ...(isWhollyParsed ? secretsInComments(text) : secretsInText(text)),
   ];
-  return replaced(text, spans, cover);
+  return replaceSpans(text, spans, maskText);
 }
 
-/** Returns a wider span if a password looks like a YAML tag (`!a b`) or seems to end in a comment (`a #b`). */
-function misread({ scalar, pair }: Secret, text: string): Span[] {
+/**
+ * Returns a span that covers a whole unquoted password of which YAML parses only a part. YAML takes the start of
+ * `!a b` for a tag, and the end of `a #b` for a comment. Returns no span for any other secret.
+ */
+function spansOfMisparsedSecret({ scalar, pair }: Secret, text: string): Span[] {
   if (scalar.style !== 'plain' || pair?.value !== scalar) return [];
   const { from, to } = absolute(scalar);
   const tag = scalar.tag?.startsWith('!') ? scalar.tag : '';

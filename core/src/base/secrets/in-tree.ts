@@ -1,4 +1,11 @@
-/** Finds the secrets in parsed values. Everything that prints a value or a line of a file asks this first. */
+/**
+ * Finds the secrets in parsed values. All code that prints a value or a line of a file uses this module to mask them.
+ *
+ * A value is a secret if its key has a secret name, such as `password`. A public value, such as a placeholder, is an
+ * exception. A value may also contain secrets, as a URL, a command line or an embedded configuration file can.
+ *
+ * A `Span` is the range of one secret. Its `isExact` means that a fix can replace exactly that range with a variable.
+ */
 
 import { once, remembered, rememberedEach } from '../collections/remembered';
 import { parseFile } from '../text/parse';
@@ -9,7 +16,7 @@ import { scalarOffsets } from '../text/tree/scalar-offsets';
 import { asMap, asScalar, isMerge, resolve, textAt } from '../text/tree/walk';
 import { secretsInComments, secretsInText } from './patterns/in-text';
 import { describesSecret, isPublicValue, isSecretName } from './patterns/names';
-import { cover, joined, replaced, type Span } from './patterns/span';
+import { maskText, mergeSpans, replaceSpans, type Span } from './patterns/span';
 
 /** A scalar that is a secret or contains secrets. */
 export interface Secret {
@@ -22,20 +29,22 @@ export interface Secret {
   readonly pair?: Pair;
 }
 
-const none: readonly never[] = [];
+const noSecrets: readonly never[] = [];
 
-/** Returns the secrets in a node, following aliases. `name` is the key whose value the node is. */
+/** Returns the secrets in a YAML node, following aliases. `name` is the key under which the node stands. */
 export function secretsIn(node: YamlNode | undefined, name = ''): readonly Secret[] {
-  const found = resolve(node);
-  switch (found?.kind) {
+  const resolved = resolve(node);
+  switch (resolved?.kind) {
     case undefined:
-      return none;
+      return noSecrets;
     case 'scalar':
-      return inScalar(found, secretsInValue(found.text, name));
+      return secretOfScalar(resolved, secretsInValue(resolved.text, name));
     case 'sequence':
-      return inSequence(found, name);
+      return secretsInSequence(resolved, name);
     case 'map':
-      return found.to - found.from > longMapLength ? inLongMap(found, name) : inMap(found, name);
+      return resolved.to - resolved.from > longMapLength
+        ? secretsInMapCached(resolved, name)
+        : secretsInMap(resolved, name);
   }
 }
 
@@ -46,139 +55,174 @@ export function holdsSecret(key: string, value: string): boolean {
 
 /** Returns the value of a key with `•` for each character of its secrets. */
 export function coveredValue(key: string, value: string): string {
-  return replaced(value, secretsInValue(value, key), cover);
+  return replaceSpans(value, secretsInValue(value, key), maskText);
 }
 
 /** Returns the secrets in one value: the whole value if `name` is a secret name, otherwise any embedded secrets. */
 function secretsInValue(text: string, name = ''): readonly Span[] {
-  if (isSecretName(name)) return isPublicValue(text) ? none : [whole(text)];
-  // Most values are one plain word.
-  if (!/[\s=@：]|:\D/.test(text)) return none;
-  const [argument = '', flag = ''] = /^--?([\w.-]+)=/.exec(text) ?? [];
+  if (isSecretName(name)) return isPublicValue(text) ? noSecrets : [wholeSpan(text)];
+  // Most values are one plain word, which cannot contain a secret.
+  if (!/[\s=@：]|:\D/.test(text)) return noSecrets;
+  const [flagPrefix = '', flag = ''] = /^--?([\w.-]+)=/.exec(text) ?? [];
   if (isSecretName(flag))
-    return isPublicValue(text.slice(argument.length))
-      ? none
-      : [{ from: argument.length, to: text.length, path: [flag], isExact: true }];
-  const guessed = secretsInText(text);
+    return isPublicValue(text.slice(flagPrefix.length))
+      ? noSecrets
+      : [{ from: flagPrefix.length, to: text.length, path: [flag], isExact: true }];
+  const patternSpans = secretsInText(text);
+  // A secret name, `-p` or `-u` in the text suggests an embedded file with secrets that the patterns miss.
   const mayHaveMore = text.match(/[\w.-]+/g)?.some((word) => isSecretName(word) || /^-[pu]/.test(word));
-  return guessed.length > 0 || mayHaveMore ? inDocument(text, guessed) : none;
+  return patternSpans.length > 0 || mayHaveMore ? secretsInEmbeddedFile(text, patternSpans) : noSecrets;
 }
 
-function whole(text: string): Span {
+function wholeSpan(text: string): Span {
   return { from: 0, to: text.length, path: [], isExact: true };
 }
 
-function inScalar(scalar: ScalarNode, spans: readonly Span[]): readonly Secret[] {
-  return spans.length === 0 ? none : [{ scalar, spans, path: [] }];
+function secretOfScalar(scalar: ScalarNode, spans: readonly Span[]): readonly Secret[] {
+  return spans.length === 0 ? noSecrets : [{ scalar, spans, path: [] }];
 }
 
-/** Returns the secrets in a list. Lists and long maps are memoized, because unchanged nodes survive a keystroke. */
-const inSequence = remembered(({ items }: SequenceNode, name: string): readonly Secret[] => {
+/** Returns the secrets in a list. The result is memoized, because the parser reuses unchanged nodes after a keystroke. */
+const secretsInSequence = remembered(({ items }: SequenceNode, name: string): readonly Secret[] => {
   // `-p` means a password only if the list also has a user flag or a MySQL command.
   const isLogin = once(() =>
     items.some((item) => item.kind === 'scalar' && /^(?:-u|--user\b|mysql)/.test(item.text)),
   );
-  // The secrets of a scalar depend on the items around it. Those of a map or a list do not.
-  const nested = eachItem(items, name, (item) => (asScalar(item) ? undefined : secretsIn(item, name)));
-  const found: Secret[] = [];
-  for (let at = 0; at < items.length; at++) {
-    const scalar = nested[at] === undefined ? asScalar(items[at]) : undefined;
+  // The secrets of an item that is a map or a list can be cached per item. A scalar is searched in the loop below,
+  // because its meaning depends on the item before it, as in `[--password, x]`.
+  const nestedSecrets = mapItemsCached(items, name, (item) =>
+    asScalar(item) ? undefined : secretsIn(item, name),
+  );
+  const secretsFound: Secret[] = [];
+  for (let index = 0; index < items.length; index++) {
+    const scalar = nestedSecrets[index] === undefined ? asScalar(items[index]) : undefined;
     const secrets = scalar
-      ? inArgument(scalar, asScalar(items[at - 1])?.text ?? '', isLogin(), name)
-      : (nested[at] ?? none);
+      ? secretsInArgument(scalar, asScalar(items[index - 1])?.text ?? '', isLogin(), name)
+      : (nestedSecrets[index] ?? noSecrets);
     if (secrets.length === 0) continue;
-    const step = textAt(asMap(items[at]), 'name') ?? `${at}`;
-    for (const secret of secrets) found.push({ ...secret, path: [step, ...secret.path] });
+    const pathSegment = textAt(asMap(items[index]), 'name') ?? `${index}`;
+    for (const secret of secrets) secretsFound.push({ ...secret, path: [pathSegment, ...secret.path] });
   }
-  return found.length === 0 ? none : found;
+  return secretsFound.length === 0 ? noSecrets : secretsFound;
 });
 
-const eachItem = rememberedEach<YamlNode, readonly Secret[] | undefined>();
+const mapItemsCached = rememberedEach<YamlNode, readonly Secret[] | undefined>();
 
-/** Returns the secrets in an item of a list that may be the arguments of a program. `before` is the item before it. */
-function inArgument(scalar: ScalarNode, before: string, isLogin: boolean, name: string): readonly Secret[] {
+/**
+ * Returns the secrets in an item of a list that may be the arguments of a program. `isLogin` is true if `-p` means a
+ * password in this list.
+ */
+function secretsInArgument(
+  scalar: ScalarNode,
+  previousItem: string,
+  isLogin: boolean,
+  name: string,
+): readonly Secret[] {
   const { text } = scalar;
   if (isLogin && /^-p./s.test(text) && !isPublicValue(text.slice(2)))
-    return inScalar(scalar, [{ from: 2, to: text.length, path: ['password'], isExact: true }]);
-  const isFlagged =
-    (/^--?[\w.-]+$/.test(before) && isSecretName(before) && !/^--[a-z]/.test(text)) ||
-    (isLogin && before === '-p' && !text.startsWith('-')) ||
-    (/^(?:-u|--user)$/.test(before) && text.includes(':'));
-  return isFlagged && !isPublicValue(text)
-    ? inScalar(scalar, [{ ...whole(text), path: [before] }])
+    return secretOfScalar(scalar, [{ from: 2, to: text.length, path: ['password'], isExact: true }]);
+  // The item is the value of a flag: `--password x`, `-p x` or `-u user:password`.
+  const isValueOfSecretFlag =
+    (/^--?[\w.-]+$/.test(previousItem) && isSecretName(previousItem) && !/^--[a-z]/.test(text)) ||
+    (isLogin && previousItem === '-p' && !text.startsWith('-')) ||
+    (/^(?:-u|--user)$/.test(previousItem) && text.includes(':'));
+  return isValueOfSecretFlag && !isPublicValue(text)
+    ? secretOfScalar(scalar, [{ ...wholeSpan(text), path: [previousItem] }])
     : secretsIn(scalar, name);
 }
 
-/** The length in characters from which a map's secrets are cached. Scanning a shorter map is faster than caching it. */
+/** The length in characters above which a map's secrets are cached. Scanning a shorter map is faster than caching it. */
 const longMapLength = 500;
 
-const inLongMap = remembered(inMap);
+const secretsInMapCached = remembered(secretsInMap);
 
-function inMap(map: MapNode, name: string): readonly Secret[] {
-  const found: Secret[] = [];
-  let isBehindSecret = isSecretName(name);
+function secretsInMap(map: MapNode, name: string): readonly Secret[] {
+  const secretsFound: Secret[] = [];
+  let followsSecret = isSecretName(name);
   for (const pair of map.pairs) {
     const { key, value } = pair;
-    // Without quotes, `password: {word}` and `{ password: a,b }` parse the secret, or its end, as a key.
-    const isStray: boolean = map.flow && value === undefined && isBehindSecret && pair.to === key.to;
-    const own = isMerge(pair) ? name : nameOf(pair, map, name);
-    const inKey = inScalar(key, isStray ? [whole(key.text)] : secretsInValue(key.text));
-    const inValue = secretsIn(value, own);
-    isBehindSecret = inKey.length + inValue.length > 0;
-    if (!isBehindSecret) continue;
-    const isOwnStep = !isMerge(pair) && !isStray && !(key.text === 'value' && own !== key.text);
+    // YAML may parse an unquoted secret as a key without a value. That happens to `word` in `password: {word}`, and to
+    // `b` in `{ password: a,b }`.
+    const isSecretParsedAsKey: boolean =
+      map.flow && value === undefined && followsSecret && pair.to === key.to;
+    const valueName = isMerge(pair) ? name : effectiveKeyName(pair, map, name);
+    const inKey = secretOfScalar(key, isSecretParsedAsKey ? [wholeSpan(key.text)] : secretsInValue(key.text));
+    const inValue = secretsIn(value, valueName);
+    followsSecret = inKey.length + inValue.length > 0;
+    if (!followsSecret) continue;
+    // The path omits `<<`, a key that is itself a secret, and the `value` key of a `name`/`value` map.
+    const isKeyInPath =
+      !isMerge(pair) && !isSecretParsedAsKey && !(key.text === 'value' && valueName !== key.text);
     for (const secret of [...inKey, ...inValue])
-      found.push({ pair, ...secret, path: isOwnStep ? [key.text, ...secret.path] : secret.path });
+      secretsFound.push({ pair, ...secret, path: isKeyInPath ? [key.text, ...secret.path] : secret.path });
   }
-  return found.length === 0 ? none : found;
+  return secretsFound.length === 0 ? noSecrets : secretsFound;
 }
 
-/** Returns the name that decides whether a pair's value is a secret. `outer` is the name of the map. */
-function nameOf({ key: { text } }: Pair, map: MapNode, outer: string): string {
+/** Returns the name that decides whether a pair's value is a secret. `mapName` is the key under which the map stands. */
+function effectiveKeyName({ key: { text } }: Pair, map: MapNode, mapName: string): string {
   // An environment variable or a header is a map with a `name` and a `value`.
   if (text === 'value') return textAt(map, 'name') ?? text;
   if ((text === 'data' || text === 'stringData') && textAt(map, 'kind') === 'Secret') return 'credentials';
-  // Maps with other secret names, such as `secret` and `authorization`, may also hold ordinary settings.
-  return /(?:passwords|credentials)$/i.test(outer) && !describesSecret(text) ? 'password' : text;
+  // The values in a map of `passwords` or `credentials` are secrets. That does not hold for maps with other secret
+  // names, such as `secret` and `authorization`, which may also hold ordinary settings.
+  return /(?:passwords|credentials)$/i.test(mapName) && !describesSecret(text) ? 'password' : text;
 }
 
-/** Returns the secrets of a text that may be TOML, JSON or YAML. If the text does not parse, `guessed` is included. */
-function inDocument(text: string, guessed: readonly Span[]): readonly Span[] {
+/**
+ * Returns the secrets of a text that may be TOML, JSON or YAML. `patternSpans` are the secrets that patterns found in
+ * the raw text. They are used only if the text does not parse.
+ */
+function secretsInEmbeddedFile(text: string, patternSpans: readonly Span[]): readonly Span[] {
+  // Try TOML if a line looks like `key =`. Otherwise try YAML, which includes JSON, if the text starts with a bracket
+  // or has several lines.
   const toml = /^\s*[\w."'-]+ *=/m.test(text) ? parseTomlText(text) : undefined;
   const isToml = toml?.problems.length === 0;
   const yaml = !isToml && /^\s*[[{]|\n/.test(text) ? parseFile('', text) : undefined;
   const trees = (yaml?.documents ?? []).flatMap(({ root }) => (root?.kind === 'scalar' ? [] : (root ?? [])));
   const isYaml = yaml?.problems.length === 0 && trees.length === yaml.documents.length && trees.length > 0;
   const roots = isYaml ? trees : toml === undefined ? [] : [toml.root];
-  const parsed = roots.flatMap((root) => secretsIn(root)).flatMap((secret) => spansAsWritten(secret, isToml));
-  if (!isToml && !isYaml) return joined([...guessed, ...parsed.map((span) => ({ ...span, isExact: false }))]);
-  // These spans are exact, because a variable in a comment cannot change the meaning of the text.
+  const parsedSpans = roots
+    .flatMap((root) => secretsIn(root))
+    .flatMap((secret) => spansAsWritten(secret, isToml));
+  if (!isToml && !isYaml)
+    return mergeSpans([...patternSpans, ...parsedSpans.map((span) => ({ ...span, isExact: false }))]);
+  // The spans in comments count as exact, because replacing them with a variable cannot change the meaning of the
+  // text.
   const comments = secretsInComments(text).map((span) => ({ ...span, path: ['comment'], isExact: true }));
-  return joined([...parsed, ...comments]);
+  return mergeSpans([...parsedSpans, ...comments]);
 }
 
-/** Returns the spans of a scalar's secrets in the source text. Quotes around a whole secret are excluded. */
+/**
+ * Converts the spans of a secret from offsets in the decoded scalar to offsets in the source text. Quotes around a
+ * whole secret are excluded.
+ */
 export function spansAsWritten({ scalar, spans, path }: Secret, isToml = false): Span[] {
   const source = sourceOf(scalar);
   const { from, to } = absolute(scalar);
   const isQuoted = scalar.style === 'single' || scalar.style === 'double';
+  // The opening quotes of the scalar, which are one character or three.
   const quotes = isQuoted
     ? (/^("""|''')[\s\S]*\1$|^(["'])[\s\S]*\2$/.exec(source)?.slice(1).join('') ?? '')
     : '';
   const isEscaped = quotes === '"';
-  // In the other styles, some values of a substituted variable would end the scalar early.
-  const takesVariable = isEscaped || (isToml && isQuoted);
-  const header = scalar.style === 'literal' || scalar.style === 'folded' ? source.indexOf('\n') + 1 : 0;
-  const all = { from: from + quotes.length + header, to: to - quotes.length };
-  const isWhole = spans[0]?.from === 0 && spans[0].to === scalar.text.length;
-  const offsets = isWhole ? undefined : scalarOffsets(scalar);
+  // A variable can replace the secret only inside double quotes, or inside any quotes in TOML. Elsewhere, some values
+  // of the variable would end the scalar early.
+  const allowsVariable = isEscaped || (isToml && isQuoted);
+  // The first line of a block scalar holds only its `|` or `>`.
+  const headerLength = scalar.style === 'literal' || scalar.style === 'folded' ? source.indexOf('\n') + 1 : 0;
+  const contentRange = { from: from + quotes.length + headerLength, to: to - quotes.length };
+  const isWholeScalar = spans[0]?.from === 0 && spans[0].to === scalar.text.length;
+  const offsets = isWholeScalar ? undefined : scalarOffsets(scalar);
   return spans.map((span) => {
     const [start, end] = [offsets?.[span.from], offsets?.[span.to]];
-    const isFound = start !== undefined && end !== undefined;
+    const hasSourceOffsets = start !== undefined && end !== undefined;
     return {
-      ...(isFound ? { from: scalar.block.start + start, to: scalar.block.start + end } : all),
+      ...(hasSourceOffsets
+        ? { from: scalar.block.start + start, to: scalar.block.start + end }
+        : contentRange),
       path: [...path, ...span.path],
-      isExact: span.isExact && takesVariable && !span.isEscaped && (isFound || isWhole),
+      isExact: span.isExact && allowsVariable && !span.isEscaped && (hasSourceOffsets || isWholeScalar),
       isEscaped,
     };
   });

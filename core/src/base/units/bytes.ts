@@ -1,23 +1,24 @@
 /**
- * Parses sizes as other programs do, into bytes. Each program needs its own parser: `16G` is GiB to systemd and GB to
- * Kubernetes, and `GB` is GiB to TiKV. `parse-quantity.ts` parses the sizes in our own files.
+ * Parses sizes and CPU amounts as other programs do. Each program needs its own parser: `16G` is GiB to systemd and
+ * GB to Kubernetes, and `GB` is GiB to TiKV. `parse-quantity.ts` parses the sizes in Regionwise's own files.
  */
 import { scaleExactly } from './exact';
 
-const steps: Readonly<Record<string, bigint>> = { k: 1n, m: 2n, g: 3n, t: 4n, p: 5n, e: 6n };
+const exponentByPrefix: Readonly<Record<string, bigint>> = { k: 1n, m: 2n, g: 3n, t: 4n, p: 5n, e: 6n };
 
-function power(base: bigint, letter: string | undefined): bigint {
-  return base ** (steps[(letter ?? '').toLowerCase()] ?? 0n);
+/** Returns the factor of a prefix such as `G`, for a base of 1000 or 1024. Returns 1 if there is no prefix. */
+function prefixFactor(base: bigint, prefix: string | undefined): bigint {
+  return base ** (exponentByPrefix[(prefix ?? '').toLowerCase()] ?? 0n);
 }
 
-/** Parses a size of TiKV, PD or TiFlash, for which `GB` and `GiB` are both 2^30. Returns undefined if it is invalid. */
+/** Parses a size of TiKV, PD or TiFlash into bytes. `GB` and `GiB` are both 2^30. Returns undefined if it is invalid. */
 export function parseReadableSize(text: string): number | undefined {
-  const found = /^\s*((?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:e[-+]?[0-9]+)?)\s*(?:([KMGTPE])(?:i?B)?|B)?\s*$/i.exec(
+  const match = /^\s*((?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:e[-+]?[0-9]+)?)\s*(?:([KMGTPE])(?:i?B)?|B)?\s*$/i.exec(
     text,
   );
-  return found?.[1] === undefined
+  return match?.[1] === undefined
     ? undefined
-    : Math.round(scaleExactly(found[1], power(1024n, found[2]), 1n));
+    : Math.round(scaleExactly(match[1], prefixFactor(1024n, match[2]), 1n));
 }
 
 /**
@@ -25,31 +26,33 @@ export function parseReadableSize(text: string): number | undefined {
  * and `16GB`, which systemd rejects, and for `50%` and `infinity`. Source: systemd, parse-util.c, parse_size.
  */
 export function parseSystemdSize(text: string): number | undefined {
-  const found = /^\s*([0-9]+(?:\.[0-9]+)?)\s*(?:([KMGTPE])|B)?\s*$/.exec(text);
-  return found?.[1] === undefined
+  const match = /^\s*([0-9]+(?:\.[0-9]+)?)\s*(?:([KMGTPE])|B)?\s*$/.exec(text);
+  return match?.[1] === undefined
     ? undefined
-    : Math.round(scaleExactly(found[1], power(1024n, found[2]), 1n));
+    : Math.round(scaleExactly(match[1], prefixFactor(1024n, match[2]), 1n));
 }
 
 /** Parses systemd's `CPUQuota=` into cores: 200% is two cores. */
 export function parseCpuQuota(text: string): number | undefined {
-  const found = /^\s*([0-9]+(?:\.[0-9]+)?)\s*%\s*$/.exec(text);
-  return found?.[1] === undefined ? undefined : scaleExactly(found[1], 1n, 100n);
+  const match = /^\s*([0-9]+(?:\.[0-9]+)?)\s*%\s*$/.exec(text);
+  return match?.[1] === undefined ? undefined : scaleExactly(match[1], 1n, 100n);
 }
 
-const fractions: Readonly<Record<string, bigint>> = { n: 1_000_000_000n, u: 1_000_000n, m: 1_000n };
+/** The divisors of Kubernetes' suffixes for nano, micro and milli. */
+const divisorBySuffix: Readonly<Record<string, bigint>> = { n: 1_000_000_000n, u: 1_000_000n, m: 1_000n };
 
 /** Parses a Kubernetes quantity such as `500Gi`, `1T`, `250m` or `1e9`. Returns undefined if it is invalid. */
 export function parseKubernetesQuantity(text: string): number | undefined {
-  const found = /^([+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+))(?:([KMGTPE]i)|([numkMGTPE])|[eE]([+-]?[0-9]+))?$/.exec(
+  const match = /^([+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+))(?:([KMGTPE]i)|([numkMGTPE])|[eE]([+-]?[0-9]+))?$/.exec(
     text.trim(),
   );
-  if (found?.[1] === undefined) return undefined;
-  const [, number, binary, decimal, exponent] = found;
+  if (match?.[1] === undefined) return undefined;
+  const [, number, binarySuffix, decimalSuffix, exponent] = match;
   if (exponent !== undefined) return scaleExactly(`${number}e${exponent}`, 1n, 1n);
-  if (binary !== undefined) return scaleExactly(number, power(1024n, binary.charAt(0)), 1n);
-  const fraction = fractions[decimal ?? ''];
-  return fraction === undefined
-    ? scaleExactly(number, power(1000n, decimal), 1n)
-    : scaleExactly(number, 1n, fraction);
+  if (binarySuffix !== undefined)
+    return scaleExactly(number, prefixFactor(1024n, binarySuffix.charAt(0)), 1n);
+  const divisor = divisorBySuffix[decimalSuffix ?? ''];
+  return divisor === undefined
+    ? scaleExactly(number, prefixFactor(1000n, decimalSuffix), 1n)
+    : scaleExactly(number, 1n, divisor);
 }

@@ -1,4 +1,6 @@
-/** The dimension of a quantity, as the powers of bytes, seconds, cores and US dollars. */
+/** Defines the kinds of quantity in plans and formulas, such as sizes, durations and prices, with their units. */
+
+/** The exponent of each base unit in a quantity. Bytes per second has `bytes: 1` and `seconds: -1`. */
 export interface Exponents {
   readonly bytes: number;
   readonly seconds: number;
@@ -6,8 +8,8 @@ export interface Exponents {
   readonly usd: number;
 }
 
-function powers(of: Partial<Exponents>): Exponents {
-  return { bytes: 0, seconds: 0, cores: 0, usd: 0, ...of };
+function powers(nonZero: Partial<Exponents>): Exponents {
+  return { bytes: 0, seconds: 0, cores: 0, usd: 0, ...nonZero };
 }
 
 export const dimensionless = powers({});
@@ -16,8 +18,8 @@ export function sameExponents(a: Exponents, b: Exponents): boolean {
   return a.bytes === b.bytes && a.seconds === b.seconds && a.cores === b.cores && a.usd === b.usd;
 }
 
-/** Returns the exponents of `a × b^sign`. */
-export function combine(a: Exponents, b: Exponents, sign: 1 | -1): Exponents {
+/** Returns the exponents of the product of two quantities, or of their quotient if `sign` is -1. */
+export function combineExponents(a: Exponents, b: Exponents, sign: 1 | -1): Exponents {
   return {
     bytes: a.bytes + sign * b.bytes,
     seconds: a.seconds + sign * b.seconds,
@@ -26,14 +28,14 @@ export function combine(a: Exponents, b: Exponents, sign: 1 | -1): Exponents {
   };
 }
 
-/** Returns the exponents of `a ^ by`. */
-export function raise(a: Exponents, by: number): Exponents {
+/** Returns the exponents of a quantity that is raised to a power. */
+export function raiseExponents(a: Exponents, power: number): Exponents {
   // Adding zero turns -0 into 0.
   return {
-    bytes: a.bytes * by + 0,
-    seconds: a.seconds * by + 0,
-    cores: a.cores * by + 0,
-    usd: a.usd * by + 0,
+    bytes: a.bytes * power + 0,
+    seconds: a.seconds * power + 0,
+    cores: a.cores * power + 0,
+    usd: a.usd * power + 0,
   };
 }
 
@@ -43,9 +45,9 @@ export interface Dimension {
   /** The unit in which values of this dimension are stored. */
   readonly canonical: string;
   /** True if a number without a unit is valid. Otherwise only 0 may omit the unit. */
-  readonly plain: boolean;
+  readonly isUnitOptional: boolean;
   /** True if the number may end in one of the `multipliers`, as in `40k`. */
-  readonly isCounted?: boolean;
+  readonly allowsMultiplier?: boolean;
   /** The usual units, for completion and for suggestions. */
   readonly units: readonly string[];
   readonly example: string;
@@ -61,90 +63,97 @@ export const multipliers: Readonly<Record<string, bigint>> = {
   亿: 100_000_000n,
 };
 
-const sizes = ['GB', 'TB', 'MB', 'PB', 'kB', 'B', 'GiB', 'TiB', 'MiB', 'PiB', 'KiB'] as const;
+const sizeUnits = ['GB', 'TB', 'MB', 'PB', 'kB', 'B', 'GiB', 'TiB', 'MiB', 'PiB', 'KiB'] as const;
 
 /**
  * The kinds of quantity. Some have equal exponents, such as a share and a count, or a growth and a frequency. They
- * are separate because their sensible values differ.
+ * are separate kinds because different units and values make sense for them.
  */
 export const dimensions = {
   bytes: {
     exponents: powers({ bytes: 1 }),
     canonical: 'B',
-    plain: false,
-    units: sizes,
+    isUnitOptional: false,
+    units: sizeUnits,
     example: '500 GB',
   },
   duration: {
     exponents: powers({ seconds: 1 }),
     canonical: 'ms',
-    plain: false,
+    isUnitOptional: false,
     units: ['s', 'min', 'h', 'days', 'ms', 'weeks', 'months', 'years', 'us'],
     example: '30 s',
   },
   byteRate: {
     exponents: powers({ bytes: 1, seconds: -1 }),
     canonical: 'B/s',
-    plain: false,
+    isUnitOptional: false,
     units: [
-      ...sizes.map((unit) => `${unit}/s`),
+      ...sizeUnits.map((unit) => `${unit}/s`),
       'Gbit/s',
       'Mbit/s',
-      ...sizes.map((unit) => `${unit}/day`),
-      ...sizes.map((unit) => `${unit}/h`),
+      ...sizeUnits.map((unit) => `${unit}/day`),
+      ...sizeUnits.map((unit) => `${unit}/h`),
     ],
     example: '500 MB/s',
   },
-  share: { exponents: dimensionless, canonical: '', plain: true, units: ['%'], example: '70 %' },
-  factor: { exponents: dimensionless, canonical: '', plain: true, units: ['%'], example: '1.4' },
-  count: { exponents: dimensionless, canonical: '', plain: true, isCounted: true, units: [], example: '2e9' },
+  share: { exponents: dimensionless, canonical: '', isUnitOptional: true, units: ['%'], example: '70 %' },
+  factor: { exponents: dimensionless, canonical: '', isUnitOptional: true, units: ['%'], example: '1.4' },
+  count: {
+    exponents: dimensionless,
+    canonical: '',
+    isUnitOptional: true,
+    allowsMultiplier: true,
+    units: [],
+    example: '2e9',
+  },
   cores: {
     exponents: powers({ cores: 1 }),
     canonical: 'cores',
-    plain: true,
+    isUnitOptional: true,
     units: ['cores'],
     example: '16',
   },
   rate: {
     exponents: powers({ seconds: -1 }),
     canonical: '/s',
-    plain: true,
-    isCounted: true,
+    isUnitOptional: true,
+    allowsMultiplier: true,
     units: ['/s', '/min', '/h'],
     example: '10000',
   },
   growth: {
     exponents: powers({ seconds: -1 }),
     canonical: '/year',
-    plain: false,
+    isUnitOptional: false,
     units: ['%/year', '%/month', '%/day'],
     example: '20 %/year',
   },
   frequency: {
     exponents: powers({ seconds: -1 }),
     canonical: '/year',
-    plain: false,
+    isUnitOptional: false,
     units: ['/year', '/month', '/day'],
     example: '0.02/year',
   },
   nodePrice: {
     exponents: powers({ usd: 1, seconds: -1 }),
     canonical: 'USD/h',
-    plain: false,
+    isUnitOptional: false,
     units: ['USD/h', 'USD/month', 'USD/day', 'USD/year'],
     example: '1.2 USD/h',
   },
   trafficPrice: {
     exponents: powers({ usd: 1, bytes: -1 }),
     canonical: 'USD/GB',
-    plain: false,
+    isUnitOptional: false,
     units: ['USD/GB', 'USD/GiB', 'USD/TB'],
     example: '0.01 USD/GB',
   },
   storagePrice: {
     exponents: powers({ usd: 1, bytes: -1, seconds: -1 }),
     canonical: 'USD/GB/month',
-    plain: false,
+    isUnitOptional: false,
     units: ['USD/GB/month', 'USD/GiB/month', 'USD/TB/month'],
     example: '0.023 USD/GB/month',
   },

@@ -5,13 +5,16 @@ import { type DimensionName, dimensions } from './dimension';
 import { type Interval, isExact, type Quantity } from './quantity';
 import type { ByteFamily } from './unit';
 
-/** A formatted number whose unit depends on the language. */
+/** A formatted number, as a message, because the name of its unit depends on the language. */
 export interface Printed extends Message {
-  /** The English spelling. With the precision `exact`, `parseQuantity` reads it, so it may be written into a plan. */
+  /** The English text. If it was printed with the precision `exact`, it is a valid value for a plan file. */
   readonly text: string;
 }
 
-/** `rough` is for a lens, which has little space. `exact` keeps three digits, for a value from a file or a formula. */
+/**
+ * `rough` rounds most, for a lens, which has little space. `usual` keeps one decimal. `exact` keeps three significant
+ * digits, for a value from a file or a formula.
+ */
 type Precision = 'rough' | 'usual' | 'exact';
 
 const dayMs = 86_400_000;
@@ -30,7 +33,10 @@ const oneMonth = tr('{value} month');
 const months = tr('{value} months');
 const days = { unit: tr('{value} days'), ms: dayMs, below: Number.POSITIVE_INFINITY, wholeFrom: 10 };
 
-/** A duration uses the first unit in which it is less than `below`. From `wholeFrom` on, it is rounded to whole units. */
+/**
+ * A duration is printed in the first unit in which its number is less than `below`, or else in days. A number from
+ * `wholeFrom` on is rounded to a whole number.
+ */
 const timeUnits = [
   { unit: verbatim('{value} us'), ms: 1e-3, below: 999.5, wholeFrom: 10 },
   { unit: verbatim('{value} ms'), ms: 1, below: 999.5, wholeFrom: 10 },
@@ -46,16 +52,22 @@ export function printNumber(value: number): string {
   return String(Math.round(value)).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }
 
-/** Prints `2.7 TB`, or `2.46 TiB` in the binary family. A rough size has two digits: `1.6 TB`, `473 GB`. */
+/**
+ * Prints `2.7 TB`, or `2.46 TiB` in binary units. A rough size has one decimal below 10 and none above: `1.6 TB`,
+ * `473 GB`.
+ */
 export function printBytes(bytes: number, family: ByteFamily = 'decimal', precision?: 'rough'): string {
   const { symbol, size } = byteUnitOf(bytes, family);
   if (precision === 'rough') return printBytes(size * rounded(bytes / size, 10), family);
   return `${printNumber(bytes / size)} ${symbol}`;
 }
 
-/** Prints how much of a disk or of a machine's memory is used: `53 % of 3 TB`. The total keeps the unit that the file gives it. */
+/**
+ * Prints how much of a disk or of a machine's memory is used: `53 % of 3 TB`. The total is printed in decimal or
+ * binary units, whichever gives a round number.
+ */
 export function printUse(bytes: number, totalBytes: number): Message {
-  const total = printBytes(totalBytes, roundFamily(totalBytes));
+  const total = printBytes(totalBytes, naturalByteFamily(totalBytes));
   return { template: shareOfTotal, args: { share: printShare(bytes / totalBytes, 'rough'), total } };
 }
 
@@ -68,14 +80,14 @@ function byteUnitOf(bytes: number, family: ByteFamily): { symbol: string; size: 
 }
 
 /** Rounds up to the three digits that `printBytes` shows in decimal units, so that a printed minimum is sufficient. */
-export function roundedUp(bytes: number): number {
-  let digit = 1;
-  while (bytes > 1000 * digit) digit *= 10;
-  return Math.ceil(bytes / digit) * digit;
+export function roundUpToPrintedBytes(bytes: number): number {
+  let lastDigitValue = 1;
+  while (bytes > 1000 * lastDigitValue) lastDigitValue *= 10;
+  return Math.ceil(bytes / lastDigitValue) * lastDigitValue;
 }
 
-/** Returns the family in which a size of hardware is round: 64 GiB of memory, a disk of 4 TB. */
-export function roundFamily(bytes: number): ByteFamily {
+/** Returns whether a size of hardware is a round number in decimal units, like 4 TB, or else binary, like 64 GiB. */
+export function naturalByteFamily(bytes: number): ByteFamily {
   return bytes % 1e8 === 0 ? 'decimal' : 'binary';
 }
 
@@ -86,12 +98,16 @@ export function printDuration(ms: number, precision?: 'exact'): Printed {
   if (precision !== 'exact' && (ms >= 91 * dayMs || inMonths === 1 || inMonths === 2)) {
     return printed(inMonths === 1 ? oneMonth : months, printNumber(rounded(inMonths, 100)));
   }
-  // Zero is printed as `0 s`. Exactly one minute or hour is not printed as 60 of the smaller unit.
-  const { unit, wholeFrom, ...size } =
-    timeUnits.find((one) => one.ms === (ms || 1000)) ??
-    timeUnits.find((one) => Math.abs(ms) < one.below * one.ms) ??
-    days;
-  const value = ms / size.ms;
+  // A duration of exactly one unit uses that unit, so one minute is not printed as `60 s`. Zero is treated like one
+  // second, so it is printed as `0 s`.
+  const {
+    unit,
+    wholeFrom,
+    ms: unitMs,
+  } = timeUnits.find((one) => one.ms === (ms || 1000)) ??
+  timeUnits.find((one) => Math.abs(ms) < one.below * one.ms) ??
+  days;
+  const value = ms / unitMs;
   return printed(unit, printNumber(precision === 'exact' ? value : rounded(value, wholeFrom)));
 }
 
@@ -99,10 +115,10 @@ export function printDuration(ms: number, precision?: 'exact'): Printed {
 export function printShare(share: number, precision: Precision = 'usual'): Printed {
   if (precision === 'exact') return printed(percent, printNumber(100 * share));
   const value = rounded(100 * share, precision === 'rough' ? 0 : 100);
-  const step = precision === 'rough' ? 1 : 0.1;
-  if (value === 0 && share > 0) return printed(percent, `<${step}`);
-  if (value === 100 && share < 1) return printed(percent, `>${100 - step}`);
-  // Shares that add up to 1 may exceed 1 by a rounding error.
+  const resolution = precision === 'rough' ? 1 : 0.1;
+  if (value === 0 && share > 0) return printed(percent, `<${resolution}`);
+  if (value === 100 && share < 1) return printed(percent, `>${100 - resolution}`);
+  // A share slightly above 1 is printed as `>100 %`, unless the excess is only a floating-point error.
   return printed(percent, value === 100 && share > 1 + 1e-9 ? '>100' : printNumber(value));
 }
 

@@ -14,7 +14,10 @@ export interface Interval {
  */
 export interface Quantity<D extends DimensionName = DimensionName> extends Interval {
   readonly dimension: D;
-  /** The family of units in which the user wrote a size or a byte rate. It is printed in the same family. */
+  /**
+   * Whether the user wrote a size or a byte rate in decimal units (GB) or binary units (GiB). It is printed the same
+   * way.
+   */
   readonly family?: ByteFamily;
   /** The currency code of a price that is not in USD. The value is in that currency. */
   readonly currency?: string;

@@ -48,36 +48,42 @@ const meanings: Readonly<Record<string, readonly string[]>> = {
 
 const leadingNumber = new RegExp(`^(${numberPattern.source})\\s*(.*)$`, 's');
 
-/** Returns up to three quantities that `text` may mean, likeliest first. Only those that `fits` accepts are returned. */
-export function suggest(text: string, dimension: DimensionName, fits: (text: string) => boolean): string[] {
+/** Returns up to three quantities that `text` may mean, likeliest first. Only those that `isValid` accepts are returned. */
+export function suggest(
+  text: string,
+  dimension: DimensionName,
+  isValid: (text: string) => boolean,
+): string[] {
   // Normalize the full-width characters of a Chinese input method, and remove thousands separators.
-  const plain = text.normalize('NFKC').replace(/(\d),(?=\d{3}(?:\D|$))/g, '$1');
-  const found = leadingNumber.exec(plain);
-  if (found === null) return [];
-  const [, number = '', unit = ''] = found;
-  const candidates = [
-    ...(plain === text ? [] : [unit]),
+  const normalized = text.normalize('NFKC').replace(/(\d),(?=\d{3}(?:\D|$))/g, '$1');
+  const match = leadingNumber.exec(normalized);
+  if (match === null) return [];
+  const [, number = '', unit = ''] = match;
+  const candidateUnits = [
+    // The normalization alone may have corrected the text.
+    ...(normalized === text ? [] : [unit]),
+    // Every combination of the meanings of the unit's parts: `g/hr` gives `GB/h` and `GiB/h`.
     ...unit.split('/').reduce<string[]>(
-      (heads, part, index) => {
-        const readings = meanings[part.trim().toLowerCase()] ?? [part.trim()];
-        const joint = index === 0 ? '' : '/';
-        return heads.flatMap((head) => readings.map((reading) => `${head}${joint}${reading}`));
+      (prefixes, part, index) => {
+        const partMeanings = meanings[part.trim().toLowerCase()] ?? [part.trim()];
+        const separator = index === 0 ? '' : '/';
+        return prefixes.flatMap((prefix) => partMeanings.map((meaning) => `${prefix}${separator}${meaning}`));
       },
       [''],
     ),
     unit.toLowerCase(),
     // The unit may lack only its period, as in `20 %` for `20 %/year`.
     ...dimensions[dimension].units.filter((known) => known.startsWith(`${unit}/`)),
-    ...byDistance(unit, dimensions[dimension].units),
+    ...similarUnits(unit, dimensions[dimension].units),
   ];
-  const whole = candidates.map(
+  const quantities = candidateUnits.map(
     (candidate) => `${number}${/^[A-Za-zµ%]/.test(candidate) ? ' ' : ''}${candidate}`,
   );
-  return [...new Set(whole)].filter(fits).slice(0, 3);
+  return [...new Set(quantities)].filter(isValid).slice(0, 3);
 }
 
 /** Returns the known units that are spelled like `unit`, or the usual units if `unit` is empty. */
-function byDistance(unit: string, known: readonly string[]): string[] {
-  if (unit !== '') return nearestWords(unit, known);
-  return ['GB', 'GiB'].every((size) => known.includes(size)) ? ['GB', 'GiB'] : known.slice(0, 2);
+function similarUnits(unit: string, knownUnits: readonly string[]): string[] {
+  if (unit !== '') return nearestWords(unit, knownUnits);
+  return ['GB', 'GiB'].every((size) => knownUnits.includes(size)) ? ['GB', 'GiB'] : knownUnits.slice(0, 2);
 }

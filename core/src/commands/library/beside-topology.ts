@@ -1,4 +1,7 @@
-/** Combines pasted output with a topology. The topology defines the cluster, and the output adds its running state. */
+/**
+ * Combines a topology with output that the user pasted into files, such as that of `tiup cluster display`. The
+ * topology defines the cluster, and the output adds its running state.
+ */
 
 import type { Result } from '../../base/result';
 import { dumpPath } from '../../generate/import/from-dumps';
@@ -9,37 +12,39 @@ import type { InputFile } from '../../workspace/files';
 import { resolvePath } from '../../workspace/paths';
 import { type Origin, withOrigins } from './origins';
 
-/** A file of pasted output, with its parsed content. */
-interface Output {
+/** A file of pasted output. Each of its `parts` is an `Inventory`: the nodes, dumps or tables that one command printed. */
+interface PastedOutput {
   readonly file: InputFile;
   readonly parts: readonly Inventory[];
 }
 
 /**
- * Runs `ask` with the node states that the outputs list, and with their dumps as if they were in the folder `state`.
- * `check` gets no dumps: hooks pass it every file of a repository, and any JSON could resemble PD's settings.
+ * Runs `command` on the files, after adding the node states and the dumps that the outputs contain. The dumps become
+ * files that exist only in memory. The `check` command gets no such dumps: Git hooks pass it every file of a
+ * repository, and any JSON could resemble PD's settings.
  */
 export function askBesideTopology<T>(
   files: readonly InputFile[],
-  outputs: readonly Output[],
+  outputs: readonly PastedOutput[],
   isCheck: boolean,
-  ask: (files: readonly InputFile[]) => Result<T>,
+  command: (files: readonly InputFile[]) => Result<T>,
 ): Result<T> {
-  if (outputs.length === 0) return ask(files);
-  const nodesOf = new Map(outputs.map(({ file, parts }) => [file, parts.flatMap(nodesIn)]));
-  const shown = files.map((file) => {
-    const nodes = nodesOf.get(file);
+  if (outputs.length === 0) return command(files);
+  const nodesByFile = new Map(outputs.map(({ file, parts }) => [file, parts.flatMap(nodesIn)]));
+  const filesWithNodes = files.map((file) => {
+    const nodes = nodesByFile.get(file);
     return nodes === undefined ? file : { ...file, nodes };
   });
-  const made = isCheck
+  const pastedDumps = isCheck
     ? []
     : dumpsIn(
         outputs,
         files.filter(({ state }) => state),
       );
-  if (made.length === 0) return ask(shown);
-  const answer = ask([...shown, ...made.map(({ file }) => file)]);
-  return withOrigins(answer, made);
+  if (pastedDumps.length === 0) return command(filesWithNodes);
+  const answer = command([...filesWithNodes, ...pastedDumps.map(({ file }) => file)]);
+  // The answer must name the pasted files instead of the in-memory ones.
+  return withOrigins(answer, pastedDumps);
 }
 
 /** Returns the nodes of an inventory. Pods are tagged with the inventory's name and namespace. */
@@ -47,32 +52,37 @@ function nodesIn({ nodes = [], name = '', namespace }: Inventory): readonly Impo
   return namespace === undefined ? nodes : nodes.map((node) => ({ ...node, owner: { name, namespace } }));
 }
 
-function dumpsIn(outputs: readonly Output[], own: readonly InputFile[]): Origin[] {
-  const dumpsOf = ({ parts }: Output) => parts.flatMap(({ dumps = [] }) => dumps);
+/**
+ * Returns an in-memory file for each kind of dump in the outputs, with the pasted file that it comes from.
+ * `savedDumps` are the dumps that are files already.
+ */
+function dumpsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): Origin[] {
+  const dumpsOf = ({ parts }: PastedOutput) => parts.flatMap(({ dumps = [] }) => dumps);
   const [first] = outputs;
   if (first === undefined) return [];
   return mergedDumps(outputs.flatMap(dumpsOf)).flatMap(({ kind, text }) => {
-    const path = pastedDumpPath(kind, first.file.path, own);
-    const { file: source } = outputs.find((one) => dumpsOf(one).some((dump) => dump.kind === kind)) ?? first;
+    const path = pastedDumpPath(kind, first.file.path, savedDumps);
+    const { file: source } =
+      outputs.find((output) => dumpsOf(output).some((dump) => dump.kind === kind)) ?? first;
     if (path === undefined || typeof text !== 'string') return [];
+    // `state` flags the file as a dump, and `governed` lists the settings files that apply to it.
     return { file: { path, text, state: true, governed: source.governed ?? [] }, source };
   });
 }
 
 /**
- * Returns the path for a pasted dump: in the folder of the `own` dumps, or else in `state` next to `beside`. Returns
- * undefined if that folder already has a dump of this kind and the two cannot be merged.
+ * Returns the path for a pasted dump: in the folder of `savedDumps`, or else in a folder named `state` next to
+ * `siblingPath`. Returns undefined if a saved dump has the same kind and the two cannot be merged.
  */
 export function pastedDumpPath(
   kind: DumpKind,
-  beside: string,
-  own: readonly InputFile[],
+  siblingPath: string,
+  savedDumps: readonly InputFile[],
 ): string | undefined {
-  const [first] = own;
-  if (first === undefined) return resolvePath(beside, dumpPath(kind));
+  const [first] = savedDumps;
+  if (first === undefined) return resolvePath(siblingPath, dumpPath(kind));
   const name = dumpPath(kind).replace('state/', '');
-  if (!own.some(({ path }) => kindByName(path) === kind)) return resolvePath(first.path, name);
-  return ['config', 'stores', 'health'].includes(kind)
-    ? resolvePath(first.path, `pasted-${name}`)
-    : undefined;
+  if (!savedDumps.some(({ path }) => kindByName(path) === kind)) return resolvePath(first.path, name);
+  const isMergeable = ['config', 'stores', 'health'].includes(kind);
+  return isMergeable ? resolvePath(first.path, `pasted-${name}`) : undefined;
 }

@@ -4,23 +4,30 @@ import { isDumpName } from '../../workspace/neighbours';
 import { resolvePath } from '../../workspace/paths';
 
 /**
- * Returns the files with the links that the command line finds on disk, derived here from their paths: the settings
- * that apply to each file, and which files are dumps. Changes nothing if the caller has already set `governed`.
+ * Fills in the fields of each file that the command line gets from the disk. Here they are derived from the paths:
+ * - `governed` lists the settings files that apply to the file, nearest first. In each entry, `by` is the path of the
+ *   settings file, and `within` is the file's path relative to the folder of the settings file.
+ * - `state` marks a dump.
+ * - `companion` marks a file that is read only because another file needs it.
+ *
+ * Changes nothing if the caller has already set `governed`.
  */
 export function linkFiles(files: readonly InputFile[]): readonly InputFile[] {
   if (files.some(({ governed }) => governed !== undefined)) return files;
-  const settings = files
+  const settingsFiles = files
     .filter(({ path }) => isSettings(path))
     .map(({ path }) => ({ by: path, prefix: resolvePath('', path).replace(/[^/]*$/, '') }))
     .sort((a, b) => b.prefix.length - a.prefix.length);
   return files.map((file) => {
     const path = resolvePath('', file.path);
-    const governed = settings
+    const governed = settingsFiles
       .filter(({ prefix }) => path.startsWith(prefix))
       .map(({ by, prefix }) => ({ by, within: path.slice(prefix.length) }))
+      // Drop a settings file if `within` is absolute or starts with `../`, because the file is then outside its folder.
       .filter(({ within }) => !/^(?:\.\.)?\//.test(within));
     const isDump = file.state === undefined && isDumpName(path);
-    // Node keeps a byte order mark when it reads a file as text.
+    // Remove a byte order mark. The caller's text may have one, because Node.js keeps it when it reads a file as
+    // text.
     const text = file.text.replace(/^\ufeff/, '');
     return { ...file, text, governed, ...(isDump ? ({ state: true, companion: true } as const) : {}) };
   });

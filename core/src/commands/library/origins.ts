@@ -1,4 +1,7 @@
-/** Rewrites a result so that it refers to the user's pasted files, not to the files imported from them in memory. */
+/**
+ * Rewrites a result so that it refers to the files into which the user pasted output. The commands themselves run on
+ * a topology, a plan and dumps that were generated from that output in memory.
+ */
 
 import { LineIndex, type Position, type Range } from '../../base/text/tree/lines';
 import type { CheckedFile, CheckResult } from '../../model/results/results';
@@ -8,19 +11,21 @@ import type { InputFile } from '../../workspace/files';
 export interface Origin {
   readonly file: InputFile;
   readonly source: InputFile;
-  /** True if messages keep the file's own name, because they tell the user what to write into such a file. */
+  /** True if messages keep the in-memory file's name, because they tell the user what to write into such a file. */
   readonly keepsName?: true;
 }
 
-const start: Position = { line: 0, character: 0 };
+const fileStart: Position = { line: 0, character: 0 };
 
 /**
- * Returns a copy of plain data with each in-memory path replaced by its source's, in fields and in messages. A range
- * moves to the same host address in the source, or else to its start. Fixes are dropped: there is no file to edit.
+ * Returns a copy of plain data in which each in-memory path is replaced by the path of its source, in fields and in
+ * messages. A range moves to the same host address in the source, or else to the start of the source. Fixes for
+ * in-memory files are dropped, because there is no file to edit.
  */
 export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data {
   const byPath = new Map(origins.map((origin) => [origin.file.path, origin]));
-  const names = new Map(
+  // A message may name a file by its path or, unless it is a dump (`state`), by its base name.
+  const sourcePathByName = new Map(
     origins
       .filter(({ keepsName }) => !keepsName)
       .flatMap(({ file, source }) =>
@@ -29,21 +34,27 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
         ),
       ),
   );
-  // A path after `>` is the output file of a printed command, and stays.
-  const mentions = new RegExp(
-    `(?<![\\w./-]|> )(?:${[...names.keys()].map(escaped).join('|')})(?![\\w-])`,
+  // A path after `>` is the output file of a printed shell command, so it is not replaced.
+  const namePattern = new RegExp(
+    `(?<![\\w./-]|> )(?:${[...sourcePathByName.keys()].map(escapeForRegExp).join('|')})(?![\\w-])`,
     'g',
   );
   const locators = new Map(origins.map((origin) => [origin, locator(origin)]));
-  const copy = (value: unknown, around: Origin | undefined): unknown => {
+  // Copies a value recursively. An object with a `path` belongs to that file, and so does all that is nested in it.
+  // `enclosingOrigin` is the origin of that file, if it exists only in memory.
+  const copy = (value: unknown, enclosingOrigin: Origin | undefined): unknown => {
     if (typeof value === 'string')
-      return byPath.get(value)?.source.path ?? value.replace(mentions, (name) => names.get(name) ?? name);
-    if (Array.isArray(value)) return value.map((item) => copy(item, around));
+      return (
+        byPath.get(value)?.source.path ??
+        value.replace(namePattern, (name) => sourcePathByName.get(name) ?? name)
+      );
+    if (Array.isArray(value)) return value.map((item) => copy(item, enclosingOrigin));
     if (typeof value !== 'object' || value === null) return value;
-    const origin = 'path' in value && typeof value.path === 'string' ? byPath.get(value.path) : around;
+    const origin =
+      'path' in value && typeof value.path === 'string' ? byPath.get(value.path) : enclosingOrigin;
     const locate = origin && locators.get(origin);
     const entries = Object.entries(value).map(([key, item]) => {
-      if (key === 'fixes' && (origin !== undefined || editsAny(item, byPath))) return [key, []];
+      if (key === 'fixes' && (origin !== undefined || editsAnyPath(item, byPath))) return [key, []];
       if (locate !== undefined && key === 'range' && item?.start?.line !== undefined)
         return [key, locate(item)];
       if (locate !== undefined && key === 'at' && item?.line !== undefined)
@@ -55,60 +66,75 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
   return copy(data, undefined) as Data;
 }
 
-function editsAny(
+function editsAnyPath(
   fixes: CheckedFile['findings'][number]['fixes'],
   paths: ReadonlyMap<string, unknown>,
 ): boolean {
   return fixes.some(({ edits }) => edits.some(({ path }) => paths.has(path)));
 }
 
-function escaped(text: string): string {
+function escapeForRegExp(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }
 
+/** Returns a function that converts a range in the in-memory file to a range in its source. */
 function locator({ file, source }: Origin): (range: Range) => Range {
   const lines = file.text.split('\n');
-  const index = new LineIndex(source.text);
-  const lastShared = file.text.startsWith(source.text) ? index.position(source.text.length).line : -1;
+  const sourceLines = new LineIndex(source.text);
+  // A generated plan starts with the text of the user's plan, so ranges in that part need no conversion.
+  const lastSharedLine = file.text.startsWith(source.text)
+    ? sourceLines.position(source.text.length).line
+    : -1;
   return (range) => {
-    if (range.end.line <= lastShared) return range;
-    const at = range.start.line;
-    const address = /\b(?:host|address)"?: *"?([\w.:-]+)/.exec(lines[at] ?? '')?.[1];
-    if (address === undefined) return { start, end: start };
+    if (range.end.line <= lastSharedLine) return range;
+    const lineNumber = range.start.line;
+    // Find the host address on the range's first line, and look for the same address in the source.
+    const address = /\b(?:host|address)"?: *"?([\w.:-]+)/.exec(lines[lineNumber] ?? '')?.[1];
+    if (address === undefined) return { start: fileStart, end: fileStart };
     // A machine may run several servers, so the port and the role are used to find the right one.
-    const port = /^ +(?:client_|tcp_)?port: (\d+)/.exec(lines[at + 1] ?? '')?.[1];
+    const port = /^ +(?:client_|tcp_)?port: (\d+)/.exec(lines[lineNumber + 1] ?? '')?.[1];
     const role = /^(\w+)_servers:/.exec(
       lines
-        .slice(0, at)
+        .slice(0, lineNumber)
         .reverse()
         .find((line) => /^\w/.test(line)) ?? '',
     )?.[1];
-    const exact = `(?<![\\w.-])${escaped(address)}(?![\\w.-])`;
+    const addressPattern = `(?<![\\w.-])${escapeForRegExp(address)}(?![\\w.-])`;
     const patterns = [
-      ...(port === undefined ? [] : [`${exact}(?=:${port}\\b)`]),
-      ...(role === undefined ? [] : [`${exact}(?=.*\\b${role}\\b)`]),
-      exact,
+      ...(port === undefined ? [] : [`${addressPattern}(?=:${port}\\b)`]),
+      ...(role === undefined ? [] : [`${addressPattern}(?=.*\\b${role}\\b)`]),
+      addressPattern,
     ];
-    const found = patterns
+    const addressOffset = patterns
       .map((pattern) => source.text.search(new RegExp(pattern)))
       .find((offset) => offset >= 0);
-    return found === undefined ? { start, end: start } : index.range(found, found + address.length);
+    return addressOffset === undefined
+      ? { start: fileStart, end: fileStart }
+      : sourceLines.range(addressOffset, addressOffset + address.length);
   };
 }
 
-/** Returns the result with exactly one entry for each file. A source may have produced several files, or none. */
-export function bySource(result: CheckResult, sources: readonly InputFile[]): CheckResult {
+/**
+ * Returns a result of `check` with exactly one entry for each path, and with an entry for each of the `sources`. The
+ * entries of several in-memory files from one source are merged. A source that produced no file gets an entry without
+ * findings.
+ */
+export function withOneEntryPerSource(result: CheckResult, sources: readonly InputFile[]): CheckResult {
   const kind = result.files[0]?.kind ?? 'tiup';
   const files = new Map<string, CheckedFile>(
     sources.map(({ path }) => [path, { path, kind, findings: [], ms: 0 }]),
   );
   for (const file of result.files) {
-    const known = files.get(file.path);
+    const earlierEntry = files.get(file.path);
     files.set(
       file.path,
-      known === undefined
+      earlierEntry === undefined
         ? file
-        : { ...known, findings: [...known.findings, ...file.findings], ms: known.ms + file.ms },
+        : {
+            ...earlierEntry,
+            findings: [...earlierEntry.findings, ...file.findings],
+            ms: earlierEntry.ms + file.ms,
+          },
     );
   }
   return { ...result, files: [...files.values()], summary: { ...result.summary, files: files.size } };

@@ -1,4 +1,8 @@
-/** Lets pasted output replace a topology. The output is imported in memory, and the answer names the pasted files. */
+/**
+ * Lets the user pass pasted output, such as that of `tiup cluster display`, instead of a topology. The output is
+ * imported in memory, and the answer names the pasted files. In an `InputFile`, `state` flags a dump, and `companion`
+ * a file that is read only for the sake of another.
+ */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Language, message, render, tr } from '../../base/messages/message';
@@ -29,7 +33,7 @@ const messages = {
     '{paths} names no TiKV or PD. Add the output of `tiup cluster display`, or run `regionwise import` and then `regionwise design` for a new cluster.',
   ),
   severalPlans: tr('Pasted output takes one plan. Choose one of {paths}.'),
-  ownSection: tr(
+  sectionNotMerged: tr(
     '`{key}` is taken from {path} alone. To combine it with the pasted output, run `regionwise import` and edit the plan that it writes.',
   ),
   leftOut: tr('{path} was not understood, and this answer leaves it out.'),
@@ -44,7 +48,7 @@ interface Options {
 
 interface Pasted {
   readonly file: InputFile;
-  /** The parsed content. Empty if the text is truncated. */
+  /** The parsed content: the nodes, dumps or tables that each pasted command printed. Empty if the text is truncated. */
   readonly parts: readonly Inventory[];
 }
 
@@ -54,19 +58,19 @@ const kindOf = remembered(({ path, text }: InputFile) => analyseFile(path, text)
 export function pastedIn(file: InputFile): Pasted | undefined {
   if (!looksPasted(file.text)) return undefined;
   const kind = kindOf(file);
-  // A file that was read as placement policies may also be a schema.
-  const read = kind === 'none' || kind === 'sql' ? readPasted(file.text) : undefined;
-  if (read === undefined || (kind === 'sql' && !read.ok)) return undefined;
-  return { file, parts: read.ok ? read.result : [] };
+  // A file of the kind `sql` has placement policies, but it may also be a schema with tables.
+  const parsed = kind === 'none' || kind === 'sql' ? readPasted(file.text) : undefined;
+  if (parsed === undefined || (kind === 'sql' && !parsed.ok)) return undefined;
+  return { file, parts: parsed.ok ? parsed.result : [] };
 }
 
 /** Parses a SQL file that is part of a schema but defines no table, such as a file of policies. */
 function otherSqlIn(file: InputFile): Pasted | undefined {
-  const read = /\.sql$/i.test(file.path) ? readOtherSql(file.path, file.text) : undefined;
-  return read?.ok ? { file, parts: read.result } : undefined;
+  const parsed = /\.sql$/i.test(file.path) ? readOtherSql(file.path, file.text) : undefined;
+  return parsed?.ok ? { file, parts: parsed.result } : undefined;
 }
 
-/** Returns the files of an import, with the chunks of each joined into one string. */
+/** Returns the files of an import. A large file comes in chunks, which are joined into one string. */
 export function wholeFiles({ files }: Imported): InputFile[] {
   return files.map(({ path, text }) => ({
     path,
@@ -83,32 +87,33 @@ export function importWarnings({ warnings, missing }: ImportResult, language: La
 }
 
 /**
- * Runs `ask` on the files. If no file has a cluster and some are pasted output, `ask` runs on the files that `import`
- * would write, and missing facts are added to `warnings`. Truncated output is a problem. `finish` is applied only to
- * results on imported files.
+ * Runs `command` on the files. If no file has a cluster and some are pasted output, it runs on the files that
+ * `import` would write, and missing facts are added to `warnings`. Truncated output makes the call fail.
+ * `finishImported` adjusts the result, but only if files were imported.
  */
 export function withPasted<T extends object>(
-  given: readonly InputFile[],
+  inputFiles: readonly InputFile[],
   options: Options,
-  ask: (files: readonly InputFile[]) => Result<T>,
-  finish?: (result: T, sources: readonly InputFile[]) => T,
+  command: (files: readonly InputFile[]) => Result<T>,
+  finishImported?: (result: T, sources: readonly InputFile[]) => T,
 ): Result<T> {
-  const files = linkFiles(given);
-  const named = files.filter((_, index) => isNamed(given[index]));
-  const beside = () => {
-    const outputs = named.flatMap((file) =>
+  const files = linkFiles(inputFiles);
+  const namedFiles = files.filter((_, index) => isNamedByUser(inputFiles[index]));
+  const runBesideTopology = () => {
+    const outputs = namedFiles.flatMap((file) =>
       /\.(?:ya?ml|sql)$/i.test(file.path) ? [] : (pastedIn(file) ?? []),
     );
-    return askBesideTopology(files, outputs, options.isCheck === true, ask);
+    return askBesideTopology(files, outputs, options.isCheck === true, command);
   };
-  if (files.some(isPlainTopology)) return beside();
-  if (!named.some(({ text }) => looksPasted(text))) return ask(files);
-  if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return beside();
-  const found = named.flatMap((file) => pastedIn(file) ?? otherSqlIn(file) ?? []);
-  const pasted = options.isCheck ? worthChecking(found) : found;
+  // If a file already describes a cluster, the pasted output only adds its running state. The cheap tests come first.
+  if (files.some(isPlainTopology)) return runBesideTopology();
+  if (!namedFiles.some(({ text }) => looksPasted(text))) return command(files);
+  if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return runBesideTopology();
+  const candidates = namedFiles.flatMap((file) => pastedIn(file) ?? otherSqlIn(file) ?? []);
+  const pasted = options.isCheck ? worthChecking(candidates) : candidates;
   const [first] = pasted;
   const sources = pasted.map(({ file }) => file);
-  if (first === undefined || sources.every((file) => kindOf(file) === 'sql')) return ask(files);
+  if (first === undefined || sources.every((file) => kindOf(file) === 'sql')) return command(files);
 
   const { language, today, isCheck } = options;
   const imported = importFiles(sources, { language, today });
@@ -116,38 +121,45 @@ export function withPasted<T extends object>(
   const hasTopology = imported.result.files.some(({ path }) => path === 'topology.yaml');
   if (!hasTopology && !isCheck)
     return { ok: false, problem: message(messages.noNodes, { paths: pathsOf(sources) }) };
-  const plans = named.filter((file) => kindOf(file) === 'plan');
+  const plans = namedFiles.filter((file) => kindOf(file) === 'plan');
   if (plans.length > 1 && hasTopology)
     return { ok: false, problem: message(messages.severalPlans, { paths: pathsOf(plans) }) };
   const plan = hasTopology ? plans[0] : undefined;
-  const foreign = isCheck ? [] : named.filter((file) => !sources.includes(file) && kindOf(file) === 'none');
-  // Use the original SQL files to keep their line numbers, unless schema statements may affect their policies.
-  const keepsSql =
+  // The named files that are neither pasted output nor of a known kind each get a warning.
+  const unrecognisedFiles = isCheck
+    ? []
+    : namedFiles.filter((file) => !sources.includes(file) && kindOf(file) === 'none');
+  // Pass the user's SQL files on instead of the imported file of policies, so that findings keep their line numbers.
+  // Except for `check`, this is not done if the input has a schema, whose statements may affect the policies.
+  const usesOriginalSql =
     isCheck ||
     pasted.every(({ file, parts }) =>
       kindOf(file) === 'sql' ? !looksPasted(file.text) : !parts.some(hasSchema),
     );
-  // Skip a `state` folder that was only found next to the output, because it may belong to another cluster.
+  // The files that are passed on unchanged. Dumps that were only found in a folder next to the output are left out,
+  // because they may belong to another cluster.
   const others = files.filter(
     (file) =>
       file !== plan &&
-      !(file.state && file.companion && given[files.indexOf(file)]?.companion) &&
-      (!sources.includes(file) || (keepsSql && kindOf(file) === 'sql')),
+      !(file.state && file.companion && inputFiles[files.indexOf(file)]?.companion) &&
+      (!sources.includes(file) || (usesOriginalSql && kindOf(file) === 'sql')),
   );
-  const written = wholeFiles(imported.result).filter(({ path }) => !keepsSql || path !== policiesPath);
-  const { made, notes } = place(written, { first, pasted, plan, others });
-  const answer = ask([...made.map(({ file }) => file), ...others]);
-  if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, made) };
-  const result: T & { readonly warnings?: readonly string[] } = withOrigins(answer.result, made);
+  const importedFiles = wholeFiles(imported.result).filter(
+    ({ path }) => !usesOriginalSql || path !== policiesPath,
+  );
+  const { origins, notes } = assignPaths(importedFiles, { first, pasted, plan, others });
+  const answer = command([...origins.map(({ file }) => file), ...others]);
+  if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, origins) };
+  const result: T & { readonly warnings?: readonly string[] } = withOrigins(answer.result, origins);
   const warnings = [
     ...(result.warnings ?? []),
-    ...[...notes, ...foreign.map(({ path }) => message(messages.leftOut, { path }))].map((note) =>
+    ...[...notes, ...unrecognisedFiles.map(({ path }) => message(messages.leftOut, { path }))].map((note) =>
       render(note, language),
     ),
     ...importWarnings(imported.result.result, language),
   ];
-  const whole = warnings.length === 0 ? result : { ...result, warnings };
-  return { ok: true, result: finish?.(whole, sources) ?? whole };
+  const resultWithWarnings = warnings.length === 0 ? result : { ...result, warnings };
+  return { ok: true, result: finishImported?.(resultWithWarnings, sources) ?? resultWithWarnings };
 }
 
 /** Returns true for an obvious topology. Most runs have one, and then need no import. */
@@ -156,20 +168,21 @@ function isPlainTopology({ path, text }: InputFile): boolean {
 }
 
 /**
- * Returns the pasted files that `check` should import. Hooks pass `check` every file of a repository. YAML that
+ * Returns the pasted files that `check` should import. Git hooks pass `check` every file of a repository. YAML that
  * contains SQL, or JSON that has a key of PD's settings, must not change the exit code.
  */
-function worthChecking(found: readonly Pasted[]): readonly Pasted[] {
+function worthChecking(candidates: readonly Pasted[]): readonly Pasted[] {
   const hasNodes = ({ nodes = [], dumps = [] }: Inventory) =>
     nodes.length > 0 || dumps.some(({ kind }) => kind === 'stores');
-  const kept = found.filter(
+  const plausible = candidates.filter(
     ({ file, parts }) =>
       !/\.ya?ml$/i.test(file.path) || parts.some((part) => hasNodes(part) || part.machines),
   );
-  const saysMuch = ({ parts }: Pasted) =>
+  // Returns true for output that is truncated, or that has nodes or tables.
+  const isClearlyPasted = ({ parts }: Pasted) =>
     parts.length === 0 ||
     parts.some((part) => hasNodes(part) || part.tables?.length || part.script?.statements.some(createsTable));
-  return kept.some(saysMuch) ? kept : [];
+  return plausible.some(isClearlyPasted) ? plausible : [];
 }
 
 function createsTable({ changes }: Statement): boolean {
@@ -180,7 +193,8 @@ function hasSchema({ tables, script }: Inventory): boolean {
   return tables !== undefined || script !== undefined;
 }
 
-function isNamed(file: InputFile | undefined): boolean {
+/** Returns true if the user named the file, so that it was not merely found next to another or in a folder. */
+function isNamedByUser(file: InputFile | undefined): boolean {
   return file !== undefined && !file.companion && !file.state && !file.inFolder;
 }
 
@@ -188,77 +202,97 @@ function pathsOf(files: readonly InputFile[]): string {
   return files.map(({ path }) => path).join(', ');
 }
 
-interface Run {
+/**
+ * The user's files. `first` is the first of the `pasted` files, and `others` are the files that are passed on
+ * unchanged.
+ */
+interface UserFiles {
   readonly first: Pasted;
   readonly pasted: readonly Pasted[];
   readonly plan: InputFile | undefined;
   readonly others: readonly InputFile[];
 }
 
-/** Assigns the imported files paths next to the pasted output, so that the analysis joins them into one cluster. */
-function place(written: readonly InputFile[], { first, pasted, plan, others }: Run) {
+/**
+ * Assigns the imported files paths next to the pasted output, so that the analysis joins them into one cluster.
+ * Returns each file with the user's file that it comes from, and notes on the plan sections that were left out.
+ */
+function assignPaths(importedFiles: readonly InputFile[], { first, pasted, plan, others }: UserFiles) {
   const sourceOf = (has: (part: Inventory) => unknown) => pasted.find(({ parts }) => parts.some(has))?.file;
-  const main = sourceOf(({ nodes }) => nodes?.length) ?? sourceOf(({ dumps }) => dumps?.length) ?? first.file;
+  const mainSource =
+    sourceOf(({ nodes }) => nodes?.length) ?? sourceOf(({ dumps }) => dumps?.length) ?? first.file;
   // A TiUP cluster takes its name from its file, so the file is named after the cluster.
   const name =
     pasted.flatMap(({ parts }) => parts.flatMap((part) => part.name ?? []))[0] ??
-    main.path.replace(/^.*\/|\.[^./]*$/g, '');
-  const usual = resolvePath(main.path, `${/^\w[\w-]*$/.test(name) ? name : 'pasted'}.yaml`);
-  const topology = others.some(({ path }) => path === usual) ? usual.replace(/yaml$/, 'yml') : usual;
-  const ownDumps = others.filter(({ state }) => state);
-  const made: Origin[] = [];
+    mainSource.path.replace(/^.*\/|\.[^./]*$/g, '');
+  const preferredPath = resolvePath(mainSource.path, `${/^\w[\w-]*$/.test(name) ? name : 'pasted'}.yaml`);
+  // If one of the user's files already has that path, use the extension `.yml`.
+  const topologyPath = others.some(({ path }) => path === preferredPath)
+    ? preferredPath.replace(/yaml$/, 'yml')
+    : preferredPath;
+  const savedDumps = others.filter(({ state }) => state);
+  const origins: Origin[] = [];
   const notes = [];
-  const add = (path: string, text: string, source: InputFile, more: Partial<Origin> = {}) =>
-    made.push({ file: { path, text, governed: source.governed ?? [] }, source, ...more });
-  for (const { path, text } of written) {
+  // `governed` lists the settings files that apply to a file. An imported file inherits them from its source.
+  const add = (path: string, text: string, source: InputFile, extraFields: Partial<Origin> = {}) =>
+    origins.push({ file: { path, text, governed: source.governed ?? [] }, source, ...extraFields });
+  for (const { path, text } of importedFiles) {
     const kind = kindByName(path);
-    if (path === 'topology.yaml') add(topology, text, main);
+    if (path === 'topology.yaml') add(topologyPath, text, mainSource);
     else if (path === 'topology.plan.yaml' && plan !== undefined) {
       const joined = joinPlans(plan.text, text);
-      add(planPath(topology), joined.text, plan);
-      notes.push(...joined.leftOut.map((key) => message(messages.ownSection, { key, path: plan.path })));
+      add(planPath(topologyPath), joined.text, plan);
+      notes.push(
+        ...joined.leftOut.map((key) => message(messages.sectionNotMerged, { key, path: plan.path })),
+      );
     } else if (path === 'topology.plan.yaml') {
-      add(planPath(topology), text, sourceOf(hasSchema) ?? main, { keepsName: true });
+      add(planPath(topologyPath), text, sourceOf(hasSchema) ?? mainSource, { keepsName: true });
     } else if (path === policiesPath) {
       const source = pasted.find(({ file }) =>
         /(?:CREATE|ALTER)\s+PLACEMENT|SET\s+TIFLASH/i.test(file.text),
       )?.file;
-      add(topology.replace(/ya?ml$/, policiesPath), text, source ?? sourceOf(hasSchema) ?? main);
+      add(topologyPath.replace(/ya?ml$/, policiesPath), text, source ?? sourceOf(hasSchema) ?? mainSource);
     } else if (kind !== undefined) {
-      const at = pastedDumpPath(kind, topology, ownDumps);
-      if (at === undefined) continue;
-      const source = sourceOf(({ dumps }) => dumps?.some((dump) => dump.kind === kind)) ?? main;
-      made.push({ file: { path: at, text, state: true, governed: source.governed ?? [] }, source });
+      const dumpPath = pastedDumpPath(kind, topologyPath, savedDumps);
+      if (dumpPath === undefined) continue;
+      const source = sourceOf(({ dumps }) => dumps?.some((dump) => dump.kind === kind)) ?? mainSource;
+      origins.push({ file: { path: dumpPath, text, state: true, governed: source.governed ?? [] }, source });
     }
   }
-  return { made, notes };
+  return { origins, notes };
 }
 
-/** Appends the imported sections that the user's plan lacks, so that the user's lines keep their numbers. */
-function joinPlans(own: string, imported: string): { text: string; leftOut: readonly string[] } {
+/** Adds the imported sections that the user's plan lacks. They go at the end, so the user's lines keep their numbers. */
+function joinPlans(userPlan: string, imported: string): { text: string; leftOut: readonly string[] } {
   const parse = (text: string) => parseFile('topology.plan.yaml', text);
   const sectionsOf = (text: string) => asMap(parse(text).documents[0]?.root)?.pairs ?? [];
-  const taken = new Set(sectionsOf(own).map(({ key }) => key.text));
+  const userKeys = new Set(sectionsOf(userPlan).map(({ key }) => key.text));
   const sections = sectionsOf(imported).filter(({ value }) => value !== undefined);
-  const added = sections.filter(({ key }) => !taken.has(key.text));
-  const text = [own, ...added.map((pair) => imported.slice(absolute(pair).from, absolute(pair).to)), ''].join(
-    '\n',
-  );
+  const added = sections.filter(({ key }) => !userKeys.has(key.text));
+  const text = [
+    userPlan,
+    ...added.map((pair) => imported.slice(absolute(pair).from, absolute(pair).to)),
+    '',
+  ].join('\n');
   // Appending fails if the user's plan is a flow map in braces.
-  const fits = sectionsOf(text).length === taken.size + added.length && parse(text).problems.length === 0;
-  const leftOut = sections.filter((pair) => !fits || !added.includes(pair)).map(({ key }) => key.text);
-  return { text: fits ? text : own, leftOut };
+  const isAppended =
+    sectionsOf(text).length === userKeys.size + added.length && parse(text).problems.length === 0;
+  const leftOut = sections.filter((pair) => !isAppended || !added.includes(pair)).map(({ key }) => key.text);
+  return { text: isAppended ? text : userPlan, leftOut };
 }
 
-/** Runs `withPasted` for work with a preview, so that the preview has the same paths and warnings as the result. */
+/**
+ * Runs `withPasted` for a command that passes an early result to `onStep`. That preview gets the same paths and
+ * warnings as the final result.
+ */
 export function withPastedSteps<T extends object>(
-  given: readonly InputFile[],
+  inputFiles: readonly InputFile[],
   options: Options & { readonly onStep?: OnStep<T> },
-  ask: (files: readonly InputFile[], onStep: OnStep<T>) => Result<T>,
+  command: (files: readonly InputFile[], onStep: OnStep<T>) => Result<T>,
 ): Result<T> {
-  const onStep: OnStep<T> = (share, result) => {
-    const preview = result && withPasted(given, options, () => ({ ok: true, result }));
-    options.onStep?.(share, preview?.ok ? preview.result : undefined);
+  const onStep: OnStep<T> = (fractionDone, result) => {
+    const preview = result && withPasted(inputFiles, options, () => ({ ok: true, result }));
+    options.onStep?.(fractionDone, preview?.ok ? preview.result : undefined);
   };
-  return withPasted(given, options, (files) => ask(files, onStep));
+  return withPasted(inputFiles, options, (files) => command(files, onStep));
 }

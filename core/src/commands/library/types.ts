@@ -1,4 +1,4 @@
-/** Declares the public options of the library, separately from the engines' options so that those can change. */
+/** Declares the public options of the library. They are separate from the internal options, so that those can change. */
 
 import type { Language } from '../../base/messages/message';
 import type { DesignResult } from '../../model/results/design-result';
@@ -26,16 +26,16 @@ export interface ClusterOptions extends CommonOptions {
 
 export interface ProgressOptions<Result = never> {
   /**
-   * A callback that runs every few milliseconds with the fraction done, from 0 to 1, if that is known. Once the main
-   * result is final and only optional parts remain, one call passes that result as `preview`.
+   * A callback that runs every few milliseconds. `share` is the fraction done, from 0 to 1, if that is known. Once
+   * the main result is final and only optional parts remain, one call passes that result as `preview`.
    */
   readonly onStep?: ((share?: number, preview?: Result) => void) | undefined;
 }
 
 export interface CheckOptions extends CommonOptions {
-  /** Today's date, such as `2027-06-30`. Without it, no `ignore` entry of the settings expires. */
+  /** Today's date, such as `2027-06-30`. Without it, the `ignore` entries of a settings file never expire. */
   readonly today?: string | undefined;
-  /** A clock in milliseconds. Without it, the `ms` of each file is 0. */
+  /** A clock in milliseconds. Without it, the result reports a duration (`ms`) of 0 for each file. */
   readonly nowMs?: (() => number) | undefined;
 }
 
@@ -44,21 +44,23 @@ export interface SurviveOptions extends ClusterOptions, ProgressOptions {
   readonly all?: boolean | undefined;
   /** The most failures to list for each level, the worst first. */
   readonly top?: number | undefined;
-  /** Domains that have failed already, such as `zone=z2`. */
+  /** The failure domains that have failed already, such as `zone=z2`. */
   readonly down?: readonly string[] | undefined;
   /** A level such as `host`. The result's `safety` reports whether any one of its domains may fail. */
   readonly require?: string | undefined;
 }
 
+/** The options that all kinds of simulation share. */
 export interface PlayOptions extends ClusterOptions, ProgressOptions<SimulateResult> {
   /** The random seed, a whole number from 1. Default: the scenario's seed, or 1. */
   readonly seed?: number | undefined;
   /** The virtual time at which the simulation ends. Default: 10 minutes after the last event. */
   readonly untilMs?: number | undefined;
-  /** True to continue the plan's writes and growth during the simulation. */
+  /** True to simulate the writes and the growth that the plan states. */
   readonly writes?: boolean | undefined;
 }
 
+/** Simulates one failure. */
 export interface FailureOptions extends PlayOptions {
   /** What fails, such as `zone=z1` or `machine=10.0.0.1`. A comma joins several. */
   readonly fail: string;
@@ -69,6 +71,7 @@ export interface FailureOptions extends PlayOptions {
   readonly scenario?: undefined;
 }
 
+/** Simulates the events of a scenario file. */
 export interface ScenarioOptions extends PlayOptions {
   /** The path of a scenario among the files. */
   readonly scenario: string;
@@ -94,22 +97,25 @@ export interface SizeOptions extends ClusterOptions {
 export interface WhyOptions extends ClusterOptions {
   /** The store to explain: `ADDR:PORT`, or its id in PD. */
   readonly store?: string | undefined;
-  /** The Region to explain: its id in the dump, or its stores, such as `1*,2,3+down`. */
+  /**
+   * The Region to explain: its id in the dump, or the stores of its peers, such as `1*,2,3+down`. There, `*` marks
+   * the leader and `+down` a peer that is down.
+   */
   readonly region?: string | undefined;
-  /** Domains that have been down for longer than `max-store-down-time`. */
+  /** The failure domains to treat as down for longer than `max-store-down-time`. */
   readonly fail?: string | undefined;
 }
 
 export interface DesignOptions extends Pick<CommonOptions, 'language'>, ProgressOptions<DesignResult> {
-  /** The amount of data, such as `8 TB`. It overrides `workload.data`. */
+  /** The amount of data, such as `8 TB`. It overrides the plan's `workload.data`. */
   readonly data?: string | undefined;
   /** The queries per second, such as `40k`. It overrides `workload.qps`. */
   readonly qps?: string | undefined;
   /** The failure to survive: `host`, `zone` or `region`. It overrides `objectives.survive`. */
   readonly survive?: string | undefined;
-  /** The name of a built-in catalogue. It overrides that of the plan. */
+  /** The name of a built-in catalogue of machine types. It overrides the plan's catalogue. */
   readonly catalogue?: string | undefined;
-  /** `production` or `test`. It overrides that of the plan. */
+  /** `production` or `test`. It overrides the plan's environment. */
   readonly environment?: string | undefined;
   /** The deployment platform. Default: `tiup`. It cannot be combined with `from`. */
   readonly platform?: 'tiup' | 'kubernetes' | undefined;

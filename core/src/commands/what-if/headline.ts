@@ -1,6 +1,12 @@
-/** Builds the headline of the *Capacity* tab, for the files as they are and for values tried in *What if*. */
+/**
+ * Builds the headline of the *Capacity* tab, for the files as they are (`before`) and for the values tried in *What
+ * if* (`after`). Each of the two is a `Prospects`, which has:
+ * - `size`: the result of the `size` command, or null if no number of nodes is enough. `sizeProblem` then says why.
+ * - `overall`: the overall verdict on the cluster.
+ * - `noSpare`: the warning, if any, that no store is spare for a repair.
+ */
 
-import { formatIn, type Language, tr } from '../../base/messages/message';
+import { formatIn, type Language, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Condition, Headline } from '../../model/results/outcome';
 import { isWorse } from '../../model/results/verdict';
@@ -10,19 +16,19 @@ import { addedCost } from './price-tag';
 import type { Prospects } from './prospects';
 
 const messages = {
-  last: tr('{count} {name} last until {when}'),
+  countedNodesLast: tr('{count} {name} last until {when}'),
   nodesLast: tr('The nodes last until {when}'),
   lastLong: tr('The nodes last {when}'),
   wouldLast: tr('{count} {name} would last until {when}'),
   nodesWouldLast: tr('The nodes would last until {when}'),
   wouldLastLong: tr('The nodes would last {when}'),
   error: tr('These values would cause an error in the files'),
-  recounted: tr('The {count} in the files last until {when}'),
+  countInFilesLasts: tr('The {count} in the files last until {when}'),
   lasts: tr('The cluster in the files lasts until {when}'),
   lastsLong: tr('The cluster in the files lasts {when}'),
-  short: tr('The cluster in the files is too small today'),
+  tooSmall: tr('The cluster in the files is too small today'),
   rebuilds: tr('A lost store can now be rebuilt'),
-  kept: tr('The added space is kept to rebuild a lost store, so it gains no month'),
+  spaceReserved: tr('The added space is kept to rebuild a lost store, so it gains no month'),
   oldPrice: tr('{cost}, at the price of the old hardware'),
 };
 
@@ -31,19 +37,26 @@ export interface CapacityHeadline extends Headline {
   readonly about: string;
 }
 
-/** Returns the verdict of `size` on the files. With a tick, the headline names the month of the first limit, if known. */
+/**
+ * Returns the verdict of the `size` command on the files. If it is a tick, the headline names the month in which the
+ * first capacity limit is reached, if that is known.
+ */
 export function filesHeadline(
-  files: Pick<Prospects, 'size' | 'sizeProblem' | 'noSpare'>,
+  prospects: Pick<Prospects, 'size' | 'sizeProblem' | 'noSpare'>,
   language: Language,
 ): CapacityHeadline {
-  const { status, headline } = sizeHeadline(files);
-  const dated = status === 'ok' ? datedHeadline(lastingOf(files, language), false, language) : undefined;
-  return { status, headline: dated ?? headline, about: sentences([files.noSpare], language) };
+  const { status, headline } = sizeHeadline(prospects);
+  const lasting = lastingOf(prospects, language);
+  const datedText = status === 'ok' ? datedHeadline(lasting, false, language) : undefined;
+  // `fillsDisk` is a sentence that warns that a repair would fill a disk before that month.
+  const remarks = [datedText && lasting.fillsDisk, prospects.noSpare];
+  return { status, headline: datedText ?? headline, about: joinAsSentences(remarks, language) };
 }
 
 /**
- * Returns the headline for the tried values, with the worst mark. A problem takes precedence over the date. But a
- * warning or an unknown that the files also have moves to the second line, so that the headline follows the sliders.
+ * Returns the headline for the tried values, with the worst mark. It says how long the nodes would last, unless the
+ * values cause a problem that is at least as serious. All other problems go into `about`. `isPriceOld` means that the
+ * hardware was changed and its price in the plan was not.
  */
 export function triedHeadline(
   before: Prospects,
@@ -52,78 +65,120 @@ export function triedHeadline(
   language: Language,
 ): CapacityHeadline {
   const format = formatIn(language);
-  const [was, now] = [lastingOf(before, language), lastingOf(after, language)];
-  const { overall, noSpare } = after;
-  const size = sizeHeadline(after);
-  const dated = hasNewProblem(before, after) ? undefined : datedHeadline(now, true, language);
-  const capacity = dated === undefined ? size : { status: size.status, headline: dated };
-  const isSaid = overall.status === 'ok' || overall.headline === size.headline;
-  const isKnown = overall.status !== 'failed' && overall.headline === before.overall.headline;
-  const all: Headline[] = [
-    ...(isSaid || isKnown || (hasNewError && overall.topic === 'findings') ? [] : [overall]),
-    ...(hasNewError ? [{ status: 'failed' as const, headline: format(messages.error) }] : []),
-    ...(noSpare === undefined ? [] : [{ status: 'warning' as const, headline: noSpare }]),
-    capacity,
+  const [lastingBefore, lastingAfter] = [lastingOf(before, language), lastingOf(after, language)];
+  const sizeVerdict = sizeHeadline(after);
+  // The headline that says how long the nodes would last. A new capacity problem takes its place.
+  const datedText = hasNewSizeProblem(before, after)
+    ? undefined
+    : datedHeadline(lastingAfter, true, language);
+  const capacity: Headline =
+    datedText === undefined ? sizeVerdict : { status: sizeVerdict.status, headline: datedText };
+  const { urgent, known } = problemsOutsideSize(before, after, hasNewError, language);
+  const candidates = [...urgent, capacity];
+  const mainHeadline = worstOf(candidates);
+  const otherProblems = [
+    ...candidates.filter((candidate) => candidate !== mainHeadline),
+    ...(datedText !== undefined && sizeVerdict.status !== 'ok' ? [sizeVerdict] : []),
+    ...known,
   ];
-  const worst = all.reduce((found, one) => (isWorse(one.status, found.status) ? one : found));
-  const others = [
-    ...all.filter((one) => one !== worst),
-    ...(dated !== undefined && size.status !== 'ok' ? [size] : []),
-    ...(isKnown && !isSaid ? [overall] : []),
-  ];
-  const isRecounted =
-    worst.headline === dated &&
-    was.nodes?.component === now.nodes?.component &&
-    was.nodes?.count !== now.nodes?.count;
-  const gainsSpare = before.noSpare !== undefined && noSpare === undefined && overall.status !== 'failed';
+  const isCountChanged =
+    datedText !== undefined &&
+    lastingBefore.nodes?.component === lastingAfter.nodes?.component &&
+    lastingBefore.nodes?.count !== lastingAfter.nodes?.count;
+  const gainsSpare =
+    before.noSpare !== undefined && after.noSpare === undefined && after.overall.status !== 'failed';
   const cost = addedCost(before, after, language);
+  // The sentences are, in order: how long the unchanged cluster lasts, the other problems, a repair that would fill a
+  // disk, a newly gained spare store, and the added cost.
   const about = [
-    worst === capacity ? filesLasting(was, isRecounted, language) : undefined,
-    ...others.map(({ headline, short = headline }) => short),
-    gainsSpare ? format(now.month && now.month === was.month ? messages.kept : messages.rebuilds) : undefined,
+    mainHeadline === capacity ? filesLastingSentence(lastingBefore, isCountChanged, language) : undefined,
+    ...otherProblems.map(({ headline, short = headline }) => short),
+    mainHeadline.headline === datedText ? lastingAfter.fillsDisk : undefined,
+    gainsSpare
+      ? format(
+          lastingAfter.month && lastingAfter.month === lastingBefore.month
+            ? messages.spaceReserved
+            : messages.rebuilds,
+        )
+      : undefined,
     cost && isPriceOld ? format(messages.oldPrice, { cost }) : cost,
   ];
   return {
-    status: isWorse(overall.status, worst.status) ? overall.status : worst.status,
-    headline: worst.headline,
-    about: sentences(about, language),
+    status: worstOf([mainHeadline, after.overall]).status,
+    headline: mainHeadline.headline,
+    about: joinAsSentences(about, language),
   };
+}
+
+/**
+ * Returns the problems that the verdict of the `size` command does not state. The `urgent` ones are failures or are
+ * caused by the tried values. The `known` ones are warnings that the unchanged files have too.
+ */
+function problemsOutsideSize(before: Prospects, after: Prospects, hasNewError: boolean, language: Language) {
+  const { overall, noSpare } = after;
+  const urgent: Headline[] = [];
+  const known: Headline[] = [];
+  if (overall.status !== 'ok' && overall.headline !== sizeHeadline(after).headline) {
+    if (overall.status !== 'failed' && overall.headline === before.overall.headline) known.push(overall);
+    // Skip a verdict on the findings if there is a new error, because `messages.error` below says the same.
+    else if (!hasNewError || overall.topic !== 'findings') urgent.push(overall);
+  }
+  if (hasNewError) urgent.push({ status: 'failed', headline: translate(messages.error, language) });
+  if (noSpare !== undefined)
+    (before.noSpare === undefined ? urgent : known).push({ status: 'warning', headline: noSpare });
+  return { urgent, known };
+}
+
+/** Returns the headline with the worst mark. The first one wins a tie. */
+function worstOf(headlines: readonly Headline[]): Headline {
+  return headlines.reduce((worst, next) => (isWorse(next.status, worst.status) ? next : worst));
 }
 
 function sizeHeadline({ size, sizeProblem = '' }: Pick<Prospects, 'size' | 'sizeProblem'>): Headline {
   return size?.outcome ?? { status: 'failed', headline: sizeProblem };
 }
 
-/** Returns true if `size` fails, asks for more nodes, or has a problem that the unchanged files do not have. */
-function hasNewProblem(before: Prospects, { size }: Prospects): boolean {
-  const old = before.size?.outcome.conditions ?? [];
-  const isNews = ({ what, status }: Condition) =>
-    status === 'failed' || what === 'nodes' || !old.some((one) => one.what === what && one.status === status);
-  return size === null || size.outcome.conditions.some((one) => one.status !== 'ok' && isNews(one));
+/** Returns true if the `size` command fails, asks for more nodes, or finds a problem that the unchanged files lack. */
+function hasNewSizeProblem(before: Prospects, { size }: Prospects): boolean {
+  const oldConditions = before.size?.outcome.conditions ?? [];
+  const countsAsNew = ({ what, status }: Condition) =>
+    status === 'failed' ||
+    what === 'nodes' ||
+    !oldConditions.some((condition) => condition.what === what && condition.status === status);
+  return (
+    size === null ||
+    size.outcome.conditions.some((condition) => condition.status !== 'ok' && countsAsNew(condition))
+  );
 }
 
-/** Returns a headline on how long the nodes last, naming the role that runs short first. Undefined without a month. */
+/**
+ * Returns a headline on how long the nodes last, which names the component that runs short first. Returns undefined
+ * if the month is unknown or is today.
+ */
 function datedHeadline({ month, when, nodes }: Lasting, isTried: boolean, language: Language) {
   if (!month) return undefined;
-  const [named, unnamed, long] = isTried
+  const [withCount, withoutCount, withoutLimit] = isTried
     ? [messages.wouldLast, messages.nodesWouldLast, messages.wouldLastLong]
-    : [messages.last, messages.nodesLast, messages.lastLong];
+    : [messages.countedNodesLast, messages.nodesLast, messages.lastLong];
   const format = formatIn(language);
   if (nodes === undefined || nodes.count === 1)
-    return format(Number.isFinite(month) ? unnamed : long, { when });
-  return format(named, { when, count: nodes.count, name: componentNames[nodes.component] });
+    return format(Number.isFinite(month) ? withoutCount : withoutLimit, { when });
+  return format(withCount, { when, count: nodes.count, name: componentNames[nodes.component] });
 }
 
-/** Returns how long the unchanged cluster lasts. `isRecounted` means that the headline has another count of the role. */
-function filesLasting({ month, when, nodes }: Lasting, isRecounted: boolean, language: Language) {
+/**
+ * Returns a sentence on how long the unchanged cluster lasts. With `isCountChanged`, the headline shows a tried
+ * number of nodes, so the sentence gives the number in the files.
+ */
+function filesLastingSentence({ month, when, nodes }: Lasting, isCountChanged: boolean, language: Language) {
   if (month === undefined) return undefined;
   const count = nodes?.count ?? 0;
-  const until = isRecounted && count > 1 ? messages.recounted : messages.lasts;
-  const template = month === 0 ? messages.short : Number.isFinite(month) ? until : messages.lastsLong;
+  const until = isCountChanged && count > 1 ? messages.countInFilesLasts : messages.lasts;
+  const template = month === 0 ? messages.tooSmall : Number.isFinite(month) ? until : messages.lastsLong;
   return formatIn(language)(template, { when, count });
 }
 
-function sentences(clauses: readonly (string | undefined)[], language: Language): string {
-  const { stop, sentence } = punctuation(language);
-  return clauses.flatMap((clause) => (clause ? clause.replace(/[.。]?$/, stop) : [])).join(sentence);
+function joinAsSentences(clauses: readonly (string | undefined)[], language: Language): string {
+  const { stop: fullStop, sentence: separator } = punctuation(language);
+  return clauses.flatMap((clause) => (clause ? clause.replace(/[.。]?$/, fullStop) : [])).join(separator);
 }

@@ -13,8 +13,8 @@ const messages = {
   monthLonger: tr('lasts 1 month longer'),
   shorter: tr('lasts {months} months less'),
   monthShorter: tr('lasts 1 month less'),
-  few: tr('too few nodes'),
-  tight: tr('not enough capacity'),
+  tooFewNodes: tr('too few nodes'),
+  tooLittleCapacity: tr('not enough capacity'),
   enough: tr('enough capacity'),
   lasts: tr('lasts {text}'),
   months: tr('lasts {months} months'),
@@ -24,39 +24,46 @@ const messages = {
 /** Returns phrases such as `+1,900 USD a month` and `lasts 9 months longer`. Omits unchanged or unknown figures. */
 export function* priceTag(before: Description, after: Description, language: Language): Steps<string[]> {
   if (after.demand.subject.plan === undefined) return [];
-  const was = yield* capacityOf(before, { language });
-  const now = yield* capacityOf(after, { language });
-  const cost = addedCost(was, now, language);
+  const capacityBefore = yield* capacityOf(before, { language });
+  const capacityAfter = yield* capacityOf(after, { language });
+  const cost = addedCost(capacityBefore, capacityAfter, language);
   // Dumps measure what a plan only estimates, so dates are comparable only if both sides have the same dumps.
   const isComparable = before.dumps.join() === after.dumps.join();
   return [
     ...(cost === undefined ? [] : [cost]),
-    ...(isComparable ? lastingWords(lastingOf(was, language), lastingOf(now, language), language) : []),
+    ...(isComparable
+      ? lastingWords(lastingOf(capacityBefore, language), lastingOf(capacityAfter, language), language)
+      : []),
   ];
 }
 
 /** Returns `+2,400 USD a month` or `−300 USD a month`. Returns undefined if the cost is unchanged or unknown. */
-export function addedCost(was: Capacity, { cost: now, currency }: Capacity, language: Language) {
-  if (was.cost === null || now === null || was.currency !== currency) return undefined;
-  const more = Math.round(now) - Math.round(was.cost);
-  const cost = (more < 0 ? '−' : '+') + printNumber(Math.abs(more));
-  return more === 0 ? undefined : formatIn(language)(messages.cost, { cost, currency });
+export function addedCost(before: Capacity, after: Capacity, language: Language) {
+  const { currency } = after;
+  if (before.cost === null || after.cost === null || before.currency !== currency) return undefined;
+  const increase = Math.round(after.cost) - Math.round(before.cost);
+  const cost = (increase < 0 ? '−' : '+') + printNumber(Math.abs(increase));
+  return increase === 0 ? undefined : formatIn(language)(messages.cost, { cost, currency });
 }
 
-function lastingWords(was: Lasting, now: Lasting, language: Language): string[] {
+/**
+ * Returns at most one phrase on how much longer or shorter the nodes last. A `month` is the first month with too
+ * little capacity: 0 is today, Infinity is never, and undefined is unknown.
+ */
+function lastingWords(before: Lasting, after: Lasting, language: Language): string[] {
   const format = formatIn(language);
-  const { month, when: text } = now;
-  if (month === was.month) return [];
+  const { month, when } = after;
+  if (month === before.month) return [];
   // Without growth there are no dates, but a change can still make the nodes enough, or too few.
-  if (month === 0) return [format(now.lacksNodes ? messages.few : messages.tight)];
-  if (was.month === 0 && now.isEnoughToday) return [format(messages.enough)];
-  if (month === undefined || was.month === undefined) return [];
-  if (month === Number.POSITIVE_INFINITY) return [format(messages.lasts, { text })];
-  const counted = (months: number, one: Template, many: Template) => [
-    format(months === 1 ? one : many, { months }),
+  if (month === 0) return [format(after.lacksNodes ? messages.tooFewNodes : messages.tooLittleCapacity)];
+  if (before.month === 0 && after.isEnoughToday) return [format(messages.enough)];
+  if (month === undefined || before.month === undefined) return [];
+  if (month === Number.POSITIVE_INFINITY) return [format(messages.lasts, { text: when })];
+  const monthsPhrase = (months: number, singular: Template, plural: Template) => [
+    format(months === 1 ? singular : plural, { months }),
   ];
-  if (was.month === Number.POSITIVE_INFINITY) return counted(month, messages.month, messages.months);
-  return month > was.month
-    ? counted(month - was.month, messages.monthLonger, messages.longer)
-    : counted(was.month - month, messages.monthShorter, messages.shorter);
+  if (before.month === Number.POSITIVE_INFINITY) return monthsPhrase(month, messages.month, messages.months);
+  return month > before.month
+    ? monthsPhrase(month - before.month, messages.monthLonger, messages.longer)
+    : monthsPhrase(before.month - month, messages.monthShorter, messages.shorter);
 }

@@ -20,18 +20,18 @@ import { capacityVerdict, objectiveVerdict, overallVerdict } from '../overall';
 export interface Prospects extends Capacity {
   /** The verdict of `survive`. */
   readonly survival: AnswerOutcome;
-  /** The overall verdict, as on the first lens. It leaves out `objectives.rto`, which would need a simulation. */
+  /** The overall verdict, which the first lens of the cluster's file shows too. */
   readonly overall: OverallVerdict;
-  /** The warning that no store is spare for a repair, if that is so. */
+  /** The warning that no store is spare to rebuild the copies of a lost store. Undefined if one is spare. */
   readonly noSpare?: string | undefined;
 }
 
 export interface Capacity {
-  /** The short result of `size`. Null if no number of nodes is enough. */
+  /** The result of the `size` command, without its slow parts. Null if no number of nodes is enough. */
   readonly size: QuickSizeResult | null;
-  /** The reason why `size` is null. */
+  /** The reason why the field `size` is null. */
   readonly sizeProblem?: string;
-  /** The monthly cost, as in the bill of `size`. Null if a machine has no price. */
+  /** The monthly cost of the cluster, in `currency`. Null if a machine has no price. */
   readonly cost: number | null;
   readonly currency: string;
 }
@@ -40,7 +40,7 @@ export interface ProspectOptions {
   readonly language: Language;
   /** Today's date, such as `2027-06-30`. Without it, months are counted from now instead of named. */
   readonly today?: string | undefined;
-  /** True to extend the growth curve beyond its last point, in the field `sequel`. */
+  /** True to extend the growth curve beyond its last point. The curve's field `sequel` then has the further points. */
   readonly withSequel?: boolean;
 }
 
@@ -52,27 +52,28 @@ export function* prospectsOf(
 ): Steps<Prospects> {
   const { language } = options;
   const described = describeCluster(cluster, workspace.plans.get(cluster));
-  const outcome = yield* survivalOutcome(described, language);
+  const survivalVerdict = yield* survivalOutcome(described, language);
   const capacity = yield* capacityOf(described, options);
-  const noSpare = noSpareStore(described);
-  const judged = yield* judgingObjectives(described, 0, { depth: 'sample' });
-  const parts = {
-    survival: outcome,
+  const noSpareWarning = noSpareStore(described);
+  const judgements = yield* judgingObjectives(described, 0);
+  const verdictParts = {
+    survival: survivalVerdict,
     capacity: capacity.size
       ? capacityVerdict(described, { ok: true, result: capacity.size }, language)
       : undefined,
-    objectives: judged.map((one) => objectiveVerdict(described, one, outcome, language)),
+    objectives: judgements.map((one) => objectiveVerdict(described, one, survivalVerdict, language)),
   };
   return {
     ...capacity,
-    overall: overallVerdict(parts, cluster, workspace, language),
-    ...(noSpare && { noSpare: render(noSpare, language) }),
-    survival: errorsFirst(outcome, cluster, workspace, language),
+    overall: overallVerdict(verdictParts, cluster, workspace, language),
+    ...(noSpareWarning && { noSpare: render(noSpareWarning, language) }),
+    // Errors in the files qualify both answers.
+    survival: errorsFirst(survivalVerdict, cluster, workspace, language),
     size: capacity.size && withErrors(capacity.size, cluster, workspace, language),
   };
 }
 
-/** Returns the capacity and the cost of a cluster, regardless of errors in its files. */
+/** Returns the capacity and the cost of a cluster, regardless of errors in its files. Each `yield` lets the caller pause. */
 export function* capacityOf(described: Description, options: ProspectOptions): Steps<Capacity> {
   yield;
   const size = quickSize(described, options);

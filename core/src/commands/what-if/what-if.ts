@@ -1,6 +1,9 @@
-/** Implements *What if*, which tries other values on a draft: an edited copy of a cluster's files. */
+/**
+ * Implements *What if*, which tries other values on a draft: an edited copy of a cluster's files. It compares the
+ * answers before and after the edits. A `ControlValue` here is the key of one control with its wanted value.
+ */
 
-import { usualHorizon } from '../../answers/size/count-nodes';
+import { defaultHorizon } from '../../answers/size/count-nodes';
 import { safeCountsOf } from '../../answers/size/lasting';
 import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
@@ -15,7 +18,7 @@ import type { Wanted } from '../../generate/what-if/control-definition';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
 import { type Draft, draftOf, reopened } from '../../generate/what-if/draft';
 import { hasOldPrice } from '../../generate/what-if/hardware';
-import { type Setting, settingsOf, withSetting } from '../../generate/what-if/rewrite';
+import { type ControlValue, changedControlValues, withControlValue } from '../../generate/what-if/rewrite';
 import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
@@ -26,7 +29,9 @@ import type { Workspace } from '../../workspace/workspace';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 
-const partial = tr('This file describes only a part of a cluster. Try other values in its whole topology.');
+const fragmentProblem = tr(
+  'This file describes only a part of a cluster. Try other values in its whole topology.',
+);
 
 export interface WhatIfResult {
   /** False if every wanted value equals the present one. `after` is then equal to `before`. */
@@ -34,107 +39,134 @@ export interface WhatIfResult {
   readonly before: Prospects;
   readonly after: Prospects;
   readonly verdict: CapacityHeadline;
-  /** The budgets that `budgeting` returns. They are present even if `size` has no result. */
+  /** The memory and disk budgets with the wanted values. They are present even if the `size` command has no result. */
   readonly budgets: readonly Budget[];
   /** The errors and warnings that the change adds to the files, errors first. */
   readonly findings: readonly WhatIfFinding[];
-  /** A note that both sides ignore the dumps of the stores, if they do. */
+  /** A note that `before` and `after` both ignore the dumps of the stores. Undefined if they use those dumps. */
   readonly caveat: string | undefined;
   /** Notes on what else the edits change, and on what is left to do by hand. */
   readonly notes: readonly string[];
 }
 
-/** The *What if* state of one cluster. Reuse it while the files are unchanged, because it caches the "before" side. */
+/** The *What if* state of one cluster. Reuse it while the files are unchanged, because it caches their answers. */
 export class WhatIf {
-  private readonly given: Draft;
+  private readonly callersDraft: Draft;
+  /** The reason why no values can be tried on this cluster. */
   private readonly problem: Message | undefined;
-  /** Returns the unedited draft. It is parsed again, because the next keystroke shifts the given workspace's blocks. */
-  private readonly start = once(() => reopened(this.given, this.given.files, []) ?? this.given);
-  /** Returns `start` without the store dumps, which would override some values. Falls back to `start` itself. */
-  private readonly undumped = once(() => withoutDumps(this.start()) ?? this.start());
+  /**
+   * Returns the unedited draft. Its files are parsed again, because the editor updates the parsed files of the
+   * caller's workspace in place at the next keystroke.
+   */
+  private readonly uneditedDraft = once(
+    () => reopened(this.callersDraft, this.callersDraft.files, []) ?? this.callersDraft,
+  );
+  /**
+   * Returns the unedited draft without the dumps of the stores, which would override some values. The dumps stay if
+   * the files cannot replace them.
+   */
+  private readonly draftWithoutDumps = once(() => withoutDumps(this.uneditedDraft()) ?? this.uneditedDraft());
   /** The prospects of each draft, cached because successive requests often use the same draft. */
-  private readonly known = new WeakMap<Draft, Prospects>();
-  /** The drafts of the last request, one for each value. The next request usually differs in only one value. */
-  private trail: readonly { readonly from: Draft; readonly setting: Setting; readonly draft: Draft }[] = [];
+  private readonly prospectsCache = new WeakMap<Draft, Prospects>();
+  /**
+   * The steps of the last request: each applied one setting to the draft `from`. The next request usually differs in
+   * only one value, so it reuses the steps before that value.
+   */
+  private stepCache: readonly {
+    readonly from: Draft;
+    readonly setting: ControlValue;
+    readonly draft: Draft;
+  }[] = [];
 
   constructor(
     workspace: Workspace,
     cluster: Cluster,
     private readonly options: ProspectOptions,
   ) {
-    this.given = draftOf(workspace, cluster);
-    const isPart = cluster.fragment || cluster.kind === 'tiup-scale-out';
-    this.problem = isPart ? message(partial) : unanswerable(cluster, workspace);
+    this.callersDraft = draftOf(workspace, cluster);
+    const isFragment = cluster.fragment || cluster.kind === 'tiup-scale-out';
+    this.problem = isFragment ? message(fragmentProblem) : unanswerable(cluster, workspace);
   }
 
-  /** Returns the controls for the values that can be changed. A cluster without answers, such as a fragment, has none. */
+  /** Returns the controls for the values that can be changed. A cluster that cannot be modelled has none. */
   readonly controls = once((): readonly WhatIfControl[] =>
-    this.problem === undefined ? controlsOf(this.undumped(), this.options.language) : [],
+    this.problem === undefined ? controlsOf(this.draftWithoutDumps(), this.options.language) : [],
   );
 
-  /** Returns the changes that *Apply* makes, one for each file. The list is empty if no value differs. */
+  /** Returns the changes that the *Apply* button makes, one for each file. The list is empty if no value differs. */
   changes(wanted: Wanted): Result<readonly FileChange[]> {
-    const made = toEnd(this.drafting(wanted));
-    return made.ok ? { ok: true, result: composeChanges(made.result.draft.changes) } : made;
+    const drafted = toEnd(this.drafting(wanted));
+    return drafted.ok ? { ok: true, result: composeChanges(drafted.result.draft.changes) } : drafted;
   }
 
   /** Returns today's memory and disk budgets with the wanted values. This is a quick first part of `comparing`. */
   *budgeting(wanted: Wanted): Steps<Result<readonly Budget[]>> {
-    const made = yield* this.drafting(wanted);
-    return made.ok ? { ok: true, result: budgetsIn(made.result.draft) } : made;
+    const drafted = yield* this.drafting(wanted);
+    return drafted.ok ? { ok: true, result: budgetsIn(drafted.result.draft) } : drafted;
   }
 
   /**
    * Compares the cluster before and after the wanted values. Fails if a value cannot be written to the files.
-   * `withSafeCounts` adds the safe node counts, which takes about 50 % longer.
+   * `withSafeCounts` adds the node counts that are enough in 80 % of the futures, which takes about 50 % longer.
    */
   *comparing(wanted: Wanted, withSafeCounts = false): Steps<Result<WhatIfResult>> {
     const { options } = this;
     const { language } = options;
-    const made = yield* this.drafting(wanted);
-    if (!made.ok) return made;
-    const { start, draft } = made.result;
+    const drafted = yield* this.drafting(wanted);
+    if (!drafted.ok) return drafted;
+    const { start, draft } = drafted.result;
     const isChanged = draft !== start;
-    const before = yield* this.judging(start, { ...options, withSequel: true });
-    const judged = yield* this.judging(draft, options);
-    const after = withSafeCounts ? { ...judged, size: safelySized(draft, judged) } : judged;
+    // `withSequel` extends the growth curve, so that it is at least as long as the curve after the edits.
+    const before = yield* this.cachedProspects(start, { ...options, withSequel: true });
+    const editedProspects = yield* this.cachedProspects(draft, options);
+    const after = withSafeCounts
+      ? { ...editedProspects, size: sizeWithSafeCounts(draft, editedProspects) }
+      : editedProspects;
     const findings = isChanged ? newFindings(start, draft, options) : [];
-    const texts = [...new Set(draft.notes.map((note) => render(note, language)))];
-    const [caveat, notes] = start.notes.length > 0 ? [texts[0], texts.slice(1)] : [undefined, texts];
-    const news = { hasNewError: findings[0]?.severity === 'error', isPriceOld: hasOldPrice(draft) };
+    const noteTexts = [...new Set(draft.notes.map((note) => render(note, language)))];
+    // The starting draft has notes only if its dumps were removed, and the first note says so.
+    const [caveat, notes] =
+      start.notes.length > 0 ? [noteTexts[0], noteTexts.slice(1)] : [undefined, noteTexts];
+    const sideEffects = { hasNewError: findings[0]?.severity === 'error', isPriceOld: hasOldPrice(draft) };
     const verdict = isChanged
-      ? triedHeadline(before, after, news, language)
+      ? triedHeadline(before, after, sideEffects, language)
       : filesHeadline(before, language);
     const budgets = budgetsIn(draft);
     return { ok: true, result: { isChanged, before, after, verdict, budgets, findings, caveat, notes } };
   }
 
-  private *judging(draft: Draft, options: ProspectOptions): Steps<Prospects> {
-    const prospects = this.known.get(draft) ?? (yield* prospectsOf(draft.cluster, draft.workspace, options));
-    this.known.set(draft, prospects);
+  private *cachedProspects(draft: Draft, options: ProspectOptions): Steps<Prospects> {
+    const prospects =
+      this.prospectsCache.get(draft) ?? (yield* prospectsOf(draft.cluster, draft.workspace, options));
+    this.prospectsCache.set(draft, prospects);
     return prospects;
   }
 
-  /** Returns `start`, and `draft` with the wanted values. Both use the dumps or neither does, so only the values differ. */
+  /**
+   * Returns the unedited draft `start`, and `draft` with the wanted values. If a dump would override one of the
+   * values, both go without the dumps, so that they differ only in the values.
+   */
   private *drafting(wanted: Wanted): Steps<Result<{ readonly start: Draft; readonly draft: Draft }>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
-    const settings = settingsOf(this.undumped(), wanted);
-    const start = settings.some(([key]) => dumpedKeys.includes(key)) ? this.undumped() : this.start();
-    const last = this.trail;
-    const trail: (typeof last)[number][] = [];
+    const settings = changedControlValues(this.draftWithoutDumps(), wanted);
+    const start = settings.some(([key]) => dumpedKeys.includes(key))
+      ? this.draftWithoutDumps()
+      : this.uneditedDraft();
+    const lastSteps = this.stepCache;
+    const steps: (typeof lastSteps)[number][] = [];
     let draft = start;
-    for (const [at, setting] of settings.entries()) {
-      const known = last[at];
-      if (known?.from === draft && known.setting.join() === setting.join()) trail.push(known);
+    for (const [index, setting] of settings.entries()) {
+      const lastStep = lastSteps[index];
+      if (lastStep?.from === draft && lastStep.setting.join() === setting.join()) steps.push(lastStep);
       else {
-        const made = withSetting(draft, setting);
-        if (!made.ok) return made;
-        trail.push({ from: draft, setting, draft: made.result });
+        const drafted = withControlValue(draft, setting);
+        if (!drafted.ok) return drafted;
+        steps.push({ from: draft, setting, draft: drafted.result });
         yield;
       }
-      draft = trail.at(-1)?.draft ?? draft;
+      draft = steps.at(-1)?.draft ?? draft;
     }
-    this.trail = trail;
+    this.stepCache = steps;
     return { ok: true, result: { start, draft } };
   }
 }
@@ -151,28 +183,29 @@ const budgetsIn = remembered(({ cluster, plan }: Draft) =>
 
 const safeCountsIn = remembered(({ cluster, plan }: Draft) => {
   const described = describeCluster(cluster, plan);
-  return safeCountsOf(described, ordersOf(described), usualHorizon);
+  return safeCountsOf(described, ordersOf(described), defaultHorizon);
 });
 
-function safelySized(draft: Draft, { size }: Prospects): Prospects['size'] {
-  const needs = size?.needs.map((need, at) => ({ ...need, safeCount: safeCountsIn(draft)[at]?.safe }));
+function sizeWithSafeCounts(draft: Draft, { size }: Prospects): Prospects['size'] {
+  const needs = size?.needs.map((need, index) => ({ ...need, safeCount: safeCountsIn(draft)[index]?.safe }));
   return size && { ...size, needs: needs ?? [] };
 }
 
-const troublesOf = remembered(({ cluster, workspace }: Draft, today: string) =>
+const errorsAndWarningsOf = remembered(({ cluster, workspace }: Draft, today: string) =>
   clusterErrorsAndWarnings(cluster, workspace, today || undefined),
 );
 
 /** Returns one finding for each rule that is new or more severe in `after`. Changed figures alone do not count. */
 function newFindings(before: Draft, after: Draft, { language, today }: ProspectOptions): WhatIfFinding[] {
   const kindOf = ({ code, severity }: Finding) => `${severity} ${code}`;
-  const known = new Set(
-    troublesOf(before, today).flatMap((finding) => [
+  // An old error also covers a warning of the same rule, because that is an improvement.
+  const oldKinds = new Set(
+    errorsAndWarningsOf(before, today).flatMap((finding) => [
       kindOf(finding),
       kindOf({ ...finding, severity: 'warning' }),
     ]),
   );
-  const added = troublesOf(after, today).filter((finding) => !known.has(kindOf(finding)));
+  const added = errorsAndWarningsOf(after, today).filter((finding) => !oldKinds.has(kindOf(finding)));
   return [...groupBy(added, kindOf).values()]
     .map(([{ severity, code, message }]) => ({ severity, code, message: render(message, language) }))
     .sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'));

@@ -1,4 +1,4 @@
-/** Completes the comments that hold directives for Regionwise. */
+/** Completes the YAML comments that hold directives for Regionwise, such as `# regionwise: version=v8.5.0`. */
 
 import { ltsReleases } from '../../base/facts/versions';
 import { type Language, tr, translate } from '../../base/messages/message';
@@ -8,14 +8,16 @@ import type { Analysis } from '../../check/analyse';
 import { documented } from '../../rules/documented';
 import { type Completion, completionOf, type Offer, valueOffer } from './offer';
 
-/** Matches a comment line up to the cursor, if it may be the start of a directive. */
-const comment = /^[ \t]*#[ \t]*(regionwise.*|r[a-z]*)$/;
+/** Matches a comment line up to the cursor, if its text may be the start of a directive. The group is that text. */
+const directiveCommentPattern = /^[ \t]*#[ \t]*(regionwise.*|r[a-z]*)$/;
 /** Matches a directive that silences findings. The second group is the code that is being typed. */
-const silence = /^regionwise-disable-(next-line|file)[ \t]+(?:[\w/-]+[ \t,]+)*([\w/-]*)$/;
-const setting = /^regionwise:[ \t]*(?:\S+[ \t]+)*([\w-]*)$/;
-const version = /^regionwise:.*\bversion=([\w.]*)$/;
+const silencePattern = /^regionwise-disable-(next-line|file)[ \t]+(?:[\w/-]+[ \t,]+)*([\w/-]*)$/;
+/** Matches a `regionwise:` directive. The group is the name of the setting that is being typed. */
+const settingNamePattern = /^regionwise:[ \t]*(?:\S+[ \t]+)*([\w-]*)$/;
+/** Matches a `regionwise:` directive that ends in `version=…`. The group is the version that is being typed. */
+const versionPattern = /^regionwise:.*\bversion=([\w.]*)$/;
 
-const about = {
+const directiveDescriptions = {
   'regionwise: version=': tr('The version of the cluster'),
   'regionwise: name=': tr('What TiUP calls the cluster'),
   'regionwise: base=': tr('The file that this one adds to, or replaces'),
@@ -31,45 +33,55 @@ export function commentCompletions(
   language: Language,
 ): Completion[] {
   const text = analysis.files.find((file) => file.path === path)?.parsed.text ?? '';
-  const sentence = comment.exec(text.slice(lineStart(text, offset), offset))?.[1];
-  if (sentence === undefined) return [];
-  const { typed, words } = wordsFor(sentence, language, () => codesBelow(analysis, path, text, offset));
+  const commentText = directiveCommentPattern.exec(text.slice(lineStart(text, offset), offset))?.[1];
+  if (commentText === undefined) return [];
+  const { typed, offers } = directiveOffers(commentText, language, () =>
+    findingCodesOf(analysis, path, text, offset),
+  );
   const range = { from: offset - typed.length, to: offset };
-  return words.map((word) => completionOf(word, range));
+  return offers.map((offer) => completionOf(offer, range));
 }
 
-function wordsFor(
+/** Returns the offers for the text of a comment, and the typed end of that text, which an offer replaces. */
+function directiveOffers(
   text: string,
   language: Language,
-  stated: () => readonly string[],
-): { readonly typed: string; readonly words: readonly Offer[] } {
-  const silenced = silence.exec(text);
-  if (silenced !== null) return { typed: silenced[2] ?? '', words: codes(stated(), language) };
-  const [, typedVersion] = version.exec(text) ?? [];
+  codesInFile: () => readonly string[],
+): { readonly typed: string; readonly offers: readonly Offer[] } {
+  const silenceMatch = silencePattern.exec(text);
+  if (silenceMatch !== null)
+    return { typed: silenceMatch[2] ?? '', offers: codeOffers(codesInFile(), language) };
+  const [, typedVersion] = versionPattern.exec(text) ?? [];
   if (typedVersion !== undefined) {
-    return { typed: typedVersion, words: ltsReleases.map((label) => valueOffer(label)) };
+    return { typed: typedVersion, offers: ltsReleases.map((label) => valueOffer(label)) };
   }
-  const [, typedName] = setting.exec(text) ?? [];
-  const all = Object.entries(about).map(([label, row]) => valueOffer(label, translate(row, language)));
-  if (typedName === undefined) return { typed: text, words: all };
-  const names = all.filter(({ label }) => label.startsWith('regionwise: '));
+  const [, typedName] = settingNamePattern.exec(text) ?? [];
+  const directives = Object.entries(directiveDescriptions).map(([label, description]) =>
+    valueOffer(label, translate(description, language)),
+  );
+  if (typedName === undefined) return { typed: text, offers: directives };
+  const settings = directives.filter(({ label }) => label.startsWith('regionwise: '));
   return {
     typed: typedName,
-    words: names.map(({ label, detail }) => valueOffer(label.replace('regionwise: ', ''), detail)),
+    offers: settings.map(({ label, detail }) => valueOffer(label.replace('regionwise: ', ''), detail)),
   };
 }
 
-function codes(texts: readonly string[], language: Language): Offer[] {
-  const known = new Map(documented.map(({ code, title }) => [code, translate(title, language)]));
-  return [...new Set([...texts, ...known.keys()])].map((label) => valueOffer(label, known.get(label)));
+/** Offers `firstCodes`, and then the codes of all documented rules. */
+function codeOffers(firstCodes: readonly string[], language: Language): Offer[] {
+  const titleByCode = new Map(documented.map(({ code, title }) => [code, translate(title, language)]));
+  return [...new Set([...firstCodes, ...titleByCode.keys()])].map((label) =>
+    valueOffer(label, titleByCode.get(label)),
+  );
 }
 
 /** Returns the codes of the findings on the next line with content, followed by all codes in the file. */
-function codesBelow({ byFile }: Analysis, path: string, text: string, offset: number): string[] {
-  const comments = /^(?:[ \t]*(?:#.*)?\r?\n)*/.exec(text.slice(lineEnd(text, offset) + 1))?.[0].length ?? 0;
-  const from = lineEnd(text, offset) + 1 + comments;
+function findingCodesOf({ byFile }: Analysis, path: string, text: string, offset: number): string[] {
+  const skippedLength =
+    /^(?:[ \t]*(?:#.*)?\r?\n)*/.exec(text.slice(lineEnd(text, offset) + 1))?.[0].length ?? 0;
+  const from = lineEnd(text, offset) + 1 + skippedLength;
   const to = lineEnd(text, from);
   const findings = (byFile.get(path) ?? []).map(({ code, at }) => ({ code, from: absolute(at).from }));
-  const next = findings.filter((finding) => finding.from >= from && finding.from <= to);
-  return [...next, ...findings].map(({ code }) => code);
+  const onNextLine = findings.filter((finding) => finding.from >= from && finding.from <= to);
+  return [...onNextLine, ...findings].map(({ code }) => code);
 }

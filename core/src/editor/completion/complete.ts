@@ -1,4 +1,8 @@
-/** Computes the completions at a cursor in a TiUP topology or a TiDB Operator manifest. */
+/**
+ * Computes the completions at a cursor in a TiUP topology or a TiDB Operator manifest. The cursor's path is the list
+ * of keys above it, with `[]` for a list item. The path is classified as a `Spot`, which selects the offers: the
+ * candidates for completion. Each offer is then quoted and indented.
+ */
 
 import { stringText } from '../../base/text/edit/render';
 import { lineStart } from '../../base/text/yaml/lexical';
@@ -6,37 +10,44 @@ import { configHelp } from '../../input/config/help';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import type { CursorContext } from '../context/context';
-import { isOperatorsToBe, type ObjectHead, objectAt, operatorSpot } from '../context/operator-spot';
-import { configRoot, keyOf, type Spot, tiupSpot } from '../context/spot';
-import { configKeyOffers, labelMap } from './config-keys';
+import {
+  isOperatorObjectSoFar,
+  type KubernetesObjectType,
+  objectTypeAt,
+  operatorSpot,
+} from '../context/operator-spot';
+import { configRoot, dottedKeyOf, type Spot, tiupSpot } from '../context/spot';
+import { configKeyOffers, labelsKeyOf } from './config-keys';
 import { configValueOffers } from './config-values';
 import { fieldValueOffers } from './field-values';
 import { fieldOffers, metaOffers, sectionOffers } from './fields';
 import { instanceOffers } from './instance-snippet';
-import { type Completion, completionOf, distinct, type Offer } from './offer';
-import { schemaKeyOffers, schemaValueOffers, topValueOffers } from './operator-offers';
-import { sectionSnippets, specialInstances } from './section-snippets';
+import { type Completion, completionOf, distinctOffers, type Offer } from './offer';
+import { objectTypeOffers, schemaKeyOffers, schemaValueOffers } from './operator-offers';
+import { sectionSnippets, specialInstanceOffers } from './section-snippets';
 
 /** Returns the completions, the likeliest first. Their offsets count from the start of the file. */
 export function topologyCompletions(context: CursorContext): Completion[] {
   const isTiUP = context.cluster?.kind.startsWith('tiup') === true;
-  const head = isTiUP ? undefined : objectAt(context.text, context.cursor.from);
+  const objectType = isTiUP ? undefined : objectTypeAt(context.text, context.cursor.from);
   const offers =
-    head !== undefined && isOperatorsToBe(head) ? operatorOffers(context, head) : tiupOffers(context);
-  const spot = insertionAt(context);
-  return distinct(offers).map((offer) => placed(offer, context, spot));
+    objectType !== undefined && isOperatorObjectSoFar(objectType)
+      ? operatorOffers(context, objectType)
+      : tiupOffers(context);
+  const insertion = insertionAt(context);
+  return distinctOffers(offers).map((offer) => toCompletion(offer, context, insertion));
 }
 
 function tiupOffers(context: CursorContext): Offer[] {
   const { cursor } = context;
-  const isMeta = context.cluster?.kind === 'tiup-meta';
-  const spot = tiupSpot(cursor.path, isMeta);
-  if (spot === undefined || cursor.toml) return [];
+  const isMetaYaml = context.cluster?.kind === 'tiup-meta';
+  const spot = tiupSpot(cursor.path, isMetaYaml);
+  if (spot === undefined || cursor.isToml) return [];
   if (spot.kind === 'value' && cursor.side === 'value') {
     return fieldValueOffers(context, spot.section, spot.field, spot.server);
   }
   if (spot.kind === 'config') {
-    return configOffers(context, spot.component, spot.key, configRoot(cursor.path, isMeta));
+    return configOffers(context, spot.component, spot.key, configRoot(cursor.path, isMetaYaml));
   }
   return cursor.side === 'key' ? keyOffers(context, spot) : [];
 }
@@ -49,14 +60,18 @@ function keyOffers(context: CursorContext, spot: Spot): Offer[] {
     case 'top':
       return [...sectionOffers(context), ...(cursor.isFlow ? [] : sectionSnippets(context))];
     case 'instances':
-      return cursor.isFlow ? [] : wholeInstances(context, spot.server, true);
+      return cursor.isFlow ? [] : instanceSnippets(context, spot.server, true);
     case 'fields': {
       const fields = fieldOffers(context, spot.section, spot.fields, spot.server);
       const { server } = spot;
-      const isNew =
-        server !== undefined && cursor.isItem && cursor.present.length === 0 && cursor.path.at(-1) === '[]';
-      return isNew
-        ? [...fields.slice(0, 1), ...wholeInstances(context, server, false), ...fields.slice(1)]
+      // In a list item that has no key yet, whole instances are offered after the likeliest field.
+      const isEmptyInstance =
+        server !== undefined &&
+        cursor.isItem &&
+        cursor.siblingKeys.length === 0 &&
+        cursor.path.at(-1) === '[]';
+      return isEmptyInstance
+        ? [...fields.slice(0, 1), ...instanceSnippets(context, server, false), ...fields.slice(1)]
         : fields;
     }
     case 'value':
@@ -65,36 +80,44 @@ function keyOffers(context: CursorContext, spot: Spot): Offer[] {
   }
 }
 
-function wholeInstances(context: CursorContext, server: ServerSection, dash: boolean): Offer[] {
-  return [...instanceOffers(context, server, dash), ...specialInstances(context, server.name, dash)];
+function instanceSnippets(context: CursorContext, server: ServerSection, startsWithDash: boolean): Offer[] {
+  return [
+    ...instanceOffers(context, server, startsWithDash),
+    ...specialInstanceOffers(context, server.name, startsWithDash),
+  ];
 }
 
-function operatorOffers(context: CursorContext, head: ObjectHead): Offer[] {
+function operatorOffers(context: CursorContext, objectType: KubernetesObjectType): Offer[] {
   const { cursor } = context;
-  const spot = operatorSpot(cursor.path, head);
+  const spot = operatorSpot(cursor.path, objectType);
   if (spot?.kind === 'config') {
-    return configOffers(context, spot.component, keyOf(cursor.path.slice(spot.root)), spot.root);
+    return configOffers(context, spot.component, dottedKeyOf(cursor.path.slice(spot.root)), spot.root);
   }
-  if (cursor.side === 'value' && cursor.path.length === 1) return topValueOffers(cursor.path[0] ?? '', head);
-  if (spot === undefined || cursor.toml) return [];
-  const isList = cursor.path.at(-1) === '[]' && spot.schema.fields === undefined;
-  return cursor.side === 'value' || isList
+  if (cursor.side === 'value' && cursor.path.length === 1)
+    return objectTypeOffers(cursor.path[0] ?? '', objectType);
+  if (spot === undefined || cursor.isToml) return [];
+  // The items of a list of scalars are values, although the cursor takes a new item for a key.
+  const isScalarItem = cursor.path.at(-1) === '[]' && spot.schema.fields === undefined;
+  return cursor.side === 'value' || isScalarItem
     ? schemaValueOffers(context, spot.schema)
     : schemaKeyOffers(context, spot.schema);
 }
 
+/** Returns the offers at the dotted `key` of a component's configuration, which begins at index `rootIndex` of the path. */
 function configOffers(
   context: CursorContext,
   component: ConfigComponent,
   key: string,
-  root: number,
+  rootIndex: number,
 ): Offer[] {
   const { cursor } = context;
   // A list item in a configuration is always a value, even if the cursor scan takes it for a key.
   const isItem = cursor.path.at(-1) === '[]';
-  if (cursor.side === 'value' || isItem) return configValueOffers(context, component, key, root);
-  const isLeaf = key !== '' && key !== labelMap(component) && configHelp(component, key, '') !== undefined;
-  return isLeaf ? [] : configKeyOffers(context, component, key, root);
+  if (cursor.side === 'value' || isItem) return configValueOffers(context, component, key, rootIndex);
+  // A known setting has no keys below it, unless it is the map of labels.
+  const isSetting =
+    key !== '' && key !== labelsKeyOf(component) && configHelp(component, key, '') !== undefined;
+  return isSetting ? [] : configKeyOffers(context, component, key, rootIndex);
 }
 
 /** The whitespace to add before an inserted text (`gap`) and before each of its further lines (`indent`). */
@@ -104,31 +127,35 @@ interface Insertion {
 }
 
 function insertionAt({ cursor, text }: CursorContext): Insertion {
+  // A word that directly follows a colon or a dash needs a space before it.
   const gap = /[:-]/.test(text.charAt(cursor.from - 1)) && cursor.quote === '' ? ' ' : '';
   // Editors already indent inserted lines like the line of the cursor, so add only the difference.
-  const deeper = ' '.repeat(Math.max(0, cursor.from - lineStart(text, cursor.from) - cursor.column));
-  return { gap, indent: deeper + gap };
+  const extraIndent = ' '.repeat(Math.max(0, cursor.from - lineStart(text, cursor.from) - cursor.column));
+  return { gap, indent: extraIndent + gap };
 }
 
 /** Returns the completion that replaces the word at the cursor with an offer, written as YAML or TOML. */
-function placed(offer: Offer, context: CursorContext, { gap, indent }: Insertion): Completion {
+function toCompletion(offer: Offer, context: CursorContext, { gap, indent }: Insertion): Completion {
   const { cursor } = context;
-  const text = gap + written(offer, context).replaceAll('\n', `\n${indent}`);
+  const text = gap + insertedText(offer, context).replaceAll('\n', `\n${indent}`);
   return completionOf(
     { ...offer, text },
     { from: cursor.from, to: cursor.from + cursor.typed.length, end: cursor.to },
   );
 }
 
-function written({ kind, text, isString }: Offer, { cursor }: CursorContext): string {
+/** Returns the text of an offer with the quotes that it needs and, for a key, with `:` or `=` after it. */
+function insertedText({ kind, text, isString }: Offer, { cursor }: CursorContext): string {
+  // The user has typed a quote or a colon already, so only the name of the key is inserted.
   if (kind === 'key' && (cursor.quote !== '' || cursor.hasColon)) return text.replace(/:\n.*$/s, '');
   if (kind === 'snippet' || text.includes('\n')) return text;
   if (kind === 'key') {
-    const separator = cursor.toml ? ' = ' : ': ';
-    return cursor.toml && cursor.isFlow ? text : `${cursor.toml ? text : stringText(text)}${separator}`;
+    const separator = cursor.isToml ? ' = ' : ': ';
+    // Between brackets or braces, a TOML key gets no `=`.
+    return cursor.isToml && cursor.isFlow ? text : `${cursor.isToml ? text : stringText(text)}${separator}`;
   }
   if (cursor.quote !== '' || isString !== true) return text;
-  if (cursor.toml) return JSON.stringify(text);
+  if (cursor.isToml) return JSON.stringify(text);
   // A number with a unit, such as `4GiB`, needs no quotes in any YAML dialect.
   return /^\d+(?:\.\d+)?(?!e\d)[A-Za-z]+$/i.test(text) ? text : stringText(text);
 }

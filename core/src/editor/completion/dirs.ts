@@ -1,11 +1,14 @@
-/** Offers directories that follow the pattern of the other instances and are free on the machine. */
+/**
+ * Offers directories for the instance that is being typed. They follow the pattern of the section's other instances
+ * and are free on the machine.
+ */
 
 import { withPort } from '../../input/formats/tiup/dirs';
 import { textOf } from '../../input/formats/tiup/effective';
 import type { ServerSection } from '../../input/schemas/tiup/field';
-import { type CursorContext, othersOnHost, ownValues } from '../context/context';
+import { type CursorContext, othersOnHost, valuesAtCursor } from '../context/context';
 import { formatMessage } from '../context/messages';
-import { countsBy, valuesOf } from './field-usage';
+import { fieldValuesInSection, instanceCountsBy } from './field-usage';
 import { type Offer, stringOffer } from './offer';
 import { defaultMainPort } from './ports';
 
@@ -23,8 +26,11 @@ function takenDirs(context: CursorContext, host: string): ReadonlySet<string> {
   return new Set(dirs.map((dir) => dir.trim()));
 }
 
-/** Returns the free directories that result from putting `port` into the other instances' values, commonest first. */
-export function dirsAt(
+/**
+ * Returns free directories for an instance at `host` and `port`, the commonest first. Each is another instance's
+ * value of `field`, with that instance's port replaced by `port`.
+ */
+export function freeDirsFor(
   context: CursorContext,
   server: ServerSection,
   field: string,
@@ -32,26 +38,26 @@ export function dirsAt(
   port: number,
 ): string[] {
   const taken = takenDirs(context, host);
-  const counts = countsBy(valuesOf(context, server, field), (value) =>
+  const countByDir = instanceCountsBy(fieldValuesInSection(context, server, field), (value) =>
     withPort(value.text, value.port, port),
   );
   // A relative directory is inside the instance's own directory, so it cannot clash.
   const isFree = (dir: string) =>
     !dir.startsWith('/') || dir.split(',').every((one) => !taken.has(one.trim()));
-  return [...counts]
+  return [...countByDir]
     .filter(([dir]) => isFree(dir))
     .sort((one, other) => other[1] - one[1])
     .map(([dir]) => dir);
 }
 
 /** Returns the main port of the instance at the cursor. */
-function ownPort(context: CursorContext, server: ServerSection): number {
-  const written = Number(ownValues(context).get(server.mainPort));
-  return written > 0 ? written : defaultMainPort(server);
+function mainPortAtCursor(context: CursorContext, server: ServerSection): number {
+  const writtenPort = Number(valuesAtCursor(context).get(server.mainPort));
+  return writtenPort > 0 ? writtenPort : defaultMainPort(server);
 }
 
 export function dirOffers(context: CursorContext, server: ServerSection, field: string): Offer[] {
-  const host = ownValues(context).get('host') ?? '';
-  const dirs = dirsAt(context, server, field, host, ownPort(context, server));
+  const host = valuesAtCursor(context).get('host') ?? '';
+  const dirs = freeDirsFor(context, server, field, host, mainPortAtCursor(context, server));
   return dirs.slice(0, 8).map((dir) => stringOffer(dir, formatMessage('asNeighbours', context.language)));
 }

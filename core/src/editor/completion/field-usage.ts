@@ -1,4 +1,7 @@
-/** Counts and caches which fields the other instances of a section set, and to which values. */
+/**
+ * Counts and caches which fields the instances of a TiUP section set, and to which values. The instance at the cursor
+ * is left out, and the comments below call the remaining ones the other instances.
+ */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { rememberedOver } from '../../base/collections/remembered';
@@ -14,83 +17,87 @@ export interface CountedValue {
   readonly text: string;
   /** The value as written in the file, including quotes. */
   readonly source: string;
-  /** The main port of the instances that have this value. */
+  /** The main port, as in `host:port`, of the instances that have this value. */
   readonly port: number;
   readonly count: number;
 }
 
 interface FieldUsage {
-  readonly all: readonly EffectiveInstance[];
+  readonly instances: readonly EffectiveInstance[];
   /** The number of instances that set each field. */
   readonly counts: ReadonlyMap<string, number>;
-  readonly values: Map<string, readonly CountedValue[]>;
+  /** The values of each field that has been asked for. */
+  readonly valuesCache: Map<string, readonly CountedValue[]>;
 }
 
 function fieldUsageOf(context: CursorContext, server: ServerSection): FieldUsage {
-  return fieldUsageOfAll(othersInSection(context, server));
+  return memoizedFieldUsage(othersInSection(context, server));
 }
 
-const fieldUsageOfAll = rememberedOver((all: readonly EffectiveInstance[]): FieldUsage => {
+const memoizedFieldUsage = rememberedOver((instances: readonly EffectiveInstance[]): FieldUsage => {
   const counts = new Map<string, number>();
-  for (const { node } of all) {
-    for (const { key } of node.pairs) counts.set(key.text, (counts.get(key.text) ?? 0) + 1);
+  for (const { node: yamlMap } of instances) {
+    for (const { key } of yamlMap.pairs) counts.set(key.text, (counts.get(key.text) ?? 0) + 1);
   }
-  return { all, counts, values: new Map() };
+  return { instances, counts, valuesCache: new Map() };
 });
 
 /** Returns the number of other instances in the section that set each field. */
-export function usage(context: CursorContext, server: ServerSection): ReadonlyMap<string, number> {
+export function instanceCountsByField(
+  context: CursorContext,
+  server: ServerSection,
+): ReadonlyMap<string, number> {
   return fieldUsageOf(context, server).counts;
 }
 
 /** Returns true if at least half of the section's other instances, and at least one, set the field. */
-export function isUsual(context: CursorContext, server: ServerSection, field: string): boolean {
-  const { all, counts } = fieldUsageOf(context, server);
+export function isSetByMostInstances(context: CursorContext, server: ServerSection, field: string): boolean {
+  const { instances, counts } = fieldUsageOf(context, server);
   const count = counts.get(field) ?? 0;
-  return count > 0 && count * 2 >= all.length;
+  return count > 0 && count * 2 >= instances.length;
 }
 
 /** Returns the values of a field in the section's other instances, grouped by text and main port. */
-export function valuesOf(
+export function fieldValuesInSection(
   context: CursorContext,
   server: ServerSection,
   field: string,
 ): readonly CountedValue[] {
-  const { all, values } = fieldUsageOf(context, server);
-  return cached(values, field, () => countValues(all, server.mainPort, field));
+  const { instances, valuesCache } = fieldUsageOf(context, server);
+  return cached(valuesCache, field, () => countValues(instances, server.mainPort, field));
 }
 
 /** Groups the values by `keyOf`, and returns the number of instances in each group. */
-export function countsBy<Key>(
+export function instanceCountsBy<Key>(
   values: readonly CountedValue[],
   keyOf: (value: CountedValue) => Key,
 ): Map<Key, number> {
   return new Map(
-    [...groupBy(values, keyOf)].map(([key, alike]) => [key, sum(alike.map(({ count }) => count))]),
+    [...groupBy(values, keyOf)].map(([key, group]) => [key, sum(group.map(({ count }) => count))]),
   );
 }
 
-interface Counted extends CountedValue {
+interface MutableCountedValue extends CountedValue {
   count: number;
 }
 
 function countValues(
-  all: readonly EffectiveInstance[],
+  instances: readonly EffectiveInstance[],
   mainPort: string,
   field: string,
 ): readonly CountedValue[] {
-  const byPort = new Map<number, Map<string, Counted>>();
-  for (const { node, values } of all) {
-    const scalar = asScalar(entries(node).find(({ key }) => key.text === field)?.value);
+  const byPort = new Map<number, Map<string, MutableCountedValue>>();
+  for (const { node: yamlMap, values } of instances) {
+    const scalar = asScalar(entries(yamlMap).find(({ key }) => key.text === field)?.value);
     if (scalar === undefined || scalar.text === '' || holdsSecret(field, scalar.text)) continue;
     const port = numberOf(values, mainPort);
-    const texts = cached(byPort, port, () => new Map<string, Counted>());
-    const found = texts.get(scalar.text);
-    if (found !== undefined) found.count += 1;
+    const byText = cached(byPort, port, () => new Map<string, MutableCountedValue>());
+    const counted = byText.get(scalar.text);
+    if (counted !== undefined) counted.count += 1;
     else {
       const source = scalar.block.text.slice(scalar.from, scalar.to);
-      texts.set(scalar.text, { text: scalar.text, source, port, count: 1 });
+      byText.set(scalar.text, { text: scalar.text, source, port, count: 1 });
     }
   }
-  return [...byPort.values()].flatMap((texts) => [...texts.values()]);
+  return [...byPort.values()].flatMap((byText) => [...byText.values()]);
 }

@@ -1,18 +1,18 @@
-/** Offers values for the fields of TiUP's own schema. */
+/** Offers values for the fields that TiUP defines in a topology, as opposed to the keys of a component's configuration. */
 
-import { compareNatural, following } from '../../base/collections/natural';
+import { compareNatural, nextNumberedName } from '../../base/collections/natural';
 import { ltsReleases, newestLts } from '../../base/facts/versions';
 import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { dirOffers, isDirField } from './dirs';
-import { countsBy, valuesOf } from './field-usage';
+import { fieldValuesInSection, instanceCountsBy } from './field-usage';
 import { hostOffers } from './hosts';
-import { distinct, type Offer, stringOffer, valueOffer } from './offer';
+import { distinctOffers, type Offer, stringOffer, valueOffer } from './offer';
 import { portOffers } from './ports';
 
 /** The known or typical values of each field. The default, if there is one, comes first. */
-const words: Readonly<Record<string, readonly string[]>> = {
+const typicalValues: Readonly<Record<string, readonly string[]>> = {
   arch: ['amd64', 'arm64'],
   os: ['linux', 'darwin'],
   ssh_type: ['builtin', 'system', 'none'],
@@ -27,6 +27,10 @@ const words: Readonly<Record<string, readonly string[]>> = {
   cpu_quota: ['400%', '800%'],
 };
 
+/**
+ * Offers values for a field. `server` is the section of instances that holds it, and undefined in a section such as
+ * `global`.
+ */
 export function fieldValueOffers(
   context: CursorContext,
   section: string,
@@ -40,42 +44,45 @@ export function fieldValueOffers(
     if (field.type === 'port' || field.type === 'ng-port') return portOffers(context, server, field);
   }
   const dirs = server !== undefined && isDirField(field.name) ? dirOffers(context, server, field.name) : [];
-  const known = words[field.name] ?? [];
-  const names =
+  const typicalWords = typicalValues[field.name] ?? [];
+  const memberNames =
     server !== undefined && field.derived === 'member-name' ? nextNames(context, server, field.name) : [];
-  const isOwn = field.derived === 'member-name' || field.name === 'manage_host';
-  const used =
-    server === undefined || isOwn || dirs.length > 0 ? [] : peerValues(context, server, field.name);
-  return distinct([
+  // A member name or a management address belongs to one instance, so the other instances' values are not offered.
+  const isUniqueToInstance = field.derived === 'member-name' || field.name === 'manage_host';
+  const valuesInUse =
+    server === undefined || isUniqueToInstance || dirs.length > 0
+      ? []
+      : valuesOfOtherInstances(context, server, field.name);
+  return distinctOffers([
     ...dirs,
-    ...names,
-    ...used,
-    ...known.map((word) => stringOffer(word)),
+    ...memberNames,
+    ...valuesInUse,
+    ...typicalWords.map((word) => stringOffer(word)),
     ...defaultOffer(field.fallback, context),
   ]);
 }
 
 /** Offers the default value, unless it is empty. */
 export function defaultOffer(
-  fallback: string | number | boolean | undefined,
+  defaultValue: string | number | boolean | undefined,
   { language }: CursorContext,
 ): Offer[] {
-  if (fallback === undefined || fallback === '') return [];
-  const offer = typeof fallback === 'string' ? stringOffer : valueOffer;
-  return [offer(String(fallback), formatMessage('defaultValue', language))];
+  if (defaultValue === undefined || defaultValue === '') return [];
+  const makeOffer = typeof defaultValue === 'string' ? stringOffer : valueOffer;
+  return [makeOffer(String(defaultValue), formatMessage('defaultValue', language))];
 }
 
 /** Offers both booleans, with the one that differs from the default first. */
-export function booleanOffers(byDefault: boolean, { language }: Pick<CursorContext, 'language'>): Offer[] {
+export function booleanOffers(defaultValue: boolean, { language }: Pick<CursorContext, 'language'>): Offer[] {
   return [
-    valueOffer(String(!byDefault)),
-    valueOffer(String(byDefault), formatMessage('defaultValue', language)),
+    valueOffer(String(!defaultValue)),
+    valueOffer(String(defaultValue), formatMessage('defaultValue', language)),
   ];
 }
 
 /** Offers the values that the section's other instances have in a field, the commonest first. */
-function peerValues(context: CursorContext, server: ServerSection, name: string): Offer[] {
-  const counts = countsBy(valuesOf(context, server, name), ({ text }) => text);
+function valuesOfOtherInstances(context: CursorContext, server: ServerSection, name: string): Offer[] {
+  const counts = instanceCountsBy(fieldValuesInSection(context, server, name), ({ text }) => text);
   const sorted = [...counts].sort((one, other) => other[1] - one[1] || compareNatural(one[0], other[0]));
   return sorted
     .slice(0, 10)
@@ -84,17 +91,19 @@ function peerValues(context: CursorContext, server: ServerSection, name: string)
 
 /** Offers the next name of a series, such as `pd-4` after `pd-1` to `pd-3`. */
 function nextNames(context: CursorContext, server: ServerSection, field: string): Offer[] {
-  const text = following(valuesOf(context, server, field).map((value) => value.text));
+  const text = nextNumberedName(fieldValuesInSection(context, server, field).map((value) => value.text));
   if (text === undefined) return [];
   return [stringOffer(text, formatMessage('next', context.language))];
 }
 
 /** Offers the cluster's version, and then the newest release of each long-term support line. */
 export function versionOffers({ cluster, language }: CursorContext): Offer[] {
-  const stated = cluster?.version.origin === 'default' ? undefined : cluster?.version.value;
-  const own = stated ? [stringOffer(stated, formatMessage('clusterVersion', language))] : [];
+  const statedVersion = cluster?.version.origin === 'default' ? undefined : cluster?.version.value;
+  const clusterVersionOffers = statedVersion
+    ? [stringOffer(statedVersion, formatMessage('clusterVersion', language))]
+    : [];
   const releases = ltsReleases.map((text) =>
     stringOffer(text, formatMessage(text === newestLts ? 'newestLts' : 'lts', language)),
   );
-  return distinct([...own, ...releases]);
+  return distinctOffers([...clusterVersionOffers, ...releases]);
 }

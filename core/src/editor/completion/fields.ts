@@ -1,4 +1,4 @@
-/** Offers the keys of TiUP's own schema that are not yet present at the cursor. */
+/** Offers the sections and fields that TiUP defines in a topology and that are not yet present at the cursor. */
 import { translate } from '../../base/messages/message';
 import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import { meaningOf } from '../../input/schemas/tiup/meanings';
@@ -6,36 +6,44 @@ import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
 import { mapSections, metaKeys, serverSections } from '../../input/schemas/tiup/topology';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
-import { usage } from './field-usage';
+import { instanceCountsByField } from './field-usage';
 import type { Offer } from './offer';
 
 /** The fields that instances commonly set. */
-const usual = new Set([
+const commonFields = new Set([
   ...['port', 'client_port', 'peer_port', 'tcp_port', 'status_port', 'web_port', 'name'],
   ...['deploy_dir', 'data_dir', 'log_dir', 'config', 'learner_config', 'numa_node', 'resource_control'],
 ]);
 
-/** Returns the missing fields: required ones first, then those that other instances set, then the usual ones. */
+/**
+ * Offers the missing fields: required ones first, then those that other instances set, then the common ones. Fields
+ * that TiUP writes itself (`managed`) are left out.
+ */
 export function fieldOffers(
   context: CursorContext,
   section: string,
   fields: readonly Field[],
   server: ServerSection | undefined,
 ): Offer[] {
-  const { present } = context.cursor;
-  const open = fields.filter(({ name, managed }) => managed !== true && !present.includes(name));
-  const used = server === undefined ? undefined : usage(context, server);
+  const { siblingKeys: present } = context.cursor;
+  const missingFields = fields.filter(({ name, managed }) => managed !== true && !present.includes(name));
+  const instanceCounts = server === undefined ? undefined : instanceCountsByField(context, server);
   const rank = ({ name, required, deprecated }: Field) => {
     if (deprecated === true) return -1;
-    return required === true ? Number.POSITIVE_INFINITY : (used?.get(name) ?? (usual.has(name) ? 0.5 : 0));
+    // A common field that no instance sets ranks below a field that one instance sets.
+    return required === true
+      ? Number.POSITIVE_INFINITY
+      : (instanceCounts?.get(name) ?? (commonFields.has(name) ? 0.5 : 0));
   };
-  const sorted = [...open].sort((one, other) => (rank(one) === rank(other) ? 0 : rank(other) - rank(one)));
+  const sorted = [...missingFields].sort((one, other) =>
+    rank(one) === rank(other) ? 0 : rank(other) - rank(one),
+  );
   return sorted.map((field) => fieldOffer(field, section, context));
 }
 
 function fieldOffer(field: Field, section: string, { language, cursor }: CursorContext): Offer {
   const { name, fallback, derived, since, required, deprecated } = field;
-  const opens = isMapField(field) && !cursor.isFlow;
+  const startsNestedMap = isMapField(field) && !cursor.isFlow;
   const detail = [
     typeName(field),
     required === true ? formatMessage('required', language) : undefined,
@@ -49,13 +57,14 @@ function fieldOffer(field: Field, section: string, { language, cursor }: CursorC
   return {
     label: name,
     kind: 'key',
-    text: opens ? `${name}:\n  ` : name,
+    text: startsNestedMap ? `${name}:\n  ` : name,
     detail: detail.filter((part) => part !== undefined).join(' · '),
     documentation: translate(meaning, language),
     ...(deprecated === true ? { deprecated } : {}),
   };
 }
 
+/** Returns the name of a field's type as the user sees it. */
 function typeName({ type }: Field): string {
   switch (type) {
     case 'ng-port':
@@ -78,7 +87,7 @@ function isMapField({ type }: Field): boolean {
 }
 
 /** The sections in the order in which a new topology usually lists them. */
-const order = [
+const sectionOrder = [
   ...['global', 'server_configs', 'pd_servers', 'tidb_servers', 'tikv_servers', 'tiflash_servers'],
   ...['tiproxy_servers', 'cdc_servers', 'monitoring_servers', 'grafana_servers', 'alertmanager_servers'],
   ...['monitored', 'component_versions'],
@@ -91,26 +100,28 @@ export function sectionOffers(context: CursorContext): Offer[] {
     ...(isScaleOut ? [] : mapSections.map(({ name }) => name)),
     ...serverSections.map(({ name }) => name),
   ];
-  const rank = (name: string) => (order.includes(name) ? order.indexOf(name) : order.length);
+  const rank = (name: string) =>
+    sectionOrder.includes(name) ? sectionOrder.indexOf(name) : sectionOrder.length;
   return names
-    .filter((name) => !context.cursor.present.includes(name))
+    .filter((name) => !context.cursor.siblingKeys.includes(name))
     .sort((one, other) => rank(one) - rank(other))
     .map((name) => sectionOffer(name, context));
 }
 
+/** Offers the missing top-level keys of a `meta.yaml`, the file in which TiUP stores a deployed cluster. */
 export function metaOffers(context: CursorContext): Offer[] {
   return metaKeys
-    .filter((name) => !context.cursor.present.includes(name))
+    .filter((name) => !context.cursor.siblingKeys.includes(name))
     .map((name) => ({ ...sectionOffer(name, context), text: name === 'topology' ? 'topology:\n  ' : name }));
 }
 
 function sectionOffer(name: string, { language }: CursorContext): Offer {
-  const isServers = serverSections.some((section) => section.name === name);
+  const isInstanceList = serverSections.some((section) => section.name === name);
   const meaning = sectionMeaning(name);
   return {
     label: name,
     kind: 'key',
-    text: isServers ? `${name}:\n  - host: ` : `${name}:\n  `,
+    text: isInstanceList ? `${name}:\n  - host: ` : `${name}:\n  `,
     detail: formatMessage('section', language),
     documentation: translate(meaning, language),
   };

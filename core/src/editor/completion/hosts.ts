@@ -13,53 +13,67 @@ export interface KnownHost {
   /** The distinct roles that run on the machine. */
   readonly roles: readonly string[];
   /** The number of instances on the machine that belong to the section being edited. */
-  readonly same: number;
+  readonly instancesInSection: number;
 }
 
-/** Returns the plan's unused machines, and then the used ones, with the fewest instances of this section first. */
+/**
+ * Returns the plan's unused machines, followed by the machines in use. Among the machines in use, those with the fewest
+ * instances of the section `server` come first.
+ */
 export function knownHosts(context: CursorContext, server: ServerSection | undefined): readonly KnownHost[] {
   const used = usedHosts(otherInstances(context), server?.name);
-  const planned = [...(context.plan?.hosts.keys() ?? [])];
-  if (planned.length === 0) return used;
-  const isUsed = new Set(used.map(({ host }) => host));
-  const empty = planned.filter((host) => !isUsed.has(host)).map((host) => ({ host, roles: [], same: 0 }));
-  return [...empty, ...used];
+  const plannedNames = [...(context.plan?.hosts.keys() ?? [])];
+  if (plannedNames.length === 0) return used;
+  const usedNames = new Set(used.map(({ host }) => host));
+  const unused = plannedNames
+    .filter((host) => !usedNames.has(host))
+    .map((host) => ({ host, roles: [], instancesInSection: 0 }));
+  return [...unused, ...used];
 }
 
-const usedHosts = rememberedOver((all: readonly Instance[], section: string): readonly KnownHost[] => {
-  const roles = new Map<string, Set<string>>();
-  const same = new Map<string, number>();
-  for (const { host, role, section: own } of all) {
+/** Returns the machines that have instances, those with the fewest instances of `section` first. The result is memoized. */
+const usedHosts = rememberedOver((instances: readonly Instance[], section: string): readonly KnownHost[] => {
+  const rolesByHost = new Map<string, Set<string>>();
+  const instancesInSection = new Map<string, number>();
+  for (const { host, role, section: instanceSection } of instances) {
     if (host === undefined) continue;
-    roles.set(host.value, (roles.get(host.value) ?? new Set()).add(role));
-    if (own === section) same.set(host.value, (same.get(host.value) ?? 0) + 1);
+    rolesByHost.set(host.value, (rolesByHost.get(host.value) ?? new Set()).add(role));
+    if (instanceSection === section)
+      instancesInSection.set(host.value, (instancesInSection.get(host.value) ?? 0) + 1);
   }
-  const used = [...roles].map(([host, found]) => ({ host, roles: [...found], same: same.get(host) ?? 0 }));
-  return sortedNaturally(used, ({ host }) => host).sort((one, other) => one.same - other.same);
+  const used = [...rolesByHost].map(([host, hostRoles]) => ({
+    host,
+    roles: [...hostRoles],
+    instancesInSection: instancesInSection.get(host) ?? 0,
+  }));
+  return sortedNaturally(used, ({ host }) => host).sort(
+    (one, other) => one.instancesInSection - other.instancesInSection,
+  );
 });
 
 const hostNames = rememberedOver(
-  (all: readonly Instance[]): ReadonlySet<string> =>
-    new Set(all.flatMap(({ host }) => (host === undefined ? [] : [host.value]))),
+  (instances: readonly Instance[]): ReadonlySet<string> =>
+    new Set(instances.flatMap(({ host }) => (host === undefined ? [] : [host.value]))),
 );
 
 /** Returns the next unused address after the section's last host. Returns undefined unless that host ends in a number. */
 export function nextHost(context: CursorContext, server: ServerSection): string | undefined {
-  const last = otherInstances(context).findLast(({ section }) => section === server.name)?.host?.value;
-  const [, lead, digits = ''] = /^(.*?)(\d+)$/.exec(last ?? '') ?? [];
-  if (lead === undefined) return undefined;
+  const lastHost = otherInstances(context).findLast(({ section }) => section === server.name)?.host?.value;
+  const [, prefix, digits = ''] = /^(.*?)(\d+)$/.exec(lastHost ?? '') ?? [];
+  if (prefix === undefined) return undefined;
   const taken = hostNames(otherInstances(context));
-  const isAddress = /^\d+\.\d+\.\d+\.$/.test(lead);
+  const isIPv4 = /^\d+\.\d+\.\d+\.$/.test(prefix);
+  // The search gives up after about 250 numbers, or at the last address of an IPv4 subnet.
   for (let number = Number(digits) + 1; number < Number(digits) + 250; number++) {
-    if (isAddress && number > 254) return undefined;
-    const host = `${lead}${String(number).padStart(digits.length, '0')}`;
+    if (isIPv4 && number > 254) return undefined;
+    const host = `${prefix}${String(number).padStart(digits.length, '0')}`;
     if (!taken.has(host)) return host;
   }
   return undefined;
 }
 
 export function hostOffers(context: CursorContext, server: ServerSection): Offer[] {
-  const known = knownHosts(context, server).map(({ host, roles }): Offer => {
+  const knownOffers = knownHosts(context, server).map(({ host, roles }): Offer => {
     const detail =
       roles.length === 0
         ? formatMessage('hostPlanned', context.language)
@@ -67,6 +81,6 @@ export function hostOffers(context: CursorContext, server: ServerSection): Offer
     return stringOffer(host, detail);
   });
   const next = nextHost(context, server);
-  if (next === undefined) return known;
-  return [...known, stringOffer(next, formatMessage('newHost', context.language))];
+  if (next === undefined) return knownOffers;
+  return [...knownOffers, stringOffer(next, formatMessage('newHost', context.language))];
 }

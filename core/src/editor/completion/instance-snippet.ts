@@ -1,40 +1,47 @@
-/** Offers a snippet for a whole instance, modelled on the others, with labels and with free ports and directories. */
+/**
+ * Offers a snippet for a whole new instance in a TiUP topology. It is modelled on the section's other instances, and
+ * has labels, free ports and free directories.
+ */
 
-import { following } from '../../base/collections/natural';
+import { nextNumberedName } from '../../base/collections/natural';
 import { stringText } from '../../base/text/edit/render';
 import { asMap, find } from '../../base/text/tree/walk';
 import { findBelow } from '../../input/formats/keys';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import { type CursorContext, othersInSection } from '../context/context';
 import { formatMessage } from '../context/messages';
-import { dirsAt, isDirField } from './dirs';
-import { countsBy, isUsual, valuesOf } from './field-usage';
+import { freeDirsFor, isDirField } from './dirs';
+import { fieldValuesInSection, instanceCountsBy, isSetByMostInstances } from './field-usage';
 import { knownHosts, nextHost } from './hosts';
 import { labelValuesFor } from './label-choices';
-import { labelKeys, levelsOf } from './labels';
-import { choice, literal, type Offer, snippetOffer } from './offer';
+import { locationLabelsOf, rankedLabelKeys } from './labels';
+import { choiceTabStop, escapeSnippet, type Offer, snippetOffer } from './offer';
 import { defaultMainPort, portFields, takenPorts } from './ports';
 
-/** The most existing machines that are each offered a snippet. The completion of `host` lists the rest. */
-const hostsMost = 4;
+/** The maximum number of existing machines that get a snippet each. The completion of `host` lists the rest. */
+const maxHosts = 4;
 
-/** Offers an instance on a new machine, and then on existing ones. With `dash`, each snippet starts with `- `. */
-export function instanceOffers(context: CursorContext, server: ServerSection, dash: boolean): Offer[] {
+/** Offers an instance on a new machine, and then on existing ones. With `startsWithDash`, each snippet starts with `- `. */
+export function instanceOffers(
+  context: CursorContext,
+  server: ServerSection,
+  startsWithDash: boolean,
+): Offer[] {
   const { language } = context;
-  const known = knownHosts(context, server).slice(0, hostsMost);
+  const existingHosts = knownHosts(context, server).slice(0, maxHosts);
   const labels = labelsOf(context, server);
-  const fresh = snippet(context, server, labels, undefined, dash);
-  const lead = dash ? '- ' : '';
+  const snippetForNewHost = instanceSnippet(context, server, labels, undefined, startsWithDash);
+  const prefix = startsWithDash ? '- ' : '';
   return [
     snippetOffer(
-      `${lead}host: … (${server.component})`,
-      fresh,
+      `${prefix}host: … (${server.component})`,
+      snippetForNewHost,
       formatMessage('instance', language, { section: server.name }),
     ),
-    ...known.map(({ host }) =>
+    ...existingHosts.map(({ host }) =>
       snippetOffer(
-        `${lead}host: ${host}`,
-        snippet(context, server, labels, host, dash),
+        `${prefix}host: ${host}`,
+        instanceSnippet(context, server, labels, host, startsWithDash),
         formatMessage('instanceOn', language),
       ),
     ),
@@ -45,34 +52,40 @@ export function instanceOffers(context: CursorContext, server: ServerSection, da
 class TabStops {
   private last = 0;
 
+  /** Returns the next tab stop, which offers a choice of the values. */
   choose(values: readonly string[]): string {
     this.last += 1;
-    return choice(this.last, values);
+    return choiceTabStop(this.last, values);
   }
 }
 
-function snippet(
+/** Returns the text of the snippet for an instance on `host`, or on a new machine if `host` is undefined. */
+function instanceSnippet(
   context: CursorContext,
   server: ServerSection,
   labels: Labels | undefined,
   host: string | undefined,
-  dash: boolean,
+  startsWithDash: boolean,
 ): string {
-  const places = new TabStops();
-  const first = host === undefined ? places.choose([nextHost(context, server) ?? 'HOST']) : literal(host);
+  const tabStops = new TabStops();
+  const hostText =
+    host === undefined ? tabStops.choose([nextHost(context, server) ?? 'HOST']) : escapeSnippet(host);
   const ports = freePorts(context, server, host ?? '');
-  const lines = [`host: ${first}`, ...fieldLines(context, server, host ?? '', ports)];
-  if (labels !== undefined) lines.push(...labelLines(labels, host, places));
-  const indent = dash ? '  ' : '';
-  return `${dash ? '- ' : ''}${lines.join(`\n${indent}`)}`;
+  const lines = [`host: ${hostText}`, ...fieldLines(context, server, host ?? '', ports)];
+  if (labels !== undefined) lines.push(...labelLines(labels, host, tabStops));
+  const indent = startsWithDash ? '  ' : '';
+  return `${startsWithDash ? '- ' : ''}${lines.join(`\n${indent}`)}`;
 }
 
-/** Returns the ports to write: those that other instances usually write, or all ports if the usual ones are taken. */
+/**
+ * Returns the ports to write, by field: those that most other instances write. If a typical port is taken on the
+ * machine, all ports are raised by the same amount and all are written.
+ */
 function freePorts(context: CursorContext, server: ServerSection, host: string): ReadonlyMap<string, number> {
   const taken = takenPorts(context, host);
   const fields = portFields(server).map(({ name, fallback }) => ({
     name,
-    ...usualPort(context, server, name, fallback),
+    ...typicalPort(context, server, name, fallback),
   }));
   let shift = 0;
   while (shift < 1000 && fields.some(({ port }) => taken.has(port + shift))) shift++;
@@ -81,13 +94,18 @@ function freePorts(context: CursorContext, server: ServerSection, host: string):
   );
 }
 
-function usualPort(context: CursorContext, server: ServerSection, name: string, fallback: number) {
-  const isWritten = isUsual(context, server, name);
-  const counts = [...countsBy(valuesOf(context, server, name), ({ text }) => Number(text))].filter(
-    ([port]) => port > 0,
-  );
-  const [port = fallback] = counts.sort((one, other) => other[1] - one[1] || one[0] - other[0])[0] ?? [];
-  return { port: isWritten ? port : fallback, isWritten };
+/**
+ * Returns whether most other instances write a port field (`isWritten`). If they do, `port` is their most frequent
+ * value. Otherwise it is the default.
+ */
+function typicalPort(context: CursorContext, server: ServerSection, name: string, defaultPort: number) {
+  const isWritten = isSetByMostInstances(context, server, name);
+  const counts = [
+    ...instanceCountsBy(fieldValuesInSection(context, server, name), ({ text }) => Number(text)),
+  ].filter(([port]) => port > 0);
+  // Take the most frequent port, and the lowest if there is a tie.
+  const [port = defaultPort] = counts.sort((one, other) => other[1] - one[1] || one[0] - other[0])[0] ?? [];
+  return { port: isWritten ? port : defaultPort, isWritten };
 }
 
 /** Returns lines for the ports and for the fields that at least half of the other instances set, in TiUP's order. */
@@ -97,80 +115,97 @@ function fieldLines(
   host: string,
   ports: ReadonlyMap<string, number>,
 ): string[] {
-  const main = ports.get(server.mainPort) ?? defaultMainPort(server);
+  const mainPort = ports.get(server.mainPort) ?? defaultMainPort(server);
   return server.fields.flatMap(({ name, type, derived }) => {
     const port = ports.get(name);
     if (port !== undefined) return [`${name}: ${port}`];
-    if (!isUsual(context, server, name) || notCopied.has(name) || type === 'port' || type === 'ng-port')
+    if (
+      !isSetByMostInstances(context, server, name) ||
+      instanceSpecificFields.has(name) ||
+      type === 'port' ||
+      type === 'ng-port'
+    )
       return [];
     if (isDirField(name)) {
-      const [dir] = dirsAt(context, server, name, host, main);
-      return dir === undefined ? [] : [`${name}: ${literal(stringText(dir))}`];
+      const [dir] = freeDirsFor(context, server, name, host, mainPort);
+      return dir === undefined ? [] : [`${name}: ${escapeSnippet(stringText(dir))}`];
     }
-    const values = valuesOf(context, server, name);
+    const values = fieldValuesInSection(context, server, name);
     if (derived === 'member-name') {
-      const next = following(values.map(({ text }) => text));
-      return next === undefined ? [] : [`${name}: ${literal(stringText(next))}`];
+      const next = nextNumberedName(values.map(({ text }) => text));
+      return next === undefined ? [] : [`${name}: ${escapeSnippet(stringText(next))}`];
     }
     const [first] = values;
-    const isShared = first !== undefined && values.every(({ text }) => text === first.text);
-    return isShared ? [`${name}: ${literal(first.source)}`] : [];
+    const isSameEverywhere = first !== undefined && values.every(({ text }) => text === first.text);
+    return isSameEverywhere ? [`${name}: ${escapeSnippet(first.source)}`] : [];
   });
 }
 
 /** The fields that are specific to one instance and are never copied. */
-const notCopied = new Set(['host', 'manage_host', 'patched', 'offline']);
+const instanceSpecificFields = new Set(['host', 'manage_host', 'patched', 'offline']);
 
-type Style = 'flow' | 'block' | 'dotted';
+/** How labels are written in YAML: in braces, as a nested map, or as keys such as `server.labels.zone`. */
+type LabelStyle = 'flow' | 'block' | 'dotted';
 
-/** The label keys of a section's stores, the field that holds them (`home`), and their YAML style. */
+/** The labels that a new store gets. `configField` is the field that holds them: `config` or `learner_config`. */
 interface Labels {
-  readonly home: string;
+  readonly configField: string;
   readonly keys: readonly string[];
-  readonly style: Style;
+  readonly style: LabelStyle;
+  /** Returns the values to offer for a label key on a machine, the likeliest first. */
   readonly valuesFor: (key: string, host: string | undefined) => readonly string[];
 }
 
 function labelsOf(context: CursorContext, server: ServerSection): Labels | undefined {
   if (server.role !== 'tikv' && server.role !== 'tiflash') return undefined;
-  const levels = levelsOf(context);
-  const keys = labelKeys(context).flatMap(({ key, stores }) =>
-    stores > 0 || levels.includes(key) ? [key] : [],
+  const locationLabels = locationLabelsOf(context);
+  const keys = rankedLabelKeys(context).flatMap(({ key, stores }) =>
+    stores > 0 || locationLabels.includes(key) ? [key] : [],
   );
-  const home = server.role === 'tikv' ? 'config' : 'learner_config';
+  const configField = server.role === 'tikv' ? 'config' : 'learner_config';
   const valuesFor = (key: string, host: string | undefined) =>
     labelValuesFor(context, server, key, key === keys.at(-1), host);
-  return keys.length === 0 ? undefined : { home, keys, style: styleOf(context, server, home), valuesFor };
+  return keys.length === 0
+    ? undefined
+    : { configField, keys, style: styleOf(context, server, configField), valuesFor };
 }
 
 /** Returns the snippet's label lines in the section's style. A machine that already has labels keeps its values. */
 function labelLines(
-  { home, keys, style, valuesFor }: Labels,
+  { configField, keys, style, valuesFor }: Labels,
   host: string | undefined,
-  places: TabStops,
+  tabStops: TabStops,
 ): string[] {
   const labels = keys.map((key) => ({
     key: stringText(key),
-    value: places.choose(valuesFor(key, host).map(stringText)),
+    value: tabStops.choose(valuesFor(key, host).map(stringText)),
   }));
   switch (style) {
     case 'flow':
       return [
-        `${home}:`,
+        `${configField}:`,
         `  server.labels: { ${labels.map(({ key, value }) => `${key}: ${value}`).join(', ')} }`,
       ];
     case 'dotted':
-      return [`${home}:`, ...labels.map(({ key, value }) => `  server.labels.${key}: ${value}`)];
+      return [`${configField}:`, ...labels.map(({ key, value }) => `  server.labels.${key}: ${value}`)];
     case 'block':
-      return [`${home}:`, '  server.labels:', ...labels.map(({ key, value }) => `    ${key}: ${value}`)];
+      return [
+        `${configField}:`,
+        '  server.labels:',
+        ...labels.map(({ key, value }) => `    ${key}: ${value}`),
+      ];
   }
 }
 
-function styleOf(context: CursorContext, server: ServerSection, home: string): Style {
-  const last = othersInSection(context, server).findLast(({ node }) => find(node, home) !== undefined);
-  const found = findBelow(asMap(find(last?.node, home)?.value), 'server.labels')[0];
-  if (found === undefined) return 'flow';
-  if (found.pair.key.text.includes('.')) return 'dotted';
-  const { block, from } = found.pair;
+/** Returns the style in which the section's last instance with a `configField` writes its labels. */
+function styleOf(context: CursorContext, server: ServerSection, configField: string): LabelStyle {
+  const lastConfigured = othersInSection(context, server).findLast(
+    ({ node }) => find(node, configField) !== undefined,
+  );
+  const firstLabel = findBelow(asMap(find(lastConfigured?.node, configField)?.value), 'server.labels')[0];
+  if (firstLabel === undefined) return 'flow';
+  if (firstLabel.pair.key.text.includes('.')) return 'dotted';
+  const { block, from } = firstLabel.pair;
+  // In a flow map, a brace or a comma precedes the key.
   return /[{,]\s*$/.test(block.text.slice(0, from)) ? 'flow' : 'block';
 }

@@ -1,3 +1,5 @@
+/** Defines the candidates for completion, and writes snippets in the syntax of the Language Server Protocol. */
+
 import { groupBy } from '../../base/collections/maps';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 
@@ -11,14 +13,15 @@ export interface Offer {
   readonly isSnippet?: true;
   /** True if the text is a string that is quoted when necessary. Other text is inserted unchanged. */
   readonly isString?: boolean;
+  /** A short text that the editor shows beside the label. */
   readonly detail?: string | undefined;
   readonly documentation?: string | undefined;
   readonly deprecated?: true;
-  /** The configuration key whose documentation is rendered on demand. */
+  /** The configuration key that is offered. Its documentation is rendered only when the editor asks for it. */
   readonly config?: { readonly component: ConfigComponent; readonly key: string; readonly version: string };
 }
 
-/** An offer with its place in the file. */
+/** An offer with the range of the file that it replaces. */
 export interface Completion extends Omit<Offer, 'text' | 'isString'> {
   /** The text that replaces the range from `from` to `to`. */
   readonly newText: string;
@@ -55,19 +58,19 @@ export function snippetOffer(label: string, text: string, detail?: string): Offe
 }
 
 /** Returns the first offer for each label. */
-export function distinct(offers: readonly Offer[]): Offer[] {
+export function distinctOffers(offers: readonly Offer[]): Offer[] {
   return [...groupBy(offers, ({ label }) => label).values()].map(([first]) => first);
 }
 
 /** Escapes a text so that a snippet inserts it literally. */
-export function literal(text: string): string {
+export function escapeSnippet(text: string): string {
   return text.replace(/[\\$}]/g, '\\$&');
 }
 
-/** Returns a tab stop that offers a choice of values, with the first as the default. */
-export function choice(index: number, values: readonly string[]): string {
+/** Returns the tab stop with the number `index`. It offers a choice of values, with the first as the default. */
+export function choiceTabStop(index: number, values: readonly string[]): string {
   const [first = ''] = values;
-  if (values.length < 2) return `\${${index}:${literal(first)}}`;
+  if (values.length < 2) return `\${${index}:${escapeSnippet(first)}}`;
   return `\${${index}|${values.map((value) => value.replace(/[\\$},|]/g, '\\$&')).join(',')}|}`;
 }
 

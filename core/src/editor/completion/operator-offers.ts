@@ -6,12 +6,12 @@ import { operatorMeaning } from '../../input/schemas/operator/meanings';
 import { type Schema, schemaRow } from '../../input/schemas/operator/schema';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
-import type { ObjectHead } from '../context/operator-spot';
+import type { KubernetesObjectType } from '../context/operator-spot';
 import { booleanOffers, versionOffers } from './field-values';
 import { type Offer, stringOffer, valueOffer } from './offer';
 
-/** The usual keys, the likeliest first. Other keys follow in alphabetical order. */
-const usual = [
+/** The common keys, the likeliest first. Other keys follow in alphabetical order. */
+const commonKeys = [
   ...[
     'apiVersion',
     'kind',
@@ -37,8 +37,8 @@ const topologyKeys = [
   'kubernetes.io/hostname',
 ];
 
-/** The usual keys of maps for which the schema lists no fields. */
-const openMaps: Readonly<Record<string, readonly string[]>> = {
+/** The common keys of the maps for which the schema lists no fields, by the name of the map. */
+const keysOfFreeFormMaps: Readonly<Record<string, readonly string[]>> = {
   metadata: ['name', 'namespace', 'labels', 'annotations'],
   requests: ['cpu', 'memory', 'storage'],
   limits: ['cpu', 'memory', 'storage'],
@@ -47,16 +47,19 @@ const openMaps: Readonly<Record<string, readonly string[]>> = {
 
 export function schemaKeyOffers(context: CursorContext, schema: Schema): Offer[] {
   const { cursor, language } = context;
-  const { path, present } = cursor;
+  const { path, siblingKeys } = cursor;
   const fields = Object.entries(schema.fields ?? {});
-  const open = fields.length > 0 ? [] : (openMaps[path.at(-1) ?? ''] ?? []);
-  const names = [...fields.map(([name]) => name), ...open].filter((name) => !present.includes(name));
+  const freeFormKeys = fields.length > 0 ? [] : (keysOfFreeFormMaps[path.at(-1) ?? ''] ?? []);
+  const names = [...fields.map(([name]) => name), ...freeFormKeys].filter(
+    (name) => !siblingKeys.includes(name),
+  );
   const rank = (name: string) => {
     if (schema.required?.includes(name)) return -1;
-    return usual.includes(name) ? usual.indexOf(name) : usual.length;
+    return commonKeys.includes(name) ? commonKeys.indexOf(name) : commonKeys.length;
   };
   names.sort((one, other) => rank(one) - rank(other) || (one < other ? -1 : 1));
   return names.map((name): Offer => {
+    // A schema refers to the schema of a field by its row in a generated table.
     const row = schema.fields?.[name];
     const field = row === undefined ? undefined : schemaRow(row);
     const meaning = operatorMeaning([...path, name]);
@@ -70,21 +73,22 @@ export function schemaKeyOffers(context: CursorContext, schema: Schema): Offer[]
     return {
       label: name,
       kind: 'key',
-      text: cursor.isFlow ? name : opening(name, field),
+      text: cursor.isFlow ? name : keyWithValueStart(name, field),
       detail: detail.filter((part) => part !== undefined).join(' · '),
       documentation: translate(meaning, language),
     };
   });
 }
 
-function opening(name: string, field: Schema | undefined): string {
+/** Returns a key with the start of its value if that is a text block, a map or a list. Otherwise returns only the key. */
+function keyWithValueStart(name: string, field: Schema | undefined): string {
   if (name === 'config' && field?.type !== 'object') return `${name}: |\n  `;
   if (field?.type === 'object' || name === 'metadata') return `${name}:\n  `;
   return field?.type === 'array' ? `${name}:\n  - ` : name;
 }
 
 /** The known values of fields that the schema declares only as strings. */
-const words: Readonly<Record<string, readonly string[]>> = {
+const knownValues: Readonly<Record<string, readonly string[]>> = {
   topologyKey: topologyKeys,
   pvReclaimPolicy: ['Retain', 'Delete', 'Recycle'],
   configUpdateStrategy: ['RollingUpdate', 'InPlace'],
@@ -101,30 +105,37 @@ export function schemaValueOffers(context: CursorContext, schema: Schema): Offer
   const [name = ''] = cursor.path.slice(-1);
   if (name === 'version') return versionOffers(context);
   if (schema.type === 'boolean') return booleanOffers(schema.default === true, { language });
-  const known = words[name === '[]' ? (cursor.path.at(-2) ?? '') : name] ?? [];
-  const listed = [...new Set([...(schema.enum ?? []).map(String), ...known])].filter((word) => word !== '');
-  const fallback = schema.default;
-  const isScalar = fallback !== undefined && fallback !== null && typeof fallback !== 'object';
-  const all = isScalar && !listed.includes(String(fallback)) ? [String(fallback), ...listed] : listed;
-  return all.map((word) =>
-    isScalar && word === String(fallback) ? text(word, formatMessage('defaultValue', language)) : text(word),
+  // For a list item, whose name in the path is `[]`, look up the key of the list.
+  const wordsOfField = knownValues[name === '[]' ? (cursor.path.at(-2) ?? '') : name] ?? [];
+  const listed = [...new Set([...(schema.enum ?? []).map(String), ...wordsOfField])].filter(
+    (word) => word !== '',
+  );
+  const defaultValue = schema.default;
+  const hasScalarDefault =
+    defaultValue !== undefined && defaultValue !== null && typeof defaultValue !== 'object';
+  const wordsWithDefault =
+    hasScalarDefault && !listed.includes(String(defaultValue)) ? [String(defaultValue), ...listed] : listed;
+  return wordsWithDefault.map((word) =>
+    hasScalarDefault && word === String(defaultValue)
+      ? scalarOffer(word, formatMessage('defaultValue', language))
+      : scalarOffer(word),
   );
 }
 
 /** Offers values for the top-level keys `apiVersion` and `kind`. */
-export function topValueOffers(name: string, head: ObjectHead): Offer[] {
-  const { apiVersion } = head;
-  const known = Object.keys(kinds).map((key) => key.split(' '));
-  const ofKind = known.filter(([, kind]) => kind === head.kind);
-  const versions = (ofKind.length > 0 ? ofKind : known).map(([version = '']) => version);
-  if (name === 'apiVersion') return [...new Set(versions)].map((version) => text(version));
-  if (name !== 'kind') return [];
-  return known.flatMap(([version, kind = '']) =>
-    apiVersion === '' || version === apiVersion ? [text(kind)] : [],
+export function objectTypeOffers(key: string, objectType: KubernetesObjectType): Offer[] {
+  const { apiVersion } = objectType;
+  const versionKindPairs = Object.keys(kinds).map((versionAndKind) => versionAndKind.split(' '));
+  const pairsOfKind = versionKindPairs.filter(([, kind]) => kind === objectType.kind);
+  const versions = (pairsOfKind.length > 0 ? pairsOfKind : versionKindPairs).map(([version = '']) => version);
+  if (key === 'apiVersion') return [...new Set(versions)].map((version) => scalarOffer(version));
+  if (key !== 'kind') return [];
+  return versionKindPairs.flatMap(([version, kind = '']) =>
+    apiVersion === '' || version === apiVersion ? [scalarOffer(kind)] : [],
   );
 }
 
-function text(word: string, detail?: string): Offer {
+function scalarOffer(word: string, detail?: string): Offer {
   const isNumber = /^-?\d+(?:\.\d+)?$/.test(word);
   return (isNumber ? valueOffer : stringOffer)(word, detail);
 }

@@ -1,4 +1,7 @@
-/** Completes keys and values in Regionwise's own file formats, based on their schemas. */
+/**
+ * Completes keys and values in plans and scenarios, based on their schemas. A schema is a tree with a `KeyNode` for
+ * each key.
+ */
 
 import { type Language, translate } from '../../base/messages/message';
 import { dimensions } from '../../base/units/dimension';
@@ -7,16 +10,21 @@ import { cursorAt } from '../cursor/find';
 import { type Completion, completionOf, valueOffer } from './offer';
 
 /** Returns the completions at an offset of a plan or a scenario. Offsets count from the start of the file. */
-export function completionsAt(text: string, offset: number, tree: KeyNode, language: Language): Completion[] {
+export function planOrScenarioCompletions(
+  text: string,
+  offset: number,
+  schema: KeyNode,
+  language: Language,
+): Completion[] {
   const cursor = cursorAt(text, offset);
   if (cursor === undefined) return [];
-  let node: KeyNode | undefined = tree;
-  for (const step of cursor.path) node = childOf(node, step);
-  if (node === undefined) return [];
+  let keyNode: KeyNode | undefined = schema;
+  for (const step of cursor.path) keyNode = childOf(keyNode, step);
+  if (keyNode === undefined) return [];
   const range = { from: cursor.from, to: offset };
   if (cursor.side === 'key') {
-    return [...node.children]
-      .filter(([key]) => !cursor.present.includes(key))
+    return [...keyNode.children]
+      .filter(([key]) => !cursor.siblingKeys.includes(key))
       .map(([key, child]) => ({
         ...range,
         label: key,
@@ -26,7 +34,7 @@ export function completionsAt(text: string, offset: number, tree: KeyNode, langu
         documentation: translate(child.spec?.description, language) ?? '',
       }));
   }
-  const { spec } = node;
+  const { spec } = keyNode;
   if (spec === undefined) return [];
   const documentation = translate(spec.description, language);
   return valuesOf(spec.type, cursor.typed, spec.example).map((value) =>
@@ -36,7 +44,7 @@ export function completionsAt(text: string, offset: number, tree: KeyNode, langu
 
 /** Returns the values for a type: its allowed words, the units after a typed number, or else the example. */
 function valuesOf(type: ValueType, typed: string, example: string | undefined): readonly string[] {
-  const given = example === undefined ? [] : [example];
+  const examples = example === undefined ? [] : [example];
   switch (type.kind) {
     case 'word':
     case 'word-or-map':
@@ -44,23 +52,26 @@ function valuesOf(type: ValueType, typed: string, example: string | undefined): 
     case 'boolean':
       return ['true', 'false'];
     case 'quantity': {
-      const number = /^[0-9][0-9_.]*(?:e[0-9]+)?/i.exec(typed)?.[0];
-      if (number === undefined)
+      const typedNumber = /^[0-9][0-9_.]*(?:e[0-9]+)?/i.exec(typed)?.[0];
+      if (typedNumber === undefined)
         return [
-          ...(example === undefined ? [dimensions[type.dimension].example] : given),
+          ...(example === undefined ? [dimensions[type.dimension].example] : examples),
           ...(type.words ?? []),
         ];
+      // `type.or` is a second dimension that the key accepts.
       const units = [type.dimension, ...(type.or === undefined ? [] : [type.or])].flatMap(
         (dimension) => dimensions[dimension].units,
       );
-      return units.map((unit) => (/^[A-Za-z%]/.test(unit) ? `${number} ${unit}` : `${number}${unit}`));
+      return units.map((unit) =>
+        /^[A-Za-z%]/.test(unit) ? `${typedNumber} ${unit}` : `${typedNumber}${unit}`,
+      );
     }
     case 'integer':
     case 'text':
     case 'formula':
     case 'comparison':
     case 'any':
-      return given;
+      return examples;
     case 'map':
     case 'list':
       return [];

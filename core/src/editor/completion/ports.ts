@@ -4,15 +4,18 @@ import { idOf, numberOf } from '../../input/formats/tiup/effective';
 import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import { monitored } from '../../input/schemas/tiup/map-sections';
 import { defaultPorts } from '../../input/schemas/tiup/topology';
-import { type CursorContext, monitoredValues, othersOnHost, ownValues } from '../context/context';
+import { type CursorContext, monitoredValues, othersOnHost, valuesAtCursor } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { type Offer, valueOffer } from './offer';
 
-const portMost = 65_535;
-/** The largest offset from a default port that is tried. No machine has that many instances of a component. */
-const shiftMost = 1000;
+const maxPort = 65_535;
+/**
+ * The limit on the shifts that are tried. A shift is the amount added to a default port: 20162 is 20160 shifted by 2.
+ * No machine has this many instances of one component.
+ */
+const maxShift = 1000;
 
-/** Returns the ports in use on a machine, each with the name of its user. */
+/** Returns the ports in use on a machine, each with the name of what listens on it. */
 export function takenPorts(context: CursorContext, host: string): ReadonlyMap<number, string> {
   const taken = new Map<number, string>();
   for (const instance of othersOnHost(context, host)) {
@@ -21,24 +24,26 @@ export function takenPorts(context: CursorContext, host: string): ReadonlyMap<nu
       if (port > 0) taken.set(port, `${instance.section.component} ${idOf(instance)}`);
     }
   }
-  const inForce = monitoredValues(context);
+  // The exporters of the `monitored` section run on every machine.
+  const monitoredSettings = monitoredValues(context);
   for (const { name, type, fallback } of monitored.fields) {
-    const port = inForce[name] ?? fallback;
+    const port = monitoredSettings[name] ?? fallback;
     if (type === 'port' && typeof port === 'number') taken.set(port, 'monitored');
   }
   return taken;
 }
 
-/** Returns the smallest offset from the default ports at which all ports of a new instance are free. */
-function portShift(context: CursorContext, server: ServerSection, host: string): number {
+/** Returns the smallest shift of the default ports at which all ports of a new instance are free. */
+function smallestFreeShift(context: CursorContext, server: ServerSection, host: string): number {
   const taken = takenPorts(context, host);
-  for (let shift = 0; shift < shiftMost; shift++) {
-    const isFree = portFields(server).every(({ fallback }) => isOpen(fallback + shift, fallback, taken));
+  for (let shift = 0; shift < maxShift; shift++) {
+    const isFree = portFields(server).every(({ fallback }) => isPortFree(fallback + shift, fallback, taken));
     if (isFree) return shift;
   }
   return 0;
 }
 
+/** A field for a port. `fallback` is its default. */
 export interface PortField extends Field {
   readonly fallback: number;
 }
@@ -57,30 +62,39 @@ export function defaultMainPort(server: ServerSection): number {
   return portFields(server).find(({ name }) => name === server.mainPort)?.fallback ?? 0;
 }
 
-/** Returns true if a port is free. A port other than `fallback` must not be any component's default either. */
-function isOpen(port: number, fallback: number, taken: ReadonlyMap<number, string>): boolean {
-  return port <= portMost && !taken.has(port) && (port === fallback || !defaultPorts.has(port));
+/**
+ * Returns true if a port is free. A port other than the field's own default also must not be a default port of any
+ * component.
+ */
+function isPortFree(port: number, defaultPort: number, taken: ReadonlyMap<number, string>): boolean {
+  return port <= maxPort && !taken.has(port) && (port === defaultPort || !defaultPorts.has(port));
 }
 
-/** Offers up to three free ports. The port with the same offset as the instance's other ports comes first. */
+/** Offers up to three free ports. If the instance's other ports are shifted, the port with the same shift comes first. */
 export function portOffers(context: CursorContext, server: ServerSection, field: Field): Offer[] {
-  const { fallback } = field;
-  if (typeof fallback !== 'number') return [];
-  const own = ownValues(context);
-  const host = own.get('host') ?? '';
+  const { fallback: defaultPort } = field;
+  if (typeof defaultPort !== 'number') return [];
+  const instanceValues = valuesAtCursor(context);
+  const host = instanceValues.get('host') ?? '';
   const taken = new Map(takenPorts(context, host));
-  for (const other of portFields(server)) {
-    const written = Number(own.get(other.name));
-    if (other.name !== field.name) taken.set(written > 0 ? written : other.fallback, other.name);
+  // The instance's own other ports are taken too, whether they are written or left at their defaults.
+  for (const portField of portFields(server)) {
+    const writtenPort = Number(instanceValues.get(portField.name));
+    if (portField.name !== field.name)
+      taken.set(writtenPort > 0 ? writtenPort : portField.fallback, portField.name);
   }
-  const shifts = portFields(server)
-    .map((other) => Number(own.get(other.name)) - other.fallback)
-    .filter((shift) => shift > 0 && shift < shiftMost);
-  const wanted = [...shifts, portShift(context, server, host)].map((shift) => fallback + shift);
-  for (let port = fallback; wanted.length < 8 && port < fallback + shiftMost; port++) wanted.push(port);
-  const free = [...new Set(wanted)].filter((port) => isOpen(port, fallback, taken)).slice(0, 3);
+  const shiftsOfOtherPorts = portFields(server)
+    .map((portField) => Number(instanceValues.get(portField.name)) - portField.fallback)
+    .filter((shift) => shift > 0 && shift < maxShift);
+  const candidates = [...shiftsOfOtherPorts, smallestFreeShift(context, server, host)].map(
+    (shift) => defaultPort + shift,
+  );
+  // Add the default port and the ports after it as further candidates.
+  for (let port = defaultPort; candidates.length < 8 && port < defaultPort + maxShift; port++)
+    candidates.push(port);
+  const free = [...new Set(candidates)].filter((port) => isPortFree(port, defaultPort, taken)).slice(0, 3);
   return free.map((port) => {
-    const word = host === '' ? 'port' : port === fallback ? 'freeDefault' : 'free';
-    return valueOffer(String(port), formatMessage(word, context.language, { host }));
+    const messageKey = host === '' ? 'port' : port === defaultPort ? 'freeDefault' : 'free';
+    return valueOffer(String(port), formatMessage(messageKey, context.language, { host }));
   });
 }

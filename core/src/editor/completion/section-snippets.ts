@@ -1,8 +1,11 @@
-/** Offers snippets for whole sections and special instances. They were written to follow TiDB's deployment guides. */
+/**
+ * Offers prepared snippets for whole sections of a TiUP topology, and for special instances such as a TiFlash Write
+ * Node. The snippets follow TiDB's deployment guides.
+ */
 import type { Language } from '../../base/messages/catalogues';
 import { type Template, tr, translate } from '../../base/messages/message';
 import type { CursorContext } from '../context/context';
-import { choice, type Offer, snippetOffer } from './offer';
+import { choiceTabStop, type Offer, snippetOffer } from './offer';
 
 interface Snippet {
   readonly label: Template;
@@ -13,17 +16,17 @@ interface Snippet {
   readonly text: string;
 }
 
-const sections: readonly Snippet[] = [
+const sectionTemplates: readonly Snippet[] = [
   {
     label: tr('global … (user and directories)'),
     section: 'global',
     detail: tr('user, SSH port and directories'),
     text: [
       'global:',
-      `  user: ${choice(1, ['tidb'])}`,
+      `  user: ${choiceTabStop(1, ['tidb'])}`,
       '  ssh_port: 22',
-      `  deploy_dir: ${choice(2, ['/tidb-deploy'])}`,
-      `  data_dir: ${choice(3, ['/tidb-data'])}`,
+      `  deploy_dir: ${choiceTabStop(2, ['/tidb-deploy'])}`,
+      `  data_dir: ${choiceTabStop(3, ['/tidb-data'])}`,
     ].join('\n'),
   },
   {
@@ -33,9 +36,9 @@ const sections: readonly Snippet[] = [
     text: [
       'server_configs:',
       '  pd:',
-      `    replication.max-replicas: ${choice(1, ['3', '5'])}`,
-      `    replication.location-labels: [${choice(2, ['zone, host'])}]`,
-      `    replication.isolation-level: ${choice(3, ['zone'])}`,
+      `    replication.max-replicas: ${choiceTabStop(1, ['3', '5'])}`,
+      `    replication.location-labels: [${choiceTabStop(2, ['zone, host'])}]`,
+      `    replication.isolation-level: ${choiceTabStop(3, ['zone'])}`,
     ].join('\n'),
   },
   {
@@ -44,18 +47,20 @@ const sections: readonly Snippet[] = [
     detail: tr('a quorum that survives the loss of one'),
     text: [
       'pd_servers:',
-      `  - host: ${choice(1, ['HOST1'])}`,
-      `  - host: ${choice(2, ['HOST2'])}`,
-      `  - host: ${choice(3, ['HOST3'])}`,
+      `  - host: ${choiceTabStop(1, ['HOST1'])}`,
+      `  - host: ${choiceTabStop(2, ['HOST2'])}`,
+      `  - host: ${choiceTabStop(3, ['HOST3'])}`,
     ].join('\n'),
   },
   {
     label: tr('tidb_servers … (two)'),
     section: 'tidb_servers',
     detail: tr('SQL on two machines'),
-    text: ['tidb_servers:', `  - host: ${choice(1, ['HOST1'])}`, `  - host: ${choice(2, ['HOST2'])}`].join(
-      '\n',
-    ),
+    text: [
+      'tidb_servers:',
+      `  - host: ${choiceTabStop(1, ['HOST1'])}`,
+      `  - host: ${choiceTabStop(2, ['HOST2'])}`,
+    ].join('\n'),
   },
   {
     label: tr('tikv_servers … (three zones)'),
@@ -64,7 +69,7 @@ const sections: readonly Snippet[] = [
     text: [
       'tikv_servers:',
       ...[1, 2, 3].flatMap((zone) => [
-        `  - host: ${choice(zone, [`HOST${zone}`])}`,
+        `  - host: ${choiceTabStop(zone, [`HOST${zone}`])}`,
         '    config:',
         `      server.labels: { zone: z${zone}, host: h${zone} }`,
       ]),
@@ -74,9 +79,11 @@ const sections: readonly Snippet[] = [
     label: tr('tiflash_servers … (two)'),
     section: 'tiflash_servers',
     detail: tr('columnar copies on two machines'),
-    text: ['tiflash_servers:', `  - host: ${choice(1, ['HOST1'])}`, `  - host: ${choice(2, ['HOST2'])}`].join(
-      '\n',
-    ),
+    text: [
+      'tiflash_servers:',
+      `  - host: ${choiceTabStop(1, ['HOST1'])}`,
+      `  - host: ${choiceTabStop(2, ['HOST2'])}`,
+    ].join('\n'),
   },
   {
     label: tr('monitoring_servers … (with Grafana and Alertmanager)'),
@@ -84,25 +91,25 @@ const sections: readonly Snippet[] = [
     detail: tr('monitoring on one machine'),
     text: [
       'monitoring_servers:',
-      `  - host: ${choice(1, ['HOST'])}`,
+      `  - host: ${choiceTabStop(1, ['HOST'])}`,
       'grafana_servers:',
-      `  - host: ${choice(1, ['HOST'])}`,
+      `  - host: ${choiceTabStop(1, ['HOST'])}`,
       'alertmanager_servers:',
-      `  - host: ${choice(1, ['HOST'])}`,
+      `  - host: ${choiceTabStop(1, ['HOST'])}`,
     ].join('\n'),
   },
 ];
 
-const instances: readonly Snippet[] = [
+const specialInstanceTemplates: readonly Snippet[] = [
   {
     label: tr('TiFlash Write Node'),
     section: 'tiflash_servers',
     detail: tr('writes to S3; needs storage.s3 for all of TiFlash'),
     text: [
-      `host: ${choice(1, ['HOST'])}`,
+      `host: ${choiceTabStop(1, ['HOST'])}`,
       'config:',
       '  flash.disaggregated_mode: tiflash_write',
-      `  storage.main.dir: [${choice(2, ['/data1/tiflash'])}]`,
+      `  storage.main.dir: [${choiceTabStop(2, ['/data1/tiflash'])}]`,
     ].join('\n'),
   },
   {
@@ -110,12 +117,12 @@ const instances: readonly Snippet[] = [
     section: 'tiflash_servers',
     detail: tr('reads from S3 through a cache on its disk; needs storage.s3 for all of TiFlash'),
     text: [
-      `host: ${choice(1, ['HOST'])}`,
+      `host: ${choiceTabStop(1, ['HOST'])}`,
       'config:',
       '  flash.disaggregated_mode: tiflash_compute',
-      `  storage.main.dir: [${choice(2, ['/data1/tiflash'])}]`,
-      `  storage.remote.cache.dir: ${choice(3, ['/data1/tiflash/cache'])}`,
-      `  storage.remote.cache.capacity: ${choice(4, ['500000000000'])}`,
+      `  storage.main.dir: [${choiceTabStop(2, ['/data1/tiflash'])}]`,
+      `  storage.remote.cache.dir: ${choiceTabStop(3, ['/data1/tiflash/cache'])}`,
+      `  storage.remote.cache.capacity: ${choiceTabStop(4, ['500000000000'])}`,
     ].join('\n'),
   },
 ];
@@ -123,22 +130,30 @@ const instances: readonly Snippet[] = [
 /** Offers snippets for the sections that the file lacks. */
 export function sectionSnippets({ cursor, cluster, language }: CursorContext): Offer[] {
   const isScaleOut = cluster?.kind === 'tiup-scale-out';
-  return sections
+  return sectionTemplates
     .filter(
-      ({ section }) => !cursor.present.includes(section) && (!isScaleOut || section.endsWith('_servers')),
+      ({ section }) => !cursor.siblingKeys.includes(section) && (!isScaleOut || section.endsWith('_servers')),
     )
-    .map((snippet) => offer(snippet, snippet.text, language));
+    .map((snippet) => toOffer(snippet, snippet.text, language));
 }
 
-/** Offers a section's special instances, such as a TiFlash Write Node. With `dash`, each snippet starts with `- `. */
-export function specialInstances({ language }: CursorContext, section: string, dash: boolean): Offer[] {
-  return instances
+/** Offers a section's special instances, such as a TiFlash Write Node. With `startsWithDash`, each snippet starts with `- `. */
+export function specialInstanceOffers(
+  { language }: CursorContext,
+  section: string,
+  startsWithDash: boolean,
+): Offer[] {
+  return specialInstanceTemplates
     .filter((snippet) => snippet.section === section)
     .map((snippet) =>
-      offer(snippet, dash ? `- ${snippet.text.replaceAll('\n', '\n  ')}` : snippet.text, language),
+      toOffer(
+        snippet,
+        startsWithDash ? `- ${snippet.text.replaceAll('\n', '\n  ')}` : snippet.text,
+        language,
+      ),
     );
 }
 
-function offer({ label, detail }: Snippet, text: string, language: Language): Offer {
+function toOffer({ label, detail }: Snippet, text: string, language: Language): Offer {
   return snippetOffer(translate(label, language), text, translate(detail, language));
 }

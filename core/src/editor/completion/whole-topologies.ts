@@ -2,21 +2,22 @@
 
 import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import { starterTopology } from '../../generate/new/files';
-import type { Wishes } from '../../generate/new/wishes';
+import type { StarterRequirements } from '../../generate/new/wishes';
 import { looksLikeNewTopology } from '../context/context-at';
 import { cursorAt } from '../cursor/find';
-import { type Completion, completionOf, literal, snippetOffer } from './offer';
+import { type Completion, completionOf, escapeSnippet, snippetOffer } from './offer';
 
-interface Row {
+/** One offered topology. `wishes` are the inputs from which `starterTopology` generates it. */
+interface TopologyChoice {
   readonly label: Template;
   readonly detail: Template;
-  readonly wishes: Pick<Wishes, 'platform' | 'survive'> & {
+  readonly wishes: Pick<StarterRequirements, 'platform' | 'survive'> & {
     readonly machines: number;
     readonly zones: number;
   };
 }
 
-const rows: readonly Row[] = [
+const topologyChoices: readonly TopologyChoice[] = [
   {
     label: tr('topology: three machines'),
     detail: tr('any one machine may fail'),
@@ -40,24 +41,29 @@ const rows: readonly Row[] = [
 ];
 
 /** The trigger word. The topologies are offered only while the typed text is a prefix of it. */
-const word = 'topology';
+const triggerWord = 'topology';
 
 /** Offers the topologies if the file holds only comments and, optionally, the first letters of "topology". */
-export function wholeTopologies(
+export function starterTopologyCompletions(
   path: string,
   text: string,
   offset: number,
   language: Language,
 ): Completion[] {
-  const typed = firstWord(text);
+  const typed = onlyWord(text);
   const cursor = cursorAt(text, offset);
-  if (typed === undefined || !word.startsWith(typed) || cursor === undefined || cursor.column > 0) return [];
-  const name = path.slice(path.lastIndexOf('/') + 1);
-  return rows.map(({ label, detail, wishes: { machines, zones, ...others } }) => {
-    const wishes = { ...others, machines: { count: machines }, zones: { count: zones }, data: '500 GB' };
-    const whole = starterTopology(wishes, name, language);
-    const offer = snippetOffer(translate(label, language), withTabStops(whole), translate(detail, language));
-    const documentation = `\`\`\`yaml\n${whole}\`\`\``;
+  if (typed === undefined || !triggerWord.startsWith(typed) || cursor === undefined || cursor.column > 0)
+    return [];
+  const fileName = path.slice(path.lastIndexOf('/') + 1);
+  return topologyChoices.map(({ label, detail, wishes: { machines, zones, ...otherWishes } }) => {
+    const wishes = { ...otherWishes, machines: { count: machines }, zones: { count: zones }, data: '500 GB' };
+    const topologyText = starterTopology(wishes, fileName, language);
+    const offer = snippetOffer(
+      translate(label, language),
+      withTabStops(topologyText),
+      translate(detail, language),
+    );
+    const documentation = `\`\`\`yaml\n${topologyText}\`\`\``;
     return completionOf({ ...offer, documentation }, { from: cursor.from, to: offset });
   });
 }
@@ -68,11 +74,14 @@ export function isEmptyTopologyFile(path: string, text: string): boolean {
 }
 
 export function hasOnlyComments(text: string): boolean {
-  return firstWord(text) === '';
+  return onlyWord(text) === '';
 }
 
-/** Returns the only word outside comments and `---`, in lower case. Empty if there is none, undefined if there is more. */
-function firstWord(text: string): string | undefined {
+/**
+ * Returns the only word outside comments and `---`, in lower case. Returns an empty string if the file has no
+ * content, and undefined if it has anything but one word.
+ */
+function onlyWord(text: string): string | undefined {
   const lines = text.split(/\r?\n/).filter((line) => !/^\s*(?:#.*|---\s*)?$/.test(line));
   const [line = ''] = lines;
   return lines.length > 1 || !/^[A-Za-z]*$/.test(line) ? undefined : line.toLowerCase();
@@ -80,9 +89,9 @@ function firstWord(text: string): string | undefined {
 
 /** Turns each example address and zone name into a tab stop. Equal texts share a tab stop. */
 function withTabStops(text: string): string {
-  const places: string[] = [];
-  return literal(text).replace(/\b10\.0\.\d+\.\d+\b|\bzone-[a-i]\b/g, (example) => {
-    if (!places.includes(example)) places.push(example);
-    return `\${${places.indexOf(example) + 1}:${example}}`;
+  const examples: string[] = [];
+  return escapeSnippet(text).replace(/\b10\.0\.\d+\.\d+\b|\bzone-[a-i]\b/g, (example) => {
+    if (!examples.includes(example)) examples.push(example);
+    return `\${${examples.indexOf(example) + 1}:${example}}`;
   });
 }

@@ -6,14 +6,16 @@ import { formatIn, type Language, type Template, tr, translate } from '../../bas
 import { punctuation } from '../../base/messages/punctuation';
 import type { ConfigHelp } from '../../input/config/help';
 import {
-  dependenceWords,
-  directionWords,
-  doubtWords,
-  procedureWords,
+  directionExplanations,
+  doubtfulChangeExplanation,
+  immutabilityExplanations,
+  procedureExplanations,
 } from '../../input/schemas/changes/words';
 import type { ConfigComponent, ConfigDefault } from '../../input/schemas/config/catalogue';
 
-const words = {
+// In these messages and in `ConfigHelp`, `fallback` means the default, and `derived` means a default that the
+// component computes at start-up.
+const messages = {
   fallback: tr('Default: {value}'),
   derived: tr('Default, set at the start: {value}'),
   allowed: tr('Allowed: {value}'),
@@ -33,74 +35,80 @@ const words = {
   source: tr('Source: the configuration of {component} as its releases read it (v5.0 to v8.5)'),
 };
 
-function nameOf(component: ConfigComponent): string {
+function displayNameOf(component: ConfigComponent): string {
   return roleName(component === 'tiflash-learner' ? 'tiflash' : component);
 }
 
 /** Returns paragraphs on a key's meaning, its type and default, how it can be changed, and the source. */
 export function configParagraphs(help: ConfigHelp, version: string, language: Language): string[] {
   const format = formatIn(language);
-  const component = nameOf(help.component);
-  const presence =
+  const component = displayNameOf(help.component);
+  const absenceWarning =
     help.presence === 'not-yet'
-      ? [format(words.notYet, { version: escapeMarkdown(version) })]
+      ? [format(messages.notYet, { version: escapeMarkdown(version) })]
       : help.presence === 'removed'
-        ? [format(words.gone, { version: escapeMarkdown(version) })]
+        ? [format(messages.gone, { version: escapeMarkdown(version) })]
         : [];
   return [
-    ...presence,
-    ...(help.meaning === undefined ? [] : [meaningIn(help.meaning, language)]),
+    ...absenceWarning,
+    ...(help.meaning === undefined ? [] : [meaningSentence(help.meaning, language)]),
     factsOf(help, language).join(' · '),
-    [...changeOf(help, language), ...(help.hidden ? [format(words.hidden)] : [])].join(' '),
-    format(words.source, { component }),
+    [...changeSentences(help, language), ...(help.hidden ? [format(messages.hidden)] : [])].join(' '),
+    format(messages.source, { component }),
   ];
 }
 
-function changeOf({ change, persisted, component, key }: ConfigHelp, language: Language): string[] {
+/** Returns the sentences on how a change of the key takes effect: online, by a restart, by a special procedure, or never. */
+function changeSentences({ change, persisted, component, key }: ConfigHelp, language: Language): string[] {
   if (change === undefined) return [];
   const format = formatIn(language);
-  const sentences = (...templates: (Template | undefined)[]) =>
+  const formatDefined = (...templates: (Template | undefined)[]) =>
     templates.flatMap((template) => (template ? format(template, { subject: codeSpan(key) }) : []));
-  const exception = change.except && directionWords[change.except];
-  if (change.how === 'never') return sentences(dependenceWords[change.because], exception);
-  if (change.how === 'procedure') return sentences(procedureWords[change.procedure], exception);
-  if (change.isDoubtful) return sentences(doubtWords, exception);
-  return [format(words[persisted ? 'bootstrap' : change.how], { component: nameOf(component) })];
+  // `except` names one direction of change, such as an increase, for which a plain restart is enough.
+  const exception = change.except && directionExplanations[change.except];
+  if (change.how === 'never') return formatDefined(immutabilityExplanations[change.because], exception);
+  if (change.how === 'procedure') return formatDefined(procedureExplanations[change.procedure], exception);
+  if (change.isDoubtful) return formatDefined(doubtfulChangeExplanation, exception);
+  // PD stores a `persisted` key at its first start, and ignores the file afterwards.
+  return [format(messages[persisted ? 'bootstrap' : change.how], { component: displayNameOf(component) })];
 }
 
 function factsOf(help: ConfigHelp, language: Language): string[] {
   const { since, deprecated, removed, replacedBy, derived, bounds, allowed, unit } = help;
   const format = formatIn(language);
-  const fallback = literalOf(help.fallback);
-  const isDerived = fallback === undefined && derived !== undefined;
+  const defaultText = printDefault(help.fallback);
+  const isDerived = defaultText === undefined && derived !== undefined;
   return [
     [help.type, translate(unit, language)].filter((part) => part !== undefined).join(', '),
-    ...(fallback === undefined ? [] : [format(words.fallback, { value: codeSpan(fallback) })]),
-    ...(isDerived ? [format(words.derived, { value: translate(derived, language) })] : []),
-    ...(allowed === undefined ? [] : [format(words.allowed, { value: allowed.map(codeSpan).join(', ') })]),
-    ...(bounds === undefined ? [] : [format(words.bounds, { value: codeSpan(translate(bounds, language)) })]),
-    ...(since === undefined ? [] : [format(words.since, { version: since })]),
-    ...(deprecated === undefined ? [] : [format(words.deprecated, { version: deprecated })]),
-    ...(removed === undefined ? [] : [format(words.removed, { version: removed })]),
+    ...(defaultText === undefined ? [] : [format(messages.fallback, { value: codeSpan(defaultText) })]),
+    ...(isDerived ? [format(messages.derived, { value: translate(derived, language) })] : []),
+    ...(allowed === undefined ? [] : [format(messages.allowed, { value: allowed.map(codeSpan).join(', ') })]),
+    ...(bounds === undefined
+      ? []
+      : [format(messages.bounds, { value: codeSpan(translate(bounds, language)) })]),
+    ...(since === undefined ? [] : [format(messages.since, { version: since })]),
+    ...(deprecated === undefined ? [] : [format(messages.deprecated, { version: deprecated })]),
+    ...(removed === undefined ? [] : [format(messages.removed, { version: removed })]),
     ...(replacedBy === undefined
       ? []
-      : [format(words.replacedBy, { value: translate(replacedBy, language) })]),
+      : [format(messages.replacedBy, { value: translate(replacedBy, language) })]),
   ];
 }
 
 /** Returns a default as it is written in a file, or undefined if it is unknown or a map. */
-function literalOf(fallback: ConfigDefault): string | undefined {
-  if (fallback === null) return undefined;
-  if (typeof fallback === 'object') return Array.isArray(fallback) ? JSON.stringify(fallback) : undefined;
-  return fallback === '' ? '""' : String(fallback);
+function printDefault(defaultValue: ConfigDefault): string | undefined {
+  if (defaultValue === null) return undefined;
+  if (typeof defaultValue === 'object')
+    return Array.isArray(defaultValue) ? JSON.stringify(defaultValue) : undefined;
+  return defaultValue === '' ? '""' : String(defaultValue);
 }
 
-function meaningIn(meaning: Template, language: Language): string {
+function meaningSentence(meaning: Template, language: Language): string {
   const text = translate(meaning, language);
-  return language === 'en' ? sentence(text) : text + punctuation(language).stop;
+  return language === 'en' ? asEnglishSentence(text) : text + punctuation(language).stop;
 }
 
-function sentence(text: string): string {
-  const first = text.charAt(0).toUpperCase() + text.slice(1);
-  return /[.!?]$/.test(first) ? first : `${first}.`;
+function asEnglishSentence(text: string): string {
+  const capitalized = text.charAt(0).toUpperCase() + text.slice(1);
+  return /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`;
 }

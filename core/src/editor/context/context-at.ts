@@ -1,11 +1,13 @@
+/** Finds the cluster that an offset of a file belongs to, and recognizes a topology that is still being started. */
+
 import type { Language } from '../../base/messages/message';
 import type { Analysis } from '../../check/analyse';
 import { isDescribedIn, isIn } from '../../input/cluster/described-in';
 import { mapSections, serverSections } from '../../input/schemas/tiup/topology';
 import { cursorAt } from '../cursor/find';
 import type { CursorContext } from './context';
-import { isOperators, objectAt } from './operator-spot';
-import { holds } from './path-at';
+import { isOperatorObject, objectTypeAt } from './operator-spot';
+import { containsOffset } from './path-at';
 
 /** Returns the completion context at an offset of a file, or undefined inside a comment. */
 export function contextAt(
@@ -20,15 +22,19 @@ export function contextAt(
   return { path, text, cursor, ...clusterAt(analysis, path, offset), language };
 }
 
-/** Returns the cluster whose document holds an offset of a file, with its plan. */
+/** Returns the cluster whose YAML document holds an offset of a file, with its plan. */
 export function clusterAt(
   { clusters, plans }: Analysis,
   path: string,
   offset: number,
 ): Pick<CursorContext, 'cluster' | 'plan'> {
-  const own = clusters.filter((cluster) => isDescribedIn(cluster, path));
-  // A TiDB Operator 2 cluster spans several objects, so this file may have no cluster of its own.
-  const cluster = own.find(({ place }) => isIn(place, path) && holds(place, offset)) ?? own[0] ?? clusters[0];
+  const clustersInFile = clusters.filter((cluster) => isDescribedIn(cluster, path));
+  // A TiDB Operator 2 cluster spans several objects and files, so the offset may be in no cluster. The file's first
+  // cluster is then taken, or else the first of all.
+  const cluster =
+    clustersInFile.find(({ place }) => isIn(place, path) && containsOffset(place, offset)) ??
+    clustersInFile[0] ??
+    clusters[0];
   return { cluster, plan: cluster && plans.get(cluster) };
 }
 
@@ -37,12 +43,12 @@ export function clusterAt(
  * like a topology and has only TiUP's sections as top-level keys.
  */
 export function looksLikeNewTopology(path: string, text: string): boolean {
-  if (isOperators(objectAt(text, 0))) return true;
-  if (!isNamedTopology(path)) return false;
+  if (isOperatorObject(objectTypeAt(text, 0))) return true;
+  if (!hasTopologyFileName(path)) return false;
   return [...text.matchAll(/^["']?([\w./-]+)["']?[ \t]*:/gm)].every(([, key = '']) => sectionNames.has(key));
 }
 
-export function isNamedTopology(path: string): boolean {
+export function hasTopologyFileName(path: string): boolean {
   return /(?:topo|tidb|tiup|scale-?out)[^/]*\.ya?ml$/i.test(path);
 }
 

@@ -1,3 +1,8 @@
+/**
+ * Gives completions their view of the cluster: the instance at the cursor, and all other instances. An
+ * `EffectiveInstance` is an instance of a TiUP topology with TiUP's defaults filled in.
+ */
+
 import { cached, groupBy } from '../../base/collections/maps';
 import { remembered, rememberedOver } from '../../base/collections/remembered';
 import type { Language } from '../../base/messages/message';
@@ -5,7 +10,7 @@ import type { Place } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
-import { type EffectiveInstance, hostOf, type Values } from '../../input/formats/tiup/effective';
+import { type EffectiveInstance, hostOf, type TiupFieldValues } from '../../input/formats/tiup/effective';
 import { topologyOf } from '../../input/formats/tiup/of-cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import type { FoundCursor } from '../cursor/cursor';
@@ -23,13 +28,13 @@ export interface CursorContext {
 
 /** Returns all instances except the one at the cursor. */
 export function otherInstances(context: CursorContext): readonly Instance[] {
-  return indexOfOthers(context).peers;
+  return indexOfOthers(context).instances;
 }
 
 /** Returns the instances of one section, except the one at the cursor. */
 export function othersInSection(context: CursorContext, server: ServerSection): readonly EffectiveInstance[] {
-  const { bySection, effective } = indexOfOthers(context);
-  return cached(bySection, server, () => effective.filter(({ section }) => section === server));
+  const { bySectionCache, effective } = indexOfOthers(context);
+  return cached(bySectionCache, server, () => effective.filter(({ section }) => section === server));
 }
 
 /** Returns the instances on one machine, except the one at the cursor. */
@@ -38,41 +43,48 @@ export function othersOnHost(context: CursorContext, host: string): readonly Eff
 }
 
 /** Returns the effective values of the `monitored` section. Empty outside a TiUP topology. */
-export function monitoredValues(context: CursorContext): Values {
+export function monitoredValues(context: CursorContext): TiupFieldValues {
   return indexOfOthers(context).monitored;
 }
 
+/**
+ * The instances except the one at the cursor, arranged for lookups. All but `instances` are empty outside a TiUP
+ * topology.
+ */
 interface IndexOfOthers {
   readonly byHost: ReadonlyMap<string, readonly EffectiveInstance[]>;
-  readonly monitored: Values;
-  readonly peers: readonly Instance[];
+  readonly monitored: TiupFieldValues;
+  readonly instances: readonly Instance[];
   readonly effective: readonly EffectiveInstance[];
-  readonly bySection: Map<ServerSection, readonly EffectiveInstance[]>;
+  readonly bySectionCache: Map<ServerSection, readonly EffectiveInstance[]>;
 }
 
-const groupedByHost = rememberedOver((all: readonly EffectiveInstance[]) => groupBy(all, hostOf));
+const groupedByHost = rememberedOver((instances: readonly EffectiveInstance[]) => groupBy(instances, hostOf));
 
 /** Returns the other instances, cached for each context because many offers need them. */
 const indexOfOthers = remembered(({ cluster, cursor, path }: CursorContext): IndexOfOthers => {
   const topology = cluster?.kind.startsWith('tiup') === true ? topologyOf(cluster) : undefined;
-  const effective = (topology?.instances ?? []).filter(({ node }) => !isBeingWritten(node, path, cursor));
+  const effective = (topology?.instances ?? []).filter(({ node }) => !isInItemAtCursor(node, path, cursor));
   return {
-    peers: (cluster?.instances ?? []).filter(({ place }) => !isBeingWritten(place, path, cursor)),
+    instances: (cluster?.instances ?? []).filter(({ place }) => !isInItemAtCursor(place, path, cursor)),
     effective,
     byHost: groupedByHost(effective),
     monitored: topology?.monitored ?? {},
-    bySection: new Map(),
+    bySectionCache: new Map(),
   };
 });
 
-function isBeingWritten(place: Place, path: string, { item }: FoundCursor): boolean {
+function isInItemAtCursor(place: Place, path: string, { item }: FoundCursor): boolean {
   if (item === undefined || place.block.path !== path) return false;
   const { from } = absolute(place);
   return from >= item.from && from < item.to;
 }
 
-/** Returns the plain field values of the list item at the cursor, by field name. */
-export function ownValues({ cursor }: CursorContext): ReadonlyMap<string, string> {
-  const index = cursor.path.indexOf('[]');
-  return (index < 0 ? undefined : cursor.around[index + 1]?.values) ?? new Map();
+/**
+ * Returns the scalar values of the instance at the cursor, by field name. The instance is the outermost list item,
+ * `[]`, on the cursor's path.
+ */
+export function valuesAtCursor({ cursor }: CursorContext): ReadonlyMap<string, string> {
+  const itemIndex = cursor.path.indexOf('[]');
+  return (itemIndex < 0 ? undefined : cursor.enclosingMaps[itemIndex + 1]?.values) ?? new Map();
 }

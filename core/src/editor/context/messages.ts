@@ -29,6 +29,10 @@ const messages = {
   tuned: tr('elsewhere in this cluster'),
 };
 
-export function formatMessage(word: keyof typeof messages, language: Language, args: Arguments = {}): string {
-  return render({ template: messages[word], args }, language);
+export function formatMessage(
+  messageKey: keyof typeof messages,
+  language: Language,
+  args: Arguments = {},
+): string {
+  return render({ template: messages[messageKey], args }, language);
 }

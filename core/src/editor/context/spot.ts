@@ -1,4 +1,7 @@
-/** Classifies a path of a TiUP topology. The result, a spot, determines which keys or values are valid there. */
+/**
+ * Classifies a path of a TiUP topology. A path lists the keys from the root, with `[]` for a list item. The result, a
+ * spot, determines which keys or values are valid there.
+ */
 
 import { componentOfRole, componentOfSection } from '../../input/config/maps';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
@@ -6,8 +9,11 @@ import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import { mapSections, objectFields, serverSections } from '../../input/schemas/tiup/topology';
 
 export type Spot =
+  /** The root of a `meta.yaml`, in which TiUP stores a deployed cluster with its topology under `topology`. */
   | { readonly kind: 'meta' }
+  /** The root of a topology. */
   | { readonly kind: 'top' }
+  /** The list of a section such as `tikv_servers`. */
   | { readonly kind: 'instances'; readonly server: ServerSection }
   /** A map whose keys are known. */
   | {
@@ -23,46 +29,54 @@ export type Spot =
       readonly field: Field;
       readonly server?: ServerSection;
     }
-  /** A place in a component's configuration, below the dotted `key`. The key is empty at the top level. */
+  /** A position in a component's configuration, below the dotted `key`. The key is empty at the top level. */
   | { readonly kind: 'config'; readonly component: ConfigComponent; readonly key: string };
 
 /** Returns the spot at a path, or undefined if the path is unknown. `isMeta` is true for a `meta.yaml`. */
 export function tiupSpot(path: readonly string[], isMeta: boolean): Spot | undefined {
   if (isMeta && path.length === 0) return { kind: 'meta' };
   const steps = isMeta && path[0] === 'topology' ? path.slice(1) : path;
-  if (isMeta && steps === path) return undefined;
+  if (isMeta && path[0] !== 'topology') return undefined;
   const [section = '', ...rest] = steps;
   if (steps.length === 0) return { kind: 'top' };
-  const whole = mapSections.find(({ name }) => name === section);
-  if (whole !== undefined) return belowFields(section, whole.fields, rest);
+  const mapSection = mapSections.find(({ name }) => name === section);
+  if (mapSection !== undefined) return spotInFields(section, mapSection.fields, rest);
   const server = serverSections.find(({ name }) => name === section);
   if (server === undefined) return undefined;
   if (rest.length === 0) return { kind: 'instances', server };
-  return rest[0] === '[]' ? belowFields(section, server.fields, rest.slice(1), server) : undefined;
+  return rest[0] === '[]' ? spotInFields(section, server.fields, rest.slice(1), server) : undefined;
 }
 
-function belowFields(
+/** Returns the spot that the steps in `rest` lead to, starting in a map with these fields. */
+function spotInFields(
   section: string,
   fields: readonly Field[],
   rest: readonly string[],
   server?: ServerSection,
 ): Spot | undefined {
-  const at = { section, ...(server === undefined ? {} : { server }) };
-  const [name, ...inner] = rest;
-  if (name === undefined) return { kind: 'fields', fields, ...at };
-  const field = fields.find((known) => known.name === name);
+  const sectionInfo = { section, ...(server === undefined ? {} : { server }) };
+  const [name, ...innerSteps] = rest;
+  if (name === undefined) return { kind: 'fields', fields, ...sectionInfo };
+  const field = fields.find((candidate) => candidate.name === name);
   if (field === undefined) return undefined;
-  const component = configOf(section, name, server);
-  if (component !== undefined) return { kind: 'config', component, key: keyOf(inner) };
+  const component = configuredComponent(section, name, server);
+  if (component !== undefined) return { kind: 'config', component, key: dottedKeyOf(innerSteps) };
   const { type } = field;
+  // A field of these types holds a nested map with known fields. `external-alertmanagers` is a list of such maps.
   if (type === 'resource-control' || type === 'remote-config' || type === 'external-alertmanagers') {
-    const below = type === 'external-alertmanagers' && inner[0] === '[]' ? inner.slice(1) : inner;
-    return belowFields(type === 'resource-control' ? type : section, objectFields[type], below);
+    const nestedSteps =
+      type === 'external-alertmanagers' && innerSteps[0] === '[]' ? innerSteps.slice(1) : innerSteps;
+    return spotInFields(type === 'resource-control' ? type : section, objectFields[type], nestedSteps);
   }
-  return inner.length === 0 ? { kind: 'value', field, ...at } : undefined;
+  return innerSteps.length === 0 ? { kind: 'value', field, ...sectionInfo } : undefined;
 }
 
-function configOf(section: string, name: string, server?: ServerSection): ConfigComponent | undefined {
+/** Returns the component whose configuration the field `name` holds, or undefined for any other field. */
+function configuredComponent(
+  section: string,
+  name: string,
+  server?: ServerSection,
+): ConfigComponent | undefined {
   if (section === 'server_configs') return componentOfSection(name);
   if (server === undefined) return undefined;
   if (name === 'learner_config') return 'tiflash-learner';
@@ -70,11 +84,14 @@ function configOf(section: string, name: string, server?: ServerSection): Config
 }
 
 /** Joins the steps of a path into a dotted key, and skips list items. */
-export function keyOf(steps: readonly string[]): string {
+export function dottedKeyOf(steps: readonly string[]): string {
   return steps.filter((step) => step !== '[]').join('.');
 }
 
-/** Returns the path index at which a configuration begins: after `config`, or after `server_configs.<component>`. */
+/**
+ * Returns the path index at which a configuration begins: after `server_configs.<component>`, or after
+ * `<section>[].config`.
+ */
 export function configRoot(path: readonly string[], isMeta: boolean): number {
   const start = isMeta ? 1 : 0;
   return path[start] === 'server_configs' ? start + 2 : start + 3;

@@ -1,14 +1,21 @@
-/** The parent lines of the cursor's line. They are found by scanning upwards, which stays fast in long files. */
+/**
+ * Selects the lines that must be read to describe a cursor in YAML, by indentation alone. A line's parent is the
+ * nearest line above it that encloses it.
+ */
+
 import { indentOf, lineEnd } from '../../base/text/yaml/lexical';
 
+/** The ancestors of the cursor's line. They are found by scanning upwards, which stays fast in long files. */
 export interface Chain {
-  /** The start offsets of the parent lines before `from`. Only these lines are read from that part of the file. */
+  /** The start offsets of the ancestors before `from`. Only these lines are read from that part of the file. */
   readonly outer: readonly number[];
-  /** The offset from which every line is read: the start of the outermost list item, or else of the section. */
+  /** The offset from which every line is read: the start of the outermost list item, or else of the top-level section. */
   readonly from: number;
   /** The end offset of that list item. Undefined if the cursor is not in a list. */
   readonly itemEnd: number | undefined;
 }
+
+const spaceCode = 32;
 
 interface Line {
   readonly start: number;
@@ -18,30 +25,38 @@ interface Line {
 
 /** Returns the lines to read for a cursor at `offset`, in the line that starts at `lineStart`. */
 export function chainTo(text: string, lineStart: number, offset: number): Chain {
-  const lines: Line[] = [];
-  let below = lineAt(text, lineStart, offset);
-  lines.push(below);
-  for (let start = lineStart; start > 0 && !isTop(below); ) {
+  const ancestry: Line[] = [];
+  let child = lineAt(text, lineStart, offset);
+  ancestry.push(child);
+  for (let start = lineStart; start > 0 && !isTopLevelKey(child); ) {
+    // Move to the start of the previous line.
     start = start < 2 ? 0 : text.lastIndexOf('\n', start - 2) + 1;
-    if (isDeeper(text, start, below.indent)) continue;
+    if (isDeeper(text, start, child.indent)) continue;
     const end = lineEnd(text, start);
-    if (isEmpty(text, start, end)) continue;
+    if (isBlankOrComment(text, start, end)) continue;
     if (text.startsWith('---', start)) break;
     const line = lineAt(text, start, end);
-    const isAbove =
-      line.indent < below.indent || (below.isItem && !line.isItem && line.indent === below.indent);
-    if (!isAbove) continue;
-    lines.unshift(line);
-    below = line;
+    // The dash of a list item may have the same indentation as the key of its list.
+    const isParent =
+      line.indent < child.indent || (child.isItem && !line.isItem && line.indent === child.indent);
+    if (!isParent) continue;
+    ancestry.unshift(line);
+    child = line;
   }
-  const item = lines.findIndex(({ isItem }) => isItem);
-  // In a `meta.yaml`, `topology` holds the whole cluster, so read only the section inside it.
-  const whole =
-    item >= 0 ? item : Math.min(lines.length - 1, text.startsWith('topology:', lines[0]?.start) ? 1 : 0);
+  const outermostItemIndex = ancestry.findIndex(({ isItem }) => isItem);
+  // Reading in full starts at the outermost list item, or else at the section. In TiUP's `meta.yaml`, `topology`
+  // holds the whole cluster, so the section is one level deeper.
+  const fullReadIndex =
+    outermostItemIndex >= 0
+      ? outermostItemIndex
+      : Math.min(ancestry.length - 1, text.startsWith('topology:', ancestry[0]?.start) ? 1 : 0);
   return {
-    outer: lines.slice(0, whole).map(({ start }) => start),
-    from: lines[whole]?.start ?? lineStart,
-    itemEnd: item < 0 ? undefined : endOfItem(text, lineEnd(text, offset) + 1, lines[item]?.indent ?? 0),
+    outer: ancestry.slice(0, fullReadIndex).map(({ start }) => start),
+    from: ancestry[fullReadIndex]?.start ?? lineStart,
+    itemEnd:
+      outermostItemIndex < 0
+        ? undefined
+        : endOfItem(text, lineEnd(text, offset) + 1, ancestry[outermostItemIndex]?.indent ?? 0),
   };
 }
 
@@ -49,43 +64,44 @@ export function chainTo(text: string, lineStart: number, offset: number): Chain 
 function endOfItem(text: string, from: number, indent: number): number {
   for (let start = from; start < text.length; ) {
     const end = lineEnd(text, start);
-    if (!isEmpty(text, start, end) && indentOf(text, start, end) <= indent) return start;
+    if (!isBlankOrComment(text, start, end) && indentOf(text, start, end) <= indent) return start;
     start = end + 1;
   }
   return text.length;
 }
 
-function isTop({ indent, isItem }: Line): boolean {
+function isTopLevelKey({ indent, isItem }: Line): boolean {
   return indent === 0 && !isItem;
 }
 
 /** Returns true if a line starts with more than `indent` spaces. This quick test skips most lines. */
 function isDeeper(text: string, start: number, indent: number): boolean {
-  let at = start;
-  while (at <= start + indent && text.charCodeAt(at) === 32) at++;
-  return at > start + indent;
+  let position = start;
+  while (position <= start + indent && text.charCodeAt(position) === spaceCode) position++;
+  return position > start + indent;
 }
 
 /** Describes the line from `start` to `end`. On a blank line, the spaces before the cursor count as indentation. */
 function lineAt(text: string, start: number, end: number): Line {
   const indent = indentOf(text, start, end);
-  const at = start + indent;
-  const isItem = at < end && text[at] === '-' && /^(?:\s|$)/.test(text.slice(at + 1, at + 2));
+  const position = start + indent;
+  const isItem =
+    position < end && text[position] === '-' && /^(?:\s|$)/.test(text.slice(position + 1, position + 2));
   return { start, indent, isItem };
 }
 
-function isEmpty(text: string, start: number, end: number): boolean {
-  const at = start + indentOf(text, start, end);
-  return at >= end || text[at] === '#' || text[at] === '\r';
+function isBlankOrComment(text: string, start: number, end: number): boolean {
+  const position = start + indentOf(text, start, end);
+  return position >= end || text[position] === '#' || text[position] === '\r';
 }
 
 /** Returns the keys at `column` above and below the cursor's line, up to the nearest lines that are indented less. */
 export function siblingKeys(text: string, lineStart: number, offset: number, column: number): string[] {
   const keys: string[] = [];
   /** Records the key of a line. Returns false if the line is outside the map. */
-  const take = (start: number): boolean => {
+  const recordKeyOfLine = (start: number): boolean => {
     const end = lineEnd(text, start);
-    if (isEmpty(text, start, end)) return true;
+    if (isBlankOrComment(text, start, end)) return true;
     const indent = indentOf(text, start, end);
     if (indent < column || text.startsWith('---', start)) return false;
     const key =
@@ -97,9 +113,9 @@ export function siblingKeys(text: string, lineStart: number, offset: number, col
   };
   for (let start = lineStart; start > 0; ) {
     start = start < 2 ? 0 : text.lastIndexOf('\n', start - 2) + 1;
-    if (!take(start)) break;
+    if (!recordKeyOfLine(start)) break;
   }
-  for (let start = lineEnd(text, offset) + 1; start < text.length && take(start); ) {
+  for (let start = lineEnd(text, offset) + 1; start < text.length && recordKeyOfLine(start); ) {
     start = lineEnd(text, start) + 1;
   }
   return keys;

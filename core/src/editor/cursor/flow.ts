@@ -1,10 +1,14 @@
-/** Tracks the open brackets and braces of YAML flow collections, character by character. */
+/** Tracks the open brackets and braces of YAML flow collections, character by character, up to the cursor. */
+
 import type { Cursor } from './cursor';
 import { newScannedMap, type ScannedMap, unquoted } from './scanned-map';
 
+/** One open bracket or brace. */
 interface FlowFrame {
-  readonly list: boolean;
+  readonly isList: boolean;
+  /** The key whose value is being read. Undefined while a key is being read, and in a list. */
   key: string | undefined;
+  /** The characters that have been read of the current key or value. */
   word: string;
   readonly map: ScannedMap;
 }
@@ -14,82 +18,88 @@ export type FlowState = Pick<Cursor, 'path' | 'side' | 'typed' | 'quote'> & {
   readonly maps: readonly ScannedMap[];
 };
 
-export class Flow {
+export class FlowScanner {
   private frames: FlowFrame[] = [];
   private quote: '' | '"' | "'" = '';
 
-  get open(): boolean {
+  get isOpen(): boolean {
     return this.frames.length > 0;
   }
 
+  /** Reads one line, or the part of it that follows a key. */
   read(text: string): void {
     for (let i = 0; i < text.length; i++) {
       const character = text.charAt(i);
-      const top = this.frames.at(-1);
+      const innermost = this.frames.at(-1);
       if (this.quote !== '') {
         if (character === this.quote) this.quote = '';
-        else if (top !== undefined) top.word += character;
+        else if (innermost !== undefined) innermost.word += character;
       } else if (character === '#' && (i === 0 || /\s/.test(text.charAt(i - 1)))) return;
       else if (character === '{' || character === '[') {
-        if (top !== undefined || text.slice(0, i).trim() === '') {
-          this.frames.push({ list: character === '[', key: undefined, word: '', map: newScannedMap() });
+        // Outside a collection, a bracket opens one only at the start of the value.
+        if (innermost !== undefined || text.slice(0, i).trim() === '') {
+          this.frames.push({ isList: character === '[', key: undefined, word: '', map: newScannedMap() });
         }
-      } else if (top === undefined) continue;
-      else this.inside(character, top, text.charAt(i + 1));
+      } else if (innermost === undefined) continue;
+      else this.readInsideBrackets(character, innermost, text.charAt(i + 1));
     }
-    const top = this.frames.at(-1);
-    if (top !== undefined && top.word !== '') top.word += ' ';
+    const innermost = this.frames.at(-1);
+    // A line break inside a word counts as a space.
+    if (innermost !== undefined && innermost.word !== '') innermost.word += ' ';
   }
 
-  private inside(character: string, top: FlowFrame, next: string): void {
+  private readInsideBrackets(character: string, innermost: FlowFrame, next: string): void {
     if (character === '}' || character === ']') {
-      endValue(top);
+      recordValue(innermost);
       this.frames.pop();
     } else if (character === ',') {
-      endValue(top);
-      top.key = undefined;
-      top.word = '';
-    } else if (character === ':' && top.key === undefined && !top.list && /^\s?$/.test(next)) {
-      top.key = top.word.trim();
-      if (top.key !== '') {
-        top.map.keys.push(top.key);
-        top.map.below.push(top.key);
+      recordValue(innermost);
+      innermost.key = undefined;
+      innermost.word = '';
+    } else if (character === ':' && innermost.key === undefined && !innermost.isList && /^\s?$/.test(next)) {
+      innermost.key = innermost.word.trim();
+      if (innermost.key !== '') {
+        innermost.map.keys.push(innermost.key);
+        innermost.map.dottedKeys.push(innermost.key);
       }
-      top.word = '';
+      innermost.word = '';
     } else if (character === '"' || character === "'") this.quote = character;
-    else top.word += character;
+    else innermost.word += character;
   }
 
+  /** Describes the cursor, assuming that it stands where the reading has stopped. In the path, `[]` is a list item. */
   state(): FlowState {
-    const path = this.frames.flatMap(({ list, key }) => {
-      if (list) return ['[]'];
+    const path = this.frames.flatMap(({ isList, key }) => {
+      if (isList) return ['[]'];
       return key === undefined ? [] : [key];
     });
-    const top = this.frames.at(-1);
-    const typed = (top?.word ?? '').trimStart().replace(/ $/, '');
-    const side = top === undefined || (top.key === undefined && !top.list) ? 'key' : 'value';
+    const innermost = this.frames.at(-1);
+    const typed = (innermost?.word ?? '').trimStart().replace(/ $/, '');
+    const side =
+      innermost === undefined || (innermost.key === undefined && !innermost.isList) ? 'key' : 'value';
     return { path, side, typed, maps: this.maps(), quote: this.quote };
   }
 
   /** Discards the word at the cursor, so that reading can continue without recording the word as a key. */
   skipWord(): void {
-    const top = this.frames.at(-1);
+    const innermost = this.frames.at(-1);
     this.quote = '';
-    if (top === undefined) return;
-    top.word = '';
-    if (!top.list && top.key === undefined) top.key = '';
+    if (innermost === undefined) return;
+    innermost.word = '';
+    if (!innermost.isList && innermost.key === undefined) innermost.key = '';
   }
 
+  /** Returns one map for the outermost bracket and one for each step of the path. Lists and scalars get empty maps. */
   private maps(): ScannedMap[] {
     const maps: ScannedMap[] = [newScannedMap()];
-    for (const { list, key, map } of this.frames) {
-      if (!list) maps[maps.length - 1] = map;
-      if (list || key !== undefined) maps.push(newScannedMap());
+    for (const { isList, key, map } of this.frames) {
+      if (!isList) maps[maps.length - 1] = map;
+      if (isList || key !== undefined) maps.push(newScannedMap());
     }
     return maps;
   }
 }
 
-function endValue({ key, word, map }: FlowFrame): void {
+function recordValue({ key, word, map }: FlowFrame): void {
   if (key !== undefined && key !== '' && word.trim() !== '') map.values.set(key, unquoted(word.trim()));
 }

@@ -1,18 +1,25 @@
+/**
+ * Finds the keys and list items that enclose a cursor in YAML that is still being typed, and so may not parse.
+ * Brackets and braces are left to `FlowScanner`, and TOML in a block scalar to `tomlCursor`.
+ */
+
 import { lineEnd } from '../../base/text/yaml/lexical';
 import type { Cursor } from './cursor';
-import { Flow } from './flow';
+import { FlowScanner } from './flow';
 import { newScannedMap, recordKey, type ScannedMap, unquoted } from './scanned-map';
 import { tomlCursor } from './toml';
 
+/** A key or a list item that encloses the current line. */
 interface Frame {
   /** The indentation of the key or dash that opened the frame, or -1 for the root. */
   readonly indent: number;
+  /** The frame's part of the path: its key, `[]` for a list item, or undefined for the root. */
   readonly step: string | undefined;
   readonly map: ScannedMap;
 }
 
 /** An open block scalar. Its lines are indented more than `indent`, and the first begins at offset `start`. */
-interface Literal {
+interface BlockScalar {
   readonly indent: number;
   readonly start: number;
 }
@@ -20,62 +27,68 @@ interface Literal {
 const keyPattern = /^("[^"]*"|'[^']*'|[^\s#{}[\],:"'][^:#{}[\],]*?)\s*:(?=\s|$)/;
 
 /** Reads block-style YAML line by line, and tracks the keys and list items that enclose the current line. */
-export class Scan {
+export class YamlScanner {
   private stack: Frame[] = [{ indent: -1, step: undefined, map: newScannedMap() }];
-  private readonly flow = new Flow();
-  private literal: Literal | undefined;
+  private readonly flow = new FlowScanner();
+  private blockScalar: BlockScalar | undefined;
 
   constructor(private readonly text: string) {}
 
-  line(start: number, end: number): void {
+  /** Reads a whole line that does not contain the cursor, and updates the enclosing frames. */
+  readLine(start: number, end: number): void {
     const line = this.text.slice(start, end).replace(/\r$/, '');
-    if (this.flow.open) {
+    if (this.flow.isOpen) {
       this.flow.read(line);
       return;
     }
-    if (this.inLiteral(line) || /^\s*(#.*)?$/.test(line)) return;
-    const { rest, at } = this.enter(line);
+    if (this.continuesBlockScalar(line) || /^\s*(#.*)?$/.test(line)) return;
+    const { rest, restColumn } = this.pushFrames(line);
     const key = keyPattern.exec(rest);
     const value = key === null ? rest : rest.slice(key[0].length);
     this.flow.read(value);
-    if (/^\s*(?:[!&]\S+\s+)*[|>][-+0-9]{0,2}\s*(?:#.*)?$/.test(value)) {
-      this.literal = { indent: key === null ? at - 1 : at, start: end + 1 };
-    } else if (key !== null && !this.flow.open) this.note(unquoted(key[1] ?? ''), value);
+    const opensBlockScalar = /^\s*(?:[!&]\S+\s+)*[|>][-+0-9]{0,2}\s*(?:#.*)?$/.test(value);
+    if (opensBlockScalar) {
+      this.blockScalar = { indent: key === null ? restColumn - 1 : restColumn, start: end + 1 };
+    } else if (key !== null && !this.flow.isOpen) this.recordValue(unquoted(key[1] ?? ''), value);
   }
 
   /** Reads the cursor's line from `start` to `offset`, and returns the cursor. Returns undefined inside a comment. */
-  finish(start: number, offset: number): Cursor | undefined {
+  readToCursor(start: number, offset: number): Cursor | undefined {
     const line = this.text.slice(start, offset);
     const column = line.length - line.trimStart().length;
-    if (this.flow.open) {
+    if (this.flow.isOpen) {
       this.flow.read(line);
-      return this.inFlow(offset, column);
+      return this.cursorInFlow(offset, column);
     }
-    if (this.inLiteral(line, column)) return this.inToml(offset, column);
-    const { rest, at } = this.enter(line);
+    if (this.continuesBlockScalar(line, column)) return this.cursorInToml(offset, column);
+    const { rest, restColumn } = this.pushFrames(line);
     const key = keyPattern.exec(rest);
     const value = key === null ? rest : rest.slice(key[0].length);
-    if (/(^|\s)#/.test(line) && !/^\s*["']/.test(value)) return undefined;
+    const isInComment = /(^|\s)#/.test(line) && !/^\s*["']/.test(value);
+    if (isInComment) return undefined;
     if (key !== null || /^\s*[{[]/.test(rest)) this.flow.read(value);
-    if (this.flow.open) return this.inFlow(offset, column);
-    const isItem = key === null && /-\s*$/.test(line.slice(0, at));
-    return this.atWord(value.trimStart(), key === null ? 'key' : 'value', offset, column, isItem);
+    if (this.flow.isOpen) return this.cursorInFlow(offset, column);
+    const isItem = key === null && /-\s*$/.test(line.slice(0, restColumn));
+    return this.cursorInBlockStyle(value.trimStart(), key === null ? 'key' : 'value', offset, column, isItem);
   }
 
-  /** Reads up to `most` lines after the cursor, to complete the maps that enclose the cursor. */
-  goOn(from: number, most: number): void {
+  /**
+   * Reads up to `maxLines` lines after the cursor, to complete the maps that enclose the cursor. It stops at the end
+   * of the outermost list item, or else of the top-level key.
+   */
+  readAfterCursor(from: number, maxLines: number): void {
     const outermost = this.stack[this.stack.findIndex(({ step }) => step === '[]')] ?? this.stack[1];
     let start = from;
-    for (let lines = 0; lines < most && start < this.text.length; lines++) {
+    for (let lines = 0; lines < maxLines && start < this.text.length; lines++) {
       const end = lineEnd(this.text, start);
       if (this.text.startsWith('---', start)) return;
-      this.line(start, end);
+      this.readLine(start, end);
       if (outermost !== undefined && !this.stack.includes(outermost)) return;
       start = end + 1;
     }
   }
 
-  private atWord(
+  private cursorInBlockStyle(
     word: string,
     side: Cursor['side'],
     offset: number,
@@ -90,22 +103,25 @@ export class Scan {
       typed,
       from: offset - typed.length,
       ...this.wordEnd(offset, side, quote, false),
-      present: side === 'key' ? (this.stack.at(-1)?.map.keys ?? []) : [],
-      around: this.stack.map(({ map }) => map),
+      siblingKeys: side === 'key' ? (this.stack.at(-1)?.map.keys ?? []) : [],
+      enclosingMaps: this.stack.map(({ map }) => map),
       quote,
       isFlow: false,
-      toml: false,
+      isToml: false,
       isItem,
       column,
     };
   }
 
-  private inFlow(offset: number, column: number): Cursor {
+  /** Returns the cursor inside brackets or braces, which YAML calls flow style. */
+  private cursorInFlow(offset: number, column: number): Cursor {
     const { path, side, typed, maps, quote } = this.flow.state();
     const [first, ...inner] = maps;
-    const outer = this.stack.map(({ map }) => map);
-    const around = [...outer.slice(0, -1), ...(first === undefined ? [] : [first]), ...inner];
+    const blockMaps = this.stack.map(({ map }) => map);
+    // The outermost bracket is the value of the innermost frame, so its map replaces that frame's map.
+    const enclosingMaps = [...blockMaps.slice(0, -1), ...(first === undefined ? [] : [first]), ...inner];
     const end = this.wordEnd(offset, side, quote, true);
+    // The rest of the line is read too, so that the maps include the keys after the cursor.
     this.flow.skipWord();
     this.flow.read(
       this.text.slice(end.to, lineEnd(this.text, end.to)).replace(/\r$/, '').replace(/^["']/, ''),
@@ -116,38 +132,39 @@ export class Scan {
       typed,
       from: offset - typed.length,
       ...end,
-      present: side === 'key' ? (around.at(-1)?.keys ?? []) : [],
-      around,
+      siblingKeys: side === 'key' ? (enclosingMaps.at(-1)?.keys ?? []) : [],
+      enclosingMaps,
       quote,
       isFlow: true,
-      toml: false,
+      isToml: false,
       isItem: false,
       column,
     };
   }
 
-  private inToml(offset: number, column: number): Cursor | undefined {
-    const { start, indent } = this.literal ?? { start: offset, indent: 0 };
-    const inner = tomlCursor(this.text, start, this.literalEnd(start, indent), offset);
-    if (inner === undefined) return undefined;
-    const outer = this.stack.map(({ map }) => map);
+  /** Returns the cursor inside the open block scalar, whose text is read as TOML. */
+  private cursorInToml(offset: number, column: number): Cursor | undefined {
+    const { start, indent } = this.blockScalar ?? { start: offset, indent: 0 };
+    const cursorInScalar = tomlCursor(this.text, start, this.blockScalarEnd(start, indent), offset);
+    if (cursorInScalar === undefined) return undefined;
+    const blockMaps = this.stack.map(({ map }) => map);
     return {
-      ...inner,
-      path: [...this.path(), ...inner.path],
-      around: [...outer.slice(0, -1), ...inner.around],
-      toml: true,
+      ...cursorInScalar,
+      path: [...this.path(), ...cursorInScalar.path],
+      enclosingMaps: [...blockMaps.slice(0, -1), ...cursorInScalar.enclosingMaps],
+      isToml: true,
       isItem: false,
       column,
     };
   }
 
-  private literalEnd(start: number, indent: number): number {
-    let at = start;
-    while (at < this.text.length) {
-      const end = lineEnd(this.text, at);
-      const line = this.text.slice(at, end);
-      if (line.trim() !== '' && line.length - line.trimStart().length <= indent) return at;
-      at = end + 1;
+  private blockScalarEnd(start: number, indent: number): number {
+    let lineStart = start;
+    while (lineStart < this.text.length) {
+      const end = lineEnd(this.text, lineStart);
+      const line = this.text.slice(lineStart, end);
+      if (line.trim() !== '' && line.length - line.trimStart().length <= indent) return lineStart;
+      lineStart = end + 1;
     }
     return this.text.length;
   }
@@ -160,6 +177,7 @@ export class Scan {
     isFlow: boolean,
   ): Pick<Cursor, 'to' | 'hasColon'> {
     const rest = this.text.slice(offset, lineEnd(this.text, offset)).replace(/\r$/, '');
+    // The word is a quoted string, a key, a value in brackets or braces, or a value that runs to the end of the line.
     const pattern =
       quote !== ''
         ? new RegExp(`^[^${quote}]*`)
@@ -176,30 +194,31 @@ export class Scan {
    * Returns true if a line continues the open block scalar, and otherwise closes the scalar. A blank line continues
    * it, unless the cursor is on that line at a `column` that is not indented enough.
    */
-  private inLiteral(line: string, column?: number): boolean {
-    if (this.literal === undefined) return false;
+  private continuesBlockScalar(line: string, column?: number): boolean {
+    if (this.blockScalar === undefined) return false;
     const isEmpty = line.trim() === '';
     const indent = column ?? line.length - line.trimStart().length;
-    if (indent > this.literal.indent || (isEmpty && column === undefined)) return true;
-    this.literal = undefined;
+    if (indent > this.blockScalar.indent || (isEmpty && column === undefined)) return true;
+    this.blockScalar = undefined;
     return false;
   }
 
-  private note(key: string, value: string): void {
+  /** Records the value of the key that has just been pushed. The key is an entry of the enclosing frame's map. */
+  private recordValue(key: string, value: string): void {
     const text = value.replace(/(?:^|\s)#.*$/, '').trim();
     if (text !== '') this.stack.at(-2)?.map.values.set(key, unquoted(text));
   }
 
   /** Pushes frames for a line's dashes and key. Returns the text after the indentation and dashes, and its column. */
-  private enter(text: string): { readonly rest: string; readonly at: number } {
-    let at = text.length - text.trimStart().length;
-    this.leave(at, text.startsWith('- ', at) || text.slice(at) === '-');
-    let rest = text.slice(at);
+  private pushFrames(text: string): { readonly rest: string; readonly restColumn: number } {
+    let column = text.length - text.trimStart().length;
+    this.popFrames(column, text.startsWith('- ', column) || text.slice(column) === '-');
+    let rest = text.slice(column);
     for (;;) {
       const dash = /^-(?:\s+|$)/.exec(rest);
       if (dash === null) break;
-      this.stack.push({ indent: at, step: '[]', map: newScannedMap() });
-      at += dash[0].length;
+      this.stack.push({ indent: column, step: '[]', map: newScannedMap() });
+      column += dash[0].length;
       rest = rest.slice(dash[0].length);
     }
     const key = keyPattern.exec(rest);
@@ -210,17 +229,17 @@ export class Scan {
         this.stack.map(({ step }) => step),
         name,
       );
-      this.stack.push({ indent: at, step: name, map: newScannedMap() });
+      this.stack.push({ indent: column, step: name, map: newScannedMap() });
     }
-    return { rest, at };
+    return { rest, restColumn: column };
   }
 
   /** Pops the frames that end at a line with this indentation. A dash may have the same indentation as its list's key. */
-  private leave(indent: number, dash: boolean): void {
+  private popFrames(indent: number, startsWithDash: boolean): void {
     for (;;) {
       const top = this.stack.at(-1);
       if (top === undefined || top.indent < indent) return;
-      if (dash && top.indent === indent && top.step !== '[]') return;
+      if (startsWithDash && top.indent === indent && top.step !== '[]') return;
       this.stack.pop();
     }
   }

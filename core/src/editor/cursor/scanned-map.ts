@@ -1,17 +1,20 @@
-import type { Surrounding } from './cursor';
+import type { EnclosingMap } from './cursor';
 
-/** A mutable `Surrounding`, which is filled in while the lines of its map are read. */
-export interface ScannedMap extends Surrounding {
+/** The keys and values of a map that encloses the cursor. They are filled in while the map's lines are read. */
+export interface ScannedMap extends EnclosingMap {
   readonly keys: string[];
-  readonly below: string[];
+  readonly dottedKeys: string[];
   readonly values: Map<string, string>;
 }
 
 export function newScannedMap(): ScannedMap {
-  return { keys: [], below: [], values: new Map() };
+  return { keys: [], dottedKeys: [], values: new Map() };
 }
 
-/** Adds a key to the last map, and its dotted path to the enclosing maps. `steps[i]` is the key that opened `maps[i]`. */
+/**
+ * Adds a key to the last map, and its dotted path to that map and those around it, up to the nearest list item.
+ * `steps[i]` is the key that opened `maps[i]`, `[]` for a list item, or undefined for the root.
+ */
 export function recordKey(
   maps: readonly ScannedMap[],
   steps: readonly (string | undefined)[],
@@ -20,7 +23,7 @@ export function recordKey(
   maps.at(-1)?.keys.push(key);
   let path = key;
   for (let index = maps.length - 1; index >= 0; index--) {
-    maps[index]?.below.push(path);
+    maps[index]?.dottedKeys.push(path);
     const step = steps[index];
     if (step === undefined || step === '[]') return;
     path = `${step}.${path}`;

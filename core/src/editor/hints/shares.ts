@@ -25,7 +25,10 @@ const messages = {
   disk: tr('{share} of the disk'),
 };
 
-/** A setting on one instance. `part` is its size and `whole` the memory or disk, in bytes. Undefined if unknown. */
+/**
+ * A setting as it applies to one instance. `part` is the setting's size and `whole` is the memory or disk. Both are
+ * in bytes, and undefined if unknown.
+ */
 interface Use {
   readonly setting: SizedSetting;
   readonly part: number | undefined;
@@ -33,45 +36,58 @@ interface Use {
 }
 
 /**
- * Returns a hint with the share for each size, and with the size for each share. If the instances that use a value
+ * Returns a hint for each value: a size gets its share, and a share gets its size. If the instances that use a value
  * have different machines, the hint is a range. If any of these machines is unknown, there is no hint.
  */
-export function shareHints(given: Cluster, plan: Plan | undefined, language: Language): ShareHint[] {
-  // Use the files, not the dumps: a dump has the store's capacity, which these settings limit, not the disk size.
-  const cluster = given.running?.written ?? given;
+export function shareHints(
+  clusterWithDumps: Cluster,
+  plan: Plan | undefined,
+  language: Language,
+): ShareHint[] {
+  // Use the cluster as its files describe it (`written`), without the dumps. A dump does not give the size of a disk.
+  // It gives the store's capacity, which these settings may have lowered.
+  const cluster = clusterWithDumps.running?.written ?? clusterWithDumps;
   const format = formatIn(language);
-  const families = familiesOf(cluster, plan);
+  // The files decide whether sizes are printed in binary or in decimal units.
+  const unitFamilies = familiesOf(cluster, plan);
   return usesByValue(cluster).flatMap((uses): ShareHint[] => {
-    const known = uses.flatMap(({ part, whole }) => (part && whole ? [{ part, whole }] : []));
+    const knownUses = uses.flatMap(({ part, whole }) => (part && whole ? [{ part, whole }] : []));
     const setting = uses[0]?.setting;
-    if (setting === undefined || known.length < uses.length) return [];
-    // A YAML anchor may give one value to a memory and a disk setting.
+    if (setting === undefined || knownUses.length < uses.length) return [];
+    // A YAML anchor may give one value to a memory and a disk setting. No hint would fit both.
     if (uses.some((use) => use.setting.resource !== setting.resource)) return [];
-    const sizes = known.map(({ part }) => part);
-    const shares = known.map(({ part, whole }) => part / whole);
+    const sizes = knownUses.map(({ part }) => part);
+    const shares = knownUses.map(({ part, whole }) => part / whole);
     const text = setting.isShare
-      ? range(sizes, (bytes) => printBytes(bytes, families[setting.resource], 'rough'))
+      ? printRange(sizes, (bytes) => printBytes(bytes, unitFamilies[setting.resource], 'rough'))
       : format(messages[setting.resource], {
-          share: range(shares, (share) => render(printShare(share, 'rough'), language)),
+          share: printRange(shares, (share) => render(printShare(share, 'rough'), language)),
         });
     // The dot separates the hint's number from the value's.
     return [{ at: setting.at, label: `· ${text}` }];
   });
 }
 
-/** Returns the uses of each value, by its position. A YAML anchor gives one value to several settings. */
+/**
+ * Returns the uses, grouped by the position of their value in the file. A YAML anchor gives one value to several
+ * settings.
+ */
 function usesByValue(cluster: Cluster): Use[][] {
   const settingsOf = settingsInForce(cluster);
-  const machines = new Map<string, number>();
+  const memoryByHost = new Map<string, number>();
   for (const { host, resources } of cluster.instances)
-    if (host && resources.machineMemoryBytes) machines.set(host.value, resources.machineMemoryBytes.value);
+    if (host && resources.machineMemoryBytes)
+      memoryByHost.set(host.value, resources.machineMemoryBytes.value);
   const uses = new Map<string, Use[]>();
   for (const instance of cluster.instances) {
-    const memory = instance.host ? machines.get(instance.host.value) : instance.resources.memoryBytes?.value;
+    const memory = instance.host
+      ? memoryByHost.get(instance.host.value)
+      : instance.resources.memoryBytes?.value;
     for (const setting of settingsOf(instance)) {
-      const seen = instance.resources.memoryBytes?.value ?? memory;
-      const part = setting.isShare ? seen && seen * setting.amount : setting.amount;
-      const whole = setting.resource === 'memory' ? memory : diskOf(instance);
+      // The process sees its own memory limit if it has one, and otherwise the machine's memory.
+      const visibleMemory = instance.resources.memoryBytes?.value ?? memory;
+      const part = setting.isShare ? visibleMemory && visibleMemory * setting.amount : setting.amount;
+      const whole = setting.resource === 'memory' ? memory : diskBytesOf(instance);
       append(uses, `${setting.at.block.path} ${absolute(setting.at).from}`, { setting, part, whole });
     }
   }
@@ -81,45 +97,54 @@ function usesByValue(cluster: Cluster): Use[][] {
 /** Returns a function that lists an instance's own settings, the inherited ones, and its systemd memory limit. */
 function settingsInForce(cluster: Cluster): (instance: Instance) => SizedSetting[] {
   const configs = new Map(configMapsOf(cluster).map((config) => [config.map, config]));
-  const inMap = (node: YamlNode | undefined) => {
+  const settingsInMap = (node: YamlNode | undefined) => {
     const map = asMap(node);
     const config = map && configs.get(map);
     return config === undefined ? [] : sizedSettings(config);
   };
-  const shared = new Map<string, readonly SizedSetting[]>();
-  const merged = (section: string, own: YamlNode | undefined) => {
-    const settings = inMap(own);
-    const inherited = shared.get(section) ?? inMap(sharedConfig(cluster, section));
-    shared.set(section, inherited);
-    return [...inherited.filter(({ key }) => !settings.some((one) => one.key === key)), ...settings];
+  const inheritedCache = new Map<string, readonly SizedSetting[]>();
+  const withInherited = (section: string, instanceConfig: YamlNode | undefined) => {
+    const settings = settingsInMap(instanceConfig);
+    const inherited = inheritedCache.get(section) ?? settingsInMap(sharedConfig(cluster, section));
+    inheritedCache.set(section, inherited);
+    return [...inherited.filter(({ key }) => !settings.some((setting) => setting.key === key)), ...settings];
   };
-  const global = limitIn(find(asMap(cluster.root), 'global')?.value);
+  const globalLimit = systemdLimitIn(find(asMap(cluster.root), 'global')?.value);
   return ({ role, config, learnerConfig, node, host }) => {
     if (componentOfRole(role) === undefined) return [];
-    const limit = host && (limitIn(node) ?? global);
+    // Only an instance on a host, not a Pod, runs under systemd.
+    const limit = host && (systemdLimitIn(node) ?? globalLimit);
     return [
-      ...merged(role === 'ticdc' ? 'cdc' : role, config),
-      ...(role === 'tiflash' ? merged('tiflash-learner', learnerConfig) : []),
+      ...withInherited(role === 'ticdc' ? 'cdc' : role, config),
+      ...(role === 'tiflash' ? withInherited('tiflash-learner', learnerConfig) : []),
       ...(limit ? [limit] : []),
     ];
   };
 }
 
-function limitIn(node: YamlNode | undefined): SizedSetting | undefined {
+function systemdLimitIn(node: YamlNode | undefined): SizedSetting | undefined {
   const key = 'memory_limit';
-  const at = asScalar(find(asMap(find(asMap(node), 'resource_control')?.value), key)?.value);
-  return at && { key, resource: 'memory', at, amount: parseSystemdSize(at.text) ?? 0, isShare: false };
+  const valueNode = asScalar(find(asMap(find(asMap(node), 'resource_control')?.value), key)?.value);
+  return (
+    valueNode && {
+      key,
+      resource: 'memory',
+      at: valueNode,
+      amount: parseSystemdSize(valueNode.text) ?? 0,
+      isShare: false,
+    }
+  );
 }
 
 /** Returns the size of an instance's disk in bytes. Returns undefined if it is unknown or if a Pod has several disks. */
-function diskOf({ host, node, resources }: Instance): number | undefined {
+function diskBytesOf({ host, node, resources }: Instance): number | undefined {
   if (host !== undefined) return resources.machineDiskBytes;
   const claims = asSequence(find(asMap(node), 'storageClaims')?.value)?.items ?? [];
   return claims.length > 1 ? undefined : resources.diskBytes?.value;
 }
 
 /** Formats the range of the values, such as `22–44 %`, `32–64 GiB` or `500 GB–2 TB`. Equal ends give one value. */
-function range(values: readonly number[], print: (value: number) => string): string {
+function printRange(values: readonly number[], print: (value: number) => string): string {
   const low = print(values.reduce((a, b) => Math.min(a, b)));
   const high = print(values.reduce((a, b) => Math.max(a, b)));
   if (low === high) return low;

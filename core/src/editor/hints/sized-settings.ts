@@ -19,10 +19,13 @@ export interface SizedSetting {
   readonly isShare: boolean;
 }
 
-/** The unit of a setting. `memory` and `disk` are bytes. `share` is a fraction or percentage of memory, or bytes above 1. */
-type Kind = 'memory' | 'memory in MiB' | 'share' | 'disk';
+/**
+ * How a setting's value is read. `memory` and `disk` are in bytes. `share` is a fraction or a percentage of the memory,
+ * but a number above 1 means bytes.
+ */
+type SettingUnit = 'memory' | 'memory in MiB' | 'share' | 'disk';
 
-const kinds: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, Kind>>>>> = {
+const settingUnits: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, SettingUnit>>>>> = {
   tikv: {
     'storage.block-cache.capacity': 'memory',
     'memory-usage-limit': 'memory',
@@ -75,21 +78,23 @@ const kinds: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, Ki
 export const sizedSettings = remembered((config: ConfigMap): readonly SizedSetting[] =>
   allSettingsOf(config).flatMap((setting): SizedSetting[] => {
     const { key, value } = setting.entry;
-    const kind = kinds[config.component]?.[key];
-    if (kind === undefined || value === undefined) return [];
+    const unit = settingUnits[config.component]?.[key];
+    if (unit === undefined || value === undefined) return [];
     const number = Math.max(0, numberOf(setting, config) ?? 0);
-    const amount = kind === 'memory in MiB' ? number * 2 ** 20 : number;
-    const isShare = kind === 'share' && amount <= 1;
-    return [{ key, resource: kind === 'disk' ? 'disk' : 'memory', at: value, amount, isShare }];
+    const amount = unit === 'memory in MiB' ? number * 2 ** 20 : number;
+    const isShare = unit === 'share' && amount <= 1;
+    return [{ key, resource: unit === 'disk' ? 'disk' : 'memory', at: value, amount, isShare }];
   }),
 );
 
-function numberOf({ entry, key }: Setting, config: ConfigMap): number | undefined {
+/** Returns a setting's value as a number. `catalogueKey` describes the key, including the type of its value. */
+function numberOf({ entry, key: catalogueKey }: Setting, config: ConfigMap): number | undefined {
   const { value } = entry;
-  // TiFlash has one capacity for each directory. Several directories may be on different disks, so they are skipped.
+  // TiFlash lists one capacity for each directory. A list of several capacities is skipped, because its directories may
+  // be on different disks.
   if (value?.kind === 'sequence')
     return value.items.length === 1 ? parseReadableSize(asScalar(value.items[0])?.text ?? '') : undefined;
-  if (key.type !== 'string') return amountOf(entry, key, config);
+  if (catalogueKey.type !== 'string') return amountOf(entry, catalogueKey, config);
   const text = asScalar(value)?.text ?? '';
   return /^\d{1,2}%$/.test(text) ? Number.parseInt(text, 10) / 100 : parseReadableSize(text);
 }

@@ -9,7 +9,7 @@ import { configHelp } from '../../input/config/help';
 import { configMapsOf } from '../../input/config/maps';
 import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { type ConfigComponent, configKeys } from '../../input/schemas/config/catalogue';
-import { versionFor } from '../completion/config-keys';
+import { configVersionOf } from '../completion/config-keys';
 import { configParagraphs } from '../context/config-text';
 import type { HoverContext } from './context';
 import { messages } from './messages';
@@ -17,7 +17,10 @@ import { messages } from './messages';
 /** The PD keys whose meaning and effective value a separate hover on replication explains. */
 const explainedElsewhere = /^replication\.(?:max-replicas|location-labels|isolation-level)$/;
 
-/** Returns the hover's paragraphs. `map` is the whole configuration, and `pair` is the entry under the pointer. */
+/**
+ * Returns the hover's paragraphs. `map` is the whole configuration, and `pair` is the key and value under the mouse
+ * pointer.
+ */
 export function configHover(
   context: HoverContext,
   component: ConfigComponent,
@@ -26,17 +29,23 @@ export function configHover(
   pair: Pair,
 ): string[] {
   const { language, cluster } = context;
-  const version = cluster === undefined ? '' : versionFor(cluster, component);
+  const version = cluster === undefined ? '' : configVersionOf(cluster, component);
   const help = configHelp(component, key, version);
   if (help === undefined) return tableHover(context, component, key);
-  const isTold = component === 'pd' && explainedElsewhere.test(key);
-  const { meaning, ...rest } = help;
-  const paragraphs = configParagraphs(isTold || meaning === undefined ? rest : help, version, language);
+  const isExplainedElsewhere = component === 'pd' && explainedElsewhere.test(key);
+  const { meaning, ...helpWithoutMeaning } = help;
+  const paragraphs = configParagraphs(
+    isExplainedElsewhere || meaning === undefined ? helpWithoutMeaning : help,
+    version,
+    language,
+  );
   const [first = '', ...others] = paragraphs;
-  const isUnknown = help.presence !== undefined && help.presence !== 'present';
-  const inForce =
-    isTold || isUnknown || help.type === 'object' ? [] : inForceHere(context, component, key, map, pair);
-  return [`**${key}** — ${first}`, ...inForce, ...others];
+  const isMissingInVersion = help.presence !== undefined && help.presence !== 'present';
+  const effectiveValue =
+    isExplainedElsewhere || isMissingInVersion || help.type === 'object'
+      ? []
+      : effectiveValueParagraphs(context, component, key, map, pair);
+  return [`**${key}** — ${first}`, ...effectiveValue, ...others];
 }
 
 /** Returns the hover of a configuration table, such as `raftstore`. */
@@ -45,7 +54,11 @@ function tableHover({ language }: HoverContext, component: ConfigComponent, key:
   return count === 0 ? [] : [`**${key}** — ${formatIn(language)(messages.table, { count })}`];
 }
 
-function inForceHere(
+/**
+ * Returns a paragraph on whether the value of `pair` takes effect. A later duplicate of the key overrides it, and an
+ * instance's value overrides the shared one in `server_configs`.
+ */
+function effectiveValueParagraphs(
   context: HoverContext,
   component: ConfigComponent,
   key: string,
@@ -54,37 +67,45 @@ function inForceHere(
 ): string[] {
   const { cluster, language, lineOf } = context;
   const format = formatIn(language);
-  const same = configEntries(map).filter((entry) => entry.key === key);
-  const last = same.at(-1);
+  const entriesOfKey = configEntries(map).filter((entry) => entry.key === key);
+  const last = entriesOfKey.at(-1);
   if (last !== undefined && last.pair !== pair)
     return [format(messages.overwritten, { line: lineOf(last.pair.key) })];
   const value = valueText(last);
   if (value === undefined || cluster === undefined) return [];
-  const maps = configMapsOf(cluster).filter((config) => config.component === component);
-  const shared = maps.find((config) => isShared(context, config.map));
-  if (shared?.map === map) {
-    const instances = maps.filter((config) => config !== shared);
-    const own = instances.filter((config) => configEntries(config.map).some((entry) => entry.key === key));
-    const all = cluster.instances.filter(({ role }) => role === component).length;
-    return own.length === 0
+  const componentConfigs = configMapsOf(cluster).filter((config) => config.component === component);
+  const sharedConfig = componentConfigs.find((config) => isShared(context, config.map));
+  if (sharedConfig?.map === map) {
+    const instanceConfigs = componentConfigs.filter((config) => config !== sharedConfig);
+    const overridingConfigs = instanceConfigs.filter((config) =>
+      configEntries(config.map).some((entry) => entry.key === key),
+    );
+    const instanceCount = cluster.instances.filter(({ role }) => role === component).length;
+    return overridingConfigs.length === 0
       ? [format(messages.setHere, { value })]
-      : [format(messages.setBelow, { value, count: own.length, all: Math.max(all, own.length) })];
+      : [
+          format(messages.overriddenByInstances, {
+            value,
+            count: overridingConfigs.length,
+            all: Math.max(instanceCount, overridingConfigs.length),
+          }),
+        ];
   }
-  const outranked = shared && configEntries(shared.map).findLast((entry) => entry.key === key);
-  const other = valueText(outranked);
-  const line = outranked === undefined ? 0 : lineOf(outranked.pair.key);
+  const sharedEntry = sharedConfig && configEntries(sharedConfig.map).findLast((entry) => entry.key === key);
+  const sharedValue = valueText(sharedEntry);
+  const line = sharedEntry === undefined ? 0 : lineOf(sharedEntry.pair.key);
   return [
     [
       format(messages.setHere, { value }),
-      ...(other === undefined ? [] : [format(messages.overShared, { value: other, line })]),
+      ...(sharedValue === undefined ? [] : [format(messages.overridesShared, { value: sharedValue, line })]),
     ].join(' '),
   ];
 }
 
 /** Returns true if the map is a component's entry in `server_configs`. */
 function isShared({ topology }: HoverContext, map: MapNode): boolean {
-  const shared = find(topology, 'server_configs')?.value;
-  return shared?.kind === 'map' && shared.pairs.some(({ value }) => value === map);
+  const serverConfigs = find(topology, 'server_configs')?.value;
+  return serverConfigs?.kind === 'map' && serverConfigs.pairs.some(({ value }) => value === map);
 }
 
 /** Returns the value as a code span, unless it is a map or has a secret in it. */

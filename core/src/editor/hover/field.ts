@@ -1,4 +1,7 @@
-/** Builds the hovers of the sections and fields of TiUP's own schema. */
+/**
+ * Builds the hovers of the sections and fields that TiUP defines in a topology. A hover is a list of Markdown
+ * paragraphs.
+ */
 
 import { codeSpan } from '../../base/messages/markdown';
 import { formatIn, translate } from '../../base/messages/message';
@@ -9,23 +12,23 @@ import type { Field } from '../../input/schemas/tiup/field';
 import { meaningOf } from '../../input/schemas/tiup/meanings';
 import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
 import type { HoverContext } from './context';
-import { derivations, messages, mutabilities } from './messages';
+import { derivedDefaultTexts, messages, mutabilityTexts } from './messages';
 
-/** Returns the hover of a field. `item` is the map of the instance that has the field, if there is one. */
+/** Returns the hover of a field. `instanceMap` is the YAML map of the instance that has the field, if there is one. */
 export function fieldHover(
   context: HoverContext,
   section: string,
   field: Field,
-  item: MapNode | undefined,
+  instanceMap: MapNode | undefined,
 ): string[] {
   const { language } = context;
-  const meaning = meaningIn(section, field.name, context);
+  const meaning = fieldMeaning(section, field.name, context);
   if (meaning === undefined) return [];
-  const facts = [...factsOf(field, context), ...valueInForce(context, field, item)];
+  const facts = [...factsOf(field, context), ...effectiveValueText(context, field, instanceMap)];
   return [`**${field.name}** — ${meaning}`, facts.join(' · '), formatIn(language)(messages.tiupSource)];
 }
 
-function meaningIn(section: string, name: string, { language }: HoverContext): string | undefined {
+function fieldMeaning(section: string, name: string, { language }: HoverContext): string | undefined {
   const format = formatIn(language);
   switch (section) {
     case 'component_versions':
@@ -43,32 +46,37 @@ function meaningIn(section: string, name: string, { language }: HoverContext): s
 export function sectionHover({ cluster, language }: HoverContext, section: string): string[] {
   const meaning = translate(sectionMeaning(section), language);
   if (meaning === undefined) return [];
-  const here = (cluster?.instances ?? []).filter((instance) => instance.section === section);
-  const hosts = new Set(here.map(({ host }) => host?.value));
-  const count = formatIn(language)(messages.instances, { count: here.length, hosts: hosts.size });
-  return [`**${section}** — ${meaning}`, ...(here.length === 0 ? [] : [count])];
+  const instances = (cluster?.instances ?? []).filter((instance) => instance.section === section);
+  const hosts = new Set(instances.map(({ host }) => host?.value));
+  const countsText = formatIn(language)(messages.instances, { count: instances.length, hosts: hosts.size });
+  return [`**${section}** — ${meaning}`, ...(instances.length === 0 ? [] : [countsText])];
 }
 
+/** Returns short facts on a field, such as its default and whether it can be changed after the deployment. */
 function factsOf(field: Field, { language }: HoverContext): string[] {
   const format = formatIn(language);
   const { required, deprecated, managed, fallback, derived, mutability, since } = field;
   return [
     ...(required ? [format(messages.required)] : []),
     ...(deprecated ? [format(messages.deprecated)] : []),
-    ...(managed ? [format(messages.managed)] : []),
-    ...(fallback === undefined ? [] : [format(messages.fallback, { value: String(fallback) })]),
-    translate(mutabilities[mutability], language),
-    ...(derived === undefined ? [] : [translate(derivations[derived], language)]),
+    ...(managed ? [format(messages.writtenByTiUP)] : []),
+    ...(fallback === undefined ? [] : [format(messages.defaultValue, { value: String(fallback) })]),
+    translate(mutabilityTexts[mutability], language),
+    ...(derived === undefined ? [] : [translate(derivedDefaultTexts[derived], language)]),
     ...(since === undefined ? [] : [format(messages.since, { version: since })]),
   ];
 }
 
 /** Returns the field's effective value on an instance, including TiUP's derived defaults. Secrets are omitted. */
-function valueInForce(context: HoverContext, { name }: Field, item: MapNode | undefined): string[] {
+function effectiveValueText(
+  context: HoverContext,
+  { name }: Field,
+  instanceMap: MapNode | undefined,
+): string[] {
   const { cluster, language } = context;
-  if (item === undefined || cluster === undefined) return [];
-  const instance = topologyOf(cluster).instances.find(({ node }) => node === item);
+  if (instanceMap === undefined || cluster === undefined) return [];
+  const instance = topologyOf(cluster).instances.find(({ node }) => node === instanceMap);
   const value = instance?.values[name];
   if (value === undefined || holdsSecret(name, String(value))) return [];
-  return [formatIn(language)(messages.inForce, { value: codeSpan(String(value)) })];
+  return [formatIn(language)(messages.effectiveValue, { value: codeSpan(String(value)) })];
 }

@@ -3,7 +3,8 @@
 import { type Template, tr } from '../../base/messages/message';
 import type { Derivation, Mutability } from '../../input/schemas/tiup/field';
 
-export const mutabilities: Readonly<Record<Mutability, Template>> = {
+/** The descriptions of whether a field can be changed with `tiup cluster edit-config`. */
+export const mutabilityTexts: Readonly<Record<Mutability, Template>> = {
   editable: tr('`edit-config` can change it'),
   immutable: tr('fixed after the deployment'),
   free: tr('`edit-config` can change everything below it'),
@@ -11,7 +12,7 @@ export const mutabilities: Readonly<Record<Mutability, Template>> = {
 };
 
 /** The descriptions of defaults that TiUP derives from other values. */
-export const derivations: Readonly<Record<Derivation, Template>> = {
+export const derivedDefaultTexts: Readonly<Record<Derivation, Template>> = {
   'global-ssh-port': tr('default: `global.ssh_port`'),
   'listen-host': tr('default: `global.listen_host`, otherwise `0.0.0.0` (`::` for an IPv6 host)'),
   'deploy-dir': tr('default: `<global.deploy_dir>/<component>-<port>`'),
@@ -27,24 +28,24 @@ export const messages = {
   deprecated: tr('deprecated'),
   since: tr('since TiUP {version}'),
   required: tr('required'),
-  fallback: tr('by default `{value}`'),
-  inForce: tr('here {value}'),
-  managed: tr('written by TiUP'),
+  defaultValue: tr('by default `{value}`'),
+  effectiveValue: tr('here {value}'),
+  writtenByTiUP: tr('written by TiUP'),
   tiupSource: tr('Source: TiUP 1.16.5, pkg/cluster/spec'),
   operatorSource: tr('Source: the CRDs of TiDB Operator 1.6 and 2'),
   instances: tr('Instances: {count} · machines: {hosts}'),
   setHere: tr('In force here: {value}, set on this line.'),
-  setBelow: tr('In force: {value}, except where an instance sets its own: {count} of {all} do.'),
-  overShared: tr('It overrides {value} of `server_configs` (line {line}).'),
+  overriddenByInstances: tr('In force: {value}, except where an instance sets its own: {count} of {all} do.'),
+  overridesShared: tr('It overrides {value} of `server_configs` (line {line}).'),
   overwritten: tr('Not in force: line {line} has the same key again, and wins.'),
   level: tr('Level {level} of {levels} in `location-labels` ({list}), coarse to fine.'),
   noLevel: tr('Not in `location-labels`: PD ignores it when it spreads copies.'),
   labelKey: tr('Label of stores: says where a store is.'),
-  labelOfTiDB: tr(
+  labelOfOtherComponent: tr(
     'Label of this component. With `zone`, TiDB can read from followers nearby; the labels of PD and TiProxy say where they are.',
   ),
   labelValues: tr('Values: {values}'),
-  carriers: tr('Stores with {label}: {count} · machines: {hosts} · {list}'),
+  storesWithLabel: tr('Stores with {label}: {count} · machines: {hosts} · {list}'),
   onHost: tr('On this machine: {list}'),
   planned: tr('In the plan: {list}'),
   version: tr('The version that findings, keys and defaults depend on.'),

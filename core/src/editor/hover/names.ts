@@ -1,4 +1,4 @@
-/** Builds the hovers of hosts, labels and versions. */
+/** Builds the hovers of hosts, labels and versions. A hover is a list of Markdown paragraphs. */
 
 import { compareNatural } from '../../base/collections/natural';
 import { newestLts, parseVersion, releaseOfLine } from '../../base/facts/versions';
@@ -9,40 +9,42 @@ import type { Instance } from '../../input/cluster/cluster';
 import type { HoverContext } from './context';
 import { messages } from './messages';
 
-/** The most names that a hover lists. Longer lists end with their total count. */
-const listedMost = 8;
+/** The maximum number of names that a hover lists. Longer lists end with their total count. */
+const maxListed = 8;
 
 /** Returns the hover of a host: its instances, their labels, and its hardware in the plan. */
 export function hostHover({ cluster, plan, language }: HoverContext, host: string): string[] {
-  const here = (cluster?.instances ?? []).filter((instance) => instance.host?.value === host);
+  const instances = (cluster?.instances ?? []).filter((instance) => instance.host?.value === host);
   const format = formatIn(language);
-  const planned = plan?.hosts.get(host);
-  if (here.length === 0) return [];
+  const plannedHardware = plan?.hosts.get(host);
+  if (instances.length === 0) return [];
   const labels = [
-    ...new Set(here.flatMap((instance) => instance.labels.map(({ key, value }) => `${key}=${value}`))),
+    ...new Set(instances.flatMap((instance) => instance.labels.map(({ key, value }) => `${key}=${value}`))),
   ];
-  const list = here.map(({ role, port }) => `${role} ${codeSpan(String(port?.value ?? ''))}`);
+  const instanceTexts = instances.map(({ role, port }) => `${role} ${codeSpan(String(port?.value ?? ''))}`);
   const hardware = [
-    planned?.cpu === undefined ? undefined : `${planned.cpu.value.mid} CPU`,
-    planned?.memory === undefined ? undefined : printBytes(planned.memory.value.mid, 'binary'),
+    plannedHardware?.cpu === undefined ? undefined : `${plannedHardware.cpu.value.mid} CPU`,
+    plannedHardware?.memory === undefined
+      ? undefined
+      : printBytes(plannedHardware.memory.value.mid, 'binary'),
   ].filter((part) => part !== undefined);
   return [
     `**${escapeMarkdown(host)}**`,
-    format(messages.onHost, { list: limited(list) }),
-    ...(labels.length === 0 ? [] : [limited(labels.map(codeSpan))]),
+    format(messages.onHost, { list: truncatedList(instanceTexts) }),
+    ...(labels.length === 0 ? [] : [truncatedList(labels.map(codeSpan))]),
     ...(hardware.length === 0 ? [] : [format(messages.planned, { list: hardware.join(', ') })]),
   ];
 }
 
 /** Returns the hover of a label key: its level in `location-labels`, and its values. */
-export function labelKeyHover(context: HoverContext, key: string, ofStores: boolean): string[] {
+export function labelKeyHover(context: HoverContext, key: string, isStoreLabel: boolean): string[] {
   const { cluster, language } = context;
   if (cluster === undefined) return [];
   const format = formatIn(language);
   const levels = cluster.replication.locationLabels.value;
   const level = levels.indexOf(key);
-  const values = [...new Set(carriers(context, key).map(({ value }) => value))].sort(compareNatural);
-  const place =
+  const values = [...new Set(storesWithLabel(context, key).map(({ value }) => value))].sort(compareNatural);
+  const levelSentence =
     level < 0
       ? format(messages.noLevel)
       : format(messages.level, {
@@ -51,23 +53,25 @@ export function labelKeyHover(context: HoverContext, key: string, ofStores: bool
           list: escapeMarkdown(levels.join(', ')),
         });
   return [
-    `**${escapeMarkdown(key)}** — ${format(ofStores ? messages.labelKey : messages.labelOfTiDB)}`,
-    ...(ofStores ? [place] : []),
-    ...(values.length === 0 ? [] : [format(messages.labelValues, { values: limited(values.map(codeSpan)) })]),
+    `**${escapeMarkdown(key)}** — ${format(isStoreLabel ? messages.labelKey : messages.labelOfOtherComponent)}`,
+    ...(isStoreLabel ? [levelSentence] : []),
+    ...(values.length === 0
+      ? []
+      : [format(messages.labelValues, { values: truncatedList(values.map(codeSpan)) })]),
   ];
 }
 
 /** Returns the hover of a label value, which lists the stores that have it. */
 export function labelValueHover(context: HoverContext, key: string, value: string): string[] {
-  const stores = carriers(context, key).filter((label) => label.value === value);
+  const stores = storesWithLabel(context, key).filter((label) => label.value === value);
   if (stores.length === 0) return [];
   const hosts = new Set(stores.map(({ instance }) => instance.host?.value ?? instance.id));
-  const list = limited(stores.map(({ instance }) => codeSpan(instance.id)));
+  const list = truncatedList(stores.map(({ instance }) => codeSpan(instance.id)));
   const args = { count: stores.length, hosts: hosts.size, label: codeSpan(`${key}=${value}`), list };
-  return [formatIn(context.language)(messages.carriers, args)];
+  return [formatIn(context.language)(messages.storesWithLabel, args)];
 }
 
-function carriers({ cluster }: HoverContext, key: string): { instance: Instance; value: string }[] {
+function storesWithLabel({ cluster }: HoverContext, key: string): { instance: Instance; value: string }[] {
   const stores = (cluster?.instances ?? []).filter(({ role }) => role === 'tikv' || role === 'tiflash');
   return stores.flatMap((instance) =>
     instance.labels.filter((label) => label.key === key).map(({ value }) => ({ instance, value })),
@@ -77,15 +81,16 @@ function carriers({ cluster }: HoverContext, key: string): { instance: Instance;
 export function versionHover({ language }: HoverContext, version: string): string[] {
   const format = formatIn(language);
   if (parseVersion(version) === undefined) return [format(messages.version)];
+  // The newest release with the same major and minor number. Undefined if that series has no long-term support.
   const newest = releaseOfLine(version);
-  const line =
+  const supportSentence =
     newest === undefined
       ? format(messages.noLts, { version: newestLts })
       : format(messages.ltsLine, { version: newest });
-  return [`**${escapeMarkdown(version)}** — ${format(messages.version)}`, line];
+  return [`**${escapeMarkdown(version)}** — ${format(messages.version)}`, supportSentence];
 }
 
-function limited(list: readonly string[]): string {
-  const shown = list.slice(0, listedMost).join(', ');
-  return list.length > listedMost ? `${shown}, … (${list.length})` : shown;
+function truncatedList(list: readonly string[]): string {
+  const listedText = list.slice(0, maxListed).join(', ');
+  return list.length > maxListed ? `${listedText}, … (${list.length})` : listedText;
 }

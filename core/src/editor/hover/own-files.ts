@@ -1,87 +1,107 @@
-/** Builds the hovers in Regionwise's own file formats: the meaning of a key, and its value with units. */
+/**
+ * Builds the hovers in plans and scenarios: the meaning of a key, and its value with units. The schema of such a file
+ * is a tree with a `KeyNode` for each key.
+ */
 
 import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import type { MapNode, Pair, ParsedFile, Place, YamlNode } from '../../base/text/tree/node';
 import { asMap, resolve } from '../../base/text/tree/walk';
 import { printBytes, printInterval } from '../../base/units/print';
 import { isExact, type Quantity } from '../../base/units/quantity';
-import { readAmount } from '../../input/formats/schema/amount';
+import { readQuantityNode } from '../../input/formats/schema/amount';
 import { childOf, type KeyNode, type KeySpec } from '../../input/formats/schema/key-spec';
 import { codesOf } from '../../input/formats/schema/messages';
-import { holds } from '../context/path-at';
+import { containsOffset } from '../context/path-at';
 
 export interface Hover {
+  /** The key that the hover belongs to. */
   readonly at: Place;
   /** The paragraphs of the hover. The first has the key and its value. */
-  readonly lines: readonly string[];
+  readonly paragraphs: readonly string[];
   /** The key's path in the schema, such as `hosts.*.cpu`, and its name as written in the file. */
-  readonly of?: { readonly key: string; readonly name: string };
+  readonly schemaKey?: { readonly key: string; readonly name: string };
 }
 
-const words = {
+const messages = {
   fallback: tr('Without it: {text}'),
   example: tr('Example: {text}'),
 };
 
 /** Returns the schema's description of the innermost key whose pair contains the offset. */
-export function hoverAt(
+export function planOrScenarioHover(
   parsed: ParsedFile,
   offset: number,
-  tree: KeyNode,
+  schema: KeyNode,
   language: Language,
 ): Hover | undefined {
   const root = asMap(parsed.documents[0]?.root);
-  const found = root === undefined ? undefined : innermost(root, tree, offset);
-  const spec = found?.node.spec;
-  if (found === undefined || spec === undefined) return undefined;
-  const { key } = found.pair;
-  return { at: key, lines: linesOf(found.pair, spec, language), of: { key: spec.path, name: key.text } };
+  const keyAtOffset = root === undefined ? undefined : innermostKeyInMap(root, schema, offset);
+  const spec = keyAtOffset?.node.spec;
+  if (keyAtOffset === undefined || spec === undefined) return undefined;
+  const { key } = keyAtOffset.pair;
+  return {
+    at: key,
+    paragraphs: paragraphsOf(keyAtOffset.pair, spec, language),
+    schemaKey: { key: spec.path, name: key.text },
+  };
 }
 
-interface Found {
+/** A key and its value in the file, with the schema's node for that key. */
+interface KeyAtOffset {
   readonly pair: Pair;
   readonly node: KeyNode;
 }
 
-function innermost(map: MapNode, tree: KeyNode | undefined, offset: number): Found | undefined {
+function innermostKeyInMap(
+  map: MapNode,
+  schema: KeyNode | undefined,
+  offset: number,
+): KeyAtOffset | undefined {
   for (const pair of map.pairs) {
-    if (!holds(pair, offset)) continue;
-    const node = childOf(tree, pair.key.text);
+    if (!containsOffset(pair, offset)) continue;
+    const node = childOf(schema, pair.key.text);
     if (node === undefined) return undefined;
-    return within(pair.value, node, offset) ?? { pair, node };
+    return innermostKeyInValue(pair.value, node, offset) ?? { pair, node };
   }
   return undefined;
 }
 
-function within(value: YamlNode | undefined, node: KeyNode, offset: number): Found | undefined {
-  const found = resolve(value);
-  if (found === undefined || !holds(found, offset)) return undefined;
-  if (found.kind === 'map') return innermost(found, node, offset);
-  if (found.kind !== 'sequence') return undefined;
-  const item = found.items.find((one) => holds(one, offset));
-  return item === undefined || node.item === undefined ? undefined : within(item, node.item, offset);
+function innermostKeyInValue(
+  value: YamlNode | undefined,
+  node: KeyNode,
+  offset: number,
+): KeyAtOffset | undefined {
+  const resolved = resolve(value);
+  if (resolved === undefined || !containsOffset(resolved, offset)) return undefined;
+  if (resolved.kind === 'map') return innermostKeyInMap(resolved, node, offset);
+  if (resolved.kind !== 'sequence') return undefined;
+  const item = resolved.items.find((one) => containsOffset(one, offset));
+  return item === undefined || node.item === undefined
+    ? undefined
+    : innermostKeyInValue(item, node.item, offset);
 }
 
-function linesOf(pair: Pair, spec: KeySpec, language: Language): string[] {
-  const value =
-    spec.type.kind === 'quantity' ? readAmount(pair.value, spec.type, codesOf('plan')) : undefined;
-  const lines = [
-    value?.ok ? `**${pair.key.text}** = ${inEveryUnit(value.value)}` : `**${pair.key.text}**`,
+function paragraphsOf(pair: Pair, spec: KeySpec, language: Language): string[] {
+  const amount =
+    spec.type.kind === 'quantity' ? readQuantityNode(pair.value, spec.type, codesOf('plan')) : undefined;
+  const paragraphs = [
+    amount?.ok ? `**${pair.key.text}** = ${printWithBothUnits(amount.value)}` : `**${pair.key.text}**`,
     translate(spec.description, language),
   ];
-  const add = (template: Template, text: string | undefined) => {
-    if (text !== undefined) lines.push(translate(template, language).replace('{text}', text));
+  const addIfDefined = (template: Template, text: string | undefined) => {
+    if (text !== undefined) paragraphs.push(translate(template, language).replace('{text}', text));
   };
-  add(words.fallback, spec.fallback);
-  add(words.example, spec.example);
-  return lines;
+  addIfDefined(messages.fallback, spec.fallback);
+  addIfDefined(messages.example, spec.example);
+  return paragraphs;
 }
 
 /** Formats a quantity. An exact size is shown in both binary and decimal units, which are easily confused. */
-function inEveryUnit(quantity: Quantity): string {
-  const first = printInterval(quantity, quantity.dimension, quantity.family);
-  if (quantity.currency !== undefined) return first.replaceAll('USD', quantity.currency);
-  if (quantity.dimension !== 'bytes' || !isExact(quantity)) return first;
-  const other = printBytes(quantity.mid, quantity.family === 'binary' ? 'decimal' : 'binary');
-  return other === first ? first : `${first} = ${other}`;
+function printWithBothUnits(quantity: Quantity): string {
+  const inWrittenUnits = printInterval(quantity, quantity.dimension, quantity.family);
+  // `printInterval` prints all money as USD, so the stated currency is put in its place.
+  if (quantity.currency !== undefined) return inWrittenUnits.replaceAll('USD', quantity.currency);
+  if (quantity.dimension !== 'bytes' || !isExact(quantity)) return inWrittenUnits;
+  const inOtherUnits = printBytes(quantity.mid, quantity.family === 'binary' ? 'decimal' : 'binary');
+  return inOtherUnits === inWrittenUnits ? inWrittenUnits : `${inWrittenUnits} = ${inOtherUnits}`;
 }

@@ -1,4 +1,7 @@
-/** Builds the hovers that explain the lenses, on a section and on a memory setting. */
+/**
+ * Builds the hovers that explain the lenses on capacity. They appear on a section and on a memory setting. A
+ * `LensFigure` is the content of one lens.
+ */
 
 import { formatIn, type Language } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -8,7 +11,7 @@ import { configMapsOf } from '../../input/config/maps';
 import { describeCluster } from '../../model/description/describe';
 import { statusMarks } from '../../model/results/outcome';
 import { inlineMarkdown } from '../../present/summary-markdown';
-import { holds, pathAt } from '../context/path-at';
+import { containsOffset, pathAt } from '../context/path-at';
 import { type SizedSetting, sizedSettings } from '../hints/sized-settings';
 import { memoryFigures } from '../lenses/budgets';
 import type { LensFigure } from '../lenses/figure';
@@ -16,15 +19,18 @@ import { nodesIn } from '../lenses/size';
 import type { HoverContext } from './context';
 
 /** Matches the memory limits of systemd and Kubernetes. The components' own settings are in `sizedSettings`. */
-const limitKey = /(?:resource_control\.memory_limit|(?:limits|requests|resources)\.memory)$/;
+const memoryLimitPattern = /(?:resource_control\.memory_limit|(?:limits|requests|resources)\.memory)$/;
 
-/** Returns a Markdown paragraph for each figure with an explanation. Other figures join the preceding title. */
+/**
+ * Returns a Markdown paragraph for each lens that has an explanation. A lens without an explanation adds its title to
+ * the preceding paragraph.
+ */
 export function figureParagraphs(figures: readonly LensFigure[], language: Language): string[] {
-  const { sentence } = punctuation(language);
+  const { sentence: sentenceSeparator } = punctuation(language);
   const paragraphs: { titles: string[]; text: string }[] = [];
   for (const { titles, explain } of figures) {
     const [title = ''] = titles;
-    const text = (explain?.() ?? []).join(sentence);
+    const text = (explain?.() ?? []).join(sentenceSeparator);
     const last = paragraphs.at(-1);
     if (text === '' && last !== undefined) last.titles.push(title);
     else paragraphs.push({ titles: [title], text });
@@ -42,18 +48,19 @@ export function memoryHover(
 ): string[] {
   const { path: keys = [], pair } = pathAt(parsed, offset) ?? {};
   if (cluster === undefined || cluster.fragment || pair === undefined) return [];
-  const isHere = ({ resource, at }: SizedSetting) => resource === 'memory' && at === pair.value;
-  const isSetting = () =>
+  const isHoveredMemorySetting = ({ resource, at }: SizedSetting) =>
+    resource === 'memory' && at === pair.value;
+  const isOnMemorySetting = () =>
     keys.some((key) => key.includes('config')) &&
-    configMapsOf(cluster).some((map) => sizedSettings(map).some(isHere));
-  if (!limitKey.test(keys.join('.')) && !isSetting()) return [];
+    configMapsOf(cluster).some((map) => sizedSettings(map).some(isHoveredMemorySetting));
+  if (!memoryLimitPattern.test(keys.join('.')) && !isOnMemorySetting()) return [];
   const context = {
     described: describeCluster(cluster, plan),
     language,
     format: formatIn(language),
     today: undefined,
   };
-  const figures = memoryFigures(context, nodesAt(cluster, path, offset, keys)).map(
+  const figures = memoryFigures(context, affectedInstances(cluster, path, offset, keys)).map(
     ({ status, titles, ...figure }) => ({
       ...figure,
       titles: titles.map((title) => `${statusMarks[status ?? 'unknown']} ${title}`),
@@ -62,19 +69,29 @@ export function memoryHover(
   return figureParagraphs(figures, language);
 }
 
-/** Returns the nodes that a setting applies to: its instance, its section, its `server_configs` component, or all. */
-function nodesAt(
+/**
+ * Returns the instances that the setting at an offset applies to:
+ * - inside an instance, that instance;
+ * - elsewhere in a section, all instances of the section;
+ * - under `server_configs`, the instances of the configured component;
+ * - otherwise, all instances.
+ */
+function affectedInstances(
   cluster: Cluster,
   path: string,
   offset: number,
   keys: readonly string[],
 ): readonly Instance[] {
-  const section = cluster.sections.find(({ place }) => isIn(place, path) && holds(place, offset));
+  const section = cluster.sections.find(({ place }) => isIn(place, path) && containsOffset(place, offset));
   if (section !== undefined) {
-    const nodes = nodesIn(cluster, section);
-    const own = nodes.filter(({ place }) => isIn(place, path) && holds(place, offset));
-    return own.length > 0 ? own : nodes;
+    const sectionInstances = nodesIn(cluster, section);
+    const instancesAtOffset = sectionInstances.filter(
+      ({ place }) => isIn(place, path) && containsOffset(place, offset),
+    );
+    return instancesAtOffset.length > 0 ? instancesAtOffset : sectionInstances;
   }
-  const shared = keys.indexOf('server_configs');
-  return cluster.instances.filter(({ role }) => shared < 0 || role === keys[shared + 1]);
+  const serverConfigsIndex = keys.indexOf('server_configs');
+  return cluster.instances.filter(
+    ({ role }) => serverConfigsIndex < 0 || role === keys[serverConfigsIndex + 1],
+  );
 }

@@ -22,29 +22,43 @@ const messages = {
   noRule: tr('PD places no peer on {store}: no rule may use it.'),
 };
 
-/** Returns a sentence for each reason, or none if the store accepts peers and leaders. Dumped Regions are ignored. */
+/**
+ * Returns a sentence for each reason why PD refuses the store, or none if the store accepts peers and leaders. Only
+ * the store itself is judged, not the Regions in a dump.
+ */
 export function storeRestrictions(
   cluster: Cluster,
   plan: Plan | undefined,
   instance: Instance,
   language: Language,
 ): readonly string[] {
-  const described = describeCluster(cluster, plan);
-  const { node, store } = described.stores.find((one) => one.node.id === instance.id) ?? {};
+  const description = describeCluster(cluster, plan);
+  const { node, store } = description.stores.find((candidate) => candidate.node.id === instance.id) ?? {};
   if (store === undefined || node === undefined) return [];
-  const { view, rules } = described;
-  const explainer = new Explainer(described);
-  const report = (template: Template, why: Wording): Message => message(template, { store: node.id, why });
-  if (rules?.rules.every(({ labelConstraints }) => !matchesConstraints(store, labelConstraints)) === true) {
+  const { view: pdView, rules } = description;
+  const explainer = new Explainer(description);
+  const storeSentence = (template: Template, why: Wording): Message =>
+    message(template, { store: node.id, why });
+  const matchesNoRule = rules?.rules.every(
+    ({ labelConstraints }) => !matchesConstraints(store, labelConstraints),
+  );
+  if (matchesNoRule === true) {
     // TiDB creates the placement rule for TiFlash with the first TiFlash replica, so a missing rule is normal.
-    return node.role === 'tiflash' ? [] : [render(report(messages.noRule, ''), language)];
+    return node.role === 'tiflash' ? [] : [render(storeSentence(messages.noRule, ''), language)];
   }
-  const { takesRegions, takesLeaders } = explainStore(view, store);
-  const peers = takesRegions.map((refusal) => report(messages.noPeer, explainer.refusal(refusal).sentence));
-  const known = new Set(takesRegions.map(({ code }) => code));
-  const leaders = node.role === 'tikv' ? takesLeaders.filter(({ code }) => !known.has(code)) : [];
+  // The two lists hold the reasons why PD places no peer and no leader on the store. A reason that is in both lists
+  // is reported once.
+  const { takesRegions: peerRefusals, takesLeaders: leaderRefusals } = explainStore(pdView, store);
+  const peerSentences = peerRefusals.map((refusal) =>
+    storeSentence(messages.noPeer, explainer.refusal(refusal).sentence),
+  );
+  const peerRefusalCodes = new Set(peerRefusals.map(({ code }) => code));
+  const leaderOnlyRefusals =
+    node.role === 'tikv' ? leaderRefusals.filter(({ code }) => !peerRefusalCodes.has(code)) : [];
   return [
-    ...peers,
-    ...leaders.map((refusal) => report(messages.noLeader, explainer.refusal(refusal).sentence)),
+    ...peerSentences,
+    ...leaderOnlyRefusals.map((refusal) =>
+      storeSentence(messages.noLeader, explainer.refusal(refusal).sentence),
+    ),
   ].map((sentence) => render(sentence, language));
 }

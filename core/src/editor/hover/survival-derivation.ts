@@ -1,7 +1,13 @@
+/**
+ * Explains, for a hover, how the `survive` command calculates the share of Regions that a failure takes offline. The
+ * model has one part for each placement rule. A part arranges its stores in a tree of failure domains, whose leaves
+ * are pools: sets of stores that PD does not tell apart. `placed` is the number of copies that PD can place.
+ */
+
 import { type Hit, hitOf } from '../../answers/judge/copies/hit';
 import type { PlacementNode } from '../../answers/judge/copies/placement-tree';
 import type { RulePart } from '../../answers/judge/copies/rule-parts';
-import { breaking } from '../../answers/judge/copies/shares';
+import { copiesToBreakQuorum } from '../../answers/judge/copies/shares';
 import { damageOf } from '../../answers/judge/damage';
 import { type SurvivalModel, survivalModels } from '../../answers/judge/model';
 import { ruleWords } from '../../answers/judge/rule-text';
@@ -40,9 +46,11 @@ const messages = {
   sampled: tr(
     'Counted over {count} sample Regions, placed by these rules and balanced by PD’s region scores.',
   ),
-  settled: tr('{domain} holds {fixed} of the {copies} copies in {place}.'),
-  single: tr('The copy in {place} is on {domain} with chance {chance}.'),
-  chosen: tr('{domain} holds {fixed} of the {copies} copies in {place}, or one more with chance {chance}.'),
+  certainCopies: tr('{domain} holds {fixed} of the {copies} copies in {place}.'),
+  onlyCopy: tr('The copy in {place} is on {domain} with chance {chance}.'),
+  possibleExtraCopy: tr(
+    '{domain} holds {fixed} of the {copies} copies in {place}, or one more with chance {chance}.',
+  ),
   pool: tr(
     '{failed} of the {stores} stores in {place} fail. They hold x of its copies with chance C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies}).',
   ),
@@ -52,8 +60,8 @@ const messages = {
   range: tr('Other placements with equally full stores give between {low} and {high}.'),
 };
 
-/** The number of steps after which an example stops describing further domains. */
-const stepsMax = 12;
+/** The number of steps after which an example describes no further domains. */
+const maxSteps = 12;
 
 /** Explains how `survive` calculated its result: the placement, and one example failure. */
 export function derivationOf(cluster: Description, result: SurviveResult, language: Language): Derivation {
@@ -62,43 +70,49 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
   const model = survivalModels(cluster).main;
   const { placed, replicas } = model;
   const stores = result.stores;
-  const steady = model.steady();
+  const sample = model.regionSample();
   const placement = [
     format(messages.copies, { replicas, stores, placed, quorum: majority(placed) }),
     ...ruleLines(model, language),
-    ...(steady === undefined ? [] : [format(messages.sampled, { count: steady.count })]),
+    ...(sample === undefined ? [] : [format(messages.sampled, { count: sample.count })]),
   ];
-  // Shares that are counted from a dump or a sample have no formula, and so no steps.
-  const hasSteps = model.copysets === undefined && steady === undefined && model.parts.length === 1;
-  const telling = hasSteps ? exampleFailure(result) : undefined;
-  const steps = telling === undefined ? undefined : deriveFailure(model, telling.domains, language);
+  // The shares may be counted from the Regions of a dump (`copysets`) or from a sample. Then there is no formula, and
+  // so there are no steps. The formula also needs a single placement rule.
+  const hasSteps = model.copysets === undefined && sample === undefined && model.ruleParts.length === 1;
+  const failure = hasSteps ? exampleFailure(result) : undefined;
+  const steps = failure === undefined ? undefined : deriveFailure(model, failure.domains, language);
   const example =
-    telling === undefined || steps === undefined ? undefined : { domains: telling.domains, steps };
+    failure === undefined || steps === undefined ? undefined : { domains: failure.domains, steps };
   return { placement, example };
 }
 
 /** Returns sentences on the placement: the replication settings if there is one plain rule, or else each rule. */
-function ruleLines({ parts, placed }: SurvivalModel, language: Language): readonly string[] {
+function ruleLines({ ruleParts: parts, placed }: SurvivalModel, language: Language): readonly string[] {
   const format = formatIn(language);
-  const [only, second] = parts;
-  if (only === undefined || second !== undefined || only.rule.labelConstraints.length > 0) {
+  const [firstPart, secondPart] = parts;
+  if (firstPart === undefined || secondPart !== undefined || firstPart.rule.labelConstraints.length > 0) {
     return parts.map(({ rule }) => `${render(ruleWords(rule), language)}${punctuation(language).stop}`);
   }
-  const { locationLabels, isolationLevel } = only.rule;
+  const { locationLabels, isolationLevel } = firstPart.rule;
   return [
     locationLabels.length === 0
       ? format(messages.unlabelled, { placed })
       : format(messages.labelled, { labels: locationLabels.join(', ') }),
-    ...(only.isolationIndex < 0 ? [] : [format(messages.isolation, { level: isolationLevel })]),
+    ...(firstPart.isolationIndex < 0 ? [] : [format(messages.isolation, { level: isolationLevel })]),
   ];
 }
 
-/** Returns the first single failure, or else pair, that takes Regions offline. Finer levels are searched first. */
+/**
+ * Returns the first failure of one domain that takes Regions offline, or else the first failure of two. Finer levels
+ * are searched first.
+ */
 function exampleFailure({ levels }: SurviveResult): FailureResult | undefined {
-  for (const size of [1, 2]) {
+  for (const domainCount of [1, 2]) {
     for (const { failures } of [...levels].reverse()) {
-      const found = failures.find(({ domains, unavailable }) => domains.length === size && unavailable > 0);
-      if (found !== undefined) return found;
+      const failure = failures.find(
+        ({ domains, unavailable }) => domains.length === domainCount && unavailable > 0,
+      );
+      if (failure !== undefined) return failure;
     }
   }
   return undefined;
@@ -111,25 +125,28 @@ export function deriveFailure(
   language: Language,
 ): readonly string[] | undefined {
   const format = formatIn(language);
-  const failed: FailureDomain[] = [];
+  const failedDomains: FailureDomain[] = [];
   for (const path of domains) {
-    const domain = model.levels.flatMap((level) => level.domains).find((each) => each.path === path);
+    const domain = model.levels
+      .flatMap((level) => level.domains)
+      .find((chanceTexts) => chanceTexts.path === path);
     if (domain === undefined) return undefined;
-    failed.push(domain);
+    failedDomains.push(domain);
   }
-  const { hit, chances, shares, range } = damageOf(model, failed);
+  // `chances[n]` is the chance that a Region loses n copies. `hit.stores` are the stores that fail.
+  const { hit, chances, shares, range } = damageOf(model, failedDomains);
   const steps: string[] = [];
-  const [part] = model.parts;
+  const [part] = model.ruleParts;
   // The formula covers only a single placement rule.
   if (part === undefined || chances.length === 0) return steps;
-  placeSteps(part, part.tree.root, part.placed, hitOf(part.tree, hit.stores), format, steps);
-  const each = chances.flatMap((chance, gone) =>
-    chance === 0 ? [] : [format(messages.chance, { gone, chance: fraction(chance) })],
+  appendDomainSteps(part, part.tree.root, part.placed, hitOf(part.tree, hit.stores), format, steps);
+  const chanceTexts = chances.flatMap((chance, lostCopies) =>
+    chance === 0 ? [] : [format(messages.chance, { gone: lostCopies, chance: printChance(chance) })],
   );
   const share = printShare(shares.unavailable);
   steps.push(
-    format(messages.chances, { chances: each.join(punctuation(language).clause) }),
-    format(messages.unavailable, { breaks: breaking(model.placed), share }),
+    format(messages.chances, { chances: chanceTexts.join(punctuation(language).clause) }),
+    format(messages.unavailable, { breaks: copiesToBreakQuorum(model.placed), share }),
   );
   if (range.low < range.high) {
     steps.push(format(messages.range, { low: printShare(range.low), high: printShare(range.high) }));
@@ -137,8 +154,11 @@ export function deriveFailure(
   return steps;
 }
 
-/** Appends a step for each domain below `node` whose copies fail, with certainty or by chance. */
-function placeSteps(
+/**
+ * Appends a step for each domain below `node` whose copies fail, with certainty or by chance. `node` is a domain in
+ * the tree that holds `copies` copies of a Region. `hit` has the number of failed stores in each domain.
+ */
+function appendDomainSteps(
   part: RulePart,
   node: PlacementNode,
   copies: number,
@@ -146,38 +166,52 @@ function placeSteps(
   format: Format,
   steps: string[],
 ): void {
-  const failed = hit.failed.get(node) ?? 0;
-  if (failed === 0 || copies === 0 || steps.length >= stepsMax) return;
+  const failedStores = hit.failed.get(node) ?? 0;
+  if (failedStores === 0 || copies === 0 || steps.length >= maxSteps) return;
   const { shape } = node;
-  const place = node.path === '' ? format(messages.cluster) : partName(node.path);
-  if (failed === shape.stores) return;
+  const domainName = node.path === '' ? format(messages.cluster) : partName(node.path);
+  if (failedStores === shape.stores) return;
   if (shape.kind === 'pool') {
     const { stores } = shape;
-    steps.push(format(messages.pool, { place, failed, stores, copies, left: stores - failed }));
+    steps.push(
+      format(messages.pool, {
+        place: domainName,
+        failed: failedStores,
+        stores,
+        copies,
+        left: stores - failedStores,
+      }),
+    );
     return;
   }
+  // Child domains of the same shape form a group. `fixed` has the copies that each domain of a group holds for
+  // certain, and `free` has the chance that it holds one more.
   const { fixed, free } = part.spreads.of(shape, copies);
   for (const child of hit.children.get(node) ?? []) {
-    const index = shape.groups.findIndex((group) => group.shape === child.shape);
-    const certain = fixed[index] ?? 0;
-    const more = free.find(({ group }) => group === index);
-    const args = { place, copies, domain: partName(child.path), fixed: certain };
-    const failsWhole = hit.failed.get(child) === child.shape.stores;
-    if (more !== undefined)
+    const groupIndex = shape.groups.findIndex((group) => group.shape === child.shape);
+    const certainCopies = fixed[groupIndex] ?? 0;
+    const extraCopy = free.find(({ group }) => group === groupIndex);
+    const args = { place: domainName, copies, domain: partName(child.path), fixed: certainCopies };
+    const failsCompletely = hit.failed.get(child) === child.shape.stores;
+    if (extraCopy !== undefined)
       steps.push(
-        format(copies === 1 ? messages.single : messages.chosen, { ...args, chance: fraction(more.chance) }),
+        format(copies === 1 ? messages.onlyCopy : messages.possibleExtraCopy, {
+          ...args,
+          chance: printChance(extraCopy.chance),
+        }),
       );
-    else if (failsWhole && copies > 1) steps.push(format(messages.settled, args));
-    placeSteps(part, child, certain, hit, format, steps);
-    if (more !== undefined) placeSteps(part, child, certain + 1, hit, format, steps);
+    else if (failsCompletely && copies > 1) steps.push(format(messages.certainCopies, args));
+    appendDomainSteps(part, child, certainCopies, hit, format, steps);
+    if (extraCopy !== undefined) appendDomainSteps(part, child, certainCopies + 1, hit, format, steps);
   }
 }
 
 /** Formats a chance as a fraction such as `1/9` if a denominator up to 200 is exact, or else as a percentage. */
-function fraction(value: number): string | Message {
-  for (let below = 2; below <= 200; below++) {
-    const above = Math.round(value * below);
-    if (above > 0 && above < below && Math.abs(above / below - value) < 1e-12) return `${above}/${below}`;
+function printChance(value: number): string | Message {
+  for (let denominator = 2; denominator <= 200; denominator++) {
+    const numerator = Math.round(value * denominator);
+    if (numerator > 0 && numerator < denominator && Math.abs(numerator / denominator - value) < 1e-12)
+      return `${numerator}/${denominator}`;
   }
   return printShare(value);
 }

@@ -1,8 +1,17 @@
-/** Builds the disk and memory lenses. Each shows today's figures of the worst budget among its nodes. */
+/**
+ * Builds the disk and memory lenses of a section. Each shows today's numbers for the worst budget among the section's
+ * nodes. A lens has titles, a note that gives the reason for a warning, and sentences for its hover.
+ */
 
-import { usualHorizon } from '../../answers/size/count-nodes';
+import { defaultHorizon } from '../../answers/size/count-nodes';
 import { type Template, tr } from '../../base/messages/message';
-import { printBytes, printShare, printUse, roundedUp, roundFamily } from '../../base/units/print';
+import {
+  naturalByteFamily,
+  printBytes,
+  printShare,
+  printUse,
+  roundUpToPrintedBytes,
+} from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import type { Instance } from '../../input/cluster/cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
@@ -12,8 +21,8 @@ import type { Description } from '../../model/description/describe';
 import { budgetMark } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { type MemoryBudget, worstExcesses } from '../../model/sizing/memory/machines';
-import type { OwnBudget } from '../../model/sizing/own-budget';
-import { namedParts, tightestOf, usedBytesOf } from '../../present/summaries/size-budgets';
+import type { SingleBudget } from '../../model/sizing/own-budget';
+import { namedParts, tightestBudget, usedBytesOf } from '../../present/summaries/size-budgets';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {
@@ -34,14 +43,14 @@ const notes = {
 const sentences = {
   parts: tr('Today on {scope}: {parts}.'),
   part: tr('{name} {bytes}'),
-  least: tr('For the next {months} months it needs a disk of at least {bytes}.'),
+  diskNeeded: tr('For the next {months} months it needs a disk of at least {bytes}.'),
   machine: tr('The machine {scope} has {total} of memory.'),
   shared: tr('The machine {scope} has {total} of memory for {count} processes.'),
   cap: tr('{scope} may use {total} of memory.'),
   noMemory: tr('No file gives the memory of {scope}.'),
   needs: tr('Needed today: {parts}.'),
-  limit: tr('Its settings allow {bytes}.'),
-  limits: tr('Its settings allow {bytes}, so the kernel may kill a process under load.'),
+  settingsFit: tr('Its settings allow {bytes}.'),
+  settingsTooHigh: tr('Its settings allow {bytes}, so the kernel may kill a process under load.'),
   later: tr('In {months} months it needs {bytes}.'),
 };
 
@@ -60,50 +69,65 @@ export function worstBudget<Resource extends keyof Budgets>(
 ): Budgets[Resource] | undefined {
   const { growth, qpsGrowth } = described.demand.subject.plan?.workload ?? {};
   const ids = new Set(nodes.map(({ id }) => id));
-  const own = budgetsOf(described, (growth ?? qpsGrowth) ? month : 0).filter(
+  // Without growth, every month has the budgets of month 0.
+  const budgetsOfNodes = budgetsOf(described, (growth ?? qpsGrowth) ? month : 0).filter(
     (one): one is Budgets[Resource] =>
       one.resource === resource && one.instances.some(({ id }) => ids.has(id)),
   );
-  return tightestOf(own);
+  return tightestBudget(budgetsOfNodes);
 }
 
-/** Returns the lens of the fullest disk's use, without reserved space. For an unknown disk, it shows the size to buy. */
+/**
+ * Returns the lens that shows how full the fullest disk is. Reserved space does not count as used. If the disk's size
+ * is unknown, the lens shows the size to buy.
+ */
 export function diskFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format } = context;
   const today = worstBudget(described, 'disk', nodes);
-  const later = worstBudget(described, 'disk', nodes, usualHorizon);
-  if (today === undefined || later === undefined || today.leastBytes === 0) return [];
+  const atHorizon = worstBudget(described, 'disk', nodes, defaultHorizon);
+  // `leastBytes` is the smallest disk that is enough, or 0 if the need is unknown.
+  if (today === undefined || atHorizon === undefined || today.leastBytes === 0) return [];
   const { totalBytes, scope } = today;
-  const family = totalBytes === null ? 'decimal' : roundFamily(totalBytes);
-  const bytes = printBytes(totalBytes === null ? roundedUp(later.leastBytes) : later.leastBytes, family);
-  const status = statusOf(today, later);
+  const unitFamily = totalBytes === null ? 'decimal' : naturalByteFamily(totalBytes);
+  const bytes = printBytes(
+    totalBytes === null ? roundUpToPrintedBytes(atHorizon.leastBytes) : atHorizon.leastBytes,
+    unitFamily,
+  );
+  const status = statusOf(today, atHorizon);
   const explain = () => [
-    format(sentences.parts, { scope, parts: partsText(context, today, family) }),
-    ...(totalBytes === null ? [format(sentences.least, { months: usualHorizon, bytes })] : []),
+    format(sentences.parts, { scope, parts: partsText(context, today, unitFamily) }),
+    ...(totalBytes === null ? [format(sentences.diskNeeded, { months: defaultHorizon, bytes })] : []),
   ];
   if (totalBytes === null) return [{ status, titles: [format(titles.diskNeeded, { bytes })], explain }];
-  const own = shareTitles(context, titles.disk, usedBytesOf(today), totalBytes);
-  return [{ status, titles: own, note: format(notes.disk, { bytes }), explain }];
+  const lensTitles = shareTitles(context, titles.disk, usedBytesOf(today), totalBytes);
+  return [{ status, titles: lensTitles, note: format(notes.disk, { bytes }), explain }];
 }
 
-/** Returns the memory lens of the fullest machine or Pod. If only the process limits are too high, it shows their sum. */
+/**
+ * Returns the memory lens of the fullest machine or Pod. A budget's status `warning` means that the need fits, but
+ * the settings allow more memory than there is. The lens then shows what the settings allow.
+ */
 export function memoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format } = context;
   const today = worstBudget(described, 'memory', nodes);
-  const later = worstBudget(described, 'memory', nodes, usualHorizon);
-  if (today === undefined || later === undefined || today.parts.length === 0) return [];
+  const atHorizon = worstBudget(described, 'memory', nodes, defaultHorizon);
+  if (today === undefined || atHorizon === undefined || today.parts.length === 0) return [];
+  // The worst overrun, if any: `bytes` are taken, but the machine or a process's cap provides only `availableBytes`.
   const [excess] = worstExcesses([today]);
-  const total = excess?.ofBytes ?? today.totalBytes;
-  const family = total === null ? 'binary' : roundFamily(total);
-  const rough = (bytes: number) => printBytes(bytes, family, 'rough');
-  const taken = excess?.bytes ?? today.neededBytes.mid;
-  const status = statusOf(today, later);
+  const totalBytes = excess?.availableBytes ?? today.totalBytes;
+  const unitFamily = totalBytes === null ? 'binary' : naturalByteFamily(totalBytes);
+  const printRoughly = (bytes: number) => printBytes(bytes, unitFamily, 'rough');
+  const takenBytes = excess?.bytes ?? today.neededBytes.mid;
+  const status = statusOf(today, atHorizon);
+  // `isComplete` is true if all parts of the need are known. `limitBytes` is the most that the settings allow.
   const explain = () => [
     memorySentence(context, today),
-    ...(today.isComplete ? [format(sentences.needs, { parts: partsText(context, today, family) })] : []),
-    ...(today.status === 'warning' ? [format(sentences.limits, { bytes: rough(taken) })] : []),
+    ...(today.isComplete ? [format(sentences.needs, { parts: partsText(context, today, unitFamily) })] : []),
+    ...(today.status === 'warning'
+      ? [format(sentences.settingsTooHigh, { bytes: printRoughly(takenBytes) })]
+      : []),
     ...(today.status === 'ok' && today.limitBytes !== null
-      ? [format(sentences.limit, { bytes: rough(today.limitBytes) })]
+      ? [format(sentences.settingsFit, { bytes: printRoughly(today.limitBytes) })]
       : []),
     ...observedMemory(described)
       .filter(({ role }) => nodes.some((node) => node.role === role))
@@ -112,27 +136,36 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
       ),
     ...(status === today.status
       ? []
-      : [format(sentences.later, { months: usualHorizon, bytes: rough(later.neededBytes.mid) })]),
+      : [
+          format(sentences.later, { months: defaultHorizon, bytes: printRoughly(atHorizon.neededBytes.mid) }),
+        ]),
   ];
-  const bytes = rough(later.neededBytes.mid);
-  if (total === null)
+  const bytes = printRoughly(atHorizon.neededBytes.mid);
+  // If the available memory is unknown, the lens names the need, provided that all parts of the need are known.
+  if (totalBytes === null)
     return today.isComplete ? [{ titles: [format(titles.memoryNeeded, { bytes })], explain }] : [];
-  const isLimits = today.status === 'warning';
+  const areLimitsTooHigh = today.status === 'warning';
   const note =
     status === today.status
-      ? format(isLimits ? notes.limits : notes.memory, { bytes: rough(taken) })
-      : format(notes.memoryLater, { bytes, months: usualHorizon });
-  const own = shareTitles(context, isLimits ? titles.limits : titles.memory, taken, total);
-  return [{ status, titles: own, note, explain }];
+      ? format(areLimitsTooHigh ? notes.limits : notes.memory, { bytes: printRoughly(takenBytes) })
+      : format(notes.memoryLater, { bytes, months: defaultHorizon });
+  const lensTitles = shareTitles(
+    context,
+    areLimitsTooHigh ? titles.limits : titles.memory,
+    takenBytes,
+    totalBytes,
+  );
+  return [{ status, titles: lensTitles, note, explain }];
 }
 
+/** Returns the sentence on the available memory: the cap of a process if that is the bound, or else the machine's memory. */
 function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
   const { scope, totalBytes, instances } = budget;
-  const capped = worstExcesses([budget])[0]?.capped;
-  const bytes = capped?.capBytes ?? totalBytes;
+  const cappedProcess = worstExcesses([budget])[0]?.capped;
+  const bytes = cappedProcess?.capBytes ?? totalBytes;
   if (bytes === null) return format(sentences.noMemory, { scope });
-  const total = printBytes(bytes, roundFamily(bytes));
-  if (capped !== undefined) return format(sentences.cap, { scope: capped.instance.id, total });
+  const total = printBytes(bytes, naturalByteFamily(bytes));
+  if (cappedProcess !== undefined) return format(sentences.cap, { scope: cappedProcess.instance.id, total });
   if (budget.processes.some(({ capBytes }) => capBytes === bytes))
     return format(sentences.cap, { scope, total });
   return format(instances.length > 1 ? sentences.shared : sentences.machine, {
@@ -143,21 +176,26 @@ function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
 }
 
 /** Returns today's status, or a warning if a budget that holds today fails within the horizon. */
-function statusOf(today: OwnBudget, later: OwnBudget): OutcomeStatus {
-  return today.status === 'ok' && later.status === 'failed' ? 'warning' : budgetMark(today);
+function statusOf(today: SingleBudget, atHorizon: SingleBudget): OutcomeStatus {
+  return today.status === 'ok' && atHorizon.status === 'failed' ? 'warning' : budgetMark(today);
 }
 
 /** Returns the long title, such as `Disk 53 % of 3 TB`, and the short one for a crowded line, `Disk 53 %`. */
-function shareTitles({ format }: LensContext, words: Template, bytes: number, total: number): string[] {
-  return [printUse(bytes, total), printShare(bytes / total, 'rough')].map((share) =>
-    format(words, { share }),
+function shareTitles(
+  { format }: LensContext,
+  template: Template,
+  bytes: number,
+  totalBytes: number,
+): string[] {
+  return [printUse(bytes, totalBytes), printShare(bytes / totalBytes, 'rough')].map((share) =>
+    format(template, { share }),
   );
 }
 
-function partsText({ format, language }: LensContext, budget: OwnBudget, family: ByteFamily): string {
+function partsText({ format, language }: LensContext, budget: SingleBudget, unitFamily: ByteFamily): string {
   return namedParts({ ...budget, count: 1 }, language)
     .map(({ label, bytes }) =>
-      format(sentences.part, { name: label, bytes: printBytes(bytes, family, 'rough') }),
+      format(sentences.part, { name: label, bytes: printBytes(bytes, unitFamily, 'rough') }),
     )
     .join(' · ');
 }

@@ -8,7 +8,7 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { currencyOf } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 
-const cost = tr('{cost} {currency} a month');
+const costTitle = tr('{cost} {currency} a month');
 
 /** Returns the lens title with the total monthly cost, or undefined if a machine has no price. */
 export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string | undefined {
@@ -16,5 +16,5 @@ export function costLens(cluster: Cluster, plan: Plan | undefined, language: Lan
   const total = monthlyPrice(describeCluster(cluster, plan));
   return total === undefined
     ? undefined
-    : formatIn(language)(cost, { cost: printNumber(total), currency: currencyOf(plan) });
+    : formatIn(language)(costTitle, { cost: printNumber(total), currency: currencyOf(plan) });
 }

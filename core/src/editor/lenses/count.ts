@@ -1,10 +1,14 @@
-/** Builds the first lens of a section, which shows whether the nodes are enough and how many are needed. */
+/**
+ * Builds the first lens of a section, which shows whether the nodes are enough and how many are needed. It rests on
+ * the component's order: `present` nodes exist, `count.mid` are needed, `because` names what sets that count, and
+ * `short` tells when the present nodes stop being enough. The safe count is enough in most futures.
+ */
 
-import { usualHorizon } from '../../answers/size/count-nodes';
+import { defaultHorizon } from '../../answers/size/count-nodes';
 import { dateAfter, monthName } from '../../answers/size/dates';
-import { countsOf, noSpareStore } from '../../answers/size/listed';
-import { lacksRepairRoom, lossOf, needSentence, type Order } from '../../answers/size/order';
-import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
+import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
+import { decidingLossOf, lacksRepairRoom, needSentence, type Order } from '../../answers/size/order';
+import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { message, render, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { recommendedShare } from '../../model/results/design-result';
@@ -23,9 +27,9 @@ const titles = {
   needs: tr('Needs {count}, has {present}'),
   guessed: tr('May need {count}, has {present}'),
   outOfService: tr('{needs} (+{count} out)'),
-  inAll: tr('{needs} in all'),
+  total: tr('{needs} in all'),
   cores: tr('Needs {cores} cores'),
-  tooMany: tr('No count is enough'),
+  noCountIsEnough: tr('No count is enough'),
   limited: tr('Limited by {resource}'),
   cpu: tr('CPU {share}'),
 };
@@ -47,43 +51,65 @@ const sentences = {
   assumed: tr('This count rests on an assumption: the hardware or the size of the tables is unknown.'),
 };
 
-/** Returns the count lens of a component, or none if no count is known. `here` is the number of nodes in the section. */
-export function countFigures(context: LensContext, component: Component, here: number): LensFigure[] {
+/**
+ * Returns the count lens of a component. If the needed count is unknown, the lens only names the nodes that are out
+ * of service.
+ */
+export function countFigures(
+  context: LensContext,
+  component: Component,
+  nodesInSection: number,
+): LensFigure[] {
   const { described, format, language } = context;
-  const { problem, orders } = countsOf(described);
+  const { problem, orders } = sizingForLenses(described);
   if (problem !== undefined && component === 'tikv')
     return [
-      { status: 'failed', titles: [format(titles.tooMany)], explain: () => [render(problem, language)] },
+      {
+        status: 'failed',
+        titles: [format(titles.noCountIsEnough)],
+        explain: () => [render(problem, language)],
+      },
     ];
   const order = orders.find((one) => one.component === component);
-  if (order === undefined || (order.because === null && order.short === null)) return [];
-  const { outOfService, short, larger } = order;
-  if (short === null && larger !== null)
+  if (order === undefined) return [];
+  const { outOfService, because, short, larger } = order;
+  const hasNeededCount = because !== null || short !== null;
+  // The nodes are enough in number, but each needs more cores.
+  if (hasNeededCount && short === null && larger !== null)
     return [{ status: 'failed', titles: [format(titles.cores, larger)] }];
-  const listed = orderFigure(context, order);
-  if (listed === undefined) return [];
-  const figure = outOfService === undefined ? listed : servingFigure(context, order, outOfService, listed);
-  if (here === order.present) return [figure];
+  const figureOfAllNodes = hasNeededCount ? orderFigure(context, order) : undefined;
+  if (figureOfAllNodes === undefined)
+    return outOfService === undefined
+      ? []
+      : [{ status: serviceStatus(outOfService), titles: [format(notes.out, { count: outOfService.count })] }];
+  const figure =
+    outOfService === undefined
+      ? figureOfAllNodes
+      : inServiceFigure(context, order, outOfService, figureOfAllNodes);
+  if (nodesInSection === order.present) return [figure];
   // The component's nodes are in several sections, so the title says that the count is a total.
-  const inAll = figure.titles.map((needs) => format(titles.inAll, { needs }));
-  return [{ ...figure, titles: [...inAll, ...figure.titles.slice(-1)] }];
+  const totalTitles = figure.titles.map((needs) => format(titles.total, { needs }));
+  return [{ ...figure, titles: [...totalTitles, ...figure.titles.slice(-1)] }];
 }
 
 /**
- * Returns the lens for an order. Returns undefined if the disk size is guessed: the disk lens then names the size to
- * buy.
+ * Returns the lens for an order. Returns undefined if the disk size is guessed, because the disk lens then names the
+ * size to buy.
  */
 function orderFigure(context: LensContext, order: Order): LensFigure | undefined {
   const { described, format, language, today, safeCounts = [] } = context;
   const { component, present, because, short } = order;
-  const { guesses, uses } = countsOf(described);
+  const { guesses, uses } = sizingForLenses(described);
   const args = { count: order.count.mid, present };
-  const safe = safeCounts.find((one) => one.component === component && one.mid === args.count);
+  const safeCount = safeCounts.find((one) => one.component === component && one.mid === args.count);
   const explain = () => [
     render(needSentence(order, today), language),
-    ...(safe ? [format(sentences.safe, { safe: safe.safe, share: printShare(recommendedShare) })] : []),
+    ...(safeCount
+      ? [format(sentences.safe, { safe: safeCount.safe, share: printShare(recommendedShare) })]
+      : []),
   ];
-  // A shortage is certain unless its own resource is guessed. "Enough" is uncertain if any resource is guessed.
+  // The count is uncertain if it rests on a guessed value. For a shortage, only a guess about the scarce resource
+  // matters. For enough nodes, a guess about any resource does.
   const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
   if (guess?.resource === 'disk-space' && guess.missing === 'hardware') return undefined;
   if (guess !== undefined)
@@ -96,13 +122,14 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     const note = shortageNote(context, order, short);
     return { status: shortageMark(short.month), titles: [format(titles.needs, args)], note, explain };
   }
-  // Memory and disk space have lenses of their own.
-  const limit = uses.find(
+  // Look for a resource that runs out in some month although the nodes are enough. Memory and disk space have lenses
+  // of their own.
+  const exhaustedUse = uses.find(
     ({ resource, month, ...use }) =>
       use.component === component && month !== null && resource !== 'memory' && resource !== 'disk-space',
   );
-  if (limit === undefined) return enoughFigure(context, order, safe, explain);
-  const resource = message(resourceNames[limit.resource]);
+  if (exhaustedUse === undefined) return enoughFigure(context, order, safeCount, explain);
+  const resource = message(resourceNames[exhaustedUse.resource]);
   return {
     status: 'warning',
     titles: [format(titles.limited, { resource })],
@@ -111,7 +138,10 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
   };
 }
 
-/** Returns the lens for enough nodes. It never suggests fewer, because the design may allow for uncertain growth. */
+/**
+ * Returns the lens for enough nodes. It never suggests fewer nodes, because the extra ones may be meant for uncertain
+ * growth.
+ */
 function enoughFigure(
   { described, format }: LensContext,
   { component, present, count }: Order,
@@ -120,7 +150,7 @@ function enoughFigure(
 ): LensFigure {
   const { safe = present, isDoubtful = false } = safeCount ?? {};
   const enough = format(present === 1 ? titles.one : titles.enough, { present });
-  const args = { enough, present, safe, count: count.mid, months: usualHorizon };
+  const args = { enough, present, safe, count: count.mid, months: defaultHorizon };
   if (safe > present && isDoubtful)
     return {
       status: 'warning',
@@ -128,8 +158,8 @@ function enoughFigure(
       note: format(notes.doubtful, args),
       explain,
     };
-  const sentence = component === 'tikv' ? noSpareStore(described) : undefined;
-  if (sentence === undefined)
+  const noSpareSentence = component === 'tikv' ? noSpareStore(described) : undefined;
+  if (noSpareSentence === undefined)
     return {
       status: 'ok',
       titles: [...(safe > present ? [format(titles.safe, args)] : []), enough],
@@ -138,30 +168,30 @@ function enoughFigure(
   return {
     status: 'ok',
     titles: [format(titles.noSpare, args), enough],
-    explain: () => [format(sentences.waits, { sentence }), ...explain()],
+    explain: () => [format(sentences.waits, { sentence: noSpareSentence }), ...explain()],
   };
 }
 
-/** Returns the lens that counts only nodes in service. If its status is unknown, returns `listed`, the lens of all nodes. */
-function servingFigure(
+/** Returns the lens that counts only the nodes in service. If its status is unknown, returns `figureOfAllNodes`. */
+function inServiceFigure(
   { format, language, today }: LensContext,
   order: Order,
   outOfService: OutOfService,
-  listed: LensFigure,
+  figureOfAllNodes: LensFigure,
 ): LensFigure {
   const { count } = outOfService;
-  const [own, other = 'ok'] = [serviceStatus(outOfService), listed.status];
-  const status = isWorse(other, own) ? other : own;
-  if (status === 'unknown') return listed;
+  const [inServiceStatus, allNodesStatus = 'ok'] = [serviceStatus(outOfService), figureOfAllNodes.status];
+  const status = isWorse(allNodesStatus, inServiceStatus) ? allNodesStatus : inServiceStatus;
+  if (status === 'unknown') return figureOfAllNodes;
   const needs = format(titles.needs, { count: order.count.mid, present: order.present - count });
-  const due = replacement([order]);
+  const neededReplacement = dueReplacement([order]);
   return {
     status,
     titles: [format(titles.outOfService, { needs, count }), needs],
-    note: status === own ? format(notes.out, { count }) : listed.note,
+    note: status === inServiceStatus ? format(notes.out, { count }) : figureOfAllNodes.note,
     explain: () => [
       render(needSentence(order, today), language),
-      ...(due ? [render(due.sentence, language)] : []),
+      ...(neededReplacement ? [render(neededReplacement.sentence, language)] : []),
     ],
   };
 }
@@ -170,24 +200,26 @@ function servingFigure(
 function shortageNote(
   { format, today }: LensContext,
   order: Order,
-  { month, allUp }: NonNullable<Order['short']>,
+  { month, allUp: isShortWithAllNodesUp }: NonNullable<Order['short']>,
 ): string | undefined {
   const { because } = order;
   if (because === null) return undefined;
   if (because === 'failures') return format(notes.failures);
   const reason = lacksRepairRoom(order)
-    ? format(notes.repair, { lost: lossOf(order) })
-    : format(allUp ? notes.limited : notes.afterFailure, { resource: message(resourceNames[because]) });
+    ? format(notes.repair, { lost: decidingLossOf(order) })
+    : format(isShortWithAllNodesUp ? notes.limited : notes.afterFailure, {
+        resource: message(resourceNames[because]),
+      });
   const when = monthName({ month, date: dateAfter(today, month) });
   return month === 0 ? reason : format(notes.from, { reason, when });
 }
 
 /** Returns the lens of a component's highest CPU use today, with all nodes up. Empty if load or cores are unknown. */
 export function cpuFigures({ described, format }: LensContext, component: Component): LensFigure[] {
-  const { uses, guesses } = countsOf(described);
+  const { uses, guesses } = sizingForLenses(described);
   const isCpu = (one: { component: Component; resource: string }) =>
     one.component === component && one.resource === 'cpu';
-  const own = guesses.some(isCpu) ? [] : uses.filter(isCpu).map(({ use }) => use);
-  if (own.length === 0) return [];
-  return [{ titles: [format(titles.cpu, { share: printShare(Math.max(...own), 'rough') })] }];
+  const cpuShares = guesses.some(isCpu) ? [] : uses.filter(isCpu).map(({ use }) => use);
+  if (cpuShares.length === 0) return [];
+  return [{ titles: [format(titles.cpu, { share: printShare(Math.max(...cpuShares), 'rough') })] }];
 }

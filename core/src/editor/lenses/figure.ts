@@ -5,9 +5,12 @@ import type { Format, Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
 
-/** The number of nodes that is enough in most futures. It is given only if it exceeds the middle estimate. */
+/**
+ * A safe count: the number of nodes that is enough in most futures. A component has a safe count only if that number
+ * exceeds the count for the middle outlook.
+ */
 export interface LensSafeCount extends SafeCount {
-  /** True if `size` warns that the present nodes will probably run out of capacity before the horizon. */
+  /** True if the `size` command warns that the present nodes will probably run out of capacity before the horizon. */
   readonly isDoubtful: boolean;
 }
 
@@ -15,14 +18,17 @@ export interface LensContext {
   readonly described: Description;
   readonly language: Language;
   readonly format: Format;
-  /** Today's date, such as `2027-06-30`. Without it, months are counted from now instead of named. */
+  /** Today's date, such as `2027-06-30`. Without it, a month is given as a number of months from now, not by its name. */
   readonly today: string | undefined;
-  /** The safe counts. They are too slow to compute for the first display, so a later refresh passes them. */
+  /**
+   * The safe counts of the components. They are too slow to compute for the first display, so only a later refresh
+   * has them.
+   */
   readonly safeCounts?: readonly LensSafeCount[];
 }
 
 export interface LensFigure {
-  /** The status of the figure. Absent if the figure was not judged. */
+  /** Absent if the figure only informs and has no mark. */
   readonly status?: OutcomeStatus | undefined;
   /** Alternative titles, from the longest to the shortest. */
   readonly titles: readonly string[];
@@ -33,6 +39,6 @@ export interface LensFigure {
 }
 
 /** Returns true if a figure has the status `failed` or `warning`. An unknown status does not count. */
-export function isBad({ status }: LensFigure): boolean {
+export function isFailedOrWarning({ status }: LensFigure): boolean {
   return status === 'failed' || status === 'warning';
 }

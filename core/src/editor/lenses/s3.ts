@@ -1,4 +1,7 @@
-/** Builds the lenses of TiFlash with its data in S3: the bucket, and the caches of the Compute Nodes. */
+/**
+ * Builds the lenses for a TiFlash that keeps its data in S3: the size of the bucket, and the caches of the Compute
+ * Nodes.
+ */
 
 import { tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
@@ -15,10 +18,13 @@ const messages = {
   ofHot: tr('Caches hold {share} of the hot data'),
   ofAll: tr('Caches hold {share} of the data'),
   share: tr('Caches {share}'),
-  rest: tr('Queries read from S3 what no cache holds.'),
+  uncachedReads: tr('Queries read from S3 what no cache holds.'),
 };
 
-/** Returns the lens of today's bucket size for these Write Nodes. Empty if the plan has no data in TiFlash. */
+/**
+ * Returns the lens that shows today's size of the bucket of these Write Nodes. Returns none if the plan has no data
+ * in TiFlash.
+ */
 export function bucketFigures({ described, format }: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const budget = worstBudget(described, 's3', nodes);
   if (!budget?.neededBytes.mid) return [];
@@ -28,14 +34,24 @@ export function bucketFigures({ described, format }: LensContext, nodes: readonl
   return [{ titles: [format(messages.bytes, { bytes })], explain }];
 }
 
-/** Returns the lens of the share of data that the caches hold. It refers to the hot data if the plan states that. */
+/**
+ * Returns the lens that shows which share of the data the caches hold. If the plan says how much data is hot, that
+ * is, read often, the share refers to the hot data.
+ */
 export function cacheFigures({ described, format }: LensContext): LensFigure[] {
   const { sheet } = described.demand;
   if (!sheet.value('tiflash_replica_storage')?.mid) return [];
-  const hot = sheet.with(hotDataInputs(described)).value('tiflash_hot_cache_share');
-  const held = (hot ?? sheet.value('tiflash_cache_share'))?.mid;
-  if (held === undefined) return [];
-  const share = printShare(Math.floor(100 * held) / 100);
-  const words = held === 0 ? [messages.noCache] : [hot ? messages.ofHot : messages.ofAll, messages.share];
-  return [{ titles: words.map((one) => format(one, { share })), explain: () => [format(messages.rest)] }];
+  const hotShare = sheet.with(hotDataInputs(described)).value('tiflash_hot_cache_share');
+  const cachedShare = (hotShare ?? sheet.value('tiflash_cache_share'))?.mid;
+  if (cachedShare === undefined) return [];
+  // Rounding down keeps caches that hold almost everything from showing 100 %.
+  const share = printShare(Math.floor(100 * cachedShare) / 100);
+  const titleTemplates =
+    cachedShare === 0 ? [messages.noCache] : [hotShare ? messages.ofHot : messages.ofAll, messages.share];
+  return [
+    {
+      titles: titleTemplates.map((template) => format(template, { share })),
+      explain: () => [format(messages.uncachedReads)],
+    },
+  ];
 }

@@ -1,3 +1,5 @@
+/** Merges the outcomes of a simulation's instances into the texts that the editor shows after the lines of a file. */
+
 import { append } from '../../base/collections/maps';
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
@@ -9,27 +11,30 @@ import { type Outcome, type OutcomeState, outcomesOf } from './outcomes';
 
 /** The simulation outcome for one line of a file, which describes one instance or all Pods of a component. */
 export interface LineOutcome {
+  /** The token that stands for the instance or component, such as the host's value. It determines the line. */
   readonly head: Place;
+  /** Selects the colour of the text. `filling` is a warning, `full` a severe warning, and `same` neutral. */
   readonly state: OutcomeState;
   /** The text shown after the line, at most 40 columns wide. */
   readonly text: string;
+  /** The text of the hover. */
   readonly detail: string;
   /** The ids of the line's instances that are down at the end. */
   readonly down: readonly string[];
 }
 
 const messages = {
-  all: tr('✕ all {count} Pods down'),
-  some: tr('✕ {gone} of {count} Pods down'),
-  each: tr('each Pod {text}'),
-  few: tr('some Pods {text}'),
+  allDown: tr('✕ all {count} Pods down'),
+  someDown: tr('✕ {gone} of {count} Pods down'),
+  eachPod: tr('each Pod {text}'),
+  somePods: tr('some Pods {text}'),
 };
 
-/** The most columns that the text after a line may take. */
-const markColumns = 40;
+/** The maximum width of the text after a line. */
+const maxColumns = 40;
 
-/** The most Pods that a hover lists by name. */
-const listedMost = 12;
+/** The maximum number of Pods that a hover lists by name. */
+const maxListedPods = 12;
 
 /** Returns one outcome for each line, in the order of the instances. Lines with nothing to report are omitted. */
 export function outcomeLines(
@@ -37,61 +42,68 @@ export function outcomeLines(
   instances: readonly Instance[],
   language: Language,
 ): LineOutcome[] {
-  const found = outcomesOf(result, instances, language);
+  const instanceOutcomes = outcomesOf(result, instances, language);
   const byHead = new Map<Place, Outcome[]>();
-  for (const [index, { head }] of instances.entries()) if (found[index]) append(byHead, head, found[index]);
-  const failed = idsIn(result.absences, 'failed', Number.POSITIVE_INFINITY);
-  const downOf = (outcomes: readonly Outcome[]) =>
-    outcomes.map(({ id }) => id).filter((id) => failed.has(id));
+  for (const [index, { head }] of instances.entries())
+    if (instanceOutcomes[index]) append(byHead, head, instanceOutcomes[index]);
+  const idsDownAtEnd = idsIn(result.absences, 'failed', Number.POSITIVE_INFINITY);
+  const downIdsOf = (outcomes: readonly Outcome[]) =>
+    outcomes.map(({ id }) => id).filter((id) => idsDownAtEnd.has(id));
   return [...byHead]
-    .map(([head, outcomes]) => ({ head, ...together(outcomes, language), down: downOf(outcomes) }))
+    .map(([head, outcomes]) => ({ head, ...mergeOutcomes(outcomes, language), down: downIdsOf(outcomes) }))
     .filter(({ text }) => text !== '')
-    .map((line) => ({ ...line, text: fitMark(line.text) }));
+    .map((line) => ({ ...line, text: shortenToFit(line.text) }));
 }
 
 /** Drops the last ` · ` parts of a text until it fits. The first part is always kept. */
-export function fitMark(text: string): string {
+export function shortenToFit(text: string): string {
   const parts = text.split(' · ');
-  while (parts.length > 1 && width(parts.join(' · ')) > markColumns) parts.pop();
+  while (parts.length > 1 && width(parts.join(' · ')) > maxColumns) parts.pop();
   return parts.join(' · ');
 }
 
-function together(outcomes: readonly Outcome[], language: Language): Omit<LineOutcome, 'head' | 'down'> {
-  const [only, second] = outcomes;
-  if (only !== undefined && second === undefined) {
-    const { text, detail } = only;
+/** Returns the outcome of a line. Several outcomes on one line are the Pods of a component. */
+function mergeOutcomes(outcomes: readonly Outcome[], language: Language): Omit<LineOutcome, 'head' | 'down'> {
+  const [first, second] = outcomes;
+  if (first !== undefined && second === undefined) {
+    const { text, detail } = first;
     // If the text will be shortened, the hover shows it in full.
-    return fitMark(text) === text || detail === text ? only : { ...only, detail: `${text}  \n${detail}` };
+    return shortenToFit(text) === text || detail === text
+      ? first
+      : { ...first, detail: `${text}  \n${detail}` };
   }
   const format = formatIn(language);
   const count = outcomes.length;
-  const gone = outcomes.filter(({ state }) => state === 'failed');
-  const other = outcomes.find(({ state, text }) => state !== 'failed' && text !== '');
+  const failedPods = outcomes.filter(({ state }) => state === 'failed');
+  const survivorWithText = outcomes.find(({ state, text }) => state !== 'failed' && text !== '');
   const detail = outcomes
-    .slice(0, listedMost)
-    .map((each) => `${each.id}: ${each.text === '' ? each.detail : each.text}`)
-    .concat(count > listedMost ? ['…'] : [])
+    .slice(0, maxListedPods)
+    .map((outcome) => `${outcome.id}: ${outcome.text === '' ? outcome.detail : outcome.text}`)
+    .concat(count > maxListedPods ? ['…'] : [])
     .join('  \n');
-  if (gone.length === count) return { state: 'failed', text: format(messages.all, { count }), detail };
-  const text = other?.text ?? '';
-  if (gone.length === 0) {
-    // Do not say "each Pod" about something that affects only some Pods, such as a slow disk.
-    const troubled = outcomes.find(({ state }) => state === 'filling' || state === 'full') ?? other;
-    if (troubled !== undefined && outcomes.some((each) => each.text[0] !== troubled.text[0])) {
-      const named = `${troubled.id} ${troubled.text}`;
-      const fits = width(fitMark(named)) <= markColumns;
+  if (failedPods.length === count)
+    return { state: 'failed', text: format(messages.allDown, { count }), detail };
+  const text = survivorWithText?.text ?? '';
+  if (failedPods.length === 0) {
+    // Do not say "each Pod" about something that affects only some Pods, such as a slow disk. A text starts with a
+    // symbol for its kind, so different first characters mean different effects.
+    const mostAffected =
+      outcomes.find(({ state }) => state === 'filling' || state === 'full') ?? survivorWithText;
+    if (mostAffected !== undefined && outcomes.some((outcome) => outcome.text[0] !== mostAffected.text[0])) {
+      const textWithId = `${mostAffected.id} ${mostAffected.text}`;
+      const fits = width(shortenToFit(textWithId)) <= maxColumns;
       return {
-        state: troubled.state,
-        text: fits ? named : format(messages.few, { text: troubled.text }),
+        state: mostAffected.state,
+        text: fits ? textWithId : format(messages.somePods, { text: mostAffected.text }),
         detail,
       };
     }
     return {
-      state: other?.state ?? 'same',
-      text: text === '' ? '' : format(messages.each, { text }),
+      state: survivorWithText?.state ?? 'same',
+      text: text === '' ? '' : format(messages.eachPod, { text }),
       detail,
     };
   }
-  const state = other?.state === 'full' ? 'full' : 'filling';
-  return { state, text: format(messages.some, { gone: gone.length, count }), detail };
+  const state = survivorWithText?.state === 'full' ? 'full' : 'filling';
+  return { state, text: format(messages.someDown, { gone: failedPods.length, count }), detail };
 }

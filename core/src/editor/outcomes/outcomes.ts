@@ -1,3 +1,8 @@
+/**
+ * Describes what a simulation did to each instance, in a few words that the editor shows after the instance's line.
+ * An absence is a period in which a node is down, impaired or outside the cluster.
+ */
+
 import { majority } from '../../base/facts/majority';
 import { roleName } from '../../base/facts/roles';
 import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
@@ -10,10 +15,14 @@ import { diskFill, isInS3 } from '../../model/results/disk-fill';
 import { markOf } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
-import { tiflashNodes } from '../../present/summaries/simulate/tiflash';
+import { tiflashNodeNames } from '../../present/summaries/simulate/tiflash';
 import { absenceOutcome } from './absence-outcome';
-import { writeMark } from './write-marks';
+import { writeEffectOn } from './write-marks';
 
+/**
+ * Selects the colour of an outcome. The names describe the disk of a store, but all roles use them: `filling` is a
+ * warning, `full` a severe warning, `grows` means more load, and `same` is neutral.
+ */
 export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same';
 
 /** The outcome of a simulation for one process, in a few words for its line in the file. */
@@ -22,12 +31,13 @@ export interface Outcome {
   readonly state: OutcomeState;
   /** Parts separated by ` · `, the most important first. Empty if there is nothing to report. */
   readonly text: string;
+  /** The text of the hover. */
   readonly detail: string;
 }
 
 const messages = {
   down: tr('✕ down'),
-  real: tr('✕ down in the real cluster'),
+  downInRealCluster: tr('✕ down in the real cluster'),
   takesOver: tr('↑ takes over changefeeds'),
   allOffline: tr('✕ down · its Regions have no quorum'),
   someOffline: tr('✕ down · some Regions have no quorum'),
@@ -39,14 +49,14 @@ const messages = {
   same: tr(''),
   moreData: tr('↑ {data} times the data'),
   moreLeaders: tr('↑ {leads} times the leaders'),
-  store: tr(
+  storeDetail: tr(
     'leaders {leadersBefore} → {leadersAfter}, peers {peersBefore} → {peersAfter}, {usedBefore} → {usedAfter} of {capacity}',
   ),
   shrinks: tr('↓ disk {before} → {after}'),
   lessData: tr('↓ {data} times the data'),
   noLeaders: tr('↓ no leaders'),
-  downOf: tr('✕ down · {left} of {count} {role} left'),
-  perhaps: tr('? may be down too · location unknown'),
+  downWithSurvivors: tr('✕ down · {left} of {count} {role} left'),
+  possiblyDown: tr('? may be down too · location unknown'),
   noMajority: tr('✕ PD has no majority · {left} of {count} left'),
   connections: tr('↑ connections {before} → {after}'),
   noBucket: tr('▲ loses S3'),
@@ -54,18 +64,19 @@ const messages = {
 };
 
 /** The texts for a companion whose nodes are all down. */
-const lastCompanions = {
+const allCompanionsDownTexts = {
   ticdc: tr('✕ down · changefeeds stop'),
   monitoring: tr('✕ down · no metrics or alerts'),
   alertmanager: tr('✕ down · no alerts'),
 };
 
-/** The disk fill, as a fraction, above which a store's line shows the verdict's warning about the repair. */
+/** If the verdict warns about the repair, a store whose disk is fuller than this fraction gets a warning too. */
 const nearlyFull = 0.75;
 
 /** The fraction of its peers that a store must keep to count as unchanged. */
-const nearlyAll = 0.95;
+const minUnchangedPeerShare = 0.95;
 
+/** The time that stands for the end of the simulation. */
 const endMs = Number.POSITIVE_INFINITY;
 
 /** Returns one outcome for each instance, in the same order. */
@@ -75,126 +86,147 @@ export function outcomesOf(
   language: Language,
 ): Outcome[] {
   const stores = new Map(result.stores.map((store) => [store.address, store]));
-  const failed = idsIn(result.absences, 'failed', endMs);
+  const idsDownAtEnd = idsIn(result.absences, 'failed', endMs);
   const format = formatIn(language);
-  // The simulation may end before PD notices that a store is down.
+  // A store that has failed counts as down whatever state PD shows, because the simulation may end before PD notices.
   const isDown = ({ address, after }: SimulatedStore) =>
-    failed.has(address) || after.state === 'Down' || after.state === 'Disconnected';
-  const mostOffline = Math.max(0, ...result.stores.filter(isDown).map(({ noQuorum = 0 }) => noQuorum));
-  const downMark = ({ role, before, noQuorum = 0 }: SimulatedStore) => {
-    if (isDownState(before.state)) return format(messages.real);
+    idsDownAtEnd.has(address) || after.state === 'Down' || after.state === 'Disconnected';
+  // `noQuorum` is the share of a store's Regions that have no quorum.
+  const maxNoQuorumShare = Math.max(0, ...result.stores.filter(isDown).map(({ noQuorum = 0 }) => noQuorum));
+  const downText = ({ role, before, noQuorum = 0 }: SimulatedStore) => {
+    if (isDownState(before.state)) return format(messages.downInRealCluster);
     if (role !== 'tikv') {
-      const all = result.stores.filter((one) => one.role === role);
-      const left = all.filter((one) => !isDown(one)).length;
-      return format(messages.downOf, { left, count: all.length, role: format(tiflashNodes[role]) });
+      const storesOfRole = result.stores.filter((one) => one.role === role);
+      const left = storesOfRole.filter((one) => !isDown(one)).length;
+      return format(messages.downWithSurvivors, {
+        left,
+        count: storesOfRole.length,
+        role: format(tiflashNodeNames[role]),
+      });
     }
-    // If some store has only Regions without a quorum, only such stores mention the quorum, so that they stand out.
+    // A store is marked `allOffline` if none of its Regions has a quorum. `someOffline` is used only if no store is
+    // marked that way, so that the worst stores stand out.
     if (noQuorum === 1) return format(messages.allOffline);
-    return format(noQuorum > 0 && mostOffline < 1 ? messages.someOffline : messages.down);
+    return format(noQuorum > 0 && maxNoQuorumShare < 1 ? messages.someOffline : messages.down);
   };
   const losesBucket = result.absences.some(({ id }) => id === bucketPath);
-  const serverOutcome = serverOutcomes(instances, result, format);
+  const nonStoreOutcome = nonStoreOutcomes(instances, result, format);
   return instances.map((instance): Outcome => {
     const { id } = instance;
     const store = stores.get(id);
-    const past = absenceOutcome(
+    const absence = absenceOutcome(
       result.absences.filter((absence) => absence.id === id),
       language,
     );
     if (store === undefined)
-      return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
-    const isKnown = result.lowSpaceRatio !== undefined && !isInS3(store);
-    const state = isKnown ? stateOf(store, markOf(result, 'repair') !== undefined) : stateWithoutDisks(store);
-    const args = { ...argumentsOf(store), mark: state === 'filling' ? '▲' : '↑' };
-    const detail = isKnown ? format(messages.store, args) : '';
-    if (past !== undefined && (past.state === 'failed' || state === 'failed')) {
-      const text = state === 'failed' ? `${past.text} · ${store.after.state}` : past.text;
-      return { id, state: past.state, text, detail };
+      return absence === undefined ? nonStoreOutcome(instance) : { id, ...absence, detail: absence.text };
+    // Disk figures are shown only if the amount of data is known and the store keeps it on its disk.
+    const hasDiskFigures = result.lowSpaceRatio !== undefined && !isInS3(store);
+    const state = hasDiskFigures
+      ? stateOf(store, markOf(result, 'repair') !== undefined)
+      : stateWithoutDisks(store);
+    const args = { ...messageArgumentsOf(store), mark: state === 'filling' ? '▲' : '↑' };
+    const detail = hasDiskFigures ? format(messages.storeDetail, args) : '';
+    if (absence !== undefined && (absence.state === 'failed' || state === 'failed')) {
+      const text = state === 'failed' ? `${absence.text} · ${store.after.state}` : absence.text;
+      return { id, state: absence.state, text, detail };
     }
     if (isDown(store)) {
-      const text = downMark(store);
+      const text = downText(store);
       return { id, state: 'failed', text, detail: detail || text };
     }
-    if (losesBucket && isInS3(store) && past === undefined) {
+    if (losesBucket && isInS3(store) && absence === undefined) {
       const text = format(messages.noBucket);
       return { id, state: 'filling', text, detail: result.tiflash?.notes[0] ?? text };
     }
-    const written = state === 'failed' ? undefined : writeMark(result, store, language);
-    if (written !== undefined) {
-      const isFirst = written.state === 'full' || written.state === 'filling';
-      const parts = isFirst ? [written.text, past?.text] : [past?.text, written.text];
+    const writeEffect = state === 'failed' ? undefined : writeEffectOn(result, store, language);
+    if (writeEffect !== undefined) {
+      const isWriteWarning = writeEffect.state === 'full' || writeEffect.state === 'filling';
+      const parts = isWriteWarning ? [writeEffect.text, absence?.text] : [absence?.text, writeEffect.text];
       return {
         id,
-        state: (isFirst ? written : (past ?? written)).state,
+        state: (isWriteWarning ? writeEffect : (absence ?? writeEffect)).state,
         text: parts.filter(Boolean).join(' · '),
         detail,
       };
     }
-    const change = format(isKnown ? templateOf(store, state) : templateWithoutDisks(store, state), args);
-    const text = [past?.text ?? '', change].filter((part) => part !== '').join(' · ');
-    return { id, state: past?.state === 'filling' && state !== 'full' ? 'filling' : state, text, detail };
+    const change = format(
+      hasDiskFigures ? templateOf(store, state) : templateWithoutDisks(store, state),
+      args,
+    );
+    const text = [absence?.text ?? '', change].filter((part) => part !== '').join(' · ');
+    return { id, state: absence?.state === 'filling' && state !== 'full' ? 'filling' : state, text, detail };
   });
 }
 
 /**
- * Returns a function that gives the outcome of an instance that is not a store. A survivor shows its worst moment:
- * for PD a lost majority, and for TiDB and TiProxy the largest share of the connections.
+ * Returns a function that gives the outcome of an instance that is not a store. An instance that stays up shows its
+ * worst moment. A PD member shows that PD lost its majority. A TiDB or TiProxy server shows the largest share of the
+ * connections that it had to take.
  */
-function serverOutcomes(
+function nonStoreOutcomes(
   instances: readonly Instance[],
   { absences, perhapsFailed, companions }: SimulateResult,
   format: Format,
 ): (instance: Instance) => Outcome {
-  const stated = (id: string, state: OutcomeState, text: string): Outcome => {
+  const toOutcome = (id: string, state: OutcomeState, text: string): Outcome => {
     return { id, state, text, detail: text === '' ? format(messages.serves) : text };
   };
-  const perhaps = new Set(perhapsFailed);
-  const at = (tMs: number) => ({
+  const possiblyDownIds = new Set(perhapsFailed);
+  const absentIdsAt = (tMs: number) => ({
     failed: idsIn(absences, 'failed', tMs),
     outside: idsIn(absences, 'outside', tMs),
   });
   const joining = new Set(absences.flatMap(({ id, why }) => (why === 'notJoined' ? [id] : [])));
-  const end = at(endMs);
-  const times = [...new Set(absences.map(({ fromMs }) => fromMs))].map(at);
+  const absentAtEnd = absentIdsAt(endMs);
+  const absentAtEachChange = [...new Set(absences.map(({ fromMs }) => fromMs))].map(absentIdsAt);
   return ({ id, role }) => {
-    const all = instances.filter((each) => each.role === role);
-    const countAt = ({ failed, outside }: typeof end) => {
-      const members = all.filter((each) => !outside.has(each.id));
+    const instancesOfRole = instances.filter((each) => each.role === role);
+    // Counts the role's instances that are in the cluster at one moment (`count`), and those of them that are up
+    // (`left`).
+    const countAt = ({ failed, outside }: typeof absentAtEnd) => {
+      const members = instancesOfRole.filter((each) => !outside.has(each.id));
       return { count: members.length, left: members.filter((each) => !failed.has(each.id)).length };
     };
-    const name = ['pd', 'tidb', 'tiproxy', 'ticdc'].includes(role) ? roleName(role) : undefined;
+    const displayedRole = ['pd', 'tidb', 'tiproxy', 'ticdc'].includes(role) ? roleName(role) : undefined;
     const companion = companions?.find((one) => one.role === role);
     if (companion?.takeOver.includes(id))
       return { id, state: 'grows', text: format(messages.takesOver), detail: companion.sentence };
-    if (end.failed.has(id)) {
-      if (companion !== undefined && countAt(end).left === 0)
+    if (absentAtEnd.failed.has(id)) {
+      if (companion !== undefined && countAt(absentAtEnd).left === 0)
         return {
           id,
           state: 'failed',
-          text: format(lastCompanions[companion.role]),
+          text: format(allCompanionsDownTexts[companion.role]),
           detail: companion.sentence,
         };
-      return stated(
+      return toOutcome(
         id,
         'failed',
-        name === undefined ? format(messages.down) : format(messages.downOf, { ...countAt(end), role: name }),
+        displayedRole === undefined
+          ? format(messages.down)
+          : format(messages.downWithSurvivors, { ...countAt(absentAtEnd), role: displayedRole }),
       );
     }
-    if (perhaps.has(id)) return stated(id, 'filling', format(messages.perhaps));
-    const counts = times.map(countAt);
-    const minority = counts.find(({ left, count }) => left < majority(count));
-    if (role === 'pd' && minority !== undefined)
-      return stated(id, 'full', format(messages.noMajority, minority));
-    const before = all.filter((each) => !joining.has(each.id)).length;
-    const fewest = Math.min(...counts.map(({ left }) => left));
-    if ((role === 'tidb' || role === 'tiproxy') && fewest < before) {
-      const args = { before: printShare(1 / before), after: printShare(1 / fewest) };
-      return stated(id, 'grows', format(messages.connections, args));
+    if (possiblyDownIds.has(id)) return toOutcome(id, 'filling', format(messages.possiblyDown));
+    const counts = absentAtEachChange.map(countAt);
+    const countsWithoutMajority = counts.find(({ left, count }) => left < majority(count));
+    if (role === 'pd' && countsWithoutMajority !== undefined)
+      return toOutcome(id, 'full', format(messages.noMajority, countsWithoutMajority));
+    const countBefore = instancesOfRole.filter((each) => !joining.has(each.id)).length;
+    const fewestLeft = Math.min(...counts.map(({ left }) => left));
+    if ((role === 'tidb' || role === 'tiproxy') && fewestLeft < countBefore) {
+      const args = { before: printShare(1 / countBefore), after: printShare(1 / fewestLeft) };
+      return toOutcome(id, 'grows', format(messages.connections, args));
     }
-    return stated(id, 'same', '');
+    return toOutcome(id, 'same', '');
   };
 }
 
+/**
+ * Returns the state of a store whose disk figures are known. `lacksRoom` is true if the verdict warns about the
+ * repair.
+ */
 function stateOf(store: SimulatedStore, lacksRoom: boolean): OutcomeState {
   const { before, after, fullAtMs } = store;
   if (after.state !== 'Up') return 'failed';
@@ -213,13 +245,14 @@ function templateWithoutDisks({ before, after }: SimulatedStore, state: OutcomeS
   if (state === 'failed') return messages.inState;
   if (before.peers === 0) return messages.same;
   if (state === 'grows') return messages.moreData;
-  if (after.peers < before.peers * nearlyAll) return messages.lessData;
+  if (after.peers < before.peers * minUnchangedPeerShare) return messages.lessData;
   if (after.leaders === 0 && before.leaders > 0) return messages.noLeaders;
+  // A gain of up to 5 % in leaders is not worth reporting.
   return after.leaders > before.leaders * 1.05 ? messages.moreLeaders : messages.same;
 }
 
 function templateOf(store: SimulatedStore, state: OutcomeState): Template {
-  const leads = store.after.leaders > store.before.leaders;
+  const gainsLeaders = store.after.leaders > store.before.leaders;
   switch (state) {
     case 'failed':
       return messages.inState;
@@ -227,36 +260,37 @@ function templateOf(store: SimulatedStore, state: OutcomeState): Template {
       return messages.full;
     case 'filling':
     case 'grows':
-      return leads ? messages.growsAndLeads : messages.grows;
+      return gainsLeaders ? messages.growsAndLeads : messages.grows;
     case 'same':
-      if (store.after.peers < store.before.peers * nearlyAll) return messages.shrinks;
+      if (store.after.peers < store.before.peers * minUnchangedPeerShare) return messages.shrinks;
       if (store.after.leaders === 0 && store.before.leaders > 0) return messages.noLeaders;
-      return leads ? messages.leads : messages.same;
+      return gainsLeaders ? messages.leads : messages.same;
   }
 }
 
-function argumentsOf(store: SimulatedStore) {
+function messageArgumentsOf(store: SimulatedStore) {
   const { before, after, fullAtMs } = store;
-  const count = (value: number) => printNumber(Math.round(value));
+  const printCount = (value: number) => printNumber(Math.round(value));
   return {
     state: after.state,
     before: printShare(diskFill(store, 'before')),
     after: printShare(diskFill(store, 'after')),
     time: fullAtMs === null ? '' : printDuration(fullAtMs),
-    leaders: count(after.leaders - before.leaders),
-    peers: count(after.peers - before.peers),
-    data: times(before.usedBytes, after.usedBytes),
-    leads: times(before.leaders, after.leaders),
-    leadersBefore: count(before.leaders),
-    leadersAfter: count(after.leaders),
-    peersBefore: count(before.peers),
-    peersAfter: count(after.peers),
+    leaders: printCount(after.leaders - before.leaders),
+    peers: printCount(after.peers - before.peers),
+    data: printFactor(before.usedBytes, after.usedBytes),
+    leads: printFactor(before.leaders, after.leaders),
+    leadersBefore: printCount(before.leaders),
+    leadersAfter: printCount(after.leaders),
+    peersBefore: printCount(before.peers),
+    peersAfter: printCount(after.peers),
     usedBefore: printBytes(before.usedBytes),
     usedAfter: printBytes(after.usedBytes),
     capacity: printBytes(store.capacityBytes),
   };
 }
 
-function times(before: number, after: number): string {
+/** Formats the factor by which a number has changed. */
+function printFactor(before: number, after: number): string {
   return before === 0 ? '∞' : String(Math.round((after / before) * 10) / 10);
 }

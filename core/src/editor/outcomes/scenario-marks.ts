@@ -1,9 +1,9 @@
-/** Builds the marks that a simulation's result adds to the lines of its scenario file. */
+/** Builds the annotations that a simulation's result adds after the lines of its scenario file. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { formatOutcome, formatShortOutcome, statusMarks } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
-import { fitMark } from './outcome-lines';
+import { shortenToFit } from './outcome-lines';
 
 const messages = {
   met: tr('met · got {got}'),
@@ -11,35 +11,45 @@ const messages = {
   detail: tr('Expected `{text}`, got {got}.'),
 };
 
-const states = { ok: 'met', warning: 'filling', unknown: 'filling', failed: 'full' } as const;
+/** The editor's style for each status. `filling` is the style of a warning, and `full` that of a failure. */
+const styleByStatus = { ok: 'met', warning: 'filling', unknown: 'filling', failed: 'full' } as const;
 
-export interface ScenarioMark {
+export interface ScenarioAnnotation {
   /** The line number, starting at 0. */
   readonly line: number;
-  readonly state: (typeof states)[keyof typeof states];
+  readonly state: (typeof styleByStatus)[keyof typeof styleByStatus];
   readonly text: string;
   readonly hover: string;
 }
 
-/** Returns marks for the outcome, on `eventsLine`, and for each expectation. On a shared line, an unmet one wins. */
-export function scenarioMarks(
+/**
+ * Returns an annotation for the verdict, on the line of the `events` key, and one for each expectation. A line gets
+ * only one: the verdict, or else an unmet expectation.
+ */
+export function scenarioAnnotations(
   { outcome, expect }: SimulateResult,
   eventsLine: number,
   language: Language,
-): ScenarioMark[] {
+): ScenarioAnnotation[] {
   const format = formatIn(language);
   const [text, hover] = [formatShortOutcome(outcome), formatOutcome(outcome)];
-  const marks = [...expect]
+  const expectationAnnotations = [...expect]
     .sort((a, b) => Number(b.ok) - Number(a.ok))
-    .map(({ line, ok, text, got }): ScenarioMark => {
+    .map(({ line, ok, text, got }): ScenarioAnnotation => {
       const status = ok ? 'ok' : 'failed';
       return {
         line,
-        state: states[status],
-        text: fitMark(`${statusMarks[status]} ${format(ok ? messages.met : messages.missed, { got })}`),
+        state: styleByStatus[status],
+        text: shortenToFit(`${statusMarks[status]} ${format(ok ? messages.met : messages.missed, { got })}`),
         hover: format(messages.detail, { text, got }),
       };
     });
-  const all = [...marks, { line: eventsLine, state: states[outcome.status], text, hover }];
-  return [...new Map(all.map((mark) => [mark.line, mark])).values()].sort((a, b) => a.line - b.line);
+  const annotations = [
+    ...expectationAnnotations,
+    { line: eventsLine, state: styleByStatus[outcome.status], text, hover },
+  ];
+  // The last annotation of a line replaces the earlier ones.
+  return [...new Map(annotations.map((annotation) => [annotation.line, annotation])).values()].sort(
+    (a, b) => a.line - b.line,
+  );
 }

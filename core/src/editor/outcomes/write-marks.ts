@@ -1,4 +1,4 @@
-/** Builds the mark that shows the effect of simulated writes on a store's line. */
+/** Builds the text that the editor shows after a store's line, with the effect of simulated writes on that store. */
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
@@ -15,10 +15,13 @@ const messages = {
 };
 
 /** The smallest change of a disk's fill, as a fraction, that is reported. */
-const noticedShare = 0.005;
+const minReportedFillChange = 0.005;
 
-/** Returns the mark, with the most important part first. Returns undefined if no writes changed the store. */
-export function writeMark(
+/**
+ * Returns the text, with the most important part first, or undefined if the writes did not change the store. `state`
+ * selects the colour: `full` is a severe warning, `filling` a warning, `grows` more data, and `same` neutral.
+ */
+export function writeEffectOn(
   result: SimulateResult,
   store: SimulatedStore,
   language: Language,
@@ -26,25 +29,29 @@ export function writeMark(
   const { writes, series = [], stores } = result;
   if (writes === undefined) return undefined;
   const format = formatIn(language);
-  const isKnown = hasKnownDisks(result) && !isInS3(store);
-  const [before, after] = [diskFill(store, 'before'), diskFill(store, 'after')];
-  const when = (template: Template, ms: number | null | undefined) =>
-    isKnown && typeof ms === 'number' ? [format(template, { time: printDuration(ms) })] : [];
-  const full = when(messages.full, store.refusesAtMs);
-  const space = full.length > 0 ? full : when(messages.low, store.fullAtMs);
-  const index = stores.indexOf(store);
-  const share = printShare(Math.max(0, ...series.map(({ leads }) => leads[index] ?? 0)));
+  const hasDiskFigures = hasKnownDisks(result) && !isInS3(store);
+  const [fillBefore, fillAfter] = [diskFill(store, 'before'), diskFill(store, 'after')];
+  const timeText = (template: Template, ms: number | null | undefined) =>
+    hasDiskFigures && typeof ms === 'number' ? [format(template, { time: printDuration(ms) })] : [];
+  // From `refusesAtMs` on, the store refuses writes. From `fullAtMs` on, PD only treats it as low on space.
+  const fullText = timeText(messages.full, store.refusesAtMs);
+  const spaceWarning = fullText.length > 0 ? fullText : timeText(messages.low, store.fullAtMs);
+  const storeIndex = stores.indexOf(store);
+  // At each point in time, `leads` has the share of the writes that each store leads.
+  const peakWriteShare = printShare(Math.max(0, ...series.map(({ leads }) => leads[storeIndex] ?? 0)));
   const isHot = writes.hot?.store === store.address;
   const parts = [
-    ...space,
-    ...(isHot ? [format(messages.hot), format(messages.leads, { share })] : []),
-    ...(isKnown && Math.abs(after - before) >= noticedShare
-      ? [format(messages.disk, { before: printShare(before), after: printShare(after) })]
+    ...spaceWarning,
+    ...(isHot ? [format(messages.hot), format(messages.leads, { share: peakWriteShare })] : []),
+    ...(hasDiskFigures && Math.abs(fillAfter - fillBefore) >= minReportedFillChange
+      ? [format(messages.disk, { before: printShare(fillBefore), after: printShare(fillAfter) })]
       : []),
   ];
   if (parts.length === 0) return undefined;
   const text = parts.join(' · ');
-  if (space.length > 0) return { state: 'full', text: `${full.length > 0 ? '✕' : '▲'} ${text}` };
+  if (spaceWarning.length > 0) return { state: 'full', text: `${fullText.length > 0 ? '✕' : '▲'} ${text}` };
   if (isHot) return { state: 'filling', text: `▲ ${text}` };
-  return after > before ? { state: 'grows', text: `↑ ${text}` } : { state: 'same', text: `↓ ${text}` };
+  return fillAfter > fillBefore
+    ? { state: 'grows', text: `↑ ${text}` }
+    : { state: 'same', text: `↓ ${text}` };
 }

@@ -3,24 +3,24 @@
 import { type Language, translate } from '../../base/messages/message';
 import type { ParsedFile } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
-import { allInputs, formulasOf, profiles } from '../../engines/formula/catalogue';
+import { allInputs, formulasByProfile, profiles } from '../../engines/formula/catalogue';
 import type { Formula } from '../../engines/formula/formula';
 import { planTree } from '../../input/formats/plan/keys';
 import type { Completion } from '../completion/offer';
-import { completionsAt } from '../completion/own-files';
-import { holds } from '../context/path-at';
+import { planOrScenarioCompletions } from '../completion/own-files';
+import { containsOffset } from '../context/path-at';
 import { cursorAt } from '../cursor/find';
-import { type Hover, hoverAt } from '../hover/own-files';
+import { type Hover, planOrScenarioHover } from '../hover/own-files';
 
 /** Returns the completions at an offset of a plan, without using its cluster. */
 export function planCompletions(text: string, offset: number, language: Language): Completion[] {
   const cursor = cursorAt(text, offset);
   if (cursor === undefined || cursor.path[0] !== 'formulas')
-    return completionsAt(text, offset, planTree, language);
+    return planOrScenarioCompletions(text, offset, planTree, language);
   const range = { from: cursor.from, to: offset };
   if (cursor.side === 'key' && cursor.path.length === 1) {
-    return everyFormula()
-      .filter(({ name }) => !cursor.present.includes(name))
+    return overridableFormulas()
+      .filter(({ name }) => !cursor.siblingKeys.includes(name))
       .map((formula) => ({
         ...range,
         label: formula.name,
@@ -31,8 +31,9 @@ export function planCompletions(text: string, offset: number, language: Language
       }));
   }
   const [, name] = cursor.path;
-  const formula = everyFormula().find((known) => known.name === name);
+  const formula = overridableFormulas().find((known) => known.name === name);
   if (formula === undefined || cursor.side === 'key') return [];
+  // An uncertain formula has a low, a middle and a high expression. The middle one is offered.
   const newText = typeof formula.expression === 'string' ? formula.expression : formula.expression.mid;
   const documentation = translate(formula.explanation, language);
   return [{ ...range, label: newText, kind: 'value', newText, detail: formula.unit, documentation }];
@@ -41,9 +42,10 @@ export function planCompletions(text: string, offset: number, language: Language
 /** Returns the hover at an offset of a plan, for a formula or an ordinary key. */
 export function planHover(parsed: ParsedFile, offset: number, language: Language): Hover | undefined {
   const formulas = asMap(find(asMap(parsed.documents[0]?.root), 'formulas')?.value);
-  const pair = (formulas === undefined ? [] : entries(formulas)).find((one) => holds(one, offset));
-  const formula = everyFormula().find(({ name }) => name === pair?.key.text);
-  if (pair === undefined || formula === undefined) return hoverAt(parsed, offset, planTree, language);
+  const pair = (formulas === undefined ? [] : entries(formulas)).find((one) => containsOffset(one, offset));
+  const formula = overridableFormulas().find(({ name }) => name === pair?.key.text);
+  if (pair === undefined || formula === undefined)
+    return planOrScenarioHover(parsed, offset, planTree, language);
   const source = typeof formula.source === 'string' ? formula.source : translate(formula.source, language);
   const lines = [
     `**${formula.name}** (${formula.unit}): ${translate(formula.title, language)}`,
@@ -51,14 +53,17 @@ export function planHover(parsed: ParsedFile, offset: number, language: Language
     translate(formula.explanation, language),
     source,
   ];
-  return { at: pair.key, lines };
+  return { at: pair.key, paragraphs: lines };
 }
 
-/** Returns each formula once. If both profiles define a name, the physical profile's formula is used. */
-function everyFormula(): readonly Formula[] {
+/**
+ * Returns each formula once, except those that stand for an input. There are two profiles, or sets of formulas:
+ * `textbook` and `physical`. If both define a name, the formula of `physical` is used.
+ */
+function overridableFormulas(): readonly Formula[] {
   const byName = new Map<string, Formula>();
   for (const profile of profiles)
-    for (const formula of formulasOf[profile]) byName.set(formula.name, formula);
+    for (const formula of formulasByProfile[profile]) byName.set(formula.name, formula);
   return [...byName.values()].filter(({ name }) => !allInputs.has(name));
 }
 

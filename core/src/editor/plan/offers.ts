@@ -1,4 +1,8 @@
-/** Offers completions in a plan that come from its cluster: machines, locations and components. */
+/**
+ * Offers completions in a plan that come from its cluster: machines, locations and components. The offers depend on
+ * the cursor's `path`, which lists the keys above the cursor, and on its `siblingKeys`, which are the keys that its
+ * map already has.
+ */
 
 import { sortedNaturally } from '../../base/collections/natural';
 import { advisedShapes, databaseRoles, type SizedRole } from '../../base/facts/hardware';
@@ -12,9 +16,9 @@ import { instanceLocations } from '../../input/cluster/location';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
 import {
   type Completion,
-  choice,
+  choiceTabStop,
   completionOf,
-  literal,
+  escapeSnippet,
   type Offer,
   snippetOffer,
   valueOffer,
@@ -27,15 +31,15 @@ const messages = {
   workload: tr('data, its growth, queries'),
   objectives: tr('what may fail, and for how long'),
   hardware: tr('one machine of each component'),
-  places: tr('where machines without labels are'),
+  hosts: tr('where machines without labels are'),
   prices: tr('what a node costs'),
   count: tr('{count} in the topology'),
   advised: tr('recommended by TiDB’s documentation'),
   domains: tr('{count} in this cluster'),
 };
 
-/** The most machines in the `hosts` snippet. Nobody would fill in a longer list by hand. */
-const placesMost = 40;
+/** The maximum number of machines in the `hosts` snippet. Nobody would fill in a longer list by hand. */
+const maxHostsInSnippet = 40;
 
 /** Returns the completions at an offset of a plan: those from the cluster first, and then the general ones. */
 export function planOffers(
@@ -47,23 +51,24 @@ export function planOffers(
   const general = planCompletions(text, offset, language);
   const cursor = cursorAt(text, offset);
   if (cursor === undefined) return general;
-  const own = offersAt(cursor, cluster, language).map((offer) =>
+  const fromCluster = offersAt(cursor, cluster, language).map((offer) =>
     completionOf(offer, { from: cursor.from, to: offset }),
   );
-  const known = new Set(own.map(({ label }) => label));
+  const offeredLabels = new Set(fromCluster.map(({ label }) => label));
   // Hide the schema's example if the cluster supplies values. Once a number is typed, its units are still needed.
-  const isAnswered = own.length > 0 && cursor.side === 'value' && cursor.typed === '';
-  const others = isAnswered ? [] : general;
-  return [...own, ...others.filter(({ label }) => !known.has(label))];
+  const hidesExample = fromCluster.length > 0 && cursor.side === 'value' && cursor.typed === '';
+  const remaining = hidesExample ? [] : general;
+  return [...fromCluster, ...remaining.filter(({ label }) => !offeredLabels.has(label))];
 }
 
 function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Language): Offer[] {
-  const { path, side, present } = cursor;
+  const { path, side, siblingKeys } = cursor;
   const [section, name, key] = path;
   if (path.length === 0 && side === 'key') {
     if (cursor.isFlow) return [];
+    // The label of a section's snippet starts with the section's key.
     return sectionOffers(cluster, language).filter(
-      ({ label }) => !present.includes(label.split(' ')[0] ?? ''),
+      ({ label }) => !siblingKeys.includes(label.split(' ')[0] ?? ''),
     );
   }
   if (section === 'version' && side === 'value') return ltsReleases.map((label) => valueOffer(label));
@@ -72,18 +77,19 @@ function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Langua
   if (section === 'objectives' && name === 'survive') return levelOffers(cluster, language);
   if (section !== 'hosts') return [];
   if (path.length === 1 && side === 'key') {
-    return hostOffers(cluster).filter(({ label }) => !present.includes(label));
+    return hostOffers(cluster).filter(({ label }) => !siblingKeys.includes(label));
   }
   if (key !== 'labels') return [];
   const levels = cluster.replication.locationLabels.value;
+  // The path is `hosts.<machine>.labels.<label>`.
   const [, , , label] = path;
-  if (label !== undefined) return placeOffers(cluster, label);
+  if (label !== undefined) return labelValueOffersOf(cluster, label);
   return levels
-    .filter((level) => !present.includes(level))
+    .filter((level) => !siblingKeys.includes(level))
     .map((level) => ({ label: level, kind: 'key', text: `${stringText(level)}: ` }));
 }
 
-/** Offers a snippet for each section, with its usual keys. */
+/** Offers a snippet for each section, with its typical keys. */
 function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[] {
   const levels =
     cluster === undefined ? ['zone', 'host'] : levelOffers(cluster, language).map(({ label }) => label);
@@ -99,42 +105,42 @@ function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[
     );
   return [
     snippet('workload', [
-      `data: ${choice(1, ['500 GB'])}`,
-      `growth: ${choice(2, ['20 %/year'])}`,
-      `qps: ${choice(3, ['5000'])}`,
+      `data: ${choiceTabStop(1, ['500 GB'])}`,
+      `growth: ${choiceTabStop(2, ['20 %/year'])}`,
+      `qps: ${choiceTabStop(3, ['5000'])}`,
     ]),
-    snippet('objectives', [`survive: ${choice(1, levels)}`, `rto: ${choice(2, ['1 min'])}`]),
+    snippet('objectives', [`survive: ${choiceTabStop(1, levels)}`, `rto: ${choiceTabStop(2, ['1 min'])}`]),
     snippet(
       'hardware',
-      roles.map((role, index) => `${role}: ${choice(index + 1, [advisedMachine(role)])}`),
+      roles.map((role, index) => `${role}: ${choiceTabStop(index + 1, [advisedMachine(role)])}`),
     ),
-    ...placesOffer(cluster, language),
-    snippet('prices', [`node: ${choice(1, ['1.2 USD/h'])}`]),
+    ...hostsSnippetOffers(cluster, language),
+    snippet('prices', [`node: ${choiceTabStop(1, ['1.2 USD/h'])}`]),
   ];
 }
 
 /** Offers a `hosts` snippet with a label to fill in for each machine whose location is unknown. */
-function placesOffer(cluster: Cluster | undefined, language: Language): Offer[] {
-  const [level] = cluster?.replication.locationLabels.value ?? [];
-  if (cluster === undefined || level === undefined || isMachineLevel(level)) return [];
-  const where = instanceLocations(cluster);
-  const unknown = cluster.instances.filter(
-    (instance) => instance.host !== undefined && where.get(instance)?.value(level) === undefined,
+function hostsSnippetOffers(cluster: Cluster | undefined, language: Language): Offer[] {
+  const [coarsestLabel] = cluster?.replication.locationLabels.value ?? [];
+  if (cluster === undefined || coarsestLabel === undefined || isMachineLevel(coarsestLabel)) return [];
+  const locations = instanceLocations(cluster);
+  const unlocatedInstances = cluster.instances.filter(
+    (instance) => instance.host !== undefined && locations.get(instance)?.value(coarsestLabel) === undefined,
   );
-  const hosts = [...new Set(unknown.map(({ host }) => host?.value ?? ''))];
-  if (hosts.length === 0 || hosts.length > placesMost) return [];
-  const values = placeOffers(cluster, level).map(({ label }) => label);
+  const hosts = [...new Set(unlocatedInstances.map(({ host }) => host?.value ?? ''))];
+  if (hosts.length === 0 || hosts.length > maxHostsInSnippet) return [];
+  const values = labelValueOffersOf(cluster, coarsestLabel).map(({ label }) => label);
   const lines = hosts.map(
     (host, index) =>
-      `  ${literal(stringText(host))}: { labels: { ${literal(stringText(level))}: ${choice(index + 1, values)} } }`,
+      `  ${escapeSnippet(stringText(host))}: { labels: { ${escapeSnippet(stringText(coarsestLabel))}: ${choiceTabStop(index + 1, values)} } }`,
   );
   const text = ['hosts:', ...lines].join('\n');
-  return [snippetOffer('hosts …', text, translate(messages.places, language))];
+  return [snippetOffer('hosts …', text, translate(messages.hosts, language))];
 }
 
 /** Offers the topology's components as keys of `hardware`, and the recommended hardware as their values. */
 function hardwareOffers(
-  { path, side, present }: Cursor,
+  { path, side, siblingKeys }: Cursor,
   cluster: Cluster | undefined,
   language: Language,
 ): Offer[] {
@@ -142,7 +148,7 @@ function hardwareOffers(
   if (name === undefined && side === 'key') {
     return databaseRoles.flatMap((role): Offer[] => {
       const count = cluster === undefined ? 0 : countOf(cluster, role);
-      if (count === 0 || present.includes(role)) return [];
+      if (count === 0 || siblingKeys.includes(role)) return [];
       return [
         {
           label: role,
@@ -153,30 +159,30 @@ function hardwareOffers(
       ];
     });
   }
-  const role = databaseRoles.find((one) => one === name);
+  const role = databaseRoles.find((databaseRole) => databaseRole === name);
   if (role === undefined || side !== 'value') return [];
   const { cpuCores, memoryBytes, diskBytes } = advisedShapes.physical[role];
-  const texts: Readonly<Record<string, string>> = {
+  const advisedByKey: Readonly<Record<string, string>> = {
     cpu: String(cpuCores),
     memory: printBytes(memoryBytes),
     ...(diskBytes === 0 ? {} : { disk: printBytes(diskBytes) }),
   };
-  const text = key === undefined ? advisedMachine(role) : texts[key];
+  const text = key === undefined ? advisedMachine(role) : advisedByKey[key];
   return text === undefined ? [] : [valueOffer(text, translate(messages.advised, language))];
 }
 
 /** Offers the failure levels for `objectives.survive`, from coarse to fine. */
 function levelOffers(cluster: Cluster, language: Language): Offer[] {
   const levels = cluster.replication.locationLabels.value.filter((level) => !isMachineLevel(level));
-  const named = levels.map((level): Offer => {
-    const count = placeOffers(cluster, level).length;
+  const labelLevels = levels.map((level): Offer => {
+    const count = labelValueOffersOf(cluster, level).length;
     return valueOffer(level, formatIn(language)(messages.domains, { count }));
   });
-  return [...named, valueOffer('host')];
+  return [...labelLevels, valueOffer('host')];
 }
 
 /** Offers the values that the cluster's instances have for a label. */
-function placeOffers({ instances }: Cluster, key: string): Offer[] {
+function labelValueOffersOf({ instances }: Cluster, key: string): Offer[] {
   const values = instances.flatMap(({ labels }) =>
     labels.flatMap((label) => (label.key === key && label.value !== '' ? [label.value] : [])),
   );
@@ -188,15 +194,15 @@ function placeOffers({ instances }: Cluster, key: string): Offer[] {
 }
 
 function hostOffers({ instances }: Cluster): Offer[] {
-  const roles = new Map<string, Set<string>>();
+  const rolesByHost = new Map<string, Set<string>>();
   for (const { host, role } of instances) {
-    if (host !== undefined) roles.set(host.value, (roles.get(host.value) ?? new Set()).add(role));
+    if (host !== undefined) rolesByHost.set(host.value, (rolesByHost.get(host.value) ?? new Set()).add(role));
   }
-  return [...roles].map(([host, held]) => ({
+  return [...rolesByHost].map(([host, hostRoles]) => ({
     label: host,
     kind: 'key',
     text: `${stringText(host)}: `,
-    detail: [...held].join(', '),
+    detail: [...hostRoles].join(', '),
   }));
 }
 

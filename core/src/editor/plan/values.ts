@@ -5,22 +5,22 @@ import { formatIn, type Language, type Template, tr } from '../../base/messages/
 import { punctuation } from '../../base/messages/punctuation';
 import type { Cluster } from '../../input/cluster/cluster';
 
-/** The name of a figure of `size`, and the phrase that presents it. */
-type Part = readonly [figure: string, said: Template];
+/** The name of a figure in the result of the `size` command, and the phrase that presents the figure's value. */
+type FigurePhrase = readonly [figure: string, phrase: Template];
 
-const copies: Part = ['storage.replicated', tr('{text} in all copies')];
-const onDisk: Part = ['storage.provisioned', tr('{text} on the disks')];
-const eachStore: Part = ['storage.perStore', tr('{text} on each TiKV')];
-const regions: Part = ['regions.count', tr('{text} Regions')];
-const fits: Part = ['storage.usable', tr('{text} of data fit on the disks')];
-const diskUse: Part = ['tikv.diskUse', tr('{text} of TiKV’s disks used, headroom counted')];
-const tidbCount: Part = ['tidb.count', tr('needs {text} TiDB')];
-const tidbUse: Part = ['tidb.use', tr('{text} of what the TiDB servers carry')];
-const tikvUse: Part = ['tikv.cpuUse', tr('{text} of TiKV’s cores used')];
-const timestamps: Part = ['pd.timestamps', tr('{text} timestamps from PD')];
+const copies: FigurePhrase = ['storage.replicated', tr('{text} in all copies')];
+const onDisk: FigurePhrase = ['storage.provisioned', tr('{text} on the disks')];
+const eachStore: FigurePhrase = ['storage.perStore', tr('{text} on each TiKV')];
+const regions: FigurePhrase = ['regions.count', tr('{text} Regions')];
+const usableSpace: FigurePhrase = ['storage.usable', tr('{text} of data fit on the disks')];
+const diskUse: FigurePhrase = ['tikv.diskUse', tr('{text} of TiKV’s disks used, headroom counted')];
+const tidbCount: FigurePhrase = ['tidb.count', tr('needs {text} TiDB')];
+const tidbUse: FigurePhrase = ['tidb.use', tr('{text} of what the TiDB servers carry')];
+const tikvUse: FigurePhrase = ['tikv.cpuUse', tr('{text} of TiKV’s cores used')];
+const timestamps: FigurePhrase = ['pd.timestamps', tr('{text} timestamps from PD')];
 
-/** The figures for each key of the plan's schema. A key without an entry uses that of its nearest parent. */
-const parts: Readonly<Record<string, readonly Part[]>> = {
+/** The figures for each key of the plan's schema. A key without an entry uses the entry of its nearest parent key. */
+const phrasesByKey: Readonly<Record<string, readonly FigurePhrase[]>> = {
   'workload.data': [copies, onDisk, eachStore, regions],
   'workload.innodbSize': [copies, onDisk, eachStore, regions],
   'workload.exportSize': [copies, onDisk, eachStore, regions],
@@ -31,9 +31,9 @@ const parts: Readonly<Record<string, readonly Part[]>> = {
   'workload.costPerQuery': [tidbUse, tikvUse],
   'workload.autocommit': [tidbUse, tikvUse],
   'observed.storeUsed': [onDisk, diskUse],
-  'objectives.headroom': [fits, diskUse],
-  'hardware.default': [fits, diskUse, tikvUse, tidbUse],
-  'hardware.tikv': [fits, diskUse, tikvUse],
+  'objectives.headroom': [usableSpace, diskUse],
+  'hardware.default': [usableSpace, diskUse, tikvUse, tidbUse],
+  'hardware.tikv': [usableSpace, diskUse, tikvUse],
   'hardware.tidb': [tidbUse],
   'workload.qpsGrowth': [tidbCount],
   'observed.tidbCpu': [tidbCount, tidbUse],
@@ -51,37 +51,40 @@ const messages = {
   assumed: tr('Unknown, and therefore assumed:'),
 };
 
-/** Returns hover paragraphs on a plan key. `key` is its schema path, such as `hosts.*`, and `name` is as written. */
+/**
+ * Returns hover paragraphs on a key of the plan. `key` is its path in the schema, such as `hosts.*`. `name` is the
+ * key as the file spells it, such as a machine's address.
+ */
 export function planValueHover(
   { key, name }: { readonly key: string; readonly name: string },
   cluster: Cluster,
-  size: SizeFigures,
+  sizeResult: SizeFigures,
   language: Language,
 ): string[] {
   const format = formatIn(language);
   if (key === 'hosts.*') {
-    const here = cluster.instances
+    const instanceNames = cluster.instances
       .filter(({ host }) => host?.value === name)
       .map(({ role, id }) => `${role} ${id}`);
-    return here.length === 0 ? [] : [format(messages.host, { what: here.join(', ') })];
+    return instanceNames.length === 0 ? [] : [format(messages.host, { what: instanceNames.join(', ') })];
   }
   if (key === 'workload') {
-    return size.assumptions.length === 0
+    return sizeResult.assumptions.length === 0
       ? []
-      : [[format(messages.assumed), ...size.assumptions.map((one) => `- ${one}`)].join('\n')];
+      : [[format(messages.assumed), ...sizeResult.assumptions.map((text) => `- ${text}`)].join('\n')];
   }
-  if (key === 'workload.growth') return size.growth.map(({ sentence }) => `${sentence}.`);
-  const figures = partsOf(key).flatMap(([figure, template]) => {
-    const text = size.figures.find((one) => one.name === figure)?.text;
+  if (key === 'workload.growth') return sizeResult.growth.map(({ sentence }) => `${sentence}.`);
+  const figureTexts = phrasesFor(key).flatMap(([figure, template]) => {
+    const text = sizeResult.figures.find((candidate) => candidate.name === figure)?.text;
     return text === undefined ? [] : [format(template, { text })];
   });
-  return figures.length === 0
+  return figureTexts.length === 0
     ? []
-    : [format(messages.here, { what: figures.join(punctuation(language).clause) })];
+    : [format(messages.here, { what: figureTexts.join(punctuation(language).clause) })];
 }
 
-function partsOf(key: string): readonly Part[] {
-  const own = parts[key];
-  const end = key.lastIndexOf('.');
-  return own ?? (end < 0 ? [] : partsOf(key.slice(0, end)));
+function phrasesFor(key: string): readonly FigurePhrase[] {
+  const phrases = phrasesByKey[key];
+  const lastDot = key.lastIndexOf('.');
+  return phrases ?? (lastDot < 0 ? [] : phrasesFor(key.slice(0, lastDot)));
 }

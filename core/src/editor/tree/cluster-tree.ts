@@ -1,4 +1,7 @@
-/** Builds the rows of the side bar's tree for a cluster: its failure domains, machines, Pods and scenarios. */
+/**
+ * Builds the rows of the side bar's tree for a cluster: its failure domains, machines, Pods and scenarios. The rows
+ * follow a tree of `TopologyNode`s, which are domains or machines. Their `domains` are paths such as `zone=z1`.
+ */
 
 import { type TakeDown, takeDownLines } from '../../answers/survive/take-down';
 import { groupBy } from '../../base/collections/maps';
@@ -16,17 +19,20 @@ import type { OutcomeStatus } from '../../model/results/outcome';
 import type { SeenNode } from '../../model/results/report';
 import { type TopologyInstance, type TopologyNode, topologyOf } from '../../model/results/topology';
 
+/** One row of the tree. A `group` only collects rows, such as the scenarios or the machines without a location. */
 export interface PartRow {
   readonly kind: 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
   readonly label: string;
   readonly detail: string;
   /** `failed` if all of the row's nodes are down, and `warning` if some are. For a scenario, whether it passed. */
   readonly status?: OutcomeStatus;
+  /** The verdict on taking this machine or Pod down, or the verdict of a scenario. */
   readonly verdict?: string;
   /** True if the nodes are down only in a simulation. */
   readonly isSimulated?: boolean;
   /** The value for `--fail` that takes this row down. Absent if the row cannot fail or is already down. */
   readonly fail?: string;
+  /** The position in a file that the row links to. */
   readonly at?: Position & { readonly path: string };
   readonly children: readonly PartRow[];
 }
@@ -38,7 +44,7 @@ export interface TreeOptions {
   /** The ids of the instances that a simulation has taken down. */
   readonly down: readonly string[];
   readonly scenarios: readonly TreeScenario[];
-  /** The verdict on taking each machine or Pod down now, by the ids of its nodes. */
+  /** The verdict on taking each machine or Pod down now, keyed by the id of each node on it. */
   readonly takeDowns?: ReadonlyMap<string, TakeDown> | undefined;
 }
 
@@ -47,8 +53,8 @@ export interface TreeScenario {
   /** A short description of the scenario. */
   readonly detail: string;
   /**
-   * True if `simulate` exits with 0, which allows an outage that the scenario itself ends. This field and the
-   * following ones are absent until the scenario has been simulated.
+   * True if the `simulate` command exits with 0. It does so even after an outage, if the scenario itself ends that
+   * outage. This field, `hasExpectations` and `verdict` are absent until the scenario has been simulated.
    */
   readonly passes?: boolean;
   readonly hasExpectations?: boolean;
@@ -63,8 +69,8 @@ const messages = {
   unchecked: tr('No expectations'),
   someMet: tr('{count} as expected'),
   someUnchecked: tr('{count} without expectations'),
-  fails: tr('1 of {count} fails'),
-  fail: tr('{failed} of {count} fail'),
+  oneFails: tr('1 of {count} fails'),
+  severalFail: tr('{failed} of {count} fail'),
   down: tr('down'),
   oneDown: tr('{name} is down'),
   someDown: tr('{down} of {count} nodes are down'),
@@ -75,9 +81,11 @@ const messages = {
   disk: tr('disk {share}'),
 };
 
-interface Facts extends Pick<TreeOptions, 'takeDowns'> {
+interface TreeContext extends Pick<TreeOptions, 'takeDowns'> {
   readonly description: Description;
-  readonly seen: ReadonlyMap<string, SeenNode>;
+  /** The state and disk fill of each node according to the dumps, by id. */
+  readonly observed: ReadonlyMap<string, SeenNode>;
+  /** The ids of the nodes that are down, in reality or in a simulation. */
   readonly down: ReadonlySet<string>;
   readonly language: Language;
 }
@@ -86,73 +94,94 @@ interface Facts extends Pick<TreeOptions, 'takeDowns'> {
 export function clusterTree(cluster: Cluster, plan: Plan | undefined, options: TreeOptions): PartRow[] {
   const { language, lines } = options;
   const description = describeCluster(cluster, plan);
-  const seen = seenNodes(cluster, description);
-  const facts: Facts = {
+  const observedNodes = seenNodes(cluster, description);
+  const context: TreeContext = {
     ...options,
     description,
-    seen: new Map(seen.map((node) => [node.id, node])),
-    down: new Set([...options.down, ...seen.filter(({ state }) => state === 'down').map(({ id }) => id)]),
+    observed: new Map(observedNodes.map((node) => [node.id, node])),
+    down: new Set([
+      ...options.down,
+      ...observedNodes.filter(({ state }) => state === 'down').map(({ id }) => id),
+    ]),
     language,
   };
-  return [...rowsBelow(topologyOf(cluster, lines), facts), ...scenarioRows(options)];
+  return [...rowsBelow(topologyOf(cluster, lines), context), ...scenarioRows(options)];
 }
 
-function rowsBelow({ children, instances }: TopologyNode, facts: Facts): PartRow[] {
-  return [...children.map((child) => domainRow(child, facts)), ...instances.map((pod) => podRow(pod, facts))];
+function rowsBelow({ children, instances }: TopologyNode, context: TreeContext): PartRow[] {
+  return [
+    ...children.map((child) => domainRow(child, context)),
+    ...instances.map((pod) => podRow(pod, context)),
+  ];
 }
 
-function domainRow(node: TopologyNode, facts: Facts): PartRow {
-  const { kind, name, domains } = node;
-  const instances = instancesIn(node);
-  const address = domains.find((path) => path.startsWith('machine='))?.slice('machine='.length);
-  if (address !== undefined) {
-    const details = [...(address === name ? [] : [address]), ...contents(instances, facts)];
-    return partRow({ kind: 'machine', label: name, children: [] }, instances, domains, details, facts);
+function domainRow(branch: TopologyNode, context: TreeContext): PartRow {
+  const { kind, name, domains } = branch;
+  const instances = instancesIn(branch);
+  const machineAddress = domains.find((path) => path.startsWith('machine='))?.slice('machine='.length);
+  if (machineAddress !== undefined) {
+    const details = [
+      ...(machineAddress === name ? [] : [machineAddress]),
+      ...contentTexts(instances, context),
+    ];
+    return completeRow({ kind: 'machine', label: name, children: [] }, instances, domains, details, context);
   }
-  const children = rowsBelow(node, facts);
+  const children = rowsBelow(branch, context);
   const row =
     kind === 'unplaced' || kind === 'unscheduled'
-      ? { kind: 'group' as const, label: translate(messages[kind], facts.language), children }
+      ? { kind: 'group' as const, label: translate(messages[kind], context.language), children }
       : { kind: 'domain' as const, label: name, children };
-  return partRow(row, instances, domains, roleCounts(instances), facts);
+  return completeRow(row, instances, domains, roleCounts(instances), context);
 }
 
-function podRow(pod: TopologyInstance, facts: Facts): PartRow {
+function podRow(pod: TopologyInstance, context: TreeContext): PartRow {
   const row = { kind: 'pod' as const, label: pod.id, children: [] };
-  return partRow(row, [pod], pod.domains, contents([pod], facts), facts);
+  return completeRow(row, [pod], pod.domains, contentTexts([pod], context), context);
 }
 
-function partRow(
+/** Adds the status, the details and the link to the row of a domain, a machine or a Pod. */
+function completeRow(
   row: Pick<PartRow, 'kind' | 'label' | 'children'>,
   instances: readonly TopologyInstance[],
   domains: readonly string[],
   details: readonly string[],
-  facts: Facts,
+  context: TreeContext,
 ): PartRow {
-  const down = instances.filter(({ id }) => facts.down.has(id));
-  const isDown = down.length === instances.length;
-  const fail = isDown ? undefined : domains.find((path) => resolveFailure(facts.description, path).ok);
+  const down = instances.filter(({ id }) => context.down.has(id));
+  const isAllDown = down.length === instances.length;
+  const fail = isAllDown ? undefined : domains.find((path) => resolveFailure(context.description, path).ok);
   // Link the row to a store, because a store's entry has the labels that the row is named after.
-  const first = instances.find(({ role }) => role === 'tikv') ?? instances[0];
-  const format = formatIn(facts.language);
-  const real = down.filter(({ id }) => facts.seen.get(id)?.state === 'down');
-  const what = lossText(row.children, down, instances.length, facts.language);
+  const linkedInstance = instances.find(({ role }) => role === 'tikv') ?? instances[0];
+  const format = formatIn(context.language);
+  const reallyDown = down.filter(({ id }) => context.observed.get(id)?.state === 'down');
+  const lossDescription = lossText(row.children, down, instances.length, context.language);
   const loss =
-    down.length === 0 ? [] : [real.length < down.length ? format(messages.simulated, { what }) : what];
-  const takeDown = row.children.length === 0 ? facts.takeDowns?.get(first?.id ?? '') : undefined;
+    down.length === 0
+      ? []
+      : [
+          reallyDown.length < down.length
+            ? format(messages.simulated, { what: lossDescription })
+            : lossDescription,
+        ];
+  // Only a machine or a Pod, which has no child rows, gets a verdict on taking it down.
+  const takeDown = row.children.length === 0 ? context.takeDowns?.get(linkedInstance?.id ?? '') : undefined;
   const warning = takeDown?.status === 'failed' ? [format(messages.keepUp)] : [];
   return {
     ...row,
     label: sanitizeLine(row.label),
     detail: sanitizeLine([...loss, ...warning, ...details].join(' · ')),
-    ...(down.length > 0 && { status: isDown ? 'failed' : 'warning' }),
-    ...(down.length > 0 && real.length === 0 && { isSimulated: true }),
-    ...(takeDown && { verdict: takeDownLines(takeDown, facts.language).map(sanitizeLine).join('\n') }),
+    ...(down.length > 0 && { status: isAllDown ? 'failed' : 'warning' }),
+    ...(down.length > 0 && reallyDown.length === 0 && { isSimulated: true }),
+    ...(takeDown && { verdict: takeDownLines(takeDown, context.language).map(sanitizeLine).join('\n') }),
     ...(fail !== undefined && { fail }),
-    ...(first && { at: { path: first.path, ...first.at } }),
+    ...(linkedInstance && { at: { path: linkedInstance.path, ...linkedInstance.at } }),
   };
 }
 
+/**
+ * Returns the text that says what is down in a row of `count` instances. It names the affected child row or instance
+ * if there is only one, and otherwise gives a count.
+ */
 function lossText(
   children: readonly PartRow[],
   down: readonly TopologyInstance[],
@@ -161,19 +190,22 @@ function lossText(
 ): string {
   const format = formatIn(language);
   if (down.length === count) return format(messages.down);
-  const [hit, other] = children.filter(({ status }) => status !== undefined);
-  if (hit?.status === 'failed' && other === undefined) return format(messages.oneDown, { name: hit.label });
-  const [only, second] = down;
-  return only !== undefined && second === undefined
-    ? format(messages.oneDown, { name: only.id })
+  const [affectedChild, secondAffectedChild] = children.filter(({ status }) => status !== undefined);
+  if (affectedChild?.status === 'failed' && secondAffectedChild === undefined)
+    return format(messages.oneDown, { name: affectedChild.label });
+  const [firstDown, secondDown] = down;
+  return firstDown !== undefined && secondDown === undefined
+    ? format(messages.oneDown, { name: firstDown.id })
     : format(messages.someDown, { down: down.length, count });
 }
 
 /** Returns the roles on a machine or in a Pod, with their states and disk fill from the dumps. */
-function contents(instances: readonly TopologyInstance[], { seen, language }: Facts): string[] {
-  const shown = instances.flatMap(({ id }) => seen.get(id) ?? []);
-  const states = (['leaving', 'gone'] as const).filter((state) => shown.some((one) => one.state === state));
-  const fills = shown.flatMap(({ fill }) => fill ?? []);
+function contentTexts(instances: readonly TopologyInstance[], { observed, language }: TreeContext): string[] {
+  const observedNodes = instances.flatMap(({ id }) => observed.get(id) ?? []);
+  const states = (['leaving', 'gone'] as const).filter((state) =>
+    observedNodes.some((node) => node.state === state),
+  );
+  const fills = observedNodes.flatMap(({ fill }) => fill ?? []);
   const fullest = fills.length === 0 ? [] : [Math.max(...fills)];
   return [
     ...roleCounts(instances).map((text) => text.replace(/^1 /, '')),
@@ -183,7 +215,9 @@ function contents(instances: readonly TopologyInstance[], { seen, language }: Fa
 }
 
 function roleCounts(instances: readonly TopologyInstance[]): string[] {
-  return [...groupBy(instances, ({ role }) => role)].map(([role, all]) => `${all.length} ${roleName(role)}`);
+  return [...groupBy(instances, ({ role }) => role)].map(
+    ([role, ofRole]) => `${ofRole.length} ${roleName(role)}`,
+  );
 }
 
 function instancesIn({ instances, children }: TopologyNode): TopologyInstance[] {
@@ -197,13 +231,14 @@ function scenarioRows({ scenarios, language }: TreeOptions): PartRow[] {
   const row = { kind: 'group' as const, label: format(messages.scenarios), children };
   const count = scenarios.length;
   if (scenarios.some(({ passes }) => passes === undefined)) return [{ ...row, detail: String(count) }];
-  const having = (wanted: OutcomeStatus) => children.filter(({ status }) => status === wanted).length;
-  const [failed, met] = [having('failed'), having('ok')];
+  const countWithStatus = (wanted: OutcomeStatus) =>
+    children.filter(({ status }) => status === wanted).length;
+  const [failed, met] = [countWithStatus('failed'), countWithStatus('ok')];
   if (failed > 0)
     return [
       {
         ...row,
-        detail: format(failed === 1 ? messages.fails : messages.fail, { count, failed }),
+        detail: format(failed === 1 ? messages.oneFails : messages.severalFail, { count, failed }),
         status: 'failed',
       },
     ];
@@ -217,11 +252,13 @@ function scenarioRows({ scenarios, language }: TreeOptions): PartRow[] {
 /** Returns the row of a scenario. A tick means that its expectations are met, even if the headline names an outage. */
 function scenarioRow(scenario: TreeScenario, language: Language): PartRow {
   const { path, detail, passes, hasExpectations, verdict } = scenario;
-  const standing = passes ? [translate(hasExpectations ? messages.met : messages.unchecked, language)] : [];
+  const expectationsText = passes
+    ? [translate(hasExpectations ? messages.met : messages.unchecked, language)]
+    : [];
   return {
     kind: 'scenario',
     label: sanitizeLine(path.replace(/^.*\/|\.scenario\.ya?ml$/gi, '')),
-    detail: sanitizeLine([...standing, verdict ?? detail].join(' · ')),
+    detail: sanitizeLine([...expectationsText, verdict ?? detail].join(' · ')),
     ...(passes === false && { status: 'failed' }),
     ...(passes && hasExpectations && { status: 'ok' }),
     ...(verdict !== undefined && { verdict: sanitizeLine(verdict) }),

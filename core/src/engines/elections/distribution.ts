@@ -1,5 +1,7 @@
+/** Builds the distribution of the time that Regions cannot serve, from repeated simulations of one Region. */
+
 import { type RandomStream, randomStream } from '../../base/random';
-import { evenStreams } from './even-streams';
+import { stratifiedStreams } from './even-streams';
 
 /** The result of simulating one Region. */
 export interface Trial {
@@ -13,48 +15,65 @@ export interface Trial {
 export interface ElectionTimes {
   /** The samples in ascending order. */
   readonly samples: readonly number[];
-  /** Returns the quantile `unit`, in `[0, 1)`. Pass a uniform random number to draw a sample. */
-  at(unit: number): number;
+  /**
+   * Returns the time below which `fraction` of the samples lie. Pass a uniform random number in `[0, 1)` to draw a
+   * sample.
+   */
+  quantile(fraction: number): number;
 }
 
 /** A kind of Region: its share of all Regions, from 0 to 1, and a function that simulates one of them. */
-export interface Kind {
+export interface RegionKind {
   readonly share: number;
   readonly run: (random: RandomStream) => Trial;
 }
 
-/** The seed is fixed, so a distribution depends only on the settings. A simulation's own seed only draws from it. */
+/**
+ * The seed is fixed, so a distribution depends only on the settings. The seed of a user's simulation only decides
+ * which samples are drawn from the distribution.
+ */
 const seed = 1;
 const maxTrials = 200;
 const minTrials = 8;
-/** The event budget for each kind of Region. Without it, long timeouts (many ticks) would cost more than short ones. */
-const mostEvents = 30_000;
+/**
+ * Limits the events of all trials together. Without it, long timeouts (many ticks) would take longer to simulate than
+ * short timeouts.
+ */
+const eventBudget = 30_000;
 
-/** Simulates Regions of each kind and returns their times. Runs fewer trials if each takes many events. */
-export function distributionOf(kinds: readonly Kind[]): ElectionTimes {
-  const samples = kinds.flatMap(({ share, run: play }, at) => {
-    const { ms, events } = play(randomStream(seed, `kind ${at}, first`));
-    const affordable = Math.max(minTrials, Math.min(maxTrials, mostEvents / Math.max(events, 1)));
-    const plays = Math.ceil(affordable * share);
-    // If one trial never serves again (no quorum, or no ticks), no other trial does either.
-    if (ms === Number.POSITIVE_INFINITY) return Array.from({ length: plays }, () => ms);
-    return evenStreams(seed, `kind ${at}`, plays).map((random) => play(random).ms);
+/**
+ * Simulates Regions of each kind and returns their times. Each kind gets trials in proportion to its share, and fewer
+ * if a trial takes many events.
+ */
+export function simulateTrials(kinds: readonly RegionKind[]): ElectionTimes {
+  const samples = kinds.flatMap(({ share, run }, kindIndex) => {
+    // A first trial shows what one trial costs.
+    const { ms, events } = run(randomStream(seed, `kind ${kindIndex}, first`));
+    const affordableTrials = Math.max(minTrials, Math.min(maxTrials, eventBudget / Math.max(events, 1)));
+    const trials = Math.ceil(affordableTrials * share);
+    // Skip the other trials if the Region never serves again (no quorum, or no ticks), because all would end the same
+    // way.
+    if (ms === Number.POSITIVE_INFINITY) return Array.from({ length: trials }, () => ms);
+    return stratifiedStreams(seed, `kind ${kindIndex}`, trials).map((random) => run(random).ms);
   });
-  return timesOf(samples.sort((one, other) => one - other));
+  return timesFromSamples(samples.sort((one, other) => one - other));
 }
 
 /** Returns the distribution of `samples`, which must be in ascending order. */
-export function timesOf(samples: readonly number[]): ElectionTimes {
+export function timesFromSamples(samples: readonly number[]): ElectionTimes {
   const last = samples.length - 1;
   return {
     samples,
-    at: (unit) => samples[Math.min(last, Math.max(0, Math.floor(unit * samples.length)))] ?? Number.NaN,
+    quantile: (fraction) =>
+      samples[Math.min(last, Math.max(0, Math.floor(fraction * samples.length)))] ?? Number.NaN,
   };
 }
 
 /** Returns a mix of two distributions with equal weights. */
 export function evenMix(one: ElectionTimes, other: ElectionTimes): ElectionTimes {
   const length = Math.max(one.samples.length, other.samples.length);
-  const units = Array.from({ length }, (_, at) => (at + 0.5) / length);
-  return timesOf(units.flatMap((unit) => [one.at(unit), other.at(unit)]).sort((a, b) => a - b));
+  const fractions = Array.from({ length }, (_, index) => (index + 0.5) / length);
+  return timesFromSamples(
+    fractions.flatMap((fraction) => [one.quantile(fraction), other.quantile(fraction)]).sort((a, b) => a - b),
+  );
 }

@@ -1,47 +1,61 @@
-/** Finds how long Regions have no leader: from a table for default settings, otherwise by running the Raft engine. */
+/**
+ * Finds how long Regions have no leader: from a precomputed table for default settings, otherwise by running the Raft
+ * engine. A question describes either a failure of stores, if it has the field `how`, or their restart.
+ */
 
 import { type RaftstoreSettings, raftstoreDefaults } from '../raft/tikv/settings';
 import { comebackTimes } from './comeback';
-import { type ElectionTimes, timesOf } from './distribution';
+import { type ElectionTimes, timesFromSamples } from './distribution';
 import { failoverTimes } from './failover';
 import { defaultTimes } from './generated/default-times';
-import type { ElectionQuestion, Question } from './questions';
+import type { FailoverQuestion, Question } from './questions';
 
-const defaults = raftstoreDefaults('');
+/** The default settings of the newest TiKV. An empty version means the newest. */
+const defaultSettings = raftstoreDefaults('');
 
-/** Matches the settings that do not affect elections. `lossKey` adds the store heartbeat if it matters. */
-const unrelated = /^log|^(?:maxApplyUnpersisted|maxPeerDownMs|storeHeartbeatMs)$/;
+/**
+ * Matches the settings that the cache key omits because they do not affect elections. The store heartbeat affects
+ * only a hang, so `lossKey` adds it for that case.
+ */
+const irrelevantSettings = /^log|^(?:maxApplyUnpersisted|maxPeerDownMs|storeHeartbeatMs)$/;
 
-const known = new Map<string, ElectionTimes>();
-const knownMost = 64;
+const timesCache = new Map<string, ElectionTimes>();
+const maxCacheSize = 64;
 
 /** Returns the times in ms until Regions serve again after stores fail or return. Caches the results. */
 export function electionTimes(question: Question): ElectionTimes {
-  const key = keyOf(question);
-  const before = known.get(key);
-  if (before !== undefined) return before;
-  const row = defaultTimes[key];
-  const times = row === undefined ? simulateElections(question) : timesOf(row.split(' ').map(Number));
-  const [oldest] = known.keys();
-  if (known.size >= knownMost && oldest !== undefined) known.delete(oldest);
-  known.set(key, times);
+  const key = questionKey(question);
+  const cachedTimes = timesCache.get(key);
+  if (cachedTimes !== undefined) return cachedTimes;
+  const precomputedRow = defaultTimes[key];
+  const times =
+    precomputedRow === undefined
+      ? simulateElections(question)
+      : timesFromSamples(precomputedRow.split(' ').map(Number));
+  const [oldestKey] = timesCache.keys();
+  if (timesCache.size >= maxCacheSize && oldestKey !== undefined) timesCache.delete(oldestKey);
+  timesCache.set(key, times);
   return times;
 }
 
-/** Returns the cache key of a question. The key names only the settings that differ from the defaults. */
-export function keyOf(question: Question): string {
+/** Returns the key of a question in the cache and in the table. It names only the settings that differ from the defaults. */
+export function questionKey(question: Question): string {
   const { settings, voters, survivors } = question;
-  const event =
+  const eventKey =
     'how' in question
-      ? `${lossKey(question)}, ${question.quietShare ?? 0.5} quiet, ${question.latencyMs ?? 1} ms`
+      ? `${lossKey(question)}, ${question.idleShare ?? 0.5} quiet, ${question.latencyMs ?? 1} ms`
       : `${question.returning ?? 1} return${question.isPowerCut === true ? ' after a power cut' : ''}`;
-  const changed = (Object.keys(defaults) as (keyof RaftstoreSettings)[])
-    .filter((name) => settings[name] !== defaults[name] && !unrelated.test(name))
+  const changedSettings = (Object.keys(defaultSettings) as (keyof RaftstoreSettings)[])
+    .filter((name) => settings[name] !== defaultSettings[name] && !irrelevantSettings.test(name))
     .map((name) => `${name} ${settings[name]}`);
-  return [`${survivors} of ${voters} left`, event, ...changed].join(', ');
+  return [`${survivors} of ${voters} left`, eventKey, ...changedSettings].join(', ');
 }
 
-function lossKey({ how, hang, settings }: ElectionQuestion): string {
+/**
+ * Returns the part of the key that says how stores fail. A pause shares the key of a silence, because the other
+ * stores cannot tell them apart.
+ */
+function lossKey({ how, hang, settings }: FailoverQuestion): string {
   if (hang === undefined) return how === 'pause' ? 'silence' : how;
   return `${how}, asked at ${hang.requestMs}, slow at ${hang.slowMs}, heard within ${settings.storeHeartbeatMs}`;
 }

@@ -1,32 +1,33 @@
 import { type RandomStream, randomStream } from '../../base/random';
 
-/** The number of draws in each trial that are stratified. Later draws have little effect on the result. */
-const evenDraws = 48;
+/** The number of draws at the start of each trial that are spread evenly. Later draws have little effect on the result. */
+const stratifiedDraws = 48;
 
 /**
- * Returns one random stream for each trial, stratified as a Latin hypercube: the n-th draws of all streams cover
- * their range evenly, in an order that is shuffled for each n. A few trials are then as accurate as several times as
- * many independent ones.
+ * Returns one random stream for each trial, stratified as a Latin hypercube. The range from 0 to 1 is cut into as
+ * many slices as there are trials. The n-th draws of all streams fall into different slices, which are shuffled anew
+ * for each n. Stratified trials reach the same accuracy as several times as many independent trials.
  */
-export function evenStreams(seed: number, actor: string, plays: number): readonly RandomStream[] {
-  const random = randomStream(seed, actor);
-  const orders = Array.from({ length: evenDraws }, () => shuffled(plays, random));
-  return Array.from({ length: plays }, (_, play) => {
+export function stratifiedStreams(seed: number, streamName: string, trials: number): readonly RandomStream[] {
+  const random = randomStream(seed, streamName);
+  const slicesByDraw = Array.from({ length: stratifiedDraws }, () => shuffledIndexes(trials, random));
+  return Array.from({ length: trials }, (_, trial) => {
     let draws = 0;
     const unit = () => {
-      const place = orders[draws++]?.[play];
-      return place === undefined ? random.unit() : (place + random.unit()) / plays;
+      const slice = slicesByDraw[draws++]?.[trial];
+      return slice === undefined ? random.unit() : (slice + random.unit()) / trials;
     };
     return { unit, below: (bound) => Math.floor(unit() * bound) };
   });
 }
 
-function shuffled(count: number, random: RandomStream): readonly number[] {
-  const order: number[] = [];
-  for (let at = 0; at < count; at++) {
-    const other = random.below(at + 1);
-    order.push(order[other] ?? at);
-    order[other] = at;
+/** Returns the numbers from 0 to `count - 1` in random order. */
+function shuffledIndexes(count: number, random: RandomStream): readonly number[] {
+  const permutation: number[] = [];
+  for (let index = 0; index < count; index++) {
+    const swapIndex = random.below(index + 1);
+    permutation.push(permutation[swapIndex] ?? index);
+    permutation[swapIndex] = index;
   }
-  return order;
+  return permutation;
 }

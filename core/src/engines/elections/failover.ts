@@ -1,7 +1,7 @@
 import { majority } from '../../base/facts/majority';
 import type { RandomStream } from '../../base/random';
-import { distributionOf, type ElectionTimes, type Trial } from './distribution';
-import { type ElectionQuestion, noticedMs } from './questions';
+import { type ElectionTimes, simulateTrials, type Trial } from './distribution';
+import { type FailoverQuestion, lossNoticeRangeMs } from './questions';
 import { RegionGroup } from './region-group';
 
 /**
@@ -9,23 +9,27 @@ import { RegionGroup } from './region-group';
  * message by message. The times are infinite if the survivors are not a quorum. Compared with 100 times as many
  * trials, the error is 0.2 s at the median, 0.5 s at the 90th percentile and 1 s at the 99th.
  */
-export function failoverTimes(question: ElectionQuestion): ElectionTimes {
-  const { hang, quietShare = 0.5 } = question;
-  // A hang needs two questions, for Regions with and without requests, so each gets half of the trials.
-  const part = hang === undefined ? 1 : 0.5;
-  return distributionOf([
+export function failoverTimes(question: FailoverQuestion): ElectionTimes {
+  const { hang, idleShare = 0.5 } = question;
+  // For a hang, each call runs only half of the trials. The caller calls twice: once for the Regions that get
+  // requests, and once for those that get none.
+  const trialShare = hang === undefined ? 1 : 0.5;
+  return simulateTrials([
     {
-      share: part * (1 - quietShare),
-      run: (random) => simulateFailover({ ...question, written: true }, random),
+      share: trialShare * (1 - idleShare),
+      run: (random) => simulateFailover({ ...question, hasWrites: true }, random),
     },
-    { share: part * quietShare, run: (random) => simulateFailover({ ...question, written: false }, random) },
+    {
+      share: trialShare * idleShare,
+      run: (random) => simulateFailover({ ...question, hasWrites: false }, random),
+    },
   ]);
 }
 
 /** One Region that loses its leader's store, and possibly other stores. */
-export interface Failover extends ElectionQuestion {
+export interface Failover extends FailoverQuestion {
   /** True if a client writes to the Region on every tick. Otherwise it is idle, and hibernates if the settings allow. */
-  readonly written: boolean;
+  readonly hasWrites: boolean;
 }
 
 /** Simulates one Region with Raft nodes driven as in TiKV, and returns the time until a new leader can serve. */
@@ -34,44 +38,56 @@ export function simulateFailover(failover: Failover, random: RandomStream): Tria
   if (survivors < majority(voters)) return { ms: Number.POSITIVE_INFINITY, events: 0 };
   const group = new RegionGroup(voters, settings, random, failover.latencyMs);
   loseStores(group, failover, random);
-  const [from, to] = noticedMs[how];
+  // Each survivor notices the loss of store 1, the leader's, at a random time in this interval.
+  const [earliestMs, latestMs] = lossNoticeRangeMs[how];
   for (let id = voters - survivors + 1; id <= voters; id++) {
-    group.noticeLoss(id, 1, to > from ? from + random.below(to - from) : from);
+    group.noticeLoss(
+      id,
+      1,
+      latestMs > earliestMs ? earliestMs + random.below(latestMs - earliestMs) : earliestMs,
+    );
     if (hang === undefined) continue;
-    // PD sends the order to wake up in its reply to the store's next heartbeat.
+    // Once the hanging store rates itself as slow (`slowMs`), PD tells each other store to wake its Regions. PD does
+    // so in the reply to that store's next heartbeat.
     group.awaken(id, hang.slowMs + random.below(settings.storeHeartbeatMs));
-    if (failover.written) group.ask(id, hang.requestMs);
+    if (failover.hasWrites) group.sendRequest(id, hang.requestMs);
   }
-  return { ms: group.untilServed(), events: group.events };
+  return { ms: group.advanceUntilServing(), events: group.events };
 }
 
-/** Fails the stores at a random point in the cycle of the group's timers. */
+/**
+ * Fails the stores with the lowest ids, including the leader's store 1, at a random point in the cycle of the group's
+ * timers.
+ */
 function loseStores(group: RegionGroup, failover: Failover, random: RandomStream): void {
-  const { voters, survivors, settings, written, how } = failover;
+  const { voters, survivors, settings, hasWrites, how } = failover;
   const { electionTicks, heartbeatTicks, baseTickMs, staleCheckMs, hibernateRegions } = settings;
-  const lost = Array.from({ length: voters - survivors }, (_, at) => at + 1);
-  const lose = () => {
-    for (const id of lost) {
+  const lostIds = Array.from({ length: voters - survivors }, (_, index) => index + 1);
+  const failStores = () => {
+    for (const id of lostIds) {
       if (how === 'deaf') group.deafen(id);
       else group.stop(id);
     }
   };
-  if (written) {
-    group.pass(random.below(baseTickMs));
-    if (how === 'power') group.cutPower(lost);
-    else lose();
+  const [, latestNoticeMs] = lossNoticeRangeMs[how];
+  if (hasWrites) {
+    group.advanceBy(random.below(baseTickMs));
+    if (how === 'power') group.cutPower(lostIds);
+    else failStores();
   } else if (!hibernateRegions) {
     const heartbeatMs = heartbeatTicks * baseTickMs;
-    group.pass(heartbeatMs + random.below(heartbeatMs));
-    lose();
-  } else if (Number.isFinite(noticedMs[how][1])) {
-    // A hibernating leader sends nothing, so its followers hibernate the same way without it, at a third of the cost.
-    lose();
-    group.fallAsleep(2 * electionTicks * baseTickMs);
+    group.advanceBy(heartbeatMs + random.below(heartbeatMs));
+    failStores();
+  } else if (Number.isFinite(latestNoticeMs)) {
+    // The followers will notice the broken connection. Stop the leader before the group hibernates, which cuts the
+    // cost of the simulation to a third. A hibernating leader sends nothing, so the followers end in the same state.
+    failStores();
+    group.advanceUntilAsleep(2 * electionTicks * baseTickMs);
   } else {
-    // Only stale-peer checks wake this group. A hibernating leader's own check shows the followers that it is alive.
-    group.fallAsleep(10 * electionTicks * baseTickMs);
-    group.pass(staleCheckMs + random.below(staleCheckMs));
-    lose();
+    // The connections stay open, so only TiKV's periodic check for stale peers wakes this group. A live leader sends
+    // a heartbeat at each of its checks, so the loss must come at a random point between two of them.
+    group.advanceUntilAsleep(10 * electionTicks * baseTickMs);
+    group.advanceBy(staleCheckMs + random.below(staleCheckMs));
+    failStores();
   }
 }

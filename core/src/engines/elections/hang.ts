@@ -1,4 +1,7 @@
-/** Defines the timers that wake hibernating Regions when a store's raftstore is stuck but its connections stay open. */
+/**
+ * Defines the timers that wake hibernating Regions in a hang: a store's raftstore, the threads that run Raft, is
+ * stuck, but its connections stay open.
+ */
 
 import { atLeast } from '../../base/facts/versions';
 
@@ -6,7 +9,10 @@ import { atLeast } from '../../base/facts/versions';
 export interface HangTimers {
   /** When clients give up on the leader and send their requests to its followers. */
   readonly requestMs: number;
-  /** When the store reports a slow score of 100 and PD tells the other stores to wake its Regions. Infinite if never. */
+  /**
+   * When the store's slow score, its own rating of its delays, reaches the maximum of 100. PD then tells the other
+   * stores to wake the Regions that they share with it. Infinite if that never happens.
+   */
   readonly slowMs: number;
 }
 
@@ -14,20 +20,22 @@ export interface HangTimers {
 export const requestTimeoutMs = 30_000;
 
 /**
- * A client retries a leader that passes its health check for 50 s, which takes two timeouts. Source: tikv/client-go
+ * How long a client keeps trying a leader that passes its health check. The client's own limit is 50 s, which it
+ * exceeds only when its second request times out, after 60 s. Source: tikv/client-go
  * internal/locate/region_request.go, maxReplicaAttemptTime.
  */
-export const leaderExhaustedMs = 2 * requestTimeoutMs;
+export const leaderRetryLimitMs = 2 * requestTimeoutMs;
 
 /**
- * How long after the last real heartbeat a slow store keeps sending substitute heartbeats. Source: tikv/tikv
+ * How long a stuck store sends substitute heartbeats after its last real one. A stuck raftstore sends PD no
+ * heartbeats, so another thread of the store sends the substitutes. Source: tikv/tikv
  * components/raftstore/src/store/worker/pd.rs, STORE_HEARTBEAT_DELAY_LIMIT.
  */
 export const substituteHeartbeatsMs = 5 * 60_000;
 
 /**
- * Returns the time that a slow score needs to rise from 1 to 100. It doubles at most once in 30 inspections. Source:
- * tikv/tikv slow_score.rs.
+ * Returns the time that a slow score needs to rise from 1 to 100. The store inspects its delays every `inspectMs`.
+ * The score doubles at most once in 30 inspections, and must double 7 times. Source: tikv/tikv slow_score.rs.
  */
 export function slowScoreRisesMs(inspectMs: number): number {
   return 7 * 30 * inspectMs;
@@ -35,13 +43,13 @@ export function slowScoreRisesMs(inspectMs: number): number {
 
 /**
  * Returns the timers of a version. `inspectMs` is `raftstore.inspect-interval`. Since v6.1 a stuck store fails the
- * health check that follows a timeout, and since v6.5 it reports its slow score without its raftstore. Source:
- * tikv/tikv pd.rs, ServiceUnknown and handle_fake_store_heartbeat; tikv/pd server/cluster/cluster.go,
- * NeedAwakenAllRegionsInStore.
+ * health check that follows a timeout, so clients give up after one timeout. Since v6.5 it can report its slow score
+ * while it is stuck. Source: tikv/tikv pd.rs, ServiceUnknown and handle_fake_store_heartbeat; tikv/pd
+ * server/cluster/cluster.go, NeedAwakenAllRegionsInStore.
  */
 export function hangTimers(version: string, inspectMs: number): HangTimers {
   return {
-    requestMs: atLeast(version, 'v6.1.0') ? requestTimeoutMs : leaderExhaustedMs,
+    requestMs: atLeast(version, 'v6.1.0') ? requestTimeoutMs : leaderRetryLimitMs,
     slowMs: atLeast(version, 'v6.5.0') ? slowScoreRisesMs(inspectMs) : Number.POSITIVE_INFINITY,
   };
 }

@@ -1,10 +1,13 @@
-/** Estimates how long PD issues no timestamps after its leader fails: an etcd election, then the old lease's expiry. */
+/**
+ * Estimates how long PD issues no timestamps after its leader fails. PD's leader holds a lease in the etcd that PD's
+ * members embed, so etcd must first elect a leader, and then the old lease must expire.
+ */
 
 import { majority } from '../../base/facts/majority';
 import type { Interval } from '../../base/units/quantity';
 import { raftstoreDefaults } from '../raft/tikv/settings';
 import { electionTimes } from './election-times';
-import type { ElectionQuestion } from './questions';
+import type { FailoverQuestion } from './questions';
 
 /** PD's `tick-interval`, `election-interval` and `lease`. */
 export interface PdTimers {
@@ -13,10 +16,10 @@ export interface PdTimers {
   readonly leaseMs: number;
 }
 
-/** Returns the election of PD's members as a Raft group that never hibernates and has a bare majority left. */
-export function pdElection({ tickMs, electionMs }: PdTimers, members: number): ElectionQuestion {
+/** Describes etcd's election as the failover of a Region that never hibernates and has a bare majority left. */
+export function pdElection({ tickMs, electionMs }: PdTimers, members: number): FailoverQuestion {
   const voters = Math.max(3, members);
-  // Finer ticks would take longer to simulate and give the same result.
+  // Use 5 to 20 ticks for one election timeout. More ticks would take longer to simulate and give the same result.
   const electionTicks = Math.min(20, Math.max(5, Math.round(electionMs / tickMs)));
   const settings = {
     ...raftstoreDefaults(''),
@@ -26,26 +29,31 @@ export function pdElection({ tickMs, electionMs }: PdTimers, members: number): E
     heartbeatTicks: 1,
     hibernateRegions: false,
   };
-  return { settings, voters, survivors: majority(voters), how: 'crash', quietShare: 0 };
+  return { settings, voters, survivors: majority(voters), how: 'crash', idleShare: 0 };
 }
 
 /** The interval at which etcd looks for expired leases. Source: etcd-io/etcd server/lease/lessor.go, runLoop. */
 const expiryCheckMs = 500;
 
 /**
- * Returns the time in ms until another member is PD's leader. The failed member also led etcd, so etcd elects first.
- * The new etcd leader renews every lease and adds one election timeout. etcd's minimum lease is 1.5 election
- * timeouts, rounded up to seconds: 5 s by default, even if PD's `lease` is shorter. Source: tikv/pd server/server.go,
- * leaderLoop; etcd-io/etcd server/etcdserver/server.go, minTTL and lessor.Promote.
+ * Returns the time in ms until another member is PD's leader. It is the sum of these steps:
+ * - etcd elects a leader, because the failed member also led etcd.
+ * - The new etcd leader restarts every lease and extends it by one election timeout. The old PD leader's lease then
+ *   runs out.
+ * - etcd notices that the lease has expired.
+ *
+ * etcd grants no lease shorter than 1.5 election timeouts, rounded up to seconds. With the default timers that is 5
+ * s, even if PD's `lease` is shorter. Source: tikv/pd server/server.go, leaderLoop; etcd-io/etcd
+ * server/etcdserver/server.go, minTTL and lessor.Promote.
  */
-export function pdLeaderless(timers: PdTimers, members: number): Interval {
+export function pdLeaderlessMs(timers: PdTimers, members: number): Interval {
   const { tickMs, electionMs, leaseMs } = timers;
-  const leastLeaseMs = Math.ceil((Math.floor(1.5 * Math.floor(electionMs / tickMs)) * tickMs) / 1000) * 1000;
-  const expiresMs = electionMs + Math.max(leaseMs, leastLeaseMs);
-  const times = electionTimes(pdElection(timers, members));
+  const minLeaseMs = Math.ceil((Math.floor(1.5 * Math.floor(electionMs / tickMs)) * tickMs) / 1000) * 1000;
+  const leaseExpiryMs = electionMs + Math.max(leaseMs, minLeaseMs);
+  const etcdElectionTimes = electionTimes(pdElection(timers, members));
   return {
-    low: times.at(0.1) + expiresMs,
-    mid: times.at(0.5) + expiresMs + expiryCheckMs / 2,
-    high: times.at(0.9) + expiresMs + expiryCheckMs,
+    low: etcdElectionTimes.quantile(0.1) + leaseExpiryMs,
+    mid: etcdElectionTimes.quantile(0.5) + leaseExpiryMs + expiryCheckMs / 2,
+    high: etcdElectionTimes.quantile(0.9) + leaseExpiryMs + expiryCheckMs,
   };
 }

@@ -15,25 +15,25 @@ import type { HangTimers } from './hang';
 export type Loss = 'crash' | 'silence' | 'power' | 'pause' | 'hang' | 'deaf';
 
 /** A failure in which Regions lose the store of their leader. */
-export interface ElectionQuestion {
+export interface FailoverQuestion {
   readonly settings: RaftstoreSettings;
   readonly voters: number;
   /** The number of voters that keep running. Other stores may fail together with the leader's. */
   readonly survivors: number;
   readonly how: Loss;
-  /** The timers of a `hang`. If undefined, only stale-peer checks wake a Region. */
+  /** The timers of a `hang`. If undefined, a hibernating Region wakes only by TiKV's periodic check for stale peers. */
   readonly hang?: HangTimers | undefined;
   /**
-   * The share of Regions, from 0 to 1, that are idle at the failure and hibernate if the settings allow. No file
-   * states it, so the default is one half.
+   * The share of Regions, from 0 to 1, that are idle at the failure and hibernate if the settings allow. The user's
+   * files do not state it, so the default is one half.
    */
-  readonly quietShare?: number;
+  readonly idleShare?: number;
   /** The one-way latency between two stores. */
   readonly latencyMs?: number;
 }
 
 /** A restart of stores whose Regions have no quorum. */
-export interface ReturnQuestion {
+export interface ComebackQuestion {
   readonly settings: RaftstoreSettings;
   readonly voters: number;
   /** The number of voters that kept running. */
@@ -44,15 +44,15 @@ export interface ReturnQuestion {
   readonly isPowerCut?: boolean;
 }
 
-export type Question = ElectionQuestion | ReturnQuestion;
+export type Question = FailoverQuestion | ComebackQuestion;
 
 /**
- * The interval `[from, to)` in ms in which other stores notice the broken connection. They notice a process exit at
- * once, but a store notifies its Regions one by one, which is assumed to take half a second. A silent host is pinged
- * within 10 s, and has 3 s to answer. Source: tikv/tikv src/server/config.rs, `grpc-keepalive-time` and
- * `grpc-keepalive-timeout`.
+ * For each kind of failure, when the Regions on the other stores notice the broken connection: an interval `[from, to)`
+ * in ms after the failure. A store notices a process exit at once, but notifies its Regions one by one, which is
+ * assumed to take half a second. A store pings a silent host within 10 s, and waits 3 s for the answer. Source:
+ * tikv/tikv src/server/config.rs, `grpc-keepalive-time` and `grpc-keepalive-timeout`.
  */
-export const noticedMs: Readonly<Record<Loss, readonly [number, number]>> = {
+export const lossNoticeRangeMs: Readonly<Record<Loss, readonly [number, number]>> = {
   crash: [1, 500],
   silence: [3000, 13_000],
   power: [3000, 13_000],

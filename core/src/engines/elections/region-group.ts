@@ -7,12 +7,12 @@ import type { Message } from '../raft/message';
 import { advance, hasReady, takeReady } from '../raft/ready';
 import type { Settings } from '../raft/settings';
 import { campaign } from '../raft/tick';
-import { type Extra, TikvPeer } from '../raft/tikv/peer';
-import { coreSettings, type RaftstoreSettings } from '../raft/tikv/settings';
+import { type ExtraMessage, TikvPeer } from '../raft/tikv/peer';
+import { type RaftstoreSettings, raftEngineSettings } from '../raft/tikv/settings';
 import { TimeQueue } from './time-queue';
 
 /** The number of consecutive message hops that is enough for an uncontested election, or for a write. */
-const roundHops = 10;
+const hopsToSettle = 10;
 
 /** The event limit of a group. An election stays far below it, unless a tick is shorter than the latency of a message. */
 const maxEvents = 20_000;
@@ -22,36 +22,43 @@ interface RunningPeer {
   readonly id: number;
   readonly storage: MemoryStorage;
   readonly peer: TikvPeer;
+  /** The interval between this peer's ticks, including its drift. */
   readonly tickMs: number;
-  /** True if the peer's next base tick is scheduled. */
-  clocked: boolean;
+  /** True if the peer's next tick is scheduled. */
+  isTickScheduled: boolean;
 }
 
 /**
- * Simulates one Region, message by message, on stores that fail and restart. The Raft nodes are driven as in TiKV.
- * Disk writes take no time, and messages take `latencyMs`. An idle peer hibernates, and its first tick comes one base
- * tick interval after it wakes. An interval of 0 disables ticks. An interval starts after the previous tick is
- * handled, so ticks are assumed to be up to 1 % late. Without that drift a peer would tick in step with the peer that
- * woke it, and votes would split too often. Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs,
- * schedule_tick, and peer.rs, Peer::new.
+ * Simulates one Region, message by message, on stores that fail and restart. A peer has the id of its store, and its
+ * Raft node is driven as in TiKV. Disk writes take no time, and messages take `latencyMs`.
+ *
+ * A peer ticks every `baseTickMs`, or never if that is 0. An idle peer hibernates, and its first tick comes one
+ * interval after it wakes.
+ *
+ * Each peer's ticks drift: they are assumed to be up to 1 % late, because TiKV starts an interval only after it has
+ * handled the previous tick. Without that drift a peer would tick in step with the peer that woke it, and votes would
+ * split too often. Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, schedule_tick, and peer.rs,
+ * Peer::new.
  */
 export class RegionGroup {
   private nowMs = 0;
   /** The cost of the simulation so far: the number of ticks and delivered messages. */
   events = 0;
+  /** The ids of the scheduled tasks by their time. `tasks` has the function of each id. */
   private readonly queue = new TimeQueue();
   private readonly tasks = new Map<number, () => void>();
-  private scheduled = 0;
-  private readonly seats = new Map<number, RunningPeer>();
+  private lastTaskId = 0;
+  private readonly runningPeers = new Map<number, RunningPeer>();
   private readonly storages = new Map<number, MemoryStorage>();
-  private readonly deaf = new Set<number>();
-  /** The stores that lose power before their next sync. */
-  private readonly failing = new Set<number>();
+  /** The stores to which no message is delivered. */
+  private readonly deafStores = new Set<number>();
+  /** The stores that lose power before they next write to disk. */
+  private readonly storesLosingPower = new Set<number>();
   /** The last entry that a leader has committed, and so may have confirmed to a client. */
   private confirmed = { index: 0, term: 0 };
   /** The leader's id in each term. */
   private readonly leaders = new Map<number, number>();
-  private readonly core: Settings;
+  private readonly raftSettings: Settings;
 
   /**
    * Creates a group on stores 1 to `voters` that have run for a long time, each with its own clock. Store 1 is the
@@ -63,31 +70,32 @@ export class RegionGroup {
     private readonly random: RandomStream,
     private readonly latencyMs = 1,
   ) {
-    this.core = coreSettings(settings, random.below);
-    const ids = Array.from({ length: voters }, (_, at) => at + 1);
+    this.raftSettings = raftEngineSettings(settings, random.below);
+    const ids = Array.from({ length: voters }, (_, index) => index + 1);
     const configuration = configurationOf(ids);
     const { baseTickMs, staleCheckMs } = settings;
     for (const id of ids) {
       this.storages.set(id, new MemoryStorage(configuration));
-      this.seat(id, Number.NEGATIVE_INFINITY, random.below(baseTickMs), random.below(staleCheckMs));
+      this.startPeer(id, Number.NEGATIVE_INFINITY, random.below(baseTickMs), random.below(staleCheckMs));
     }
-    const first = this.seats.get(1);
-    if (first !== undefined) this.act(first, () => campaign(first.peer.node));
-    this.pass(roundHops * latencyMs);
+    const firstLeader = this.runningPeers.get(1);
+    if (firstLeader !== undefined) this.runAndFlush(firstLeader, () => campaign(firstLeader.peer.node));
+    this.advanceBy(hopsToSettle * latencyMs);
     this.write();
-    this.pass(roundHops * latencyMs);
+    this.advanceBy(hopsToSettle * latencyMs);
   }
 
   /** Restarts a store from the state on its disk. The only voter of a group campaigns at once. */
   restart(id: number): void {
     const { baseTickMs, staleCheckMs } = this.settings;
-    const seat = this.seat(id, this.nowMs, baseTickMs, staleCheckMs);
-    if (seat !== undefined && this.voters === 1) this.act(seat, () => campaign(seat.peer.node));
+    const running = this.startPeer(id, this.nowMs, baseTickMs, staleCheckMs);
+    if (running !== undefined && this.voters === 1)
+      this.runAndFlush(running, () => campaign(running.peer.node));
   }
 
   /** Stops a store at once. Messages in flight to it are lost. */
   stop(id: number): void {
-    this.seats.delete(id);
+    this.runningPeers.delete(id);
   }
 
   /**
@@ -95,13 +103,14 @@ export class RegionGroup {
    * it syncs them, so its followers may have more entries than its own disk. Source: Ongaro's thesis, section 10.2.1.
    */
   cutPower(ids: readonly number[]): void {
+    // Start one write, let its messages travel 0 to 2 hops, and then cut the power during a second write.
     this.write();
-    this.pass(this.random.below(3) * this.latencyMs);
-    for (const id of ids) this.failing.add(id);
+    this.advanceBy(this.random.below(3) * this.latencyMs);
+    for (const id of ids) this.storesLosingPower.add(id);
     this.write();
-    this.pass(this.latencyMs);
+    this.advanceBy(this.latencyMs);
     for (const id of ids) this.stop(id);
-    this.failing.clear();
+    this.storesLosingPower.clear();
   }
 
   /** Returns the index of the last entry on a store's disk. */
@@ -111,139 +120,155 @@ export class RegionGroup {
 
   /** Drops all further messages to a store. Messages from it still arrive. */
   deafen(id: number): void {
-    this.deaf.add(id);
+    this.deafStores.add(id);
   }
 
-  /** Makes store `id` notice its broken connection to store `lost` after `delayMs`, or never if that is infinite. */
-  noticeLoss(id: number, lost: number, delayMs: number): void {
-    const seat = this.seats.get(id);
-    if (seat !== undefined) this.later(delayMs, seat, () => seat.peer.unreachable(lost));
+  /** Makes store `id` notice its broken connection to store `lostId` after `delayMs`, or never if that is infinite. */
+  noticeLoss(id: number, lostId: number, delayMs: number): void {
+    const running = this.runningPeers.get(id);
+    if (running !== undefined)
+      this.schedule(delayMs, running, () => running.peer.handleBrokenConnection(lostId));
   }
 
   /** Sends a client request to a store after `delayMs`, as a client does if the leader does not answer. */
-  ask(id: number, delayMs: number): void {
-    const seat = this.seats.get(id);
-    if (seat !== undefined) this.later(delayMs, seat, () => seat.peer.request());
+  sendRequest(id: number, delayMs: number): void {
+    const running = this.runningPeers.get(id);
+    if (running !== undefined) this.schedule(delayMs, running, () => running.peer.handleClientRequest());
   }
 
   /** Wakes a store's peer after `delayMs`, as PD does if another store is slow. */
   awaken(id: number, delayMs: number): void {
-    const seat = this.seats.get(id);
-    if (seat !== undefined)
-      this.later(delayMs, seat, () => seat.peer.receiveExtra({ kind: 'awaken', from: id, to: id }));
+    const running = this.runningPeers.get(id);
+    if (running !== undefined)
+      this.schedule(delayMs, running, () => running.peer.receiveExtra({ kind: 'awaken', from: id, to: id }));
   }
 
-  /** Proposes a client write on every peer that considers itself the leader. */
+  /** Proposes a client write of 100 bytes on every peer that considers itself the leader. */
   write(): void {
-    for (const seat of this.seats.values()) {
-      const { peer } = seat;
+    for (const running of this.runningPeers.values()) {
+      const { peer } = running;
       if (!peer.isLeader) continue;
-      this.act(seat, () => {
-        peer.request();
+      this.runAndFlush(running, () => {
+        peer.handleClientRequest();
         propose(peer.node, null, 100);
       });
     }
   }
 
   /** Advances the simulation by `forMs`. */
-  pass(forMs: number): void {
+  advanceBy(forMs: number): void {
     this.run(this.nowMs + forMs, () => false);
   }
 
   /** Advances the simulation until all peers have stopped ticking, but by at most `withinMs`. */
-  fallAsleep(withinMs: number): void {
-    this.run(this.nowMs + withinMs, () => this.sleeps);
+  advanceUntilAsleep(withinMs: number): void {
+    this.run(this.nowMs + withinMs, () => this.isAsleep);
   }
 
   /** Advances the simulation until a leader serves. Returns the elapsed ms, or infinity if no leader ever serves. */
-  untilServed(): number {
+  advanceUntilServing(): number {
     const fromMs = this.nowMs;
     // Without ticks, no peer ever campaigns.
     const endMs = this.settings.baseTickMs > 0 ? Number.POSITIVE_INFINITY : this.nowMs;
-    const served = this.serves || this.run(endMs, () => this.serves);
+    const served = this.isServing || this.run(endMs, () => this.isServing);
     return served ? Math.round(this.nowMs - fromMs) : Number.POSITIVE_INFINITY;
   }
 
   /** True if a reachable leader has committed an entry of its own term. */
-  private get serves(): boolean {
-    for (const { id, peer } of this.seats.values()) {
+  private get isServing(): boolean {
+    for (const { id, peer } of this.runningPeers.values()) {
       const { log, term } = peer.node;
-      if (peer.isLeader && !this.deaf.has(id) && log.termAt(log.committed) === term) return true;
+      if (peer.isLeader && !this.deafStores.has(id) && log.termAt(log.committed) === term) return true;
     }
     return false;
   }
 
-  private get sleeps(): boolean {
-    for (const { peer } of this.seats.values()) if (peer.ticking) return false;
+  private get isAsleep(): boolean {
+    for (const { peer } of this.runningPeers.values()) if (peer.ticking) return false;
     return true;
   }
 
-  /** Runs events until `done`. Returns false if it reaches `endMs` or the event limit first. */
-  private run(endMs: number, done: () => boolean): boolean {
+  /** Runs events until `isDone` returns true. Returns false if it reaches `endMs` or the event limit first. */
+  private run(endMs: number, isDone: () => boolean): boolean {
     while (this.queue.nextTime <= endMs) {
       if (++this.events > maxEvents) return false;
       this.nowMs = this.queue.nextTime;
-      const at = this.queue.pop();
-      const task = this.tasks.get(at);
-      this.tasks.delete(at);
+      const taskId = this.queue.pop();
+      const task = this.tasks.get(taskId);
+      this.tasks.delete(taskId);
       task?.();
-      if (done()) return true;
+      if (isDone()) return true;
     }
     this.nowMs = endMs;
     return false;
   }
 
-  private seat(id: number, startedMs: number, tickInMs: number, staleInMs: number): RunningPeer | undefined {
+  /** Starts the peer of a store from its disk. `startedMs` is when the store's process started. */
+  private startPeer(
+    id: number,
+    startedMs: number,
+    firstTickInMs: number,
+    firstStaleCheckInMs: number,
+  ): RunningPeer | undefined {
     const storage = this.storages.get(id);
     if (storage === undefined) return undefined;
-    const node = createNode({ id, settings: this.core, storage });
+    const node = createNode({ id, settings: this.raftSettings, storage });
     const tickMs = this.settings.baseTickMs * (1 + this.random.unit() / 100);
-    const seat = { id, storage, peer: new TikvPeer(node, this.settings, startedMs), tickMs, clocked: false };
-    this.seats.set(id, seat);
-    this.scheduleTick(seat, tickInMs);
-    this.checkStale(seat, staleInMs);
-    return seat;
+    const running = {
+      id,
+      storage,
+      peer: new TikvPeer(node, this.settings, startedMs),
+      tickMs,
+      isTickScheduled: false,
+    };
+    this.runningPeers.set(id, running);
+    this.scheduleTick(running, firstTickInMs);
+    this.scheduleStaleCheck(running, firstStaleCheckInMs);
+    return running;
   }
 
-  private later(delayMs: number, seat: RunningPeer, task: () => void): void {
+  /** Runs `task` for a peer after `delayMs`, or never if that is infinite. */
+  private schedule(delayMs: number, running: RunningPeer, task: () => void): void {
     if (!Number.isFinite(delayMs)) return;
-    const at = ++this.scheduled;
-    this.tasks.set(at, () => {
+    const taskId = ++this.lastTaskId;
+    this.tasks.set(taskId, () => {
       // Drop tasks that were scheduled before the store stopped or restarted.
-      if (this.seats.get(seat.id) === seat) this.act(seat, task);
+      if (this.runningPeers.get(running.id) === running) this.runAndFlush(running, task);
     });
-    this.queue.push(this.nowMs + delayMs, at);
+    this.queue.push(this.nowMs + delayMs, taskId);
   }
 
-  private scheduleTick(seat: RunningPeer, inMs: number): void {
-    if (seat.clocked || this.settings.baseTickMs <= 0) return;
-    seat.clocked = true;
-    this.later(inMs, seat, () => {
-      seat.clocked = false;
-      seat.peer.baseTick(this.nowMs);
+  private scheduleTick(running: RunningPeer, inMs: number): void {
+    if (running.isTickScheduled || this.settings.baseTickMs <= 0) return;
+    running.isTickScheduled = true;
+    this.schedule(inMs, running, () => {
+      running.isTickScheduled = false;
+      running.peer.baseTick(this.nowMs);
     });
   }
 
-  private checkStale(seat: RunningPeer, inMs: number): void {
+  /** Schedules TiKV's periodic check for a missing leader, with the first one in `inMs`. */
+  private scheduleStaleCheck(running: RunningPeer, inMs: number): void {
     const { staleCheckMs } = this.settings;
     if (staleCheckMs <= 0) return;
-    this.later(inMs, seat, () => {
-      seat.peer.staleTick(this.nowMs);
-      this.checkStale(seat, staleCheckMs);
+    this.schedule(inMs, running, () => {
+      running.peer.staleTick(this.nowMs);
+      this.scheduleStaleCheck(running, staleCheckMs);
     });
   }
 
   /** Runs `task`, then persists, sends and applies the output of the peer. */
-  private act(seat: RunningPeer, task: () => void): void {
+  private runAndFlush(running: RunningPeer, task: () => void): void {
     task();
-    const { peer, storage } = seat;
+    const { peer, storage } = running;
     const { node } = peer;
-    if (peer.isLeader) this.checkLeader(seat);
+    if (peer.isLeader) this.assertLeaderSafety(running);
     while (hasReady(node)) {
       const { hardState, entries, messages } = takeReady(node);
-      if (this.failing.has(seat.id)) {
+      if (this.storesLosingPower.has(running.id)) {
+        // Nothing reaches the disk. Only a leader sends its messages before it writes.
         for (const message of peer.isLeader ? messages : []) this.send(message);
-        this.stop(seat.id);
+        this.stop(running.id);
         return;
       }
       if (hardState !== null) storage.saveHardState(hardState);
@@ -256,11 +281,11 @@ export class RegionGroup {
       peer.extras = [];
       for (const extra of extras) this.sendExtra(extra);
     }
-    if (peer.ticking) this.scheduleTick(seat, seat.tickMs);
+    if (peer.ticking) this.scheduleTick(running, running.tickMs);
   }
 
   /** Throws if a leader violates Raft's safety: one leader per term, and no loss of a confirmed write. */
-  private checkLeader({ id, peer }: RunningPeer): void {
+  private assertLeaderSafety({ id, peer }: RunningPeer): void {
     const { log, term } = peer.node;
     const { confirmed } = this;
     if ((this.leaders.get(term) ?? id) !== id) throw new Error('a term of Raft has one leader');
@@ -272,14 +297,15 @@ export class RegionGroup {
   }
 
   private send(message: Message): void {
-    const seat = this.seats.get(message.to);
-    if (seat !== undefined && !this.deaf.has(seat.id))
-      this.later(this.latencyMs, seat, () => seat.peer.receive(message, this.nowMs));
+    const running = this.runningPeers.get(message.to);
+    if (running !== undefined && !this.deafStores.has(running.id))
+      this.schedule(this.latencyMs, running, () => running.peer.receive(message, this.nowMs));
   }
 
-  private sendExtra(extra: Extra): void {
-    const seat = this.seats.get(extra.to);
-    if (seat !== undefined && !this.deaf.has(seat.id))
-      this.later(this.latencyMs, seat, () => seat.peer.receiveExtra(extra));
+  /** Sends one of TiKV's extra messages, which peers exchange outside Raft, for example to agree on hibernating. */
+  private sendExtra(extra: ExtraMessage): void {
+    const running = this.runningPeers.get(extra.to);
+    if (running !== undefined && !this.deafStores.has(running.id))
+      this.schedule(this.latencyMs, running, () => running.peer.receiveExtra(extra));
   }
 }

@@ -1,7 +1,10 @@
-/** A binary heap of (time, subject) pairs. The earliest time comes first, and the smaller subject breaks ties. */
+/**
+ * A priority queue of (time, id) pairs, as a binary heap in two parallel arrays. The earliest time comes first, and
+ * the smaller id breaks ties.
+ */
 export class TimeQueue {
   private readonly times: number[] = [];
-  private readonly subjects: number[] = [];
+  private readonly ids: number[] = [];
 
   get size(): number {
     return this.times.length;
@@ -11,48 +14,50 @@ export class TimeQueue {
     return this.times[0] ?? Number.POSITIVE_INFINITY;
   }
 
-  push(time: number, subject: number): void {
-    let at = this.times.push(time) - 1;
-    this.subjects.push(subject);
-    while (at > 0) {
-      const parent = (at - 1) >> 1;
-      if (!this.before(at, parent)) return;
-      this.swap(at, parent);
-      at = parent;
+  push(time: number, id: number): void {
+    let index = this.times.push(time) - 1;
+    this.ids.push(id);
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
+      if (!this.isBefore(index, parent)) return;
+      this.swap(index, parent);
+      index = parent;
     }
   }
 
-  /** Removes the earliest entry and returns its subject, or -1 if the queue is empty. */
+  /** Removes the earliest pair and returns its id, or -1 if the queue is empty. */
   pop(): number {
-    const subject = this.subjects[0] ?? -1;
-    const last = this.times.length - 1;
-    if (last < 0) return subject;
-    this.swap(0, last);
+    const id = this.ids[0] ?? -1;
+    const lastIndex = this.times.length - 1;
+    if (lastIndex < 0) return id;
+    this.swap(0, lastIndex);
     this.times.pop();
-    this.subjects.pop();
-    let at = 0;
+    this.ids.pop();
+    // The last pair is now at the root. Move it down until no child comes before it.
+    let index = 0;
     for (;;) {
-      const left = 2 * at + 1;
-      if (left >= last) return subject;
-      const child = left + 1 < last && this.before(left + 1, left) ? left + 1 : left;
-      if (!this.before(child, at)) return subject;
-      this.swap(at, child);
-      at = child;
+      const left = 2 * index + 1;
+      if (left >= lastIndex) return id;
+      const earlierChild = left + 1 < lastIndex && this.isBefore(left + 1, left) ? left + 1 : left;
+      if (!this.isBefore(earlierChild, index)) return id;
+      this.swap(index, earlierChild);
+      index = earlierChild;
     }
   }
 
-  private before(a: number, b: number): boolean {
-    const left = this.times[a] ?? 0;
-    const right = this.times[b] ?? 0;
-    return left < right || (left === right && (this.subjects[a] ?? 0) < (this.subjects[b] ?? 0));
+  /** Returns true if the pair at index `a` comes before the pair at index `b`. */
+  private isBefore(a: number, b: number): boolean {
+    const timeA = this.times[a] ?? 0;
+    const timeB = this.times[b] ?? 0;
+    return timeA < timeB || (timeA === timeB && (this.ids[a] ?? 0) < (this.ids[b] ?? 0));
   }
 
   private swap(a: number, b: number): void {
     const time = this.times[a] ?? 0;
-    const subject = this.subjects[a] ?? 0;
+    const id = this.ids[a] ?? 0;
     this.times[a] = this.times[b] ?? 0;
-    this.subjects[a] = this.subjects[b] ?? 0;
+    this.ids[a] = this.ids[b] ?? 0;
     this.times[b] = time;
-    this.subjects[b] = subject;
+    this.ids[b] = id;
   }
 }

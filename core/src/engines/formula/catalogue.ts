@@ -1,63 +1,74 @@
 /** Collects all sizing formulas by profile. */
 
-import { backupInputs, backups } from './catalogue/backups';
-import { companions } from './catalogue/companions';
-import { compute, physicalCompute, textbookCompute } from './catalogue/compute';
-import { cost, costInputs } from './catalogue/cost';
-import { diskInputs, disks, physicalDisks, textbookDisks } from './catalogue/disks';
-import { failures } from './catalogue/failures';
-import { hotData, hotDataInputs } from './catalogue/hot-data';
-import { inputs } from './catalogue/inputs';
-import { memory, memoryInputs } from './catalogue/memory';
-import { nodes } from './catalogue/nodes';
-import { regionInputs, regions } from './catalogue/regions';
-import { s3, s3Inputs } from './catalogue/s3';
-import { serverMemory } from './catalogue/server-memory';
-import { engineInputs, physicalStorage, storage, textbookStorage } from './catalogue/storage';
-import { tidbMemory } from './catalogue/tidb-memory';
-import { tiflash, tiflashInputs } from './catalogue/tiflash';
-import { traffic, trafficInputs } from './catalogue/traffic';
+import { backupFormulas, backupInputs } from './catalogue/backups';
+import { companionFormulas } from './catalogue/companions';
+import { physicalCpuFormulas, sharedCpuFormulas, textbookCpuFormulas } from './catalogue/compute';
+import { costFormulas, costInputs } from './catalogue/cost';
+import {
+  diskInputs,
+  physicalDiskFormulas,
+  sharedDiskFormulas,
+  textbookDiskFormulas,
+} from './catalogue/disks';
+import { failureFormulas } from './catalogue/failures';
+import { hotDataFormulas, hotDataInputs } from './catalogue/hot-data';
+import { generalInputs } from './catalogue/inputs';
+import { memoryInputs, tikvMemoryFormulas } from './catalogue/memory';
+import { nodeCountFormulas } from './catalogue/nodes';
+import { regionFormulas, regionInputs } from './catalogue/regions';
+import { s3Formulas, s3Inputs } from './catalogue/s3';
+import { serverMemoryFormulas } from './catalogue/server-memory';
+import {
+  engineInputs,
+  physicalStorageFormulas,
+  sharedStorageFormulas,
+  textbookStorageFormulas,
+} from './catalogue/storage';
+import { tidbMemoryFormulas } from './catalogue/tidb-memory';
+import { tiflashFormulas, tiflashInputs } from './catalogue/tiflash';
+import { trafficFormulas, trafficInputs } from './catalogue/traffic';
 import type { Formula, Input } from './formula';
 
 /**
- * A set of formulas: `textbook` uses the factors of TiDB's capacity-planning text; `physical` models the storage
- * engines.
+ * A set of formulas. `textbook` uses the fixed factors of TiDB's guidance on capacity planning, and `physical` models
+ * the storage engines.
  */
 export type Profile = 'textbook' | 'physical';
 
 export const profiles: readonly Profile[] = ['textbook', 'physical'];
 
-/** Returns the profile whose figures `size` prints for comparison. */
+/** Returns the profile that was not chosen. The `size` command prints its figures for comparison. */
 export function otherProfile(profile: Profile): Profile {
   return profile === 'physical' ? 'textbook' : 'physical';
 }
 
-const shared = [
-  ...storage,
-  ...disks,
-  ...regions,
-  ...compute,
-  ...nodes,
-  ...traffic,
-  ...cost,
-  ...failures,
-  ...memory,
-  ...tidbMemory,
-  ...serverMemory,
-  ...tiflash,
-  ...hotData,
-  ...s3,
-  ...companions,
-  ...backups,
+const sharedFormulas = [
+  ...sharedStorageFormulas,
+  ...sharedDiskFormulas,
+  ...regionFormulas,
+  ...sharedCpuFormulas,
+  ...nodeCountFormulas,
+  ...trafficFormulas,
+  ...costFormulas,
+  ...failureFormulas,
+  ...tikvMemoryFormulas,
+  ...tidbMemoryFormulas,
+  ...serverMemoryFormulas,
+  ...tiflashFormulas,
+  ...hotDataFormulas,
+  ...s3Formulas,
+  ...companionFormulas,
+  ...backupFormulas,
 ];
 
-export const formulasOf: Readonly<Record<Profile, readonly Formula[]>> = {
-  textbook: [...shared, ...textbookStorage, ...textbookDisks, ...textbookCompute],
-  physical: [...shared, ...physicalStorage, ...physicalDisks, ...physicalCompute],
+export const formulasByProfile: Readonly<Record<Profile, readonly Formula[]>> = {
+  textbook: [...sharedFormulas, ...textbookStorageFormulas, ...textbookDiskFormulas, ...textbookCpuFormulas],
+  physical: [...sharedFormulas, ...physicalStorageFormulas, ...physicalDiskFormulas, ...physicalCpuFormulas],
 };
 
+/** The values that formulas take from the plan and the topology, by name. */
 export const allInputs: ReadonlyMap<string, Input> = new Map([
-  ...inputs,
+  ...generalInputs,
   ...[
     ...memoryInputs,
     ...engineInputs,
@@ -74,5 +85,5 @@ export const allInputs: ReadonlyMap<string, Input> = new Map([
 
 /** Returns the names of the formulas that a plan may override, in both profiles. */
 export function formulaNames(): readonly string[] {
-  return [...new Set(profiles.flatMap((profile) => formulasOf[profile].map(({ name }) => name)))];
+  return [...new Set(profiles.flatMap((profile) => formulasByProfile[profile].map(({ name }) => name)))];
 }

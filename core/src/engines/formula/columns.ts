@@ -1,4 +1,7 @@
-/** Computes on all samples of a value (a "column") at once. These are the only functions that mathjs can call. */
+/**
+ * Defines the arithmetic of formulas. An uncertain value is a "column" of random samples, and each operation computes
+ * on all samples at once. mathjs, which evaluates the formulas, can call only these functions and operators.
+ */
 
 /** One number if the value is certain, otherwise one number for each sample. NaN means unknown. */
 export type Column = number | Float64Array;
@@ -8,13 +11,16 @@ export function sampleOf(column: Column, index: number): number {
   return typeof column === 'number' ? column : (column[index] ?? Number.NaN);
 }
 
+/** Turns a function of one number into a function of a column. */
 function unary(apply: (value: number) => number): (a: Column) => Column {
   return (a) => (typeof a === 'number' ? apply(a) : a.map(apply));
 }
 
+/** Turns a function of two numbers into a function of two columns. */
 function binary(apply: (a: number, b: number) => number): (a: Column, b: Column) => Column {
   return (a, b) => {
     const samples = typeof a === 'number' ? b : a;
+    // `samples` is a number only if both operands are certain.
     if (typeof samples === 'number') return apply(sampleOf(a, 0), samples);
     const result = new Float64Array(samples.length);
     for (let i = 0; i < result.length; i++) result[i] = apply(sampleOf(a, i), sampleOf(b, i));
@@ -22,55 +28,60 @@ function binary(apply: (a: number, b: number) => number): (a: Column, b: Column)
   };
 }
 
-type Sign = '+' | '-' | '*' | '/';
+type ArithmeticOperator = '+' | '-' | '*' | '/';
 
-function calculate(sign: Sign, a: number, b: number): number {
-  if (sign === '*') return a * b;
-  if (sign === '/') return b === 0 ? Number.NaN : a / b;
-  return sign === '+' ? a + b : a - b;
+function calculate(operator: ArithmeticOperator, a: number, b: number): number {
+  if (operator === '*') return a * b;
+  if (operator === '/') return b === 0 ? Number.NaN : a / b;
+  return operator === '+' ? a + b : a - b;
 }
 
-/** Returns an arithmetic operator. It avoids `binary`, because a callback per sample costs several times the arithmetic. */
-function arithmetic(sign: Sign): (a: Column, b: Column) => Column {
+/**
+ * Returns an arithmetic operator on columns. It has its own loops instead of using `binary`, because a callback for
+ * each sample costs several times the arithmetic.
+ */
+function arithmetic(operator: ArithmeticOperator): (a: Column, b: Column) => Column {
   return (a, b) => {
     const samples = typeof a === 'number' ? b : a;
-    if (typeof samples === 'number') return calculate(sign, sampleOf(a, 0), samples);
+    if (typeof samples === 'number') return calculate(operator, sampleOf(a, 0), samples);
     const result = samples.slice();
     if (typeof a === 'number') result.fill(a);
     if (typeof b === 'number')
-      for (let i = 0; i < result.length; i++) result[i] = calculate(sign, result[i] ?? 0, b);
-    else for (let i = 0; i < result.length; i++) result[i] = calculate(sign, result[i] ?? 0, b[i] ?? 0);
+      for (let i = 0; i < result.length; i++) result[i] = calculate(operator, result[i] ?? 0, b);
+    else for (let i = 0; i < result.length; i++) result[i] = calculate(operator, result[i] ?? 0, b[i] ?? 0);
     return result;
   };
 }
 
+/** Returns an operator that gives 1 if the comparison holds, 0 if not, and NaN if an operand is unknown. */
 function comparison(holds: (a: number, b: number) => boolean): (a: Column, b: Column) => Column {
   return binary((a, b) => (Number.isNaN(a + b) ? Number.NaN : Number(holds(a, b))));
 }
 
-function chosen<T>(test: number, yes: T, no: T): T | number {
+/** Returns `yes` or `no` for the result of a comparison (1 or 0), or NaN if that result is unknown. */
+function pickBranch<T>(test: number, yes: T, no: T): T | number {
   if (Number.isNaN(test)) return test;
   return test === 1 ? yes : no;
 }
 
 /** The relative tolerance of `ceil` and `floor`, so that 3 plus a rounding error does not become 4 stores. */
-const noise = 1e-12;
+const tolerance = 1e-12;
 
-/** The functions that a formula may call. */
-export const functions = {
-  min: (...all: Column[]) => all.reduce(binary(Math.min)),
-  max: (...all: Column[]) => all.reduce(binary(Math.max)),
-  ceil: unary((value) => Math.ceil(value - Math.abs(value) * noise) + 0),
-  floor: unary((value) => Math.floor(value + Math.abs(value) * noise) + 0),
+/** The functions that a formula may call. Adding 0 turns a negative zero into 0. */
+export const columnFunctions = {
+  min: (...columns: Column[]) => columns.reduce(binary(Math.min)),
+  max: (...columns: Column[]) => columns.reduce(binary(Math.max)),
+  ceil: unary((value) => Math.ceil(value - Math.abs(value) * tolerance) + 0),
+  floor: unary((value) => Math.floor(value + Math.abs(value) * tolerance) + 0),
   round: unary(Math.round),
   abs: unary(Math.abs),
   sqrt: unary(Math.sqrt),
 };
 
-export const functionNames: readonly string[] = Object.keys(functions);
+export const functionNames: readonly string[] = Object.keys(columnFunctions);
 
 /** The operators, by their names in mathjs. `choose` is `test ? yes : no`, decided sample by sample. */
-export const operators = {
+export const columnOperators = {
   add: arithmetic('+'),
   subtract: arithmetic('-'),
   multiply: arithmetic('*'),
@@ -86,6 +97,6 @@ export const operators = {
   unequal: comparison((a, b) => a !== b),
   choose: (test: Column, yes: Column, no: Column): Column =>
     typeof test === 'number'
-      ? chosen(test, yes, no)
-      : test.map((holds, i) => chosen(holds, sampleOf(yes, i), sampleOf(no, i))),
+      ? pickBranch(test, yes, no)
+      : test.map((holds, i) => pickBranch(holds, sampleOf(yes, i), sampleOf(no, i))),
 };

@@ -6,11 +6,12 @@ import { printBytes, printDuration, printNumber, printShare } from '../../base/u
 import type { Interval } from '../../base/units/quantity';
 import type { ByteFamily } from '../../base/units/unit';
 
+/** A figure with its low, middle and high value. Its children are the figures from which it was computed. */
 export interface Derivation extends Interval {
   readonly name: string;
   readonly title: string;
   readonly unit: string;
-  /** The expression that was evaluated. Empty for an input that has no parts. */
+  /** The expression that was evaluated. Empty for an input that was not computed from other figures. */
   readonly expression: string;
   readonly source: string;
   readonly explanation: string;
@@ -36,16 +37,19 @@ export function printFigure(value: number, unit: string, family: ByteFamily = 'd
   }
 }
 
-/** Prints `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` for an uncertain value. An uncertain rate keeps two digits. */
+/**
+ * Prints `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` for an uncertain value. An uncertain rate, such as one in `/s`, is
+ * rounded to two significant digits.
+ */
 export function printFigureInterval(interval: Interval, unit: string, family?: ByteFamily): string {
-  const isRough = unit.startsWith('/') && interval.low !== interval.high;
+  const isUncertainRate = unit.startsWith('/') && interval.low !== interval.high;
   const [low, mid, high] = [interval.low, interval.mid, interval.high].map((value) =>
-    printFigure(isRough ? Number(value.toPrecision(2)) : value, unit, family),
+    printFigure(isUncertainRate ? Number(value.toPrecision(2)) : value, unit, family),
   );
   return low === high ? `${mid}` : `${mid} (${low}–${high})`;
 }
 
-const depthMost = 6;
+const maxDepth = 6;
 
 /**
  * Returns the tree as indented lines, each with a title, a value and an expression. Expands a repeated subtree only
@@ -53,19 +57,20 @@ const depthMost = 6;
  */
 export function derivationLines(derivation: Derivation, language: Language, family?: ByteFamily): string[] {
   const lines: string[] = [];
-  const signs = punctuation(language);
-  const stated = new Set<string>();
-  const report = (node: Derivation, depth: number): void => {
-    const value = printFigureInterval(node, node.unit, family);
-    const given = node.source === '' ? render(message(tr('given')), language) : node.source;
-    const formula = node.children.length === 0 ? signs.remark(given) : ` = ${node.expression}`;
-    lines.push('  '.repeat(depth) + node.title + signs.colon + value + formula);
+  const languagePunctuation = punctuation(language);
+  const expandedKeys = new Set<string>();
+  const addLines = (figure: Derivation, depth: number): void => {
+    const value = printFigureInterval(figure, figure.unit, family);
+    const source = figure.source === '' ? render(message(tr('given')), language) : figure.source;
+    const suffix =
+      figure.children.length === 0 ? languagePunctuation.remark(source) : ` = ${figure.expression}`;
+    lines.push('  '.repeat(depth) + figure.title + languagePunctuation.colon + value + suffix);
     // Two processes on one machine share formula names but have different values, so the key includes the value.
-    const key = `${node.name} ${node.mid}`;
-    if (stated.has(key) || depth >= depthMost) return;
-    stated.add(key);
-    for (const child of node.children) report(child, depth + 1);
+    const key = `${figure.name} ${figure.mid}`;
+    if (expandedKeys.has(key) || depth >= maxDepth) return;
+    expandedKeys.add(key);
+    for (const child of figure.children) addLines(child, depth + 1);
   };
-  report(derivation, 0);
+  addLines(derivation, 0);
   return lines;
 }

@@ -1,16 +1,28 @@
-/** Finds the dimension of an expression, and checks that it adds and compares only equal dimensions. */
+/**
+ * Finds the dimension of an expression, and checks that it adds and compares only equal dimensions. A dimension is
+ * the kind of a quantity, such as bytes per second, and is held as the exponents of the base units.
+ *
+ * In this file, a node is a part of the syntax tree from mathjs. Each leaf of the tree is a symbol that stands for an
+ * operand: a quantity or a name.
+ */
 import type { FunctionNode, MathNode } from 'mathjs/number';
 import type { Arguments, Template } from '../../base/messages/message';
-import { combine, dimensionless, type Exponents, raise, sameExponents } from '../../base/units/dimension';
+import {
+  combineExponents,
+  dimensionless,
+  type Exponents,
+  raiseExponents,
+  sameExponents,
+} from '../../base/units/dimension';
 import type { Expression } from './expression';
 import { mathjs } from './mathjs';
 import type { Operand } from './operands';
-import { type FormulaProblem, messages, problem } from './problem';
+import { type FormulaProblem, formulaProblem, messages } from './problem';
 
 /** Returns the dimension of a name, or undefined if the name is unknown. */
 export type Scope = (name: string) => Exponents | undefined;
 
-export type Measured =
+export type DimensionResult =
   | { readonly ok: true; readonly exponents: Exponents }
   | { readonly ok: false; readonly problem: FormulaProblem };
 
@@ -20,109 +32,146 @@ interface Context {
 }
 
 const comparisons = ['<', '<=', '>', '>=', '==', '!='];
-const exponentMax = 64;
+const maxExponent = 64;
 
-/** Returns the dimension of an expression without evaluating it. Rejects every mathjs node that formulas do not allow. */
-export function dimensionOf({ tree, operands }: Expression, scope: Scope): Measured {
-  return tree === undefined ? ofOperand([...operands.values()][0], scope) : ofNode(tree, { operands, scope });
+/**
+ * Returns the dimension of an expression without evaluating it, or a problem if it uses syntax that formulas do not
+ * allow. An expression without a tree is a single operand.
+ */
+export function dimensionOf({ tree, operands }: Expression, scope: Scope): DimensionResult {
+  return tree === undefined
+    ? operandDimension([...operands.values()][0], scope)
+    : nodeDimension(tree, { operands, scope });
 }
 
-function ofOperand(operand: Operand | undefined, scope: Scope): Measured {
-  if (operand === undefined) return { ok: false, problem: problem({ from: 0, to: 0 }, messages.empty) };
+function operandDimension(operand: Operand | undefined, scope: Scope): DimensionResult {
+  if (operand === undefined)
+    return { ok: false, problem: formulaProblem({ from: 0, to: 0 }, messages.empty) };
   if ('value' in operand) return { ok: true, exponents: operand.exponents };
   const exponents = scope(operand.name);
   return exponents === undefined
-    ? { ok: false, problem: problem(operand, messages.unknownName, { name: operand.name }) }
+    ? { ok: false, problem: formulaProblem(operand, messages.unknownName, { name: operand.name }) }
     : { ok: true, exponents };
 }
 
-function ofNode(node: MathNode, context: Context): Measured {
+function nodeDimension(node: MathNode, context: Context): DimensionResult {
   const math = mathjs();
-  if (math.isSymbolNode(node)) return ofOperand(context.operands.get(node.name), context.scope);
-  if (math.isParenthesisNode(node)) return ofNode(node.content, context);
-  if (math.isFunctionNode(node)) return ofCall(node, context);
+  if (math.isSymbolNode(node)) return operandDimension(context.operands.get(node.name), context.scope);
+  if (math.isParenthesisNode(node)) return nodeDimension(node.content, context);
+  if (math.isFunctionNode(node)) return callDimension(node, context);
   if (math.isConditionalNode(node)) {
-    const test = ofTest(node.condition, context);
-    return test.ok ? allAlike(node, [node.trueExpr, node.falseExpr], '? :', context) : test;
+    const test = conditionDimension(node.condition, context);
+    return test.ok ? commonDimension(node, [node.trueExpr, node.falseExpr], '? :', context) : test;
   }
   if (!math.isOperatorNode(node) || comparisons.includes(node.op))
-    return refuse(node, context, messages.truth);
+    return failureAt(node, context, messages.comparisonAsValue);
   const [first, second] = node.args;
   if (first === undefined || second === undefined || node.op === '+' || node.op === '-') {
-    return allAlike(node, node.args, node.op, context);
+    return commonDimension(node, node.args, node.op, context);
   }
-  if (node.op === '^') return ofPower(first, second, context);
-  const [left, right] = [ofNode(first, context), ofNode(second, context)];
+  if (node.op === '^') return powerDimension(first, second, context);
+  const [left, right] = [nodeDimension(first, context), nodeDimension(second, context)];
   if (!left.ok) return left;
   if (!right.ok) return right;
-  return { ok: true, exponents: combine(left.exponents, right.exponents, node.op === '*' ? 1 : -1) };
+  return { ok: true, exponents: combineExponents(left.exponents, right.exponents, node.op === '*' ? 1 : -1) };
 }
 
-function ofTest(node: MathNode, context: Context): Measured {
+/** Checks the condition of `? :`, which must compare equal dimensions. */
+function conditionDimension(node: MathNode, context: Context): DimensionResult {
   const math = mathjs();
-  if (math.isParenthesisNode(node)) return ofTest(node.content, context);
+  if (math.isParenthesisNode(node)) return conditionDimension(node.content, context);
   return math.isOperatorNode(node) && comparisons.includes(node.op)
-    ? allAlike(node, node.args, node.op, context)
-    : refuse(node, context, messages.noTruth);
+    ? commonDimension(node, node.args, node.op, context)
+    : failureAt(node, context, messages.missingComparison);
 }
 
-function ofPower(base: MathNode, exponent: MathNode, context: Context): Measured {
-  const written = exponent.toString();
-  const by = context.operands.get(written.replace(/^-/, ''));
-  const isPlain = by !== undefined && 'value' in by && sameExponents(by.exponents, dimensionless);
-  if (!isPlain || !Number.isInteger(by.value) || by.value > exponentMax)
-    return refuse(exponent, context, messages.exponent);
-  const bare = context.operands.get(base.toString());
-  if (bare !== undefined && 'value' in bare && !sameExponents(bare.exponents, dimensionless)) {
-    return refuse(base, context, messages.unitPower);
+/** Returns the dimension of a power. The exponent must be an integer literal without a unit, and may be negated. */
+function powerDimension(base: MathNode, exponent: MathNode, context: Context): DimensionResult {
+  const exponentText = exponent.toString();
+  const exponentOperand = context.operands.get(exponentText.replace(/^-/, ''));
+  const isPlainNumber =
+    exponentOperand !== undefined &&
+    'value' in exponentOperand &&
+    sameExponents(exponentOperand.exponents, dimensionless);
+  if (!isPlainNumber || !Number.isInteger(exponentOperand.value) || exponentOperand.value > maxExponent)
+    return failureAt(exponent, context, messages.invalidExponent);
+  // Reject `2 GB ^ 2`, where the power could apply to the unit or to the whole quantity.
+  const baseOperand = context.operands.get(base.toString());
+  if (
+    baseOperand !== undefined &&
+    'value' in baseOperand &&
+    !sameExponents(baseOperand.exponents, dimensionless)
+  ) {
+    return failureAt(base, context, messages.ambiguousPower);
   }
-  const measured = ofNode(base, context);
-  if (!measured.ok) return measured;
-  return { ok: true, exponents: raise(measured.exponents, written.startsWith('-') ? -by.value : by.value) };
+  const result = nodeDimension(base, context);
+  if (!result.ok) return result;
+  return {
+    ok: true,
+    exponents: raiseExponents(
+      result.exponents,
+      exponentText.startsWith('-') ? -exponentOperand.value : exponentOperand.value,
+    ),
+  };
 }
 
-function ofCall(node: FunctionNode, context: Context): Measured {
+function callDimension(node: FunctionNode, context: Context): DimensionResult {
   const { name } = node.fn;
   const got = node.args.length;
   const takesMany = name === 'min' || name === 'max';
   if (takesMany ? got < 2 : got !== 1)
-    return refuse(node, context, messages.arity, { name, wanted: takesMany ? '2+' : 1, got });
-  const measured = allAlike(node, node.args, name, context);
-  if (!measured.ok || name !== 'sqrt') return measured;
-  const root = raise(measured.exponents, 0.5);
+    return failureAt(node, context, messages.arity, { name, wanted: takesMany ? '2+' : 1, got });
+  const result = commonDimension(node, node.args, name, context);
+  if (!result.ok || name !== 'sqrt') return result;
+  const root = raiseExponents(result.exponents, 0.5);
   if (Object.values(root).every((power) => Number.isInteger(power))) return { ok: true, exponents: root };
-  return refuse(node, context, messages.root, { unit: unitText(measured.exponents) });
+  return failureAt(node, context, messages.noSquareRoot, { unit: unitText(result.exponents) });
 }
 
-function allAlike(at: MathNode, parts: readonly MathNode[], operator: string, context: Context): Measured {
+/** Returns the dimension that all `parts` share, or a problem at their parent if they differ. */
+function commonDimension(
+  parent: MathNode,
+  parts: readonly MathNode[],
+  operator: string,
+  context: Context,
+): DimensionResult {
   let first: Exponents | undefined;
   for (const part of parts) {
-    const measured = ofNode(part, context);
-    if (!measured.ok) return measured;
-    if (first !== undefined && !sameExponents(first, measured.exponents)) {
-      return refuse(at, context, messages.mixed, {
+    const result = nodeDimension(part, context);
+    if (!result.ok) return result;
+    if (first !== undefined && !sameExponents(first, result.exponents)) {
+      return failureAt(parent, context, messages.mixedDimensions, {
         left: unitText(first),
-        right: unitText(measured.exponents),
+        right: unitText(result.exponents),
         operator,
       });
     }
-    first ??= measured.exponents;
+    first ??= result.exponents;
   }
   return { ok: true, exponents: first ?? dimensionless };
 }
 
-/** Returns a problem that spans a node from its first operand to its last. */
-function refuse(node: MathNode, { operands }: Context, template: Template, args: Arguments = {}): Measured {
-  const within = node
+/** Returns a failure whose problem spans a node from its first operand to its last. */
+function failureAt(
+  node: MathNode,
+  { operands }: Context,
+  template: Template,
+  args: Arguments = {},
+): DimensionResult {
+  const spannedOperands = node
     .filter(mathjs().isSymbolNode)
     .flatMap((symbol) => operands.get(symbol.toString()) ?? []);
   return {
     ok: false,
-    problem: problem({ from: within[0]?.from ?? 0, to: within.at(-1)?.to ?? 0 }, template, args),
+    problem: formulaProblem(
+      { from: spannedOperands[0]?.from ?? 0, to: spannedOperands.at(-1)?.to ?? 0 },
+      template,
+      args,
+    ),
   };
 }
 
-const symbols: readonly (readonly [keyof Exponents, string])[] = [
+const baseUnits: readonly (readonly [keyof Exponents, string])[] = [
   ['usd', 'USD'],
   ['bytes', 'B'],
   ['cores', 'cores'],
@@ -131,13 +180,14 @@ const symbols: readonly (readonly [keyof Exponents, string])[] = [
 
 /** Formats a dimension: `B/s`, `cores`, or `1` for a plain number. */
 export function unitText(exponents: Exponents): string {
-  const power = (symbol: string, by: number) => (by === 1 ? symbol : `${symbol}^${by}`);
-  const over = symbols.flatMap(([key, symbol]) =>
-    exponents[key] > 0 ? [power(symbol, exponents[key])] : [],
+  const withExponent = (symbol: string, exponent: number) =>
+    exponent === 1 ? symbol : `${symbol}^${exponent}`;
+  const numerator = baseUnits.flatMap(([key, symbol]) =>
+    exponents[key] > 0 ? [withExponent(symbol, exponents[key])] : [],
   );
-  const under = symbols.flatMap(([key, symbol]) =>
-    exponents[key] < 0 ? [power(symbol, -exponents[key])] : [],
+  const denominator = baseUnits.flatMap(([key, symbol]) =>
+    exponents[key] < 0 ? [withExponent(symbol, -exponents[key])] : [],
   );
-  const top = over.length === 0 ? '1' : over.join('·');
-  return under.length === 0 ? top : `${top}/${under.join('/')}`;
+  const numeratorText = numerator.length === 0 ? '1' : numerator.join('·');
+  return denominator.length === 0 ? numeratorText : `${numeratorText}/${denominator.join('/')}`;
 }

@@ -1,3 +1,5 @@
+/** Defines what the sizing formulas, their inputs and their units consist of. */
+
 import { cached } from '../../base/collections/maps';
 import { type Template, tr } from '../../base/messages/message';
 import { dimensionless, type Exponents } from '../../base/units/dimension';
@@ -18,10 +20,12 @@ export interface Formula {
   readonly source: string | Template;
 }
 
-export const derived = tr('follows from its parts');
-export const assumed = tr('assumption of Regionwise');
+/** The `source` of a formula that only combines other figures. */
+export const derivedSource = tr('follows from its parts');
+/** The `source` of a formula for which nothing is published. */
+export const assumedSource = tr('assumption of Regionwise');
 
-/** A constant that is known within bounds: three expressions without names. */
+/** An uncertain value, as one expression each for its low end, its middle and its high end. */
 export interface UncertainConstant {
   readonly low: string;
   readonly mid: string;
@@ -29,7 +33,7 @@ export interface UncertainConstant {
 }
 
 /** Returns a number or a range as the expression of a formula. */
-export function constant({ low, mid, high }: Interval, unit = ''): Formula['expression'] {
+export function constantExpression({ low, mid, high }: Interval, unit = ''): Formula['expression'] {
   const text = (number: number) => `${number} ${unit}`.trim();
   return low === high ? text(mid) : { low: text(low), mid: text(mid), high: text(high) };
 }
@@ -41,20 +45,21 @@ export interface Input {
   readonly title: Template;
 }
 
-const plainNumbers = new Set(['count', 'share', 'factor']);
+const dimensionlessUnits = new Set(['count', 'share', 'factor']);
 
-export interface KnownUnit {
+export interface FormulaUnit {
+  /** The dimension, as the exponents of the base units. */
   readonly exponents: Exponents;
   /** The size of one unit in bytes, seconds, cores or dollars. */
   readonly factor: number;
 }
 
-const knownUnits = new Map<string, KnownUnit>();
+const unitCache = new Map<string, FormulaUnit>();
 
 /** Parses the unit of a formula. Throws on an unknown unit, which is a mistake in the catalogue that a test finds. */
-export function unitOf(unit: string): KnownUnit {
-  return cached(knownUnits, unit, () => {
-    if (plainNumbers.has(unit)) return { exponents: dimensionless, factor: 1 };
+export function unitOf(unit: string): FormulaUnit {
+  return cached(unitCache, unit, () => {
+    if (dimensionlessUnits.has(unit)) return { exponents: dimensionless, factor: 1 };
     const parsed = parseUnit(unit);
     if ('unknown' in parsed) throw new Error(`no such unit: ${unit}`);
     const { exponents, numerator, denominator } = parsed.unit;

@@ -1,14 +1,17 @@
-/** Provides the parser and compiler of mathjs, with only the functions of `columns.ts`. */
+/**
+ * Provides the parser and compiler of the mathjs library. Its arithmetic is replaced by that of `columns.ts`, which
+ * computes on all samples of an uncertain value at once.
+ */
 import { create, type MathJsInstance, parseDependencies } from 'mathjs/number';
-import { functions, operators } from './columns';
+import { columnFunctions, columnOperators } from './columns';
 
 let instance: MathJsInstance | undefined;
 
-/** Returns the mathjs instance. Creates it on first use, to keep the server's start fast. */
+/** Returns the mathjs instance. Creates it on first use, so that the language server starts quickly. */
 export function mathjs(): MathJsInstance {
   if (instance === undefined) {
     instance = create({ ...parseDependencies });
-    instance.import({ ...functions, ...operators }, { override: true });
+    instance.import({ ...columnFunctions, ...columnOperators }, { override: true });
   }
   return instance;
 }

@@ -11,28 +11,28 @@ export interface FormulaProblem extends Span {
   readonly message: Message;
 }
 
-export function problem(at: Span, template: Template, args: Arguments = {}): FormulaProblem {
-  return { from: at.from, to: at.to, message: message(template, args) };
+export function formulaProblem(span: Span, template: Template, args: Arguments = {}): FormulaProblem {
+  return { from: span.from, to: span.to, message: message(template, args) };
 }
 
 export const messages = {
   empty: tr('Expected an expression'),
   tooLong: tr('The expression has more than {limit} characters'),
-  character: tr(
+  invalidCharacter: tr(
     '“{text}” has no place in a formula; it may hold numbers with units, names, + - * / ^, comparisons, ? : and the functions {functions}',
   ),
   unexpected: tr('“{text}” is not expected here; a value or an operator is missing'),
   endsEarly: tr('The expression ends too early; a value, “)” or “:” is missing'),
   unknownFunction: tr('There is no function {name}; the functions are {functions}'),
   arity: tr('{name} takes {wanted}, not {got} values'),
-  exponent: tr('An exponent is a whole number from -64 to 64, as written'),
-  unitPower: tr('Put parentheses round the value: it is not clear what the power is of'),
+  invalidExponent: tr('An exponent is a whole number from -64 to 64, as written'),
+  ambiguousPower: tr('Put parentheses round the value: it is not clear what the power is of'),
   unknownName: tr('There is no formula or input named {name}'),
-  unknownNameNear: tr('There is no formula or input named {name}; did you mean {near}?'),
-  mixed: tr('{left} and {right} cannot be combined by {operator}'),
-  truth: tr('A comparison is not a value; use it before ? :'),
-  noTruth: tr('A condition needs a comparison before ?'),
-  root: tr('There is no square root of {unit}'),
-  result: tr('The formula {name} must be {wanted}, and this is {got}'),
+  unknownNameWithSuggestion: tr('There is no formula or input named {name}; did you mean {near}?'),
+  mixedDimensions: tr('{left} and {right} cannot be combined by {operator}'),
+  comparisonAsValue: tr('A comparison is not a value; use it before ? :'),
+  missingComparison: tr('A condition needs a comparison before ?'),
+  noSquareRoot: tr('There is no square root of {unit}'),
+  wrongDimension: tr('The formula {name} must be {wanted}, and this is {got}'),
   cycle: tr('The formulas {names} depend on each other'),
 };

@@ -1,4 +1,7 @@
-/** Converts ranges to seeded samples and back. A range is the 10th, 50th and 90th percentile. */
+/**
+ * Converts ranges to seeded random samples and back. The `low`, `mid` and `high` of a range are its 10th, 50th and
+ * 90th percentile. A column is the samples of one value, or a single number if the value is certain.
+ */
 
 import quickselect from 'quickselect';
 import { cached } from '../../base/collections/maps';
@@ -12,74 +15,83 @@ export interface Sampling {
   readonly samples: number;
   readonly seed: number;
   /** The names of the uncertain inputs that keep their middle value, as if they had been measured. */
-  readonly pinned: ReadonlySet<string>;
+  readonly pinned: Pick<ReadonlySet<string>, 'has'>;
   /** The names of the uncertain inputs that are fixed at their high end, to measure their effect on the result. */
   readonly raised?: ReadonlySet<string>;
 }
 
-/** Enough samples that another seed moves the ends of a range by less than 2 %. */
-export const usualSampling: Sampling = { samples: 4000, seed: 1, pinned: new Set() };
+/** The default has so many samples that another seed moves the ends of a range by less than 2 %. */
+export const defaultSampling: Sampling = { samples: 4000, seed: 1, pinned: new Set() };
 
-interface Uncertain extends Readonly<Record<keyof Interval, Column>> {
+/** A named range. Its ends are columns, because they may depend on other uncertain values. */
+interface UncertainValue extends Readonly<Record<keyof Interval, Column>> {
   readonly name: string;
   readonly unit: string | undefined;
 }
 
-const tail = 0.1;
+/** The share of the samples that lies beyond each end of a range. */
+const tailShare = 0.1;
 
 /**
- * Returns samples of an uncertain value, independent of those of other names. Positive values vary multiplicatively,
- * as sizing errors do. Shares stay within 0..1, and integer counts stay integers.
+ * Returns samples of an uncertain value. They are independent of the samples of any value with another name. Between a
+ * positive middle and a positive end, samples are spread on a logarithmic scale, because sizing errors are factors.
+ * Shares stay within 0..1, and integer counts stay integers.
  */
-export function drawn({ name, unit, low, mid, high }: Uncertain, sampling: Sampling): Float64Array {
+export function drawSamples(
+  { name, unit, low, mid, high }: UncertainValue,
+  sampling: Sampling,
+): Float64Array {
   const ends = [low, mid, high];
-  const isWhole = unit === 'count' && ends.every(Number.isInteger);
+  const isIntegerCount = unit === 'count' && ends.every(Number.isInteger);
   const draw = () =>
     deviationsOf(name, sampling).map((deviation, i) => {
       const middle = sampleOf(mid, i);
       const end = sampleOf(deviation < 0 ? low : high, i);
-      const far = Math.abs(deviation);
-      const spread =
+      const distance = Math.abs(deviation);
+      const unclamped =
         middle > 0 && end > 0
-          ? middle * Math.exp(far * Math.log(end / middle))
-          : middle + (end - middle) * far;
-      const value = end >= 0 && middle >= 0 ? Math.max(0, spread) : spread;
+          ? middle * Math.exp(distance * Math.log(end / middle))
+          : middle + (end - middle) * distance;
+      const value = end >= 0 && middle >= 0 ? Math.max(0, unclamped) : unclamped;
       if (unit === 'share' && end <= 1 && middle <= 1) return Math.min(1, value);
-      return isWhole ? Math.round(value) : value;
+      return isIntegerCount ? Math.round(value) : value;
     });
   const isConstant = ends.every((end) => typeof end === 'number');
-  return isConstant ? kept(`${name} ${unit} ${ends.join()}`, sampling, draw) : draw();
+  return isConstant ? cachedColumn(`${name} ${unit} ${ends.join()}`, sampling, draw) : draw();
 }
 
 /**
- * Returns evenly spaced percentiles of a triangular distribution, shuffled for each name (a Latin hypercube). −1 is
- * the 10th percentile and 1 is the 90th.
+ * Returns how far each sample lies from the middle: −1 is the low end of a range, and 1 is the high end. The
+ * deviations are evenly spaced percentiles of a triangular distribution, shuffled for each name (a Latin hypercube).
  */
 function deviationsOf(name: string, sampling: Sampling): Float64Array {
-  return kept(name, sampling, () => {
+  return cachedColumn(name, sampling, () => {
     const { samples, seed } = sampling;
     const random = randomStream(seed, name);
     const deviations = new Float64Array(samples + 1);
     for (let i = 0; i <= samples; i++) {
-      const far = (1 - Math.sqrt((2 * Math.min(i, samples - i)) / samples)) / (1 - Math.sqrt(2 * tail));
-      const other = random.below(i + 1);
-      deviations[i] = sampleOf(deviations, other);
-      deviations[other] = 2 * i < samples ? -far : far;
+      // This inverts the cumulative distribution, scaled so that the ends of a range are at distance 1.
+      const distance =
+        (1 - Math.sqrt((2 * Math.min(i, samples - i)) / samples)) / (1 - Math.sqrt(2 * tailShare));
+      // Shuffle while filling: the new deviation takes a random index, whose old value moves to `i`.
+      const swapIndex = random.below(i + 1);
+      deviations[i] = sampleOf(deviations, swapIndex);
+      deviations[swapIndex] = 2 * i < samples ? -distance : distance;
     }
     return deviations;
   });
 }
 
 /** A cache of sampled columns, because the same fixed ranges are sampled again after every keystroke. */
-const columns = new Map<string, Float64Array>();
-const columnsMax = 300;
+const columnCache = new Map<string, Float64Array>();
+const maxCacheSize = 300;
 
-function kept(name: string, { samples, seed }: Sampling, make: () => Float64Array): Float64Array {
-  if (columns.size > columnsMax) columns.clear();
-  return cached(columns, `${samples} ${seed} ${name}`, make);
+function cachedColumn(key: string, { samples, seed }: Sampling, make: () => Float64Array): Float64Array {
+  if (columnCache.size > maxCacheSize) columnCache.clear();
+  return cached(columnCache, `${samples} ${seed} ${key}`, make);
 }
 
-/** Returns the range that covers `mid` and the middle 80 % of the finite samples. */
+/** Returns the range that covers `mid` and the middle 80 % of the finite samples. Removes rounding errors from its ends. */
 export function rangeOf(column: Column, mid: number): Interval {
   if (typeof column === 'number') return exactly(mid);
   const [low = mid, high = mid] = percentilesOf(column).map((value) =>
@@ -90,15 +102,15 @@ export function rangeOf(column: Column, mid: number): Interval {
 
 /** Returns the 10th and the 90th percentile of the finite samples. */
 const percentilesOf = remembered((column: Float64Array): number[] => {
-  const known: number[] = [];
+  const finiteSamples: number[] = [];
   for (let i = 0; i < column.length; i++) {
     const value = column[i] ?? 0;
-    if (Number.isFinite(value)) known.push(value);
+    if (Number.isFinite(value)) finiteSamples.push(value);
   }
-  const last = known.length - 1;
+  const last = finiteSamples.length - 1;
   if (last < 0) return [];
-  const [low, high] = [Math.round(last * tail), Math.round(last * (1 - tail))];
-  quickselect(known, low);
-  if (high > low) quickselect(known, high, low + 1);
-  return [known[low] ?? 0, known[high] ?? 0];
+  const [lowIndex, highIndex] = [Math.round(last * tailShare), Math.round(last * (1 - tailShare))];
+  quickselect(finiteSamples, lowIndex);
+  if (highIndex > lowIndex) quickselect(finiteSamples, highIndex, lowIndex + 1);
+  return [finiteSamples[lowIndex] ?? 0, finiteSamples[highIndex] ?? 0];
 });

@@ -4,43 +4,55 @@
  */
 
 /** Picks one element of a list. Returns undefined for an empty list. */
-export type Choose = <T>(equals: readonly T[]) => T | undefined;
+export type Choose = <T>(options: readonly T[]) => T | undefined;
 
-export const takeFirst: Choose = (equals) => equals[0];
+export const takeFirst: Choose = (options) => options[0];
 
 /** The limit on enumerated outcomes. No decision about a single Region has this many. */
 const maxOutcomes = 10_000;
 
-/** Returns the outcomes of all combinations of choices, in list order. Calls `run` once for each combination. */
+interface MadeChoice {
+  readonly optionIndex: number;
+  readonly optionCount: number;
+}
+
+/**
+ * Calls `run` once for each combination of the choices that it makes, and returns all results. Earlier options are
+ * tried first.
+ */
 export function everyOutcome<T>(run: (choose: Choose) => T): readonly T[] {
   return [...outcomesOf(run)];
 }
 
-/** Yields the outcomes of `everyOutcome` lazily. Options with a higher `rank` come first, which speeds up a search. */
+/**
+ * Yields the outcomes of `everyOutcome` lazily. Options with a higher `rank` are tried first, so a caller that looks
+ * for a particular outcome can stop early.
+ */
 export function* outcomesOf<T>(
   run: (choose: Choose) => T,
   rank?: (option: unknown) => number,
 ): Generator<T, void, undefined> {
+  // A path holds the index of the option to take at each choice. Choices past its end take the first option.
   let path: readonly number[] | undefined = [];
   for (let count = 0; path !== undefined && count < maxOutcomes; count++) {
-    const taken: { readonly at: number; readonly of: number }[] = [];
-    const planned: readonly number[] = path;
-    yield run((equals) => {
-      const at = planned[taken.length] ?? 0;
-      taken.push({ at, of: equals.length });
-      if (rank === undefined) return equals[at];
-      const ranked = equals.map((option) => ({ option, rank: rank(option) }));
-      return ranked.sort((a, b) => b.rank - a.rank)[at]?.option;
+    const madeChoices: MadeChoice[] = [];
+    const currentPath: readonly number[] = path;
+    yield run((options) => {
+      const optionIndex = currentPath[madeChoices.length] ?? 0;
+      madeChoices.push({ optionIndex, optionCount: options.length });
+      if (rank === undefined) return options[optionIndex];
+      const ranked = options.map((option) => ({ option, rank: rank(option) }));
+      return ranked.sort((a, b) => b.rank - a.rank)[optionIndex]?.option;
     });
-    path = nextPath(taken);
+    path = nextPath(madeChoices);
   }
 }
 
-/** Returns the next combination, by advancing the last choice that has an untried option. Undefined at the end. */
-function nextPath(
-  taken: readonly { readonly at: number; readonly of: number }[],
-): readonly number[] | undefined {
-  const last = taken.findLastIndex(({ at, of }) => at + 1 < of);
+/** Returns the next path, by advancing the last choice that has an untried option. Returns undefined at the end. */
+function nextPath(madeChoices: readonly MadeChoice[]): readonly number[] | undefined {
+  const last = madeChoices.findLastIndex(({ optionIndex, optionCount }) => optionIndex + 1 < optionCount);
   if (last < 0) return undefined;
-  return taken.slice(0, last + 1).map(({ at }, index) => (index === last ? at + 1 : at));
+  return madeChoices
+    .slice(0, last + 1)
+    .map(({ optionIndex }, index) => (index === last ? optionIndex + 1 : optionIndex));
 }

@@ -5,12 +5,15 @@ import type { LabelConstraint } from './model/rule';
 import type { Store, StoreLabel } from './model/store';
 import { labelValueIn } from './store/label';
 
-/** Returns true if a store matches one constraint. Keys ignore case, values do not, and a missing label is empty. */
+/**
+ * Returns true if a store matches one constraint. Case is ignored in keys, but matters in values. A missing label
+ * counts as an empty value.
+ */
 export function matchesConstraint(store: Store, constraint: LabelConstraint): boolean {
-  return matches(constraint, store.labels);
+  return cachedMatchesConstraint(constraint, store.labels);
 }
 
-const matches = rememberedPair(
+const cachedMatchesConstraint = rememberedPair(
   ({ key, op, values }: LabelConstraint, labels: readonly StoreLabel[]): boolean => {
     const value = labelValueIn(labels, key);
     switch (op) {
@@ -26,25 +29,31 @@ const matches = rememberedPair(
   },
 );
 
-/** Returns true for a label that reserves its store for the rules that name the label. The key is case-sensitive. */
+/**
+ * Returns true for an exclusive label. A rule may use a store with such a label only if one of the rule's constraints
+ * names the label. Case matters in this key.
+ */
 export function isExclusiveLabel(key: string): boolean {
   return key === 'engine' || key === 'exclusive' || key.startsWith('$');
 }
 
-const listMatches = rememberedPair(
+const cachedMatchesAll = rememberedPair(
   (constraints: readonly LabelConstraint[], labels: readonly StoreLabel[]): boolean => {
-    const named = (key: string) => constraints.some((constraint) => constraint.key === key);
+    const isNamedByConstraint = (key: string) => constraints.some((constraint) => constraint.key === key);
     return (
-      labels.every(({ key }) => !isExclusiveLabel(key) || named(key)) &&
-      constraints.every((constraint) => matches(constraint, labels))
+      labels.every(({ key }) => !isExclusiveLabel(key) || isNamedByConstraint(key)) &&
+      constraints.every((constraint) => cachedMatchesConstraint(constraint, labels))
     );
   },
 );
 
-/** Returns true if a store matches all constraints and they name all of its exclusive labels. False for an unknown store. */
+/**
+ * Returns true if a store matches all constraints, and each exclusive label of the store is named by a constraint.
+ * Returns false for an unknown store.
+ */
 export function matchesConstraints(
   store: Store | undefined,
   constraints: readonly LabelConstraint[],
 ): boolean {
-  return store !== undefined && listMatches(constraints, store.labels);
+  return store !== undefined && cachedMatchesAll(constraints, store.labels);
 }

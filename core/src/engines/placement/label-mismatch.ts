@@ -1,4 +1,7 @@
-/** Explains why a rule may not use a store: a constraint fails, or the rule does not name an exclusive label. */
+/**
+ * Explains why a placement rule may not use a store. Either a constraint fails, or the store has an exclusive label,
+ * such as `engine`, that no constraint of the rule names.
+ */
 import { isExclusiveLabel, matchesConstraint, matchesConstraints } from './label-constraint';
 import type { LabelConstraint } from './model/rule';
 import type { Store } from './model/store';
@@ -12,9 +15,9 @@ export type Mismatch =
 /** Returns the first reason for a mismatch, or undefined if the store matches. */
 export function mismatchOf(store: Store, constraints: readonly LabelConstraint[]): Mismatch | undefined {
   if (matchesConstraints(store, constraints)) return undefined;
-  const constraint = constraints.find((one) => !matchesConstraint(store, one));
-  if (constraint !== undefined) return { kind: 'constraint', constraint };
-  const named = new Set(constraints.map(({ key }) => key));
-  const label = store.labels.find(({ key }) => isExclusiveLabel(key) && !named.has(key));
+  const failedConstraint = constraints.find((one) => !matchesConstraint(store, one));
+  if (failedConstraint !== undefined) return { kind: 'constraint', constraint: failedConstraint };
+  const constraintKeys = new Set(constraints.map(({ key }) => key));
+  const label = store.labels.find(({ key }) => isExclusiveLabel(key) && !constraintKeys.has(key));
   return { kind: 'exclusive', key: label?.key ?? '', value: label?.value ?? '' };
 }

@@ -1,17 +1,21 @@
 /**
- * Encodes locations as small numbers, one for each level, so that stores are compared without strings. The codes are
- * valid for one list of location labels, and are cached as long as that list exists.
+ * Encodes locations as small numbers, one for each level, so that stores are compared without strings. A "score" is
+ * PD's measure of the distance between two locations. The codes are valid for one list of location labels, and are
+ * cached as long as that list exists.
  */
 import type { Store, StoreLabel } from './model/store';
 import { locationOf } from './store/label';
 
-/** The code of each level's value, coarse to fine, or 0 for a missing label. Values are compared without case. */
+/** The code of each level's value, coarse to fine, or 0 for a missing label. Values are compared case-insensitively. */
 export type LocationCode = readonly number[];
 
 export class LocationCodes {
-  private readonly numbers = new Map([['', 0]]);
-  private readonly known = new WeakMap<readonly StoreLabel[], LocationCode>();
-  /** For each level, the score of two stores that first differ on that level. */
+  private readonly numberByValue = new Map([['', 0]]);
+  private readonly codeCache = new WeakMap<readonly StoreLabel[], LocationCode>();
+  /**
+   * For each level, the score of two stores that first differ on that level. It is 1 for the finest level, and 100
+   * times as much for each coarser one.
+   */
   readonly scores: readonly number[];
 
   constructor(private readonly locationLabels: readonly string[]) {
@@ -21,10 +25,10 @@ export class LocationCodes {
   }
 
   of(store: Store): LocationCode {
-    let code = this.known.get(store.labels);
+    let code = this.codeCache.get(store.labels);
     if (code === undefined) {
       code = locationOf(store, this.locationLabels).map((value) => this.numberOf(value.toLowerCase()));
-      this.known.set(store.labels, code);
+      this.codeCache.set(store.labels, code);
     }
     return code;
   }
@@ -45,19 +49,19 @@ export class LocationCodes {
   }
 
   private numberOf(value: string): number {
-    const known = this.numbers.get(value) ?? this.numbers.size;
-    this.numbers.set(value, known);
-    return known;
+    const valueNumber = this.numberByValue.get(value) ?? this.numberByValue.size;
+    this.numberByValue.set(value, valueNumber);
+    return valueNumber;
   }
 }
 
-const codes = new WeakMap<readonly string[], LocationCodes>();
+const codesCache = new WeakMap<readonly string[], LocationCodes>();
 
 export function locationCodes(locationLabels: readonly string[]): LocationCodes {
-  let known = codes.get(locationLabels);
-  if (known === undefined) {
-    known = new LocationCodes(locationLabels);
-    codes.set(locationLabels, known);
+  let codes = codesCache.get(locationLabels);
+  if (codes === undefined) {
+    codes = new LocationCodes(locationLabels);
+    codesCache.set(locationLabels, codes);
   }
-  return known;
+  return codes;
 }

@@ -1,7 +1,8 @@
 /**
- * Lists the decisions that differ between versions of PD, with one flag for each. The flags come from comparing
- * tikv/pd v8.5.7 with its master of August 2026 (after v9.0.0-beta.2), and from the version gates in
- * pkg/versioninfo/feature.go. Apart from those gates, versions before 8.5 are assumed to decide as 8.5.7 does.
+ * Lists the decisions that differ between versions of PD, with one field for each. The fields come from comparing
+ * tikv/pd v8.5.7 with its master of August 2026 (after v9.0.0-beta.2), and from the features that
+ * pkg/versioninfo/feature.go enables by version. Apart from those features, versions before 8.5 are assumed to decide
+ * as 8.5.7 does.
  */
 import { atLeast } from '../../base/facts/versions';
 
@@ -11,13 +12,19 @@ export interface Profile {
   readonly jointConsensus: boolean;
   /** True if peers can switch between witness and non-witness. */
   readonly switchWitness: boolean;
-  /** True if the lower leader score breaks a tie between leader candidates. Otherwise the lowest store id does. */
+  /**
+   * True if, among otherwise equal candidates for a Region's leader, the store with the lower leader load wins.
+   * Otherwise the lowest store id wins.
+   */
   readonly leaderScoreBreaksTies: boolean;
   /** True if the rule checker adds a missing TiFlash learner before it replaces a peer on a draining store. */
   readonly addsTiflashLearnerFirst: boolean;
-  /** True if balance-leader also filters the source store when it moves a leader into the emptiest store. */
-  readonly balanceLeaderChecksSourceOfInward: boolean;
-  /** The largest batch that balance-leader accepts. */
+  /**
+   * True if the balance-leader scheduler checks the source store's state even when it starts from the emptiest store
+   * and looks for a leader to pull in.
+   */
+  readonly balanceLeaderChecksSourceOnTransferIn: boolean;
+  /** The largest value that the balance-leader scheduler accepts for `batch`, its number of operators in one round. */
   readonly balanceLeaderBatchMax: number;
   /** True if incoming and outgoing leader transfers are paused separately. Otherwise one flag pauses both. */
   readonly pausesLeaderByDirection: boolean;
@@ -34,20 +41,20 @@ export const newestVersion = 'v9.0.0';
 
 /** Returns the profile of a version. Text that is not a version, such as `latest` or `nightly`, means the newest. */
 export function profileOf(version: string): Profile {
-  const since = (wanted: string) => atLeast(version, wanted);
-  const master = since('v9.0.0');
+  const isAtLeast = (minVersion: string) => atLeast(version, minVersion);
+  const behavesLikeMaster = isAtLeast('v9.0.0');
   return {
     version,
-    jointConsensus: since('v5.0.0'),
-    switchWitness: since('v6.6.0'),
-    leaderScoreBreaksTies: master,
-    addsTiflashLearnerFirst: master,
-    balanceLeaderChecksSourceOfInward: master,
-    balanceLeaderBatchMax: master ? 100 : 10,
-    pausesLeaderByDirection: master,
-    tiflashComputeEngine: master,
-    drCountsByRules: since('v7.5.0') || (since('v6.5.6') && !since('v6.6.0')),
-    reportsQueries: since('v5.2.0'),
+    jointConsensus: isAtLeast('v5.0.0'),
+    switchWitness: isAtLeast('v6.6.0'),
+    leaderScoreBreaksTies: behavesLikeMaster,
+    addsTiflashLearnerFirst: behavesLikeMaster,
+    balanceLeaderChecksSourceOnTransferIn: behavesLikeMaster,
+    balanceLeaderBatchMax: behavesLikeMaster ? 100 : 10,
+    pausesLeaderByDirection: behavesLikeMaster,
+    tiflashComputeEngine: behavesLikeMaster,
+    drCountsByRules: isAtLeast('v7.5.0') || (isAtLeast('v6.5.6') && !isAtLeast('v6.6.0')),
+    reportsQueries: isAtLeast('v5.2.0'),
   };
 }
 

@@ -1,5 +1,5 @@
 /**
- * Divides the key space into pieces at "cuts", the keys where ranges start or end. Source: tikv/pd
+ * Divides the key space into segments at "cuts", the keys where ranges start or end. Source: tikv/pd
  * pkg/schedule/rangelist.
  */
 import { beforeEnd, endsWithin, type Key } from './model/key';
@@ -10,8 +10,8 @@ export interface KeyRange {
   readonly endKey: Key;
 }
 
-/** A piece of the key space. It ends where the next piece starts. */
-interface Piece {
+/** A segment of the key space. It ends where the next segment starts. */
+interface Segment {
   readonly startKey: Key;
 }
 
@@ -26,51 +26,62 @@ export function covers({ startKey, endKey }: KeyRange, key: Key): boolean {
   return startKey <= key && beforeEnd(key, endKey);
 }
 
-/** Returns `ranges` minus `taken`. PD does this to keep other schedulers out of the ranges of balance-range. */
-export function withoutRanges(ranges: readonly KeyRange[], taken: readonly KeyRange[]): readonly KeyRange[] {
-  return taken.reduce<readonly KeyRange[]>(
-    (left, range) => left.flatMap((one) => withoutRange(one, range)),
+/**
+ * Returns the parts of `ranges` that lie outside all `excluded` ranges. PD uses this to keep other schedulers out of
+ * the ranges that its balance-range scheduler works on.
+ */
+export function withoutRanges(
+  ranges: readonly KeyRange[],
+  excluded: readonly KeyRange[],
+): readonly KeyRange[] {
+  return excluded.reduce<readonly KeyRange[]>(
+    (remaining, range) => remaining.flatMap((one) => withoutRange(one, range)),
     ranges,
   );
 }
 
-function withoutRange(range: KeyRange, taken: KeyRange): readonly KeyRange[] {
-  const isApart = !beforeEnd(taken.startKey, range.endKey) || !beforeEnd(range.startKey, taken.endKey);
-  if (isApart) return [range];
-  const before = { startKey: range.startKey, endKey: taken.startKey };
-  const after = { startKey: taken.endKey, endKey: range.endKey };
+function withoutRange(range: KeyRange, excluded: KeyRange): readonly KeyRange[] {
+  const isDisjoint =
+    !beforeEnd(excluded.startKey, range.endKey) || !beforeEnd(range.startKey, excluded.endKey);
+  if (isDisjoint) return [range];
+  const before = { startKey: range.startKey, endKey: excluded.startKey };
+  const after = { startKey: excluded.endKey, endKey: range.endKey };
   return [
-    ...(range.startKey < taken.startKey ? [before] : []),
-    ...(taken.endKey !== '' && !endsWithin(range.endKey, taken.endKey) ? [after] : []),
+    ...(range.startKey < excluded.startKey ? [before] : []),
+    ...(excluded.endKey !== '' && !endsWithin(range.endKey, excluded.endKey) ? [after] : []),
   ];
 }
 
-/** Returns the piece that contains the whole range, or undefined if a cut lies inside the range. */
-export function pieceOf<T extends Piece>(pieces: readonly T[], startKey: Key, endKey: Key): T | undefined {
-  const at = firstAfter(pieces, startKey);
-  const next = pieces[at];
+/** Returns the segment that contains the whole range, or undefined if a cut lies inside the range. */
+export function segmentOf<T extends Segment>(
+  segments: readonly T[],
+  startKey: Key,
+  endKey: Key,
+): T | undefined {
+  const nextIndex = firstAfter(segments, startKey);
+  const next = segments[nextIndex];
   if (next !== undefined && !endsWithin(endKey, next.startKey)) return undefined;
-  return pieces[at - 1];
+  return segments[nextIndex - 1];
 }
 
 /** Returns the cuts strictly inside a range, ascending. */
-export function cutsInside(pieces: readonly Piece[], startKey: Key, endKey: Key): readonly Key[] {
+export function cutsInside(segments: readonly Segment[], startKey: Key, endKey: Key): readonly Key[] {
   const cuts: Key[] = [];
-  for (let at = firstAfter(pieces, startKey); at < pieces.length; at++) {
-    const key = pieces[at]?.startKey ?? '';
+  for (let index = firstAfter(segments, startKey); index < segments.length; index++) {
+    const key = segments[index]?.startKey ?? '';
     if (!beforeEnd(key, endKey)) break;
     cuts.push(key);
   }
   return cuts;
 }
 
-/** Returns the index of the first piece that starts after the key. */
-function firstAfter(pieces: readonly Piece[], key: Key): number {
+/** Returns the index of the first segment that starts after the key. */
+function firstAfter(segments: readonly Segment[], key: Key): number {
   let low = 0;
-  let high = pieces.length;
+  let high = segments.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((pieces[middle]?.startKey ?? '') > key) high = middle;
+    if ((segments[middle]?.startKey ?? '') > key) high = middle;
     else low = middle + 1;
   }
   return low;

@@ -2,6 +2,7 @@
 import { decodeKey } from './encoded-key';
 import type { Key } from './model/key';
 
+/** The letter `t`, with which the keys of tables start. Keys are hexadecimal text, with two digits for each byte. */
 const tablePrefix = '74';
 const idDigits = 16;
 

@@ -1,8 +1,10 @@
 /**
- * Defines the trace of a decision: the caller, the filters that refused stores with their figures, and the deciding
- * scores. Entries are built only if the view has a trace function.
+ * Defines the trace of one of PD's decisions: the filters that refused stores, and the scores that decided among the
+ * rest. The `scope` of an entry names the checker or scheduler that made it. Entries are built only if the caller has
+ * asked for a trace.
  */
 
+/** Whether a store is considered for giving up a peer or a leader (`source`), or for receiving one (`target`). */
 export type Direction = 'source' | 'target';
 
 /** The reason why a store or a Region was refused. The code that displays a refusal provides its wording. */
@@ -72,7 +74,10 @@ export type FailureCode =
   | 'no-store-to-replace'
   | 'peer-cannot-be-leader';
 
-/** The figures of a refusal. Their names include the units, as in `{availableBytes, capacityBytes, lowSpaceRatio}`. */
+/**
+ * The values that led to a refusal. Their names include the units, as in
+ * `{availableBytes, capacityBytes, lowSpaceRatio}`.
+ */
 export type Figures = Readonly<Record<string, number | string | boolean | null>>;
 
 export type TraceEntry =
@@ -102,7 +107,7 @@ export type TraceEntry =
     }
   /** An attempt that gave no operator. */
   | { readonly what: 'failed'; readonly scope: string; readonly code: FailureCode; readonly figures: Figures }
-  /** A step of a checker that found nothing to do, or did not apply. */
+  /** A checker that had nothing to do for the Region. `code` says why. */
   | { readonly what: 'passed'; readonly scope: string; readonly code: string };
 
 export type Trace = (entry: TraceEntry) => void;

@@ -1,3 +1,8 @@
+/**
+ * Handles a Raft leader's responses from the members of its group, and reports about them. The leader keeps a
+ * `Progress` for each member, whose `match` is the last index that the member is known to have.
+ */
+
 import { maybeCommit } from './commit';
 import type { Message } from './message';
 import type { Leadership, RaftNode } from './node';
@@ -7,7 +12,7 @@ import { continueTransfer } from './roles/transfer';
 import { type Progress, ProgressState } from './tracker/progress';
 
 /** Handles a member's acceptance or rejection of entries. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp. */
-export function appendAnswered(
+export function handleAppendResponse(
   node: RaftNode,
   leadership: Leadership,
   progress: Progress,
@@ -15,42 +20,50 @@ export function appendAnswered(
 ): void {
   progress.recentActive = true;
   if (message.reject) {
-    appendRejected(node, leadership, progress, message);
+    handleRejection(node, leadership, progress, message);
     return;
   }
   const { index } = message;
   const wasPaused = progress.isPaused;
-  const reconnects =
-    index === progress.match && (progress.state === ProgressState.Probe || isInstalled(progress));
-  if (!progress.maybeUpdate(index) && !reconnects) return;
-  resume(node, progress, index);
-  const own = progress.id === node.id;
-  // An acknowledgement of committed entries cannot advance the commit index.
+  // An acknowledgement of nothing new still counts if it lets the member leave the `Probe` or `Snapshot` state.
+  const endsWaiting =
+    index === progress.match && (progress.state === ProgressState.Probe || isSnapshotInstalled(progress));
+  if (!progress.maybeUpdate(index) && !endsWaiting) return;
+  resumeReplication(node, progress, index);
+  const isSelf = progress.id === node.id;
+  // Try to commit only if the member has uncommitted entries: acknowledging committed ones changes nothing.
   if (index > node.log.committed && maybeCommit(node, leadership)) {
     releaseEarlyReads(node, leadership);
     if (broadcastsCommit(node, leadership)) broadcastAppend(node, leadership);
-  } else if (!own && wantsMore(node, progress, wasPaused)) {
+  } else if (!isSelf && needsAppend(node, progress, wasPaused)) {
     sendAppend(node, leadership, progress, true);
   }
-  if (own) return;
-  // The acknowledgement may have made room for several messages.
+  if (isSelf) return;
+  // The acknowledgement may have freed room for several appends in flight, so send until nothing more can be sent.
   while (sendAppend(node, leadership, progress, false));
   continueTransfer(node, leadership, progress);
 }
 
-/** Returns true if the pending snapshot is installed. In raft-rs, a requested snapshot may not advance the match index. */
-function isInstalled({ state, match, pendingSnapshot }: Progress): boolean {
+/**
+ * Returns true if a member that was sent a snapshot has all entries up to it. In raft-rs a member may request a
+ * snapshot of entries that it already has, and its acknowledgement then repeats the match index.
+ */
+function isSnapshotInstalled({ state, match, pendingSnapshot }: Progress): boolean {
   return state === ProgressState.Snapshot && match >= pendingSnapshot;
 }
 
-/** Moves a member that has answered to optimistic replication. */
-function resume(node: RaftNode, progress: Progress, index: number): void {
+/**
+ * Updates the state of a member that has accepted entries up to `index`. It moves to `Replicate`, in which appends do
+ * not wait for answers. If it is there already, the acknowledged appends stop counting as in flight.
+ */
+function resumeReplication(node: RaftNode, progress: Progress, index: number): void {
   switch (progress.state) {
     case ProgressState.Probe:
       progress.becomeReplicate();
       break;
     case ProgressState.Snapshot:
-      // The log continues from the member's snapshot, whichever snapshot that was.
+      // The member leaves this state as soon as the leader has the entries that follow its log, even if it got there
+      // by another snapshot than the one in flight.
       if (progress.match + 1 < node.log.firstIndex) break;
       node.settings.observer?.({ id: node.id, kind: 'snapshot-recovered', peer: progress });
       progress.becomeProbe();
@@ -62,23 +75,24 @@ function resume(node: RaftNode, progress: Progress, index: number): void {
 }
 
 /**
- * Returns true if a commit is broadcast. raft-rs may skip it unless a membership change is pending. Source: raft.rs,
- * should_bcast_commit.
+ * Returns true if the leader announces a new commit index at once. raft-rs may skip that unless a membership change
+ * is pending. Source: raft.rs, should_bcast_commit.
  */
 function broadcastsCommit(node: RaftNode, leadership: Leadership): boolean {
   return !node.settings.skipCommitBroadcast || leadership.pendingConfIndex > node.log.applied;
 }
 
 /** Returns true if a member whose answer commits nothing still needs an append, possibly an empty one. */
-function wantsMore(node: RaftNode, progress: Progress, wasPaused: boolean): boolean {
+function needsAppend(node: RaftNode, progress: Progress, wasPaused: boolean): boolean {
   return node.settings.skipCommitBroadcast ? wasPaused : progress.canBumpCommit(node.log.committed);
 }
 
 /**
- * Moves a member's next index back to where the logs may agree. The leader skips its own entries of terms after the
- * hint's term, because the follower has none of them. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp rejected.
+ * Moves a member's next index back to where the logs may agree. The rejection has a hint: an index in the member's
+ * log, and its term. The leader skips its own entries of later terms, because the member has none of them. A
+ * rejection may instead request a snapshot. Source: etcd-io/raft raft.go, stepLeader, MsgAppResp rejected.
  */
-function appendRejected(node: RaftNode, leadership: Leadership, progress: Progress, message: Message): void {
+function handleRejection(node: RaftNode, leadership: Leadership, progress: Progress, message: Message): void {
   const { id, log, settings } = node;
   settings.observer?.({ id, kind: 'append-rejection', message });
   const { rejectHint, logTerm, requestSnapshot } = message;
@@ -108,7 +122,7 @@ function recordSnapshotRequest(leadership: Leadership, progress: Progress, messa
 }
 
 /** Handles a member's response to a heartbeat. Source: etcd-io/raft raft.go, stepLeader, MsgHeartbeatResp. */
-export function heartbeatAnswered(
+export function handleHeartbeatResponse(
   node: RaftNode,
   leadership: Leadership,
   progress: Progress,
@@ -116,15 +130,16 @@ export function heartbeatAnswered(
 ): void {
   progress.recentActive = true;
   progress.flowPaused = false;
-  const wishes = leadership.snapshotRequests?.has(progress.id) ?? false;
-  const behind = progress.match < node.log.lastIndex || wishes;
-  // Send an append even if it is empty. It unblocks a full window, and shows that a probed member is back.
-  if (behind || progress.state === ProgressState.Probe) sendAppend(node, leadership, progress, true);
+  const hasRequestedSnapshot = leadership.snapshotRequests?.has(progress.id) ?? false;
+  const isBehind = progress.match < node.log.lastIndex || hasRequestedSnapshot;
+  // Send an append even if it is empty. Its answer frees the appends in flight if those were lost, and lets a member
+  // leave the `Probe` state.
+  if (isBehind || progress.state === ProgressState.Probe) sendAppend(node, leadership, progress, true);
   if (message.context !== null) readAcknowledged(node, leadership, progress.id, message.context);
 }
 
 /** Handles the application's report on a snapshot transfer. Source: etcd-io/raft raft.go, stepLeader, MsgSnapStatus. */
-export function snapshotReported(node: RaftNode, progress: Progress, succeeded: boolean): void {
+export function handleSnapshotStatus(node: RaftNode, progress: Progress, succeeded: boolean): void {
   if (progress.state !== ProgressState.Snapshot) return;
   if (!succeeded) progress.pendingSnapshot = 0;
   progress.becomeProbe();
@@ -134,7 +149,7 @@ export function snapshotReported(node: RaftNode, progress: Progress, succeeded: 
 }
 
 /** Handles a report that messages to a member are being lost. Source: etcd-io/raft raft.go, stepLeader, MsgUnreachable. */
-export function peerUnreachable(node: RaftNode, progress: Progress): void {
+export function handleUnreachable(node: RaftNode, progress: Progress): void {
   if (progress.state === ProgressState.Replicate) progress.becomeProbe();
   node.settings.observer?.({ id: node.id, kind: 'unreachable', peer: progress });
 }

@@ -4,18 +4,18 @@ import type { Leadership, RaftNode } from './node';
 import { send } from './send';
 
 /**
- * Appends proposals to the leader's log; the leader acknowledges them to itself once they are durable. Returns false
+ * Appends proposals to the leader's log. The leader acknowledges them to itself once they are durable. Returns false
  * without appending if they would exceed the limit on uncommitted bytes. Empty entries are always accepted, and so is
  * any proposal while nothing is uncommitted. Source: etcd-io/raft raft.go, appendEntry.
  */
 export function appendEntries(node: RaftNode, leadership: Leadership, proposals: readonly Entry[]): boolean {
   const bytes = payloadBytesOf(proposals);
-  const uncommitted = leadership.uncommittedBytes;
-  if (uncommitted > 0 && bytes > 0 && uncommitted + bytes > node.settings.maxUncommittedBytes) {
+  const uncommittedBytes = leadership.uncommittedBytes;
+  if (uncommittedBytes > 0 && bytes > 0 && uncommittedBytes + bytes > node.settings.maxUncommittedBytes) {
     node.settings.observer?.({ id: node.id, kind: 'proposal-over-limit' });
     return false;
   }
-  leadership.uncommittedBytes = uncommitted + bytes;
+  leadership.uncommittedBytes = uncommittedBytes + bytes;
   const { log, term } = node;
   let index = log.lastIndex;
   const entries: Entry[] = [];
@@ -24,8 +24,8 @@ export function appendEntries(node: RaftNode, leadership: Leadership, proposals:
     entries.push({ term, index, type, data, bytes, change });
   }
   log.append(entries);
-  const own = newMessage(MessageType.AppResp, node.id);
-  own.index = index;
-  send(node, own);
+  const selfAck = newMessage(MessageType.AppResp, node.id);
+  selfAck.index = index;
+  send(node, selfAck);
   return true;
 }

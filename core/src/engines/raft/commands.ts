@@ -1,4 +1,9 @@
-import { peerUnreachable, snapshotReported } from './acks';
+/**
+ * Defines the commands that an application gives to a Raft node, which is one member of a Raft group.
+ * `node.leadership` is null unless the node leads, and `node.lead` is the id of its leader, or `none`.
+ */
+
+import { handleSnapshotStatus, handleUnreachable } from './acks';
 import { committedInTerm, maybeCommit } from './commit';
 import { type CommitGroups, groupJointIndex } from './group-commit';
 import { confChangeEntry, type Entry, normalEntry } from './log/entry';
@@ -8,7 +13,7 @@ import type { RaftNode } from './node';
 import { leaderPropose } from './propose';
 import { askForSnapshot } from './receive';
 import { broadcastAppend, broadcastHeartbeat } from './replicate';
-import { stepChecked } from './step';
+import { stepTrusted } from './step';
 import { StepResult } from './step-result';
 
 /** Proposes one command of `bytes` bytes. */
@@ -16,7 +21,7 @@ export function propose(node: RaftNode, data: unknown, bytes: number): StepResul
   return proposeEntries(node, [normalEntry(data, bytes)]);
 }
 
-/** Proposes a membership change. With `v1`, it uses the older entry type, which holds a single change. */
+/** Proposes a membership change. With `v1`, it uses etcd's older entry type, which holds a single change. */
 export function proposeConfChange(node: RaftNode, change: ConfChange, v1 = false): StepResult {
   return proposeEntries(node, [confChangeEntry(change, v1)]);
 }
@@ -28,41 +33,47 @@ export function proposeEntries(node: RaftNode, entries: readonly Entry[]): StepR
   const message = newMessage(MessageType.Prop, node.id);
   message.from = node.id;
   message.entries = entries;
-  return stepChecked(node, message);
+  return stepTrusted(node, message);
 }
 
-/** Asks the leader, which may be another node, to transfer leadership to `transferee`. */
+/**
+ * Asks the leader, which may be another node, to transfer leadership to `transferee`. By etcd's convention, the
+ * message names the transferee as its sender.
+ */
 export function transferLeader(node: RaftNode, transferee: number): StepResult {
-  return stepChecked(node, local(node, MessageType.TransferLeader, transferee));
+  return stepTrusted(node, messageToSelf(node, MessageType.TransferLeader, transferee));
 }
 
 /** Makes a follower forget its leader, because the application knows that the leader is gone. */
 export function forgetLeader(node: RaftNode): StepResult {
-  return stepChecked(node, local(node, MessageType.ForgetLeader, none));
+  return stepTrusted(node, messageToSelf(node, MessageType.ForgetLeader, none));
 }
 
-/** Requests an index at which a read is safe. The answer arrives as a read state with this context. */
+/**
+ * Requests the log index up to which entries must be applied before a read is safe. `context` identifies the read.
+ * The answer appears later among the node's read states, with the same context.
+ */
 export function readIndex(node: RaftNode, context: string): StepResult {
-  const message = local(node, MessageType.ReadIndex, none);
+  const message = messageToSelf(node, MessageType.ReadIndex, none);
   message.context = context;
-  return stepChecked(node, message);
+  return stepTrusted(node, message);
 }
 
 /** Sends heartbeats now if the node is the leader. */
-export function beat(node: RaftNode): void {
+export function sendHeartbeats(node: RaftNode): void {
   if (node.leadership !== null) broadcastHeartbeat(node, node.leadership);
 }
 
 /** Reports that messages to a member do not arrive. */
 export function reportUnreachable(node: RaftNode, id: number): void {
   const progress = node.leadership?.get(id);
-  if (progress !== undefined) peerUnreachable(node, progress);
+  if (progress !== undefined) handleUnreachable(node, progress);
 }
 
 /** Reports whether a snapshot reached a member. */
 export function reportSnapshot(node: RaftNode, id: number, succeeded: boolean): void {
   const progress = node.leadership?.get(id);
-  if (progress !== undefined) snapshotReported(node, progress, succeeded);
+  if (progress !== undefined) handleSnapshotStatus(node, progress, succeeded);
 }
 
 /**
@@ -79,7 +90,10 @@ export function requestSnapshot(node: RaftNode): boolean {
   return true;
 }
 
-/** Turns group commit on or off, and assigns members to groups. Source: tikv/raft-rs raft.rs, enable_group_commit. */
+/**
+ * Turns group commit on or off, and assigns members to commit groups, such as their zones. With group commit, an
+ * entry is committed only when two commit groups have it. Source: tikv/raft-rs raft.rs, enable_group_commit.
+ */
 export function setGroupCommit(node: RaftNode, enabled: boolean, groups: CommitGroups): void {
   node.extras = { ...node.extras, groupCommit: { enabled, groups } };
   const { leadership } = node;
@@ -87,8 +101,8 @@ export function setGroupCommit(node: RaftNode, enabled: boolean, groups: CommitG
 }
 
 /**
- * Returns true if committed entries are replicated in two groups. Returns undefined if the node does not lead, or has
- * not applied an entry of its term. Source: tikv/raft-rs raft.rs, check_group_commit_consistent.
+ * Returns true if committed entries are replicated in two commit groups. Returns undefined if the node does not lead,
+ * or has not applied an entry of its term. Source: tikv/raft-rs raft.rs, check_group_commit_consistent.
  */
 export function isGroupCommitConsistent(node: RaftNode): boolean | undefined {
   const { leadership, log } = node;
@@ -101,7 +115,7 @@ export function isGroupCommitConsistent(node: RaftNode): boolean | undefined {
   return byGroups && log.committed >= index;
 }
 
-function local(node: RaftNode, type: MessageType, from: number): Message {
+function messageToSelf(node: RaftNode, type: MessageType, from: number): Message {
   const message = newMessage(type, node.id);
   message.from = from;
   return message;

@@ -2,7 +2,11 @@ import { groupJointIndex } from './group-commit';
 import type { Leadership, RaftNode } from './node';
 import { jointIndex } from './quorum';
 
-/** Returns the greatest index that is replicated on a quorum, and in two groups if group commit is on. Ignores terms. */
+/**
+ * Returns the greatest index that a quorum has, whatever its term. With group commit, members of two commit groups,
+ * such as two zones, must also have it. `incoming` are the voters, and `outgoing` are the old voters during a joint
+ * membership change.
+ */
 function replicatedIndex(node: RaftNode, { incoming, outgoing }: Leadership): number {
   const { groupCommit } = node.extras;
   return groupCommit?.enabled === true
@@ -15,7 +19,10 @@ export function maybeCommit(node: RaftNode, leadership: Leadership): boolean {
   return node.log.maybeCommit(replicatedIndex(node, leadership), node.term);
 }
 
-/** Returns true if the leader has committed an entry of its term. Only then is its commit index up to date (paper 8). */
+/**
+ * Returns true if the leader has committed an entry of its term. Only then is its commit index up to date (Raft
+ * paper, §8).
+ */
 export function committedInTerm(node: RaftNode): boolean {
   return node.log.termAt(node.log.committed) === node.term;
 }

@@ -1,14 +1,14 @@
 import type { Storage } from './log/storage';
-import { restored } from './membership/changer';
+import { restoreConfiguration } from './membership/changer';
 import { none } from './message';
 import { RaftNode } from './node';
 import { switchTo } from './reconfigure';
 import { becomeFollower } from './roles/become';
 import type { Settings } from './settings';
 
-/** The options for starting or restarting a node. */
+/** The options for starting or restarting a Raft node, which is one member of a Raft group. */
 export interface NodeOptions {
-  /** A positive id. 0 and negative ids are reserved. */
+  /** A positive id. 0 means no node, and negative ids stand for the storage threads. */
   readonly id: number;
   readonly settings: Settings;
   readonly storage: Storage;
@@ -17,19 +17,21 @@ export interface NodeOptions {
 }
 
 /**
- * Starts a node from its storage. Throws a `RangeError` if the storage is inconsistent, which only a lost or wrong
- * disk can cause, never a message. Source: etcd-io/raft raft.go, newRaft.
+ * Starts a Raft node from its storage, as a follower without a leader. Throws a `RangeError` if the storage is
+ * inconsistent. Only a lost or wrong disk can cause that, never a message. Source: etcd-io/raft raft.go, newRaft.
  */
 export function createNode({ id, settings, storage, applied = 0 }: NodeOptions): RaftNode {
   if (!(id > 0)) throw new RangeError(`${id} is not the id of a node`);
   const node = new RaftNode(id, settings, storage);
   const { log } = node;
-  const configuration = restored(storage.confState);
+  const configuration = restoreConfiguration(storage.confState);
+  // A string is the reason why the stored membership is invalid.
   if (typeof configuration === 'string')
     throw new RangeError(`the membership in storage is ${configuration}`);
   switchTo(node, configuration, new Set());
   const { term, vote, commit } = storage.hardState;
-  if (term !== 0 || vote !== none || commit !== 0) {
+  const hasSavedState = term !== 0 || vote !== none || commit !== 0;
+  if (hasSavedState) {
     if (commit < log.committed || commit > log.lastIndex) {
       throw new RangeError(`commit ${commit} is not between ${log.committed} and ${log.lastIndex}`);
     }
@@ -41,6 +43,7 @@ export function createNode({ id, settings, storage, applied = 0 }: NodeOptions):
     throw new RangeError(`applied ${applied} is not between ${log.applied} and ${log.committed}`);
   }
   becomeFollower(node, node.term, none);
+  // This state came from storage, so the node must not report it to the application as a change to write.
   node.acceptedTerm = node.term;
   node.acceptedVote = node.vote;
   node.acceptedCommit = log.committed;

@@ -1,3 +1,5 @@
+/** Handles the application's reports that it has written a Raft node's entries to disk, or has applied them. */
+
 import { encodedBytesOf, payloadBytesOf } from './log/entry';
 import type { Snapshot } from './log/snapshot';
 import { isLocalThread, type Message, MessageType, none } from './message';
@@ -5,8 +7,12 @@ import type { RaftNode } from './node';
 import { proposeLeave } from './propose';
 import { StepResult } from './step-result';
 
-/** Handles the completion of a write by the append thread. Source: etcd-io/raft raft.go, MsgStorageAppendResp. */
-export function appendWritten(
+/**
+ * Records that a write is durable. The write was requested in `term`, and holds a snapshot, or entries up to `index`,
+ * or both. `logTerm` is the term of the entry at `index`, and `index` is 0 if there are no entries. Source:
+ * etcd-io/raft raft.go, MsgStorageAppendResp.
+ */
+export function recordWritten(
   node: RaftNode,
   term: number,
   index: number,
@@ -28,33 +34,40 @@ export function appendWritten(
   }
   if (snapshot === null) return;
   node.log.stableSnapshotTo(snapshot.index);
-  applied(node, snapshot.index, 0, 0);
+  recordApplied(node, snapshot.index, 0, 0);
 }
 
 /**
- * Records that the application has applied entries up to `index`. A leader then leaves a joint configuration if
- * `autoLeave` is set. Source: etcd-io/raft raft.go, appliedTo.
+ * Records that the application has applied entries up to `index`. `encodedBytes` is their full size, and
+ * `payloadBytes` the size of their commands. Once a joint configuration with `autoLeave` is applied, the leader
+ * proposes to leave it. Source: etcd-io/raft raft.go, appliedTo.
  */
-export function applied(node: RaftNode, index: number, bytes: number, payloadBytes: number): void {
+export function recordApplied(
+  node: RaftNode,
+  index: number,
+  encodedBytes: number,
+  payloadBytes: number,
+): void {
   const { log, leadership } = node;
-  if (!log.appliedTo(Math.max(index, log.applied), bytes) || leadership === null) return;
+  if (!log.appliedTo(Math.max(index, log.applied), encodedBytes) || leadership === null) return;
   if (node.configuration.autoLeave && log.applied >= leadership.pendingConfIndex) {
     proposeLeave(node, leadership);
   }
   leadership.uncommittedBytes = Math.max(0, leadership.uncommittedBytes - payloadBytes);
 }
 
-/** Handles a response from one of the storage threads. */
+/** Handles a response from one of the two storage threads: one writes the log, and the other applies entries. */
 export function stepStorage(node: RaftNode, message: Message): StepResult {
   const { type, from, term, index, logTerm, snapshot, entries } = message;
   if (!isLocalThread(from) && from !== none && from !== node.id) return StepResult.LocalMessage;
   if (type === MessageType.StorageAppendResp) {
-    appendWritten(node, term, index, logTerm, snapshot);
+    recordWritten(node, term, index, logTerm, snapshot);
     return StepResult.Ok;
   }
-  const last = entries.at(-1);
-  if (last === undefined) return StepResult.Ok;
-  if (last.index > node.log.applying) return StepResult.Malformed;
-  applied(node, last.index, encodedBytesOf(entries), payloadBytesOf(entries));
+  const lastEntry = entries.at(-1);
+  if (lastEntry === undefined) return StepResult.Ok;
+  // Entries beyond `applying` were never handed out, so they cannot have been applied.
+  if (lastEntry.index > node.log.applying) return StepResult.Malformed;
+  recordApplied(node, lastEntry.index, encodedBytesOf(entries), payloadBytesOf(entries));
   return StepResult.Ok;
 }

@@ -1,6 +1,7 @@
 /**
- * Defines the events that a Raft node reports to its observer; none are created without an observer. Events are data,
- * and `tools/conformance/raft` formats them as the log lines of etcd-io/raft.
+ * Defines the events that a Raft node, one member of a Raft group, reports to an optional observer. Each event
+ * matches a log line of etcd-io/raft, and `tools/conformance/raft` formats it as that line to compare the two
+ * implementations. Entries are "unstable" until they are on disk, and "stable" afterwards.
  */
 
 import type { EntryType } from './log/entry';
@@ -14,13 +15,16 @@ import type { Progress } from './tracker/progress';
 export interface LogSummary {
   readonly committed: number;
   readonly applied: number;
+  /** The last index that was handed out to be applied. */
   readonly applying: number;
+  /** The index of the first unstable entry. */
   readonly offset: number;
+  /** The index of the first entry that was not yet handed out to be written. */
   readonly offsetInProgress: number;
   readonly unstableEntries: number;
 }
 
-/** The node's last entry, vote and term, together with the vote request. */
+/** The voter's last entry, vote and term, together with the vote request that it received. */
 interface VoteEvent {
   readonly lastTerm: number;
   readonly lastIndex: number;
@@ -36,9 +40,16 @@ interface SnapshotEvent {
   readonly term: number;
 }
 
+/**
+ * Why a leader ignores a membership change: another is not applied yet, or a joint configuration (with both old and
+ * new voters) must end first, or the change ends a joint configuration and there is none.
+ */
 export type ConfChangeObjection = 'unapplied-change' | 'joint' | 'not-joint';
 
-/** An event inside a node. Its messages and progress objects are mutable, so read them at once and do not keep them. */
+/**
+ * An event inside the node `id`. Its `message` and its `peer`, the leader's record of a member's progress, are
+ * mutable, so read them at once and do not keep them.
+ */
 export type RaftEvent = { readonly id: number } & (
   | {
       readonly kind: 'created';
@@ -78,7 +89,7 @@ export type RaftEvent = { readonly id: number } & (
       readonly refused: number;
     }
   | { readonly kind: 'quorum-lost' }
-  // terms and messages
+  // terms and messages; a "stranger" is a sender that is not a member
   | { readonly kind: 'higher-term' | 'lower-term'; readonly term: number; readonly message: Message }
   | { readonly kind: 'lower-term-append'; readonly term: number; readonly messageTerm: number }
   | { readonly kind: 'malformed' | 'stranger'; readonly message: Message }
@@ -120,7 +131,7 @@ export type RaftEvent = { readonly id: number } & (
       readonly peer: Progress;
     }
   | { readonly kind: 'snapshot-reported'; readonly succeeded: boolean; readonly peer: Progress }
-  // snapshots at the follower
+  // snapshots at the follower; it "fast-forwards" its commit index if it has the snapshot's entries already
   | { readonly kind: 'restoring'; readonly log: LogSummary; readonly index: number; readonly term: number }
   | ({
       readonly kind: 'restored' | 'fast-forwarded';
@@ -145,7 +156,7 @@ export type RaftEvent = { readonly id: number } & (
       readonly applied: number;
     }
   | { readonly kind: 'auto-leave' | 'auto-leave-dropped'; readonly configuration: Configuration }
-  // leadership
+  // leadership; "timeout now" is the leader's request that the transferee campaign at once
   | { readonly kind: 'leader-forgotten'; readonly lead: number; readonly term: number }
   | { readonly kind: 'forget-refused' }
   | { readonly kind: 'transfer-without-leader'; readonly term: number }

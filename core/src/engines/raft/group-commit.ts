@@ -1,46 +1,57 @@
+/**
+ * Implements group commit: voters are assigned to commit groups, such as their zones, and an entry is committed only
+ * when two groups have it. TiKV's replication mode DR Auto-Sync uses it, so that losing a zone loses no data. An
+ * `Ack` gives the last index (`match`) that a voter has acknowledged.
+ */
+
 import { majority } from '../../base/facts/majority';
 import type { Ack } from './quorum';
 
-/** A commit index, and whether at least two groups of stores have acknowledged it. */
+/** A commit index. `byGroups` is true if voters of at least two commit groups have acknowledged it. */
 export interface GroupIndex {
   readonly index: number;
   readonly byGroups: boolean;
 }
 
-/** The group of each voter, such as its zone. 0 or a missing entry means no group. */
+/** The commit group of each voter, by the voter's id. 0 or a missing entry means no group. */
 export type CommitGroups = ReadonlyMap<number, number>;
 
 /**
- * Returns the greatest index that a majority and at least two groups have acknowledged. DR Auto-Sync commits by this
- * rule, so that losing a site loses no data. If there is only one group, the majority decides when every voter has a
- * group, and the slowest voter decides otherwise. Source: tikv/raft-rs src/quorum/majority.rs, committed_index.
+ * Returns the greatest index that a majority and at least two groups have acknowledged. If the voters form fewer than
+ * two groups, there are two cases. If every voter is in the one group, the majority decides. If some voters have no
+ * group, the slowest voter decides. Source: tikv/raft-rs src/quorum/majority.rs, committed_index.
  */
 export function groupMajorityIndex(acks: readonly Ack[], groups: CommitGroups): GroupIndex {
   if (acks.length === 0) return { index: Number.POSITIVE_INFINITY, byGroups: true };
-  const fastest = [...acks].sort((one, other) => other.match - one.match);
-  const quorum = fastest[majority(acks.length) - 1] ?? { id: 0, match: 0 };
-  let group = groups.get(quorum.id) ?? 0;
+  const fastestFirst = [...acks].sort((one, other) => other.match - one.match);
+  // The slowest voter of the fastest majority. Its index is the one that plain Raft would commit.
+  const quorum = fastestFirst[majority(acks.length) - 1] ?? { id: 0, match: 0 };
+  let firstGroup = groups.get(quorum.id) ?? 0;
   let allGrouped = true;
-  for (const { id, match } of fastest) {
-    const own = groups.get(id) ?? 0;
-    if (own === 0) allGrouped = false;
-    else if (group === 0) group = own;
-    else if (own !== group) return { index: Math.min(match, quorum.match), byGroups: true };
+  // The fastest voter of a second group limits the index.
+  for (const { id, match } of fastestFirst) {
+    const voterGroup = groups.get(id) ?? 0;
+    if (voterGroup === 0) allGrouped = false;
+    else if (firstGroup === 0) firstGroup = voterGroup;
+    else if (voterGroup !== firstGroup) return { index: Math.min(match, quorum.match), byGroups: true };
   }
-  const index = allGrouped ? quorum.match : (fastest.at(-1)?.match ?? 0);
+  const index = allGrouped ? quorum.match : (fastestFirst.at(-1)?.match ?? 0);
   return { index, byGroups: false };
 }
 
 /**
- * Returns the group commit index of both halves of a joint configuration. Source: tikv/raft-rs src/quorum/joint.rs,
- * committed_index.
+ * Returns the group commit index during a joint membership change, in which both the new (`incoming`) and the old
+ * (`outgoing`) voters must agree. Source: tikv/raft-rs src/quorum/joint.rs, committed_index.
  */
 export function groupJointIndex(
   incoming: readonly Ack[],
   outgoing: readonly Ack[],
   groups: CommitGroups,
 ): GroupIndex {
-  const one = groupMajorityIndex(incoming, groups);
-  const other = groupMajorityIndex(outgoing, groups);
-  return { index: Math.min(one.index, other.index), byGroups: one.byGroups && other.byGroups };
+  const incomingIndex = groupMajorityIndex(incoming, groups);
+  const outgoingIndex = groupMajorityIndex(outgoing, groups);
+  return {
+    index: Math.min(incomingIndex.index, outgoingIndex.index),
+    byGroups: incomingIndex.byGroups && outgoingIndex.byGroups,
+  };
 }

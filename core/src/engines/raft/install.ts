@@ -1,32 +1,38 @@
 import type { Snapshot } from './log/snapshot';
-import { restored } from './membership/changer';
+import { restoreConfiguration } from './membership/changer';
 import type { Message } from './message';
 import type { RaftNode } from './node';
-import { acknowledge } from './receive';
+import { acknowledgeAppend } from './receive';
 import { switchTo } from './reconfigure';
 import { StepResult } from './step-result';
 
-/** Handles a snapshot on a follower (paper 7). Source: etcd-io/raft raft.go, handleSnapshot. */
+/** Handles a snapshot on a follower (Raft paper, §7). Source: etcd-io/raft raft.go, handleSnapshot. */
 export function receiveSnapshot(node: RaftNode, { from, snapshot }: Message): StepResult {
   if (snapshot === null) return StepResult.Malformed;
   const { id, log } = node;
   const { index, term } = snapshot;
-  const installed = install(node, snapshot);
-  const kind = installed ? 'snapshot-accepted' : 'snapshot-ignored';
+  const isInstalled = install(node, snapshot);
+  const kind = isInstalled ? 'snapshot-accepted' : 'snapshot-ignored';
   node.settings.observer?.({ id, kind, committed: log.committed, index, term });
-  acknowledge(node, from, installed ? log.lastIndex : log.committed);
+  acknowledgeAppend(node, from, isInstalled ? log.lastIndex : log.committed);
   return StepResult.Ok;
 }
 
-/** Installs a snapshot. Returns false if it is outdated or unusable. Source: etcd-io/raft raft.go, restore. */
+/**
+ * Installs a snapshot. Returns false if it is outdated or unusable, or if the log already has its entries. Source:
+ * etcd-io/raft raft.go, restore.
+ */
 function install(node: RaftNode, snapshot: Snapshot): boolean {
   const { id, log } = node;
   const { index, term, confState } = snapshot;
   const observer = node.settings.observer;
   const { requestedSnapshot } = node.extras;
+  // A follower can request a snapshot to repair its data. `requestedSnapshot` is the minimum index that it asked for,
+  // or 0. The follower installs such a snapshot even if it already has the entries.
   const wanted = requestedSnapshot !== 0 && index >= requestedSnapshot;
   if (index < log.committed || (index === log.committed && !wanted)) return false;
-  const configuration = restored(confState);
+  const configuration = restoreConfiguration(confState);
+  // A string is the reason why the snapshot's membership is invalid.
   if (typeof configuration === 'string') {
     observer?.({ id, kind: 'snapshot-unsound', committed: log.committed, index, term });
     return false;
@@ -42,6 +48,7 @@ function install(node: RaftNode, snapshot: Snapshot): boolean {
     return false;
   }
   log.restore(snapshot);
+  // The empty set means that no member's progress is reset; only a leader tracks progress.
   switchTo(node, configuration, new Set());
   node.extras = { ...node.extras, requestedSnapshot: 0 };
   const { committed, lastIndex, lastTerm } = log;

@@ -2,8 +2,10 @@ import { type Entry, noEntries } from './log/entry';
 import type { Snapshot } from './log/snapshot';
 
 /**
- * The type of a message, named as in etcd-io/raft without the prefix `Msg`. The values are numbers that the bundler
- * inlines, because every message passes several switches. Source: etcd-io/raft raftpb/raft.proto.
+ * The type of a Raft message, named as in etcd-io/raft without the prefix `Msg`. `Hup` starts an election, `Beat`
+ * makes a leader send heartbeats, `Prop` proposes entries, `App` appends them, and `Snap` carries a snapshot. The
+ * values are numbers that the bundler inlines, for speed, because every message passes several `switch` statements.
+ * Source: etcd-io/raft raftpb/raft.proto.
  */
 export enum MessageType {
   Hup,
@@ -34,12 +36,18 @@ export enum MessageType {
 
 /** The id that means no node, for example no leader or no vote. */
 export const none = 0;
-/** The id of the local thread that writes the log, the hard state and snapshots. */
+/**
+ * The id of the local thread that writes the log, the term, the vote and snapshots. A "storage message" goes to or
+ * comes from `appendThread` or `applyThread`.
+ */
 export const appendThread = -1;
 /** The id of the local thread that applies committed entries. */
 export const applyThread = -2;
 
-/** The context of a vote request during a leader transfer. Voters grant it despite the leader's lease (thesis 3.10). */
+/**
+ * The `context` that marks a vote request as part of a leader transfer. Voters then grant it even if they have
+ * recently heard from the leader (Ongaro's Raft thesis, §3.10).
+ */
 export const campaignTransfer = 'CampaignTransfer';
 
 /**
@@ -50,11 +58,18 @@ export interface Message {
   type: MessageType;
   to: number;
   from: number;
-  /** 0 in messages that are valid in any term: proposals, reads and local messages. */
+  /** The sender's term. It is 0 in messages that are valid in any term: proposals, reads and messages within one node. */
   term: number;
   /** The term of the entry at `index` or, in a rejection, of the entry at `rejectHint`. */
   logTerm: number;
+  /**
+   * A log index, whose meaning depends on the type:
+   * - In an append, the index of the entry before `entries`.
+   * - In a vote request, the index of the candidate's last entry.
+   * - In a response to an append, the index of the acknowledged or rejected entry.
+   */
   index: number;
+  /** The sender's commit index. */
   commit: number;
   /** In a storage message, the vote to persist. */
   vote: number;
@@ -67,11 +82,14 @@ export interface Message {
   context: string | null;
   /** In a storage message, the responses to send once the write is durable. */
   responses: readonly Message[];
-  /** raft-rs: the term of the entry at `commit`, in vote requests and their rejections. */
+  /**
+   * The term of the entry at `commit`, in vote requests and their rejections. This field and those below exist only
+   * in raft-rs, TiKV's port of etcd-io/raft.
+   */
   commitTerm: number;
-  /** raft-rs: the minimum index of a snapshot that the follower requests, or 0 if it requests none. */
+  /** The minimum index of a snapshot that the follower requests, or 0 if it requests none. */
   requestSnapshot: number;
-  /** raft-rs: the priority of the candidate. */
+  /** The election priority of the candidate. */
   priority: number;
 }
 

@@ -1,3 +1,9 @@
+/**
+ * Defines the state of a Raft node, which is one member of a Raft group. A node does no I/O: the application
+ * regularly takes a `Ready` from it. A `Ready` is a batch of entries to write or apply, and of messages to send. The
+ * design follows etcd-io/raft, with additions from raft-rs, TiKV's port of it.
+ */
+
 import type { CommitGroups } from './group-commit';
 import type { Entry } from './log/entry';
 import { RaftLog } from './log/log';
@@ -8,18 +14,22 @@ import type { ReadQueue, ReadState } from './reads';
 import { Role } from './role';
 import { Tracker } from './tracker/tracker';
 
-/** The state that only a leader has: the members' progress and pending work. It is discarded when the node steps down. */
+/**
+ * The state that only a leader has: each member's replication progress, from `Tracker`, and the pending operations.
+ * It is discarded when the node steps down.
+ */
 export class Leadership extends Tracker {
+  /** The ticks since the last heartbeat was sent. */
   heartbeatElapsed = 0;
-  /** The target of a running leadership transfer, or `none` (thesis 3.10). */
+  /** The target of a running leadership transfer, or `none` (Ongaro's Raft thesis, §3.10). */
   transferee = none;
   /** The last index that may hold a membership change. No new change is accepted until this index is applied. */
   pendingConfIndex = 0;
-  /** A lower estimate of the payload bytes that are appended but not yet applied. */
+  /** The payload bytes that are appended but not yet applied. The count may be too low. */
   uncommittedBytes = 0;
   /** The reads that wait for a quorum, or for the first commit of the term. */
   reads: ReadQueue | null = null;
-  /** raft-rs: the members that requested a snapshot, with the minimum index that each needs. */
+  /** The members that requested a snapshot, with the minimum index that each needs (raft-rs only). */
   snapshotRequests: Map<number, number> | null = null;
 }
 
@@ -29,13 +39,13 @@ export interface UnsentAppend {
   readonly entries: Entry[];
 }
 
-/** The messages and read states that a node has produced since the last `Ready`. */
+/** The messages and the answers to reads that a node has produced since the last `Ready`. */
 export class Outbox {
-  /** raft-rs: the appends to which more entries may be added. */
+  /** The appends to which more entries may be added (raft-rs only). */
   private unsent: UnsentAppend[] | null = null;
   /** The messages that may be sent at once. */
   messages: Message[] = [];
-  /** The messages that may be sent, or stepped locally, only after the currently unstable state is durable. */
+  /** The messages that must wait until the node's latest entries, term and vote are on disk. Some are to the node itself. */
   afterAppend: Message[] = [];
   readStates: ReadState[] = [];
 
@@ -47,18 +57,21 @@ export class Outbox {
   /** Returns the last unsent append to a member, if there is one. */
   unsentTo(id: number): UnsentAppend | undefined {
     if (this.unsent === null) return undefined;
-    for (let at = this.unsent.length - 1; at >= 0; at--) {
-      const append = this.unsent[at];
+    for (let index = this.unsent.length - 1; index >= 0; index--) {
+      const append = this.unsent[index];
       if (append?.message.to === id) return append;
     }
     return undefined;
   }
 }
 
-/** The work of the last `Ready` that `advance` will acknowledge, if storage writes are synchronous. */
+/**
+ * What the last `Ready` asked the application to write and apply. If storage writes are synchronous, the node keeps
+ * it until the application calls `advance` to say that all of it is done.
+ */
 export interface Acknowledgement {
   /** The node's responses to itself. */
-  readonly own: readonly Message[];
+  readonly selfResponses: readonly Message[];
   readonly term: number;
   /** The index of the last entry that will be durable, or 0 if there is none. */
   readonly stableIndex: number;
@@ -70,29 +83,30 @@ export interface Acknowledgement {
   readonly appliedPayloadBytes: number;
 }
 
-/** The node's state for DR Auto-Sync. While it is enabled, a commit needs two groups of stores. */
+/** The state of group commit. While it is enabled, a commit needs voters from two commit groups, such as two zones. */
 export interface GroupCommit {
   readonly enabled: boolean;
   readonly groups: CommitGroups;
 }
 
-/** The state that raft-rs adds to etcd-io/raft. Most nodes share one default object. */
-export interface Extras {
+/** The state of the features that only raft-rs has. Most nodes share one default object. */
+export interface RaftRsState {
   /** The minimum index of the snapshot that this node requests, or 0 if it requests none. */
   readonly requestedSnapshot: number;
   readonly groupCommit: GroupCommit | null;
 }
 
-const noExtras: Extras = { requestedSnapshot: 0, groupCommit: null };
+const noExtras: RaftRsState = { requestedSnapshot: 0, groupCommit: null };
 
 /**
- * The state of one member of a Raft group. Only the functions in this folder mutate it. It is kept small, because
- * there may be a hundred thousand groups: it is one object with its log, and fields that an idle follower does not
- * need are null. Source: etcd-io/raft raft.go, raft, and rawnode.go.
+ * The state of one member of a Raft group. Only the functions in this folder mutate it. There may be a hundred
+ * thousand groups, so this class saves memory: it extends `RaftLog` instead of holding a log, and fields that an idle
+ * follower does not need are null. Source: etcd-io/raft raft.go, raft, and rawnode.go.
  */
 export class RaftNode extends RaftLog {
   term = 0;
   vote = none;
+  /** The id of the leader that this node knows, or `none`. */
   lead = none;
   role = Role.Follower;
   /** The ticks since the last message from the leader or, on a leader, since its last quorum check. */
@@ -105,12 +119,12 @@ export class RaftNode extends RaftLog {
   votes: Map<number, boolean> | null = null;
   outbox: Outbox | null = null;
   acknowledgement: Acknowledgement | null = null;
-  /** The state that the last `Ready` reported. `acceptedSoftState` is a value of `softState`. */
+  /** The `accepted…` fields hold what the last `Ready` reported, so that the next one can tell what has changed. */
   acceptedTerm = 0;
   acceptedVote = none;
   acceptedCommit = 0;
   acceptedSoftState = none;
-  extras: Extras = noExtras;
+  extras: RaftRsState = noExtras;
 
   /** The node itself, viewed as its log. */
   get log(): RaftLog {
@@ -122,7 +136,7 @@ export class RaftNode extends RaftLog {
     return this.configuration.electors.includes(this.id) && !this.hasSnapshot;
   }
 
-  /** The leader and the role packed into one number, for detecting a change. */
+  /** The leader's id and the role, packed into one number for detecting a change. There are four roles. */
   get softState(): number {
     return this.lead * 4 + this.role;
   }

@@ -1,3 +1,9 @@
+/**
+ * Handles proposals on a Raft leader. A proposal is a command or a membership change. A change of several voters goes
+ * through a joint configuration of the old and the new voters. A membership change with an empty list of changes ends
+ * that configuration.
+ */
+
 import { appendEntries } from './append';
 import type { ConfChangeObjection } from './events';
 import { confChangeEntry, type Entry, emptyEntry } from './log/entry';
@@ -16,24 +22,25 @@ export function leaderPropose(
   // A removed leader serves until it steps down, but accepts no new proposals.
   if (!node.configuration.members.includes(node.id)) return StepResult.ProposalDropped;
   const { transferee } = leadership;
+  // Drop proposals during a leader transfer. The log must not grow, so that the new leader can catch up.
   if (transferee !== none) {
     const { id, term } = node;
     node.settings.observer?.({ id, kind: 'proposal-during-transfer', transferee, term });
     return StepResult.ProposalDropped;
   }
-  const accepted = proposals.some(({ change }) => change !== null)
-    ? proposals.map((proposal, at) => examine(node, leadership, proposal, at))
+  const entries = proposals.some(({ change }) => change !== null)
+    ? proposals.map((proposal, at) => admitProposal(node, leadership, proposal, at))
     : proposals;
-  if (!appendEntries(node, leadership, accepted)) return StepResult.ProposalDropped;
+  if (!appendEntries(node, leadership, entries)) return StepResult.ProposalDropped;
   broadcastAppend(node, leadership);
   return StepResult.Ok;
 }
 
 /**
- * Returns the entry to append. Marks a valid membership change as pending, and replaces an invalid one with an empty
- * entry.
+ * Returns the entry to append for the proposal at position `at` in its batch. Marks a valid membership change as
+ * pending, and replaces an invalid change with an empty entry.
  */
-function examine(node: RaftNode, leadership: Leadership, proposal: Entry, at: number): Entry {
+function admitProposal(node: RaftNode, leadership: Leadership, proposal: Entry, at: number): Entry {
   const { change, type } = proposal;
   if (change === null) return proposal;
   const objection = objectionTo(node, leadership, change);
@@ -54,25 +61,28 @@ function examine(node: RaftNode, leadership: Leadership, proposal: Entry, at: nu
   return emptyEntry;
 }
 
-/** Returns why a change is invalid now. Only one may be pending, and a joint state must end first (thesis 4.1 and 4.3). */
+/**
+ * Returns why a membership change is invalid now, or undefined if it is valid. Only one change may be pending, and a
+ * joint configuration must end before the next change (Ongaro's Raft thesis, §4.1 and 4.3).
+ */
 function objectionTo(
   node: RaftNode,
   { pendingConfIndex }: Leadership,
   { changes }: ConfChange,
 ): ConfChangeObjection | undefined {
-  const joint = node.configuration.isJoint;
-  const leaving = changes.length === 0;
+  const isJoint = node.configuration.isJoint;
+  const leavesJoint = changes.length === 0;
   if (pendingConfIndex > node.log.applied) return 'unapplied-change';
-  if (joint && !leaving) return 'joint';
-  return !joint && leaving ? 'not-joint' : undefined;
+  if (isJoint && !leavesJoint) return 'joint';
+  return !isJoint && leavesJoint ? 'not-joint' : undefined;
 }
 
-const leaveEntry = confChangeEntry(leaveJoint);
+const leaveJointEntry = confChangeEntry(leaveJoint);
 
-/** Proposes to leave a joint configuration that has `autoLeave` set. */
+/** Proposes to leave a joint configuration that ends automatically, without a request from the application. */
 export function proposeLeave(node: RaftNode, leadership: Leadership): void {
   const { id, configuration, settings } = node;
-  const result = leaderPropose(node, leadership, [leaveEntry]);
+  const result = leaderPropose(node, leadership, [leaveJointEntry]);
   const kind = result === StepResult.Ok ? 'auto-leave' : 'auto-leave-dropped';
   settings.observer?.({ id, kind, configuration });
 }

@@ -1,3 +1,9 @@
+/**
+ * Computes Raft's majorities, for commits and for elections. During a joint membership change the voters form two
+ * "halves", the new (incoming) and the old (outgoing) ones, and a decision needs a majority of each. At other times
+ * the outgoing half is empty.
+ */
+
 import { majority } from '../../base/facts/majority';
 
 /** A voter's acknowledgement of every index up to `match`. */
@@ -8,8 +14,8 @@ export interface Ack {
 
 /**
  * Returns the greatest index that a majority has acknowledged. It is infinite without voters, so that an empty half
- * of a joint configuration has no effect. It counts instead of sorting, because groups are small and that allocates
- * nothing. Source: etcd-io/raft quorum/majority.go, CommittedIndex; paper 5.3.
+ * has no effect. The function counts instead of sorting, because groups are small and counting allocates nothing.
+ * Source: etcd-io/raft quorum/majority.go, CommittedIndex; Raft paper, §5.3.
  */
 export function majorityIndex(acks: readonly Ack[]): number {
   if (acks.length === 0) return Number.POSITIVE_INFINITY;
@@ -17,16 +23,16 @@ export function majorityIndex(acks: readonly Ack[]): number {
   let best = 0;
   for (const { match } of acks) {
     if (match <= best) continue;
-    let reached = 0;
-    for (const other of acks) if (other.match >= match) reached++;
-    if (reached >= needed) best = match;
+    let votersWithIndex = 0;
+    for (const other of acks) if (other.match >= match) votersWithIndex++;
+    if (votersWithIndex >= needed) best = match;
   }
   return best;
 }
 
 /**
  * Returns the greatest index that majorities of both halves have acknowledged. Source: etcd-io/raft quorum/joint.go;
- * thesis 4.3.
+ * Ongaro's Raft thesis, §4.3.
  */
 export function jointIndex(incoming: readonly Ack[], outgoing: readonly Ack[]): number {
   const index = majorityIndex(incoming);
@@ -36,21 +42,21 @@ export function jointIndex(incoming: readonly Ack[], outgoing: readonly Ack[]): 
 export type VoteResult = 'won' | 'lost' | 'pending';
 
 /**
- * Returns the result of an election in one half; an empty half wins. Source: etcd-io/raft quorum/majority.go,
- * VoteResult.
+ * Returns the result of an election among `voters`. Without voters it is won, so that an empty half has no effect.
+ * Source: etcd-io/raft quorum/majority.go, VoteResult.
  */
 export function majorityVote(voters: readonly number[], votes: ReadonlyMap<number, boolean>): VoteResult {
   if (voters.length === 0) return 'won';
   let granted = 0;
-  let missing = 0;
+  let unanswered = 0;
   for (const id of voters) {
     const vote = votes.get(id);
-    if (vote === undefined) missing++;
+    if (vote === undefined) unanswered++;
     else if (vote) granted++;
   }
   const needed = majority(voters.length);
   if (granted >= needed) return 'won';
-  return granted + missing >= needed ? 'pending' : 'lost';
+  return granted + unanswered >= needed ? 'pending' : 'lost';
 }
 
 /** Returns `won` if both halves are won, and `lost` if either is lost. Source: etcd-io/raft quorum/joint.go, VoteResult. */
@@ -59,8 +65,8 @@ export function jointVote(
   outgoing: readonly number[],
   votes: ReadonlyMap<number, boolean>,
 ): VoteResult {
-  const one = majorityVote(incoming, votes);
-  const other = majorityVote(outgoing, votes);
-  if (one === other) return one;
-  return one === 'lost' || other === 'lost' ? 'lost' : 'pending';
+  const incomingResult = majorityVote(incoming, votes);
+  const outgoingResult = majorityVote(outgoing, votes);
+  if (incomingResult === outgoingResult) return incomingResult;
+  return incomingResult === 'lost' || outgoingResult === 'lost' ? 'lost' : 'pending';
 }

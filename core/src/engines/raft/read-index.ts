@@ -1,3 +1,9 @@
+/**
+ * Implements Raft's ReadIndex. Before a read is served, the leader confirms that it still leads, and answers with its
+ * commit index, the "read index". The read is safe once that index is applied. A string, the context, identifies each
+ * read.
+ */
+
 import { committedInTerm } from './commit';
 import { type Message, MessageType, newMessage, none } from './message';
 import type { Leadership, RaftNode } from './node';
@@ -7,54 +13,63 @@ import { broadcastHeartbeat } from './replicate';
 import { outboxOf, send } from './send';
 
 /**
- * Handles a request for a read index on the leader (thesis 6.4). etcd-io/raft answers at once if there is a single
- * voter. Here that voter also commits an entry of its term first, because a crash may have lost its latest commit
- * index.
+ * Handles a request for a read index on the leader (Ongaro's Raft thesis, §6.4). The request must wait until the
+ * leader has committed an entry of its term. Unlike in etcd-io/raft, this also holds for a group's only voter,
+ * because a crash may have lost its latest commit index.
  */
-export function leaderRead(node: RaftNode, leadership: Leadership, request: Message): void {
+export function handleReadOnLeader(node: RaftNode, leadership: Leadership, request: Message): void {
   if (committedInTerm(node)) {
-    serve(node, leadership, request);
+    confirmAndAnswer(node, leadership, request);
   } else if (node.settings.rejectEarlyReads) {
     node.settings.observer?.({ id: node.id, kind: 'read-before-commit' });
   } else {
-    readsOf(leadership).early.push(request);
+    readQueueOf(leadership).earlyRequests.push(request);
   }
 }
 
 /** Serves the reads that were waiting for the first commit of the term. */
 export function releaseEarlyReads(node: RaftNode, leadership: Leadership): void {
   const { reads } = leadership;
-  if (reads === null || reads.early.length === 0 || !committedInTerm(node)) return;
-  const requests = reads.early;
-  reads.early = [];
-  for (const request of requests) serve(node, leadership, request);
+  if (reads === null || reads.earlyRequests.length === 0 || !committedInTerm(node)) return;
+  const requests = reads.earlyRequests;
+  reads.earlyRequests = [];
+  for (const request of requests) confirmAndAnswer(node, leadership, request);
 }
 
-/** Answers a read at once under a lease or with a single voter, and otherwise after a quorum answers a heartbeat. */
-function serve(node: RaftNode, leadership: Leadership, request: Message): void {
+/**
+ * Answers a read at once if the leader relies on its lease or is the only voter. Otherwise sends heartbeats, and the
+ * answer follows when a quorum has responded.
+ */
+function confirmAndAnswer(node: RaftNode, leadership: Leadership, request: Message): void {
   const { context } = request;
   if (context === null) return;
   if (node.settings.leaseReads || decidesAlone(node)) {
-    answer(node, request, node.log.committed);
+    answerRead(node, request, node.log.committed);
     return;
   }
-  const reads = readsOf(leadership);
+  const reads = readQueueOf(leadership);
   reads.add(context, node.log.committed, request);
   reads.acknowledge(node.id, context);
   broadcastHeartbeat(node, leadership, context);
 }
 
-/** Returns true if the node is the only voter. A removed or demoted leader may still lead a group whose voter is another. */
+/**
+ * Returns true if the node is the only voter. Counting the voters is not enough: a leader that was removed or demoted
+ * may still lead while the only voter is another node.
+ */
 function decidesAlone({ id, configuration }: RaftNode): boolean {
   return configuration.isSingleton && configuration.electors.includes(id);
 }
 
-function readsOf(leadership: Leadership): ReadQueue {
+function readQueueOf(leadership: Leadership): ReadQueue {
   if (leadership.reads === null) leadership.reads = new ReadQueue();
   return leadership.reads;
 }
 
-/** Records that a member has confirmed the leader for a read, and answers the reads that now have a quorum. */
+/**
+ * Records that a member has confirmed the leader for a read, and answers the reads that now have a quorum. During a
+ * joint membership change, that takes a majority of both the new and the old (outgoing) voters.
+ */
 export function readAcknowledged(
   node: RaftNode,
   leadership: Leadership,
@@ -64,7 +79,8 @@ export function readAcknowledged(
   const { voters, votersOutgoing } = node.configuration;
   const acks = leadership.reads?.acknowledge(from, context);
   if (acks === undefined || jointVote(voters, votersOutgoing, acks) !== 'won') return;
-  for (const { request, index } of leadership.reads?.advance(context) ?? []) answer(node, request, index);
+  for (const { request, index } of leadership.reads?.takeThrough(context) ?? [])
+    answerRead(node, request, index);
 }
 
 /**
@@ -76,7 +92,8 @@ export function recheckReads(node: RaftNode, leadership: Leadership): void {
   if (newest !== null) readAcknowledged(node, leadership, node.id, newest);
 }
 
-function answer(node: RaftNode, request: Message, index: number): void {
+/** Gives the read index to the requester: the local application, or the follower that forwarded the request. */
+function answerRead(node: RaftNode, request: Message, index: number): void {
   const { from, context } = request;
   if (context === null) return;
   if (from === none || from === node.id) {

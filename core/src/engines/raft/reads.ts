@@ -1,3 +1,8 @@
+/**
+ * Holds the reads that a Raft leader may not answer until a quorum has confirmed, by answering a heartbeat, that it
+ * still leads. A string from the requester, the context, identifies each read.
+ */
+
 import type { Message } from './message';
 
 /** A read that waits until a quorum has confirmed the leader. */
@@ -5,10 +10,14 @@ export interface PendingRead {
   readonly request: Message;
   /** The commit index at the time of the request. */
   readonly index: number;
+  /**
+   * The ids of the members that have confirmed the leader. The values are always true, so that the map can be counted
+   * like the votes of an election.
+   */
   readonly acks: Map<number, boolean>;
 }
 
-/** A read that may be served once the state machine has reached `index`. */
+/** The answer to a read request: the read may be served once the entries up to `index` are applied. */
 export interface ReadState {
   readonly index: number;
   readonly context: string;
@@ -16,8 +25,8 @@ export interface ReadState {
 
 /** The pending reads in request order. Confirming a read confirms all earlier ones. Source: etcd-io/raft read_only.go. */
 export class ReadQueue {
-  /** Reads that came before the first commit of the term. */
-  early: Message[] = [];
+  /** The requests that came before the leader's first commit in its term. They become pending only after that commit. */
+  earlyRequests: Message[] = [];
   private readonly pending = new Map<string, PendingRead>();
 
   /** Adds a read, unless one with the same context is already pending. */
@@ -31,15 +40,15 @@ export class ReadQueue {
   }
 
   /** Removes and returns the read with this context and all earlier reads. */
-  advance(context: string): readonly PendingRead[] {
+  takeThrough(context: string): readonly PendingRead[] {
     if (!this.pending.has(context)) return [];
-    const done: PendingRead[] = [];
+    const confirmedReads: PendingRead[] = [];
     for (const [key, read] of this.pending) {
-      done.push(read);
+      confirmedReads.push(read);
       this.pending.delete(key);
       if (key === context) break;
     }
-    return done;
+    return confirmedReads;
   }
 
   /** The context of the newest read. Every heartbeat carries it, so a lost confirmation is requested again. */

@@ -1,4 +1,9 @@
-import { appendWritten, applied } from './durable';
+/**
+ * Hands the output of a Raft node, one member of a Raft group, to the application in batches called `Ready`. Entries
+ * are "unstable" until they are on disk. The node's `accepted…` fields hold what the last batch reported.
+ */
+
+import { recordApplied, recordWritten } from './durable';
 import { type Entry, encodedBytesOf, payloadBytesOf } from './log/entry';
 import type { Snapshot } from './log/snapshot';
 import type { HardState } from './log/storage';
@@ -6,23 +11,28 @@ import { appendThread, applyThread, type Message, MessageType, newMessage } from
 import type { Acknowledgement, Outbox, RaftNode } from './node';
 import type { ReadState } from './reads';
 import type { Role } from './role';
-import { stepChecked } from './step';
+import { stepTrusted } from './step';
 
-/** The volatile state of a node, which need not survive a restart. */
+/**
+ * The state of a node that need not survive a restart: its leader's id and its role. The hard state must survive: the
+ * term, the vote and the commit index.
+ */
 export interface SoftState {
   readonly lead: number;
   readonly role: Role;
 }
 
 /**
- * The work that a node asks of the application, in this order: write the hard state, entries and snapshot; send the
+ * What a node asks the application to do, in this order: write the hard state, entries and snapshot; send the
  * messages; apply the committed entries; call `advance`. With asynchronous storage writes, the application only sends
- * the messages, some of which go to the two storage threads. Source: etcd-io/raft node.go, Ready.
+ * the messages. Some of them then go to two local storage threads, of which one writes and one applies. Source:
+ * etcd-io/raft node.go, Ready.
  */
 export interface Ready {
-  /** Each of the two states is null if it has not changed since the last `Ready`. */
+  /** This and `hardState` are null if they have not changed since the last `Ready`. */
   readonly softState: SoftState | null;
   readonly hardState: HardState | null;
+  /** The answers to read requests. */
   readonly readStates: readonly ReadState[];
   /** The entries to append to storage, replacing those at the same and later indexes. */
   readonly entries: readonly Entry[];
@@ -37,7 +47,7 @@ export interface Ready {
 const noMessages: readonly Message[] = [];
 const noReadStates: readonly ReadState[] = [];
 
-/** Returns true if the node has work for the application. Source: etcd-io/raft rawnode.go, HasReady. */
+/** Returns true if the node has anything for the application to do. Source: etcd-io/raft rawnode.go, HasReady. */
 export function hasReady(node: RaftNode): boolean {
   const { log } = node;
   return (
@@ -46,60 +56,61 @@ export function hasReady(node: RaftNode): boolean {
     hardStateChanged(node) ||
     log.nextSnapshot !== null ||
     log.hasNextUnstableEntries ||
-    log.hasNextCommitted(applyAhead(node))
+    log.hasNextCommitted(unstableApplyLimit(node))
   );
 }
 
 /**
- * Returns the pending work, which is not reported again. Throws if `advance` was not called for the previous `Ready`,
- * whose entries would then never count as written. Source: etcd-io/raft rawnode.go, Ready and acceptReady.
+ * Returns the next `Ready`, whose contents are not reported again. Throws if `advance` was not called for the
+ * previous one, whose entries would then never count as written. Source: etcd-io/raft rawnode.go, Ready and
+ * acceptReady.
  */
 export function takeReady(node: RaftNode): Ready {
   if (node.acknowledgement !== null) throw new Error('a ready was taken without advancing past the last');
   const { log, outbox, term, vote } = node;
   const { committed } = log;
-  const ahead = applyAhead(node);
+  const maxUnstableToApply = unstableApplyLimit(node);
   const entries = log.nextUnstableEntries();
   const snapshot = log.nextSnapshot;
-  const committedEntries = log.nextCommitted(ahead);
+  const committedEntries = log.nextCommitted(maxUnstableToApply);
   const softState = softStateChanged(node) ? { lead: node.lead, role: node.role } : null;
   const hardState = hardStateChanged(node) ? { term, vote, commit: committed } : null;
   const mustSync = entries.length > 0 || vote !== node.acceptedVote || term !== node.acceptedTerm;
-  const limited = node.settings.maxApplyingBytes !== Number.POSITIVE_INFINITY;
-  const appliedBytes = limited ? encodedBytesOf(committedEntries) : 0;
-  const work = { entries, snapshot, committedEntries, hardState };
+  const hasApplyLimit = node.settings.maxApplyingBytes !== Number.POSITIVE_INFINITY;
+  const appliedBytes = hasApplyLimit ? encodedBytesOf(committedEntries) : 0;
+  const storageTasks = { entries, snapshot, committedEntries, hardState };
   const messages = node.settings.asyncStorageWrites
-    ? withStorageMessages(node, outbox, work)
-    : withAcknowledgement(node, outbox, work, appliedBytes);
+    ? prepareAsyncWrite(node, outbox, storageTasks)
+    : prepareSyncWrite(node, outbox, storageTasks, appliedBytes);
   node.outbox = null;
   node.acceptedSoftState = node.softState;
   node.acceptedTerm = term;
   node.acceptedVote = vote;
   node.acceptedCommit = committed;
   log.acceptUnstable();
-  const last = committedEntries.at(-1);
-  if (last !== undefined) log.acceptApplying(last.index, appliedBytes, ahead);
+  const lastCommitted = committedEntries.at(-1);
+  if (lastCommitted !== undefined) log.acceptApplying(lastCommitted.index, appliedBytes, maxUnstableToApply);
   const readStates = outbox?.readStates ?? noReadStates;
   return { softState, hardState, readStates, entries, snapshot, committedEntries, messages, mustSync };
 }
 
 /**
- * Acknowledges that the work of the last `Ready` is durable and applied. Only synchronous storage writes use it.
+ * Acknowledges that the contents of the last `Ready` are durable and applied. Only synchronous storage writes use it.
  * Source: etcd-io/raft rawnode.go, Advance.
  */
 export function advance(node: RaftNode): void {
   const { acknowledgement } = node;
   if (acknowledgement === null) return;
   node.acknowledgement = null;
-  const { own, term, stableIndex, stableTerm, snapshot, appliedIndex } = acknowledgement;
-  for (const message of own) stepChecked(node, message);
-  appendWritten(node, term, stableIndex, stableTerm, snapshot);
+  const { selfResponses, term, stableIndex, stableTerm, snapshot, appliedIndex } = acknowledgement;
+  for (const message of selfResponses) stepTrusted(node, message);
+  recordWritten(node, term, stableIndex, stableTerm, snapshot);
   if (appliedIndex === 0) return;
-  applied(node, appliedIndex, acknowledgement.appliedBytes, acknowledgement.appliedPayloadBytes);
+  recordApplied(node, appliedIndex, acknowledgement.appliedBytes, acknowledgement.appliedPayloadBytes);
 }
 
 /** Returns how many entries may be applied before they are durable. Unlimited if `advance` acknowledges both together. */
-function applyAhead({ settings, leadership }: RaftNode): number {
+function unstableApplyLimit({ settings, leadership }: RaftNode): number {
   if (!settings.asyncStorageWrites) return Number.POSITIVE_INFINITY;
   return leadership === null ? 0 : settings.maxApplyUnpersisted;
 }
@@ -119,38 +130,42 @@ function hardStateChanged({
   return term !== acceptedTerm || vote !== acceptedVote || log.committed !== acceptedCommit;
 }
 
-/** The writes that a `Ready` asks for. */
-interface Work {
+/** What a `Ready` asks the application to write and to apply. */
+interface StorageTasks {
   readonly entries: readonly Entry[];
   readonly snapshot: Snapshot | null;
   readonly committedEntries: readonly Entry[];
   readonly hardState: HardState | null;
 }
 
-/** Returns the messages to send after a synchronous write. Keeps the node's messages to itself for `advance`. */
-function withAcknowledgement(
+/**
+ * Returns the messages to send after a synchronous write. Saves in `node.acknowledgement` what `advance` must process
+ * afterwards, including the messages that the node has addressed to itself.
+ */
+function prepareSyncWrite(
   node: RaftNode,
   outbox: Outbox | null,
-  { snapshot, committedEntries }: Work,
+  { snapshot, committedEntries }: StorageTasks,
   appliedBytes: number,
 ): readonly Message[] {
   const { log } = node;
   const messages = outbox?.messages ?? [];
-  const own: Message[] = [];
+  const selfResponses: Message[] = [];
   for (const message of outbox?.afterAppend ?? noMessages) {
-    if (message.to === node.id) own.push(message);
+    if (message.to === node.id) selfResponses.push(message);
     else messages.push(message);
   }
-  const unstable = log.hasUnstableEntries;
-  const last = committedEntries.at(-1);
-  if (own.length === 0 && !unstable && snapshot === null && last === undefined) return messages;
+  const hasUnstableEntries = log.hasUnstableEntries;
+  const lastCommitted = committedEntries.at(-1);
+  if (selfResponses.length === 0 && !hasUnstableEntries && snapshot === null && lastCommitted === undefined)
+    return messages;
   const acknowledgement: Acknowledgement = {
-    own,
+    selfResponses,
     term: node.term,
-    stableIndex: unstable ? log.lastIndex : 0,
-    stableTerm: unstable ? log.lastTerm : 0,
+    stableIndex: hasUnstableEntries ? log.lastIndex : 0,
+    stableTerm: hasUnstableEntries ? log.lastTerm : 0,
     snapshot,
-    appliedIndex: last?.index ?? 0,
+    appliedIndex: lastCommitted?.index ?? 0,
     appliedBytes,
     appliedPayloadBytes: payloadBytesOf(committedEntries),
   };
@@ -158,19 +173,30 @@ function withAcknowledgement(
   return messages;
 }
 
-/** Returns the messages for asynchronous writes. Messages that need durability are attached to the write as responses. */
-function withStorageMessages(node: RaftNode, outbox: Outbox | null, work: Work): readonly Message[] {
+/**
+ * Returns the messages to send if writes are asynchronous, including those to the storage threads. A message that
+ * must wait for the write is attached to it, and the writing thread sends it afterwards.
+ */
+function prepareAsyncWrite(
+  node: RaftNode,
+  outbox: Outbox | null,
+  storageTasks: StorageTasks,
+): readonly Message[] {
   const messages = outbox?.messages ?? [];
-  const { entries, snapshot, committedEntries, hardState } = work;
-  const answers = outbox?.afterAppend ?? [];
-  if (entries.length > 0 || hardState !== null || snapshot !== null || answers.length > 0) {
-    messages.push(storageAppend(node, answers, work));
+  const { entries, snapshot, committedEntries, hardState } = storageTasks;
+  const responses = outbox?.afterAppend ?? [];
+  if (entries.length > 0 || hardState !== null || snapshot !== null || responses.length > 0) {
+    messages.push(storageAppendMessage(node, responses, storageTasks));
   }
-  if (committedEntries.length > 0) messages.push(storageApply(node, committedEntries));
+  if (committedEntries.length > 0) messages.push(storageApplyMessage(node, committedEntries));
   return messages;
 }
 
-function storageAppend(node: RaftNode, answers: Message[], { entries, snapshot, hardState }: Work): Message {
+function storageAppendMessage(
+  node: RaftNode,
+  responses: Message[],
+  { entries, snapshot, hardState }: StorageTasks,
+): Message {
   const message = newMessage(MessageType.StorageAppend, appendThread);
   message.from = node.id;
   message.entries = entries;
@@ -180,36 +206,36 @@ function storageAppend(node: RaftNode, answers: Message[], { entries, snapshot, 
     message.vote = hardState.vote;
     message.commit = hardState.commit;
   }
-  message.responses = answers;
-  if (node.log.hasUnstableEntries || snapshot !== null) answers.push(storageAppendAnswer(node, snapshot));
+  message.responses = responses;
+  if (node.log.hasUnstableEntries || snapshot !== null) responses.push(storageAppendResponse(node, snapshot));
   return message;
 }
 
 /**
- * Returns the response to a write. It covers the last unstable entry, not only this write, because responses from
- * older terms are ignored and later ones must make up for them. Source: etcd-io/raft rawnode.go,
- * newStorageAppendRespMsg.
+ * Returns the response that the writing thread sends to the node after a write. It names the last entry that is not
+ * yet durable, even if an earlier write holds that entry. The node ignores responses from older terms, so a later
+ * response must make up for them. Source: etcd-io/raft rawnode.go, newStorageAppendRespMsg.
  */
-function storageAppendAnswer(node: RaftNode, snapshot: Snapshot | null): Message {
+function storageAppendResponse(node: RaftNode, snapshot: Snapshot | null): Message {
   const { log } = node;
-  const answer = newMessage(MessageType.StorageAppendResp, node.id);
-  answer.from = appendThread;
-  answer.term = node.term;
-  answer.snapshot = snapshot;
+  const response = newMessage(MessageType.StorageAppendResp, node.id);
+  response.from = appendThread;
+  response.term = node.term;
+  response.snapshot = snapshot;
   if (log.hasUnstableEntries) {
-    answer.index = log.lastIndex;
-    answer.logTerm = log.lastTerm;
+    response.index = log.lastIndex;
+    response.logTerm = log.lastTerm;
   }
-  return answer;
+  return response;
 }
 
-function storageApply(node: RaftNode, entries: readonly Entry[]): Message {
+function storageApplyMessage(node: RaftNode, entries: readonly Entry[]): Message {
   const message = newMessage(MessageType.StorageApply, applyThread);
   message.from = node.id;
   message.entries = entries;
-  const answer = newMessage(MessageType.StorageApplyResp, node.id);
-  answer.from = applyThread;
-  answer.entries = entries;
-  message.responses = [answer];
+  const response = newMessage(MessageType.StorageApplyResp, node.id);
+  response.from = applyThread;
+  response.entries = entries;
+  message.responses = [response];
   return message;
 }

@@ -1,10 +1,15 @@
-import { noMatch, overCommitted } from './log/log';
+/**
+ * Handles the appends and heartbeats that a Raft follower receives from its leader. A follower that has requested a
+ * snapshot, to repair its data, answers both by repeating that request.
+ */
+
+import { noMatch, overwritesCommitted } from './log/log';
 import { type Message, MessageType, newMessage } from './message';
 import type { RaftNode } from './node';
 import { send } from './send';
 import { StepResult } from './step-result';
 
-/** Handles an append on a follower (paper 5.3). Source: etcd-io/raft raft.go, handleAppendEntries. */
+/** Handles an append on a follower (Raft paper, §5.3). Source: etcd-io/raft raft.go, handleAppendEntries. */
 export function receiveAppend(node: RaftNode, message: Message): StepResult {
   const { log } = node;
   const { from, index } = message;
@@ -13,20 +18,22 @@ export function receiveAppend(node: RaftNode, message: Message): StepResult {
     return StepResult.Ok;
   }
   if (index < log.committed) {
-    acknowledge(node, from, log.committed);
+    acknowledgeAppend(node, from, log.committed);
     return StepResult.Ok;
   }
-  const last = log.maybeAppend(index, message.logTerm, message.commit, message.entries);
-  if (last === overCommitted) {
+  // The result is the index of the last appended entry, or a negative code for a failure.
+  const result = log.maybeAppend(index, message.logTerm, message.commit, message.entries);
+  if (result === overwritesCommitted) {
     node.settings.observer?.({ id: node.id, kind: 'malformed', message });
     return StepResult.Malformed;
   }
-  if (last === noMatch) refuseAppend(node, message);
-  else acknowledge(node, from, last);
+  if (result === noMatch) refuseAppend(node, message);
+  else acknowledgeAppend(node, from, result);
   return StepResult.Ok;
 }
 
-export function acknowledge(node: RaftNode, to: number, index: number): void {
+/** Tells the leader `to` that this log matches its own up to `index`. */
+export function acknowledgeAppend(node: RaftNode, to: number, index: number): void {
   const answer = newMessage(MessageType.AppResp, to);
   answer.index = index;
   send(node, answer);
@@ -37,12 +44,12 @@ function refuseAppend(node: RaftNode, { from, index, logTerm }: Message): void {
   const { id, log } = node;
   const localTerm = log.termOrZero(index);
   node.settings.observer?.({ id, kind: 'append-refused', localTerm, index, logTerm, from });
-  const hint = log.findConflictByTerm(Math.min(index, log.lastIndex), logTerm);
+  const hintIndex = log.findConflictByTerm(Math.min(index, log.lastIndex), logTerm);
   const answer = newMessage(MessageType.AppResp, from);
   answer.index = index;
   answer.reject = true;
-  answer.rejectHint = hint;
-  answer.logTerm = log.termOrZero(hint);
+  answer.rejectHint = hintIndex;
+  answer.logTerm = log.termOrZero(hintIndex);
   send(node, answer);
 }
 
@@ -62,7 +69,10 @@ export function receiveHeartbeat(node: RaftNode, message: Message): StepResult {
   return StepResult.Ok;
 }
 
-/** Sends, or repeats, the request for a snapshot. Source: tikv/raft-rs raft.rs, send_request_snapshot. */
+/**
+ * Sends, or repeats, the request for a snapshot, in the form of a rejected append. Source: tikv/raft-rs raft.rs,
+ * send_request_snapshot.
+ */
 export function askForSnapshot(node: RaftNode): void {
   const { log } = node;
   const answer = newMessage(MessageType.AppResp, node.lead);

@@ -1,3 +1,8 @@
+/**
+ * Sends a Raft leader's entries, snapshots and heartbeats to the members of its group. The leader keeps a `Progress`
+ * for each member: `match` is the last index that the member is known to have, and `next` is the next index to send.
+ */
+
 import { type Entry, noEntries, payloadBytesOf } from './log/entry';
 import { type Message, MessageType, newMessage } from './message';
 import type { Leadership, RaftNode } from './node';
@@ -5,35 +10,38 @@ import { outboxOf, send } from './send';
 import { type Progress, ProgressState } from './tracker/progress';
 
 /**
- * Sends a member the entries from `next` on with the commit index, or a snapshot if they are compacted. Sends an
- * append without entries only if `evenEmpty` is set, to carry the commit index or to probe. Returns true if it sent a
- * message. Source: etcd-io/raft raft.go, maybeSendAppend.
+ * Sends a member its next entries with the commit index, or a snapshot if those entries are compacted. Sends an
+ * append without entries only if `sendIfEmpty` is set, to carry the commit index or to test where the logs agree.
+ * Returns true if it sent a message. Source: etcd-io/raft raft.go, maybeSendAppend.
  */
 export function sendAppend(
   node: RaftNode,
   leadership: Leadership,
   progress: Progress,
-  evenEmpty: boolean,
+  sendIfEmpty: boolean,
 ): boolean {
   if (progress.isPaused) return false;
   if (leadership.snapshotRequests?.has(progress.id)) return sendSnapshot(node, leadership, progress);
   const { log, settings } = node;
   const { next } = progress;
   const previousTerm = log.termAt(next - 1);
+  // A negative term means that the entry is no longer in the log.
   if (previousTerm < 0) return sendSnapshot(node, leadership, progress);
-  // An empty append passes a full window. Otherwise the loss of all messages in flight would never be noticed.
-  const open = progress.state !== ProgressState.Replicate || !progress.isWindowFull(settings);
-  const entries = open ? log.entriesFrom(next, settings.maxBytesPerMessage) : noEntries;
+  // If the limit on appends in flight (the window) is reached, an empty append may still be sent. Otherwise the loss
+  // of all messages in flight would never be noticed.
+  const hasRoom = progress.state !== ProgressState.Replicate || !progress.isWindowFull(settings);
+  const entries = hasRoom ? log.entriesFrom(next, settings.maxBytesPerMessage) : noEntries;
   if (entries === null) return sendSnapshot(node, leadership, progress);
-  if (entries.length === 0 && !evenEmpty) return false;
+  if (entries.length === 0 && !sendIfEmpty) return false;
   if (!settings.batchAppend) {
     sendEntries(node, progress.id, next - 1, previousTerm, entries);
-  } else if (!joinUnsent(node, progress.id, next, entries)) {
-    const own = entries.slice();
-    const message = sendEntries(node, progress.id, next - 1, previousTerm, own);
-    outboxOf(node).addUnsent({ message, entries: own });
+  } else if (!addToUnsentAppend(node, progress.id, next, entries)) {
+    // The message gets its own array, because later entries may be added to it.
+    const batch = entries.slice();
+    const message = sendEntries(node, progress.id, next - 1, previousTerm, batch);
+    outboxOf(node).addUnsent({ message, entries: batch });
   }
-  progress.sentEntries(entries.length, payloadBytesOf(entries), settings);
+  progress.recordSent(entries.length, payloadBytesOf(entries), settings);
   progress.sentCommit = log.committed;
   return true;
 }
@@ -41,21 +49,25 @@ export function sendAppend(
 function sendEntries(
   node: RaftNode,
   to: number,
-  index: number,
-  term: number,
+  previousIndex: number,
+  previousTerm: number,
   entries: readonly Entry[],
 ): Message {
   const message = newMessage(MessageType.App, to);
-  message.index = index;
-  message.logTerm = term;
+  message.index = previousIndex;
+  message.logTerm = previousTerm;
   message.entries = entries;
   message.commit = node.log.committed;
   send(node, message);
   return message;
 }
 
-/** Adds entries to an unsent append to the same member, if possible. Source: tikv/raft-rs raft.rs, try_batching. */
-function joinUnsent(node: RaftNode, to: number, next: number, entries: readonly Entry[]): boolean {
+/**
+ * Adds entries to an append message for the member `to` that is still in the outbox. Returns false if there is no
+ * such message, or if the entries do not directly follow those in the message. Source: tikv/raft-rs raft.rs,
+ * try_batching.
+ */
+function addToUnsentAppend(node: RaftNode, to: number, next: number, entries: readonly Entry[]): boolean {
   const unsent = node.outbox?.unsentTo(to);
   if (unsent === undefined) return false;
   if (entries.length > 0) {
@@ -66,7 +78,11 @@ function joinUnsent(node: RaftNode, to: number, next: number, entries: readonly 
   return true;
 }
 
-/** Sends a snapshot to an active member, if one is ready. Source: etcd-io/raft raft.go, maybeSendSnapshot; paper 7. */
+/**
+ * Sends a snapshot to a member, and returns true if it did. The member must have responded recently, and a snapshot
+ * must be ready that is at least as new as the member requested. Source: etcd-io/raft raft.go, maybeSendSnapshot;
+ * Raft paper, §7.
+ */
 function sendSnapshot(node: RaftNode, { snapshotRequests }: Leadership, progress: Progress): boolean {
   const { id, log, settings } = node;
   if (!progress.recentActive) {
@@ -104,17 +120,21 @@ export function broadcastEntries(node: RaftNode, leadership: Leadership): void {
   }
 }
 
-/** Sends all other members a heartbeat with the newest pending read. Source: etcd-io/raft raft.go, bcastHeartbeat. */
+/**
+ * Sends all other members a heartbeat. The heartbeat carries the id of a read, so that the responses confirm the
+ * leader for that read. The id is `context`, or by default that of the newest pending read. Source: etcd-io/raft
+ * raft.go, bcastHeartbeat.
+ */
 export function broadcastHeartbeat(node: RaftNode, leadership: Leadership, context?: string): void {
-  const carried = context ?? leadership.reads?.newest ?? null;
+  const readContext = context ?? leadership.reads?.newest ?? null;
   for (const progress of leadership.progress) {
-    if (progress.id !== node.id) sendHeartbeat(node, progress, carried);
+    if (progress.id !== node.id) sendHeartbeat(node, progress, readContext);
   }
 }
 
 function sendHeartbeat(node: RaftNode, progress: Progress, context: string | null): void {
   const message = newMessage(MessageType.Heartbeat, progress.id);
-  // A follower must not commit what it is not known to have.
+  // Cap the commit index at `match`, because a follower must not commit entries that it is not known to have.
   message.commit = Math.min(progress.match, node.log.committed);
   message.context = context;
   send(node, message);

@@ -1,4 +1,7 @@
-/** The current role of a node. The numbers are in the order of etcd-io/raft. */
+/**
+ * The current role of a Raft node. A pre-candidate asks whether it would win before it starts a real election. The
+ * numeric values match those of etcd-io/raft.
+ */
 export enum Role {
   Follower,
   Candidate,

@@ -1,15 +1,16 @@
 import { type Message, MessageType, none } from './message';
 import { Outbox, type RaftNode } from './node';
 
-/** Returns the node's outbox for the next `Ready`, and creates it if needed. */
+/** Returns the Raft node's outbox, which holds its output until the application collects it. Creates it if needed. */
 export function outboxOf(node: RaftNode): Outbox {
   if (node.outbox === null) node.outbox = new Outbox();
   return node.outbox;
 }
 
 /**
- * Queues a message with the node's id and term. Responses to votes and appends, including refusals, wait until the
- * node's state is durable. Source: etcd-io/raft raft.go, send; thesis 3.8.
+ * Queues a message, and fills in the sender and the term. Votes and their responses keep the term that the caller has
+ * set, and proposals and reads have none. Responses to votes and appends, including refusals, wait in `afterAppend`
+ * until the node's state is durable. Source: etcd-io/raft raft.go, send; Ongaro's Raft thesis, §3.8.
  */
 export function send(node: RaftNode, message: Message): void {
   if (message.from === none) message.from = node.id;

@@ -1,8 +1,14 @@
 import type { Observer } from './events';
 
-/** The settings of Raft nodes. Any number of nodes can share one object. Sizes are in bytes, and times in ticks. */
+/**
+ * The settings of Raft nodes, the members of Raft groups. Any number of nodes can share one object. Sizes are in
+ * bytes, and times in ticks. "raft-rs" marks a setting that TiKV's Raft library adds to those of etcd-io/raft.
+ */
 export interface Settings {
-  /** The time without a message after which the leader's lease ends. It is also the interval of the quorum check. */
+  /**
+   * The length of the leader's lease: a follower refuses votes for this long after a message from its leader. It is
+   * also the interval of the quorum check.
+   */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
   /** A follower campaigns after a random time in `[minElectionTicks, maxElectionTicks)`. */
@@ -10,22 +16,29 @@ export interface Settings {
   readonly maxElectionTicks: number;
   /** Returns an integer in `[0, bound)` from a seeded stream. It is the only source of randomness in Raft. */
   readonly random: (bound: number) => number;
+  /** True if a node first asks whether it would win, before it raises its term to campaign. */
   readonly preVote: boolean;
+  /** True if a leader steps down when no quorum responds, and followers honour its lease. */
   readonly checkQuorum: boolean;
   /** True if the leader serves reads under its lease, without asking a quorum. Requires `checkQuorum`. */
   readonly leaseReads: boolean;
-  /** True if messages from the storage threads, instead of `advance`, acknowledge appends and applies. */
+  /**
+   * True if separate threads write and apply entries, and report that by messages. Otherwise the application does
+   * both itself and then calls `advance`.
+   */
   readonly asyncStorageWrites: boolean;
   /** The size limit of an append. An append may always hold one entry. */
   readonly maxBytesPerMessage: number;
-  /** The size limit of the entries that are handed out but not yet acknowledged as applied. */
+  /** The size limit of the entries that the application has received but has not yet reported as applied. */
   readonly maxApplyingBytes: number;
   /** The size limit of uncommitted payloads. Proposals beyond it are dropped. */
   readonly maxUncommittedBytes: number;
   readonly maxInflightMessages: number;
-  /** 0 means no limit. */
+  /** The limit on the unacknowledged payload bytes to one follower. 0 means no limit. */
   readonly maxInflightBytes: number;
+  /** True if a follower forwards proposals to its leader instead of dropping them. */
   readonly forwardProposals: boolean;
+  /** True if a leader ignores a membership change that is invalid when it is proposed. */
   readonly validateConfChanges: boolean;
   readonly stepDownOnRemoval: boolean;
   /** raft-rs: true if followers learn of a commit only from the next append or heartbeat. */
@@ -40,12 +53,16 @@ export interface Settings {
   readonly priority: number;
   /** raft-rs: how many entries a leader may apply before they are on its own disk, if storage writes are asynchronous. */
   readonly maxApplyUnpersisted: number;
+  /** Receives the events of the nodes, for logs and tests. */
   readonly observer: Observer | undefined;
 }
 
 const unlimited = Number.POSITIVE_INFINITY;
 
-/** The defaults of etcd-io/raft, with the ticks of its tests. `random` returns 0, so replace it to run a group. */
+/**
+ * The defaults of etcd-io/raft, with the tick counts that its tests use. `random` always returns 0, so replace it
+ * before you run a group. Otherwise all members time out together.
+ */
 export const etcdSettings: Settings = {
   electionTicks: 10,
   heartbeatTicks: 1,

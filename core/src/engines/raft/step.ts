@@ -21,8 +21,9 @@ import { StepResult } from './step-result';
 import { isWellFormed } from './wellformed';
 
 /**
- * Handles one incoming message, whose output appears in the next `Ready`. Never throws, whatever the message
- * contains. Source: etcd-io/raft rawnode.go, Step.
+ * Handles one message to a Raft node, which is one member of a Raft group. Any responses wait in the node's outbox.
+ * Never throws, whatever the message contains. Types that are "local" may come only from the node's own storage
+ * threads. Source: etcd-io/raft rawnode.go, Step.
  */
 export function step(node: RaftNode, message: Message): StepResult {
   const { type, from } = message;
@@ -30,7 +31,7 @@ export function step(node: RaftNode, message: Message): StepResult {
     if (isLocalType(type)) return StepResult.LocalMessage;
     if (isResponseType(type) && !isMember(node, from)) return StepResult.PeerNotFound;
   }
-  return stepChecked(node, message);
+  return stepTrusted(node, message);
 }
 
 function isMember({ configuration }: RaftNode, id: number): boolean {
@@ -38,8 +39,8 @@ function isMember({ configuration }: RaftNode, id: number): boolean {
   return false;
 }
 
-/** Handles a message without checking its sender, as for the messages that a node sends to itself. */
-export function stepChecked(node: RaftNode, message: Message): StepResult {
+/** Handles a message whose sender needs no check, such as one that a node sends to itself. */
+export function stepTrusted(node: RaftNode, message: Message): StepResult {
   if (!isWellFormed(node, message)) {
     node.settings.observer?.({ id: node.id, kind: 'malformed', message });
     return StepResult.Malformed;
@@ -48,6 +49,7 @@ export function stepChecked(node: RaftNode, message: Message): StepResult {
   if (type === MessageType.StorageAppendResp || type === MessageType.StorageApplyResp) {
     return stepStorage(node, message);
   }
+  // Term 0 marks a message that is valid in any term.
   if (term !== 0) {
     if (term < node.term) return stepOld(node, message);
     if (term > node.term && !enterTerm(node, message)) return StepResult.Ok;
@@ -60,12 +62,15 @@ export function stepChecked(node: RaftNode, message: Message): StepResult {
   return node.role === Role.Follower ? stepFollower(node, message) : stepCandidate(node, message);
 }
 
-/** Makes the node a follower in a message's later term. Returns false if a vote request is ignored because of the lease. */
+/**
+ * Makes the node a follower in a message's later term. Returns false, without doing so, if the message is a vote
+ * request that the node ignores because its leader's lease is still running. A leader transfer overrides the lease.
+ */
 function enterTerm(node: RaftNode, message: Message): boolean {
   const { type, from, term } = message;
   const isVote = type === MessageType.Vote || type === MessageType.PreVote;
   if (isVote && message.context !== campaignTransfer && inLease(node)) {
-    ignoreVote(node, message);
+    reportIgnoredVote(node, message);
     return false;
   }
   // Neither a pre-vote nor its grant changes a term: they carry the term that the candidate would enter.
@@ -76,12 +81,15 @@ function enterTerm(node: RaftNode, message: Message): boolean {
   return true;
 }
 
-/** Returns true if the node heard from its leader within the minimum election timeout (thesis 4.2.3). */
+/**
+ * Returns true if the leader's lease is running: the node heard from it within the minimum election timeout (Ongaro's
+ * Raft thesis, §4.2.3).
+ */
 function inLease({ settings, lead, electionElapsed }: RaftNode): boolean {
   return settings.checkQuorum && lead !== none && electionElapsed < settings.electionTicks;
 }
 
-function ignoreVote(node: RaftNode, message: Message): void {
+function reportIgnoredVote(node: RaftNode, message: Message): void {
   const { id, term, vote, log, settings, electionElapsed } = node;
   const { lastIndex, lastTerm } = log;
   const leaseTicks = settings.electionTicks - electionElapsed;
@@ -89,8 +97,9 @@ function ignoreVote(node: RaftNode, message: Message): void {
 }
 
 /**
- * Handles a message from an older term. If votes can be ignored, a stale leader gets a response that shows it the new
- * term. A stale pre-candidate gets a refusal. Source: etcd-io/raft raft.go, Step.
+ * Handles a message from an older term. With `checkQuorum` or `preVote`, this node's vote requests may never make a
+ * stale leader raise its term, so that leader gets a response that shows the new term. A stale pre-vote gets a
+ * refusal. Source: etcd-io/raft raft.go, Step.
  */
 function stepOld(node: RaftNode, message: Message): StepResult {
   const { checkQuorum, preVote, observer } = node.settings;

@@ -4,7 +4,10 @@ import { broadcastHeartbeat } from './replicate';
 import { startCampaign } from './roles/election';
 import { checkQuorum } from './roles/leader';
 
-/** Advances a node's clock by one tick. Source: etcd-io/raft raft.go, tickElection and tickHeartbeat. */
+/**
+ * Advances a Raft node's clock by one tick. A node that does not lead campaigns when its election timeout has passed,
+ * if it may become the leader (`promotable`). Source: etcd-io/raft raft.go, tickElection and tickHeartbeat.
+ */
 export function tick(node: RaftNode): void {
   node.electionElapsed++;
   if (node.leadership !== null) {
@@ -26,9 +29,10 @@ function tickLeader(node: RaftNode, leadership: Leadership): void {
   if (node.electionElapsed >= electionTicks) {
     node.electionElapsed = 0;
     if (node.settings.checkQuorum) checkQuorum(node, leadership);
-    // A transfer that takes longer than an election timeout has failed, so the leader continues.
+    // A leader transfer that takes longer than an election timeout has failed, so cancel it.
     leadership.transferee = none;
   }
+  // `node.leadership` is null if the quorum check has just made the leader step down.
   if (node.leadership === null || leadership.heartbeatElapsed < heartbeatTicks) return;
   leadership.heartbeatElapsed = 0;
   broadcastHeartbeat(node, leadership);

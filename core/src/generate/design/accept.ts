@@ -5,7 +5,7 @@ import { judgingObjectives } from '../../answers/objectives/objectives';
 import { judgeRestore } from '../../answers/objectives/restore';
 import { simulating } from '../../answers/simulate/simulate';
 import { bottleneckOf } from '../../answers/size/bottleneck';
-import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
+import { countersOf, defaultHorizon } from '../../answers/size/count-nodes';
 import { ordersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
 import { outOfReach } from '../../answers/size/out-of-reach';
@@ -28,9 +28,10 @@ import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import type { Accepted, Rejection } from './attempt';
 import { type Role, roles } from './catalogue';
-import { beyondPd } from './pd-limit';
+import { pdTimestampProblem } from './pd-limit';
 import { survivalOf, type Wish } from './wish';
 
+/** The reason why a design is refused, with hints on what the search should change. */
 export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
   /** The role for which another machine may help. */
   readonly role?: Role;
@@ -49,13 +50,16 @@ const messages = {
 };
 
 /**
- * The length of the simulation. Service is back much earlier. The repair is slow to simulate, and `size` has already
- * judged the room for it.
+ * The length of the simulation. It covers the return of service, but not the repair, which is slow to simulate. The
+ * `size` command has already checked that the disks have room for the repair.
  */
 const untilMs = 5 * 60_000;
 
-/** Judges the files of a design. Warnings in `knownCodes`, which the cluster already had, do not refuse the design. */
-export function* accept(
+/**
+ * Checks the files of a design, and returns them with their analysis, or the first reason to refuse them. Warnings in
+ * `knownCodes`, which the cluster already had, do not refuse the design.
+ */
+export function* acceptOrRefuse(
   files: readonly InputFile[],
   wish: Wish,
   knownCodes: ReadonlySet<string> = new Set(),
@@ -66,71 +70,81 @@ export function* accept(
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return { cause: 'other', reason: chosen.problem };
   const cluster = describeCluster(chosen.result, analysis.plans.get(chosen.result));
-  const beyond = beyondPd(cluster.demand, horizon);
-  if (beyond !== undefined) return { cause: 'load', reason: beyond };
+  const pdOverload = pdTimestampProblem(cluster.demand, horizon);
+  if (pdOverload !== undefined) return { cause: 'load', reason: pdOverload };
   const restore = judgeRestore(cluster, horizon);
   if (restore?.cause === 'time') return { cause: 'restore', reason: restore.message };
   const counters = countersOf(cluster, cluster.demand);
-  const problem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
-  if (problem !== undefined) return { cause: 'other', reason: problem };
-  const needs = ordersOf(cluster, horizon);
-  const { outcome, uses } = judgeOrders(cluster, needs, horizon, wish.isTrial ? [] : undefined);
-  const words = { outcome, bottleneck: bottleneckOf(uses, needs) };
-  const size = { needs, uses, ...rendered<Pick<SizeResult, 'outcome' | 'bottleneck'>>(words, language) };
+  const capacityProblem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
+  if (capacityProblem !== undefined) return { cause: 'other', reason: capacityProblem };
+  // A trial is a design that is only compared with others, so its objectives are not judged here.
+  const orders = ordersOf(cluster, horizon);
+  const { outcome, uses } = judgeOrders(cluster, orders, horizon, wish.isTrial ? [] : undefined);
+  const unrendered = { outcome, bottleneck: bottleneckOf(uses, orders) };
+  const sizing = {
+    needs: orders,
+    uses,
+    ...rendered<Pick<SizeResult, 'outcome' | 'bottleneck'>>(unrendered, language),
+  };
   yield;
-  const ordered = localized(() => size.outcome.headline);
-  const short = size.needs.filter((need) => need.short !== null);
-  if (short.length > 0) return { cause: 'other', reason: ordered, short };
-  const isPdSmall = size.uses.some(
+  const sizingHeadline = localized(() => sizing.outcome.headline);
+  const short = sizing.needs.filter((need) => need.short !== null);
+  if (short.length > 0) return { cause: 'other', reason: sizingHeadline, short };
+  // A use has a `month` if its resource runs out. An order has `larger` if only a larger machine would help.
+  const isPdSmall = sizing.uses.some(
     ({ component, resource, month }) => component === 'pd' && resource === 'memory' && month !== null,
   );
-  if (isPdSmall || size.needs.some(({ larger }) => larger !== null))
-    return { cause: 'machine', reason: ordered, role: 'pd' };
-  // No other machine fixes these conditions, so they take priority over all later reasons.
-  const isStuck = outcome.conditions.some(
+  if (isPdSmall || sizing.needs.some(({ larger }) => larger !== null))
+    return { cause: 'machine', reason: sizingHeadline, role: 'pd' };
+  // Other machines cannot fix these conditions, so they are reported before the reasons below.
+  const isUnfixable = outcome.conditions.some(
     ({ what, status }) => status === 'failed' && ['hot-region', 'pd-load'].includes(what),
   );
-  if (isStuck) return { cause: 'other', reason: ordered };
-  const repair = size.outcome.conditions.find(
+  if (isUnfixable) return { cause: 'other', reason: sizingHeadline };
+  const repairWarning = sizing.outcome.conditions.find(
     ({ what, status }) => what === 'repair' && status === 'warning',
   );
-  if (repair !== undefined)
-    return { cause: 'other', reason: localized(() => repair.reason ?? ''), needsStores: true };
-  const slow = tooSlow(cluster);
-  if (slow !== undefined) return { cause: 'p99', reason: slow };
-  // `check` judges the objectives over a whole year. For a shorter horizon, the verdict of `size` counts.
+  if (repairWarning !== undefined)
+    return { cause: 'other', reason: localized(() => repairWarning.reason ?? ''), needsStores: true };
+  const missedLatency = latencyProblem(cluster);
+  if (missedLatency !== undefined) return { cause: 'p99', reason: missedLatency };
+  // `check` judges the objectives over a whole year. For a shorter horizon its finding is dropped, and the verdict of
+  // `size` decides.
   const findings = [...analysis.byFile.values()]
     .flat()
-    .filter(({ code }) => horizon >= usualHorizon || code !== 'plan/objective-missed')
-    // The catalogue may have only small machines. The condition `least-machines` warns about them.
+    .filter(({ code }) => horizon >= defaultHorizon || code !== 'plan/objective-missed')
+    // The catalogue may have only small machines, so they are no reason to refuse. The verdict warns about them.
     .filter(({ code }) => code !== 'resources/small-machine');
-  const finding = findings.find(
+  const blockingFinding = findings.find(
     ({ severity, code }) => severity === 'error' || (severity === 'warning' && !knownCodes.has(code)),
   );
-  // `survive` gives the better reason for a cluster that does not survive, but it takes longer.
-  const full = fullMachine(cluster, horizon);
-  if (finding?.code.startsWith('resources/')) return { ...refusalOf(finding), ...full };
-  if (full !== undefined) return { cause: 'machine', reason: ordered, ...full };
-  const missed = wish.isTrial ? undefined : yield* missedSurvival(cluster);
-  if (missed !== undefined) return missed;
-  // `check` and `size` only bound the time of a recovery, so the simulation gives the better reason.
+  // A lack of resources is reported before the slower test of survival. Other findings are reported after that test,
+  // because the test explains better why a cluster does not survive.
+  const memoryShortage = memoryShortageOf(cluster, horizon);
+  if (blockingFinding?.code.startsWith('resources/'))
+    return { ...refusalOf(blockingFinding), ...memoryShortage };
+  if (memoryShortage !== undefined) return { cause: 'machine', reason: sizingHeadline, ...memoryShortage };
+  const survivalRefusal = wish.isTrial ? undefined : yield* missedSurvival(cluster);
+  if (survivalRefusal !== undefined) return survivalRefusal;
+  // A late recovery in the simulation is reported before the findings and the verdict, because they only estimate the
+  // time of a recovery.
   const simulated = wish.isTrial ? null : yield* simulateWorst(cluster, wish);
   const isRefused = simulated !== null && 'cause' in simulated;
   if (isRefused && simulated.cause === 'rto') return simulated;
-  if (finding !== undefined) return refusalOf(finding);
-  if (size.outcome.status === 'failed') return { cause: 'other', reason: ordered };
-  return isRefused ? simulated : { files, cluster, size, simulated, findings };
+  if (blockingFinding !== undefined) return refusalOf(blockingFinding);
+  if (sizing.outcome.status === 'failed') return { cause: 'other', reason: sizingHeadline };
+  return isRefused ? simulated : { files, cluster, size: sizing, simulated, findings };
 }
 
 /** Returns why the middle estimate of the latency misses `objectives.p99`, or undefined if it is met or unknown. */
-export function tooSlow(cluster: Description): Message | undefined {
-  const wanted = cluster.demand.subject.plan?.objectives.p99?.value.mid;
-  if (wanted === undefined) return undefined;
+export function latencyProblem(cluster: Description): Message | undefined {
+  const goalMs = cluster.demand.subject.plan?.objectives.p99?.value.mid;
+  if (goalMs === undefined) return undefined;
   const { p99, use } = modelledLatency(cluster);
-  if (p99 !== undefined && use !== undefined && p99.mid > wanted)
+  if (p99 !== undefined && use !== undefined && p99.mid > goalMs)
     return message(messages.slow, {
       got: printDuration(p99.mid, 'exact'),
-      wanted: printDuration(wanted, 'exact'),
+      wanted: printDuration(goalMs, 'exact'),
     });
   const judged = judgeLatency(cluster);
   return judged?.status === 'missed' ? judged.message : undefined;
@@ -145,17 +159,21 @@ function refusalOf({ code, message: problem }: Finding): Refused {
 }
 
 /**
- * Returns the role whose machine lacks memory, and the bytes that it needs. The search can miss this, because it
- * sizes each role alone, without processes such as monitoring on the same machine.
+ * Returns the role whose machine lacks memory, and the bytes that it needs. The search for machines can miss this,
+ * because it sizes each role alone, without processes such as monitoring on the same machine.
  */
-function fullMachine(cluster: Description, month: number): Pick<Refused, 'role' | 'memoryBytes'> | undefined {
-  const full = memoryBudgetsOf(cluster, month).find(({ status }) => status === 'failed');
-  const role = roles.find((one) => full?.components.map(roleOf).includes(one));
-  return full && role && { role, memoryBytes: full.neededBytes.mid };
+function memoryShortageOf(
+  cluster: Description,
+  month: number,
+): Pick<Refused, 'role' | 'memoryBytes'> | undefined {
+  const exceededBudget = memoryBudgetsOf(cluster, month).find(({ status }) => status === 'failed');
+  const role = roles.find((candidate) => exceededBudget?.components.map(roleOf).includes(candidate));
+  return exceededBudget && role && { role, memoryBytes: exceededBudget.neededBytes.mid };
 }
 
+/** Returns a refusal if the cluster misses `objectives.survive`, or if unknown locations leave that undecided. */
 function* missedSurvival(cluster: Description): Steps<Refused | undefined> {
-  const [judged] = yield* withoutShares(
+  const [judged] = yield* withoutProgress(
     judgingObjectives(cluster, 0, { only: ['survive'], depth: 'sample' }),
   );
   const isMissed = judged?.status === 'missed' || judged?.missing === 'places';
@@ -163,40 +181,47 @@ function* missedSurvival(cluster: Description): Steps<Refused | undefined> {
 }
 
 /** Drops the progress of `steps`, because the progress of one part says nothing about the whole search. */
-function withoutShares<T>(steps: Generator<unknown, T>): Steps<T> {
+function withoutProgress<T>(steps: Generator<unknown, T>): Steps<T> {
   return mapProgress(steps, () => undefined);
 }
 
-/** Simulates the failure with the slowest recovery if the plan has `objectives.rto`, else that of the largest domain. */
+/**
+ * Simulates the failure with the slowest recovery if the plan has `objectives.rto`, and otherwise the loss of the
+ * largest failure domain. Returns the downtime or the reason to refuse the design, or null if there is nothing to
+ * simulate.
+ */
 function* simulateWorst(cluster: Description, wish: Wish): Steps<Design['simulated'] | Refused> {
   const [rto] = wish.plan.objectives.rto
-    ? yield* withoutShares(judgingObjectives(cluster, 0, { only: ['rto'] }))
+    ? yield* withoutProgress(judgingObjectives(cluster, 0, { only: ['rto'] }))
     : [];
-  const isLate = rto !== undefined && rto.status !== 'met';
-  if (isLate && rto.cause !== 'time') return { cause: 'other', reason: rto.message };
+  const missesRto = rto !== undefined && rto.status !== 'met';
+  if (missesRto && rto.cause !== 'time') return { cause: 'other', reason: rto.message };
   const failure = rto?.failure ?? largestDomain(cluster, survivalOf(wish));
-  if (failure === undefined) return isLate ? { cause: 'rto', reason: rto.message } : null;
+  if (failure === undefined) return missesRto ? { cause: 'rto', reason: rto.message } : null;
   const { language } = wish.options;
-  const run = yield* withoutShares(
+  const run = yield* withoutProgress(
     simulating(cluster, { fail: failure, how: 'crash', untilMs, seed: 1, language }),
   );
   if (!run.ok) return { cause: 'other', reason: run.problem };
   const { verdict, client } = run.result;
-  const usualMs = client.recoveredMs?.mid;
-  if (isLate) {
-    if (usualMs === undefined) return { cause: 'rto', reason: rto.message };
-    const usual = printDuration(usualMs);
+  const typicalMs = client.recoveredMs?.mid;
+  if (missesRto) {
+    if (typicalMs === undefined) return { cause: 'rto', reason: rto.message };
+    const usual = printDuration(typicalMs);
     return { cause: 'rto', reason: message(messages.late, { late: rto.message, usual }) };
   }
   return verdict.ok && client.longestMs !== null
-    ? { failure, downtimeMs: client.longestMs, usualMs: usualMs ?? client.longestMs }
+    ? { failure, downtimeMs: client.longestMs, usualMs: typicalMs ?? client.longestMs }
     : { cause: 'other', reason: localized(() => verdict.sentence) };
 }
 
+/** Returns the path of the failure domain with the most stores, on the level whose loss must be survived. */
 function largestDomain(cluster: Description, { value, unit }: SurviveLevel): string | undefined {
-  const asked = unit === 'nothing' ? undefined : safetyQuestion(cluster, { require: value });
-  if (!asked?.ok) return undefined;
-  const rest = ({ pd, tidb }: FailureDomain) => pd.length + tidb.length;
-  return asked.result.domains.toSorted((a, b) => b.stores.length - a.stores.length || rest(b) - rest(a))[0]
-    ?.path;
+  const question = unit === 'nothing' ? undefined : safetyQuestion(cluster, { require: value });
+  if (!question?.ok) return undefined;
+  // Among domains with equally many stores, the one with more PD and TiDB nodes is chosen.
+  const otherNodeCount = ({ pd, tidb }: FailureDomain) => pd.length + tidb.length;
+  return question.result.domains.toSorted(
+    (a, b) => b.stores.length - a.stores.length || otherNodeCount(b) - otherNodeCount(a),
+  )[0]?.path;
 }

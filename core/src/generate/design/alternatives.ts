@@ -1,6 +1,6 @@
 /**
  * Explains the alternatives that `design` tries but never chooses: a lower isolation level, and shared machines that
- * the plan does not allow.
+ * the plan does not allow. Each alternative is compared with a candidate, which is the cheapest new cluster.
  */
 
 import { type Message, message, tr } from '../../base/messages/message';
@@ -13,7 +13,7 @@ import { mayShare, storesFor } from './sharing';
 import { hasPrices, type Wish } from './wish';
 
 const messages = {
-  loose: tr('Without `isolation-level: {level}`'),
+  noIsolation: tr('Without `isolation-level: {level}`'),
   twoCopies: tr(
     'It takes {count} machines for TiKV, and the design has {own}. PD would replace the copies of a lost {level}, but may put two copies into one {level}',
   ),
@@ -25,45 +25,63 @@ const messages = {
   ),
 };
 
+/** The searches here may use the whole CPU limit of a node. */
+const fullCpuShare = 1;
+
 export function* alternativesOf(wish: Wish, candidate: Candidate | undefined): Steps<Rejection[]> {
   if (candidate === undefined) return [];
-  const loose = yield* withoutIsolation(wish, candidate);
-  if (wish.options.platform === 'kubernetes') return loose;
-  return [...loose, ...(yield* withPdShared(wish, candidate)), ...withSeveralStores(wish, candidate)];
+  const isolationRejections = yield* withoutIsolation(wish, candidate);
+  if (wish.options.platform === 'kubernetes') return isolationRejections;
+  return [
+    ...isolationRejections,
+    ...(yield* withPdShared(wish, candidate)),
+    ...withSeveralStores(wish, candidate),
+  ];
 }
 
 /**
- * Prices the design without `isolation-level`. That is never chosen: if one place has two copies of a Region, losing
- * the place takes the Region offline.
+ * Counts the TiKV machines that the design would need without `isolation-level`. That is never chosen: if one failure
+ * domain has two copies of a Region, losing the domain takes the Region offline.
  */
 function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
-  const { level, places, replicas, nodes } = candidate;
-  // With a spare place, PD can repair despite the isolation. With fewer places than copies, there is no isolation.
-  if (level === 'host' || places.length !== replicas) return [];
-  const same = { ...wish, machines: [nodes.tikv.machine] };
+  const { level, domains, replicas, nodes } = candidate;
+  // `domains` are the failure domains that hold the copies. Isolation costs machines only if there is exactly one for
+  // each copy: with more, PD repairs into a spare domain, and with fewer, the design sets no isolation.
+  if (level === 'host' || domains.length !== replicas) return [];
+  const wishWithSameMachine = { ...wish, machines: [nodes.tikv.machine] };
   const choice = yield* new MachineSearch(
-    same,
+    wishWithSameMachine,
     { ...candidate, isIsolatedByHost: true },
     'tikv',
-    1,
+    fullCpuShare,
   ).cheapest();
-  // With only one machine for each copy, PD has no machine for a replacement.
+  // With only one machine for each copy, PD has no machine for a replacement, so dropping the isolation gains
+  // nothing.
   if (choice === undefined || choice.count === replicas) return [];
   const reason = message(messages.twoCopies, { level, count: choice.count, own: nodes.tikv.count });
-  return [rejection(message(messages.loose, { level }), reason)];
+  return [rejection(message(messages.noIsolation, { level }), reason)];
 }
 
+/** Reports what PD on TiDB's machines would save, if the plan does not allow that. */
 function* withPdShared(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
   if (mayShare(wish, 'pd')) return [];
-  const shared = yield* new MachineSearch(wish, { ...candidate, isPdShared: true }, 'tidb', 1).cheapest();
-  if (shared === undefined) return [];
+  const sharedChoice = yield* new MachineSearch(
+    wish,
+    { ...candidate, isPdShared: true },
+    'tidb',
+    fullCpuShare,
+  ).cheapest();
+  if (sharedChoice === undefined) return [];
   const { tidb, pd } = candidate.nodes;
   const saved =
-    tidb.count * costOf(tidb.machine) + pd.count * costOf(pd.machine) - shared.count * costOf(shared.machine);
+    tidb.count * costOf(tidb.machine) +
+    pd.count * costOf(pd.machine) -
+    sharedChoice.count * costOf(sharedChoice.machine);
   const cost = costMessage(saved, hasPrices(wish) ? 'USD' : 'relative');
   return saved < 0.01 ? [] : [rejection(message(messages.pd), message(messages.saves, { cost }))];
 }
 
+/** Reports that TiKV's machine is large enough for several stores, if the plan does not allow them. */
 function withSeveralStores(wish: Wish, { nodes }: Candidate): Rejection[] {
   const { machine } = nodes.tikv;
   const stores = storesFor(machine);

@@ -1,4 +1,8 @@
-/** Builds the form that an editor shows beside the designs, and turns its answers into changes of the plan. */
+/**
+ * Builds the form that an editor shows beside the designs, and turns the user's answers into changes of the plan. A
+ * row is the definition of one field: a `FieldDefinition` or a `KeyQuestion`. Its function `entries` converts an
+ * answer to the keys and values to write into the plan.
+ */
 
 import { syntaxFindings } from '../../base/findings/syntax';
 import { type Language, message, type Template, tr } from '../../base/messages/message';
@@ -16,15 +20,15 @@ import type { InputFile } from '../../workspace/files';
 import { readPlatform } from '../new/answers';
 import { choice } from '../new/question';
 import { type Platform, platforms } from '../new/wishes';
-import { type AnswerField, type FieldRow, toField } from '../plan/field';
-import { type KeyQuestion, typedNumber, typedSize, writes, writesKey } from '../plan/question';
+import { type AnswerField, type FieldDefinition, toField } from '../plan/field';
+import { acceptWithEntries, acceptWithKey, type KeyQuestion, typedNumber, typedSize } from '../plan/question';
 import { amountTable, copiedTables, replicasFor, tiflashReplicas, tiflashWords } from '../plan/tiflash-data';
 import { dataQuestion, growthText, platformQuestion } from '../plan/workload';
 import { type PlanChanges, planLines } from './plan-lines';
 
 export interface AnsweredPlan {
   readonly fields: readonly AnswerField[];
-  /** The options for `designing` that follow from the answers. Undefined if an answer is invalid. */
+  /** The options that the answers give for `designing`, the search for designs. Undefined if an answer is invalid. */
   readonly options?: { readonly platform: Platform; readonly changes: PlanChanges };
 }
 
@@ -66,71 +70,87 @@ export function answerPlan(
   let changes: PlanChanges = {};
   const fields = rows.map((row): AnswerField => {
     const answer = answers[row.id]?.trim() ?? row.suggested;
-    const read = row.entries(answer);
-    const own = changesOf(read.ok && answer !== row.suggested ? read.result : []);
-    const problem = read.ok ? firstPlanError(`${planLines(undefined, own).join('\n')}\n`) : read.problem;
-    changes = { ...changes, ...own };
+    const parsedAnswer = row.entries(answer);
+    const fieldChanges = changesOf(parsedAnswer.ok && answer !== row.suggested ? parsedAnswer.result : []);
+    const problem = parsedAnswer.ok
+      ? firstPlanError(`${planLines(undefined, fieldChanges).join('\n')}\n`)
+      : parsedAnswer.problem;
+    changes = { ...changes, ...fieldChanges };
     return toField(row, problem, language);
   });
-  const chosen = readPlatform(answers.platform ?? platform);
-  return chosen.ok && fields.every(({ problem }) => problem === undefined)
-    ? { fields, options: { platform: chosen.result, changes } }
+  const chosenPlatform = readPlatform(answers.platform ?? platform);
+  return chosenPlatform.ok && fields.every(({ problem }) => problem === undefined)
+    ? { fields, options: { platform: chosenPlatform.result, changes } }
     : { fields };
 }
 
 /** Converts plan entries to changes. An entry without a value removes its key. */
-function changesOf(written: readonly PlanEntry[]): PlanChanges {
-  return Object.fromEntries(written.map(({ path, yaml }) => [path.join('.'), yaml || undefined]));
+function changesOf(planEntries: readonly PlanEntry[]): PlanChanges {
+  return Object.fromEntries(planEntries.map(({ path, yaml }) => [path.join('.'), yaml || undefined]));
 }
 
-function rowsOf(plan: Plan, platform: Platform, answers: Readonly<Record<string, string>>): FieldRow[] {
-  const quantity = (key: string, title: Template, toYaml = typedNumber): KeyQuestion => ({
+/** Returns the definitions of the fields, in the order of the form. Each suggests the plan's present value. */
+function rowsOf(
+  plan: Plan,
+  platform: Platform,
+  answers: Readonly<Record<string, string>>,
+): FieldDefinition[] {
+  const quantityRow = (key: string, title: Template, toYaml = typedNumber): KeyQuestion => ({
     id: `workload.${key}`,
     title,
     choices: [],
     suggested: asScalar(inWorkload(plan, key))?.text ?? '',
-    entries: (answer) => writesKey(`workload.${key}`, answer && toYaml(answer)),
+    entries: (answer) => acceptWithKey(`workload.${key}`, answer && toYaml(answer)),
   });
-  const data = dataRow(plan);
+  const dataField = dataRow(plan);
   const level = (plan.objectives.survive ?? unstatedSurvival.machines).value;
-  const levels = (['none', 'host', 'zone', 'region'] as const).map((one) => choice(one, messages[one]));
-  const prices: FieldRow = {
+  const levelChoices = (['none', 'host', 'zone', 'region'] as const).map((key) => choice(key, messages[key]));
+  const prices: FieldDefinition = {
     id: 'prices',
     kind: 'switch',
     title: messages.prices,
     hint: messages.pricesHint,
     choices: [],
     suggested: plan.catalogueName?.value === 'aws' ? 'on' : '',
-    entries: (answer) => writesKey('catalogue', answer && 'aws'),
+    entries: (answer) => acceptWithKey('catalogue', answer && 'aws'),
   };
   return [
-    // A catalogue of the user's own machines has its own prices, or none, so the switch is hidden.
+    // Hide the switch for prices if the plan has a catalogue of the user's own machines. Such a catalogue has its own
+    // prices, or none.
     ...(plan.catalogue.length > 0 ? [] : [prices]),
     {
       ...platformQuestion,
       title: messages.platform,
-      choices: platforms.map((one) => choice(one, messages[one])),
+      choices: platforms.map((key) => choice(key, messages[key])),
       suggested: platform,
     },
-    data,
-    quantity('qps', messages.qps),
-    quantity('growth', messages.growth, growthText),
-    quantity('qpsGrowth', messages.qpsGrowth, growthText),
+    dataField,
+    quantityRow('qps', messages.qps),
+    quantityRow('growth', messages.growth, growthText),
+    quantityRow('qpsGrowth', messages.qpsGrowth, growthText),
     {
       id: 'objectives.survive',
       title: messages.survive,
-      choices: levels.some(({ value }) => value === level) ? levels : [...levels, choice(level)],
+      choices: levelChoices.some(({ value }) => value === level)
+        ? levelChoices
+        : [...levelChoices, choice(level)],
       suggested: level,
-      entries: (answer) => writesKey('objectives.survive', quantityText(answer)),
+      entries: (answer) => acceptWithKey('objectives.survive', quantityText(answer)),
     },
-    plan.workload.tables.length > 0 ? tablesRow(plan) : amountRow(answers[data.id] ?? data.suggested),
+    plan.workload.tables.length > 0
+      ? tiflashTablesRow(plan)
+      : tiflashAmountRow(answers[dataField.id] ?? dataField.suggested),
   ];
 }
 
+/**
+ * Returns the question for the amount of data. The answer may stay empty if the plan gives the size in another way:
+ * by its tables, or by another key (`dataFrom`).
+ */
 function dataRow(plan: Plan): KeyQuestion {
   const { dataFrom, tables } = plan.workload;
   const hasOtherSize = dataFrom !== undefined || tables.some(({ rows, row }) => rows && row);
-  const others = otherSizeKeys.map((key) => ({ path: ['workload', key], yaml: '' }));
+  const otherSizeRemovals = otherSizeKeys.map((key) => ({ path: ['workload', key], yaml: '' }));
   return {
     id: dataQuestion.id,
     title: messages.data,
@@ -140,16 +160,19 @@ function dataRow(plan: Plan): KeyQuestion {
     entries: (answer) => {
       if (answer === '')
         return hasOtherSize
-          ? writesKey(dataQuestion.id, '')
+          ? acceptWithKey(dataQuestion.id, '')
           : { ok: false, problem: message(messages.noData) };
-      const read = dataQuestion.entries(answer);
-      return read.ok ? writes(...others, ...read.result) : read;
+      const parsedAnswer = dataQuestion.entries(answer);
+      return parsedAnswer.ok ? acceptWithEntries(...otherSizeRemovals, ...parsedAnswer.result) : parsedAnswer;
     },
   };
 }
 
-/** Returns the TiFlash question for a plan without tables: how much of the `data` TiFlash copies. */
-function amountRow(data: string): KeyQuestion {
+/**
+ * Returns the TiFlash question for a plan without tables: how much of the data TiFlash copies. `totalData` is the
+ * answer in the field for the data.
+ */
+function tiflashAmountRow(totalData: string): KeyQuestion {
   return {
     id: 'tiflash',
     title: tiflashWords.data,
@@ -157,18 +180,25 @@ function amountRow(data: string): KeyQuestion {
     choices: [],
     suggested: '',
     entries: (answer) => {
-      if (/^0?$/.test(answer)) return writes();
-      const all = parseQuantity(typedSize(data), 'bytes');
-      const table = amountTable(answer, all.ok ? all.value.mid : Infinity, `${tiflashReplicas}`);
+      if (/^0?$/.test(answer)) return acceptWithEntries();
+      const totalBytes = parseQuantity(typedSize(totalData), 'bytes');
+      const table = amountTable(
+        answer,
+        totalBytes.ok ? totalBytes.value.mid : Infinity,
+        `${tiflashReplicas}`,
+      );
       if (!table.ok) return table;
-      return writesKey('workload.tables', `[{ ${table.result.map((pair) => pair.join(': ')).join(', ')} }]`);
+      return acceptWithKey(
+        'workload.tables',
+        `[{ ${table.result.map((pair) => pair.join(': ')).join(', ')} }]`,
+      );
     },
   };
 }
 
 /** Returns the TiFlash question for a plan with tables: which tables TiFlash copies. Existing replica counts are kept. */
-function tablesRow(plan: Plan): KeyQuestion {
-  const pairs = (asSequence(inWorkload(plan, 'tables'))?.items ?? []).map((item) =>
+function tiflashTablesRow(plan: Plan): KeyQuestion {
+  const pairsByTable = (asSequence(inWorkload(plan, 'tables'))?.items ?? []).map((item) =>
     entries(asMap(item))
       .filter(({ key }) => key.text !== 'tiflash')
       .map(({ key, value }) => `${copyInFlow(key)}: ${copyInFlow(value)}`),
@@ -180,14 +210,20 @@ function tablesRow(plan: Plan): KeyQuestion {
     choices: [],
     suggested: copiedTables(plan),
     entries: (answer) => {
-      const read = replicasFor(answer, plan.workload.tables, tiflashReplicas);
-      if (!read.ok) return read;
-      const items = pairs.map((own, at) => (read.result[at] ? [...own, `tiflash: ${read.result[at]}`] : own));
-      return writesKey('workload.tables', `[${items.map((own) => `{ ${own.join(', ')} }`).join(', ')}]`);
+      const replicaCounts = replicasFor(answer, plan.workload.tables, tiflashReplicas);
+      if (!replicaCounts.ok) return replicaCounts;
+      const items = pairsByTable.map((tablePairs, index) =>
+        replicaCounts.result[index] ? [...tablePairs, `tiflash: ${replicaCounts.result[index]}`] : tablePairs,
+      );
+      return acceptWithKey(
+        'workload.tables',
+        `[${items.map((tablePairs) => `{ ${tablePairs.join(', ')} }`).join(', ')}]`,
+      );
     },
   };
 }
 
+/** Returns the YAML node of a key in the plan's `workload`. */
 function inWorkload({ root }: Plan, key: string) {
   const workload = asMap(root && find(root, 'workload')?.value);
   return workload && find(workload, key)?.value;

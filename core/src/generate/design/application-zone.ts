@@ -1,38 +1,48 @@
-/** Applies `workload.zone` to the search: the application's zone comes first, and its nodes carry more of the load. */
+/**
+ * Applies `workload.zone`, the zone in which the application runs, to the search for a design. That zone comes first,
+ * and its nodes carry more of the load.
+ */
 
-import type { Smallest } from '../../answers/size/search';
-import type { Site } from '../../input/formats/plan/plan';
+import type { SmallestFleet } from '../../answers/size/search';
+import type { PlannedZone } from '../../input/formats/plan/plan';
 import { exampleZone } from '../new/layout';
 import type { Wish } from './wish';
 
-/** Returns the sites of the plan, with the application's site first. */
-export function sitesInOrder({ plan: { sites, workload } }: Wish): readonly Site[] {
-  const isFar = ({ zone }: Site) => Number(zone.toLowerCase() !== workload.zone?.value.toLowerCase());
-  return sites.toSorted((a, b) => isFar(a) - isFar(b));
+/** Returns the zones that the plan lists under `sites`, with the application's zone first. */
+export function sitesInOrder({ plan: { sites, workload } }: Wish): readonly PlannedZone[] {
+  const sortRank = ({ zone }: PlannedZone) =>
+    Number(zone.toLowerCase() !== workload.zone?.value.toLowerCase());
+  return sites.toSorted((a, b) => sortRank(a) - sortRank(b));
 }
 
 /** Returns `count` zone names for a plan without sites, with the application's zone first. */
 export function exampleZones({ plan, options }: Wish, count: number): string[] {
-  const own = plan.workload.zone?.value;
-  const examples = Array.from({ length: count }, (_, at) => exampleZone(options.platform, at));
-  if (own === undefined) return examples;
-  return [own, ...examples.filter((one) => one !== own.toLowerCase())].slice(0, count);
+  const applicationZone = plan.workload.zone?.value;
+  const examples = Array.from({ length: count }, (_, index) => exampleZone(options.platform, index));
+  if (applicationZone === undefined) return examples;
+  return [applicationZone, ...examples.filter((zone) => zone !== applicationZone.toLowerCase())].slice(
+    0,
+    count,
+  );
 }
 
 /**
- * Returns the fewest evenly spread machines that leave enough in the application's zone. That zone receives the first
- * leftover TiDB machine; all zones have the same number of stores. Returns undefined without `workload.zone`.
+ * Returns how many machines to spread evenly over the zones, so that the fullest zone gets as many as it has in
+ * `smallest`, the smallest cluster that carries the load. Returns undefined without `workload.zone`, and for
+ * components other than TiKV and TiDB.
  */
-export function evenCount(
+export function evenlySpreadCount(
   { plan }: Wish,
-  zones: number,
+  zoneCount: number,
   component: string,
-  smallest: Smallest | undefined,
+  smallest: SmallestFleet | undefined,
 ): number | undefined {
-  if (plan.workload.zone === undefined || zones < 2 || smallest === undefined) return undefined;
-  const most = Math.max(
+  if (plan.workload.zone === undefined || zoneCount < 2 || smallest === undefined) return undefined;
+  const maxPerZone = Math.max(
     ...[...smallest.counts].map(([site, count]) => (site.component === component ? count : 0)),
   );
-  if (component === 'tikv') return most * zones;
-  return component === 'tidb' ? (most - 1) * zones + 1 : undefined;
+  // Every zone gets `maxPerZone` stores. For TiDB, only the application's zone needs `maxPerZone` machines, and each
+  // other zone gets one fewer.
+  if (component === 'tikv') return maxPerZone * zoneCount;
+  return component === 'tidb' ? (maxPerZone - 1) * zoneCount + 1 : undefined;
 }

@@ -1,6 +1,6 @@
 /** Defines the result of a search for a design: the design that was found, and the options that were rejected. */
 
-import { hoursOfMonth } from '../../answers/size/machines';
+import { hoursPerMonth } from '../../answers/size/machines';
 import type { Order } from '../../answers/size/order';
 import type { Finding } from '../../base/findings/finding';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -26,35 +26,40 @@ export interface Rejection {
     | 'budget'
     | 'cost'
     | 'other';
+  /** The option that was rejected, such as a machine for a role. */
   readonly what: Message;
   readonly reason: Message;
   /** For the cause `p99`: the lowest latency that more nodes reached, in ms. */
   readonly lowestMs?: number;
 }
 
-/** Files that all commands accept. */
+/** The files of a design that passed the checks of all commands, with the results of these checks. */
 export interface Accepted {
   readonly files: readonly InputFile[];
   readonly cluster: Description;
+  /** The parts of the answer of the `size` command that a design reports. */
   readonly size: Pick<SizeResult, 'outcome' | 'uses' | 'bottleneck'> & { readonly needs: readonly Order[] };
+  /** The downtime in the simulated failure. Null if none was simulated. */
   readonly simulated: Design['simulated'];
   /** The findings that `check` still reports for the files. */
   readonly findings: readonly Finding[];
 }
 
-export interface Found extends Accepted {
+/** A design that a search has found. The omitted fields are computed later, and only for designs that are shown. */
+export interface FoundDesign extends Accepted {
   readonly design: Omit<
     Design,
     'name' | 'durations' | 'holds' | 'shortages' | 'isForProduction' | 'risks' | 'runsOut' | 'purchases'
   >;
-  /** Undefined unless the design is for a new cluster. */
+  /** The arrangement and the machines of a new cluster. Undefined if the design adds nodes to today's cluster. */
   readonly candidate?: Candidate;
   /** Notes from the search, such as the keys of the plan that it did not use. */
   readonly notes: readonly Message[];
 }
 
+/** The result of one search. `found` is absent if no design meets the wish. */
 export interface Attempt {
-  readonly found?: Found;
+  readonly found?: FoundDesign;
   /** The rejected options. If no design was found, the first one gives the reason. */
   readonly rejected: readonly Rejection[];
 }
@@ -73,7 +78,8 @@ export function costMessage(cost: number, unit: Design['costUnit']): Message {
 
 /** Returns why `cost`, in USD a month, exceeds the budget, or undefined if it does not. */
 export function overBudget({ plan }: Wish, cost: number): Message | undefined {
-  const budget = (plan.objectives.budget?.value.mid ?? Number.POSITIVE_INFINITY) * hoursOfMonth;
+  // The plan holds the budget as a price per hour.
+  const budget = (plan.objectives.budget?.value.mid ?? Number.POSITIVE_INFINITY) * hoursPerMonth;
   if (cost <= budget + 1e-6) return undefined;
   return message(messages.over, { cost: costMessage(cost, 'USD'), budget: costMessage(budget, 'USD') });
 }

@@ -1,6 +1,6 @@
 /** Lists the machines of `catalogue: aws`: EC2 instances with gp3 volumes or local disks. */
 
-import { hoursOfMonth } from '../../answers/size/machines';
+import { hoursPerMonth } from '../../answers/size/machines';
 import { awsInstances, gp3, localDisks } from '../../base/facts/aws';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { tiflashSpeed, tikvMibps, type Volume, volumeCost } from '../plan/aws-prices';
@@ -12,46 +12,53 @@ const [mib, gib] = [1024 ** 2, 1024 ** 3];
 
 /** Returns the production machines. Each meets the minimum in TiDB's documentation, and a store has at most 4 TB. */
 export function awsCatalogue(): CatalogueMachine[] {
-  const sizes = [500, 1000, 1500, 2000, 3000, 4000];
+  const storeGigabytes = [500, 1000, 1500, 2000, 3000, 4000];
   return [
     ...withVolumes(
       'tikv',
       ['m6i.4xlarge', 'r6i.4xlarge', 'c6i.8xlarge', 'm6i.8xlarge'],
-      sizes.flatMap((gigabytes) => [4000, 16_000].map((iops) => ({ gigabytes, iops, mibps: tikvMibps }))),
+      storeGigabytes.flatMap((gigabytes) =>
+        [4000, 16_000].map((iops) => ({ gigabytes, iops, mibps: tikvMibps })),
+      ),
     ),
     ...(['m6id.4xlarge', 'm6id.8xlarge', 'i4i.4xlarge'] as const).map(withLocalDisk),
-    ...withVolumes('tidb', ['m6i.4xlarge', 'c6i.8xlarge'], plain(tidbGigabytes)),
-    ...withVolumes('pd', ['c6i.2xlarge', 'c6i.4xlarge', 'c6i.8xlarge', 'c6i.16xlarge'], plain(200)),
+    ...withVolumes('tidb', ['m6i.4xlarge', 'c6i.8xlarge'], baselineVolumes(tidbGigabytes)),
+    ...withVolumes('pd', ['c6i.2xlarge', 'c6i.4xlarge', 'c6i.8xlarge', 'c6i.16xlarge'], baselineVolumes(200)),
     ...withVolumes(
       'tiflash',
       ['m6i.12xlarge'],
-      sizes.map((gigabytes) => ({ gigabytes, ...tiflashSpeed })),
+      storeGigabytes.map((gigabytes) => ({ gigabytes, ...tiflashSpeed })),
     ),
     ...(['c6i.2xlarge', 'c6i.4xlarge'] as const).map((name) => machineOf(name, 'tiproxy')),
-    ...withVolumes('ticdc', ['m6i.4xlarge'], plain(500, 2000)),
-    ...withVolumes('monitoring', ['c6i.2xlarge'], plain(500, 1000)),
-    ...withVolumes('monitoring', ['m6i.2xlarge', 'm6i.4xlarge', 'r6i.4xlarge'], plain(2000, 4000, 8000)),
-    ...withVolumes('monitoring', ['m6i.12xlarge'], plain(16_000)),
+    ...withVolumes('ticdc', ['m6i.4xlarge'], baselineVolumes(500, 2000)),
+    ...withVolumes('monitoring', ['c6i.2xlarge'], baselineVolumes(500, 1000)),
+    ...withVolumes(
+      'monitoring',
+      ['m6i.2xlarge', 'm6i.4xlarge', 'r6i.4xlarge'],
+      baselineVolumes(2000, 4000, 8000),
+    ),
+    ...withVolumes('monitoring', ['m6i.12xlarge'], baselineVolumes(16_000)),
   ];
 }
 
 /** Returns the smaller machines that TiDB documents for tests. */
 export function awsTestMachines(): CatalogueMachine[] {
   return [
-    ...withVolumes('tikv', ['m6i.2xlarge'], plain(200, 500, 1000, 2000)),
-    ...withVolumes('tidb', ['c6i.2xlarge'], plain(tidbGigabytes)),
-    ...withVolumes('pd', ['c6i.xlarge'], plain(200)),
-    ...withVolumes('tiflash', ['c6i.8xlarge'], plain(200, 1000)),
+    ...withVolumes('tikv', ['m6i.2xlarge'], baselineVolumes(200, 500, 1000, 2000)),
+    ...withVolumes('tidb', ['c6i.2xlarge'], baselineVolumes(tidbGigabytes)),
+    ...withVolumes('pd', ['c6i.xlarge'], baselineVolumes(200)),
+    ...withVolumes('tiflash', ['c6i.8xlarge'], baselineVolumes(200, 1000)),
     machineOf('c6i.xlarge', 'tiproxy'),
-    ...withVolumes('ticdc', ['c6i.2xlarge'], plain(200)),
+    ...withVolumes('ticdc', ['c6i.2xlarge'], baselineVolumes(200)),
   ];
 }
 
-/** Returns volumes of these sizes in GB, with the IOPS and throughput that gp3 includes for free. */
-function plain(...sizes: number[]): Volume[] {
+/** Returns volumes of these sizes in GB, with the baseline IOPS and throughput that gp3 includes for free. */
+function baselineVolumes(...sizes: number[]): Volume[] {
   return sizes.map((gigabytes) => ({ gigabytes, iops: gp3.freeIops, mibps: gp3.freeMibps }));
 }
 
+/** Returns a machine for each combination of an instance type and a volume. */
 function withVolumes(role: string, names: readonly InstanceName[], volumes: readonly Volume[]) {
   return names.flatMap((name) => volumes.map((volume) => withVolume(machineOf(name, role), volume)));
 }
@@ -68,10 +75,11 @@ function machineOf(name: InstanceName, role: string): CatalogueMachine {
   };
 }
 
+/** Returns a TiKV machine on its local disk. The disk's bandwidth is computed as its write IOPS times 4 KiB. */
 function withLocalDisk(name: keyof typeof localDisks): CatalogueMachine {
-  const { reads, writes } = localDisks[name];
-  const diskBytesPerSecond = Math.floor((writes * 4096) / mib) * mib;
-  return { ...machineOf(name, 'tikv'), diskIops: reads, diskBytesPerSecond };
+  const { reads: readIops, writes: writeIops } = localDisks[name];
+  const diskBytesPerSecond = Math.floor((writeIops * 4096) / mib) * mib;
+  return { ...machineOf(name, 'tikv'), diskIops: readIops, diskBytesPerSecond };
 }
 
 function withVolume(machine: CatalogueMachine, volume: Volume): CatalogueMachine {
@@ -80,8 +88,8 @@ function withVolume(machine: CatalogueMachine, volume: Volume): CatalogueMachine
     ...machine,
     name: `${machine.name}+gp3-${gigabytes / 1000}t-${iops / 1000}k`,
     diskBytes: gigabytes * 1e9,
-    // `size` judges the speed of TiKV's disks only.
+    // The `size` command judges the speed of TiKV's disks only, so the other machines state no speed.
     ...(machine.for?.includes('tikv') && { diskIops: iops, diskBytesPerSecond: mibps * mib }),
-    price: (machine.price ?? 0) + volumeCost(volume) / hoursOfMonth,
+    price: (machine.price ?? 0) + volumeCost(volume) / hoursPerMonth,
   };
 }

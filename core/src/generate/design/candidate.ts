@@ -1,4 +1,7 @@
-/** Defines a candidate, which is a new cluster that may be proposed: its machines, their nodes and their cost. */
+/**
+ * Defines a candidate, which is a new cluster that may be proposed: its machines, their nodes and their cost. It
+ * extends an arrangement, which fixes the failure domains, the replicas and the components.
+ */
 
 import { scheduledNodes } from '../../answers/size/machines';
 import { sum } from '../../base/collections/sum';
@@ -6,19 +9,20 @@ import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import type { Component } from '../../model/results/size-result';
 import { type Arrangement, rolesOf } from './arrangements';
 import { costOf, type Role, roles } from './catalogue';
-import { nodesOn } from './sharing';
+import { nodesPerMachineOf } from './sharing';
 import type { Wish } from './wish';
 
+/** The kind and the number of machines for one role. */
 export interface Choice {
   readonly machine: CatalogueMachine;
-  /** The number of machines. They are spread evenly over the places, and the first places take the remainder. */
+  /** The number of machines. They are spread evenly over the failure domains, and the first domains take the remainder. */
   readonly count: number;
 }
 
 export interface Candidate extends Arrangement {
   /**
-   * The choice for each role. A shared PD has TiDB's machine with a count of 0. Write and Compute Nodes use one kind
-   * of machine.
+   * The choice for each role. If PD runs on TiDB's machines, its choice is TiDB's machine with a count of 0.
+   * TiFlash's Write and Compute Nodes use one kind of machine.
    */
   readonly nodes: Readonly<Record<'tikv' | 'tidb' | 'pd', Choice> & Partial<Record<Role, Choice>>>;
 }
@@ -34,6 +38,7 @@ export function candidateOf(
     if (choice === undefined) return undefined;
     nodes[role] = choice;
   }
+  // If PD has no choice of its own, it runs on TiDB's machines.
   const { tikv, tidb, pd = tidb && { ...tidb, count: 0 } } = nodes;
   return tikv && tidb && pd && { ...arrangement, nodes: { ...nodes, tikv, tidb, pd } };
 }
@@ -45,36 +50,44 @@ export function choicesOf({ nodes }: Candidate): (Choice & { readonly role: Role
   });
 }
 
-/** The nodes of one component, as `size` divides the cluster. */
+/** The nodes of one component, and the machines that they run on. */
 export interface NodeGroup {
   readonly role: Role;
   readonly component: Component;
   readonly machine: CatalogueMachine;
+  /**
+   * The number of nodes. It differs from `machines` if a machine runs several stores, or if PD has no machines of its
+   * own.
+   */
   readonly nodes: number;
   readonly machines: number;
   /** The monthly cost. Compute Nodes are paid only for the hours in the plan's schedule. */
   readonly cost: number;
 }
 
-export function groupsOf(wish: Wish, candidate: Candidate): NodeGroup[] {
+export function nodeGroupsOf(wish: Wish, candidate: Candidate): NodeGroup[] {
   return choicesOf(candidate).flatMap(({ role, machine, count }) => {
-    const group = (component: Component, machines: number, running = machines): NodeGroup => ({
+    const group = (component: Component, machines: number, paidMachines = machines): NodeGroup => ({
       role,
       component,
       machine,
-      nodes: role === 'pd' ? candidate.replicas : machines * nodesOn(wish, role, machine),
+      nodes: role === 'pd' ? candidate.replicas : machines * nodesPerMachineOf(wish, role, machine),
       machines,
-      cost: running * costOf(machine),
+      cost: paidMachines * costOf(machine),
     });
     if (role !== 'tiflash' || !candidate.tiflash?.computeNodes) return [group(role, count)];
-    // The arrangement fixes the number of Write Nodes, and the search finds the number of Compute Nodes.
-    const computing = count - candidate.tiflash.stores;
-    const running = wish.plan.computeNodes.length === 0 ? computing : scheduledNodes(wish.plan);
-    return [group('tiflash-write', count - computing), group('tiflash-compute', computing, running)];
+    // TiFlash is on S3, so `count` covers both Write Nodes and Compute Nodes. `tiflash.stores` is the number of Write
+    // Nodes.
+    const computeNodeCount = count - candidate.tiflash.stores;
+    const paidMachines = wish.plan.computeNodes.length === 0 ? computeNodeCount : scheduledNodes(wish.plan);
+    return [
+      group('tiflash-write', count - computeNodeCount),
+      group('tiflash-compute', computeNodeCount, paidMachines),
+    ];
   });
 }
 
 /** Returns the monthly cost of all machines of a candidate. */
 export function machineCost(wish: Wish, candidate: Candidate): number {
-  return sum(groupsOf(wish, candidate).map(({ cost }) => cost));
+  return sum(nodeGroupsOf(wish, candidate).map(({ cost }) => cost));
 }

@@ -1,6 +1,6 @@
 /** Lists the generic machines that a design chooses from, and computes what a machine costs. */
 
-import { hoursOfMonth } from '../../answers/size/machines';
+import { hoursPerMonth } from '../../answers/size/machines';
 import { advisedShapes, companionRoles, testShapes } from '../../base/facts/hardware';
 import { tr } from '../../base/messages/message';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
@@ -15,7 +15,7 @@ export type Hardware = Pick<
 
 const gib = 1024 ** 3;
 
-export const relativeCosts = tr(
+export const relativeCostsNote = tr(
   'Costs are relative, not prices. For prices, use --catalogue aws or list your machines in a plan.',
 );
 
@@ -23,15 +23,18 @@ export const costPoints = tr('A core, 8 GiB of memory and 250 GB of disk count 1
 
 /** Returns the cost in USD a month, or in points (see `costPoints`) for a machine without a price. */
 export function costOf({ price, cpuCores, memoryBytes, diskBytes }: CatalogueMachine): number {
-  return price === undefined ? cpuCores + memoryBytes / (8 * gib) + diskBytes / 250e9 : price * hoursOfMonth;
+  return price === undefined ? cpuCores + memoryBytes / (8 * gib) + diskBytes / 250e9 : price * hoursPerMonth;
 }
 
-/** The disk of a TiDB machine in GB, for logs and the sorting of ADD INDEX and IMPORT INTO. These need up to 137 GB. */
+/**
+ * The disk of a TiDB machine in GB. It holds logs and the data that ADD INDEX and IMPORT INTO sort, which need up to
+ * 137 GB.
+ */
 export const tidbGigabytes = 150;
 
 /**
- * The generic machines, as multiples of the production machine with disk sizes in GB. A store has at most the advised
- * 4 TB.
+ * The generic machines of each role. In an entry, `times` multiplies the cores and memory that TiDB's documentation
+ * advises for production, and `gigabytes` lists the disk sizes to offer. A store has at most the advised 4 TB.
  */
 const genericSizes: Readonly<
   Record<Role, readonly (readonly [times: number, gigabytes: readonly number[]])[]>
@@ -69,8 +72,8 @@ const genericSizes: Readonly<
 /** Returns the machines that TiDB's documentation asks for in production, and larger ones. */
 export function genericCatalogue(): CatalogueMachine[] {
   return roles.flatMap((role) =>
-    genericSizes[role].flatMap(([times, disks]) =>
-      disks.map((gigabytes) => genericMachine(role, advisedShapes.physical[role], times, gigabytes)),
+    genericSizes[role].flatMap(([multiple, disks]) =>
+      disks.map((gigabytes) => genericMachine(role, advisedShapes.physical[role], multiple, gigabytes)),
     ),
   );
 }
@@ -95,30 +98,32 @@ export function genericTestMachines(): CatalogueMachine[] {
 function genericMachine(
   role: Role,
   { cpuCores, memoryBytes }: Pick<Hardware, 'cpuCores' | 'memoryBytes'>,
-  times: number,
+  multiple: number,
   gigabytes: number,
 ): CatalogueMachine {
-  const hasOneDisk = role === 'tidb' || role === 'pd' || role === 'tiproxy';
+  // These roles are offered with a single disk size, so their names omit it.
+  const hasOneDiskSize = role === 'tidb' || role === 'pd' || role === 'tiproxy';
   return {
-    name: `${role}-${times * cpuCores}c${hasOneDisk ? '' : `-${gigabytes / 1000}t`}`,
-    cpuCores: times * cpuCores,
-    memoryBytes: times * (memoryBytes / 1e9) * gib,
+    name: `${role}-${multiple * cpuCores}c${hasOneDiskSize ? '' : `-${gigabytes / 1000}t`}`,
+    cpuCores: multiple * cpuCores,
+    // The documentation gives GB, but memory is sold in GiB.
+    memoryBytes: multiple * (memoryBytes / 1e9) * gib,
     diskBytes: gigabytes * 1e9,
     for: [role],
   };
 }
 
 /**
- * Returns true if the catalogue allows the role on the machine, and the machine has a disk if the role needs one.
- * Monitoring runs only on machines that list it in `for`.
+ * Returns true if the catalogue allows the role on the machine, and the machine has a disk if the role needs one. A
+ * machine without `for` may run every role except monitoring.
  */
 export function mayRun(machine: CatalogueMachine, role: string): boolean {
   const needsDisk = role !== 'tidb' && role !== 'tiproxy';
   return (machine.for?.includes(role) ?? role !== 'monitoring') && (!needsDisk || machine.diskBytes > 0);
 }
 
-/** Returns true if `a` has at least as much of every resource as `b`. */
-export function covers(a: Hardware, b: Hardware): boolean {
+/** Returns true if `a` has at least as much of every resource as `b`. An unstated disk speed counts as unlimited. */
+export function hasAtLeastResourcesOf(a: Hardware, b: Hardware): boolean {
   return (['cpuCores', 'memoryBytes', 'diskBytes', 'diskIops', 'diskBytesPerSecond'] as const).every(
     (key) => (a[key] ?? Number.POSITIVE_INFINITY) >= (b[key] ?? Number.POSITIVE_INFINITY),
   );

@@ -3,9 +3,16 @@
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
 import { flowText } from '../../base/text/edit/render';
-import { type Answers, machinesMost, readData, readPlatform, readSurvival, readZones } from '../new/answers';
+import {
+  type Answers,
+  maxStarterMachines,
+  readData,
+  readPlatform,
+  readSurvival,
+  readZones,
+} from '../new/answers';
 import type { NewFiles, StarterOptions } from '../new/begin';
-import { usualNames } from '../new/files';
+import { defaultTopologyNames } from '../new/files';
 import { exampleZone } from '../new/layout';
 import { questions } from '../new/questions';
 import { replicas } from '../new/wishes';
@@ -20,50 +27,59 @@ const messages = {
   nothing: tr('No cluster is enough. {what}: {reason}'),
 };
 
-/** The files, or a problem. If `flag` is absent, the problem's message names the flag itself. */
+/**
+ * The files, or a problem. `flag` is the command-line flag that caused the problem. If it is absent, the message
+ * already names the flag.
+ */
 export type CountedStart =
   | { readonly files: NewFiles }
   | { readonly flag?: string; readonly problem: Message };
 
 /**
- * Returns the cheapest design on generic machines, or undefined if there is nothing to count and `beginCluster`
- * should answer.
+ * Returns the files of the cheapest design on generic machines. Returns undefined if the design is not needed or not
+ * possible and no QPS was given; the caller then asks the usual questions of `new`.
  */
 export function countedStart(
   answers: Answers & { readonly qps?: string },
   { language, name }: StarterOptions,
 ): CountedStart | undefined {
   const { qps } = answers;
-  const notCounted = (reason: Template) =>
+  // Only a design can use the QPS, so giving it is an error if no design is made.
+  const withoutDesign = (reason: Template) =>
     qps === undefined ? undefined : { flag: 'qps', problem: message(reason) };
   if (answers.machines !== undefined || (answers.data ?? qps) === undefined)
-    return notCounted(messages.machines);
-  const machines = { count: machinesMost };
+    return withoutDesign(messages.machines);
+  // The number of machines is still unknown, so the other answers are checked against the largest number.
+  const machines = { count: maxStarterMachines };
   const platform = readPlatform(answers.platform ?? questions.platform({}).suggested);
   if (!platform.ok) return { flag: 'platform', problem: platform.problem };
   const zones = readZones(answers.zones ?? questions.zones({}).suggested, machines);
   if (!zones.ok) return { flag: 'zones', problem: zones.problem };
-  const hasZones = zones.result.count >= replicas;
-  // The search spreads Pods over named zones. In a cluster without these zones, the Pods would stay Pending.
-  if (platform.result === 'kubernetes' && !hasZones) return notCounted(messages.zones);
+  const hasEnoughZones = zones.result.count >= replicas;
+  // The search spreads Pods over at least three named zones. In a cluster without these zones, they would stay
+  // Pending.
+  if (platform.result === 'kubernetes' && !hasEnoughZones) return withoutDesign(messages.zones);
   const survive = readSurvival(answers.survive ?? 'machine', machines, zones.result);
   if (!survive.ok) return { flag: 'survive', problem: survive.problem };
   const data = readData(answers.data ?? questions.data({}).suggested);
   if (!data.ok) return { flag: 'data', problem: data.problem };
 
-  const { count, given = Array.from({ length: count }, (_, at) => exampleZone(platform.result, at)) } =
-    zones.result;
-  // Without `sites` there are three zones, and the manifest says that their names are examples.
-  const hasSites = hasZones && (count > replicas || zones.result.given !== undefined);
-  const text = hasSites ? `sites: ${flowText(given.map((zone) => ({ zone })))}\n` : '';
+  const {
+    count,
+    given: zoneNames = Array.from({ length: count }, (_, index) => exampleZone(platform.result, index)),
+  } = zones.result;
+  // Without `sites`, a design uses three zones with example names, so `sites` is needed only for more zones or for
+  // given names.
+  const needsSites = hasEnoughZones && (count > replicas || zones.result.given !== undefined);
+  const planText = needsSites ? `sites: ${flowText(zoneNames.map((zone) => ({ zone })))}\n` : '';
   const wish = readWish(
-    { path: 'new.plan.yaml', text },
+    { path: 'new.plan.yaml', text: planText },
     {
       language,
       platform: platform.result,
-      name: name ?? usualNames[platform.result],
+      name: name ?? defaultTopologyNames[platform.result],
       // A design is spread over zones only if it must survive the loss of a zone.
-      flags: { data: data.result, qps, survive: hasZones ? 'zone' : 'host' },
+      flags: { data: data.result, qps, survive: hasEnoughZones ? 'zone' : 'host' },
     },
   );
   if (!wish.ok) return { problem: wish.problem };

@@ -1,7 +1,11 @@
-/** Implements `design`: turns a workload and objectives into the cluster to buy, and its files. */
+/**
+ * Implements `design`: turns a workload and objectives into the cluster to buy, and its files. It shows up to three
+ * designs: the cheapest, the recommended, and a safer one that survives more. The recommended design should be sound,
+ * which means that it is likely to last the horizon and that its machines are fit for production.
+ */
 
 import { speedNotes } from '../../answers/conditions/disk-speed';
-import { futureCount, holdsOf, runsOutOf, shortagesOf } from '../../answers/size/futures';
+import { futureCount, holdingShareOf, runsOutOf, shortagesOf } from '../../answers/size/futures';
 import { sizeAssumptions } from '../../answers/size/size';
 import { type Message, message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
@@ -19,28 +23,28 @@ import {
 } from '../../model/results/design-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { sources } from '../../model/sizing/assumptions';
-import { value } from '../../model/sizing/given';
+import { givenValue } from '../../model/sizing/given';
 import { isDisaggregated } from '../../model/sizing/subject';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
-import type { Attempt, Found, Search } from './attempt';
+import type { Attempt, FoundDesign, Search } from './attempt';
 import { billAssumptions, trafficNotes } from './bill/assumptions';
 import { closeReadsNotes, closeReadsOffer } from './bill/close-reads';
 import { purchasesOf } from './bill/purchases';
-import { costPoints, relativeCosts } from './catalogue';
+import { costPoints, relativeCostsNote } from './catalogue';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { guessesOf } from './guesses/guesses';
 import { withSavings } from './guesses/savings';
-import { insteadOf, soundInstead } from './instead';
+import { suggestChangesForSoundDesign, suggestWishChanges } from './instead';
 import { leaderNotes } from './leaders';
 import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
-import { designOutcome, doubtsOf, isAboutLoad, risksOf, sentenceOf } from './outcome';
+import { designOutcome, doubtsOf, isAboutRegionLimit, risksOf, sentenceOf } from './outcome';
 import { catalogueNotes, priceSourcesOf } from './price-notes';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recommend/grades';
-import { isSound, lasting, nearestDesign, soundDesign } from './recommend/recommend';
+import { isSound, lastingDesign, nearestDesign, soundDesign } from './recommend/recommend';
 import { smallLayouts } from './small-layouts';
-import { changed, type DesignOptions, levelOf, readWish, sizeFlags, type Wish } from './wish';
+import { type DesignOptions, readWish, sizeFlags, survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
 const messages = {
   noData: tr(
@@ -61,13 +65,13 @@ export interface Designed {
 }
 
 /**
- * Searches for designs. Without `plan`, uses the plan in `options.from`, or only the flags. A wish that no design
- * meets is a result, not a problem. Yields numbers for the fraction done, and `Preview`s with the result so far. The
- * first preview has the recommended and the cheapest design.
+ * Searches for designs. Without `plan`, uses the plan in `options.from`, or only the flags. If no design meets the
+ * wish, the call still succeeds, and its result says so. Yields numbers for the fraction done, and `Preview`s with
+ * the result so far. The first preview has the recommended and the cheapest design.
  */
 export function* designing(plan: InputFile | undefined, options: DesignOptions): Steps<Result<Designed>> {
   const task = readTask(plan, options);
-  return task.ok ? { ok: true, result: yield* answer(task.result) } : task;
+  return task.ok ? { ok: true, result: yield* searchDesigns(task.result) } : task;
 }
 
 /** Computes only the `objectiveCosts` of `designing`. The list is empty if no design meets the plan. */
@@ -82,40 +86,45 @@ export function* costingObjectives(
   return { ok: true, result: found === undefined ? [] : yield* objectiveCosts(wish, found, search) };
 }
 
+/** A wish, and the search that suits it: for a new cluster, or for nodes to add to today's cluster. */
 interface Task {
   readonly wish: Wish;
   readonly search: Search;
 }
 
 function readTask(plan: InputFile | undefined, options: DesignOptions): Result<Task> {
-  const today = options.from && readToday(options.from);
-  if (today?.ok === false) return today;
-  const read = readWish(plan ?? options.from?.find(({ path }) => path === today?.result.plan?.path), options);
-  if (!read.ok) return read;
-  const { workload } = read.result.plan;
+  const todaysCluster = options.from && readToday(options.from);
+  if (todaysCluster?.ok === false) return todaysCluster;
+  const wishResult = readWish(
+    plan ?? options.from?.find(({ path }) => path === todaysCluster?.result.plan?.path),
+    options,
+  );
+  if (!wishResult.ok) return wishResult;
+  const { workload } = wishResult.result.plan;
   if (workload.data === undefined && !workload.tables.some(({ rows, row }) => rows && row))
     return { ok: false, problem: message(messages.noData) };
-  if (today !== undefined) {
+  if (todaysCluster !== undefined) {
     const flag = sizeFlags.find((one) => options.flags?.[one] !== undefined);
-    if (flag !== undefined && read.result.plan.observed.storeUsed !== undefined) {
-      const problem = read.result.problemAt(
+    if (flag !== undefined && wishResult.result.plan.observed.storeUsed !== undefined) {
+      const problem = wishResult.result.problemAt(
         ({ observed }) => observed.storeUsed?.at,
         message(messages.measured, { flag }),
       );
       return { ok: false, problem };
     }
-    const search = (wish: Wish) => designGrownCluster(wish, today.result);
-    return { ok: true, result: { wish: wishFor(read.result, today.result), search } };
+    const search = (wish: Wish) => designGrownCluster(wish, todaysCluster.result);
+    return { ok: true, result: { wish: wishFor(wishResult.result, todaysCluster.result), search } };
   }
-  const problem = newClusterProblem(read.result);
+  const problem = newClusterProblem(wishResult.result);
   return problem === undefined
-    ? { ok: true, result: { wish: read.result, search: searchNewCluster } }
+    ? { ok: true, result: { wish: wishResult.result, search: searchNewCluster } }
     : { ok: false, problem };
 }
 
 /**
- * Searches for a new cluster. Five replicas cost more, so a search that lists no rejections tries them only if three
- * fail.
+ * Searches for a new cluster. The main search tries three and five replicas, so that it can report both. A search for
+ * comparison (`isTrial`) or for spare capacity (`odds`) tries five replicas, which cost more, only if three replicas
+ * fail for a reason other than the budget.
  */
 function* searchNewCluster(wish: Wish): Steps<Attempt> {
   if (!wish.isTrial && wish.odds === undefined) return yield* designNewCluster(wish);
@@ -126,83 +135,118 @@ function* searchNewCluster(wish: Wish): Steps<Attempt> {
 }
 
 /**
- * Returns a design that survives the next wider level that the sites allow, or else one with five replicas. It meets
- * the other objectives, including the budget, and is at least as likely to last as the other designs.
+ * Returns a design that survives the next wider level that the plan's `sites` allow, or else one with five replicas.
+ * It meets the other objectives, including the budget, and is at least as likely to last as the other designs.
  */
-function* saferDesign(wish: Wish, cheapest: Found, best: Found): Steps<Found | undefined> {
+function* saferDesign(
+  wish: Wish,
+  cheapest: FoundDesign,
+  recommended: FoundDesign,
+): Steps<FoundDesign | undefined> {
   const { horizon } = wish.options;
-  const share = Math.max(holdsOf(cheapest.cluster, horizon), holdsOf(best.cluster, horizon));
-  const grade = gradeProblemsOf(wish, best).length === 0 ? wantedGrade(wish) : 'tests';
-  function* withCopies(own: Wish, copies: number): Steps<Found | undefined> {
-    return (yield* lasting({ ...own, grade }, cheapest, share, (one) => designNewCluster(one, [copies])))
-      .found;
+  const minLikelihood = Math.max(
+    holdingShareOf(cheapest.cluster, horizon),
+    holdingShareOf(recommended.cluster, horizon),
+  );
+  const grade = gradeProblemsOf(wish, recommended).length === 0 ? wantedGrade(wish) : 'tests';
+  function* withReplicas(variant: Wish, replicas: number): Steps<FoundDesign | undefined> {
+    return (yield* lastingDesign({ ...variant, grade }, cheapest, minLikelihood, (searchedWish) =>
+      designNewCluster(searchedWish, [replicas]),
+    )).found;
   }
-  const level = ['zone', 'region'].find((wide) => wide === levelOf(wish)) ?? 'host';
-  // Regions that the plan does not name would look as cheap and as fast as zones.
-  const next =
+  const level = ['zone', 'region'].find((wide) => wide === survivedLevelOf(wish)) ?? 'host';
+  // The level `region` is tried only if the plan lists `sites`. Invented cloud regions would look as cheap and as
+  // fast as zones.
+  const widerLevel =
     level === 'host' ? 'zone' : level === 'zone' && wish.plan.sites.length > 0 ? 'region' : undefined;
-  const wider = next && (yield* withCopies(changed(wish, { 'objectives.survive': next }), 3));
-  return wider ?? (best.design.replicas < 5 ? yield* withCopies(wish, 5) : undefined);
+  const widerDesign =
+    widerLevel && (yield* withReplicas(withPlanChanges(wish, { 'objectives.survive': widerLevel }), 3));
+  return widerDesign ?? (recommended.design.replicas < 5 ? yield* withReplicas(wish, 5) : undefined);
 }
 
-function* answer(task: Task): Steps<Designed> {
+/**
+ * Runs all searches for a task, and builds the result. The yielded numbers are the fraction of the work that is done.
+ */
+function* searchDesigns(task: Task): Steps<Designed> {
   const { wish, search } = task;
   const attempt = yield* search(wish);
   const { found: cheapest } = attempt;
   if (cheapest === undefined) return { result: yield* noDesign(task, attempt), files: [] };
   const { onlyCheapest, from, language, horizon } = wish.options;
   yield 0.3;
-  const sound = onlyCheapest ? attempt : yield* soundDesign(wish, cheapest, search);
-  const best = sound.found ?? (yield* nearestDesign(wish, cheapest, search));
-  const weighed = onlyCheapest ? [] : yield* guessesOf(best, horizon, language);
-  const first = { ...(yield* resultOf(task, cheapest, best)), guesses: weighed.map(({ guess }) => guess) };
-  const files = [...new Set([cheapest, best])].map((one) => one.files);
-  if (!onlyCheapest) yield new Preview(first);
+  const soundAttempt = onlyCheapest ? attempt : yield* soundDesign(wish, cheapest, search);
+  const recommended = soundAttempt.found ?? (yield* nearestDesign(wish, cheapest, search));
+  const weighedGuesses = onlyCheapest ? [] : yield* guessesOf(recommended, horizon, language);
+  const earlyResult = {
+    ...(yield* resultOf(task, cheapest, recommended)),
+    guesses: weighedGuesses.map(({ guess }) => guess),
+  };
+  const files = [...new Set([cheapest, recommended])].map((one) => one.files);
+  if (!onlyCheapest) yield new Preview(earlyResult);
   yield 0.6;
   const rejected = rejectedOf(wish, [
     ...attempt.rejected,
     ...(yield* alternativesOf(wish, cheapest.candidate)),
   ]);
-  if (onlyCheapest) return { result: { ...first, rejected }, files };
-  const safer = from ? undefined : yield* saferDesign(wish, cheapest, best);
-  const designs = [...first.designs, ...(safer ? [yield* designOf('safer', task, safer)] : [])];
-  if (safer) yield new Preview({ ...first, designs });
+  if (onlyCheapest) return { result: { ...earlyResult, rejected }, files };
+  const safer = from ? undefined : yield* saferDesign(wish, cheapest, recommended);
+  const designs = [...earlyResult.designs, ...(safer ? [yield* designOf('safer', task, safer)] : [])];
+  if (safer) yield new Preview({ ...earlyResult, designs });
   yield 0.85;
-  const instead = isSound(wish, best) ? [] : yield* waysToSound(task, cheapest, sound);
-  const offers = [...(yield* smallLayouts(wish, best)), ...(yield* closeReadsOffer(wish, cheapest, search))];
-  const text = (one: Message) => render(one, language);
+  const suggestions = isSound(wish, recommended) ? [] : yield* waysToSound(task, cheapest, soundAttempt);
+  // The offers are notes on further options: cheaper layouts for a small workload, and reads from the replica in
+  // TiDB's own zone.
+  const offers = [
+    ...(yield* smallLayouts(wish, recommended)),
+    ...(yield* closeReadsOffer(wish, cheapest, search)),
+  ];
+  const renderText = (one: Message) => render(one, language);
   return {
     result: {
-      ...first,
+      ...earlyResult,
       designs,
-      // If there is a doubt, it remains the first note.
-      notes: first.notes.toSpliced(first.outcome.status === 'ok' ? 0 : 1, 0, ...offers.map(text)),
-      guesses: yield* withSavings(wish, cheapest, best, weighed),
+      // If the verdict is not `ok`, the first note says why, so the offers go after it.
+      notes: earlyResult.notes.toSpliced(
+        earlyResult.outcome.status === 'ok' ? 0 : 1,
+        0,
+        ...offers.map(renderText),
+      ),
+      guesses: yield* withSavings(wish, cheapest, recommended, weighedGuesses),
       objectiveCosts: yield* objectiveCosts(wish, cheapest, search),
       rejected,
-      instead: instead.map(text),
+      instead: suggestions.map(renderText),
     },
     files: safer ? [...files, safer.files] : files,
   };
 }
 
-/** Returns changes to the wish that make a sound design possible. `attempt` is the search without these changes. */
-function waysToSound({ wish, search }: Task, cheapest: Found, attempt: Attempt): Steps<Message[]> {
-  const strict = (own: Wish, tried: Attempt): Attempt => {
-    const [flaw] = tried.found ? unacceptedGradeProblems(own, tried.found) : [];
-    return flaw ? { rejected: [{ cause: 'machine', what: flaw.reason, reason: flaw.reason }] } : tried;
+/**
+ * Returns changes to the wish that make a sound design possible. `attempt` is the result of the search without these
+ * changes.
+ */
+function waysToSound({ wish, search }: Task, cheapest: FoundDesign, attempt: Attempt): Steps<Message[]> {
+  // Turns a design whose machines are unfit into a rejection.
+  const requireFitMachines = (variant: Wish, tried: Attempt): Attempt => {
+    const [gradeProblem] = tried.found ? unacceptedGradeProblems(variant, tried.found) : [];
+    return gradeProblem
+      ? { rejected: [{ cause: 'machine', what: gradeProblem.reason, reason: gradeProblem.reason }] }
+      : tried;
   };
-  // The lowest sufficient budget is that of a design that may trade TiDB servers for stores.
+  // If the budget is the limit, let the search give TiDB more or fewer servers than its own load needs, where that is
+  // cheaper. The search then finds the lowest sufficient budget.
   const tradesTidb = attempt.rejected[0]?.cause === 'budget';
-  return soundInstead(wish, strict(wish, attempt), function* (own) {
-    return strict(own, yield* soundDesign({ ...own, tradesTidb }, cheapest, search));
+  return suggestChangesForSoundDesign(wish, requireFitMachines(wish, attempt), function* (variant) {
+    return requireFitMachines(variant, yield* soundDesign({ ...variant, tradesTidb }, cheapest, search));
   });
 }
 
 const schema = 'regionwise/design/1';
 
-function rejectedOf({ options: { language } }: Wish, all: Attempt['rejected']): DesignResult['rejected'] {
-  return all.map(({ what, reason }) => ({
+function rejectedOf(
+  { options: { language } }: Wish,
+  rejections: Attempt['rejected'],
+): DesignResult['rejected'] {
+  return rejections.map(({ what, reason }) => ({
     what: render(what, language),
     reason: render(reason, language).replace(/[.。]$/, ''),
   }));
@@ -210,7 +254,7 @@ function rejectedOf({ options: { language } }: Wish, all: Attempt['rejected']): 
 
 function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult> {
   const { language, horizon } = wish.options;
-  const text = (one: Message) => render(one, language);
+  const renderText = (one: Message) => render(one, language);
   const rejected = rejectedOf(wish, attempt.rejected);
   return {
     schema,
@@ -219,14 +263,14 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
       language,
     ),
     ok: false,
-    summary: text(message(messages.because, { ...rejected[0] })),
+    summary: renderText(message(messages.because, { ...rejected[0] })),
     horizon,
     designs: [],
     recommended: null,
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected,
-    instead: [...new Set((yield* insteadOf(wish, attempt, search)).map(text))],
+    instead: [...new Set((yield* suggestWishChanges(wish, attempt, search)).map(renderText))],
     doubts: [],
     notes: [],
     guesses: [],
@@ -234,65 +278,68 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
   };
 }
 
-/** Returns the result without the parts that need further searches. `found` is the recommended design. */
-function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResult> {
+/** Returns the result without the parts that need further searches. */
+function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign): Steps<DesignResult> {
   const { wish } = task;
   const { language, horizon, onlyCheapest } = wish.options;
-  const text = (one: Message) => render(one, language);
-  const { design, cluster, findings } = found;
-  const isIdle = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
-  const doubts = [...(onlyCheapest ? [] : risksOf(wish, found)), ...doubtsOf(found)];
+  const renderText = (one: Message) => render(one, language);
+  const { design, cluster, findings } = recommended;
+  // This finding reports a key of the plan that has no effect.
+  const isUnusedKey = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
+  const doubts = [...(onlyCheapest ? [] : risksOf(wish, recommended)), ...doubtsOf(recommended)];
   return {
     schema,
-    outcome: designOutcome(wish, found),
+    outcome: designOutcome(wish, recommended),
     ok: true,
-    summary: text(sentenceOf(wish, found)),
+    summary: renderText(sentenceOf(wish, recommended)),
     horizon,
     designs: [
       yield* designOf('cheapest', task, cheapest),
-      ...(found === cheapest ? [] : [yield* designOf('least-regret', task, found)]),
+      ...(recommended === cheapest ? [] : [yield* designOf('least-regret', task, recommended)]),
     ],
-    recommended: found === cheapest ? 'cheapest' : 'least-regret',
+    recommended: recommended === cheapest ? 'cheapest' : 'least-regret',
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected: [],
     instead: [],
-    doubts: [...new Set(doubts.map(text))],
+    doubts: [...new Set(doubts.map(renderText))],
     notes: [
       ...new Set(
         [
           ...doubts,
-          ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
-          ...trafficNotes(wish, found, horizon),
+          ...(design.costUnit === 'relative' ? [message(relativeCostsNote)] : []),
+          ...trafficNotes(wish, recommended, horizon),
           ...speedNotes(cluster, horizon),
-          ...found.notes,
+          ...recommended.notes,
           ...leaderNotes(design, cluster),
-          ...closeReadsNotes(wish, found),
+          ...closeReadsNotes(wish, recommended),
           ...catalogueNotes(wish, design),
-          ...findings.filter(isIdle).map((finding) => finding.message),
-        ].map(text),
+          ...findings.filter(isUnusedKey).map((finding) => finding.message),
+        ].map(renderText),
       ),
     ],
     guesses: [],
     assumptions: [
-      ...billAssumptions(found).map(text),
-      ...new Set(sizeAssumptions(cluster, horizon).map(text)),
-      ...(design.costUnit === 'relative' ? [text(message(costPoints))] : []),
-      text(message(messages.futures, { count: futureCount, share: printLikelihood(recommendedShare) })),
+      ...billAssumptions(recommended).map(renderText),
+      ...new Set(sizeAssumptions(cluster, horizon).map(renderText)),
+      ...(design.costUnit === 'relative' ? [renderText(message(costPoints))] : []),
+      renderText(message(messages.futures, { count: futureCount, share: printLikelihood(recommendedShare) })),
       ...new Set(
-        findings.filter((one) => !isIdle(one) && !isAboutLoad(one)).map((finding) => text(finding.message)),
+        findings
+          .filter((one) => !isUnusedKey(one) && !isAboutRegionLimit(one))
+          .map((finding) => renderText(finding.message)),
       ),
     ],
   };
 }
 
-function* designOf(name: Design['name'], { wish, search }: Task, found: Found): Steps<Design> {
+function* designOf(name: Design['name'], { wish, search }: Task, found: FoundDesign): Steps<Design> {
   const { language, horizon } = wish.options;
   const { design, cluster } = found;
   return {
     name,
     ...design,
-    holds: holdsOf(cluster, horizon),
+    holds: holdingShareOf(cluster, horizon),
     shortages: shortagesOf(cluster, horizon),
     isForProduction: gradeProblemsOf(wish, found).length === 0,
     risks: [...new Set(risksOf(wish, found).map((risk) => render(risk, language)))],
@@ -308,9 +355,12 @@ function computeCacheOf(cluster: Description, horizon: number): Pick<Design, 'co
   const { subject, sheet, growing } = cluster.demand;
   if (!isDisaggregated(subject.cluster)) return {};
   // The formulas use today's data size, so growth is modelled by shrinking the caches in proportion.
-  const caches = (sheet.value('compute_caches')?.mid ?? 0) / growing.data(horizon, 'mid');
-  const later = sheet.with([...hotDataInputs(cluster), ['compute_caches', value(caches, sources.grown)]]);
-  const share = later.value('tiflash_cache_share')?.mid;
-  const hotShare = later.value('tiflash_hot_cache_share')?.mid ?? null;
+  const scaledCacheBytes = (sheet.value('compute_caches')?.mid ?? 0) / growing.data(horizon, 'mid');
+  const horizonSheet = sheet.with([
+    ...hotDataInputs(cluster),
+    ['compute_caches', givenValue(scaledCacheBytes, sources.atHorizon)],
+  ]);
+  const share = horizonSheet.value('tiflash_cache_share')?.mid;
+  const hotShare = horizonSheet.value('tiflash_hot_cache_share')?.mid ?? null;
   return share === undefined ? {} : { computeCache: { share, hotShare } };
 }

@@ -1,6 +1,6 @@
-/** Writes the files of a candidate, and describes the cluster in them. */
+/** Writes the files of a candidate, which is a proposed new cluster, and describes the cluster in them. */
 
-import { hoursOfMonth } from '../../answers/size/machines';
+import { hoursPerMonth } from '../../answers/size/machines';
 import { companionRoles } from '../../base/facts/hardware';
 import { podShareOf } from '../../base/facts/pod-share';
 import { flowText } from '../../base/text/edit/render';
@@ -11,28 +11,36 @@ import type { Component } from '../../model/results/size-result';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import type { InputFile } from '../../workspace/files';
 import { clusterFiles, describeWritten } from '../new/cluster-files';
-import { exampleAddress, type Layout, share } from '../new/layout';
-import { comment } from '../new/messages';
+import { evenShare, exampleAddress, type Layout } from '../new/layout';
+import { explanationLines } from '../new/messages';
 import { bucketPolicy, isOnS3, policyFileName } from '../new/tiflash-s3';
 import { versionOf } from './arrangements';
 import { readsClose } from './bill/close-reads';
-import { type Candidate, type Choice, choicesOf, groupsOf } from './candidate';
+import { type Candidate, type Choice, choicesOf, nodeGroupsOf } from './candidate';
 import type { Role } from './catalogue';
 import { leaderFiles } from './leaders';
 import { planLines } from './plan-lines';
 import { priceComments } from './price-notes';
-import { nodesOn, tidbMemoryBesidePd } from './sharing';
-import { levelOf, type Wish } from './wish';
+import { nodesPerMachineOf, tidbMemoryBesidePd } from './sharing';
+import { survivedLevelOf, type Wish } from './wish';
 
 export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml' } as const;
 
-/** Returns the topology and its plan, plus the S3 bucket policy and the leader files if the design needs them. */
-export function filesOf(wish: Wish, candidate: Candidate, layout = layoutOf(wish, candidate)): InputFile[] {
+/**
+ * Returns the topology and its plan. If the design needs them, also returns the S3 bucket policy and the files that
+ * keep the leaders in the application's zone.
+ */
+export function candidateFiles(
+  wish: Wish,
+  candidate: Candidate,
+  layout = layoutOf(wish, candidate),
+): InputFile[] {
   const { language, platform, name = fileNames.topology } = wish.options;
   const { level, nodes } = candidate;
   const { machines, zones } = layout;
+  // The requirements that the topology's opening comments mention.
   const purpose = {
-    survive: level !== 'host' && level === levelOf(wish) ? level : 'machine',
+    survive: level !== 'host' && level === survivedLevelOf(wish) ? level : 'machine',
     machines: { count: machines.length },
     zones: { count: zones.length, ...(wish.plan.sites.length > 0 && { given: zones }) },
   } as const;
@@ -47,12 +55,13 @@ export function filesOf(wish: Wish, candidate: Candidate, layout = layoutOf(wish
     ...(nodes.monitoring && { monitoring: podOf(nodes.monitoring) }),
   };
   const choices = choicesOf(candidate);
-  // A manifest names its zones, but not their regions.
-  const sites = candidate.places.map(({ zone, region = '' }) => ({ zone, region }));
+  // A Kubernetes manifest names its zones but not their regions, so the plan lists them under `sites`.
+  const sites = candidate.domains.map(({ zone, region = '' }) => ({ zone, region }));
+  // The written plan is the user's plan without the keys that only steer the search. Undefined removes a key.
   const plan = [
     ...priceComments(wish),
     ...planLines(wish.plan.root, {
-      'objectives.survive': levelOf(wish),
+      'objectives.survive': survivedLevelOf(wish),
       'objectives.budget': undefined,
       ...(!layout.hasZones && { 'workload.zone': undefined }),
       ...(!layout.hasZones && readsClose(wish) && { 'workload.replicaRead': undefined }),
@@ -69,7 +78,7 @@ export function filesOf(wish: Wish, candidate: Candidate, layout = layoutOf(wish
     }),
     ...(isTiUP
       ? [
-          ...comment('designed', language, 0),
+          ...explanationLines('designed', language, 0),
           'hardware:',
           ...choices.map(({ role, machine }) => `  ${role}: ${hardwareText(machine, role)}`),
         ]
@@ -86,13 +95,13 @@ export function filesOf(wish: Wish, candidate: Candidate, layout = layoutOf(wish
 
 /** Returns the description that every command would read from the candidate's files. */
 export function describeCandidate(wish: Wish, candidate: Candidate): Description {
-  return describeWritten(filesOf(wish, candidate));
+  return describeWritten(candidateFiles(wish, candidate));
 }
 
-/** Formats a price for a plan, per hour unless the monthly price has clearly fewer digits. */
+/** Formats a price for a plan, per hour unless the monthly price is more than three digits shorter. */
 export function priceText({ price }: Pick<CatalogueMachine, 'price'>): string | undefined {
   if (price === undefined) return undefined;
-  const [hourly, monthly] = [price, price * hoursOfMonth].map((value) => `${Number(value.toPrecision(12))}`);
+  const [hourly, monthly] = [price, price * hoursPerMonth].map((value) => `${Number(value.toPrecision(12))}`);
   return (hourly?.length ?? 0) <= (monthly?.length ?? 0) + 3 ? `${hourly} USD/h` : `${monthly} USD/month`;
 }
 
@@ -102,25 +111,27 @@ const tiflashModes: Readonly<Partial<Record<Component, TiFlashMode>>> = {
   'tiflash-compute': 'compute',
 };
 
+/** Spreads the candidate's machines evenly over its failure domains, and decides which components run on each. */
 function layoutOf(wish: Wish, candidate: Candidate): Layout {
-  const { level, places, replicas, nodes, isPdShared, isIsolatedByHost } = candidate;
-  const regions = new Set(places.map(({ region }) => region));
+  const { level, domains, replicas, nodes, isPdShared, isIsolatedByHost } = candidate;
+  const regions = new Set(domains.map(({ region }) => region));
   const hasRegions = regions.size > 1 && !regions.has(undefined);
-  const groups = groupsOf(wish, candidate);
-  const order = (['pd', 'tidb', 'tikv', 'tiflash', ...companionRoles] as const).flatMap((own) =>
-    groups.filter(({ role }) => role === own),
+  const groups = nodeGroupsOf(wish, candidate);
+  const orderedGroups = (['pd', 'tidb', 'tikv', 'tiflash', ...companionRoles] as const).flatMap(
+    (wantedRole) => groups.filter(({ role }) => role === wantedRole),
   );
-  const machines = places.flatMap(({ zone, region, rack }, place) =>
-    order
+  const machines = domains.flatMap(({ zone, region, rack }, domainIndex) =>
+    orderedGroups
       .flatMap(({ component, machines: count }) =>
-        Array<Component>(share(count, places.length, place)).fill(component),
+        Array<Component>(evenShare(count, domains.length, domainIndex)).fill(component),
       )
-      .map((component, at) => ({
-        address: exampleAddress(place, at),
+      .map((component, index) => ({
+        address: exampleAddress(domainIndex, index),
         zone,
         rack,
         region: hasRegions ? region : undefined,
-        pd: at < share(replicas, places.length, place),
+        // PD runs on the first machines of a domain, which are TiDB's if PD has none of its own.
+        pd: index < evenShare(replicas, domains.length, domainIndex),
         tidb: component === 'tidb',
         tikv: component === 'tikv',
         tiflash: tiflashModes[component],
@@ -129,20 +140,23 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
         monitoring: component === 'monitoring',
       })),
   );
-  const stores = nodesOn(wish, 'tikv', nodes.tikv.machine);
-  const monitor = machines.findLastIndex(({ tidb, monitoring }) => (nodes.monitoring ? monitoring : tidb));
+  const storesPerMachine = nodesPerMachineOf(wish, 'tikv', nodes.tikv.machine);
+  // Without a machine of its own, monitoring runs on the last TiDB machine.
+  const monitoringIndex = machines.findLastIndex(({ tidb, monitoring }) =>
+    nodes.monitoring ? monitoring : tidb,
+  );
   return {
-    machines: machines.map((machine, at) => ({ ...machine, monitoring: at === monitor })),
-    zones: [...new Set(places.map(({ zone }) => zone))],
+    machines: machines.map((machine, index) => ({ ...machine, monitoring: index === monitoringIndex })),
+    zones: [...new Set(domains.map(({ zone }) => zone))],
     hasZones: level === 'zone' || level === 'region',
     readsClose: readsClose(wish),
     isShared: false,
     stores: nodes.tikv.count,
     copies: replicas,
     // Without isolation, PD rebuilds the copies of a lost zone in the other zones, which would need room for them.
-    isolation: places.length >= replicas && !isIsolatedByHost ? level : 'host',
+    isolation: domains.length >= replicas && !isIsolatedByHost ? level : 'host',
     version: versionOf(wish),
-    split: stores > 1 ? { ...nodes.tikv.machine, stores } : undefined,
+    split: storesPerMachine > 1 ? { ...nodes.tikv.machine, stores: storesPerMachine } : undefined,
     tidbMemoryBytes: isPdShared ? tidbMemoryBesidePd(nodes.tidb.machine) : undefined,
     tiflashDiskBytes: nodes.tiflash?.machine.diskBytes,
   };
@@ -174,13 +188,14 @@ function podOf({ machine }: Choice, hasVolume = true) {
   return { cpu: cpuCores, memory: exactBytes(memoryBytes, podUnits), ...(hasVolume && { storage }) };
 }
 
-const sizes = [1024 ** 4, 1e12, 1024 ** 3, 1e9, 1024 ** 2, 1e6, 1];
+/** The units in bytes, largest first. The two lists below name them in the same order, for a plan and for a manifest. */
+const unitBytes = [1024 ** 4, 1e12, 1024 ** 3, 1e9, 1024 ** 2, 1e6, 1];
 const planUnits = [' TiB', ' TB', ' GiB', ' GB', ' MiB', ' MB', ' B'];
 const podUnits = ['Ti', 'T', 'Gi', 'G', 'Mi', 'M', ''];
 
 /** Formats bytes in the largest unit that needs no rounding. */
 function exactBytes(bytes: number, units: readonly string[]): string {
-  const whole = Math.floor(bytes);
-  const at = sizes.findIndex((size) => whole % size === 0);
-  return `${whole / (sizes[at] ?? 1)}${units[at]}`;
+  const wholeBytes = Math.floor(bytes);
+  const index = unitBytes.findIndex((size) => wholeBytes % size === 0);
+  return `${wholeBytes / (unitBytes[index] ?? 1)}${units[index]}`;
 }

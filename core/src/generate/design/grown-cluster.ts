@@ -1,10 +1,10 @@
 /**
- * Implements `design --from`: adds the nodes that `size` orders to today's cluster. The files keep their comments and
- * order.
+ * Implements `design --from`: adds the nodes that the `size` command orders to today's cluster. The files keep their
+ * comments and the sequence of their entries.
  */
 
 import { addNodes } from '../../answers/size/add-nodes';
-import { hoursOfMonth, listedCosts } from '../../answers/size/machines';
+import { hoursPerMonth, listedCosts } from '../../answers/size/machines';
 import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -33,13 +33,13 @@ import { chooseCluster } from '../../workspace/choose-cluster';
 import { changedFiles, type InputFile } from '../../workspace/files';
 import { openWorkspace } from '../../workspace/workspace';
 import { gracefulSeconds } from '../new/layout';
-import { accept } from './accept';
+import { acceptOrRefuse } from './accept';
 import { type Accepted, type Attempt, overBudget, type Rejection } from './attempt';
-import { priced } from './bill/bill';
+import { designCostsOf } from './bill/bill';
 import { costOf, mayRun } from './catalogue';
 import { fileNames, hardwareText, priceText } from './files';
 import { planLines } from './plan-lines';
-import { changed, hasPrices, levelOf, type Wish } from './wish';
+import { hasPrices, survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
 const messages = {
   what: tr('More nodes for {path}'),
@@ -58,33 +58,34 @@ const messages = {
     'For TiProxy to move sessions, set graceful-wait-before-shutdown of TiDB to {seconds} or more. The design leaves today’s settings alone.',
   ),
   notShared: tr('--from does not use `sharing`.'),
-  notTaken: tr('The new plan does not have {keys} of {path}.'),
+  droppedKeys: tr('The new plan does not have {keys} of {path}.'),
 };
 
+/** The existing cluster, to which nodes are added. */
 export interface Today {
   readonly cluster: Cluster;
   readonly plan: Plan | undefined;
-  /** The cluster's files except the plan, renamed as in the design. */
+  /** The cluster's files except the plan, under the names that they have in the design's folder. */
   readonly files: readonly InputFile[];
   /** The codes of the existing warnings, except those about the plan. */
   readonly knownCodes: ReadonlySet<string>;
 }
 
 /** Reads today's cluster. Refuses files that have errors, or that do not describe exactly one cluster. */
-export function readToday(given: readonly InputFile[]): Result<Today> {
-  const analysis = analyse(given, { language: 'en' });
+export function readToday(inputFiles: readonly InputFile[]): Result<Today> {
+  const analysis = analyse(inputFiles, { language: 'en' });
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return chosen;
   const cluster = chosen.result;
   const plan = analysis.plans.get(cluster);
-  const own = analysis.files.filter(
+  const clusterFiles = analysis.files.filter(
     ({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'sql' || read.rules !== undefined,
   );
-  const paths = [...own.map(({ path }) => path), plan?.path ?? ''];
+  const paths = [...clusterFiles.map(({ path }) => path), plan?.path ?? ''];
   const findings = paths.flatMap((path) => analysis.byFile.get(path) ?? []);
   if (findings.some(({ severity }) => severity === 'error'))
     return { ok: false, problem: message(messages.errors, { path: cluster.path }) };
-  const files = own.map(({ path, parsed: { text } }) => ({
+  const files = clusterFiles.map(({ path, parsed: { text } }) => ({
     path: path === cluster.path ? fileNames.topology : path.replace(/^.*\//, ''),
     text,
   }));
@@ -95,29 +96,34 @@ export function readToday(given: readonly InputFile[]): Result<Today> {
 }
 
 /** The keys of today's plan that describe the cluster itself, as opposed to requirements. */
-const described = ['version', 'hardware', 'hosts', 'sites', 'network', 'failures', 'prices'];
+const clusterKeys = ['version', 'hardware', 'hosts', 'sites', 'network', 'failures', 'prices'];
 
 /** Returns the wish, completed with the facts about the cluster from today's plan. The wish's own keys win. */
 export function wishFor(wish: Wish, { plan }: Today): Wish {
-  const taken = described.flatMap((key) => {
+  const inheritedEntries = clusterKeys.flatMap((key) => {
     const value = find(plan?.root, key)?.value;
     return value === undefined || find(wish.plan.root, key) ? [] : [[key, copyInFlow(value)] as const];
   });
   const survive = wish.plan.objectives.survive ?? plan?.objectives.survive;
-  return changed(wish, {
-    ...Object.fromEntries(taken),
+  return withPlanChanges(wish, {
+    ...Object.fromEntries(inheritedEntries),
     'objectives.survive': (survive ?? unstatedSurvival.machines).value,
   });
 }
 
+/**
+ * Adds the nodes that the wish needs. Rejects the result if it fails a check, or exceeds the available machines, the
+ * plan's `sites` or the budget.
+ */
 export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const what = message(messages.what, { path: today.cluster.path });
   const reject = (cause: Rejection['cause'], reason: Message): Attempt => ({
     rejected: [{ cause, what, reason }],
   });
+  // Returns today's files and the new plan, which has these prices and no keys that only steer the search.
   const filesWith = (prices: Readonly<Record<string, string | undefined>>) => {
     const lines = planLines(wish.plan.root, {
-      ...firstHardware(wish, today.cluster),
+      ...newCompanionHardware(wish, today.cluster),
       ...prices,
       catalogue: undefined,
       sharing: undefined,
@@ -127,9 +133,9 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
     });
     return [...today.files, { path: fileNames.plan, text: `${lines.join('\n')}\n` }];
   };
-  const before = describeFiles(filesWith({}));
-  if (before === undefined) return reject('other', message(messages.cannotAdd));
-  const orders = ordersOf(before, wish.options.horizon, wish.reserve?.(before.demand));
+  const todaysDescription = describeFiles(filesWith({}));
+  if (todaysDescription === undefined) return reject('other', message(messages.cannotAdd));
+  const orders = ordersOf(todaysDescription, wish.options.horizon, wish.reserve?.(todaysDescription.demand));
   yield;
   const machines = new Map(
     orders.map((order) => [
@@ -140,71 +146,75 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const prices = [...machines].flatMap(([component, machine]) =>
     machine.price === undefined ? [] : [[`prices.${roleOf(component)}`, priceText(machine)] as const],
   );
-  const start = filesWith(Object.fromEntries(prices));
-  const short = orders.filter((order) => order.short !== null);
-  const edits = short.length === 0 ? [] : addNodes(describeFiles(start) ?? before, short);
+  const startFiles = filesWith(Object.fromEntries(prices));
+  const shortOrders = orders.filter((order) => order.short !== null);
+  const edits =
+    shortOrders.length === 0 ? [] : addNodes(describeFiles(startFiles) ?? todaysDescription, shortOrders);
   if (edits === undefined) return reject('other', message(messages.cannotAdd));
   const checked = checkEdits(
     edits,
-    start.map(({ path, text }) => parseFile(path, text)),
+    startFiles.map(({ path, text }) => parseFile(path, text)),
   );
   if (!checked.ok) return reject('other', checked.problem);
-  const files = changedFiles(start, checked.result);
-  const verdict = yield* accept(files, wish, today.knownCodes);
+  const files = changedFiles(startFiles, checked.result);
+  const verdict = yield* acceptOrRefuse(files, wish, today.knownCodes);
   if ('cause' in verdict)
     return reject(verdict.cause === 'machine' ? 'other' : verdict.cause, verdict.reason);
-  // As in `size`, a companion without a price is left out of the cost, unless more of its nodes must be bought.
-  const unpriced = orders.find(
-    ({ component, short: lack }) =>
-      machines.get(component)?.price === undefined && (!isCompanion(component) || lack !== null),
+  // A component without a price makes the cost unknown. The exception is a companion of which no nodes must be
+  // bought: it is left out of the cost, as in the `size` command.
+  const withoutPrice = orders.find(
+    ({ component, short: shortage }) =>
+      machines.get(component)?.price === undefined && (!isCompanion(component) || shortage !== null),
   )?.component;
-  const nodes = nodesOf(verdict, before, machines);
+  const nodes = nodesOf(verdict, todaysDescription, machines);
   for (const machine of new Set(machines.values())) {
-    const own = nodes.filter(({ component }) => machines.get(component) === machine);
-    const count = sum(own.map((one) => one.count));
+    const nodesOnMachine = nodes.filter(({ component }) => machines.get(component) === machine);
+    const count = sum(nodesOnMachine.map((one) => one.count));
     const { name, available = count } = machine;
-    if (count > available && own.some(({ added }) => added > 0))
+    if (count > available && nodesOnMachine.some(({ added }) => added > 0))
       return reject('stock', message(messages.stock, { count, machine: name, available }));
   }
-  const zones = wish.plan.sites.map(({ zone }) => zone.toLowerCase());
-  const zone = short
+  const allowedZones = wish.plan.sites.map(({ zone }) => zone.toLowerCase());
+  const forbiddenZone = shortOrders
     .flatMap(({ add }) => add.flatMap(({ labels }) => Object.entries(labels)))
-    .find(([key, value]) => isZone(key) && zones.length > 0 && !zones.includes(value.toLowerCase()))?.[1];
-  if (zone !== undefined) return reject('other', message(messages.site, { zone }));
-  if (unpriced !== undefined && wish.plan.objectives.budget !== undefined)
-    return reject('other', message(messages.noPrice, { role: componentNames[unpriced] }));
-  const costs = priced(wish, verdict.cluster, nodes, unpriced === undefined);
-  const over = overBudget(wish, costs.costPerMonth);
-  if (over !== undefined) return reject('budget', over);
+    .find(
+      ([key, value]) => isZone(key) && allowedZones.length > 0 && !allowedZones.includes(value.toLowerCase()),
+    )?.[1];
+  if (forbiddenZone !== undefined) return reject('other', message(messages.site, { zone: forbiddenZone }));
+  if (withoutPrice !== undefined && wish.plan.objectives.budget !== undefined)
+    return reject('other', message(messages.noPrice, { role: componentNames[withoutPrice] }));
+  const costs = designCostsOf(wish, verdict.cluster, nodes, withoutPrice === undefined);
+  const budgetProblem = overBudget(wish, costs.costPerMonth);
+  if (budgetProblem !== undefined) return reject('budget', budgetProblem);
   const design = {
     replicas: verdict.cluster.demand.subject.replicas,
     ...costs,
-    survives: levelOf(wish),
+    survives: survivedLevelOf(wish),
     limit: verdict.size.bottleneck,
     simulated: verdict.simulated,
   } as const;
   const notes = [
     ...(wish.plan.observed.storeUsed === undefined ? [] : [message(messages.measured)]),
     message(messages.alike),
-    ...(short.some(({ component, present }) => component === 'tiproxy' && present === 0)
+    ...(shortOrders.some(({ component, present }) => component === 'tiproxy' && present === 0)
       ? [message(messages.graceful, { seconds: gracefulSeconds })]
       : []),
     ...(wish.plan.sharing.length === 0 ? [] : [message(messages.notShared)]),
-    ...notTaken(wish, today),
+    ...droppedKeysNote(wish, today),
   ];
   return { found: { ...verdict, design, notes }, rejected: [] };
 }
 
 /**
- * Returns `hardware` entries for the requested companions that no file describes yet: the cheapest machine with the
- * advised cores.
+ * Returns `hardware` entries for the companions that the plan asks for and no file describes yet. Each gets the
+ * cheapest machine with the advised cores.
  */
-function firstHardware({ plan, machines }: Wish, cluster: Cluster): Record<string, string> {
-  const missing = askedCompanions(plan).filter(
+function newCompanionHardware({ plan, machines }: Wish, cluster: Cluster): Record<string, string> {
+  const newCompanions = askedCompanions(plan).filter(
     (role) => instancesOf(cluster, role).length === 0 && !plan.hardware.has(role),
   );
   return Object.fromEntries(
-    missing.flatMap((role) => {
+    newCompanions.flatMap((role) => {
       const usable = machines.filter((one) => mayRun(one, role)).sort((a, b) => costOf(a) - costOf(b));
       const machine =
         usable.find((one) => one.cpuCores >= advisedShapes.physical[role].cpuCores) ?? usable.at(-1);
@@ -220,8 +230,9 @@ function describeFiles(files: readonly InputFile[]): Description | undefined {
 }
 
 /**
- * Returns the cheapest catalogue machine that matches today's nodes, or a Node that fits today's Pods. Falls back to
- * a machine named `current` with today's hardware.
+ * Returns the cheapest catalogue machine that matches `each`, the hardware of one of today's nodes. For a Pod, it is
+ * enough that the part of the machine that a Pod may use matches. Falls back to a machine named `current` with
+ * today's hardware.
  */
 function machineLike(
   { machines, plan }: Wish,
@@ -229,11 +240,11 @@ function machineLike(
   isPod: boolean,
 ): CatalogueMachine {
   const role = roleOf(component);
-  // Sizes are written in decimal or binary units, and rounded.
+  // Sizes may be rounded, or written in decimal or binary units, so they may differ by a tenth.
   const isNear = (a: number, b: number) => Math.abs(a - b) <= 0.1 * b;
   const isLike = (one: CatalogueMachine) =>
     one.cpuCores === each.cores && isNear(one.memoryBytes, each.memoryBytes);
-  const [listed] = (plan.catalogue.length > 0 || hasPrices({ machines }) ? machines : [])
+  const [matchingMachine] = (plan.catalogue.length > 0 || hasPrices({ machines }) ? machines : [])
     .filter(
       (one) =>
         mayRun(one, role) &&
@@ -244,7 +255,7 @@ function machineLike(
   const price = (plan.prices.nodes.get(role) ?? plan.prices.nodes.get('node'))?.value.mid;
   const { cores, memoryBytes, diskBytes } = each;
   return (
-    listed ?? {
+    matchingMachine ?? {
       name: 'current',
       cpuCores: cores,
       memoryBytes,
@@ -254,17 +265,20 @@ function machineLike(
   );
 }
 
-/** Returns the nodes with their costs in points. */
+/**
+ * Returns the nodes of the grown cluster by component. Their costs are in points, the relative unit for machines
+ * without prices.
+ */
 function nodesOf(
   { cluster, size }: Accepted,
-  before: Description,
+  todaysDescription: Description,
   machines: ReadonlyMap<Need['component'], CatalogueMachine>,
 ): DesignNodes[] {
   const points = listedCosts(cluster.demand.subject, (payer) => {
     const machine = payer === 'other' ? undefined : machines.get(payer);
     if (machine === undefined) return 0;
-    const { price: _, ...unpriced } = machine;
-    return costOf(unpriced) / hoursOfMonth;
+    const { price: _, ...withoutPrice } = machine;
+    return costOf(withoutPrice) / hoursPerMonth;
   });
   const zoneKey = cluster.levels.find(isZone) ?? 'zone';
   return size.needs.map(({ component, present, each }) => {
@@ -276,9 +290,9 @@ function nodesOf(
       machine: machines.get(component)?.name ?? 'current',
       each,
       count: present,
-      added: present - instancesOf(before.demand.subject.cluster, component).length,
+      added: present - instancesOf(todaysDescription.demand.subject.cluster, component).length,
       byZone: Object.fromEntries(
-        [...groupBy(zones, (zone) => zone)].map(([zone, own]) => [zone, own.length]),
+        [...groupBy(zones, (zone) => zone)].map(([zone, zoneNodes]) => [zone, zoneNodes.length]),
       ),
       costPerMonth: points?.get(component) ?? 0,
     };
@@ -289,20 +303,20 @@ function isZone(level: string): boolean {
   return rankOf(level) === rankOf('zone');
 }
 
-/** Returns a note that lists the keys of today's plan that the wish lacks. */
-function notTaken({ plan: { root } }: Wish, { plan }: Today): Message[] {
+/** Returns a note that lists the keys of today's plan that the new plan lacks. */
+function droppedKeysNote({ plan: { root } }: Wish, { plan }: Today): Message[] {
   const keys = (plan?.root === undefined ? [] : entries(plan.root)).flatMap(
     ({ key: { text: name }, value }) => {
-      const inner = asMap(value);
-      const own = find(root, name);
-      if (own === undefined) return [name];
-      if (inner === undefined || (name !== 'workload' && name !== 'objectives')) return [];
-      return entries(inner).flatMap(({ key }) =>
-        find(asMap(own.value), key.text) ? [] : `${name}.${key.text}`,
+      const section = asMap(value);
+      const newPair = find(root, name);
+      if (newPair === undefined) return [name];
+      if (section === undefined || (name !== 'workload' && name !== 'objectives')) return [];
+      return entries(section).flatMap(({ key }) =>
+        find(asMap(newPair.value), key.text) ? [] : `${name}.${key.text}`,
       );
     },
   );
   return plan === undefined || keys.length === 0
     ? []
-    : [message(messages.notTaken, { keys: keys.join(', '), path: plan.path })];
+    : [message(messages.droppedKeys, { keys: keys.join(', '), path: plan.path })];
 }

@@ -1,4 +1,8 @@
-/** Suggests changes to the wish that make a design possible, for the case that no design meets it. */
+/**
+ * Suggests changes to the wish that make a design possible, for the case that no design meets it. An `Attempt` is the
+ * result of a search, and its first rejection names the limit that blocked it. A search with `isTrial` is faster,
+ * because it simulates no failure.
+ */
 
 import { modelledLatency } from '../../answers/objectives/latency';
 import { fewestInSteps } from '../../base/collections/fewest';
@@ -13,14 +17,14 @@ import { backupSheet } from '../../model/capacity/durations';
 import { replicas } from '../new/wishes';
 import { exampleZones } from './application-zone';
 import { domainsOf } from './arrangements';
-import { type Attempt, costMessage, type Found, type Rejection, type Search } from './attempt';
-import { paysOff, withCloseReads } from './bill/close-reads';
+import { type Attempt, costMessage, type FoundDesign, type Rejection, type Search } from './attempt';
+import { closeReadsPayOff, withCloseReads } from './bill/close-reads';
 import { genericCatalogue } from './catalogue';
 import type { PlanChanges } from './plan-lines';
-import { changed, hasPrices, levelOf, type Wish } from './wish';
+import { hasPrices, survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
 const messages = {
-  works: tr('With {changes}, a design costs {cost}.'),
+  designCost: tr('With {changes}, a design costs {cost}.'),
   sound: tr('With {changes}, a design without this risk costs {cost}.'),
   qps: tr('at most {qps} QPS on this cluster'),
   budget: tr('a budget of {usd} USD/month'),
@@ -37,36 +41,44 @@ const messages = {
   level: tr('`survive: {level}`'),
 };
 
-/** A wish with one limit removed. `changes` describes the limit that a design found for this wish would need. */
+/** A wish with one limit removed or relaxed. */
 interface Loosened {
   readonly wish: Wish;
-  readonly changes: (found: Found) => readonly Message[];
-  /** Returns the plan keys with the new limit, if the design has not yet been checked against that limit. */
-  readonly keys?: (found: Found) => PlanChanges;
+  /** Describes the new limit that a design found for this wish needs, such as its budget. */
+  readonly changes: (found: FoundDesign) => readonly Message[];
+  /**
+   * Returns the plan keys that set the new limit. It is present only if a second search must confirm that a design
+   * meets that limit.
+   */
+  readonly keys?: (found: FoundDesign) => PlanChanges;
 }
 
 /**
- * Returns the suggestions. Removes the blocking limits one after another, and separately tries surviving the next
- * lower level.
+ * Returns the suggestions for a wish that no design meets. It tries to relax the limits that blocked the search, and
+ * lowers the QPS only if that gives no suggestion. It also tries a design that survives only a smaller failure, such
+ * as a host instead of a zone.
  */
-export function* insteadOf(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
-  const lower = lowerLevel(wish);
-  const found = lower && (yield* search(lower.wish)).found;
-  const changes = [
+export function* suggestWishChanges(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
+  const atLowerLevel = lowerLevel(wish);
+  const found = atLowerLevel && (yield* search(atLowerLevel.wish)).found;
+  const suggestions = [
     ...(yield* withNearLeaders(wish, attempt, search)),
     ...(yield* withLowestLatency(wish, attempt, search)),
     ...(yield* withLessTraffic(wish, attempt, search)),
     ...(yield* withSlowerRestore(wish, search)),
-    ...(yield* loosen(wish, attempt, search, [], messages.works)),
+    ...(yield* loosen(wish, attempt, search, [], messages.designCost)),
   ];
   return [
-    ...(changes.length > 0 ? changes : yield* withFewerQueries(wish, attempt, search)),
-    ...(lower && found ? [sentence(found, [lower])] : []),
+    ...(suggestions.length > 0 ? suggestions : yield* withFewerQueries(wish, attempt, search)),
+    ...(atLowerLevel && found ? [suggestionFor(found, [atLowerLevel])] : []),
   ];
 }
 
-/** Returns the suggestions for a design that was found but is not sound. `search` must find only sound designs. */
-export function soundInstead(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
+/**
+ * Returns the suggestions for a design that was found but is not sound: it is unlikely to last, or its machines are
+ * unfit. `search` must find only sound designs.
+ */
+export function suggestChangesForSoundDesign(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
   return loosen(wish, attempt, search, [], messages.sound);
 }
 
@@ -74,89 +86,109 @@ export function soundInstead(wish: Wish, attempt: Attempt, search: Search): Step
 const loadSteps = 20;
 
 /** Suggests the highest QPS that one cluster can carry, if PD or the largest machine is the limit. */
-function* withFewerQueries(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
+function* withFewerQueries(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
   const qps = wish.plan.workload.qps?.value;
-  if (qps === undefined || (first?.cause !== 'load' && first?.cause !== 'machine')) return [];
+  if (qps === undefined || (blocker?.cause !== 'load' && blocker?.cause !== 'machine')) return [];
   const lowered = (steps: number) => {
     const [low, mid = 0, high] = [qps.low, qps.mid, qps.high].map((end) =>
       Math.floor(end * (1 - steps / loadSteps)),
     );
     const text = low === high ? `${mid}` : `{ low: ${low}, mid: ${mid}, high: ${high} }`;
     const changes = () => [message(messages.qps, { qps: printNumber(mid) })];
-    return { wish: changed(wish, { 'workload.qps': text }), changes };
+    return { wish: withPlanChanges(wish, { 'workload.qps': text }), changes };
   };
   function* isCarried(steps: number): Steps<boolean> {
     return (yield* search({ ...lowered(steps).wish, isTrial: true })).found !== undefined;
   }
   const steps = yield* fewestInSteps(isCarried, loadSteps / 2, loadSteps - 1);
-  const less = steps === undefined ? undefined : lowered(steps);
-  const found = less && (yield* search(less.wish)).found;
-  return less && found ? [sentence(found, [less])] : [];
+  const withLowerQps = steps === undefined ? undefined : lowered(steps);
+  const found = withLowerQps && (yield* search(withLowerQps.wish)).found;
+  return withLowerQps && found ? [suggestionFor(found, [withLowerQps])] : [];
 }
 
-/** Suggests leaders in the application's zone. That saves most round trips, so the plan may keep its p99. */
-function* withNearLeaders(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
+/** Suggests keeping the leaders in the application's zone. That saves most round trips, so the plan's p99 may be met. */
+function* withNearLeaders(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
   const { workload, sites } = wish.plan;
-  // `--from` writes no placement rules.
-  if (first?.cause !== 'p99' || workload.zone !== undefined || wish.options.from) return [];
+  // `--from` writes no placement rules, so it cannot move the leaders.
+  if (blocker?.cause !== 'p99' || workload.zone !== undefined || wish.options.from) return [];
   const zone = sites[0]?.zone ?? exampleZones(wish, 1).join();
-  const near = changed(wish, { 'workload.zone': stringText(zone) });
-  const { found } = yield* search(near);
-  return found ? [sentence(found, [{ wish: near, changes: () => [message(messages.near, { zone })] }])] : [];
-}
-
-/** Suggests the smallest change of `objectives.p99`. That latency may need many more nodes than the cheapest design has. */
-function* withLowestLatency(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
-  const ms = Math.ceil(first?.lowestMs ?? Number.POSITIVE_INFINITY);
-  if (!Number.isFinite(ms)) return [];
-  const slower = changed(wish, { 'objectives.p99': `${ms} ms` });
-  const { found } = yield* search(slower);
-  return found ? [sentence(found, [{ wish: slower, changes: () => [message(messages.p99, { ms })] }])] : [];
-}
-
-/** Suggests close reads if the budget is exceeded: alone if that is enough, otherwise with the budget that they need. */
-function* withLessTraffic(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
-  const close = first?.cause === 'budget' ? withCloseReads(wish) : undefined;
-  if (close === undefined) return [];
-  const reads = { wish: close, changes: () => [message(messages.closeReads)] };
-  const { found } = yield* search(close);
-  if (found !== undefined) return [sentence(found, [reads])];
-  const [near, far] = [without(close, 'budget'), without(wish, 'budget')];
-  const cheaper = near && (yield* search(near.wish)).found;
-  const usual = far && cheaper && (yield* search({ ...far.wish, isTrial: true })).found;
-  return near && cheaper && usual && paysOff(usual, cheaper) ? [sentence(cheaper, [reads, near])] : [];
-}
-
-/**
- * Suggests the smallest change of `objectives.restore`, as a round time. The cheapest design without the objective is
- * the upper bound.
- */
-function* withSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
-  const goalMs = wish.plan.objectives.restore?.value.mid;
-  if (goalMs === undefined) return [];
-  const within = (time: string | undefined) => changed(wish, { 'objectives.restore': time });
-  const free = (yield* search({ ...within(undefined), isTrial: true })).found;
-  if (free === undefined) return [];
-  const sheet = backupSheet(free.cluster, wish.options.horizon);
-  const [least = 0, most = 0] = ['restore_time_least', 'restore_time'].map((name) => sheet.value(name)?.mid);
-  const times = roundTimes(Math.max(goalMs / 1000, least), most);
-  function* isMet(at: number): Steps<boolean> {
-    return (yield* search({ ...within(times[at]), isTrial: true })).found !== undefined;
-  }
-  const time = times[(yield* fewestInSteps(isMet, 0, times.length - 1)) ?? -1];
-  const found = time === undefined ? undefined : (yield* search(within(time))).found;
-  return time && found
-    ? [sentence(found, [{ wish, changes: () => [message(messages.restore, { time })] }])]
+  const nearLeadersWish = withPlanChanges(wish, { 'workload.zone': stringText(zone) });
+  const { found } = yield* search(nearLeadersWish);
+  return found
+    ? [suggestionFor(found, [{ wish: nearLeadersWish, changes: () => [message(messages.near, { zone })] }])]
     : [];
 }
 
 /**
- * Returns round times in a plan's notation, about a tenth apart: from just above `from` seconds to the first that
- * reaches `to`.
+ * Suggests the lowest `objectives.p99` that the search reached by adding nodes. That latency may need many more nodes
+ * than the cheapest design has.
  */
-function roundTimes(from: number, to: number): string[] {
+function* withLowestLatency(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
+  const ms = Math.ceil(blocker?.lowestMs ?? Number.POSITIVE_INFINITY);
+  if (!Number.isFinite(ms)) return [];
+  const slower = withPlanChanges(wish, { 'objectives.p99': `${ms} ms` });
+  const { found } = yield* search(slower);
+  return found
+    ? [suggestionFor(found, [{ wish: slower, changes: () => [message(messages.p99, { ms })] }])]
+    : [];
+}
+
+/**
+ * Suggests close reads (reads from the replica in TiDB's own zone) if the budget is exceeded. If close reads alone do
+ * not meet the budget, it suggests them together with a higher budget, provided that they pay off.
+ */
+function* withLessTraffic(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
+  const closeReadsWish = blocker?.cause === 'budget' ? withCloseReads(wish) : undefined;
+  if (closeReadsWish === undefined) return [];
+  const closeReadsChange = { wish: closeReadsWish, changes: () => [message(messages.closeReads)] };
+  const { found } = yield* search(closeReadsWish);
+  if (found !== undefined) return [suggestionFor(found, [closeReadsChange])];
+  const [closeWithoutBudget, originalWithoutBudget] = [
+    withoutLimit(closeReadsWish, 'budget'),
+    withoutLimit(wish, 'budget'),
+  ];
+  const closeDesign = closeWithoutBudget && (yield* search(closeWithoutBudget.wish)).found;
+  const originalDesign =
+    originalWithoutBudget &&
+    closeDesign &&
+    (yield* search({ ...originalWithoutBudget.wish, isTrial: true })).found;
+  return closeWithoutBudget && closeDesign && originalDesign && closeReadsPayOff(originalDesign, closeDesign)
+    ? [suggestionFor(closeDesign, [closeReadsChange, closeWithoutBudget])]
+    : [];
+}
+
+/**
+ * Suggests the shortest round time for `objectives.restore` that a design meets. The restore time of the cheapest
+ * design without the objective is the upper bound.
+ */
+function* withSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
+  const goalMs = wish.plan.objectives.restore?.value.mid;
+  if (goalMs === undefined) return [];
+  const withRestoreTime = (time: string | undefined) => withPlanChanges(wish, { 'objectives.restore': time });
+  const unconstrained = (yield* search({ ...withRestoreTime(undefined), isTrial: true })).found;
+  if (unconstrained === undefined) return [];
+  const sheet = backupSheet(unconstrained.cluster, wish.options.horizon);
+  const [minSeconds = 0, maxSeconds = 0] = ['restore_time_least', 'restore_time'].map(
+    (name) => sheet.value(name)?.mid,
+  );
+  const times = roundTimes(Math.max(goalMs / 1000, minSeconds), maxSeconds);
+  function* isMet(index: number): Steps<boolean> {
+    return (yield* search({ ...withRestoreTime(times[index]), isTrial: true })).found !== undefined;
+  }
+  const time = times[(yield* fewestInSteps(isMet, 0, times.length - 1)) ?? -1];
+  const found = time === undefined ? undefined : (yield* search(withRestoreTime(time))).found;
+  return time && found
+    ? [suggestionFor(found, [{ wish, changes: () => [message(messages.restore, { time })] }])]
+    : [];
+}
+
+/**
+ * Returns ascending round durations as a plan writes them, such as `35 min` or `4 h`, about 10 % apart. The first is
+ * just above `fromSeconds`, and the last is the first that reaches `toSeconds`.
+ */
+function roundTimes(fromSeconds: number, toSeconds: number): string[] {
   const times: string[] = [];
-  for (let minutes = from / 60; times.length === 0 || minutes * 60 < to; ) {
+  for (let minutes = fromSeconds / 60; times.length === 0 || minutes * 60 < toSeconds; ) {
     const step = [360, 60, 30, 10, 5].find((round) => minutes >= 6 * round) ?? 1;
     minutes = (Math.floor(minutes / step) + 1) * step;
     times.push(minutes % 60 === 0 || step >= 30 ? `${minutes / 60} h` : `${minutes} min`);
@@ -164,56 +196,66 @@ function roundTimes(from: number, to: number): string[] {
   return times;
 }
 
+/**
+ * Removes the limit that blocked an attempt and searches again, until a design is found. Returns a suggestion that
+ * names all removed limits, or none if a limit cannot be removed.
+ */
 function* loosen(
   wish: Wish,
-  { found, rejected: [first] }: Attempt,
+  { found, rejected: [blocker] }: Attempt,
   search: Search,
-  done: readonly (Loosened & Pick<Rejection, 'cause'>)[],
+  loosenings: readonly (Loosened & Pick<Rejection, 'cause'>)[],
   template: Template,
 ): Steps<Message[]> {
   if (found !== undefined) {
-    const keys = done.flatMap((one) => Object.entries(one.keys?.(found) ?? {}));
-    const holds =
-      keys.length === 0 || (yield* search(changed(wish, Object.fromEntries(keys)))).found !== undefined;
-    return holds ? [sentence(found, done, template)] : [];
+    const keys = loosenings.flatMap((loosening) => Object.entries(loosening.keys?.(found) ?? {}));
+    const meetsNewLimits =
+      keys.length === 0 ||
+      (yield* search(withPlanChanges(wish, Object.fromEntries(keys)))).found !== undefined;
+    return meetsNewLimits ? [suggestionFor(found, loosenings, template)] : [];
   }
-  if (first === undefined || done.some(({ cause }) => cause === first.cause)) return [];
-  const next = without(wish, first.cause);
+  if (blocker === undefined || loosenings.some(({ cause }) => cause === blocker.cause)) return [];
+  const next = withoutLimit(wish, blocker.cause);
   return next === undefined
     ? []
     : yield* loosen(
         next.wish,
         yield* search(next.wish),
         search,
-        [...done, { ...next, cause: first.cause }],
+        [...loosenings, { ...next, cause: blocker.cause }],
         template,
       );
 }
 
-function sentence(found: Found, done: readonly Loosened[], template: Template = messages.works): Message {
+function suggestionFor(
+  found: FoundDesign,
+  loosenings: readonly Loosened[],
+  template: Template = messages.designCost,
+): Message {
   return message(template, {
-    changes: listOf(done.flatMap(({ changes }) => changes(found))),
+    changes: listOf(loosenings.flatMap(({ changes }) => changes(found))),
     cost: costMessage(found.design.costPerMonth, found.design.costUnit),
   });
 }
 
-function without(wish: Wish, cause: Rejection['cause']): Loosened | undefined {
+/** Returns the wish without the limit that caused a rejection, or undefined if that limit cannot be removed. */
+function withoutLimit(wish: Wish, cause: Rejection['cause']): Loosened | undefined {
   switch (cause) {
     case 'budget':
       return {
-        wish: changed(wish, { 'objectives.budget': undefined }),
+        wish: withPlanChanges(wish, { 'objectives.budget': undefined }),
         changes: ({ design }) => [message(messages.budget, { usd: Math.ceil(design.costPerMonth - 1e-6) })],
       };
     case 'p99':
       return {
-        wish: changed(wish, { 'objectives.p99': undefined }),
+        wish: withPlanChanges(wish, { 'objectives.p99': undefined }),
         changes: (found) => [message(messages.p99, { ms: p99Ms(found) })],
         keys: (found) => ({ 'objectives.p99': `${p99Ms(found)} ms` }),
       };
     case 'rto':
       return {
-        // Without the objective, only one failure would be simulated.
-        wish: changed(wish, { 'objectives.rto': '1 h' }),
+        // The objective is relaxed and not removed, because without it the slowest recovery would not be simulated.
+        wish: withPlanChanges(wish, { 'objectives.rto': '1 h' }),
         changes: ({ simulated }) => [
           message(messages.rto, { seconds: Math.ceil((simulated?.downtimeMs ?? 0) / 1000) }),
         ],
@@ -225,7 +267,7 @@ function without(wish: Wish, cause: Rejection['cause']): Loosened | undefined {
     case 'machine':
       if (wish.plan.catalogue.length === 0 && !hasPrices(wish)) return undefined;
       return {
-        wish: { ...changed(wish, { 'objectives.budget': undefined }), machines: genericCatalogue() },
+        wish: { ...withPlanChanges(wish, { 'objectives.budget': undefined }), machines: genericCatalogue() },
         changes: () => [message(wish.plan.objectives.budget ? messages.generic : messages.genericAlone)],
       };
     default:
@@ -233,44 +275,56 @@ function without(wish: Wish, cause: Rejection['cause']): Loosened | undefined {
   }
 }
 
-function p99Ms({ cluster }: Found): number {
+function p99Ms({ cluster }: FoundDesign): number {
   return Math.ceil(modelledLatency(cluster).p99?.mid ?? 0);
 }
 
+/** Returns the wish with invented zones or regions added to `sites`, so that there are three. */
 function withThreeSites(wish: Wish): Loosened {
-  const level = levelOf(wish) === 'region' ? 'region' : 'zone';
-  const places = domainsOf(wish, level);
-  const more = Array.from({ length: replicas - places.length }, (_, at) => {
-    const name = `another-${'abc'.charAt(at)}`;
-    return { zone: name, region: level === 'region' ? name : places[0]?.region };
+  const level = survivedLevelOf(wish) === 'region' ? 'region' : 'zone';
+  const domains = domainsOf(wish, level);
+  const addedDomains = Array.from({ length: replicas - domains.length }, (_, index) => {
+    const name = `another-${'abc'.charAt(index)}`;
+    return { zone: name, region: level === 'region' ? name : domains[0]?.region };
   });
-  const sites = [...places, ...more].map(({ zone, region }) =>
+  const sites = [...domains, ...addedDomains].map(({ zone, region }) =>
     region === undefined ? { zone } : { zone, region },
   );
-  return { wish: changed(wish, { sites: flowText(sites) }), changes: () => [message(messages[level])] };
+  return {
+    wish: withPlanChanges(wish, { sites: flowText(sites) }),
+    changes: () => [message(messages[level])],
+  };
 }
 
+/** Returns the wish with an unlimited number of each machine. */
 function withoutStock(wish: Wish): Loosened {
   return {
     wish: { ...wish, machines: wish.machines.map(({ available: _, ...machine }) => machine) },
     changes: ({ design }) =>
-      [...groupBy(design.nodes, ({ machine }) => machine)].flatMap(([machine, own]) => {
-        const count = sum(own.map((one) => one.machines ?? one.count));
+      [...groupBy(design.nodes, ({ machine }) => machine)].flatMap(([machine, nodesOnMachine]) => {
+        const count = sum(nodesOnMachine.map((group) => group.machines ?? group.count));
         const available = wish.machines.find(({ name }) => name === machine)?.available ?? count;
         return count > available ? [message(messages.stock, { count, machine })] : [];
       }),
   };
 }
 
+/**
+ * Returns the wish with a smaller failure to survive: a zone or a host instead of a region, or a host instead of a
+ * zone. Returns undefined for any other level.
+ */
 function lowerLevel(wish: Wish): Loosened | undefined {
-  const wanted = levelOf(wish);
+  const wanted = survivedLevelOf(wish);
   if (wanted !== 'region' && wanted !== 'zone') return undefined;
-  // Zones in other regions would be as far apart as the regions.
-  const hasZones = new Set(domainsOf(wish, 'zone').map(({ region }) => region)).size === 1;
+  // Fall back from a region to a zone only if there are three zones in one region. Zones in different regions are as
+  // far apart as those regions, so surviving such a zone is no easier.
+  const areZonesInOneRegion = new Set(domainsOf(wish, 'zone').map(({ region }) => region)).size === 1;
   const level =
-    wanted === 'region' && hasZones && domainsOf(wish, 'zone').length >= replicas ? 'zone' : 'host';
+    wanted === 'region' && areZonesInOneRegion && domainsOf(wish, 'zone').length >= replicas
+      ? 'zone'
+      : 'host';
   return {
-    wish: changed(wish, { 'objectives.survive': level }),
+    wish: withPlanChanges(wish, { 'objectives.survive': level }),
     changes: () => [message(messages.level, { level })],
   };
 }

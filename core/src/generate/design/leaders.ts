@@ -1,7 +1,7 @@
 /** Writes the files that keep the leaders of TiKV and PD in the application's zone, and reports the gain in latency. */
 
-import type { Access } from '../../answers/actions/action';
-import { inPod, pdCommand } from '../../answers/actions/pd-ctl';
+import type { ClusterAccess } from '../../answers/actions/action';
+import { execInPdPod, pdCommand } from '../../answers/actions/pd-ctl';
 import { setupLines } from '../../answers/actions/setup';
 import { modelledLatency } from '../../answers/objectives/latency';
 import { type Message, message, render, tr } from '../../base/messages/message';
@@ -24,28 +24,28 @@ const messages = {
   kubernetes: tr(
     'First set PD to the name of a PD Pod in {zone}. `kubectl get pods -n tidb -o wide` shows their Nodes.',
   ),
-  kept: tr(
+  runScript: tr(
     'Run {script} to keep the leaders in {zone}, and connect the application to the TiDB servers there.',
   ),
-  far: tr(
+  crossRegionP99: tr(
     'Across regions, the p99 is about {p99}. If the application runs in one zone, name it in workload.zone to keep the leaders there.',
   ),
   trip: tr('Every write waits for another region, at least {trip} (network.region).'),
   gain: tr('The p99 is then about {near}. With leaders in every zone it is about {spread}.'),
 };
 
-const names = { rules: 'leaders.json', script: 'leaders.sh' } as const;
+const fileNames = { rules: 'leaders.json', script: 'leaders.sh' } as const;
 
 /**
- * Returns the placement rules and a script that applies them, or no files without `workload.zone` or with a single
- * zone. The application's zone is the first in the layout. The other copies are voters, so they take over if that
- * zone fails.
+ * Returns the placement rules and a script that applies them. Returns no files without `workload.zone`, or if the
+ * cluster has a single zone. The application's zone is the first in the layout. The copies in the other zones are
+ * voters, so they take over if that zone fails.
  */
 export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[] {
   const zone = plan.workload.zone && layout.hasZones ? layout.zones[0] : undefined;
   if (zone === undefined) return [];
   const { platform, language } = options;
-  const keyOf = (level: string) => (platform === 'tiup' ? level : storeLabel(layout, level));
+  const labelKeyOf = (level: string) => (platform === 'tiup' ? level : storeLabel(layout, level));
   const region = layout.machines[0]?.region;
   const rule = (id: string, role: string, count: number, key: string, op: string, value: string) => ({
     group_id: 'pd',
@@ -54,11 +54,13 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
     end_key: '',
     role,
     count,
-    label_constraints: [{ key: keyOf(key), op, values: [value] }],
-    location_labels: [...(region === undefined ? [] : ['region']), 'zone', 'host'].map(keyOf),
-    isolation_level: keyOf(layout.isolation),
+    label_constraints: [{ key: labelKeyOf(key), op, values: [value] }],
+    location_labels: [...(region === undefined ? [] : ['region']), 'zone', 'host'].map(labelKeyOf),
+    isolation_level: labelKeyOf(layout.isolation),
   });
-  const apart = plan.objectives.survive?.value.endsWith('region') ? region : undefined;
+  // If the cluster must survive a region, the voters stay out of the leader's whole region and not only out of its
+  // zone.
+  const excludedRegion = plan.objectives.survive?.value.endsWith('region') ? region : undefined;
   const rules = [
     rule('leader', 'leader', 1, 'zone', 'in', zone),
     // This rule replaces PD's own rule named `default`.
@@ -66,9 +68,9 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
       'default',
       'voter',
       layout.copies - 1,
-      apart === undefined ? 'zone' : 'region',
+      excludedRegion === undefined ? 'zone' : 'region',
       'notIn',
-      apart ?? zone,
+      excludedRegion ?? zone,
     ),
   ];
   const access = { platform, cluster: 'tidb', namespace: 'tidb', version: layout.version };
@@ -81,20 +83,20 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
     ...commands,
   ];
   return [
-    { path: names.rules, text: `${JSON.stringify(rules, null, 2)}\n` },
-    { path: names.script, text: `${script.join('\n')}\n` },
+    { path: fileNames.rules, text: `${JSON.stringify(rules, null, 2)}\n` },
+    { path: fileNames.script, text: `${script.join('\n')}\n` },
   ];
 }
 
 /**
- * Returns the script's commands. TiUP names a PD member `pd-ADDRESS-PORT`, and TiDB Operator names it after its Pod.
- * The other members keep the priority 0.
+ * Returns the script's commands: they save the rules, and raise the leader priority of the PD member in `$PD`. TiUP
+ * names a member `pd-ADDRESS-PORT`, and TiDB Operator names it after its Pod.
  */
-function commandsOf(access: Access): string[] {
+function commandsOf(access: ClusterAccess): string[] {
   const isPod = access.platform === 'kubernetes';
-  const file = `${isPod ? '/tmp/' : ''}${names.rules}`;
+  const file = `${isPod ? '/tmp/' : ''}${fileNames.rules}`;
   return [
-    ...(isPod ? [`${inPod(access, ' -i')} sh -c 'cat > ${file}' < ${names.rules}`] : []),
+    ...(isPod ? [`${execInPdPod(access, ' -i')} sh -c 'cat > ${file}' < ${fileNames.rules}`] : []),
     pdCommand(`config placement-rules save --in=${file}`),
     pdCommand(`member leader_priority ${isPod ? '"$PD"' : `"pd-\${PD%:*}-\${PD##*:}"`} 5`),
   ];
@@ -103,9 +105,9 @@ function commandsOf(access: Access): string[] {
 /** Returns the p99 of the cluster with and without the leader rules, or null if the files have no such rules. */
 export function leadersOf(files: readonly InputFile[], cluster: Description): Required<Design>['leaders'] {
   const zone = cluster.demand.subject.plan?.workload.zone?.value;
-  const others = files.filter(({ path }) => path !== names.rules);
-  if (zone === undefined || others.length === files.length) return null;
-  return { zone, p99Ms: p99Of(cluster), spreadP99Ms: p99Of(describeWritten(others)) };
+  const filesWithoutRules = files.filter(({ path }) => path !== fileNames.rules);
+  if (zone === undefined || filesWithoutRules.length === files.length) return null;
+  return { zone, p99Ms: p99Of(cluster), spreadP99Ms: p99Of(describeWritten(filesWithoutRules)) };
 }
 
 function p99Of(cluster: Description): number | null {
@@ -114,14 +116,14 @@ function p99Of(cluster: Description): number | null {
 }
 
 /**
- * Returns notes on how to apply the leader files, and on the gain. Without these files, notes the latency of a
- * cluster that spans regions.
+ * Returns notes on how to apply the leader files, and on the gain. A cluster without these files gets a note on its
+ * latency if it spans regions.
  */
 export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Description): Message[] {
-  if (!leaders) return widestLevel(cluster.demand.subject) === 'region' ? [farNote(cluster)] : [];
+  if (!leaders) return widestLevel(cluster.demand.subject) === 'region' ? [crossRegionNote(cluster)] : [];
   const { zone, p99Ms, spreadP99Ms } = leaders;
   return [
-    message(messages.kept, { script: names.script, zone }),
+    message(messages.runScript, { script: fileNames.script, zone }),
     ...(p99Ms === null || spreadP99Ms === null
       ? []
       : [
@@ -133,11 +135,11 @@ export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Descr
   ];
 }
 
-function farNote(cluster: Description): Message {
+function crossRegionNote(cluster: Description): Message {
   const p99 = p99Of(cluster);
   return p99 === null
     ? message(messages.trip, {
         trip: printDuration(cluster.demand.sheet.value('widest_trip')?.mid ?? 0, 'exact'),
       })
-    : message(messages.far, { p99: printDuration(p99, 'exact') });
+    : message(messages.crossRegionP99, { p99: printDuration(p99, 'exact') });
 }

@@ -1,4 +1,10 @@
-/** Finds the cheapest machine for one role. The numbers of machines come from the search of `size`. */
+/**
+ * Finds the cheapest machine for one role of an arrangement. This file uses three terms:
+ * - An arrangement fixes the failure domains and the replicas of a design.
+ * - A seed is the smallest cluster with some hardware. The search of the `size` command runs on the seed to count the
+ *   machines.
+ * - A reserve is a function that raises the demand to leave spare capacity.
+ */
 
 import { countersOf } from '../../answers/size/count-nodes';
 import { shortfallsOf } from '../../answers/size/futures';
@@ -15,18 +21,18 @@ import { resourceNames } from '../../model/results/resource';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import type { Demand } from '../../model/sizing/demand';
 import { diskWorkOf } from '../../model/sizing/demand';
-import { evenCount } from './application-zone';
-import { type Arrangement, leastCount } from './arrangements';
+import { evenlySpreadCount } from './application-zone';
+import { type Arrangement, minMachineCount } from './arrangements';
 import { costMessage, type Rejection } from './attempt';
-import { inEveryZone } from './bill/close-reads';
-import { type Choice, candidateOf } from './candidate';
-import { costOf, covers, genericCatalogue, type Hardware, mayRun, type Role } from './catalogue';
+import { roundedUpForCloseReads } from './bill/close-reads';
+import type { Choice } from './candidate';
+import { costOf, type Hardware, hasAtLeastResourcesOf, mayRun, type Role } from './catalogue';
 import { countForDisks } from './companions/scratch-disks';
-import { describeCandidate } from './files';
-import { beyondPd } from './pd-limit';
-import { graded } from './recommend/grades';
-import type { Reserve } from './recommend/room';
-import { nodesOn } from './sharing';
+import { pdTimestampProblem } from './pd-limit';
+import type { Reserve } from './recommend/future-loads';
+import { machinesOfWantedGrade } from './recommend/grades';
+import { seedCluster, writeNodeDiskBytes } from './seed-cluster';
+import { nodesPerMachineOf } from './sharing';
 import { hasPrices, type Wish } from './wish';
 
 const messages = {
@@ -37,15 +43,16 @@ const messages = {
   cost: tr('It takes at least {count} machines, for {cost}'),
 };
 
+/** The result of counting the machines with one hardware. */
 interface Trial {
   readonly hardware: Hardware;
   /** The number of machines. Infinite if no number is enough. */
   readonly count: number;
   readonly reason?: Message;
-  /** Default: `machine`. */
+  /** Why no number is enough. `load` means that PD cannot carry the load. By default, the machine is the cause. */
   readonly cause?: 'load';
-  /** True if the count is not a lower bound for other machines. */
-  readonly isAlone?: boolean;
+  /** True if the count holds only for this hardware, and is no lower bound for smaller machines. */
+  readonly isOnlyForThisHardware?: boolean;
 }
 
 interface Counted extends Omit<Trial, 'hardware'> {
@@ -55,8 +62,8 @@ interface Counted extends Omit<Trial, 'hardware'> {
   readonly storeBytes?: number;
 }
 
-/** A machine, with the best lower bound on its count that the trials have given. */
-interface Kind {
+/** A machine of the catalogue. `bound` is the best lower bound on its count that the trials have given. */
+interface Contender {
   readonly machine: CatalogueMachine;
   readonly hardware: Hardware;
   readonly key: string;
@@ -66,27 +73,27 @@ interface Kind {
   bound: Omit<Trial, 'hardware'>;
 }
 
-/** The number of machines above which probing for bounds saves more trials than it costs. */
-const probesFrom = 16;
+/**
+ * The catalogue size above which `hardwareToTry` adds imaginary machines. In a larger catalogue, they save more
+ * trials than they cost.
+ */
+const probeThreshold = 16;
 
 /**
  * The safety factor for a bound taken from another disk, because the usable share of a disk varies slightly with its
  * size.
  */
-const boundShare = 0.9;
-
-/** The minimum disk of a Write Node. Source: TiDB documentation, tiflash-disaggregated-and-s3. */
-const writeNodeDiskBytes = 200e9;
+const diskBoundFactor = 0.9;
 
 /**
  * A branch-and-bound search. It tries machines in the order of their lower bound on cost, and stops at the first
- * whose real cost equals that bound. A machine needs at least as many nodes as a machine that has more of every
- * resource.
+ * whose real cost equals that bound. The bounds come from trials: if a machine has no more of any resource than a
+ * tried one, at least as many machines are needed.
  */
 export class MachineSearch {
   private readonly machines: readonly CatalogueMachine[];
   private readonly trials = new Map<string, Trial>();
-  private readonly kinds: readonly Kind[];
+  private readonly contenders: readonly Contender[];
 
   /** Creates the search. `cpuShare` is the fraction of the usual CPU limit that may be used, at most 1. */
   constructor(
@@ -96,27 +103,29 @@ export class MachineSearch {
     private readonly cpuShare: number,
   ) {
     // Each built-in TiDB machine has room for PD too. A machine of the user's catalogue must allow PD.
-    const needsConsent = this.runsPd && wish.plan.catalogue.length > 0;
+    const mustAllowPd = this.runsPd && wish.plan.catalogue.length > 0;
     const allowed = wish.machines.filter(
-      (machine) => mayRun(machine, role) && (!needsConsent || mayRun(machine, 'pd')),
+      (machine) => mayRun(machine, role) && (!mustAllowPd || mayRun(machine, 'pd')),
     );
-    this.machines = graded(wish, arrangement, role, allowed);
-    const bound = { count: leastCount(arrangement, role) };
-    this.kinds = this.machines.map((machine) => {
+    this.machines = machinesOfWantedGrade(wish, arrangement, role, allowed);
+    const bound = { count: minMachineCount(arrangement, role) };
+    this.contenders = this.machines.map((machine) => {
       const hardware = this.hardwareOf(machine);
-      const nodes = nodesOn(wish, role, hardware);
+      const nodes = nodesPerMachineOf(wish, role, hardware);
       return { machine, hardware, key: keyOf(hardware), cost: costOf(machine), nodes, bound };
     });
   }
 
   /** Returns the reserve that `cheapest` counts for. */
   get reserve(): Reserve {
-    return this.wish.reserve ?? middle;
+    return this.wish.reserve ?? noReserve;
   }
 
-  /** Returns the cost of the minimum number of the cheapest machine. */
+  /** Returns a lower bound on the cost: the minimum number of machines times the cost of the cheapest machine. */
   get leastCost(): number {
-    return leastCount(this.arrangement, this.role) * Math.min(...this.kinds.map(({ cost }) => cost));
+    return (
+      minMachineCount(this.arrangement, this.role) * Math.min(...this.contenders.map(({ cost }) => cost))
+    );
   }
 
   private get runsPd(): boolean {
@@ -127,28 +136,29 @@ export class MachineSearch {
     return this.role === 'tidb' || this.role === 'pd';
   }
 
-  /** Returns the cheapest choice that is not `banned` and costs less than `below`, or undefined if there is none. */
+  /** Returns the cheapest choice that is not `banned` and costs less than `costLimit`, or undefined if there is none. */
   *cheapest(
     banned: ReadonlySet<CatalogueMachine> = new Set(),
-    below = Number.POSITIVE_INFINITY,
+    costLimit = Number.POSITIVE_INFINITY,
   ): Steps<Choice | undefined> {
     for (;;) {
-      let best: Kind | undefined;
-      for (const kind of this.kinds) {
-        const { machine, cost } = kind;
-        const { count } = kind.bound;
+      // Find the contender with the lowest bound on cost. Of equal ones, take that with fewer machines.
+      let best: Contender | undefined;
+      for (const contender of this.contenders) {
+        const { machine, cost } = contender;
+        const { count } = contender.bound;
         if (banned.has(machine) || count > (machine.available ?? Number.MAX_SAFE_INTEGER)) continue;
         if (
           best === undefined ||
           (count * cost - best.bound.count * best.cost || count - best.bound.count) < 0
         )
-          best = kind;
+          best = contender;
       }
-      if (best === undefined || best.bound.count * best.cost >= below) return undefined;
+      if (best === undefined || best.bound.count * best.cost >= costLimit) return undefined;
       const { machine, key, bound } = best;
       const untried = this.trials.has(key)
         ? undefined
-        : this.toTry(machine).find((one) => !this.trials.has(keyOf(one)));
+        : this.hardwareToTry(machine).find((one) => !this.trials.has(keyOf(one)));
       if (untried === undefined) return { machine, count: bound.count };
       const { storeBytes = 0, ...counted } = this.count(untried, this.reserve);
       this.record({ hardware: untried, ...counted });
@@ -158,19 +168,19 @@ export class MachineSearch {
   }
 
   /**
-   * Returns the number of machines that a reserve needs (infinite if none is enough), and their excess under other
-   * reserves.
+   * Returns how many machines of this kind are needed with a reserve, and `Counted.excess` for that count. The count
+   * is infinite if no number is enough.
    */
-  sized(machine: CatalogueMachine, reserve: Reserve): Required<Pick<Counted, 'count' | 'excess'>> {
+  countFor(machine: CatalogueMachine, reserve: Reserve): Required<Pick<Counted, 'count' | 'excess'>> {
     const { count, excess = () => 0 } = this.count(this.hardwareOf(machine), reserve);
     return { count, excess };
   }
 
   /**
-   * Returns the machine and, for a role whose disks do not affect the count, all others with the same cores and
-   * memory that cost no less.
+   * Returns the machine and, if the role's disks do not affect the count, all others with the same cores and memory
+   * that cost no less. Trying those other machines gains nothing.
    */
-  coveredBy(machine: CatalogueMachine): CatalogueMachine[] {
+  equivalentsOf(machine: CatalogueMachine): CatalogueMachine[] {
     if (!this.ignoresDisks || machine.available !== undefined) return [machine];
     return this.machines.filter(
       (one) =>
@@ -180,23 +190,27 @@ export class MachineSearch {
     );
   }
 
-  /** Records that the whole cluster needs more of a machine than the role alone did, or cannot use the machine at all. */
+  /**
+   * Records that the whole cluster needs more machines of this kind than the role alone did, or cannot use them at
+   * all.
+   */
   correct(machine: CatalogueMachine, count: number, reason: Message): void {
     const hardware = this.hardwareOf(machine);
-    // A store may be refused for being too large, which says nothing about smaller stores.
-    this.record({ hardware, count, reason, isAlone: this.role !== 'pd' });
+    // Only for PD does the correction bound smaller machines too. A store, for example, may be refused for being too
+    // large, which says nothing about smaller stores.
+    this.record({ hardware, count, reason, isOnlyForThisHardware: this.role !== 'pd' });
   }
 
   /** Records that a machine with less memory than `bytes` is too small for all of its processes. */
   requireMemory(bytes: number, reason: Message): void {
-    for (const { hardware } of this.kinds)
+    for (const { hardware } of this.contenders)
       if (hardware.memoryBytes < bytes)
-        this.record({ hardware, count: Number.POSITIVE_INFINITY, reason, isAlone: true });
+        this.record({ hardware, count: Number.POSITIVE_INFINITY, reason, isOnlyForThisHardware: true });
   }
 
   /** Returns why each machine except the chosen one was rejected. */
   rejections(chosen: Choice | undefined): Rejection[] {
-    return this.kinds.flatMap(({ machine, bound }): Rejection[] => {
+    return this.contenders.flatMap(({ machine, bound }): Rejection[] => {
       const what = message(messages.what, { role: componentNames[this.role], machine: machine.name });
       const { count, reason = message(messages.many), cause = 'machine' } = bound;
       const { available = count } = machine;
@@ -215,118 +229,125 @@ export class MachineSearch {
     return { cpuCores, memoryBytes, ...disk };
   }
 
+  /** Stores a trial, and raises the bounds of the contenders that have no more resources than the tried hardware. */
   private record(trial: Trial): void {
     const key = keyOf(trial.hardware);
-    const nodes = nodesOn(this.wish, this.role, trial.hardware);
+    const nodes = nodesPerMachineOf(this.wish, this.role, trial.hardware);
     this.trials.set(key, trial);
-    for (const kind of this.kinds) {
+    for (const contender of this.contenders) {
       // Several stores use more CPU than one, so a trial bounds only machines with the same number of nodes.
-      const isBound =
-        !trial.isAlone &&
-        trial.count > kind.bound.count &&
-        kind.nodes === nodes &&
-        !this.trials.has(kind.key) &&
-        covers(trial.hardware, kind.hardware);
-      if (isBound || kind.key === key) kind.bound = trial;
+      const raisesBound =
+        !trial.isOnlyForThisHardware &&
+        trial.count > contender.bound.count &&
+        contender.nodes === nodes &&
+        !this.trials.has(contender.key) &&
+        hasAtLeastResourcesOf(trial.hardware, contender.hardware);
+      if (raisesBound || contender.key === key) contender.bound = trial;
     }
   }
 
   /** Raises the bounds by the size of the data. That rules out most small disks without describing a cluster for each. */
   private boundByDisks(storeBytes: number): void {
-    const { places, replicas } = this.arrangement;
-    for (const kind of storeBytes > 0 ? this.kinds : []) {
-      // If each place has a copy of all data, all places have the same number of stores.
-      const step = kind.nodes === 1 && places.length <= replicas ? places.length : 1;
-      const count = step * Math.ceil(storeBytes / kind.hardware.diskBytes / step);
-      if (count > kind.bound.count && !this.trials.has(kind.key)) kind.bound = { count };
+    const { domains, replicas } = this.arrangement;
+    for (const contender of storeBytes > 0 ? this.contenders : []) {
+      // If each failure domain has a copy of all data, all domains have the same number of stores.
+      const step = contender.nodes === 1 && domains.length <= replicas ? domains.length : 1;
+      const count = step * Math.ceil(storeBytes / contender.hardware.diskBytes / step);
+      if (count > contender.bound.count && !this.trials.has(contender.key)) contender.bound = { count };
     }
   }
 
   /**
-   * Returns the hardware to try in order: imaginary machines that bound all machines with the same disk, cores or
-   * memory, and then the machine itself.
+   * Returns the hardware to try, in order. A large catalogue starts with three imaginary machines. Each has this
+   * machine's disk, cores or memory, and the catalogue's maximum of the other two, so its count is a bound for many
+   * real machines. The machine itself comes last.
    */
-  private toTry(machine: CatalogueMachine): Hardware[] {
-    if (this.machines.length <= probesFrom) return [this.hardwareOf(machine)];
-    const most = (key: 'cpuCores' | 'memoryBytes' | 'diskBytes') =>
+  private hardwareToTry(machine: CatalogueMachine): Hardware[] {
+    if (this.machines.length <= probeThreshold) return [this.hardwareOf(machine)];
+    const maxOf = (key: 'cpuCores' | 'memoryBytes' | 'diskBytes') =>
       Math.max(...this.machines.map((one) => one[key]));
-    const memoryBytes = most('memoryBytes');
+    const memoryBytes = maxOf('memoryBytes');
     return [
-      { cpuCores: most('cpuCores'), memoryBytes, diskBytes: machine.diskBytes },
-      { cpuCores: machine.cpuCores, memoryBytes, diskBytes: most('diskBytes') },
-      { cpuCores: most('cpuCores'), memoryBytes: machine.memoryBytes, diskBytes: most('diskBytes') },
+      { cpuCores: maxOf('cpuCores'), memoryBytes, diskBytes: machine.diskBytes },
+      { cpuCores: machine.cpuCores, memoryBytes, diskBytes: maxOf('diskBytes') },
+      { cpuCores: maxOf('cpuCores'), memoryBytes: machine.memoryBytes, diskBytes: maxOf('diskBytes') },
       machine,
     ].map((one) => this.hardwareOf(one));
   }
 
-  /** Returns true if the search is for Compute Nodes. Its counts then include the Write Nodes of the arrangement. */
+  /** Returns true if the search is for TiFlash's Compute Nodes. Its counts then include the arrangement's Write Nodes. */
   private get isOnS3(): boolean {
     return this.role === 'tiflash' && Boolean(this.arrangement.tiflash?.computeNodes);
   }
 
-  /** Describes the smallest cluster with this hardware (the seed), and returns how many machines it needs. */
+  /** Returns how many machines with this hardware the role needs. */
   private count(hardware: Hardware, reserve: Reserve): Counted {
     const { wish, arrangement, role, cpuShare } = this;
     if (this.isOnS3 && hardware.diskBytes < writeNodeDiskBytes) return tooSmall('disk-space');
     const { cpuCores, memoryBytes } = hardware;
-    const own = this.ignoresDisks ? { cpuCores, memoryBytes, diskBytes: seedDiskBytes } : hardware;
-    const key = `${JSON.stringify(arrangement)} ${role} ${keyOf(own)}`;
-    const seed = cached(seedsOf(wish.plan), key, () => seedCluster(wish, arrangement, role, own));
-    const forDisks = this.isOnS3 ? 0 : countForDisks(wish, seed, role, hardware.diskBytes);
-    if (!Number.isFinite(forDisks)) return tooSmall('disk-space');
-    const counted = cached(countsOn(seed, reserve), `${cpuShare} ${wish.options.horizon}`, () =>
-      this.countOn(seed, own, reserve),
+    const seedHardware = this.ignoresDisks ? { cpuCores, memoryBytes, diskBytes: seedDiskBytes } : hardware;
+    const key = `${JSON.stringify(arrangement)} ${role} ${keyOf(seedHardware)}`;
+    const seed = cached(seedCache(wish.plan), key, () => seedCluster(wish, arrangement, role, seedHardware));
+    const diskCount = this.isOnS3 ? 0 : countForDisks(wish, seed, role, hardware.diskBytes);
+    if (!Number.isFinite(diskCount)) return tooSmall('disk-space');
+    const counted = cached(countsCache(seed, reserve), `${cpuShare} ${wish.options.horizon}`, () =>
+      this.countOn(seed, seedHardware, reserve),
     );
-    return forDisks > counted.count ? { ...counted, count: forDisks } : counted;
+    return diskCount > counted.count ? { ...counted, count: diskCount } : counted;
   }
 
+  /** Counts the machines that the role needs at the horizon, by running the search of `size` on the seed `cluster`. */
   private countOn(cluster: Description, hardware: Hardware, reserve: Reserve): Counted {
     const { wish, arrangement, role, cpuShare, runsPd } = this;
-    const least = leastCount(arrangement, role);
+    const minCount = minMachineCount(arrangement, role);
     const works = reserve(cluster.demand).works.map((work) =>
       work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
     );
     const demand = { ...cluster.demand, works };
     const outlook = { month: wish.options.horizon, end: 'mid' } as const;
-    const beyond = runsPd ? beyondPd(demand, outlook.month) : undefined;
-    if (beyond !== undefined) return { count: Number.POSITIVE_INFINITY, reason: beyond, cause: 'load' };
-    const counted = this.isOnS3 ? 'tiflash-compute' : role;
-    const counter = countersOf(cluster, demand).find(({ component }) => component === counted);
+    const pdOverload = runsPd ? pdTimestampProblem(demand, outlook.month) : undefined;
+    if (pdOverload !== undefined)
+      return { count: Number.POSITIVE_INFINITY, reason: pdOverload, cause: 'load' };
+    const countedComponent = this.isOnS3 ? 'tiflash-compute' : role;
+    const counter = countersOf(cluster, demand).find(({ component }) => component === countedComponent);
     const smallest = counter?.smallest(outlook);
     if (smallest?.isAccepted === false) return { count: Number.POSITIVE_INFINITY };
     const fleet = smallest?.fleet ?? placedFleetOf(cluster);
-    const own = (all: Demand): Demand => ({
-      ...all,
-      works: all.works.filter(
+    const demandOfRole = (wholeDemand: Demand): Demand => ({
+      ...wholeDemand,
+      works: wholeDemand.works.filter(
         ({ component }) => roleOf(component) === role || (component === 'pd' && runsPd),
       ),
     });
-    const lack = beyondLimits(fleet, own(demand), outlook).find((one) =>
-      one.component === 'pd'
-        ? runsPd && ['cpu', 'memory'].includes(one.resource)
-        : one.component === 'tiflash-write' || (one.component === counted && !needsNodes(one)),
+    // Find an exceeded limit that this search cannot cure by adding machines.
+    const incurable = beyondLimits(fleet, demandOfRole(demand), outlook).find((usage) =>
+      usage.component === 'pd'
+        ? runsPd && ['cpu', 'memory'].includes(usage.resource)
+        : usage.component === 'tiflash-write' || (usage.component === countedComponent && !needsNodes(usage)),
     );
-    if (lack !== undefined) return tooSmall(lack.resource);
-    const zones = new Set(arrangement.places.map(({ zone }) => zone)).size;
+    if (incurable !== undefined) return tooSmall(incurable.resource);
+    const zones = new Set(arrangement.domains.map(({ zone }) => zone)).size;
     const machines =
-      evenCount(wish, zones, role, smallest) ??
-      Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware));
-    const excess = (other: Reserve) =>
-      cached(excessesOf(fleet, `${outlook.month}`), other, () => {
-        const [worst] = shortfallsOf(fleet, other(own(cluster.demand)), outlook.month);
+      evenlySpreadCount(wish, zones, role, smallest) ??
+      Math.ceil((counter?.count(outlook) ?? 0) / nodesPerMachineOf(wish, role, hardware));
+    const excess = (otherReserve: Reserve) =>
+      cached(excessCache(fleet, `${outlook.month}`), otherReserve, () => {
+        const [worst] = shortfallsOf(fleet, otherReserve(demandOfRole(cluster.demand)), outlook.month);
         return worst === undefined ? 0 : worst.use / worst.limit;
       });
-    const disks = role === 'tikv' ? diskWorkOf(demand, role) : undefined;
+    const diskWork = role === 'tikv' ? diskWorkOf(demand, role) : undefined;
     const writeNodes = this.isOnS3 ? (arrangement.tiflash?.stores ?? 0) : 0;
     return {
-      count: inEveryZone(wish, zones, role, Math.max(least, machines + writeNodes)),
+      count: roundedUpForCloseReads(wish, zones, role, Math.max(minCount, machines + writeNodes)),
       excess,
-      ...(disks && { storeBytes: (boundShare * disks.amount(outlook, least)) / disks.limit }),
+      ...(diskWork && {
+        storeBytes: (diskBoundFactor * diskWork.amount(outlook, minCount)) / diskWork.limit,
+      }),
     };
   }
 }
 
-const middle: Reserve = (demand) => demand;
+const noReserve: Reserve = (demand) => demand;
 
 /**
  * An arbitrary disk size for roles whose disks do not affect the count. Machines that differ only in disks then share
@@ -334,53 +355,23 @@ const middle: Reserve = (demand) => demand;
  */
 const seedDiskBytes = 1e12;
 
-/** A cache of counts for each seed and reserve, keyed by CPU share and horizon. */
-const countsOn = rememberedPair((_seed: Description, _reserve: Reserve) => new Map<string, Counted>());
+/** The counts for each seed and reserve, keyed by CPU share and horizon. */
+const countsCache = rememberedPair((_seed: Description, _reserve: Reserve) => new Map<string, Counted>());
 
-/** A cache of excesses for each fleet. The key needs no role, because a fleet belongs to one seed and so to one role. */
-const excessesOf = remembered((_: Fleet) => new Map<Reserve, number>());
+/** The results of `Counted.excess` for each fleet. The key needs no role, because a fleet belongs to one role's seed. */
+const excessCache = remembered((_: Fleet) => new Map<Reserve, number>());
 
 function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'> {
   const reason = message(messages.small, { resource: message(resourceNames[resource]) });
   return { count: Number.POSITIVE_INFINITY, reason };
 }
 
-/** A cache of seeds. The searches for lower latency, more reserve and the safer design try the same hardware again. */
-const seedsOf = remembered((_: Wish['plan']) => new Map<string, Description>());
-
 /**
- * Describes a cluster with the minimum number of nodes: `role` on this hardware, and the other roles on generic
- * machines.
+ * The seeds for each plan. They are cached because the searches for lower latency, more reserve and the safer design
+ * try the same hardware again.
  */
-function seedCluster(wish: Wish, arrangement: Arrangement, role: Role, hardware: Hardware) {
-  const choice = (own: Role): Choice => ({
-    machine: {
-      ...(own === role ? hardware : (genericCatalogue().find((one) => one.for?.includes(own)) ?? hardware)),
-      name: own,
-    },
-    count: leastCount(arrangement, own),
-  });
-  const candidate = candidateOf(arrangement, choice);
-  if (candidate === undefined) throw new Error('each role has a choice');
-  return describeCandidate(wish, candidate);
-}
+const seedCache = remembered((_: Wish['plan']) => new Map<string, Description>());
 
 function keyOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): string {
   return `${cpuCores} ${memoryBytes} ${diskBytes} ${diskIops} ${diskBytesPerSecond}`;
-}
-
-/**
- * Returns the arrangement with as many Write Nodes as the writes need on the machine with the fewest cores. The
- * search does not vary this number, so it is counted for the high estimate, which covers most futures.
- */
-export function withWriteNodes(wish: Wish, arrangement: Arrangement): Arrangement {
-  const { tiflash } = arrangement;
-  if (!tiflash?.computeNodes) return arrangement;
-  const usable = wish.machines.filter((one) => mayRun(one, 'tiflash') && one.diskBytes >= writeNodeDiskBytes);
-  const [machine] = graded(wish, arrangement, 'tiflash', usable).toSorted((a, b) => a.cpuCores - b.cpuCores);
-  if (machine === undefined) return arrangement;
-  const seed = seedCluster(wish, arrangement, 'tiflash', machine);
-  const counter = countersOf(seed, seed.demand).find(({ component }) => component === 'tiflash-write');
-  const stores = counter?.count({ month: wish.options.horizon, end: 'high' }) ?? 0;
-  return { ...arrangement, tiflash: { ...tiflash, stores: Math.max(stores, tiflash.stores) } };
 }

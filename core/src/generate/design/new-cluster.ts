@@ -1,6 +1,9 @@
 /**
- * Finds the cheapest new cluster for a wish. Proposers suggest candidates, and the checks of the other commands
- * accept or refuse them.
+ * Finds the cheapest new cluster for a wish.
+ *
+ * An *arrangement* is a choice of failure domains, replicas and components. Each arrangement has a *proposer*, which
+ * proposes the cheapest machines for it. The cheapest of all proposals is then checked as the other commands would
+ * check it. If the checks refuse it, its proposer makes a new proposal, and the comparison starts again.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -12,21 +15,28 @@ import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
 import { printBytes } from '../../base/units/print';
 import type { NodeMachine } from '../../model/results/size-result';
-import { share } from '../new/layout';
-import { accept, type Refused } from './accept';
+import { evenShare } from '../new/layout';
+import { acceptOrRefuse, type Refused } from './accept';
 import { arrangementsOf, domainsOf, spreadLevel, versionOf } from './arrangements';
-import { type Accepted, type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
-import { priced } from './bill/bill';
+import {
+  type Accepted,
+  type Attempt,
+  costMessage,
+  type FoundDesign,
+  overBudget,
+  type Rejection,
+} from './attempt';
+import { designCostsOf } from './bill/bill';
 import type { Candidate } from './candidate';
-import { choicesOf, groupsOf } from './candidate';
+import { choicesOf, nodeGroupsOf } from './candidate';
 import type { Hardware } from './catalogue';
 import { type Role, roles } from './catalogue';
-import { filesOf } from './files';
+import { candidateFiles } from './files';
 import { leadersOf } from './leaders';
-import { withWriteNodes } from './machine-search';
 import { type Proposal, Proposer } from './proposer';
-import { nodesOn } from './sharing';
-import { hasPrices, isForTests, levelOf, type Wish } from './wish';
+import { withWriteNodes } from './seed-cluster';
+import { nodesPerMachineOf } from './sharing';
+import { hasPrices, isForTests, survivedLevelOf, type Wish } from './wish';
 
 const messages = {
   level: tr(
@@ -49,7 +59,7 @@ const messages = {
   fewForPods: tr(
     'On Kubernetes, `design` spreads the Pods over at least three zones, and `sites` has {count}',
   ),
-  dearer: tr('It costs {cost}'),
+  costsMore: tr('It costs {cost}'),
   unused: tr('The design does not use {keys} of the plan: it takes machines and prices from `catalogue`.'),
   tiflash: tr(
     'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes. Give it as `workload.analytics`.',
@@ -69,6 +79,7 @@ const messages = {
   ),
 };
 
+/** The keys of `observed` that were measured on particular nodes, and so say nothing about a new cluster. */
 const measuredKeys = [
   'storeUsed',
   'tidbCpu',
@@ -79,16 +90,16 @@ const measuredKeys = [
 ] as const;
 
 /**
- * The most refusals in one search. Each refusal corrects one machine, so a wish that needs more fails for another
- * reason.
+ * The most refusals in one search. Each refusal rules out one machine or count, so a wish that needs more has a
+ * problem that other machines do not solve.
  */
-const refusalsMost = 24;
+const maxRefusals = 24;
 
 /** Returns why no new cluster can be designed for the wish, or undefined if the wish is valid. */
 export function newClusterProblem(wish: Wish): Message | undefined {
   const { plan, problemAt } = wish;
   if (spreadLevel(wish) === undefined) {
-    const problem = message(messages.level, { level: levelOf(wish) });
+    const problem = message(messages.level, { level: survivedLevelOf(wish) });
     return wish.options.flags?.survive
       ? problem
       : problemAt(({ objectives }) => objectives.survive?.at, problem);
@@ -96,80 +107,96 @@ export function newClusterProblem(wish: Wish): Message | undefined {
   const version = versionOf(wish);
   if (plan.proxy !== undefined && !atLeast(version, 'v6.5.0'))
     return problemAt(({ proxy }) => proxy?.at, message(messages.oldProxy, { version }));
-  const key = measuredKeys.find((one) => plan.observed[one] !== undefined);
+  const key = measuredKeys.find((measuredKey) => plan.observed[measuredKey] !== undefined);
   if (key !== undefined)
     return problemAt(({ observed }) => observed[key]?.at, message(messages.observed, { key }));
-  const [, twice] =
-    [...groupBy(plan.sites, ({ zone }) => zone.toLowerCase()).values()].find((own) => own[1]) ?? [];
-  if (twice === undefined) return undefined;
-  const at = plan.sites.indexOf(twice);
-  return problemAt(({ sites }) => sites[at]?.at, message(messages.twice, { zone: twice.zone }));
+  // Find the second site of the first zone that has more than one.
+  const [, duplicateSite] =
+    [...groupBy(plan.sites, ({ zone }) => zone.toLowerCase()).values()].find(
+      (sitesOfZone) => sitesOfZone[1],
+    ) ?? [];
+  if (duplicateSite === undefined) return undefined;
+  const index = plan.sites.indexOf(duplicateSite);
+  return problemAt(({ sites }) => sites[index]?.at, message(messages.twice, { zone: duplicateSite.zone }));
 }
 
-/** Searches for the cheapest new cluster. `copies` lists the numbers of replicas to try. */
-export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]): Steps<Attempt> {
-  const open: { readonly proposer: Proposer; last: Proposal | Rejection }[] = [];
-  for (const arrangement of arrangementsOf(wish, copies)) {
+/** Searches for the cheapest new cluster. `replicaCounts` lists the numbers of replicas to try. */
+export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] = [3, 5]): Steps<Attempt> {
+  // Each contender holds its proposer's latest result. That is a proposal if it has a `cost`, and otherwise a
+  // rejection.
+  const contenders: { readonly proposer: Proposer; last: Proposal | Rejection }[] = [];
+  for (const arrangement of arrangementsOf(wish, replicaCounts)) {
     const proposer = new Proposer(wish, withWriteNodes(wish, arrangement));
-    open.push({ proposer, last: yield* proposer.propose() });
+    contenders.push({ proposer, last: yield* proposer.propose() });
   }
-  if (open.length === 0) return { rejected: [tooFewSites(wish)] };
+  if (contenders.length === 0) return { rejected: [tooFewSites(wish)] };
   const unit = hasPrices(wish) ? 'USD' : 'relative';
-  const costAt = ({ last }: (typeof open)[number]) => ('cost' in last ? last.cost : Number.MAX_VALUE);
+  const proposedCost = ({ last }: (typeof contenders)[number]) =>
+    'cost' in last ? last.cost : Number.MAX_VALUE;
   for (let refusals = 0; ; refusals++) {
-    const best = open.reduce((a, b) => (costAt(b) < costAt(a) - 1e-6 ? b : a));
+    const best = contenders.reduce((a, b) => (proposedCost(b) < proposedCost(a) - 1e-6 ? b : a));
     const { proposer, last } = best;
-    const end = (found?: Found, first: readonly Rejection[] = []): Attempt => ({
+    // Returns the result of the search. It lists as rejected the other arrangements, and the machines that the best
+    // arrangement did not choose.
+    const finish = (found?: FoundDesign, leadingRejections: readonly Rejection[] = []): Attempt => ({
       ...(found && { found }),
       rejected: [
-        ...first,
-        ...open.flatMap((one): Rejection[] => {
-          if (!('cost' in one.last)) return [one.last];
-          const reason = message(messages.dearer, { cost: costMessage(one.last.cost, unit) });
-          return one === best ? [] : [{ cause: 'cost', what: one.proposer.what, reason }];
+        ...leadingRejections,
+        ...contenders.flatMap((contender): Rejection[] => {
+          if (!('cost' in contender.last)) return [contender.last];
+          const reason = message(messages.costsMore, { cost: costMessage(contender.last.cost, unit) });
+          return contender === best ? [] : [{ cause: 'cost', what: contender.proposer.what, reason }];
         }),
         ...proposer.roles.flatMap((role) =>
           proposer.searchOf(role).rejections('cost' in last ? last.candidate.nodes[role] : undefined),
         ),
       ],
     });
-    if (!('cost' in last)) return end();
-    const over = overBudget(wish, last.cost);
-    if (over !== undefined) return end(undefined, [{ cause: 'budget', what: proposer.what, reason: over }]);
-    const verdict = yield* accept(filesOf(wish, last.candidate), wish);
-    if (!('cause' in verdict)) return end(foundOf(wish, last, verdict));
-    const isCorrected = refusals < refusalsMost && correct(wish, proposer, last, verdict);
+    if (!('cost' in last)) return finish();
+    const budgetProblem = overBudget(wish, last.cost);
+    if (budgetProblem !== undefined)
+      return finish(undefined, [{ cause: 'budget', what: proposer.what, reason: budgetProblem }]);
+    const verdict = yield* acceptOrRefuse(candidateFiles(wish, last.candidate), wish);
+    if (!('cause' in verdict)) return finish(foundOf(wish, last, verdict));
+    const isCorrected = refusals < maxRefusals && applyRefusal(wish, proposer, last, verdict);
     best.last = isCorrected
       ? yield* proposer.propose()
       : { cause: verdict.cause, what: proposer.what, reason: verdict.reason };
   }
 }
 
-/** Feeds the refusal of a whole cluster back into the searches. Returns false if no other machine or count would help. */
-function correct(wish: Wish, proposer: Proposer, { candidate }: Proposal, refused: Refused): boolean {
-  const { nodes, places, isPdShared } = candidate;
+/**
+ * Tells the proposer's searches which machines or counts were refused. Returns false if no other machine or count
+ * would help.
+ */
+function applyRefusal(wish: Wish, proposer: Proposer, { candidate }: Proposal, refused: Refused): boolean {
+  const { nodes, domains, isPdShared } = candidate;
+  // `role` is a role that needs another machine. `short` has the components for which `size` orders more nodes.
   const { role, memoryBytes, needsStores, short = [], reason } = refused;
-  const counts = new Map<Role, number>();
+  // The new minimum number of machines for each role. Infinity rules the machine out.
+  const minCounts = new Map<Role, number>();
   for (const { component, count } of short)
     if (component !== 'pd' && component !== 'tiflash-write' && component !== 'tiflash-compute')
-      counts.set(component, Math.ceil(count.mid / nodesOn(wish, component, nodes.tikv.machine)));
-  if (role !== undefined) counts.set(role === 'pd' && isPdShared ? 'tidb' : role, Number.POSITIVE_INFINITY);
+      minCounts.set(component, Math.ceil(count.mid / nodesPerMachineOf(wish, component, nodes.tikv.machine)));
+  if (role !== undefined)
+    minCounts.set(role === 'pd' && isPdShared ? 'tidb' : role, Number.POSITIVE_INFINITY);
   if (needsStores) {
-    // Add one store in each place, or 5 % in a large cluster.
-    const each = Math.ceil(nodes.tikv.count / places.length);
-    counts.set('tikv', places.length * (each + Math.ceil(each / 20)));
+    // Add 5 % more stores in each failure domain, and at least one.
+    const storesPerDomain = Math.ceil(nodes.tikv.count / domains.length);
+    minCounts.set('tikv', domains.length * (storesPerDomain + Math.ceil(storesPerDomain / 20)));
   }
-  for (const { role: own, machine } of choicesOf(candidate)) {
-    const count = counts.get(own);
-    if (count !== undefined) proposer.searchOf(own).correct(machine, count, reason);
-    if (own === role && memoryBytes !== undefined) proposer.searchOf(own).requireMemory(memoryBytes, reason);
+  for (const { role: chosenRole, machine } of choicesOf(candidate)) {
+    const count = minCounts.get(chosenRole);
+    if (count !== undefined) proposer.searchOf(chosenRole).correct(machine, count, reason);
+    if (chosenRole === role && memoryBytes !== undefined)
+      proposer.searchOf(chosenRole).requireMemory(memoryBytes, reason);
   }
-  return counts.size > 0;
+  return minCounts.size > 0;
 }
 
 function tooFewSites(wish: Wish): Rejection {
   const level = spreadLevel(wish) === 'region' ? 'region' : 'zone';
-  const reason = message(level === levelOf(wish) ? messages.few : messages.fewForPods, {
+  const reason = message(level === survivedLevelOf(wish) ? messages.few : messages.fewForPods, {
     level,
     count: domainsOf(wish, level).length,
   });
@@ -185,21 +212,24 @@ function podNote({ nodes }: Candidate): Message {
   return message(messages.pods, { cores: cpuCores, memory: printBytes(memoryBytes, 'binary') });
 }
 
-function foundOf(wish: Wish, { candidate }: Proposal, accepted: Accepted): Found {
-  const { places, replicas, tiflash } = candidate;
+/** Returns the design for an accepted proposal, with notes on what it ignores or assumes. */
+function foundOf(wish: Wish, { candidate }: Proposal, accepted: Accepted): FoundDesign {
+  const { domains, replicas, tiflash } = candidate;
   const hasAnalytics = wish.plan.workload.analytics.length > 0;
   const hasPods = wish.options.platform === 'kubernetes';
-  const zones = [...groupBy([...places.entries()], ([, { zone }]) => zone)];
+  const domainsByZone = [...groupBy([...domains.entries()], ([, { zone }]) => zone)];
   const { root } = wish.plan;
   const prices = asMap(find(root, 'prices')?.value);
-  const unused = [
+  const unusedKeys = [
     ...['hardware', 'hosts'].filter((key) => find(root, key)),
     ...['node', ...roles, ...(hasPrices(wish) ? [] : ['traffic', 's3'])].flatMap((key) =>
       find(prices, key) ? `prices.${key}` : [],
     ),
   ];
-  const nodes = groupsOf(wish, candidate).map(({ component, machine, nodes: count, machines, cost: own }) => {
-    const spread = machines || count;
+  const nodes = nodeGroupsOf(wish, candidate).map(({ component, machine, nodes: count, machines, cost }) => {
+    // The machines are spread evenly over the failure domains. A PD on TiDB's machines has no machines of its own, so
+    // its nodes are spread instead.
+    const spreadCount = machines || count;
     return {
       component,
       machine: machine.name,
@@ -209,19 +239,20 @@ function foundOf(wish: Wish, { candidate }: Proposal, accepted: Accepted): Found
       ...(machines !== count && { machines }),
       added: count,
       byZone: Object.fromEntries(
-        zones.map(([zone, own]) => [
+        domainsByZone.map(([zone, zoneDomains]) => [
           zone,
-          (count / spread) * sum(own.map(([at]) => share(spread, places.length, at))),
+          (count / spreadCount) *
+            sum(zoneDomains.map(([index]) => evenShare(spreadCount, domains.length, index))),
         ]),
       ),
-      costPerMonth: own,
+      costPerMonth: cost,
     };
   });
   return {
     ...accepted,
     candidate,
     notes: [
-      ...(unused.length === 0 ? [] : [message(messages.unused, { keys: unused.join(', ') })]),
+      ...(unusedKeys.length === 0 ? [] : [message(messages.unused, { keys: unusedKeys.join(', ') })]),
       ...(candidate.nodes.monitoring || isForTests(wish)
         ? []
         : [message(hasPods ? messages.noMonitoring : messages.sharedMonitoring)]),
@@ -236,8 +267,8 @@ function foundOf(wish: Wish, { candidate }: Proposal, accepted: Accepted): Found
     ],
     design: {
       replicas,
-      ...priced(wish, accepted.cluster, nodes, hasPrices(wish)),
-      survives: levelOf(wish),
+      ...designCostsOf(wish, accepted.cluster, nodes, hasPrices(wish)),
+      survives: survivedLevelOf(wish),
       limit: accepted.size.bottleneck,
       simulated: accepted.simulated,
       leaders: leadersOf(accepted.files, accepted.cluster),

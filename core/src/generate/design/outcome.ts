@@ -1,6 +1,9 @@
-/** Builds the verdict on the recommended design, and lists the risks of a design. */
+/**
+ * Builds the verdict on the recommended design, and lists the risks of a design. A design without risks is called
+ * sound: its machines are fit for their use, and it is likely to last the horizon.
+ */
 
-import { holdsOf, shortagesOf } from '../../answers/size/futures';
+import { holdingShareOf, shortagesOf } from '../../answers/size/futures';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { isCompanion } from '../../base/facts/hardware';
@@ -13,8 +16,8 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
-import { costMessage, type Found } from './attempt';
-import { largerRegions } from './pd-limit';
+import { costMessage, type FoundDesign } from './attempt';
+import { largerRegionsAdvice } from './pd-limit';
 import { gradeProblemsOf, unacceptedGradeProblems } from './recommend/grades';
 import type { Wish } from './wish';
 
@@ -27,30 +30,30 @@ const messages = {
   enough: tr('Today’s nodes meet the plan'),
   priced: tr('{headline}, for {cost}'),
   summary: tr('{headline}. The cluster costs {cost}.'),
-  tight: tr('The best design is only {share} likely to last {horizon} months'),
+  unlikelyToLast: tr('The best design is only {share} likely to last {horizon} months'),
   unfit: tr('The best design has machines that are not for production'),
   forTests: tr('For tests, not for production: {headline}'),
   testMachines: tr('A cluster for tests, not for production'),
   short: tr('It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.'),
   noQps: tr('The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.'),
-  known: tr('The topology had warnings before, and still has them. `regionwise check` lists them.'),
+  earlierWarnings: tr('The topology had warnings before, and still has them. `regionwise check` lists them.'),
 };
 
 /** Returns true for a finding about a limit that more nodes do not raise, such as PD's limit on Regions. */
-export function isAboutLoad({ code }: Finding): boolean {
+export function isAboutRegionLimit({ code }: Finding): boolean {
   return code === 'resources/region-heartbeats';
 }
 
 /** Returns why a design is not sound: unsuitable machines, or a low chance of lasting. Empty if the design is sound. */
-export function risksOf(wish: Wish, found: Found): Message[] {
+export function risksOf(wish: Wish, found: FoundDesign): Message[] {
   const { horizon } = wish.options;
-  const holds = holdsOf(found.cluster, horizon);
-  const shortages = holds < recommendedShare ? shortagesOf(found.cluster, horizon).slice(0, 1) : [];
+  const likelihood = holdingShareOf(found.cluster, horizon);
+  const shortages = likelihood < recommendedShare ? shortagesOf(found.cluster, horizon).slice(0, 1) : [];
   return [
     ...unacceptedGradeProblems(wish, found).map(({ reason }) => reason),
     ...shortages.map(({ component, resource }) =>
       message(messages.short, {
-        share: printLikelihood(holds),
+        share: printLikelihood(likelihood),
         horizon,
         name: componentNames[component],
         resource: message(resourceNames[resource]),
@@ -59,41 +62,49 @@ export function risksOf(wish: Wish, found: Found): Message[] {
   ];
 }
 
-/** Returns the reasons, other than the risks, why the answer is not `ok`. */
-export function doubtsOf({ size: { outcome }, cluster, findings }: Found): Message[] {
+/** Returns the reasons, other than the risks, why the verdict is not `ok`. */
+export function doubtsOf({ size: { outcome }, cluster, findings }: FoundDesign): Message[] {
   return [
     ...(outcome.status === 'ok'
       ? []
       : [localized((language) => outcome.headline + punctuation(language).stop)]),
-    ...findings.filter(isAboutLoad).flatMap((finding) => [finding.message, ...largerRegions(cluster.demand)]),
+    ...findings
+      .filter(isAboutRegionLimit)
+      .flatMap((finding) => [finding.message, ...largerRegionsAdvice(cluster.demand)]),
     ...(cluster.demand.subject.workload.knowsQueries ? [] : [message(messages.noQps)]),
-    ...(findings.some(({ severity }) => severity === 'warning') ? [message(messages.known)] : []),
+    ...(findings.some(({ severity }) => severity === 'warning') ? [message(messages.earlierWarnings)] : []),
   ];
 }
 
 /** Returns one sentence on the design and its cost. */
-export function sentenceOf(wish: Wish, { design }: Found): Message {
+export function sentenceOf(wish: Wish, { design }: FoundDesign): Message {
   const cost = costMessage(design.costPerMonth, design.costUnit);
   return message(messages.summary, { headline: headlinesOf(design, wish)[0], cost });
 }
 
 /**
- * Returns the verdict from the conditions of `size` and those of the design. The headline describes the design,
- * unless it is not sound.
+ * Returns the verdict from the conditions of the `size` command and those of the design. The headline describes the
+ * design. If the design is not sound, the headline names the risk instead.
  */
-export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
+export function designOutcome(wish: Wish, found: FoundDesign): AnswerOutcome {
   const { size, cluster, findings, design } = found;
-  const { language, from, horizon, onlyCheapest } = wish.options;
-  const wordings = headlinesOf(design, wish);
+  const { language, from: todaysFiles, horizon, onlyCheapest } = wish.options;
+  const plainHeadlines = headlinesOf(design, wish);
   const cost = costMessage(design.costPerMonth, design.costUnit);
-  const priced = wordings.map((one) => message(messages.priced, { headline: one, cost }));
-  const headlines = design.costUnit === 'USD' && !from ? [...priced, ...wordings] : wordings;
+  const pricedHeadlines = plainHeadlines.map((headline) => message(messages.priced, { headline, cost }));
+  const headlines =
+    design.costUnit === 'USD' && !todaysFiles ? [...pricedHeadlines, ...plainHeadlines] : plainHeadlines;
   const { knowsQueries } = cluster.demand.subject.workload;
-  const warning = (isTrue: boolean, ...own: Message[]) =>
-    isTrue ? trouble('warning', ...(own.length > 0 ? own : headlines)) : undefined;
-  const holds = holdsOf(cluster, horizon);
-  const tight = message(messages.tight, { share: printLikelihood(holds), horizon });
-  const unfit =
+  // Returns a warning if the condition is true. Its headlines default to those of the design.
+  const warningIf = (condition: boolean, ...warningHeadlines: Message[]) =>
+    condition
+      ? trouble('warning', ...(warningHeadlines.length > 0 ? warningHeadlines : headlines))
+      : undefined;
+  const likelihood = holdingShareOf(cluster, horizon);
+  const unlikelyHeadline = message(messages.unlikelyToLast, { share: printLikelihood(likelihood), horizon });
+  // The headlines for machines that are not fit for production. They are milder if the wish accepts such machines, as
+  // the wish for a test cluster does.
+  const unfitHeadlines =
     unacceptedGradeProblems(wish, found).length > 0
       ? [message(messages.unfit)]
       : [
@@ -101,42 +112,48 @@ export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
           message(messages.testMachines),
         ];
   const soundness = [
-    { what: 'production', trouble: warning(gradeProblemsOf(wish, found).length > 0, ...unfit) },
-    { what: 'lasts', trouble: warning(holds < recommendedShare, tight) },
+    { what: 'production', trouble: warningIf(gradeProblemsOf(wish, found).length > 0, ...unfitHeadlines) },
+    { what: 'lasts', trouble: warningIf(likelihood < recommendedShare, unlikelyHeadline) },
   ];
   const checks = [
     ...(onlyCheapest ? [] : soundness),
-    ...size.outcome.conditions.map(({ what, status, rests }) => ({
+    ...size.outcome.conditions.map(({ what, status, rests: assumedFacts }) => ({
       what,
       trouble: status === 'ok' ? undefined : trouble(status, ...headlines),
-      rests: [{ sources: rests }],
+      rests: [{ sources: assumedFacts }],
     })),
-    { what: 'pd-regions', trouble: warning(findings.some(isAboutLoad)) },
+    { what: 'pd-regions', trouble: warningIf(findings.some(isAboutRegionLimit)) },
     {
       what: 'workload',
-      trouble: warning(!knowsQueries),
+      trouble: warningIf(!knowsQueries),
       rests: knowsQueries ? [] : [{ sources: ['workload.qps'] }],
     },
-    { what: 'files', trouble: warning(findings.some(({ severity }) => severity === 'warning')) },
+    { what: 'files', trouble: warningIf(findings.some(({ severity }) => severity === 'warning')) },
   ];
   return rendered(verdictOf(checks, headlines), language);
 }
 
 /** Returns headlines for the design, from the longest to the shortest. */
 function headlinesOf(
-  { nodes: all, survives: level }: Found['design'],
+  { nodes: designNodes, survives: level }: FoundDesign['design'],
   { options }: Wish,
 ): [Message, ...Message[]] {
-  const isGrown = options.from !== undefined;
-  // Companions are left to the table. Monitoring would not survive a failure, so the headline must not claim that.
-  const added = all.filter((one) => one.added > 0 && (isGrown || !isCompanion(one.component)));
+  const growsTodaysCluster = options.from !== undefined;
+  // Leave companions out of a new cluster's headline. That headline says that the listed nodes survive a failure,
+  // which is not true of monitoring.
+  const added = designNodes.filter(
+    (one) => one.added > 0 && (growsTodaysCluster || !isCompanion(one.component)),
+  );
   const nodes = listOf(
-    [...groupBy(added, ({ component }) => (isGrown ? component : roleOf(component)))].map(
-      ([component, own]) =>
-        message(messages.nodes, { count: sum(own.map((one) => one.added)), name: componentNames[component] }),
+    [...groupBy(added, ({ component }) => (growsTodaysCluster ? component : roleOf(component)))].map(
+      ([component, componentNodes]) =>
+        message(messages.nodes, {
+          count: sum(componentNodes.map((one) => one.added)),
+          name: componentNames[component],
+        }),
     ),
   );
-  if (isGrown) return [message(added.length === 0 ? messages.enough : messages.add, { nodes })];
+  if (growsTodaysCluster) return [message(added.length === 0 ? messages.enough : messages.add, { nodes })];
   if (level === 'none') return [message(messages.carries, { nodes }), nodes];
   return [
     message(messages.survives, { nodes, level }),

@@ -8,28 +8,35 @@ import { asMap, asScalar, entries } from '../../base/text/tree/walk';
 /** The YAML of the new values, keyed by `section` or `section.key`. Undefined removes a key. */
 export type PlanChanges = Readonly<Record<string, string | undefined>>;
 
-/** Returns the lines of the changed plan, one for each key of a section. Comments are lost. */
+/**
+ * Returns the lines of the changed plan. A section is a top-level key, and each key inside it gets one line. Comments
+ * are lost.
+ */
 export function planLines(root: MapNode | undefined, changes: PlanChanges): string[] {
+  // The YAML of each section: one text, or a text for each of its keys. An empty map is not written.
   const sections = new Map<string, string | Map<string, string>>();
-  for (const { key, value } of filled(root)) {
+  for (const { key, value } of pairsWithValues(root)) {
     if (Object.hasOwn(changes, key.text)) {
-      // A placeholder keeps the key's position. Copying the old value would be wasted work for a long catalogue.
+      // The loop below replaces this section, so store an empty placeholder that keeps its position. That saves
+      // copying the old value, which may be a long catalogue of machines.
       sections.set(key.text, '');
       continue;
     }
-    const inner = asMap(value);
-    const keys = new Map(filled(inner).map((pair) => [pair.key.text, copyInFlow(pair.value)]));
-    sections.set(key.text, inner === undefined ? copyInFlow(value) : keys);
+    const sectionMap = asMap(value);
+    const yamlByKey = new Map(
+      pairsWithValues(sectionMap).map((pair) => [pair.key.text, copyInFlow(pair.value)]),
+    );
+    sections.set(key.text, sectionMap === undefined ? copyInFlow(value) : yamlByKey);
   }
   for (const [path, value] of Object.entries(changes)) {
     const [name = '', key] = path.split('.');
-    const before = sections.get(name);
-    const keys = typeof before === 'object' ? before : new Map<string, string>();
+    const oldSection = sections.get(name);
+    const yamlByKey = typeof oldSection === 'object' ? oldSection : new Map<string, string>();
     if (key === undefined) sections.set(name, value ?? new Map());
     else {
-      if (value === undefined) keys.delete(key);
-      else keys.set(key, value);
-      sections.set(name, keys);
+      if (value === undefined) yamlByKey.delete(key);
+      else yamlByKey.set(key, value);
+      sections.set(name, yamlByKey);
     }
   }
   return [...sections].flatMap(([name, value]) => {
@@ -39,7 +46,7 @@ export function planLines(root: MapNode | undefined, changes: PlanChanges): stri
   });
 }
 
-function filled(map: MapNode | undefined): Pair[] {
+function pairsWithValues(map: MapNode | undefined): Pair[] {
   return (map === undefined ? [] : entries(map)).filter(
     ({ value }) => value !== undefined && asScalar(value)?.text !== '',
   );

@@ -1,4 +1,4 @@
-/** Words the notes about the prices of a built-in catalogue. */
+/** Builds the notes about the prices of the built-in AWS catalogue. */
 
 import { awsInstances, awsOrigins, awsRegion } from '../../base/facts/aws';
 import { formatIn, type Message, message, tr, trAs } from '../../base/messages/message';
@@ -13,7 +13,7 @@ const messages = {
   traffic: tr('Traffic'),
   s3: trAs('storage', 'S3'),
   terms: tr('{region}, on demand'),
-  left: tr('The cost leaves out boot disks, load balancers, EKS, taxes and discounts.'),
+  costsLeftOut: tr('The cost leaves out boot disks, load balancers, EKS, taxes and discounts.'),
   volume: tr('In a name, gp3-2t-4k is a volume of 2 TB with 4,000 IOPS. TiKV’s volumes have {mibps} MiB/s.'),
   local: tr('An instance loses the data on its local disk when it is stopped.'),
 };
@@ -29,15 +29,24 @@ export function priceSourcesOf(wish: Wish): PriceSource[] {
   }));
 }
 
-/** Returns the price sources as comments for the written plan, because the plan's prices are read long after the answer. */
+/**
+ * Returns the price sources as comments for the written plan, so that someone who reads the plan later can tell how
+ * old its prices are.
+ */
 export function priceComments(wish: Wish): string[] {
   const format = formatIn(wish.options.language);
-  return priceSourcesOf(wish).map((one) => `# ${format(priceSourceText, { ...one })}`);
+  return priceSourcesOf(wish).map((source) => `# ${format(priceSourceText, { ...source })}`);
 }
 
 /** Returns what a buyer should know about the AWS machines of a design. */
 export function catalogueNotes(wish: Wish, { nodes }: Pick<Design, 'nodes'>): Message[] {
   if (!isOnAws(wish)) return [];
-  const isLocal = nodes.some(({ component, machine }) => component === 'tikv' && machine in awsInstances);
-  return [message(isLocal ? messages.local : messages.volume, { mibps: tikvMibps }), message(messages.left)];
+  // The name of a machine with a gp3 volume has a suffix, so a bare instance name means a local disk.
+  const hasLocalDisks = nodes.some(
+    ({ component, machine }) => component === 'tikv' && machine in awsInstances,
+  );
+  return [
+    message(hasLocalDisks ? messages.local : messages.volume, { mibps: tikvMibps }),
+    message(messages.costsLeftOut),
+  ];
 }

@@ -1,4 +1,7 @@
-/** Proposes the cheapest machines for all roles of one arrangement, within the available stock and the latency objective. */
+/**
+ * Proposes the cheapest machines for all roles of one arrangement, which fixes the failure domains, the replicas and
+ * the components. The result, a candidate, stays within the available machines and meets the latency objective.
+ */
 
 import { modelledLatency } from '../../answers/objectives/latency';
 import { serviceLines, totalOf } from '../../answers/size/bill';
@@ -10,7 +13,7 @@ import { listOf } from '../../base/messages/punctuation';
 import { mapInSteps, type Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { componentNames } from '../../model/sizing/components';
-import { tooSlow } from './accept';
+import { latencyProblem } from './accept';
 import { type Arrangement, rolesOf } from './arrangements';
 import type { Rejection } from './attempt';
 import { type Candidate, type Choice, candidateOf, choicesOf, machineCost } from './candidate';
@@ -39,23 +42,29 @@ export interface Proposal {
   readonly cost: number;
 }
 
-/** To lower the latency, the CPU limit is reduced in steps of one twentieth, down to one tenth. */
-const [stepsInAll, stepsMost] = [20, 18];
+/**
+ * The search can lower the latency by reducing the CPU limit, so that more of each CPU stays idle. One step takes
+ * 1/20 off the full limit. After the maximum of 18 steps, 1/10 of the limit is left.
+ */
+const [stepsInFullLimit, maxSteps] = [20, 18];
 
+/** The machines that each role must not use. */
 type Banned = Readonly<Partial<Record<Role, readonly CatalogueMachine[]>>>;
 
 export class Proposer {
+  /** The description of the arrangement, such as "3 replicas in 3 zones". */
   readonly what: Message;
   readonly roles: readonly Role[];
   private readonly searches = new Map<string, MachineSearch>();
+  /** The number of steps by which the CPU limit was reduced for the last proposal. */
   private step = 0;
 
   constructor(
     private readonly wish: Wish,
     private readonly arrangement: Arrangement,
   ) {
-    const { level, replicas, places, isPdShared, tiflash } = arrangement;
-    let what = message(messages[level], { replicas, places: places.length });
+    const { level, replicas, domains, isPdShared, tiflash } = arrangement;
+    let what = message(messages[level], { replicas, places: domains.length });
     if (isPdShared) what = message(messages.pdShared, { what });
     if (tiflash) what = message(tiflash.computeNodes > 0 ? messages.s3 : messages.coupled, { what });
     this.what = what;
@@ -65,24 +74,26 @@ export class Proposer {
   /** Returns the cheapest candidate that is not known to fail, or the reason why there is none. */
   *propose(): Steps<Proposal | Rejection> {
     const { wish, what } = this;
-    const first = yield* this.cheapest(0);
-    if (first === undefined) return yield* this.shortage();
+    const atFullLimit = yield* this.cheapest(0);
+    if (atFullLimit === undefined) return yield* this.shortage();
+    // The lowest p99 latency of all tried candidates, which a rejection reports.
     let lowestMs = Number.POSITIVE_INFINITY;
-    const slowness = (candidate: Candidate | undefined) => {
+    const latencyProblemOf = (candidate: Candidate | undefined) => {
       if (candidate === undefined || wish.plan.objectives.p99 === undefined) return undefined;
       const cluster = describeCandidate(wish, candidate);
       lowestMs = Math.min(lowestMs, modelledLatency(cluster).p99?.mid ?? lowestMs);
-      return tooSlow(cluster);
+      return latencyProblem(cluster);
     };
-    const slow = slowness(first);
-    const cheapest = (tried: number) => this.cheapest(tried);
-    function* isFast(tried: number): Steps<boolean> {
-      return !slowness(yield* cheapest(tried));
+    const missedLatency = latencyProblemOf(atFullLimit);
+    const cheapest = (triedStep: number) => this.cheapest(triedStep);
+    function* isFast(triedStep: number): Steps<boolean> {
+      return !latencyProblemOf(yield* cheapest(triedStep));
     }
-    const step = slow === undefined ? 0 : yield* fewestInSteps(isFast, 1, stepsMost);
-    const candidate = step ? yield* this.cheapest(step) : first;
+    // If the full CPU limit misses the latency objective, find the fewest steps of reduction that meet the objective.
+    const step = missedLatency === undefined ? 0 : yield* fewestInSteps(isFast, 1, maxSteps);
+    const candidate = step ? yield* this.cheapest(step) : atFullLimit;
     if (step === undefined || candidate === undefined)
-      return { cause: 'p99', what, reason: slow ?? what, lowestMs };
+      return { cause: 'p99', what, reason: missedLatency ?? what, lowestMs };
     this.step = step;
     const { traffic, s3 } = wish.plan.prices;
     const services =
@@ -92,35 +103,40 @@ export class Proposer {
     return { candidate, cost: machineCost(wish, candidate) + totalOf(services) };
   }
 
-  /** Returns the search for a role, by default the one behind the last proposal. */
+  /**
+   * Returns the search for a role with the CPU limit reduced by `step` steps. By default, that is the search behind
+   * the last proposal.
+   */
   searchOf(role: Role, step = this.step): MachineSearch {
-    const share = role === 'tikv' || role === 'tidb' ? 1 - step / stepsInAll : 1;
+    const cpuShare = role === 'tikv' || role === 'tidb' ? 1 - step / stepsInFullLimit : 1;
     return cached(
       this.searches,
-      `${role} ${share}`,
-      () => new MachineSearch(this.wish, this.arrangement, role, share),
+      `${role} ${cpuShare}`,
+      () => new MachineSearch(this.wish, this.arrangement, role, cpuShare),
     );
   }
 
   /**
-   * Returns the cheapest machines at a `step` of the CPU limit. If several roles together exceed a machine's stock,
-   * one role takes another machine.
+   * Returns the cheapest machines with the CPU limit reduced by `step` steps. If several roles together need more of
+   * a machine than is available, one role takes another machine.
    */
   *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
     const { wish, roles } = this;
-    const found = yield* this.choices(step, banned);
-    const searched = candidateOf(this.arrangement, (role) => found[roles.indexOf(role)]);
-    const candidate = searched && withMonitoring(wish, searched, banned.monitoring ?? []);
+    const roleChoices = yield* this.choices(step, banned);
+    const withoutMonitoring = candidateOf(this.arrangement, (role) => roleChoices[roles.indexOf(role)]);
+    const candidate = withoutMonitoring && withMonitoring(wish, withoutMonitoring, banned.monitoring ?? []);
     if (candidate === undefined) return undefined;
     const choices = choicesOf(candidate).filter(({ count }) => count > 0);
     for (const { machine } of choices) {
-      const users = choices.filter((one) => one.machine === machine);
-      if (sum(users.map(({ count }) => count)) <= (machine.available ?? Number.POSITIVE_INFINITY)) continue;
-      const others = yield* mapInSteps(users, ({ role }) =>
+      const rolesOnMachine = choices.filter((choice) => choice.machine === machine);
+      if (sum(rolesOnMachine.map(({ count }) => count)) <= (machine.available ?? Number.POSITIVE_INFINITY))
+        continue;
+      // Too few of this machine are available. Ban it for each of its roles in turn, and keep the cheapest result.
+      const alternatives = yield* mapInSteps(rolesOnMachine, ({ role }) =>
         this.cheapest(step, { ...banned, [role]: [...(banned[role] ?? []), machine] }),
       );
-      return others
-        .flatMap((one) => one ?? [])
+      return alternatives
+        .flatMap((alternative) => alternative ?? [])
         .sort((a, b) => machineCost(wish, a) - machineCost(wish, b))[0];
     }
     return candidate;
@@ -130,28 +146,37 @@ export class Proposer {
   private *choices(step: number, banned: Banned): Steps<(Choice | undefined)[]> {
     const { odds, tradesTidb } = this.wish;
     const searches = this.roles.map((role) => [this.searchOf(role, step), banned[role] ?? []] as const);
+    // `odds` sets in how many futures the design may run short of a resource. That number covers all roles, so they
+    // are chosen together. Without `odds`, each role gets its own cheapest machines.
     if (odds === undefined)
-      return yield* mapInSteps(searches, ([search, own]) => search.cheapest(new Set(own)));
+      return yield* mapInSteps(searches, ([search, bannedMachines]) =>
+        search.cheapest(new Set(bannedMachines)),
+      );
     return (yield* lastingChoices(searches, odds, tradesTidb)) ?? [];
   }
 
+  /**
+   * Returns why no candidate exists: PD cannot carry the load, no machine suits a role, or too few machines are
+   * available.
+   */
   private *shortage(): Steps<Rejection> {
     const { roles } = this;
     const choices = yield* mapInSteps(roles, (role) => this.searchOf(role, 0).cheapest());
-    const lacking = roles.filter((_, at) => choices[at] === undefined);
-    const beyond = lacking
+    const rolesWithoutChoice = roles.filter((_, index) => choices[index] === undefined);
+    const pdOverload = rolesWithoutChoice
       .flatMap((role) => this.searchOf(role, 0).rejections(undefined))
       .find(({ cause }) => cause === 'load');
-    if (beyond !== undefined) return { ...beyond, what: this.what };
-    const unfit = lacking.filter(
+    if (pdOverload !== undefined) return { ...pdOverload, what: this.what };
+    const rolesWithoutSuitableMachine = rolesWithoutChoice.filter(
       (role) =>
         !this.searchOf(role, 0)
           .rejections(undefined)
           .some(({ cause }) => cause === 'stock'),
     );
-    const named = [unfit, lacking].find(({ length }) => length > 0) ?? roles;
-    const role = listOf(named.map((one) => componentNames[one]));
-    return unfit.length > 0
+    const reportedRoles =
+      [rolesWithoutSuitableMachine, rolesWithoutChoice].find(({ length }) => length > 0) ?? roles;
+    const role = listOf(reportedRoles.map((reportedRole) => componentNames[reportedRole]));
+    return rolesWithoutSuitableMachine.length > 0
       ? { cause: 'machine', what: this.what, reason: message(messages.noMachine, { role }) }
       : { cause: 'stock', what: this.what, reason: message(messages.stock, { role }) };
   }

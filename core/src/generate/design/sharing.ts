@@ -10,20 +10,22 @@ export function mayShare({ plan, options }: Wish, role: 'pd' | 'tikv'): boolean 
 }
 
 /** The most stores on one machine: their ports begin at 20160, and their status ports at 20180. */
-const storesMost = 20;
+const maxStores = 20;
 
 /**
- * Returns the fewest stores that divide the disk into at most 4 TB each, as long as each store keeps the cores and
- * memory for production.
+ * Returns the number of stores for one machine: the fewest that have at most 4 TB of its disk each, but no more than
+ * its cores and memory allow in production.
  */
 export function storesFor({ cpuCores, memoryBytes, diskBytes }: Hardware): number {
-  const store = advisedShapes.physical.tikv;
-  const room = Math.floor(Math.min(cpuCores / store.cpuCores, memoryBytes / store.memoryBytes, storesMost));
-  return Math.max(1, Math.min(room, Math.ceil(diskBytes / advisedStoreBytes)));
+  const advisedStore = advisedShapes.physical.tikv;
+  const affordableStores = Math.floor(
+    Math.min(cpuCores / advisedStore.cpuCores, memoryBytes / advisedStore.memoryBytes, maxStores),
+  );
+  return Math.max(1, Math.min(affordableStores, Math.ceil(diskBytes / advisedStoreBytes)));
 }
 
 /** Returns the number of nodes of a role on one machine. */
-export function nodesOn(wish: Wish, role: Role, hardware: Hardware): number {
+export function nodesPerMachineOf(wish: Wish, role: Role, hardware: Hardware): number {
   return role === 'tikv' && mayShare(wish, role) ? storesFor(hardware) : 1;
 }
 

@@ -1,4 +1,7 @@
-/** Offers cheaper layouts if the workload leaves the smallest production cluster nearly idle. Each layout is tried first. */
+/**
+ * Offers cheaper layouts if the workload leaves the smallest production cluster nearly idle: three machines that each
+ * run all components, or a test cluster. A layout is offered only if it is likely to last the horizon.
+ */
 
 import { serviceLines, totalOf } from '../../answers/size/bill';
 import { holdsAtLeast } from '../../answers/size/futures';
@@ -7,12 +10,12 @@ import type { Steps } from '../../base/steps';
 import { recommendedShare } from '../../model/results/design-result';
 import { layOut } from '../new/layout';
 import { replicas } from '../new/wishes';
-import { accept } from './accept';
-import { leastCount, versionOf } from './arrangements';
-import { type Accepted, costMessage, type Found } from './attempt';
+import { acceptOrRefuse } from './accept';
+import { minMachineCount, versionOf } from './arrangements';
+import { type Accepted, costMessage, type FoundDesign } from './attempt';
 import { type Candidate, choicesOf } from './candidate';
 import { costOf } from './catalogue';
-import { filesOf } from './files';
+import { candidateFiles } from './files';
 import { designNewCluster } from './new-cluster';
 import { forTests, isForTests, type Wish } from './wish';
 
@@ -23,50 +26,65 @@ const messages = {
   tests: tr('For tests, `--environment test` gives a cluster for {cost}.'),
 };
 
-/** Returns the offers. There are none if the load raises any count of the recommended design above its minimum. */
-export function* smallLayouts(wish: Wish, { candidate, design }: Found): Steps<Message[]> {
-  const isLeast =
-    candidate && choicesOf(candidate).every(({ role, count }) => count <= leastCount(candidate, role));
-  if (!isLeast || isForTests(wish)) return [];
+/**
+ * Returns the offers. There are none if the load makes the recommended design use more than the minimum number of
+ * machines for any role.
+ */
+export function* smallLayouts(wish: Wish, { candidate, design }: FoundDesign): Steps<Message[]> {
+  // Only the design of a new cluster has a candidate, which holds its machines.
+  const hasMinimumCounts =
+    candidate && choicesOf(candidate).every(({ role, count }) => count <= minMachineCount(candidate, role));
+  if (!hasMinimumCounts || isForTests(wish)) return [];
+  // The failures of a trial design are neither examined nor simulated.
   const trial = { ...wish, isTrial: true };
-  const tests =
+  const testDesign =
     wish.plan.catalogue.length === 0
       ? (yield* designNewCluster(forTests(trial), [replicas])).found
       : undefined;
   const { costPerMonth, costUnit } = design;
-  const shared = yield* sharedCost(trial, candidate, costUnit === 'USD');
+  const sharedLayoutCost = yield* sharedCost(trial, candidate, costUnit === 'USD');
   const command = `regionwise new --machines 3${candidate.level === 'zone' ? ' --zones 3' : ''}`;
   const { name: machine } = candidate.nodes.tikv.machine;
   const offers = [
-    [messages.shared, shared],
-    [messages.tests, tests && isLasting(wish, tests) ? tests.design.costPerMonth : undefined],
+    [messages.shared, sharedLayoutCost],
+    [
+      messages.tests,
+      testDesign && isLikelyToLast(wish, testDesign) ? testDesign.design.costPerMonth : undefined,
+    ],
   ] as const;
-  return offers.flatMap(([words, cost = costPerMonth]) =>
-    cost < costPerMonth ? message(words, { machine, command, cost: costMessage(cost, costUnit) }) : [],
+  // Offer a layout only if it has a cost, and that cost is below the cost of the recommended design.
+  return offers.flatMap(([template, cost = costPerMonth]) =>
+    cost < costPerMonth ? message(template, { machine, command, cost: costMessage(cost, costUnit) }) : [],
   );
 }
 
-/** Returns what three of the design's TiKV machines cost, if they last with all processes on them. Source: TiDB documentation, three-nodes-hybrid-deployment. */
+/**
+ * Returns the cost of three of the design's TiKV machines that each run TiKV, TiDB and PD. Returns undefined if that
+ * layout does not suit the design or would not last. Source: TiDB documentation, three-nodes-hybrid-deployment.
+ */
 function* sharedCost(wish: Wish, candidate: Candidate, isPriced: boolean): Steps<number | undefined> {
-  const { level, places, tiflash, companions = [] } = candidate;
+  const { level, domains, tiflash, companions = [] } = candidate;
   const { tikv } = candidate.nodes;
-  const isPlain = (level === 'host' || level === 'zone') && tiflash === undefined && companions.length === 0;
-  if (!isPlain || tikv.count !== replicas || wish.options.platform === 'kubernetes') return undefined;
-  const zones = { count: places.length, given: places.map(({ zone }) => zone) };
+  const hasOnlyBasicComponents =
+    (level === 'host' || level === 'zone') && tiflash === undefined && companions.length === 0;
+  if (!hasOnlyBasicComponents || tikv.count !== replicas || wish.options.platform === 'kubernetes')
+    return undefined;
+  const zones = { count: domains.length, given: domains.map(({ zone }) => zone) };
   const layout = {
     ...layOut({ platform: 'tiup', machines: { count: replicas }, zones }),
     version: versionOf(wish),
   };
-  const verdict = yield* accept(
-    filesOf(wish, { ...candidate, nodes: { tikv, tidb: tikv, pd: tikv } }, layout),
+  const verdict = yield* acceptOrRefuse(
+    candidateFiles(wish, { ...candidate, nodes: { tikv, tidb: tikv, pd: tikv } }, layout),
     wish,
   );
-  if ('cause' in verdict || verdict.size.outcome.status === 'warning' || !isLasting(wish, verdict))
+  if ('cause' in verdict || verdict.size.outcome.status === 'warning' || !isLikelyToLast(wish, verdict))
     return undefined;
   const services = isPriced ? serviceLines(verdict.cluster, wish.options.horizon) : [];
   return replicas * costOf(tikv.machine) + totalOf(services);
 }
 
-function isLasting({ options }: Wish, { cluster }: Accepted): boolean {
+/** Returns true if the nodes are enough until the horizon in at least `recommendedShare` of the futures. */
+function isLikelyToLast({ options }: Wish, { cluster }: Accepted): boolean {
   return holdsAtLeast(cluster, options.horizon, recommendedShare);
 }

@@ -3,7 +3,7 @@
  * machines to choose from.
  */
 
-import { usualHorizon } from '../../answers/size/count-nodes';
+import { defaultHorizon } from '../../answers/size/count-nodes';
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFindings } from '../../base/findings/syntax';
 import { type Language, type Message, message, tr } from '../../base/messages/message';
@@ -27,7 +27,7 @@ import { awsPlanPrices } from '../plan/aws-prices';
 import { awsCatalogue, awsTestMachines } from './aws-catalogue';
 import { genericCatalogue, genericTestMachines } from './catalogue';
 import { type PlanChanges, planLines } from './plan-lines';
-import type { Odds, Reserve } from './recommend/room';
+import type { Odds, Reserve } from './recommend/future-loads';
 
 /** The flags that override a key of the plan. */
 const planFlags = {
@@ -70,14 +70,17 @@ export interface Wish {
   readonly machines: readonly CatalogueMachine[];
   /** The options, with the defaults filled in. */
   readonly options: DesignOptions & { readonly horizon: number; readonly platform: Platform };
-  /** The change to the demand that nodes are counted for. By default, the middle estimates are used. */
+  /**
+   * A function that raises the demand for which nodes are counted, to leave spare capacity. By default, the middle
+   * estimates are used.
+   */
   readonly reserve?: Reserve;
   /**
-   * How many futures a new cluster may miss over all resources. `reserve` then allows that number for each single
-   * resource.
+   * The number of futures in which a new cluster may run short of any resource. If this is set, `reserve` lets each
+   * single resource run short in that same number of futures.
    */
   readonly odds?: Odds;
-  /** True if TiDB's count may differ from what its own load needs, to meet the odds at a lower cost. */
+  /** True if TiDB may have more or fewer servers than its own load needs, where that meets `odds` at a lower cost. */
   readonly tradesTidb?: boolean;
   /** The lowest grade that a new cluster's machines may have. By default, any machine is allowed. */
   readonly grade?: Grade;
@@ -85,7 +88,10 @@ export interface Wish {
   readonly isTrial?: boolean;
   /** The keys of `prices` that come from the built-in catalogue, and not from the user. */
   readonly listPrices?: readonly (keyof typeof awsPlanPrices)[];
-  /** Prefixes a problem with the position of a key in the user's file. A key that came from a flag has no position. */
+  /**
+   * Prefixes a problem with the position of a key in the user's file. `place` finds the key in the plan. A key that
+   * came from a flag has no position.
+   */
   readonly problemAt: (place: (plan: Plan) => Place | undefined, problem: Message) => Message;
 }
 
@@ -105,66 +111,73 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   const parsed = parseFile(file?.path ?? 'topology.plan.yaml', file?.text ?? '');
   if (readParsed(parsed).clusters.length > 0)
     return { ok: false, problem: message(messages.topology, { path: parsed.path }) };
-  const own = readPlan(parsed);
+  const original = readPlan(parsed);
   const problemAt: Wish['problemAt'] = (place, problem) => {
-    const at = place(own.plan);
+    const at = place(original.plan);
     if (at === undefined) return problem;
     const { line, character } = new LineIndex(parsed.text).position(absolute(at).from);
     return message(messages.located, { where: `${parsed.path}:${line + 1}:${character + 1}`, problem });
   };
-  const error = [...syntaxFindings(parsed, false), ...own.findings].find(isError);
+  const error = [...syntaxFindings(parsed, false), ...original.findings].find(isError);
   if (error !== undefined) return { ok: false, problem: problemAt(() => error.at, error.message) };
-  if (currencyOf(own.plan) !== 'USD')
+  if (currencyOf(original.plan) !== 'USD')
     return { ok: false, problem: problemAt((plan) => pricesOf(plan)[0]?.at, message(messages.currency)) };
-  const [size, second] = sizeFlags.filter((flag) => options.flags?.[flag] !== undefined);
-  if (size !== undefined && second !== undefined)
-    return { ok: false, problem: message(messages.twoSizes, { size, second }) };
+  const [sizeFlag, secondSizeFlag] = sizeFlags.filter((flag) => options.flags?.[flag] !== undefined);
+  if (sizeFlag !== undefined && secondSizeFlag !== undefined)
+    return { ok: false, problem: message(messages.twoSizes, { size: sizeFlag, second: secondSizeFlag }) };
   const changes: Record<string, string | undefined> = { ...options.changes };
-  // A flag replaces the plan's size, whichever key has it.
-  for (const flag of sizeFlags) if (size !== undefined && flag !== size) changes[planFlags[flag]] = undefined;
+  // A size flag replaces the plan's amount of data, so the other keys for that amount are removed.
+  for (const flag of sizeFlags)
+    if (sizeFlag !== undefined && flag !== sizeFlag) changes[planFlags[flag]] = undefined;
   for (const [flag, text] of Object.entries(options.flags ?? {})) {
     const key = Object.entries(planFlags).find(([name]) => name === flag)?.[1];
     if (text === undefined || key === undefined) continue;
-    // `new` uses the word `nothing` for `none`.
+    // Accept `nothing`, which is the word that the `new` command uses for `none`.
     const value = flag === 'survive' && text === 'nothing' ? 'none' : text.trim();
     changes[key] = /^\w[\w ./%]*$/.test(value) ? value : doubleQuoted(value);
-    const wrong = reread(own.plan, changes).findings.find(isError);
-    if (wrong !== undefined)
+    const flagError = reread(original.plan, changes).findings.find(isError);
+    if (flagError !== undefined)
       return {
         ok: false,
-        problem: message(messages.located, { where: `--${flag}`, problem: wrong.message }),
+        problem: message(messages.located, { where: `--${flag}`, problem: flagError.message }),
       };
   }
-  const { plan } = reread(own.plan, changes);
+  const { plan } = reread(original.plan, changes);
   const machines = plan.catalogue.length > 0 ? plan.catalogue : builtInMachines(plan);
-  const { horizon = usualHorizon, platform = 'tiup' } = options;
-  const asked = { plan, machines, options: { ...options, horizon, platform }, problemAt };
-  const wish = options.from === undefined ? withListPrices(asked) : asked;
+  const { horizon = defaultHorizon, platform = 'tiup' } = options;
+  const baseWish = { plan, machines, options: { ...options, horizon, platform }, problemAt };
+  const wish = options.from === undefined ? withListPrices(baseWish) : baseWish;
   if (survivalOf(wish).unit === 'nothing' && plan.objectives.rto !== undefined)
     return { ok: false, problem: problemAt(({ objectives }) => objectives.rto?.at, message(messages.rto)) };
+  // A budget needs prices. With `--from`, they may come from today's plan, so they are checked later.
   return plan.objectives.budget === undefined || hasPrices(wish) || options.from !== undefined
     ? { ok: true, result: wish }
     : { ok: false, problem: problemAt(({ objectives }) => objectives.budget?.at, message(messages.budget)) };
 }
 
-/** Returns the wish with changed keys in its plan. Its machines stay the same. */
-export function changed(wish: Wish, changes: PlanChanges): Wish {
-  const listed = Object.fromEntries((wish.listPrices ?? []).map((key) => [`prices.${key}`, undefined]));
-  return withListPrices({ ...wish, plan: reread(wish.plan, { ...listed, ...changes }).plan });
+/**
+ * Returns the wish with changed keys in its plan. Its machines stay the same, and the built-in prices that it needs
+ * are chosen again.
+ */
+export function withPlanChanges(wish: Wish, changes: PlanChanges): Wish {
+  const listPriceRemovals = Object.fromEntries(
+    (wish.listPrices ?? []).map((key) => [`prices.${key}`, undefined]),
+  );
+  return withListPrices({ ...wish, plan: reread(wish.plan, { ...listPriceRemovals, ...changes }).plan });
 }
 
 /** Returns the wish for a test cluster, on the built-in machines. */
 export function forTests(wish: Wish): Wish {
-  const own = changed(wish, { environment: 'test' });
-  return { ...own, machines: builtInMachines(own.plan) };
+  const testWish = withPlanChanges(wish, { environment: 'test' });
+  return { ...testWish, machines: builtInMachines(testWish.plan) };
 }
 
 /** Returns the built-in machines for a plan. A test cluster may also use the small ones. */
 function builtInMachines(plan: Plan): CatalogueMachine[] {
-  const [usual, small] = isOnAws({ plan })
+  const [productionMachines, testMachines] = isOnAws({ plan })
     ? [awsCatalogue, awsTestMachines]
     : [genericCatalogue, genericTestMachines];
-  return [...(isForTests({ plan }) ? small() : []), ...usual()];
+  return [...(isForTests({ plan }) ? testMachines() : []), ...productionMachines()];
 }
 
 export function isForTests({ plan }: Pick<Wish, 'plan'>): boolean {
@@ -176,14 +189,14 @@ export function isOnAws({ plan }: Pick<Wish, 'plan'>): boolean {
 }
 
 /**
- * Adds the catalogue's prices that the cluster needs and the plan lacks. With `--from`, `wishFor` first adds today's
- * prices.
+ * Adds the AWS list prices of traffic and S3, if the cluster needs them and the plan lacks them. With `--from`, this
+ * happens only after the prices of today's plan were copied, so that today's prices take precedence.
  */
 function withListPrices(wish: Wish): Wish {
   if (!isOnAws(wish)) return wish;
   const { plan, options } = wish;
   const isNeeded = {
-    traffic: ['zone', 'region'].includes(levelOf(wish)) || options.platform === 'kubernetes',
+    traffic: ['zone', 'region'].includes(survivedLevelOf(wish)) || options.platform === 'kubernetes',
     s3: keepsBackups(plan) || (hasTiFlashTables(plan) && options.from === undefined),
   };
   const listPrices = (['traffic', 's3'] as const).filter((key) => isNeeded[key] && !plan.prices[key]);
@@ -201,16 +214,17 @@ export function survivalOf({ plan }: Pick<Wish, 'plan'>): SurviveLevel {
 }
 
 /** Returns the level that a design must survive, in lower case and without the Kubernetes prefix. */
-export function levelOf(wish: Wish): string {
+export function survivedLevelOf(wish: Wish): string {
   return levelWord(survivalOf(wish).value).toLowerCase();
 }
 
+/** Applies the changes to a plan, and parses it again. */
 function reread({ root, path, catalogue }: Plan, changes: PlanChanges) {
   // The list of machines is long, and no other key depends on it, so it is not parsed again.
-  const keepsList = catalogue.length > 0 && !('catalogue' in changes);
-  const lines = planLines(root, keepsList ? { ...changes, catalogue: undefined } : changes);
+  const keepsCatalogue = catalogue.length > 0 && !('catalogue' in changes);
+  const lines = planLines(root, keepsCatalogue ? { ...changes, catalogue: undefined } : changes);
   const read = readPlan(parseFile(path, `${lines.join('\n')}\n`));
-  return keepsList ? { ...read, plan: { ...read.plan, catalogue } } : read;
+  return keepsCatalogue ? { ...read, plan: { ...read.plan, catalogue } } : read;
 }
 
 function isError({ severity }: Finding): boolean {

@@ -8,7 +8,7 @@ import { choice, type Question } from '../new/question';
 import { questions } from '../new/questions';
 import type { Platform } from '../new/wishes';
 import { askInTurn } from '../plan/ask';
-import { type KeyQuestion, unknown, writes, writesKey } from '../plan/question';
+import { acceptWithEntries, acceptWithKey, type KeyQuestion, unknownAnswer } from '../plan/question';
 import { dataQuestion, growthQuestion, growthText, platformQuestion, qpsQuestion } from '../plan/workload';
 
 export type WizardStep =
@@ -18,7 +18,11 @@ export type WizardStep =
   /** What to design. `plan` is the text of the new plan, and is absent if the user already has a plan. */
   | { readonly wish: { readonly platform: Platform; readonly plan?: string } };
 
-const rows: readonly KeyQuestion[] = [
+/**
+ * The questions, in the order in which they are asked. `entries` converts an answer to the keys that it writes into
+ * the plan.
+ */
+const workloadQuestions: readonly KeyQuestion[] = [
   platformQuestion,
   {
     ...dataQuestion,
@@ -27,12 +31,15 @@ const rows: readonly KeyQuestion[] = [
       choice('machines', tr('I know the number of machines'), tr('lay the cluster out on them')),
     ],
   },
-  { ...qpsQuestion, entries: (answer) => (answer === unknown ? writes() : qpsQuestion.entries(answer)) },
+  {
+    ...qpsQuestion,
+    entries: (answer) => (answer === unknownAnswer ? acceptWithEntries() : qpsQuestion.entries(answer)),
+  },
   {
     ...growthQuestion,
     title: tr('How fast do the data and the QPS grow?'),
     entries: (answer) =>
-      writes(
+      acceptWithEntries(
         ...['growth', 'qpsGrowth'].map((key) => ({ path: ['workload', key], yaml: growthText(answer) })),
       ),
   },
@@ -45,7 +52,7 @@ const rows: readonly KeyQuestion[] = [
       choice('region', tr('Any one region'), tr('takes three regions')),
     ],
     suggested: 'zone',
-    entries: (answer) => writesKey('objectives.survive', quantityText(answer)),
+    entries: (answer) => acceptWithKey('objectives.survive', quantityText(answer)),
   },
 ];
 
@@ -58,14 +65,15 @@ export function askWorkload(
   options: StarterOptions & { readonly hasPlan?: boolean },
 ): WizardStep {
   const { language, hasPlan = false } = options;
+  // A user who knows the number of machines continues with the questions of `new`.
   if (answers[dataQuestion.id] === 'machines') {
     const next = beginCluster(answers, options);
     if ('files' in next) return next;
-    // Choosing `machines` was a step too.
+    // Count one more step, because the user has already answered the question about the data, with `machines`.
     const { step, steps } = next.question;
     return { question: { ...next.question, step: step + 1, steps: steps + 1 } };
   }
-  const next = askInTurn(hasPlan ? [platformQuestion] : rows, 'topology.plan.yaml', {
+  const next = askInTurn(hasPlan ? [platformQuestion] : workloadQuestions, 'topology.plan.yaml', {
     text: '',
     answers,
     language,

@@ -1,4 +1,10 @@
-/** Adds new output to the files of an earlier import, and keeps what the user has written in them. */
+/**
+ * Adds new command output to the files of an earlier import, and keeps what the user has written in them. An
+ * `Inventory` holds the facts from one source. A YAML file is updated by a three-way merge of:
+ * - the user's text,
+ * - the text that is generated from the earlier facts alone,
+ * - the text that is generated from the earlier facts and the new output.
+ */
 
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -11,10 +17,10 @@ import { readPasted } from '../../input/import/read';
 import { serverSections } from '../../input/schemas/tiup/topology';
 import type { InputFile } from '../../workspace/files';
 import { planPath } from '../../workspace/plans';
-import { type Earlier, type EarlierImport, readEarlier } from './earlier';
+import { type EarlierFacts, type EarlierImport, readEarlier } from './earlier';
 import { dumpPath, fromDump } from './from-dumps';
 import { type Imported, type ImportOptions, importFiles } from './import';
-import { withoutOutdatedNotes, withShownOf } from './renewed-comments';
+import { withoutOutdatedNotes, withRenewedDirectives } from './renewed-comments';
 
 const messages = {
   notImported: tr(
@@ -30,8 +36,10 @@ const messages = {
   keptMore: tr('{path} keeps {count} more values that differ from the output.'),
 };
 
-const keptNamedMost = 5;
-const importMark = /^# (?:Imported by Regionwise|由 Regionwise 导入)/m;
+/** The most conflicting values of one file that get a warning of their own. */
+const maxKeptWarnings = 5;
+/** Matches the comment that an import writes at the top of its files, in English or Chinese. */
+const importHeading = /^# (?:Imported by Regionwise|由 Regionwise 导入)/m;
 
 /**
  * The result of an addition. `isUnrelated` means that the output does not belong to the earlier files, and may be
@@ -51,73 +59,89 @@ export function addToImport(
 ): Addition {
   const textOf = (path: string) => folder.files.find((file) => file.path === path)?.text;
   const earlier = readEarlier(folder);
-  const news = files.flatMap(({ text }) => {
+  const newInventories = files.flatMap(({ text }) => {
     const read = readPasted(text);
     return read?.ok ? read.result : [];
   });
   const unrelated = (template: Template) =>
     ({ ok: false, isUnrelated: true, problem: message(template, { path: folder.topology }) }) as const;
-  const isMarked = importMark.test(textOf(folder.topology) ?? textOf(planPath(folder.topology)) ?? '');
-  if (!isMarked && !earlier.cluster?.shown?.unseen.size) return unrelated(messages.notImported);
-  if (isOtherCluster(earlier, news)) return unrelated(messages.otherCluster);
+  // An imported file is recognised by its heading. The user may have deleted that, so a second comment counts too: the
+  // list of the facts that the import could not see (`shown.unseen`).
+  const hasImportHeading = importHeading.test(
+    textOf(folder.topology) ?? textOf(planPath(folder.topology)) ?? '',
+  );
+  if (!hasImportHeading && !earlier.cluster?.shown?.unseen.size) return unrelated(messages.notImported);
+  if (isOtherCluster(earlier, newInventories)) return unrelated(messages.otherCluster);
 
-  const after = importFiles(files, { ...options, earlier: stillValid(earlier, news) });
+  const after = importFiles(files, { ...options, earlier: stillValid(earlier, newInventories) });
   if (!after.ok) return after;
-  const again = ({ nodes, dumps }: Earlier, rest: Inventory = {}) => {
-    const answer = importFiles([], { ...options, earlier: [rest, nodes, { dumps }] });
+  // Generates the files of an import from facts that were read back, without new output.
+  const reimport = ({ nodes, dumps }: EarlierFacts, otherFacts: Inventory = {}) => {
+    const answer = importFiles([], { ...options, earlier: [otherFacts, nodes, { dumps }] });
     return answer.ok ? answer.result : undefined;
   };
-  const before = again(earlier);
-  const newDumps = news.flatMap(({ dumps = [] }) => dumps.map(({ kind }) => dumpPath(kind)));
+  const before = reimport(earlier);
+  const newDumps = newInventories.flatMap(({ dumps = [] }) => dumps.map(({ kind }) => dumpPath(kind)));
   const warnings: Message[] = [];
   const written: (InputFile & { readonly name: string })[] = [];
+  // Combine each generated file with the user's version. A dump (`state/`) is replaced if the output has a new dump of
+  // its kind, an SQL file gains the new statements, and a YAML file is merged.
   for (const { path: name } of after.result.files) {
-    const path = ownPath(name, folder);
+    const path = pathInFolder(name, folder);
     const [edited, text] = [textOf(path), textIn(after.result, name)];
     if (name.startsWith('state/') && !newDumps.includes(name)) continue;
     if (edited === undefined || name.startsWith('state/')) written.push({ name, path, text });
-    else if (name.endsWith('.sql')) written.push({ name, path, text: withNewLines(edited, text) });
+    else if (name.endsWith('.sql')) written.push({ name, path, text: withNewStatements(edited, text) });
     else {
       const merged = mergeDocuments(path, edited, textIn(before, name), text, warnings);
       if (merged === undefined) return { ok: false, problem: message(messages.notYaml, { path }) };
-      written.push({ name, path, text: name === 'topology.yaml' ? withShownOf(text, merged) : merged });
+      written.push({
+        name,
+        path,
+        text: name === 'topology.yaml' ? withRenewedDirectives(text, merged) : merged,
+      });
     }
   }
 
-  const now = readEarlier({
+  // Import again with all facts in the old files and in the merged ones. That shows which generated comments are
+  // outdated, and what is still missing.
+  const mergedImport = readEarlier({
     ...folder,
     files: [...written, ...folder.files.filter(({ path }) => written.every((one) => one.path !== path))],
   });
-  const [wholeBefore, whole = after.result] = [again(earlier, earlier.rest), again(now, now.rest)];
-  const changed = written
+  const [completeBefore, completeAfter = after.result] = [
+    reimport(earlier, earlier.otherFacts),
+    reimport(mergedImport, mergedImport.otherFacts),
+  ];
+  const changedFiles = written
     .map(({ name, path, text }) => ({
       path,
       text: name.endsWith('.yaml')
-        ? withoutOutdatedNotes(text, textIn(wholeBefore, name), textIn(whole, name))
+        ? withoutOutdatedNotes(text, textIn(completeBefore, name), textIn(completeAfter, name))
         : text,
     }))
     .filter(({ path, text }) => text !== textOf(path));
   const { result } = after.result;
-  const all = [...result.warnings, ...warnings.map((one) => render(one, options.language))];
-  // A plan does not name policies, so only the new output can show that one is missing.
-  const policies = result.missing.filter(({ command }) => /PLACEMENT POLICY/.test(command));
+  const allWarnings = [...result.warnings, ...warnings.map((one) => render(one, options.language))];
+  // Placement policies are not read back from the files, so only the new output can show that one is missing.
+  const missingPolicies = result.missing.filter(({ command }) => /PLACEMENT POLICY/.test(command));
   return {
     ok: true,
     result: {
-      files: changed,
+      files: changedFiles,
       result: {
         ...result,
-        outcome: { ...whole.result.outcome, status: all.length > 0 ? 'warning' : 'ok' },
-        files: changed.map(({ path }) => path),
-        missing: [...policies, ...whole.result.missing],
-        warnings: all,
+        outcome: { ...completeAfter.result.outcome, status: allWarnings.length > 0 ? 'warning' : 'ok' },
+        files: changedFiles.map(({ path }) => path),
+        missing: [...missingPolicies, ...completeAfter.result.missing],
+        warnings: allWarnings,
       },
     },
   };
 }
 
 /** Returns the path of an imported file in the user's folder, in which the topology may have been renamed. */
-function ownPath(name: string, { topology }: EarlierImport): string {
+function pathInFolder(name: string, { topology }: EarlierImport): string {
   if (name === 'topology.yaml') return topology;
   return name === 'topology.plan.yaml' ? planPath(topology) : name;
 }
@@ -131,50 +155,56 @@ function textIn(imported: Imported | undefined, name: string): string {
  * Returns true if the output has nodes of components that the topology also has, but none of these nodes is in the
  * topology.
  */
-function isOtherCluster({ cluster }: Earlier, news: readonly Inventory[]): boolean {
+function isOtherCluster({ cluster }: EarlierFacts, newInventories: readonly Inventory[]): boolean {
   if (cluster === undefined) return false;
   const roles = new Set(cluster.instances.map(({ role }) => role));
-  const parts = [...news, ...news.flatMap(({ dumps = [] }) => dumps.map(fromDump))];
+  const parts = [...newInventories, ...newInventories.flatMap(({ dumps = [] }) => dumps.map(fromDump))];
   const nodes = parts.flatMap((part) => part.nodes ?? []).filter(({ component }) => roles.has(component));
   return nodes.length > 0 && !nodes.some(instanceFinder(cluster, nodes));
 }
 
 /**
- * Returns the parts of the earlier import that the new output does not replace. PD's settings come in parts, so they
- * are kept for merging.
+ * Returns the facts of the earlier import that the new output does not replace. A dump of PD's settings may be
+ * partial, so the old one is kept for merging.
  */
-function stillValid({ cluster, nodes: part, dumps }: Earlier, news: readonly Inventory[]): Inventory[] {
-  const listed = news.flatMap((one) => one.nodes ?? []);
-  const finder = cluster && instanceFinder(cluster, listed);
-  // A dump does not clear a state that TiUP or Kubernetes has shown, because PD may notice a failure later.
-  const seen = new Set(listed.flatMap((node) => (node.state && finder?.(node)?.id) ?? []));
-  const hasLeader = listed.some(({ isLeader }) => isLeader);
-  const nodes = part.nodes?.map(({ state, isLeader, ...node }) => ({
+function stillValid(
+  { cluster, nodes: earlierInventory, dumps }: EarlierFacts,
+  newInventories: readonly Inventory[],
+): Inventory[] {
+  const newNodes = newInventories.flatMap((one) => one.nodes ?? []);
+  const findInstance = cluster && instanceFinder(cluster, newNodes);
+  // Drop a node's old state, such as Down, only if the new output lists a state for that node. A state in a dump does
+  // not count, because PD may notice a failure later than TiUP or Kubernetes.
+  const idsWithNewState = new Set(newNodes.flatMap((node) => (node.state && findInstance?.(node)?.id) ?? []));
+  const hasLeader = newNodes.some(({ isLeader }) => isLeader);
+  const nodes = earlierInventory.nodes?.map(({ state, isLeader, ...node }) => ({
     ...node,
-    ...(state !== undefined && !seen.has(node.address) && { state }),
+    ...(state !== undefined && !idsWithNewState.has(node.address) && { state }),
     ...(isLeader && !hasLeader && { isLeader }),
   }));
-  const machines = [...(part.machines ?? [])].filter(
-    ([name]) => !news.some((one) => one.machines?.has(name)),
+  const machines = [...(earlierInventory.machines ?? [])].filter(
+    ([name]) => !newInventories.some((one) => one.machines?.has(name)),
   );
-  const kinds = new Set(news.flatMap((one) => one.dumps ?? []).map(({ kind }) => kind));
+  const newDumpKinds = new Set(newInventories.flatMap((one) => one.dumps ?? []).map(({ kind }) => kind));
   return [
-    { ...part, nodes: nodes ?? [], machines: new Map(machines) },
-    { dumps: dumps.filter(({ kind }) => kind === 'config' || !kinds.has(kind)) },
+    { ...earlierInventory, nodes: nodes ?? [], machines: new Map(machines) },
+    { dumps: dumps.filter(({ kind }) => kind === 'config' || !newDumpKinds.has(kind)) },
   ];
 }
 
 const sizeKeys = ['data', 'innodbSize', 'exportSize', 'sizeOnDisk'];
 
-const rules: MergeRules = {
+/** How the merge matches two texts: `namesOf` returns the identities of a list item, and `pairOf` finds a key in a map. */
+const mergeRules: MergeRules = {
   namesOf: (item, path) => {
     const value = (key: string) => textAt(item, key);
     const section = serverSections.find(({ name }) => name === path);
     if (section === undefined) return [value('name')?.toLowerCase() ?? ''];
-    // An import may have guessed one of the two ports that identify a TiFlash.
+    // An instance is identified by its host and main port. A TiFlash also matches by `flash_service_port`, because an
+    // import may have guessed one of its two ports.
     const keys = [section.mainPort ?? 'port', ...(section.role === 'tiflash' ? ['flash_service_port'] : [])];
-    const usual = (key: string) => section.fields.find(({ name }) => name === key)?.fallback;
-    return keys.map((key) => `${value('host')?.toLowerCase()} ${value(key) ?? usual(key)}`);
+    const defaultOf = (key: string) => section.fields.find(({ name }) => name === key)?.fallback;
+    return keys.map((key) => `${value('host')?.toLowerCase()} ${value(key) ?? defaultOf(key)}`);
   },
   pairOf: (map, key, path) => {
     // A plan gives the size of the data in only one key, so all size keys count as the same key.
@@ -184,8 +214,9 @@ const rules: MergeRules = {
 };
 
 /**
- * Merges a YAML file document by document; a manifest has one for each TidbCluster. Returns undefined if the edited
- * text is invalid.
+ * Merges a YAML file document by document; a manifest has a document for each TidbCluster. `edited` is the user's text,
+ * and `before` and `after` are the generated texts without and with the new output. Adds a warning for each value of
+ * the user that is kept. Returns undefined if the edited text is invalid.
  */
 function mergeDocuments(
   path: string,
@@ -196,36 +227,50 @@ function mergeDocuments(
 ): string | undefined {
   const split = (text: string) => text.split(/^(?=---\r?$)/m);
   const nameOf = (text: string) => /^metadata:\s+name: *(\S+)/m.exec(text)?.[1];
-  const [olds, news] = [split(before), split(after)];
-  const kept = [];
-  let [text, lines] = ['', 0];
-  for (const own of split(edited)) {
-    const isSame = (other: string) => nameOf(other) === nameOf(own);
-    const at = /^[^#\s-]/m.test(own) || own === edited ? news.findIndex(isSame) : -1;
-    const [wanted] = at < 0 ? [] : news.splice(at, 1);
+  const [oldDocuments, newDocuments] = [split(before), split(after)];
+  const keptValues = [];
+  let [text, lineOffset] = ['', 0];
+  for (const document of split(edited)) {
+    const isSame = (other: string) => nameOf(other) === nameOf(document);
+    // A document with only comments is not merged, unless it is the whole file.
+    const isMergeable = /^[^#\s-]/m.test(document) || document === edited;
+    const index = isMergeable ? newDocuments.findIndex(isSame) : -1;
+    const [newDocument] = index < 0 ? [] : newDocuments.splice(index, 1);
     const merged =
-      wanted === undefined
-        ? { text: own, kept: [] }
-        : mergeThreeWay({ edited: own, before: olds.find(isSame) ?? '', after: wanted }, rules);
+      newDocument === undefined
+        ? { text: document, kept: [] }
+        : mergeThreeWay(
+            { edited: document, before: oldDocuments.find(isSame) ?? '', after: newDocument },
+            mergeRules,
+          );
     if (merged === undefined) return undefined;
     text += merged.text;
-    for (const one of merged.kept) kept.push({ ...one, path, line: one.line + lines });
-    lines += own.split('\n').length - 1;
+    for (const one of merged.kept) keptValues.push({ ...one, path, line: one.line + lineOffset });
+    lineOffset += document.split('\n').length - 1;
   }
-  warnings.push(...kept.slice(0, keptNamedMost).map((one) => message(messages.kept, one)));
-  if (kept.length > keptNamedMost)
-    warnings.push(message(messages.keptMore, { path, count: kept.length - keptNamedMost }));
-  const added = news.filter((one) => nameOf(one) && !olds.some((old) => nameOf(old) === nameOf(one)));
-  return added.reduce((all, one) => `${all.trimEnd()}\n---\n${one.replace(/^(?:(?:#.*|---)\n)*/, '')}`, text);
+  warnings.push(...keptValues.slice(0, maxKeptWarnings).map((one) => message(messages.kept, one)));
+  if (keptValues.length > maxKeptWarnings)
+    warnings.push(message(messages.keptMore, { path, count: keptValues.length - maxKeptWarnings }));
+  // Append the documents that the new output adds, without their leading comments. A document that the earlier import
+  // had too is not added again.
+  const added = newDocuments.filter(
+    (one) => nameOf(one) && !oldDocuments.some((old) => nameOf(old) === nameOf(one)),
+  );
+  return added.reduce(
+    (mergedText, one) => `${mergedText.trimEnd()}\n---\n${one.replace(/^(?:(?:#.*|---)\n)*/, '')}`,
+    text,
+  );
 }
 
 /**
- * Appends the new statements of `text`, one on each line. Only the last statement that sets a table's TiFlash
- * replicas counts as present.
+ * Appends the statements of `text` that `edited` lacks, one on each line. If several statements set a table's TiFlash
+ * replicas, only the last counts as present.
  */
-function withNewLines(edited: string, text: string): string {
-  const last = new Map(edited.split(/\r?\n/).map((line) => [line.split(' SET TIFLASH REPLICA ')[0], line]));
-  const known = new Set(last.values());
+function withNewStatements(edited: string, text: string): string {
+  const lastLineByTarget = new Map(
+    edited.split(/\r?\n/).map((line) => [line.split(' SET TIFLASH REPLICA ')[0], line]),
+  );
+  const known = new Set(lastLineByTarget.values());
   const added = text.split('\n').filter((line) => line !== '' && !known.has(line));
   return added.length === 0 ? edited : `${edited.trimEnd()}\n${added.join('\n')}\n`;
 }

@@ -1,4 +1,7 @@
-/** Reads the files of an earlier import back into the inventories that its sources gave. */
+/**
+ * Reads the files of an earlier import back into inventories. An inventory holds facts about a cluster in the form in
+ * which an import's sources give them.
+ */
 
 import { tr } from '../../base/messages/message';
 import { asMap, textAt } from '../../base/text/tree/walk';
@@ -20,13 +23,14 @@ export interface EarlierImport {
   readonly files: readonly InputFile[];
 }
 
-export interface Earlier {
+/** The facts that were read back from an `EarlierImport`. */
+export interface EarlierFacts {
   readonly cluster: Cluster | undefined;
   /** Only the identities and states of the nodes. Everything else in the topology may have been written by the user. */
   readonly nodes: Inventory;
   readonly dumps: readonly ImportedDump[];
   /** The other facts in the files. They only decide what is reported as still missing. */
-  readonly rest: Inventory;
+  readonly otherFacts: Inventory;
 }
 
 /** Returns the paths that the files of an import can have, beside a topology of this name. */
@@ -41,26 +45,36 @@ export function clusterOf(text: string | undefined): Cluster | undefined {
 }
 
 /** Reads an earlier import. Skips unreadable dumps, and the dump of the Regions, which names no node. */
-export function readEarlier({ topology, files }: EarlierImport): Earlier {
+export function readEarlier({ topology, files }: EarlierImport): EarlierFacts {
   const cluster = clusterOf(files.find(({ path }) => path === topology)?.text);
   const plan = openWorkspace(files.filter(({ path }) => path === planPath(topology))).files[0]?.read.plan;
   const dumps = files.flatMap(({ path, text }) => {
     const read = path.startsWith('state/') && path !== dumpPath('regions') ? readPasted(text) : undefined;
     return read?.ok ? read.result.flatMap((part) => part.dumps ?? []) : [];
   });
-  return { cluster, nodes: cluster ? nodesOf(cluster, plan) : {}, dumps, rest: restOf(cluster, plan) };
+  return {
+    cluster,
+    nodes: cluster ? nodesOf(cluster, plan) : {},
+    dumps,
+    otherFacts: otherFactsOf(cluster, plan),
+  };
 }
 
+/**
+ * Returns the nodes of the topology. `cluster.shown` holds the states that the import recorded in comments. A node
+ * without a recorded state is up if the states of all nodes of its role were seen.
+ */
 function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
   const { instances, kubernetes, name, tiupName, shown } = cluster;
   const machines = new Map<string, Labels>();
   const nodes = instances.map((instance): ImportedNode => {
     const { role, id, tiflashMode } = instance;
     const state = shown?.states.get(id)?.word ?? (shown?.seenRoles.has(role) ? 'Up' : undefined);
+    // On Kubernetes, the plan's `hosts` hold the location of each Pod.
     const labels = kubernetes && plan?.hosts.get(id)?.labels;
-    const place: Labels = Object.fromEntries(labels?.map(({ key, value }) => [key, value]) ?? []);
-    const machine = place['kubernetes.io/hostname'] ?? place.host;
-    if (machine !== undefined) machines.set(machine, place);
+    const location: Labels = Object.fromEntries(labels?.map(({ key, value }) => [key, value]) ?? []);
+    const machine = location['kubernetes.io/hostname'] ?? location.host;
+    if (machine !== undefined) machines.set(machine, location);
     return {
       component: role,
       address: id,
@@ -88,18 +102,25 @@ function portsOf({ role, host, node }: Instance): Pick<ImportedNode, 'ports'> {
   };
 }
 
-function restOf(cluster: Cluster | undefined, plan: Plan | undefined): Inventory {
+function otherFactsOf(cluster: Cluster | undefined, plan: Plan | undefined): Inventory {
   const version = plan?.version ?? (cluster?.version.origin === 'default' ? undefined : cluster?.version);
-  const hosts = [plan?.hardware.get('tikv'), plan?.hardware.get('default'), ...(plan?.hosts.values() ?? [])];
-  const known = {
-    'hardware.tikv.cpu': hosts.some((one) => one?.cpu !== undefined),
+  const hardwareEntries = [
+    plan?.hardware.get('tikv'),
+    plan?.hardware.get('default'),
+    ...(plan?.hosts.values() ?? []),
+  ];
+  const isKnownByKey = {
+    'hardware.tikv.cpu': hardwareEntries.some((hardware) => hardware?.cpu !== undefined),
     'workload.qps': (plan?.workload.qps ?? plan?.observed.qps) !== undefined,
   };
+  // Only the presence of a measured key matters, so its value and its source are placeholders.
   const source = { template: tr(''), args: {} };
   return {
     ...(version && { version: version.value }),
     tables: plan?.workload.tables.flatMap(tableOf) ?? [],
-    measured: Object.entries(known).flatMap(([key, isKnown]) => (isKnown ? { key, value: '1', source } : [])),
+    measured: Object.entries(isKnownByKey).flatMap(([key, isKnown]) =>
+      isKnown ? { key, value: '1', source } : [],
+    ),
   };
 }
 
@@ -109,7 +130,7 @@ function tableOf({ name, rows, row, primary, indexes }: Table) {
     name: name.value,
     ...(rows && { rows: rows.value.mid }),
     ...(row && { rowBytes: row.value.mid }),
-    // A plan omits `indexes: 0`.
+    // A plan omits `indexes: 0`, so a table with a known primary key and no `indexes` has none.
     ...((primary ?? indexes) && { indexes: indexes?.value ?? 0 }),
   };
 }

@@ -4,12 +4,13 @@ import { atLeast } from '../../base/facts/versions';
 import type { Message } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
 import { textAt } from '../../base/text/tree/walk';
-import { placeLabels } from '../../input/formats/pd/apply';
+import { locationLabelsOfStore } from '../../input/formats/pd/apply';
 import { readDump } from '../../input/formats/pd/dump';
 import type { DumpKind } from '../../input/formats/pd/kind';
 import type { ImportedDump, ImportedNode, Inventory } from '../../input/import/inventory';
 
-const names: Readonly<Record<DumpKind, string>> = {
+/** The base name of the file for each kind of dump. */
+const baseNames: Readonly<Record<DumpKind, string>> = {
   stores: 'store',
   config: 'config',
   members: 'members',
@@ -21,12 +22,16 @@ const names: Readonly<Record<DumpKind, string>> = {
   'grant-leader': 'grant-leader',
 };
 
-/** Returns the path at which `--state` and the commands look for a dump of this kind. */
+/** Returns the path at which the commands look for a dump of this kind. */
 export function dumpPath(kind: DumpKind): string {
-  return `state/${names[kind]}.json`;
+  return `state/${baseNames[kind]}.json`;
 }
 
-export interface Dumped extends Inventory {
+/**
+ * The facts about a cluster that one dump gives. An `Inventory` has the facts that any imported output can give, and
+ * these fields add those that only a dump has. `config` holds PD's settings.
+ */
+export interface DumpFacts extends Inventory {
   readonly config?: MapNode;
   /** True if a TiFlash holds Regions, which proves that placement rules exist. */
   readonly hasTiflashRules?: true;
@@ -35,7 +40,7 @@ export interface Dumped extends Inventory {
 }
 
 /** Returns the facts in one dump. A list of Regions names no node, and is not read. */
-export function fromDump({ kind, text }: ImportedDump): Dumped {
+export function fromDump({ kind, text }: ImportedDump): DumpFacts {
   if (kind === 'regions' || typeof text !== 'string') return {};
   const { contents, findings } = readDump(dumpPath(kind), text);
   const error = findings.find(({ severity }) => severity === 'error');
@@ -43,7 +48,7 @@ export function fromDump({ kind, text }: ImportedDump): Dumped {
   if (contents?.kind === 'config')
     return {
       config: contents.config,
-      ...versionOf([textAt(contents.config, 'cluster-version')]),
+      ...oldestVersionOf([textAt(contents.config, 'cluster-version')]),
     };
   if (contents?.kind === 'members' || contents?.kind === 'health') {
     const nodes = contents.members.map(
@@ -72,23 +77,24 @@ export function fromDump({ kind, text }: ImportedDump): Dumped {
       component: store.isTiFlash ? 'tiflash' : 'tikv',
       address: store.address,
       state: store.state,
+      // `dumpedState` records that a saved dump has this state, so the topology need not repeat it.
       dumpedState: store.state,
-      labels: Object.fromEntries(placeLabels(store).map(({ key, value }) => [key, value])),
+      labels: Object.fromEntries(locationLabelsOfStore(store).map(({ key, value }) => [key, value])),
       ...(mode && { tiflashMode: mode }),
       ...(store.capacityBytes?.value ? { diskBytes: store.capacityBytes.value } : {}),
     };
   });
-  const living = contents.stores.filter(({ state }) => state !== 'Tombstone');
-  const hasTiflashRules = living.some(({ isTiFlash, regions = 0 }) => isTiFlash && regions > 0);
+  const remainingStores = contents.stores.filter(({ state }) => state !== 'Tombstone');
+  const hasTiflashRules = remainingStores.some(({ isTiFlash, regions = 0 }) => isTiFlash && regions > 0);
   return {
     nodes,
     ...(hasTiflashRules && { hasTiflashRules }),
-    ...versionOf(living.map(({ version }) => version)),
+    ...oldestVersionOf(remainingStores.map(({ version }) => version)),
   };
 }
 
 /** Returns the oldest of the versions, because PD's cluster version is that of its oldest store. */
-function versionOf(texts: readonly (string | undefined)[]): Pick<Inventory, 'version'> {
+function oldestVersionOf(texts: readonly (string | undefined)[]): Pick<Inventory, 'version'> {
   const [oldest] = texts
     .flatMap((text) => /^v?([1-9]\d*\.\d+\.\d+)/.exec(text ?? '')?.[1] ?? [])
     .sort((a, b) => (atLeast(`v${a}`, `v${b}`) ? 1 : -1));

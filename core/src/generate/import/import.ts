@@ -1,4 +1,7 @@
-/** Implements `import`: turns pasted output, a schema or a running cluster into a topology, its plan and its state. */
+/**
+ * Implements `import`: turns pasted output, a schema or a running cluster into a topology, its plan and its dumps.
+ * Each source is read into `Inventory` objects, called parts, which hold its facts. The parts are then merged.
+ */
 
 import { roleName } from '../../base/facts/roles';
 import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
@@ -7,7 +10,7 @@ import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { holdsClusters } from '../../input/cluster/described-in';
 import { isDownState, stateOfWord } from '../../input/cluster/shown';
-import { insteadOf } from '../../input/import/instead';
+import { adviceForUnreadableFile } from '../../input/import/instead';
 import type { ImportedDump, Inventory } from '../../input/import/inventory';
 import { readOtherSql, readPasted } from '../../input/import/read';
 import { schemaOf } from '../../input/import/schema/schema';
@@ -15,9 +18,9 @@ import type { ImportResult } from '../../model/results/import-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import type { InputFile } from '../../workspace/files';
 import { analyseFile } from '../../workspace/workspace';
-import { type Dumped, dumpPath, fromDump } from './from-dumps';
+import { type DumpFacts, dumpPath, fromDump } from './from-dumps';
 import { kubernetesFile } from './kubernetes-file';
-import { type Found, isGone, merge } from './merge';
+import { isTombstoneNode, type MergedImport, merge } from './merge';
 import { unmergedKinds } from './merged-dumps';
 import { missingIn } from './missing';
 import { planFile } from './plan';
@@ -58,8 +61,9 @@ export interface ImportOptions {
   readonly parts?: readonly Inventory[];
   /** The facts of an earlier import. The files take priority over them. */
   readonly earlier?: readonly Inventory[];
-  /** The names of the sources of `parts`. They and the date `today` are written into comments in the plan. */
+  /** The names of the sources of `parts`, for comments in the plan. */
   readonly sources?: readonly string[];
+  /** The date of the import, for the same comments. */
   readonly today?: string | undefined;
 }
 
@@ -75,7 +79,8 @@ export interface Imported {
  */
 export function importFiles(files: readonly InputFile[], options: ImportOptions): Result<Imported> {
   const { language, today } = options;
-  const parts: Dumped[] = [];
+  const parts: DumpFacts[] = [];
+  // The sources are in order of priority. `read` is the result of parsing a source, or undefined for an unknown kind.
   const sources = [
     ...(options.parts === undefined
       ? []
@@ -86,7 +91,8 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
   const allDumps = sources.flatMap(({ read }) =>
     read?.ok ? read.result.flatMap(({ dumps = [] }) => dumps) : [],
   );
-  const isBest = ({ kind, isDerived }: ImportedDump) =>
+  // A derived dump was built from less detailed output, so it is used only if PD's own dump of that kind is absent.
+  const isBestOfKind = ({ kind, isDerived }: ImportedDump) =>
     !isDerived || allDumps.every((other) => other.kind !== kind || other.isDerived);
   for (const { path, read } of sources) {
     const refuse = (problem: Message, line?: number) =>
@@ -95,63 +101,65 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
         problem: message(messages.located, { where: line === undefined ? path : `${path}:${line}`, problem }),
       }) as const;
     if (read === undefined) {
-      const file = files.find((one) => one.path === path);
+      const file = files.find((candidate) => candidate.path === path);
       return { ok: false, problem: (file && whyNotImported(file)) ?? message(messages.unknown, { path }) };
     }
     if (!read.ok) return refuse(read.problem, read.line);
-    const own = read.result.map((part) => ({
+    const sourceParts = read.result.map((part) => ({
       ...part,
-      dumps: (part.dumps ?? []).filter(isBest).map(withoutPasswords),
+      dumps: (part.dumps ?? []).filter(isBestOfKind).map(withoutPasswords),
     }));
-    const dumped = own.flatMap(({ dumps = [] }) => dumps.map(fromDump));
-    const problem = dumped.find((one) => one.problem !== undefined)?.problem;
+    const dumpFacts = sourceParts.flatMap(({ dumps = [] }) => dumps.map(fromDump));
+    const problem = dumpFacts.find((facts) => facts.problem !== undefined)?.problem;
     if (problem !== undefined) return refuse(problem);
-    parts.push(...own, ...dumped);
+    parts.push(...sourceParts, ...dumpFacts);
   }
+  // Give all records of one Pod the same id, so that they can be merged.
   const pods = namePods(parts);
   if (pods.problem !== undefined) return { ok: false, problem: pods.problem };
-  // Several TidbClusters may be one cluster.
-  const ofPods = parts.find(({ namespace }) => namespace !== undefined);
-  const names = new Set(
-    parts.flatMap(({ name, namespace }) => (namespace === undefined ? name : ofPods?.name) ?? []),
+  // Several TidbClusters may form one cluster, so all parts from Kubernetes count under the name of the first such
+  // part. A part is from Kubernetes if it has a namespace.
+  const kubernetesPart = parts.find(({ namespace }) => namespace !== undefined);
+  const clusterNames = new Set(
+    parts.flatMap(({ name, namespace }) => (namespace === undefined ? name : kubernetesPart?.name) ?? []),
   );
-  if (names.size > 1)
-    return { ok: false, problem: message(messages.several, { names: [...names].join(', ') }) };
+  if (clusterNames.size > 1)
+    return { ok: false, problem: message(messages.several, { names: [...clusterNames].join(', ') }) };
   const schema = schemaOf(sources.map(({ path, read }) => ({ path, parts: read?.ok ? read.result : [] })));
-  const found = merge(parts, schema);
-  const paths = sources.map(({ path }) => path.split('/').at(-1) || path).filter(Boolean);
-  if (found.nodes.length + found.tables.length + found.measured.length === 0)
-    return { ok: false, problem: message(messages.nothing, { sources: paths.join(', ') }) };
-  const hasNodes = found.nodes.some((node) => !isGone(node));
+  const merged = merge(parts, schema);
+  const sourceNames = sources.map(({ path }) => path.split('/').at(-1) || path).filter(Boolean);
+  if (merged.nodes.length + merged.tables.length + merged.measured.length === 0)
+    return { ok: false, problem: message(messages.nothing, { sources: sourceNames.join(', ') }) };
+  const hasNodes = merged.nodes.some((node) => !isTombstoneNode(node));
   const written = [
     ...(hasNodes
       ? [
           {
             path: 'topology.yaml',
-            text: (found.namespace === undefined ? tiupFile : kubernetesFile)(found, language),
+            text: (merged.namespace === undefined ? tiupFile : kubernetesFile)(merged, language),
           },
         ]
       : []),
     {
       path: 'topology.plan.yaml',
-      text: planFile(found, [...paths, ...(today === undefined ? [] : [today])].join(', '), language),
+      text: planFile(merged, [...sourceNames, ...(today === undefined ? [] : [today])].join(', '), language),
     },
     ...policiesFiles(schema, language),
-    ...found.dumps.map(({ kind, text }) => ({ path: dumpPath(kind), text })),
+    ...merged.dumps.map(({ kind, text }) => ({ path: dumpPath(kind), text })),
   ];
-  const result = resultOf(found, [...pods.warnings, ...warningsOf(parts, found)], language);
+  const result = resultOf(merged, [...pods.warnings, ...warningsOf(parts, merged)], language);
   return {
     ok: true,
     result: { result: { ...result, files: written.map(({ path }) => path) }, files: written },
   };
 }
 
-function warningsOf(parts: readonly Inventory[], { nodes, tables, schema }: Found): Message[] {
+function warningsOf(parts: readonly Inventory[], { nodes, tables, schema }: MergedImport): Message[] {
   const down = nodes.filter(({ state }) => isDownState(stateOfWord(state)));
-  const twice = unmergedKinds(parts.flatMap((part) => part.dumps ?? []));
+  const duplicateKinds = unmergedKinds(parts.flatMap((part) => part.dumps ?? []));
   return [
     ...parts.flatMap(({ warnings = [] }) => warnings),
-    ...twice.map((kind) => message(messages.twice, { path: dumpPath(kind) })),
+    ...duplicateKinds.map((kind) => message(messages.twice, { path: dumpPath(kind) })),
     ...(down.length === 0
       ? []
       : [
@@ -165,24 +173,24 @@ function warningsOf(parts: readonly Inventory[], { nodes, tables, schema }: Foun
 }
 
 function resultOf(
-  found: Found,
+  merged: MergedImport,
   warnings: readonly Message[],
   language: Language,
 ): Omit<ImportResult, 'files'> {
-  const { nodes, tables, version, measured } = found;
+  const { nodes, tables, version, measured } = merged;
   const counts = [
     ...['tikv', 'tiflash', 'tidb', 'pd'].flatMap((role) => {
-      const { length: count } = nodes.filter((node) => node.component === role && !isGone(node));
+      const { length: count } = nodes.filter((node) => node.component === role && !isTombstoneNode(node));
       return count === 0 ? [] : message(messages.count, { count, name: roleName(role) });
     }),
     ...(tables.length === 0
       ? []
       : [message(tables.length === 1 ? messages.table : messages.tables, { count: tables.length })]),
   ];
-  const what = listOf(counts);
+  const countList = listOf(counts);
   const headline =
     counts.length > 0
-      ? message(messages.found, { what })
+      ? message(messages.found, { what: countList })
       : message(nodes.length > 0 ? messages.nodes : messages.measured, {
           count: nodes.length || measured.length,
         });
@@ -195,7 +203,7 @@ function resultOf(
       ),
       language,
     ),
-    ...(found.name !== undefined && { name: found.name }),
+    ...(merged.name !== undefined && { name: merged.name }),
     ...(version !== undefined && { version }),
     nodes: nodes.map(({ component, address, labels = {}, state }) => ({
       component,
@@ -205,22 +213,25 @@ function resultOf(
     })),
     tables: tables.map(({ countedBy: _, ...table }) => table),
     measured: measured.map(({ key, value, source }) => ({ key, value, source: render(source, language) })),
-    missing: missingIn(found).map(({ what: lacks, how, command }) => ({
-      what: translate(lacks, language),
+    missing: missingIn(merged).map(({ what, how, command }) => ({
+      what: translate(what, language),
       how: translate(how, language),
       command,
     })),
-    warnings: warnings.map((one) => render(one, language)),
+    warnings: warnings.map((warning) => render(warning, language)),
   };
 }
 
 /** The number of characters that is enough to recognise a topology. */
 const headLength = 65_536;
 
-/** Returns why a known kind of file is not imported, or undefined if Regionwise does not recognise the file. */
+/**
+ * Returns advice for a file that Regionwise knows but does not import, such as a topology. Returns undefined for any
+ * other file.
+ */
 function whyNotImported({ path, text }: InputFile): Message | undefined {
   const head = text.slice(0, headLength);
   const { kind } = analyseFile(path, head).read;
   if (holdsClusters(kind)) return message(messages.topology, { path });
-  return kind === 'plan' ? message(messages.plan, { path }) : insteadOf(path, head);
+  return kind === 'plan' ? message(messages.plan, { path }) : adviceForUnreadableFile(path, head);
 }

@@ -6,11 +6,12 @@ import { commentLine, flowText, stringText } from '../../base/text/edit/render';
 import { podNames, podsAnnotation } from '../../input/formats/operator/pod-names';
 import type { ImportedNode, PodOwner } from '../../input/import/inventory';
 import { componentHead, objectHead } from '../new/sections';
-import { type Found, isGone, replicationOf } from './merge';
+import { isTombstoneNode, type MergedImport, replicationOf } from './merge';
 import { ownerName } from './pods';
-import { shownLines, stateComments } from './shown-comments';
+import { sourceRecordLines, stateComments } from './shown-comments';
 
-const about = tr(
+/** The comment at the top of the file. */
+const heading = tr(
   'Imported by Regionwise, to ask about the cluster. It lacks most settings: do not apply it.',
 );
 
@@ -20,33 +21,38 @@ interface TidbCluster extends PodOwner {
   readonly pods: readonly ImportedNode[];
 }
 
-/** Returns one document for each TidbCluster. The first is the one with PD, if there is any, and the others join it. */
-export function kubernetesFile(found: Found, language: Language): string {
-  const nodes = found.nodes.filter(
-    (node) => !isGone(node) && components.some((role) => role === node.component),
+/**
+ * Returns one document for each TidbCluster. The first is the one with PD, if there is any. The others join it, which
+ * means that they use its PD.
+ */
+export function kubernetesFile(merged: MergedImport, language: Language): string {
+  const nodes = merged.nodes.filter(
+    (node) => !isTombstoneNode(node) && components.some((role) => role === node.component),
   );
-  const owned = (role: string) => nodes.find(({ component, owner }) => component === role && owner)?.owner;
-  const first = owned('pd') ??
-    owned('tikv') ??
-    owned('tidb') ?? { name: 'tidb', namespace: found.namespace ?? '' };
+  const ownerOfRole = (role: string) =>
+    nodes.find(({ component, owner }) => component === role && owner)?.owner;
+  const mainOwner = ownerOfRole('pd') ??
+    ownerOfRole('tikv') ??
+    ownerOfRole('tidb') ?? { name: 'tidb', namespace: merged.namespace ?? '' };
   // A process outside Kubernetes is listed with the first TidbCluster.
-  const groups = groupBy(nodes, ({ owner = first }) => ownerName(owner));
-  const base = { ...first, pods: groups.get(ownerName(first)) ?? [] };
-  const parts = [...groups.values()]
-    .filter((pods) => pods !== base.pods)
-    .map((pods) => ({ ...(pods[0].owner ?? first), pods }));
+  const groups = groupBy(nodes, ({ owner = mainOwner }) => ownerName(owner));
+  const mainCluster = { ...mainOwner, pods: groups.get(ownerName(mainOwner)) ?? [] };
+  const joiningClusters = [...groups.values()]
+    .filter((pods) => pods !== mainCluster.pods)
+    .map((pods) => ({ ...(pods[0].owner ?? mainOwner), pods }));
   return [
-    commentLine(translate(about, language)),
-    ...shownLines(found, language),
-    ...documentLines(found, base),
-    ...parts.flatMap((part) => ['---', ...documentLines(found, part, base)]),
+    commentLine(translate(heading, language)),
+    ...sourceRecordLines(merged, language),
+    ...documentLines(merged, mainCluster),
+    ...joiningClusters.flatMap((joining) => ['---', ...documentLines(merged, joining, mainCluster)]),
     '',
   ].join('\n');
 }
 
-function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): string[] {
+/** Returns the manifest of one TidbCluster. `joins` is the TidbCluster whose PD it uses, and is absent for the first. */
+function documentLines(merged: MergedImport, cluster: TidbCluster, joins?: PodOwner): string[] {
   const { name, namespace, pods } = cluster;
-  const settings = Object.entries(replicationOf(found)).map(
+  const settings = Object.entries(replicationOf(merged)).map(
     ([key, value]) => `      ${key} = ${JSON.stringify(value)}`,
   );
   const sections = components.flatMap((component) => {
@@ -55,9 +61,10 @@ function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): st
       component === 'pd' && settings.length > 0 && joins === undefined
         ? ['    config: |', '      [replication]', ...settings]
         : ['    config: {}'];
-    // With both `pd` and `tikv`, the manifest is read as a whole cluster and not as a patch.
-    const isNeeded = joins === undefined && (component === 'pd' || component === 'tikv');
-    return replicas === 0 && !isNeeded
+    // The first TidbCluster lists `pd` and `tikv` even without Pods. Otherwise Regionwise would read it as a
+    // fragment.
+    const isRequired = joins === undefined && (component === 'pd' || component === 'tikv');
+    return replicas === 0 && !isRequired
       ? []
       : [
           ...componentHead(component, replicas),
@@ -78,20 +85,20 @@ function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): st
       : [
           `  cluster: ${flowText({ name: joins.name, ...(joins.namespace && { namespace: joins.namespace }) })}`,
         ]),
-    ...(found.version === undefined ? [] : [`  version: ${stringText(found.version)}`]),
-    ...(found.hasTls === true ? ['  tlsCluster: { enabled: true }'] : []),
+    ...(merged.version === undefined ? [] : [`  version: ${stringText(merged.version)}`]),
+    ...(merged.hasTls === true ? ['  tlsCluster: { enabled: true }'] : []),
     ...sections,
   ];
 }
 
 /**
- * Returns an annotation that lists the Pods if their names do not follow from their count: after a gap, or under TiDB
- * Operator 2.
+ * Returns an annotation that lists the Pods of a role, if the Pods' names cannot be derived from the number of
+ * replicas. That happens if the ordinals in the names have a gap, or under TiDB Operator v2.
  */
 function namingLines({ name, pods }: TidbCluster, role: string): string[] {
   const ids = pods.flatMap(({ component, address }) => (component === role ? address : []));
-  const usual = new Set(podNames(name, role, ids.length));
-  return ids.every((id) => usual.has(id))
+  const defaultNames = new Set(podNames(name, role, ids.length));
+  return ids.every((id) => defaultNames.has(id))
     ? []
     : [`    ${podsAnnotation(role)}: ${stringText(ids.join(', '))}`];
 }

@@ -1,4 +1,4 @@
-/** Merges the facts from all sources into one cluster. */
+/** Merges the facts from all sources of an import into one cluster. A part is the facts from one source. */
 
 import { groupBy } from '../../base/collections/maps';
 import { present } from '../../base/collections/present';
@@ -17,12 +17,13 @@ import type {
   Measurement,
 } from '../../input/import/inventory';
 import type { Schema } from '../../input/import/schema/schema';
-import type { Dumped } from './from-dumps';
+import type { DumpFacts } from './from-dumps';
 import { mergedDumps } from './merged-dumps';
-import { withPlaces } from './pod-places';
+import { withPodLocations } from './pod-locations';
 import { namePods } from './pods';
 
-export interface Found
+/** The merged facts. `namespace` is set only for a cluster on Kubernetes. */
+export interface MergedImport
   extends Pick<Inventory, 'name' | 'namespace' | 'version' | 'hasTls' | 'exporterPorts'> {
   readonly nodes: readonly ImportedNode[];
   readonly tables: readonly ImportedTable[];
@@ -32,36 +33,38 @@ export interface Found
   readonly measured: readonly Measurement[];
   /** PD's settings. */
   readonly config?: MapNode;
+  /** True if a TiFlash holds Regions, which proves that placement rules exist. */
   readonly hasTiflashRules: boolean;
 }
 
-/** TiFlash's default ports. TiUP identifies a TiFlash by `tcp`, and PD and SQL by `service`. */
+/** TiFlash's default ports. TiUP identifies a TiFlash by its `tcp` port. PD and SQL identify it by its `service` port. */
 export const tiflashPorts = { tcp: 9000, service: 3930 };
 
 /** Merges the parts. If two sources differ, the earlier one wins. */
-export function merge(parts: readonly Dumped[], schema: Schema): Found {
-  const first = <Key extends keyof Dumped>(key: Key) => parts.find((part) => part[key] !== undefined)?.[key];
+export function merge(parts: readonly DumpFacts[], schema: Schema): MergedImport {
+  const firstDefined = <Key extends keyof DumpFacts>(key: Key) =>
+    parts.find((part) => part[key] !== undefined)?.[key];
   const { nodes } = namePods(parts);
 
   const configs = parts.flatMap((part) => part.config ?? []);
   const config = configs.length === 0 ? undefined : configs.reduce(mergeConfigs);
-  const namespace = nodes.find(({ owner }) => owner)?.owner?.namespace ?? first('namespace');
+  const namespace = nodes.find(({ owner }) => owner)?.owner?.namespace ?? firstDefined('namespace');
   const levels = readReplication([config]).locationLabels.value;
   const machines = new Map(parts.flatMap((part) => [...(part.machines ?? [])]));
   const dumps = mergedDumps(parts.flatMap((part) => part.dumps ?? []));
   const unique = <T>(items: readonly T[], keyOf: (item: T) => string) =>
     [...groupBy(items, keyOf).values()].map(([one]) => one);
-  return present<Found>({
-    name: first('name'),
+  return present<MergedImport>({
+    name: firstDefined('name'),
     namespace,
-    version: first('version'),
-    hasTls: first('hasTls'),
-    exporterPorts: first('exporterPorts'),
-    nodes: withPlaces(mergeNodes(withPortsInOrder(nodes)), machines, levels).map(withDataDisk),
+    version: firstDefined('version'),
+    hasTls: firstDefined('hasTls'),
+    exporterPorts: firstDefined('exporterPorts'),
+    nodes: withPodLocations(mergeNodes(withPortsInOrder(nodes)), machines, levels).map(withDataDisk),
     tables: schema.tables,
     schema,
     dumps,
-    hasTiflashRules: first('hasTiflashRules') === true,
+    hasTiflashRules: firstDefined('hasTiflashRules') === true,
     measured: unique(
       parts.flatMap(({ measured = [] }) => measured),
       ({ key }) => key,
@@ -76,40 +79,52 @@ export function hostAndPort(address: string): { readonly host: string; readonly 
   return { host: host.replace(/^\[|\]$/g, ''), port: port === undefined ? undefined : Number(port) };
 }
 
-export function isGone({ state }: ImportedNode): boolean {
+/** Returns true for a store that was removed from the cluster. */
+export function isTombstoneNode({ state }: ImportedNode): boolean {
   return state === 'Tombstone';
 }
 
-/** Resolves the ambiguous order of TiFlash's ports in `display`, by the service ports that PD and SQL report. */
+/**
+ * Decides which of TiFlash's ports is which. `tiup cluster display` lists them in an order that depends on its
+ * version, so a node has two interpretations, `ports` and `alternativePorts`. The one that matches more of the service
+ * ports from PD and SQL wins.
+ */
 function withPortsInOrder(nodes: readonly ImportedNode[]): readonly ImportedNode[] {
   const keyOf = (address: string, port = hostAndPort(address).port) => `${hostAndPort(address).host} ${port}`;
-  const services = new Set(
+  const serviceAddresses = new Set(
     nodes.flatMap(({ component, address }) => (component === 'tiflash' ? keyOf(address) : [])),
   );
-  const fitting = (reading: 'ports' | 'portsOtherwise') =>
+  const nodesMatching = (interpretation: 'ports' | 'alternativePorts') =>
     nodes.filter(
-      (node) => node.portsOtherwise && services.has(keyOf(node.address, node[reading]?.flash_service_port)),
+      (node) =>
+        node.alternativePorts &&
+        serviceAddresses.has(keyOf(node.address, node[interpretation]?.flash_service_port)),
     );
-  if (fitting('portsOtherwise').length <= fitting('ports').length) return nodes;
-  return nodes.map((node) => (node.portsOtherwise ? { ...node, ports: node.portsOtherwise } : node));
+  if (nodesMatching('alternativePorts').length <= nodesMatching('ports').length) return nodes;
+  return nodes.map((node) => (node.alternativePorts ? { ...node, ports: node.alternativePorts } : node));
 }
 
-function mergeNodes(all: readonly ImportedNode[]): ImportedNode[] {
+/** Merges the records that describe the same node: the same component and host, and a common port if they have ports. */
+function mergeNodes(records: readonly ImportedNode[]): ImportedNode[] {
   const byHost = groupBy(
-    all,
+    records,
     ({ component, address }) => `${component} ${hostAndPort(address).host.toLowerCase()}`,
   );
-  return [...byHost.values()].flatMap((own) => {
+  return [...byHost.values()].flatMap((recordsOnHost) => {
     const merged: ImportedNode[] = [];
     // A live store may have the address of a removed one, so live nodes come first.
-    for (const node of [...own.filter((one) => !isGone(one)), ...own.filter(isGone)]) {
+    for (const node of [
+      ...recordsOnHost.filter((one) => !isTombstoneNode(one)),
+      ...recordsOnHost.filter(isTombstoneNode),
+    ]) {
       const ports = portsOf(node);
-      const at = merged.findIndex(
+      const index = merged.findIndex(
         (other) => ports.length === 0 || portsOf(other).some((port) => ports.includes(port)),
       );
-      const known = merged[at];
-      if (known === undefined) merged.push(node);
-      else if (!isGone(node) || known.state === undefined) merged[at] = joined(known, node);
+      const sameNode = merged[index];
+      if (sameNode === undefined) merged.push(node);
+      else if (!isTombstoneNode(node) || sameNode.state === undefined)
+        merged[index] = mergeRecords(sameNode, node);
     }
     return merged;
   });
@@ -118,22 +133,25 @@ function mergeNodes(all: readonly ImportedNode[]): ImportedNode[] {
 /** Returns the ports by which a source may identify the node. Prometheus identifies a TiDB by its status port. */
 function portsOf({ component, address, ports = {} }: ImportedNode): number[] {
   const { port } = hostAndPort(address);
-  const usual = component === 'tiflash' && port === tiflashPorts.tcp ? tiflashPorts.service : undefined;
-  const others = [ports.flash_service_port ?? usual, ports.status_port].filter((one) => one !== undefined);
+  const defaultServicePort =
+    component === 'tiflash' && port === tiflashPorts.tcp ? tiflashPorts.service : undefined;
+  const others = [ports.flash_service_port ?? defaultServicePort, ports.status_port].filter(
+    (one) => one !== undefined,
+  );
   return port === undefined ? [] : [port, ...others];
 }
 
 /** Merges two records of one node. The record with more ports wins, except that the worse state always counts. */
-function joined(one: ImportedNode, other: ImportedNode): ImportedNode {
-  const [first, second] = portsOf(other).length > portsOf(one).length ? [other, one] : [one, other];
-  const state = isWorse(stateOfWord(second.state), stateOfWord(first.state))
+function mergeRecords(one: ImportedNode, other: ImportedNode): ImportedNode {
+  const [firstDefined, second] = portsOf(other).length > portsOf(one).length ? [other, one] : [one, other];
+  const state = isWorse(stateOfWord(second.state), stateOfWord(firstDefined.state))
     ? second.state
-    : (first.state ?? second.state);
-  const labels = { ...second.labels, ...first.labels };
+    : (firstDefined.state ?? second.state);
+  const labels = { ...second.labels, ...firstDefined.labels };
   return {
     ...second,
-    ...first,
-    ports: { ...second.ports, ...first.ports },
+    ...firstDefined,
+    ports: { ...second.ports, ...firstDefined.ports },
     labels,
     ...(state !== undefined && { state }),
   };
@@ -142,25 +160,25 @@ function joined(one: ImportedNode, other: ImportedNode): ImportedNode {
 /** Sets the disk size of a node: the capacity from PD, else the disk under the data directory, else the only disk. */
 function withDataDisk(node: ImportedNode): ImportedNode {
   const { disks = [], dataDir, diskBytes } = node;
-  const under = disks
+  const containingDisks = disks
     .filter(({ path }) => dataDir !== undefined && isUnder(dataDir, path))
     .sort((a, b) => b.path.length - a.path.length);
-  const bytes = diskBytes ?? (under[0] ?? (disks.length === 1 ? disks[0] : undefined))?.bytes;
+  const bytes = diskBytes ?? (containingDisks[0] ?? (disks.length === 1 ? disks[0] : undefined))?.bytes;
   return bytes === undefined ? node : { ...node, diskBytes: bytes };
 }
 
-/** Returns the machine of a node, or the name of a Pod. */
+/** Returns the host of a node's address. For a Pod, that is its name. */
 export function hostOf({ address }: ImportedNode): string {
   return hostAndPort(address).host;
 }
 
 /** Returns true if a dump has this key in the section `replication`. */
-export function hasSetting({ config }: Found, key: string): boolean {
+export function hasSetting({ config }: MergedImport, key: string): boolean {
   return findPath(config, `replication.${key}`) !== undefined;
 }
 
 /** Returns PD's `replication` settings by key. A setting that no dump has is left out. */
-export function replicationOf(found: Found): Record<string, EditValue> {
+export function replicationOf(found: MergedImport): Record<string, EditValue> {
   const { maxReplicas, locationLabels, isolationLevel } = readReplication([found.config]);
   return {
     ...(hasSetting(found, 'max-replicas') && { 'max-replicas': maxReplicas.value }),

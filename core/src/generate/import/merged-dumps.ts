@@ -7,9 +7,9 @@ import { sectionOfSetting } from '../../input/formats/pd/config';
 import type { DumpKind } from '../../input/formats/pd/kind';
 import type { ImportedDump } from '../../input/import/inventory';
 
-/** The merge function for each kind. A function returns undefined if the dumps are incompatible. */
+/** The merge function for each kind of dump. It takes the parsed dumps, and returns undefined if they are incompatible. */
 const mergers: Partial<Record<DumpKind, (dumps: readonly (Json | undefined)[]) => unknown>> = {
-  config: (dumps) => dumps.map(objectOf).map(inSections).reduce(withFieldsOf),
+  config: (dumps) => dumps.map(objectOf).map(inSections).reduce(mergeObjects),
   stores: (dumps) => {
     const store = (entry: JsonObject) => objectOf(entry.store);
     const state = (entry: JsonObject) => stateOfWord(String(store(entry).state_name ?? ''));
@@ -28,7 +28,7 @@ const mergers: Partial<Record<DumpKind, (dumps: readonly (Json | undefined)[]) =
     ),
   rules: (dumps) => {
     const items = dumps.flatMap((dump) => objectsOf(Array.isArray(dump) ? dump : [dump]));
-    // Rules and bundles cannot be mixed in one list.
+    // PD prints either single rules, or bundles that each hold a group's `rules`. One list cannot mix the two forms.
     if (new Set(items.map((item) => 'rules' in item)).size > 1) return undefined;
     return worstOf(
       items,
@@ -43,21 +43,24 @@ const mergers: Partial<Record<DumpKind, (dumps: readonly (Json | undefined)[]) =
  * state of a node always counts. If dumps cannot be merged, the first is kept.
  */
 export function mergedDumps(dumps: readonly ImportedDump[]): ImportedDump[] {
-  return [...groupBy(dumps, ({ kind }) => kind).values()].map((same) => merged(same) ?? same[0]);
+  return [...groupBy(dumps, ({ kind }) => kind).values()].map(
+    (ofOneKind) => tryMerge(ofOneKind) ?? ofOneKind[0],
+  );
 }
 
 /** Returns the kinds that have several dumps that cannot be merged. */
 export function unmergedKinds(dumps: readonly ImportedDump[]): DumpKind[] {
-  return [...groupBy(dumps, ({ kind }) => kind)].flatMap(([kind, same]) =>
-    same.length > 1 && merged(same) === undefined ? kind : [],
+  return [...groupBy(dumps, ({ kind }) => kind)].flatMap(([kind, ofOneKind]) =>
+    ofOneKind.length > 1 && tryMerge(ofOneKind) === undefined ? kind : [],
   );
 }
 
-function merged(same: readonly [ImportedDump, ...ImportedDump[]]): ImportedDump | undefined {
-  const [first] = same;
+/** Merges dumps of one kind. Returns undefined if there is only one, or if they cannot be merged. */
+function tryMerge(ofOneKind: readonly [ImportedDump, ...ImportedDump[]]): ImportedDump | undefined {
+  const [first] = ofOneKind;
   const merger = mergers[first.kind];
-  if (same.length === 1 || merger === undefined) return undefined;
-  const parsed = same.map(({ text }) => (typeof text === 'string' ? parseJsonValue(text) : undefined));
+  if (ofOneKind.length === 1 || merger === undefined) return undefined;
+  const parsed = ofOneKind.map(({ text }) => (typeof text === 'string' ? parseJsonValue(text) : undefined));
   const result = parsed.includes(undefined) ? undefined : merger(parsed);
   return result === undefined ? undefined : { ...first, text: `${JSON.stringify(result, undefined, 2)}\n` };
 }
@@ -77,20 +80,22 @@ function inSections(config: JsonObject): JsonObject {
   return Object.fromEntries([...sections].map(([name, pairs]) => [name, Object.fromEntries(pairs)]));
 }
 
-function withFieldsOf(one: JsonObject, other: JsonObject): JsonObject {
-  const own = Object.entries(one).map(([key, value]) => {
-    const more = other[key];
-    return [key, isObject(value) && isObject(more) ? withFieldsOf(value, more) : value];
+/** Merges two objects recursively. If both have a field, `preferred` wins. */
+function mergeObjects(preferred: JsonObject, fallback: JsonObject): JsonObject {
+  const mergedEntries = Object.entries(preferred).map(([key, value]) => {
+    const fallbackValue = fallback[key];
+    return [key, isObject(value) && isObject(fallbackValue) ? mergeObjects(value, fallbackValue) : value];
   });
-  return { ...other, ...Object.fromEntries(own) };
+  return { ...fallback, ...Object.fromEntries(mergedEntries) };
 }
 
+/** Returns one item for each key: the worst, or the first of equally bad ones. */
 function worstOf(
   items: readonly JsonObject[],
   keyOf: (item: JsonObject) => unknown,
   isWorseThan: (one: JsonObject, other: JsonObject) => boolean,
 ): JsonObject[] {
-  return [...groupBy(items, keyOf).values()].map((same) =>
-    same.reduce((worst, item) => (isWorseThan(item, worst) ? item : worst)),
+  return [...groupBy(items, keyOf).values()].map((itemsWithKey) =>
+    itemsWithKey.reduce((worst, item) => (isWorseThan(item, worst) ? item : worst)),
   );
 }

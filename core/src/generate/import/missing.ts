@@ -4,23 +4,25 @@ import { pdCtlOf } from '../../answers/actions/pd-ctl';
 import type { Role } from '../../base/facts/roles';
 import { type Template, tr } from '../../base/messages/message';
 import { factSources } from '../../model/description/facts';
-import { type Found, hasSetting, isGone } from './merge';
+import { hasSetting, isTombstoneNode, type MergedImport } from './merge';
 import { missingPolicies } from './policies-file';
 
 export interface Missing {
+  /** The missing fact. */
   readonly what: Template;
+  /** The advice on how to obtain it. */
   readonly how: Template;
   /** The command whose output has the missing fact. */
   readonly command: string;
 }
 
-const importing = (command: string): Omit<Missing, 'what'> => ({
+const adviceToImport = (command: string): Omit<Missing, 'what'> => ({
   how: tr('Import the output of `{command}` too.', { command }),
   command,
 });
-const view = (name: string) => importing(`SELECT * FROM information_schema.${name}`);
+const adviceToImportView = (name: string) => adviceToImport(`SELECT * FROM information_schema.${name}`);
 
-const all = {
+const factsToReport = {
   nodes: {
     what: tr('The nodes of a cluster'),
     how: tr('`regionwise design` finds a cluster for the plan.'),
@@ -28,37 +30,37 @@ const all = {
   },
   servers: {
     what: tr('The PD members or the TiDB servers'),
-    ...view('cluster_info'),
+    ...adviceToImportView('cluster_info'),
   },
-  version: { what: tr('The version of TiDB'), ...view('cluster_info') },
+  version: { what: tr('The version of TiDB'), ...adviceToImportView('cluster_info') },
   machines: {
     what: tr('The Nodes that the Pods run on'),
-    ...importing('kubectl get pods -o wide'),
+    ...adviceToImport('kubectl get pods -o wide'),
   },
   zones: {
     what: tr('The zones of the Nodes'),
-    ...importing('kubectl get nodes --show-labels'),
+    ...adviceToImport('kubectl get nodes --show-labels'),
   },
   stores: {
     what: tr('The labels, state and fill of the stores'),
-    ...importing('pd-ctl store'),
+    ...adviceToImport('pd-ctl store'),
   },
   config: {
     what: tr('PD’s location-labels and max-replicas'),
-    ...importing('pd-ctl config show all'),
+    ...adviceToImport('pd-ctl config show all'),
   },
   rules: {
     what: tr('The placement rules that give TiFlash its Regions'),
-    ...importing(factSources.rules),
+    ...adviceToImport(factSources.rules),
   },
   hardware: {
     what: tr('The cores and memory of the machines'),
-    ...view('cluster_hardware'),
+    ...adviceToImportView('cluster_hardware'),
   },
-  sizes: { what: tr('The rows and sizes of the tables'), ...view('tables') },
+  sizes: { what: tr('The rows and sizes of the tables'), ...adviceToImportView('tables') },
   keys: {
     what: tr('The keys and indexes of the tables'),
-    ...importing('mysqldump --no-data'),
+    ...adviceToImport('mysqldump --no-data'),
   },
   queries: {
     what: tr('The QPS and the growth'),
@@ -68,27 +70,27 @@ const all = {
 } satisfies Record<string, Missing>;
 
 /** Returns the missing facts, most important first. */
-export function missingIn(found: Found): Missing[] {
-  const { nodes: listed, tables, dumps, measured, version, namespace, hasTiflashRules, schema } = found;
-  const nodes = listed.filter((node) => !isGone(node));
+export function missingIn(merged: MergedImport): Missing[] {
+  const { nodes: allNodes, tables, dumps, measured, version, namespace, hasTiflashRules, schema } = merged;
+  const nodes = allNodes.filter((node) => !isTombstoneNode(node));
   const hasNodes = nodes.length > 0;
-  const has = (role: Role) => nodes.some(({ component }) => component === role);
-  const isMeasured = (key: RegExp) => measured.some((one) => key.test(one.key));
+  const hasRole = (role: Role) => nodes.some(({ component }) => component === role);
+  const isMeasured = (key: RegExp) => measured.some((measurement) => key.test(measurement.key));
   const hasStores = dumps.some(({ kind }) => kind === 'stores');
-  const pods =
+  const pdAndTikvPods =
     namespace === undefined
       ? []
       : nodes.filter(({ component }) => component === 'pd' || component === 'tikv');
   const hasZone = ({ labels = {} }: (typeof nodes)[number]) =>
     Object.keys(labels).some((key) => /zone$/.test(key));
-  const lacks: Record<keyof typeof all, boolean> = {
+  const isMissingByFact: Record<keyof typeof factsToReport, boolean> = {
     nodes: !hasNodes,
-    servers: hasNodes && !(has('pd') && has('tidb')),
+    servers: hasNodes && !(hasRole('pd') && hasRole('tidb')),
     version: hasNodes && version === undefined,
-    machines: pods.some(({ machine }) => machine === undefined),
-    zones: pods.some((pod) => !hasZone(pod)),
+    machines: pdAndTikvPods.some(({ machine }) => machine === undefined),
+    zones: pdAndTikvPods.some((pod) => !hasZone(pod)),
     stores: hasNodes && !hasStores,
-    config: hasNodes && !(hasSetting(found, 'max-replicas') && hasSetting(found, 'location-labels')),
+    config: hasNodes && !(hasSetting(merged, 'max-replicas') && hasSetting(merged, 'location-labels')),
     rules: hasTiflashRules && !dumps.some(({ kind }) => kind === 'rules'),
     hardware:
       nodes.some(({ component, cores }) => component === 'tikv' && cores === undefined) &&
@@ -97,15 +99,23 @@ export function missingIn(found: Found): Missing[] {
     keys: tables.length > 0 && tables.every(({ indexes }) => indexes === undefined),
     queries: !isMeasured(/qps$/),
   };
-  const lacking = new Set(Object.entries(lacks).flatMap(([key, does]) => (does ? key : [])));
+  const missingKeys = new Set(
+    Object.entries(isMissingByFact).flatMap(([key, isMissing]) => (isMissing ? key : [])),
+  );
   return [
     ...missingPolicies(schema, dumps),
-    ...Object.entries(all).flatMap(([key, missing]) => (lacking.has(key) ? missing : [])),
-  ].map((one) => ({ ...one, command: withPdAddress(one.command, found) }));
+    ...Object.entries(factsToReport).flatMap(([key, missing]) => (missingKeys.has(key) ? missing : [])),
+  ].map((missing) => ({ ...missing, command: withPdAddress(missing.command, merged) }));
 }
 
-/** Rewrites a pd-ctl command so that it reaches a PD of a TiUP cluster, if the address and version are known. */
-function withPdAddress(command: string, { nodes, name, namespace, version, hasTls = false }: Found): string {
+/**
+ * Rewrites a pd-ctl command so that it reaches a PD of a TiUP cluster. Returns it unchanged unless the cluster's
+ * name, its version and a running PD are known.
+ */
+function withPdAddress(
+  command: string,
+  { nodes, name, namespace, version, hasTls = false }: MergedImport,
+): string {
   const pd = nodes.find(
     ({ component, state = 'Up' }) => component === 'pd' && /^(?:Up|Healthy)/i.test(state),
   );

@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { type Language, render, tr, translate } from '../../base/messages/message';
 import { commentLine, type EditValue, flowText, stringText } from '../../base/text/edit/render';
 import type { ImportedNode, Measurement } from '../../input/import/inventory';
-import { type Found, hostAndPort, isGone } from './merge';
+import { hostAndPort, isTombstoneNode, type MergedImport } from './merge';
 import { machineOf } from './shares';
 import { workloadLines } from './workload';
 
@@ -19,93 +19,103 @@ function measuredText({ value, source }: Measurement, language: Language): strin
 }
 
 /** Returns the text of the plan. `sources` names the files or addresses that were read, and the date. */
-export function planFile(found: Found, sources: string, language: Language): string {
-  const from = commentLine(translate(messages.source, language).replace('{sources}', () => sources));
-  const { roles, hosts } = hardwareOf(found);
+export function planFile(merged: MergedImport, sources: string, language: Language): string {
+  const sourceComment = commentLine(translate(messages.source, language).replace('{sources}', () => sources));
+  const { roles, hosts } = hardwareOf(merged);
   const rows = [
-    ...found.measured.map((one) => ({ path: one.key.split('.'), text: measuredText(one, language) })),
-    ...roles.map(({ path, value }) => ({ path, text: `${value} ${from}` })),
+    ...merged.measured.map((one) => ({ path: one.key.split('.'), text: measuredText(one, language) })),
+    ...roles.map(({ path, value }) => ({ path, text: `${value} ${sourceComment}` })),
   ];
-  const tree = [...groupBy(rows, ({ path }) => path.join('.')).values()].map(([first]) => first);
-  const tables = found.tables.length === 0 ? [] : workloadLines(found.tables, language);
+  const uniqueRows = [...groupBy(rows, ({ path }) => path.join('.')).values()].map(([first]) => first);
+  const tableLines = merged.tables.length === 0 ? [] : workloadLines(merged.tables, language);
   const isOfWorkload = ({ path }: Row) => path[0] === 'workload';
-  // A plan has only one key for the size of the data, and the lines for the tables may already include it.
-  const hasSize = tables.some((line) => /^ {2}(?:data|innodbSize):/.test(line));
+  // A plan may give the size of the data only once. If the lines for the tables give it, a measured size is dropped.
+  const hasSize = tableLines.some((line) => /^ {2}(?:data|innodbSize):/.test(line));
   const isSecondSize = ({ path }: Row) => hasSize && path[1] === 'data';
-  const workload = nested(
-    tree.filter((row) => isOfWorkload(row) && !isSecondSize(row)),
+  const workload = nestedLines(
+    uniqueRows.filter((row) => isOfWorkload(row) && !isSecondSize(row)),
     0,
   );
   return [
     commentLine(translate(messages.about, language)),
-    ...(found.version === undefined ? [] : [`version: ${stringText(found.version)} ${from}`]),
-    ...(workload.length === 0 && tables.length > 0 ? [`workload: ${from}`] : workload),
-    ...tables,
-    ...nested(
-      tree.filter((row) => !isOfWorkload(row)),
+    ...(merged.version === undefined ? [] : [`version: ${stringText(merged.version)} ${sourceComment}`]),
+    ...(workload.length === 0 && tableLines.length > 0 ? [`workload: ${sourceComment}`] : workload),
+    ...tableLines,
+    ...nestedLines(
+      uniqueRows.filter((row) => !isOfWorkload(row)),
       0,
     ),
-    ...(hosts.length === 0 ? [] : [`hosts: ${from}`, ...hosts]),
+    ...(hosts.length === 0 ? [] : [`hosts: ${sourceComment}`, ...hosts]),
     '',
   ].join('\n');
 }
 
+/** One value of the plan: its path of keys, and its YAML followed by a comment. */
 interface Row {
   readonly path: readonly string[];
   readonly text: string;
 }
 
-function nested(rows: readonly Row[], depth: number): string[] {
-  return [...groupBy(rows, ({ path }) => path[depth] ?? '')].flatMap(([key, own]) => {
+/** Returns the rows as nested YAML maps, beginning with the key at `depth` of their paths. */
+function nestedLines(rows: readonly Row[], depth: number): string[] {
+  return [...groupBy(rows, ({ path }) => path[depth] ?? '')].flatMap(([key, rowsUnderKey]) => {
     const head = `${'  '.repeat(depth)}${stringText(key)}:`;
-    return own[0].path.length === depth + 1 ? [`${head} ${own[0].text}`] : [head, ...nested(own, depth + 1)];
+    return rowsUnderKey[0].path.length === depth + 1
+      ? [`${head} ${rowsUnderKey[0].text}`]
+      : [head, ...nestedLines(rowsUnderKey, depth + 1)];
   });
 }
 
-const plannedRoles = ['pd', 'tidb', 'tikv', 'tiflash', 'tiproxy', 'ticdc'];
+const rolesWithHardware = ['pd', 'tidb', 'tikv', 'tiflash', 'tiproxy', 'ticdc'];
 
 /** Returns the hardware keys of a role. TiDB and TiProxy store no data, so they have no `disk`. */
 function keysOf(role: string): string[] {
-  if (!plannedRoles.includes(role)) return [];
+  if (!rolesWithHardware.includes(role)) return [];
   return role === 'tidb' || role === 'tiproxy' ? ['cpu', 'memory'] : ['cpu', 'memory', 'disk'];
 }
 
-/** Splits the hardware into values that all nodes of a component share, for `hardware`, and the rest, for `hosts`. */
-function hardwareOf(found: Found): { roles: { path: string[]; value: string }[]; hosts: string[] } {
-  const isOnPods = found.namespace !== undefined;
-  const placed = groupBy(
-    found.nodes.filter((node) => !isGone(node)),
+/**
+ * Splits the hardware in two. `roles` has the values that all machines of a role share, for the plan's `hardware`.
+ * `hosts` has the remaining values, as lines for the plan's `hosts`.
+ */
+function hardwareOf(merged: MergedImport): { roles: { path: string[]; value: string }[]; hosts: string[] } {
+  const isOnPods = merged.namespace !== undefined;
+  const nodesByHost = groupBy(
+    merged.nodes.filter((node) => !isTombstoneNode(node)),
     ({ address }) => (isOnPods ? address : hostAndPort(address).host),
   );
-  const machines = [...placed].map(([host, nodes]) => {
-    const labels = isOnPods ? (nodes[0].place ?? nodes[0].labels) : undefined;
+  const machines = [...nodesByHost].map(([host, nodes]) => {
+    // Only Pods need a location in the plan. `machineLocation` is the location of a Pod's Kubernetes Node.
+    const labels = isOnPods ? (nodes[0].machineLocation ?? nodes[0].labels) : undefined;
     return {
       host,
       nodes,
-      keys: hardwareKeys(nodes, isOnPods),
+      keys: hardwareValues(nodes, isOnPods),
       labels: Object.keys(labels ?? {}).length > 0 ? labels : undefined,
     };
   });
-  const roles = plannedRoles.flatMap((role) => {
-    const own = machines.filter(({ nodes }) => nodes.some(({ component }) => component === role));
+  const roles = rolesWithHardware.flatMap((role) => {
+    const roleMachines = machines.filter(({ nodes }) => nodes.some(({ component }) => component === role));
     return keysOf(role).flatMap((key) => {
-      const [value, other] = new Set(own.map(({ keys }) => keys[key]));
-      return value === undefined || own.some(({ keys }) => keys[key] === undefined) || other !== undefined
+      const [value, differingValue] = new Set(roleMachines.map(({ keys }) => keys[key]));
+      return value === undefined ||
+        roleMachines.some(({ keys }) => keys[key] === undefined) ||
+        differingValue !== undefined
         ? []
         : { role, key, value };
     });
   });
   const hosts = machines.flatMap(({ host, nodes, keys, labels }) => {
-    const isCommon = (key: string) =>
+    const isCoveredByRoles = (key: string) =>
       nodes.every(
         ({ component }) =>
           !keysOf(component).includes(key) || roles.some((one) => one.role === component && one.key === key),
       );
-    const own = {
-      ...Object.fromEntries(Object.entries(keys).filter(([key]) => !isCommon(key))),
+    const hostValues = {
+      ...Object.fromEntries(Object.entries(keys).filter(([key]) => !isCoveredByRoles(key))),
       ...(labels && { labels }),
     };
-    return Object.keys(own).length === 0 ? [] : `  ${stringText(host)}: ${flowText(own)}`;
+    return Object.keys(hostValues).length === 0 ? [] : `  ${stringText(host)}: ${flowText(hostValues)}`;
   });
   return {
     roles: roles.map(({ role, key, value }) => ({ path: ['hardware', role, key], value: String(value) })),
@@ -114,19 +124,20 @@ function hardwareOf(found: Found): { roles: { path: string[]; value: string }[];
 }
 
 /**
- * Returns the hardware of one machine or Pod. The disk is omitted for several stores, because they may or may not
- * share it; the dump of the stores has their capacities.
+ * Returns the hardware of one machine or Pod. The disk is omitted if the machine has several stores, because it is
+ * unknown whether they share one disk. The dump of the stores has their capacities anyway.
  */
-function hardwareKeys(
+function hardwareValues(
   nodes: readonly [ImportedNode, ...ImportedNode[]],
   isPod: boolean,
 ): Record<string, EditValue> {
-  const most = (values: readonly (number | undefined)[]) => Math.max(0, ...values.map((value) => value ?? 0));
+  const maxOf = (values: readonly (number | undefined)[]) =>
+    Math.max(0, ...values.map((value) => value ?? 0));
   // The plan lists a Pod with its own resources, not those of its Node.
   const { cores = 0, memoryBytes: memory = 0 } = isPod ? nodes[0] : machineOf(nodes);
   const stores = nodes.filter(({ component }) => component === 'tikv' || component === 'tiflash');
   const disk =
-    stores.length > 1 ? 0 : most((stores.length === 1 ? stores : nodes).map((node) => node.diskBytes));
+    stores.length > 1 ? 0 : maxOf((stores.length === 1 ? stores : nodes).map((node) => node.diskBytes));
   const rounded = (value: number) => Number(value.toPrecision(4));
   return {
     ...(cores > 0 && { cpu: rounded(cores) }),

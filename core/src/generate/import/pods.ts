@@ -1,4 +1,7 @@
-/** Identifies the Pod that each source refers to, and the TidbCluster that the Pod belongs to. */
+/**
+ * Identifies the Pod that each source of an import refers to, and the Pod's owner, which is the TidbCluster that the
+ * Pod belongs to. Some sources give only a Pod's name, and others add its namespace and its DNS domain.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -9,7 +12,7 @@ import {
   podIds,
 } from '../../input/formats/operator/pod-address';
 import type { ImportedNode, Inventory, PodOwner } from '../../input/import/inventory';
-import { messages as pasted } from '../../input/import/terminal/messages';
+import { messages as terminalMessages } from '../../input/import/terminal/messages';
 
 const messages = {
   whichPod: tr(
@@ -20,7 +23,7 @@ const messages = {
 /** One source's record of a node. */
 interface Sighting {
   readonly node: ImportedNode;
-  /** Undefined for a process on a machine. */
+  /** The Pod's name, namespace and domain. Undefined for a process that is not a Pod. */
   readonly address: PodAddress | undefined;
   /** The name of the TidbCluster, if the source gives it. */
   readonly cluster: string | undefined;
@@ -29,7 +32,7 @@ interface Sighting {
 }
 
 export interface NamedPods {
-  /** All nodes. A Pod has its id as its address, and has an owner. */
+  /** All nodes. The `address` of a Pod is replaced by its id, and its `owner` is set. */
   readonly nodes: readonly ImportedNode[];
   readonly warnings: readonly Message[];
   /** Set if the Pods belong to more than one cluster. */
@@ -37,29 +40,38 @@ export interface NamedPods {
 }
 
 /** Gives all records of one Pod the same id, and different Pods different ids. */
-export function namePods(parts: readonly Inventory[]): NamedPods {
-  const seen = parts.flatMap((part) => (part.nodes ?? []).map((node) => sightingOf(node, part)));
+export function namePods(inventories: readonly Inventory[]): NamedPods {
+  const sightings = inventories.flatMap((inventory) =>
+    (inventory.nodes ?? []).map((node) => sightingOf(node, inventory)),
+  );
   const byName = groupBy(
-    seen.flatMap(({ address }) => address ?? []),
+    sightings.flatMap(({ address }) => address ?? []),
     ({ pod }) => pod,
   );
-  const resolved = seen.map((one) => ({
-    ...one,
-    fitting: one.address === undefined ? [] : fullest(one.address, byName.get(one.address.pod) ?? []),
+  const resolved = sightings.map((sighting) => ({
+    ...sighting,
+    possiblePods:
+      sighting.address === undefined
+        ? []
+        : possiblePodsOf(sighting.address, byName.get(sighting.address.pod) ?? []),
   }));
-  const clear = resolved
-    .filter(({ fitting }) => fitting.length < 2)
-    .map((one): Sighting => ({ ...one, address: one.fitting[0] }));
-  const idOf = podIds(clear.flatMap(({ address }) => address ?? []));
-  const ownerOf = owners(clear);
-  const nodes = clear.map(({ node, address, cluster }) =>
+  // A sighting that could be any of several Pods is left out, with a warning.
+  const unambiguous = resolved
+    .filter(({ possiblePods }) => possiblePods.length < 2)
+    .map((sighting): Sighting => ({ ...sighting, address: sighting.possiblePods[0] }));
+  const idOf = podIds(unambiguous.flatMap(({ address }) => address ?? []));
+  const ownerOf = ownerFinder(unambiguous);
+  const nodes = unambiguous.map(({ node, address, cluster }) =>
     address === undefined ? node : { ...node, address: idOf(address), owner: ownerOf(address, cluster) },
   );
-  const unclear = new Set(resolved.flatMap(({ node, fitting }) => (fitting.length < 2 ? [] : node.address)));
-  const problem = severalClusters(nodes, new Set(nodes.filter((_, index) => clear[index]?.isMember)));
+  const ambiguousNames = new Set(
+    resolved.flatMap(({ node, possiblePods }) => (possiblePods.length < 2 ? [] : node.address)),
+  );
+  const problem = severalClusters(nodes, new Set(nodes.filter((_, index) => unambiguous[index]?.isMember)));
   return {
     nodes,
-    warnings: unclear.size === 0 ? [] : [message(messages.whichPod, { pods: [...unclear].join(', ') })],
+    warnings:
+      ambiguousNames.size === 0 ? [] : [message(messages.whichPod, { pods: [...ambiguousNames].join(', ') })],
     ...(problem && { problem }),
   };
 }
@@ -75,29 +87,43 @@ function sightingOf(node: ImportedNode, { name, namespace }: Inventory): Sightin
 }
 
 /** Returns the Pods that an address can refer to, each with the most complete address that any source gives. */
-function fullest(address: PodAddress, namesakes: readonly PodAddress[]): PodAddress[] {
-  const detail = ({ namespace, domain }: PodAddress) => (namespace === '' ? 0 : 1) + (domain === '' ? 0 : 1);
-  const fitting = namesakes
+function possiblePodsOf(address: PodAddress, namesakes: readonly PodAddress[]): PodAddress[] {
+  const completeness = ({ namespace, domain }: PodAddress) =>
+    (namespace === '' ? 0 : 1) + (domain === '' ? 0 : 1);
+  const matches = namesakes
     .filter((other) => mayBeSamePod(address, other))
-    .sort((a, b) => detail(b) - detail(a));
-  return fitting.filter((one, index) => !fitting.slice(0, index).some((fuller) => mayBeSamePod(one, fuller)));
+    .sort((a, b) => completeness(b) - completeness(a));
+  return matches.filter((one, index) => !matches.slice(0, index).some((fuller) => mayBeSamePod(one, fuller)));
 }
 
 /**
  * Returns a function that finds a Pod's TidbCluster. TiDB Operator 1 names a Pod CLUSTER-COMPONENT-NUMBER. In version
- * 2, only a label names the cluster.
+ * 2, only a label names the cluster, and a Pod without the label takes the cluster's name from another Pod in its
+ * namespace.
  */
-function owners(seen: readonly Sighting[]): (address: PodAddress, cluster: string | undefined) => PodOwner {
-  const inName = ({ pod }: PodAddress) => /^(.+)-[a-z]+-\d{1,4}$/.exec(pod)?.[1];
-  const pods = seen.flatMap(({ address, cluster }) => (address === undefined ? [] : { ...address, cluster }));
-  const placed = pods.filter(({ namespace }) => namespace !== '');
-  const labelled = pods.filter((pod) => pod.cluster !== undefined && inName(pod) === undefined);
-  const namespaces = groupBy(placed, inName);
+function ownerFinder(
+  sightings: readonly Sighting[],
+): (address: PodAddress, cluster: string | undefined) => PodOwner {
+  const clusterInPodName = ({ pod }: PodAddress) => /^(.+)-[a-z]+-\d{1,4}$/.exec(pod)?.[1];
+  const pods = sightings.flatMap(({ address, cluster }) =>
+    address === undefined ? [] : { ...address, cluster },
+  );
+  const podsWithNamespace = pods.filter(({ namespace }) => namespace !== '');
+  const labelled = pods.filter((pod) => pod.cluster !== undefined && clusterInPodName(pod) === undefined);
+  const podsByCluster = groupBy(podsWithNamespace, clusterInPodName);
   return (address, cluster) => {
     // A Pod without a namespace takes the namespace of the other Pods of its TidbCluster.
-    const namespace = address.namespace || (namespaces.get(inName(address)) ?? placed)[0]?.namespace || '';
-    const beside = labelled.find((other) => other.namespace === '' || other.namespace === namespace);
-    return { name: inName(address) ?? cluster ?? beside?.cluster ?? 'tidb', namespace };
+    const namespace =
+      address.namespace ||
+      (podsByCluster.get(clusterInPodName(address)) ?? podsWithNamespace)[0]?.namespace ||
+      '';
+    const labelledInNamespace = labelled.find(
+      (other) => other.namespace === '' || other.namespace === namespace,
+    );
+    return {
+      name: clusterInPodName(address) ?? cluster ?? labelledInNamespace?.cluster ?? 'tidb',
+      namespace,
+    };
   };
 }
 
@@ -107,18 +133,19 @@ export function ownerName(owner: PodOwner | undefined): string {
 }
 
 /**
- * Returns a problem if the Pods form several clusters. A TidbCluster without PD joins another, so only those with PD
- * count. All TidbClusters whose Pods PD or TiDB lists form one cluster.
+ * Returns a problem if the Pods form several clusters. A TidbCluster without PD joins another TidbCluster, so only
+ * the TidbClusters with PD are counted, if there are any. `members` are the Pods that PD or TiDB lists. All
+ * TidbClusters with such a Pod together count as one cluster.
  */
 function severalClusters(
   nodes: readonly ImportedNode[],
   members: ReadonlySet<ImportedNode>,
 ): Message | undefined {
-  const all = [...groupBy(nodes, ({ owner }) => ownerName(owner))].filter(([name]) => name !== '');
-  const withPd = all.filter(([, pods]) => pods.some(({ component }) => component === 'pd'));
-  const founders = withPd.length > 0 ? withPd : all;
-  const apart = founders.filter(([, pods]) => !pods.some((pod) => members.has(pod)));
-  const count = apart.length + (apart.length < founders.length ? 1 : 0);
-  const names = founders.map(([name]) => name).join(', ');
-  return count > 1 ? message(pasted.severalClusters, { names }) : undefined;
+  const tidbClusters = [...groupBy(nodes, ({ owner }) => ownerName(owner))].filter(([name]) => name !== '');
+  const withPd = tidbClusters.filter(([, pods]) => pods.some(({ component }) => component === 'pd'));
+  const counted = withPd.length > 0 ? withPd : tidbClusters;
+  const withoutMembers = counted.filter(([, pods]) => !pods.some((pod) => members.has(pod)));
+  const clusterCount = withoutMembers.length + (withoutMembers.length < counted.length ? 1 : 0);
+  const names = counted.map(([name]) => name).join(', ');
+  return clusterCount > 1 ? message(terminalMessages.severalClusters, { names }) : undefined;
 }

@@ -7,12 +7,12 @@ import { filled, formatIn, type Language, tr } from '../../base/messages/message
 import { replicaSetting } from '../../input/cluster/tiflash-statements';
 import type { ImportedDump } from '../../input/import/inventory';
 import type { Schema } from '../../input/import/schema/schema';
-import type { Replicated } from '../../input/import/schema/session';
+import type { TiflashAssignment } from '../../input/import/schema/session';
 
 export const policiesPath = 'policies.sql';
 
 const messages = {
-  about: tr('Imported by Regionwise: the placement policies and the TiFlash replicas of the tables.'),
+  heading: tr('Imported by Regionwise: the placement policies and the TiFlash replicas of the tables.'),
   undefined: tr('No file defines {name}. Add its statement here, from the output of: {command}'),
   what: tr('The definition of the placement policy {names}'),
   how: tr('Import the output of `{command}` too.'),
@@ -25,18 +25,24 @@ function showPolicy(name: string): string {
   return `SHOW CREATE PLACEMENT POLICY ${/^\w+$/.test(name) ? name : quoted(name)};`;
 }
 
-/** Returns the policies that tables use and that no file defines. */
+/**
+ * Returns the names of the policies that are used but that no file defines. `placed` lists the tables and partitions
+ * with their policies, and `ranges` the key ranges with theirs.
+ */
 function undefinedPolicies({ policies, placed, ranges }: Schema): string[] {
-  const used = new Map(
+  const usedByLowerCaseName = new Map(
     [...placed, ...ranges].flatMap(({ policy }) =>
       policy === undefined ? [] : [[policy.toLowerCase(), policy] as const],
     ),
   );
-  for (const { name } of policies) used.delete(name.toLowerCase());
-  return [...used.values()];
+  for (const { name } of policies) usedByLowerCaseName.delete(name.toLowerCase());
+  return [...usedByLowerCaseName.values()];
 }
 
-/** Returns one entry for all undefined policies, or none if a dump of PD's rules already has their effect. */
+/**
+ * Returns the advice to import the definitions of the undefined policies, as a list of one item. The list is empty if
+ * all are defined, or if a dump of PD's rules already shows their effect.
+ */
 export function missingPolicies(schema: Schema, dumps: readonly ImportedDump[]) {
   const names = undefinedPolicies(schema);
   if (names.length === 0 || dumps.some(({ kind }) => kind === 'rules')) return [];
@@ -44,8 +50,10 @@ export function missingPolicies(schema: Schema, dumps: readonly ImportedDump[]) 
   return [{ what: filled(messages.what, args), how: filled(messages.how, args), command: args.command }];
 }
 
-function replicaStatement({ database, table, replicas: { count, labels } }: Replicated): string {
-  const name = [database, table].flatMap((part) => (part === undefined ? [] : quoted(part))).join('.');
+function replicaStatement({ database, table, replicas: { count, labels } }: TiflashAssignment): string {
+  const name = [database, table]
+    .flatMap((namePart) => (namePart === undefined ? [] : quoted(namePart)))
+    .join('.');
   return `ALTER ${table === undefined ? 'DATABASE' : 'TABLE'} ${name} SET TIFLASH REPLICA ${replicaSetting(count, labels)};`;
 }
 
@@ -60,12 +68,12 @@ export function policiesFiles(schema: Schema, language: Language): { path: strin
     ...schema.ranges.map(({ range, policy }) => `ALTER RANGE ${range} PLACEMENT POLICY=${quoted(policy)};`),
     ...schema.placed.map(({ name: { database, table }, partition, policy }) => {
       const target = `${database === undefined ? '' : `${quoted(database)}.`}${quoted(table)}`;
-      const part = partition === undefined ? '' : ` PARTITION ${quoted(partition)}`;
-      return `ALTER TABLE ${target}${part} PLACEMENT POLICY=${policy === undefined ? 'DEFAULT' : quoted(policy)};`;
+      const partitionClause = partition === undefined ? '' : ` PARTITION ${quoted(partition)}`;
+      return `ALTER TABLE ${target}${partitionClause} PLACEMENT POLICY=${policy === undefined ? 'DEFAULT' : quoted(policy)};`;
     }),
     ...schema.replicated.map(replicaStatement),
   ];
   return lines.length === 0
     ? []
-    : [{ path: policiesPath, text: [`-- ${format(messages.about)}`, ...lines, ''].join('\n') }];
+    : [{ path: policiesPath, text: [`-- ${format(messages.heading)}`, ...lines, ''].join('\n') }];
 }

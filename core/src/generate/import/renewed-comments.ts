@@ -1,4 +1,9 @@
-/** Updates the generated comments of an imported file. The user's own comments are kept. */
+/**
+ * Updates the generated comments of an imported file, and keeps the user's own comments. There are two kinds:
+ * - A note is a comment for people.
+ * - A directive is a comment `# regionwise: …` that records what the import's sources showed. A parsed cluster has
+ *   these facts in its field `shown`.
+ */
 
 import { lineBreakOf } from '../../base/text/edit/edit';
 import { absolute } from '../../base/text/tree/place';
@@ -7,11 +12,14 @@ import { clusterOf } from './earlier';
 
 const isNote = (line: string) => /^\s*#(?! regionwise)/.test(line);
 
-/** Removes the comment lines that the import wrote in `before` and no longer writes in `after`. */
+/**
+ * Removes from `text` the notes that an import generated before, and generates no longer. `before` and `after` are
+ * the two generated texts.
+ */
 export function withoutOutdatedNotes(text: string, before: string, after: string): string {
-  const notesOf = (own: string) => own.split('\n').filter(isNote);
-  const still = new Set(notesOf(after));
-  const outdated = new Set(notesOf(before).filter((line) => !still.has(line)));
+  const notesOf = (generated: string) => generated.split('\n').filter(isNote);
+  const currentNotes = new Set(notesOf(after));
+  const outdated = new Set(notesOf(before).filter((line) => !currentNotes.has(line)));
   return text
     .split('\n')
     .filter((line) => !outdated.has(line.trimEnd()))
@@ -19,51 +27,64 @@ export function withoutOutdatedNotes(text: string, before: string, after: string
 }
 
 /**
- * Copies the comments `name`, `unknown`, `seen-states`, `pd-leader` and `state` from `after` into the topology
- * `text`. A fact that the user has declared as known stays known.
+ * Copies the directives `name`, `unknown`, `seen-states`, `pd-leader` and `state` from the newly generated topology
+ * `after` into the user's topology `text`. `unknown` lists the facts that the sources did not show (`shown.unseen`).
+ * A fact stays in that list only if both topologies list it, because the user may have supplied it meanwhile.
  */
-export function withShownOf(after: string, text: string): string {
-  const [own, wanted] = [clusterOf(text), clusterOf(after)];
-  if (own === undefined || wanted === undefined) return text;
-  const unknown = [...(own.shown?.unseen ?? [])].filter((word) => wanted.shown?.unseen.has(word));
-  const placed = withStates(text, own, after, wanted);
-  const stated =
-    own.tiupName === undefined && wanted.tiupName !== undefined
-      ? withList(placed, 'name', [wanted.tiupName])
-      : placed;
-  const { seenRoles = [], pdLeader } = wanted.shown ?? {};
-  const seen = withList(withList(stated, 'unknown', unknown), 'seen-states', [...seenRoles]);
-  return withList(seen, 'pd-leader', pdLeader === undefined ? [] : [pdLeader]);
+export function withRenewedDirectives(after: string, text: string): string {
+  const [userCluster, newCluster] = [clusterOf(text), clusterOf(after)];
+  if (userCluster === undefined || newCluster === undefined) return text;
+  const unknown = [...(userCluster.shown?.unseen ?? [])].filter((word) => newCluster.shown?.unseen.has(word));
+  const withNewStates = withStates(text, userCluster, after, newCluster);
+  const withName =
+    userCluster.tiupName === undefined && newCluster.tiupName !== undefined
+      ? withDirective(withNewStates, 'name', [newCluster.tiupName])
+      : withNewStates;
+  const { seenRoles = [], pdLeader } = newCluster.shown ?? {};
+  const withSeenStates = withDirective(withDirective(withName, 'unknown', unknown), 'seen-states', [
+    ...seenRoles,
+  ]);
+  return withDirective(withSeenStates, 'pd-leader', pdLeader === undefined ? [] : [pdLeader]);
 }
 
-/** Sets or removes the comment `# regionwise: NAME=WORDS`. A new comment is inserted below the file's opening comments. */
-function withList(text: string, name: string, words: readonly string[]): string {
+/**
+ * Sets the directive `# regionwise: NAME=WORDS`, or removes it if there are no words. A new directive is inserted
+ * below the file's opening comments.
+ */
+function withDirective(text: string, name: string, words: readonly string[]): string {
   const line = words.length === 0 ? '' : `# regionwise: ${name}=${words.join(',')}${lineBreakOf(text)}`;
-  const old = new RegExp(`^# regionwise: ${name}=\\S*\\r?\\n`, 'm');
-  return old.test(text) ? text.replace(old, line) : text.replace(/^(?:#.*\r?\n)*/, `$&${line}`);
+  const oldDirective = new RegExp(`^# regionwise: ${name}=\\S*\\r?\\n`, 'm');
+  return oldDirective.test(text)
+    ? text.replace(oldDirective, line)
+    : text.replace(/^(?:#.*\r?\n)*/, `$&${line}`);
 }
 
-const stateComment = /[ \t]*# regionwise: (?:pod=\S+ )?state=(?:"[^"]*"|\S+)/;
+const stateDirective = /[ \t]*# regionwise: (?:pod=\S+ )?state=(?:"[^"]*"|\S+)/;
 
-function withStates(text: string, own: Cluster, after: string, wanted: Cluster): string {
+/** Replaces the `state` directive of each node whose state differs between the two topologies. */
+function withStates(text: string, userCluster: Cluster, after: string, newCluster: Cluster): string {
   const lineAt = (within: string, offset: number) => within.slice(0, offset).split('\n').length - 1;
   const lines: (string | undefined)[] = text.split('\n');
   const newLines = after.split('\n');
-  for (const { id, role, host, head } of own.instances) {
-    const [was, now] = [own.shown?.states.get(id), wanted.shown?.states.get(id)];
-    if (was?.word === now?.word) continue;
-    if (was !== undefined) {
-      const at = lineAt(text, absolute(was.at).from);
-      const rest = lines[at]?.replace(stateComment, '');
-      lines[at] = rest?.trim() === '' ? undefined : rest;
+  for (const { id, role, host, head } of userCluster.instances) {
+    const [oldState, newState] = [userCluster.shown?.states.get(id), newCluster.shown?.states.get(id)];
+    if (oldState?.word === newState?.word) continue;
+    // Remove the old directive, and its line if nothing else is on it.
+    if (oldState !== undefined) {
+      const lineIndex = lineAt(text, absolute(oldState.at).from);
+      const rest = lines[lineIndex]?.replace(stateDirective, '');
+      lines[lineIndex] = rest?.trim() === '' ? undefined : rest;
     }
-    const comment = now && stateComment.exec(newLines[lineAt(after, absolute(now.at).from)] ?? '')?.[0];
-    // A Pod has no line of its own.
-    const place = host === undefined ? own.sections.find((section) => section.role === role)?.key : head;
-    if (comment === undefined || place === undefined) continue;
-    const at = lineAt(text, absolute(place).from);
-    const added = host === undefined ? lineBreakOf(text) + comment : comment;
-    lines[at] = lines[at]?.replace(/\r?$/, (end) => added + end);
+    const directive =
+      newState && stateDirective.exec(newLines[lineAt(after, absolute(newState.at).from)] ?? '')?.[0];
+    // The directive follows the first line of a server. A Pod has no line of its own, so its directive goes below the
+    // key of its section.
+    const place =
+      host === undefined ? userCluster.sections.find((section) => section.role === role)?.key : head;
+    if (directive === undefined || place === undefined) continue;
+    const lineIndex = lineAt(text, absolute(place).from);
+    const added = host === undefined ? lineBreakOf(text) + directive : directive;
+    lines[lineIndex] = lines[lineIndex]?.replace(/\r?$/, (end) => added + end);
   }
   return lines.filter((line) => line !== undefined).join('\n');
 }

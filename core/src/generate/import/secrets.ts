@@ -4,23 +4,27 @@ import { withoutUrlSecrets } from '../../base/secrets/patterns/addresses';
 import { isPublicValue, isSecretName } from '../../base/secrets/patterns/names';
 import type { ImportedDump } from '../../input/import/inventory';
 
-/** Matches a JSON string and, if that string is a key, also its string value. */
+/**
+ * Matches a JSON string. If it is a key with a string value, the match includes that value. The groups are the
+ * string, the colon and the value.
+ */
 const stringOrPair = /"([^"\\]*(?:\\.[^"\\]*)*)"(?:(\s*:\s*)"([^"\\]*(?:\\.[^"\\]*)*)")?/g;
 
 /** Returns the dump with `***` in place of the secrets in its addresses and settings. All other bytes are unchanged. */
 export function withoutPasswords(dump: ImportedDump): ImportedDump {
   const { kind, text } = dump;
-  // A dump of the Regions has only keys and numbers.
+  // A dump of the Regions has only Region keys and numbers, so it holds no secret.
   if (kind === 'regions' || typeof text !== 'string') return dump;
-  // A member's address identifies its node, so the credentials are removed instead of masked.
-  const user = kind === 'members' || kind === 'health' ? '' : '***@';
-  const masked = (value: string) => withoutUrlSecrets(value, user);
+  // Credentials in a URL are usually masked. In a PD member's address they are removed, because the address
+  // identifies the node.
+  const credentialsReplacement = kind === 'members' || kind === 'health' ? '' : '***@';
+  const masked = (value: string) => withoutUrlSecrets(value, credentialsReplacement);
   return {
     ...dump,
-    text: text.replace(stringOrPair, (_, first: string, colon?: string, value: string = '') => {
-      if (colon === undefined) return `"${masked(first)}"`;
-      const isSecret = kind === 'config' && isSecretSetting(first, value);
-      return `"${masked(first)}"${colon}"${isSecret ? '***' : masked(value)}"`;
+    text: text.replace(stringOrPair, (_, keyOrString: string, colon?: string, value: string = '') => {
+      if (colon === undefined) return `"${masked(keyOrString)}"`;
+      const isSecret = kind === 'config' && isSecretSetting(keyOrString, value);
+      return `"${masked(keyOrString)}"${colon}"${isSecret ? '***' : masked(value)}"`;
     }),
   };
 }

@@ -1,49 +1,58 @@
-/** Separates a process's share of a machine from the whole machine. CLUSTER_HARDWARE reports what each process may use. */
+/**
+ * Separates a process's share of a machine from the whole machine. This is needed because TiDB's table
+ * CLUSTER_HARDWARE reports only what each process may use.
+ */
 
 import { sum } from '../../base/collections/sum';
 import type { ImportedNode } from '../../input/import/inventory';
 
 /** Logical cores, and memory in bytes. Unknown values are absent. */
-export interface Amounts {
+export interface CoresAndMemory {
   readonly cores?: number;
   readonly memoryBytes?: number;
 }
 
 /**
- * The ratio above which two memory sizes count as equal. TiKV and the Go programs count a machine's memory slightly
- * differently.
+ * A process counts as unlimited if it reports at least this fraction of the machine's memory. The tolerance is needed
+ * because TiKV and the Go programs count a machine's memory slightly differently.
  */
-const sameMemory = 0.9;
-const threadsOfCore = [1, 2, 4, 8];
+const wholeMemoryShare = 0.9;
+/** The numbers of hardware threads that a physical core may have. */
+const threadsPerCore = [1, 2, 4, 8];
 
 /**
- * Returns true if a process can use the whole machine. TiKV reports its logical cores after NUMA binding and quota,
- * but the machine's physical cores (TiKV, diagnostics/sys.rs). A whole machine has the same number of threads on each
- * core.
+ * Returns true if a process can use all cores of its machine. TiKV reports the logical cores that NUMA binding and
+ * its quota leave it, but the physical cores of the whole machine (TiKV, diagnostics/sys.rs). An unlimited process
+ * therefore reports a whole number of threads for each physical core.
  */
 function seesAllCores({ cores, physicalCores }: ImportedNode): boolean {
-  return physicalCores === undefined || threadsOfCore.some((threads) => cores === threads * physicalCores);
+  return physicalCores === undefined || threadsPerCore.some((threads) => cores === threads * physicalCores);
 }
 
 /**
- * Returns the machine that these processes run on. If all of them are limited, its cores are known only if the limits
- * add up to more than the machine can have.
+ * Returns the cores and memory of the machine that these processes run on. The cores are those of a process that can
+ * use all of them. If every process is limited, the machine is assumed to have two threads for each physical core,
+ * provided that the limits add up to more than that number of threads. Otherwise the cores stay unknown.
  */
-export function machineOf(processes: readonly ImportedNode[]): Amounts {
-  const most = (values: readonly (number | undefined)[]) => Math.max(0, ...values.map((value) => value ?? 0));
-  const threads = 2 * most(processes.map(({ physicalCores }) => physicalCores));
-  const isOverbooked = sum(processes.map(({ cores = 0 }) => cores)) > threads;
+export function machineOf(processes: readonly ImportedNode[]): CoresAndMemory {
+  const maxOf = (values: readonly (number | undefined)[]) =>
+    Math.max(0, ...values.map((value) => value ?? 0));
+  const assumedThreads = 2 * maxOf(processes.map(({ physicalCores }) => physicalCores));
+  const isOverbooked = sum(processes.map(({ cores = 0 }) => cores)) > assumedThreads;
   const cores =
-    most(processes.filter(seesAllCores).map((node) => node.cores)) || (isOverbooked ? threads : 0);
-  const memoryBytes = most(processes.map((node) => node.memoryBytes));
+    maxOf(processes.filter(seesAllCores).map((node) => node.cores)) || (isOverbooked ? assumedThreads : 0);
+  const memoryBytes = maxOf(processes.map((node) => node.memoryBytes));
   return { ...(cores > 0 && { cores }), ...(memoryBytes > 0 && { memoryBytes }) };
 }
 
 /** Returns the limits of a process. A memory limit is detected only if another process on the machine reports more. */
-export function shareOf({ cores, memoryBytes }: ImportedNode, machine: Amounts): Amounts {
+export function processLimitsOf(
+  { cores, memoryBytes }: ImportedNode,
+  machine: CoresAndMemory,
+): CoresAndMemory {
   return {
     ...(cores !== undefined && cores !== machine.cores && { cores }),
     ...(memoryBytes !== undefined &&
-      memoryBytes < sameMemory * (machine.memoryBytes ?? 0) && { memoryBytes }),
+      memoryBytes < wholeMemoryShare * (machine.memoryBytes ?? 0) && { memoryBytes }),
   };
 }

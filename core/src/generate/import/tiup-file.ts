@@ -8,12 +8,12 @@ import { isUnder } from '../../input/cluster/apply-plan';
 import type { ImportedNode, Ports } from '../../input/import/inventory';
 import { sectionOfRole } from '../../input/schemas/tiup/topology';
 import { hostLine, serverSection } from '../new/sections';
-import { type Found, hostOf, isGone, replicationOf } from './merge';
-import { type Amounts, machineOf, shareOf } from './shares';
-import { shownLines, stateComments } from './shown-comments';
+import { hostOf, isTombstoneNode, type MergedImport, replicationOf } from './merge';
+import { type CoresAndMemory, machineOf, processLimitsOf } from './shares';
+import { sourceRecordLines, stateComments } from './shown-comments';
 import { writtenPorts } from './tiup-ports';
 
-const about = tr(
+const heading = tr(
   'Imported by Regionwise, to ask about the cluster. It lacks most settings, and some ports may be guessed: do not deploy it.',
 );
 
@@ -23,33 +23,34 @@ const roles: readonly Role[] = [
   ...(['pump', 'drainer', 'monitoring', 'grafana', 'alertmanager'] as const),
 ];
 
-export function tiupFile(found: Found, language: Language): string {
-  const listed = withValidDirectories(
-    found.nodes.filter((node) => !isGone(node) && node.component !== 'other'),
+export function tiupFile(merged: MergedImport, language: Language): string {
+  const writtenNodes = withValidDirectories(
+    merged.nodes.filter((node) => !isTombstoneNode(node) && node.component !== 'other'),
   );
-  const byRole = groupBy(listed, ({ component }) => component);
-  const { exporters, ofNode } = writtenPorts(listed, found.exporterPorts);
+  const byRole = groupBy(writtenNodes, ({ component }) => component);
+  const { exporters, byNode: portsByNode } = writtenPorts(writtenNodes, merged.exporterPorts);
 
-  const byHost = groupBy(listed, hostOf);
-  const shareOn = (node: ImportedNode) => shareOf(node, machineOf(byHost.get(hostOf(node)) ?? []));
-  const settings = Object.entries(replicationOf(found)).map(
+  const byHost = groupBy(writtenNodes, hostOf);
+  const shareOn = (node: ImportedNode) => processLimitsOf(node, machineOf(byHost.get(hostOf(node)) ?? []));
+  const settings = Object.entries(replicationOf(merged)).map(
     ([key, value]) => `    replication.${key}: ${flowText(value)}`,
   );
   const sections = roles.flatMap((role) => {
     const lines = (byRole.get(role) ?? []).flatMap((node) =>
-      nodeLines(node, ofNode.get(node) ?? {}, shareOn(node)),
+      nodeLines(node, portsByNode.get(node) ?? {}, shareOn(node)),
     );
-    // With both sections, the file is read as a whole cluster and not as a scale-out.
+    // The sections of TiDB and TiKV are written even if empty. Otherwise Regionwise would read the file as a
+    // scale-out fragment.
     return lines.length > 0 || role === 'tidb' || role === 'tikv' ? serverSection(role, lines) : [];
   });
   return [
-    commentLine(translate(about, language)),
-    // TiUP allows no other characters in a name.
-    ...(/^[\w.-]+$/.test(found.name ?? '') ? [`# regionwise: name=${found.name}`] : []),
-    ...shownLines(found, language),
+    commentLine(translate(heading, language)),
+    // The cluster's name is written only if TiUP allows all its characters.
+    ...(/^[\w.-]+$/.test(merged.name ?? '') ? [`# regionwise: name=${merged.name}`] : []),
+    ...sourceRecordLines(merged, language),
     'global:',
     '  user: tidb',
-    ...(found.hasTls === true ? ['  enable_tls: true'] : []),
+    ...(merged.hasTls === true ? ['  enable_tls: true'] : []),
     ...(Object.keys(exporters).length === 0 ? [] : [`monitored: ${flowText(exporters)}`]),
     ...(settings.length === 0 ? [] : ['server_configs:', '  pd:', ...settings]),
     ...sections,
@@ -57,7 +58,8 @@ export function tiupFile(found: Found, language: Language): string {
   ].join('\n');
 }
 
-function nodeLines(node: ImportedNode, ports: Ports, share: Amounts): string[] {
+/** Returns the lines of one server. `share` is the part of its machine to which the process is limited. */
+function nodeLines(node: ImportedNode, ports: Ports, share: CoresAndMemory): string[] {
   const { component, name, dataDir, deployDir, labels = {}, tiflashMode } = node;
   const hasField = (key: string) => sectionOfRole(component)?.fields.some((field) => field.name === key);
   const hasLabels = Object.keys(labels).length > 0;
@@ -88,32 +90,39 @@ function nodeLines(node: ImportedNode, ports: Ports, share: Amounts): string[] {
 const defaultRoot = '/home/tidb/deploy';
 
 /**
- * Removes the directories that TiUP would refuse in a new file. A running cluster can have them: one from TiDB
- * Ansible has a single directory for all processes of a machine, and `display` may print relative paths.
+ * Removes the directories that TiUP would refuse in a new file. A running cluster can have them: a cluster deployed
+ * by TiDB Ansible has a single directory for all processes of a machine, and `tiup cluster display` may print
+ * relative paths.
  */
 function withValidDirectories(nodes: readonly ImportedNode[]): ImportedNode[] {
-  const machines = groupBy(nodes, hostOf);
+  const nodesByHost = groupBy(nodes, hostOf);
   return nodes.map((node) => {
     const { dataDir, deployDir, ...rest } = node;
-    const others = (machines.get(hostOf(node)) ?? []).filter((other) => other !== node);
-    const theirData = others.flatMap((other) => listOf(other.dataDir));
-    const data = listOf(dataDir);
-    const hasData = data.length > 0 && data.every((path) => isApart(path, theirData));
-    // The data directory takes priority, because it identifies the disk.
-    const hasDeploy =
+    const others = (nodesByHost.get(hostOf(node)) ?? []).filter((other) => other !== node);
+    const otherDataDirs = others.flatMap((other) => splitDirectories(other.dataDir));
+    const dataDirs = splitDirectories(dataDir);
+    const keepsDataDir =
+      dataDirs.length > 0 && dataDirs.every((path) => isValidDirectory(path, otherDataDirs));
+    // If the deploy directory conflicts with the data directory, only the data directory is kept, because it
+    // identifies the disk.
+    const keepsDeployDir =
       deployDir !== undefined &&
-      isApart(deployDir, [...theirData, ...others.flatMap((other) => listOf(other.deployDir))]) &&
-      !data.some((path) => overlap(path, `${deployDir}/log`));
-    return { ...rest, ...(hasData && dataDir && { dataDir }), ...(hasDeploy && { deployDir }) };
+      isValidDirectory(deployDir, [
+        ...otherDataDirs,
+        ...others.flatMap((other) => splitDirectories(other.deployDir)),
+      ]) &&
+      !dataDirs.some((path) => overlap(path, `${deployDir}/log`));
+    return { ...rest, ...(keepsDataDir && dataDir && { dataDir }), ...(keepsDeployDir && { deployDir }) };
   });
 }
 
 /** Splits a comma-separated list of directories. TiFlash may have several. */
-function listOf(directories: string | undefined): string[] {
+function splitDirectories(directories: string | undefined): string[] {
   return directories?.split(',').map((path) => path.trim()) ?? [];
 }
 
-function isApart(path: string, others: readonly string[]): boolean {
+/** Returns true if a path is absolute, does not contain `defaultRoot`, and overlaps none of the others. */
+function isValidDirectory(path: string, others: readonly string[]): boolean {
   return path.startsWith('/') && !isUnder(defaultRoot, path) && !others.some((other) => overlap(path, other));
 }
 

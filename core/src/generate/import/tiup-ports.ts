@@ -7,38 +7,47 @@ import { monitored } from '../../input/schemas/tiup/map-sections';
 import { sectionOfRole } from '../../input/schemas/tiup/topology';
 import { hostAndPort, hostOf, tiflashPorts } from './merge';
 
-/** Ports by TiUP's keys. Ports that have their default value are omitted. */
+/**
+ * The ports to write, by TiUP's keys: those of the monitoring exporters, and those of each node. Ports that have
+ * their default value are omitted.
+ */
 export interface WrittenPorts {
   readonly exporters: Ports;
-  readonly ofNode: ReadonlyMap<ImportedNode, Ports>;
+  readonly byNode: ReadonlyMap<ImportedNode, Ports>;
 }
 
 const [lowestPort, highestPort] = [1024, 65_535];
 
 export function writtenPorts(nodes: readonly ImportedNode[], exporterPorts: Ports = {}): WrittenPorts {
-  // The exporters run on every machine.
-  const anywhere = new Set(nodes.flatMap(portsInUse));
+  // The exporters run on every machine, so their ports must be free on all machines.
+  const takenOnAnyMachine = new Set(nodes.flatMap(portsInUse));
   const exporters = Object.fromEntries(
     monitored.fields
       .filter(({ type }) => type === 'port')
-      .map(({ name, fallback }) => [name, takeFree(exporterPorts[name] ?? Number(fallback), anywhere)]),
+      .map(({ name, fallback }) => [
+        name,
+        takeFree(exporterPorts[name] ?? Number(fallback), takenOnAnyMachine),
+      ]),
   );
   const machines = [...groupBy(nodes, hostOf).values()];
   const ofNode = machines.flatMap((processes) => {
     const taken = new Set([...processes.flatMap(portsInUse), ...Object.values(exporters)]);
     return processes.map((node) => [node, portsOf(node, taken)] as const);
   });
-  return { exporters: withoutDefaults(exporters, monitored.fields), ofNode: new Map(ofNode) };
+  return { exporters: withoutDefaults(exporters, monitored.fields), byNode: new Map(ofNode) };
 }
 
-/** Returns the known ports of a node, with the port of its address first. */
+/** Returns the known ports of a node by TiUP's keys, with the port of its address first. */
 function knownPorts(node: ImportedNode): Ports {
   const { component, address, ports = {} } = node;
   const { port } = hostAndPort(address);
   const service = ports.flash_service_port;
-  const isService =
+  // TiUP lists a TiFlash by its TCP port, whereas PD and SQL list it by its service port.
+  const hasServicePortInAddress =
     component === 'tiflash' && (service === undefined ? port !== tiflashPorts.tcp : port === service);
-  const key = isService ? 'flash_service_port' : (sectionOfRole(node.component)?.mainPort ?? 'port');
+  const key = hasServicePortInAddress
+    ? 'flash_service_port'
+    : (sectionOfRole(node.component)?.mainPort ?? 'port');
   return { ...(port !== undefined && { [key]: port }), ...ports };
 }
 
@@ -52,23 +61,26 @@ function portsInUse(node: ImportedNode): number[] {
 }
 
 /**
- * Returns all ports of a node. An unknown port is guessed at the same offset from its default as the known port, or
- * at the next free port.
+ * Returns the ports of a node that differ from their defaults, and adds the guessed ones to `taken`. An unknown port
+ * is guessed to be as far from its default as the first known port is: if 20160 became 20161, then 20180 becomes
+ * 20181. If that port is taken, the next free one is used.
  */
 function portsOf(node: ImportedNode, taken: Set<number>): Ports {
   const { mainPort = 'port', ports: keys = [], fields = [] } = sectionOfRole(node.component) ?? {};
   const known = knownPorts(node);
-  const [[named, port] = [mainPort, defaultOf(fields, mainPort)]] = Object.entries(known);
-  const offset = port - defaultOf(fields, named);
+  // Without any known port, use the main port with its default, which gives an offset of 0.
+  const [[firstKnownKey, port] = [mainPort, defaultOf(fields, mainPort)]] = Object.entries(known);
+  const offset = port - defaultOf(fields, firstKnownKey);
   const portOf = (key: string) => {
-    const given = known[key];
-    if (given !== undefined) return key === 'http_port' ? takeFree(given, taken) : given;
-    return key === 'ng_port' ? takeOff(taken) : takeFree(defaultOf(fields, key) + offset, taken);
+    const knownPort = known[key];
+    if (knownPort !== undefined) return key === 'http_port' ? takeFree(knownPort, taken) : knownPort;
+    return key === 'ng_port' ? takeDisabledPort(taken) : takeFree(defaultOf(fields, key) + offset, taken);
   };
-  const all = [...new Set([mainPort, ...keys])].map((key) => [key, portOf(key)]);
-  return withoutDefaults(Object.fromEntries(all), fields);
+  const portEntries = [...new Set([mainPort, ...keys])].map((key) => [key, portOf(key)]);
+  return withoutDefaults(Object.fromEntries(portEntries), fields);
 }
 
+/** Returns the first free port from `wanted` upwards, and adds it to `taken`. */
 function takeFree(wanted: number, taken: Set<number>): number {
   let port = wanted > 0 && wanted <= highestPort ? wanted : lowestPort;
   while (taken.has(port)) port = port === highestPort ? lowestPort : port + 1;
@@ -76,8 +88,11 @@ function takeFree(wanted: number, taken: Set<number>): number {
   return port;
 }
 
-/** Returns an unused value of 0 or below, which disables `ng_port`. TiUP checks these values for collisions too. */
-function takeOff(taken: Set<number>): number {
+/**
+ * Returns an unused value of 0 or below, which disables Prometheus's `ng_port`. TiUP checks these values for
+ * collisions too.
+ */
+function takeDisabledPort(taken: Set<number>): number {
   let port = 0;
   while (taken.has(port)) port--;
   taken.add(port);

@@ -24,8 +24,12 @@ const messages = {
 /** Matches the comment that marks a value as measured, in English or Chinese. */
 const sourceComment = /^([ \t]+)(# (?:From |来源：)?(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d[^\r\n]*)/;
 
-/** Tied keys replace a key or were measured with it. A key is not written if the user has set one of its tied keys. */
+/** The keys that are measured together, and are meaningful only as a set. */
 const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
+/**
+ * For each plan key, the keys that are *tied* to it: its alternatives, or the keys that are measured with it. A key is
+ * not written if the user has set one of its tied keys.
+ */
 const tiedKeys: Readonly<Record<string, readonly string[]>> = {
   'workload.data': ['workload.innodbSize', 'workload.exportSize', 'workload.sizeOnDisk'],
   'workload.reads': ['workload.statements'],
@@ -50,19 +54,23 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     if (measured === undefined) continue;
     const { value, comment } = measured;
     const tied = [key, ...(tiedKeys[key] ?? [])];
-    const isStale = (one: string) =>
-      measuredAt(text, one) !== undefined && measuredAt(newText, one) === undefined;
-    const own = tied.map((one) => ownKey(text, one)).find(Boolean) ?? tied.find(isStale);
+    // The update of a key is blocked by a tied key that the user wrote, or by a stale one. A key is stale if the plan
+    // has an old measurement of it and the new import has none.
+    const isStale = (tiedKey: string) =>
+      measuredAt(text, tiedKey) !== undefined && measuredAt(newText, tiedKey) === undefined;
+    const blockingKey =
+      tied.map((tiedKey) => userWrittenKey(text, tiedKey)).find(Boolean) ?? tied.find(isStale);
     const old = measuredAt(text, key);
-    const changed =
-      own !== undefined
+    const updatedText =
+      blockingKey !== undefined
         ? undefined
         : old === undefined
           ? withKey(text, key, `${value} ${comment}`)
           : text.slice(0, old.from) + value + old.space + comment + text.slice(old.to);
-    if (changed === undefined) warnings.push(message(messages.kept, { key, value, own: own ?? key }));
+    if (updatedText === undefined)
+      warnings.push(message(messages.kept, { key, value, own: blockingKey ?? key }));
     else changes.push({ key, ...(old === undefined ? {} : { before: old.value }), after: value });
-    text = changed ?? text;
+    text = updatedText ?? text;
   }
   return { text, changes, warnings };
 }
@@ -71,7 +79,7 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
 function keysOf(node: YamlNode | undefined): string[] {
   if (node?.kind !== 'map' || node.flow) return [];
   return node.pairs.flatMap(({ key, value }) =>
-    value?.kind === 'scalar' ? key.text : keysOf(value).map((below) => `${key.text}.${below}`),
+    value?.kind === 'scalar' ? key.text : keysOf(value).map((innerKey) => `${key.text}.${innerKey}`),
   );
 }
 
@@ -80,7 +88,8 @@ function pairsTo(text: string, key: string): Pair[] {
   const pairs: Pair[] = [];
   let node = parseFile('plan.yaml', text).documents[0]?.root;
   for (const name of key.split('.')) {
-    const pair = node?.kind === 'map' ? node.pairs.findLast((one) => one.key.text === name) : undefined;
+    const pair =
+      node?.kind === 'map' ? node.pairs.findLast((candidate) => candidate.key.text === name) : undefined;
     if (pair === undefined) break;
     pairs.push(pair);
     node = pair.value;
@@ -98,8 +107,11 @@ function measuredAt(text: string, key: string) {
   return { from, to: to + space.length + comment.length, value: text.slice(from, to), space, comment };
 }
 
-/** Returns the key, or an ancestor, whose value the user wrote in a form that cannot be edited line by line. */
-function ownKey(text: string, key: string): string | undefined {
+/**
+ * Returns the key if the user has set its value. Returns an ancestor of the key if the user wrote that in a form that
+ * cannot be edited line by line, such as a flow map. Otherwise returns undefined.
+ */
+function userWrittenKey(text: string, key: string): string | undefined {
   if (measuredAt(text, key) !== undefined) return undefined;
   const names = key.split('.');
   const index = pairsTo(text, key).findIndex(
@@ -110,11 +122,17 @@ function ownKey(text: string, key: string): string | undefined {
   return index < 0 ? undefined : names.slice(0, index + 1).join('.');
 }
 
-/** Adds a key to the text. Returns undefined if the value would not end its line, because its comment must follow there. */
+/**
+ * Adds a key to the text. Returns undefined if other YAML would follow the value on its line, because the value's
+ * comment would hide it.
+ */
 function withKey(text: string, key: string, valueAndComment: string): string | undefined {
   const root = asMap(parseFile('plan.yaml', text).documents[0]?.root);
-  const mark = 'REGIONWISE_VALUE';
-  const marked = root === undefined ? text : applyEdits(text, setPath(root, key.split('.'), mark));
-  const place = new RegExp(`${mark}(?=[ \\t]*(?:#|$))`, 'm');
-  return place.test(marked) ? marked.replace(place, () => valueAndComment) : undefined;
+  const placeholder = 'REGIONWISE_VALUE';
+  const withPlaceholder =
+    root === undefined ? text : applyEdits(text, setPath(root, key.split('.'), placeholder));
+  const placeholderAtLineEnd = new RegExp(`${placeholder}(?=[ \\t]*(?:#|$))`, 'm');
+  return placeholderAtLineEnd.test(withPlaceholder)
+    ? withPlaceholder.replace(placeholderAtLineEnd, () => valueAndComment)
+    : undefined;
 }

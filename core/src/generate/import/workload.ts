@@ -16,7 +16,7 @@ import { printBytes } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { otherSizes } from '../../input/formats/plan/other-sizes';
 import type { ImportedTable } from '../../input/import/inventory';
-import { add, times } from '../../model/sizing/intervals';
+import { sumIntervals, times } from '../../model/sizing/intervals';
 import { indexEntryBytes, isClustered, type TableKey } from '../../model/sizing/tables/bytes';
 import { shardsOf } from '../../model/sizing/tables/hot-table';
 
@@ -45,12 +45,13 @@ const messages = {
  * The most tables that a plan lists. `design` reads the plan again for each cluster that it tries, and small tables
  * matter little.
  */
-const mostListed = 500;
-const mostNamed = 5;
+const maxListedTables = 500;
+/** The most tables that one warning names. */
+const maxNamedTables = 5;
 
 /**
- * The bytes that TiKV adds to a row or an index entry: a key of 19 and a version of 8. The bounds are assumptions:
- * TiDB's statistics may already count a part of them, and long rows have a second entry.
+ * The bytes that TiKV adds to a row or an index entry: 19 for the key and 8 for the version. The low and high ends
+ * are assumptions: TiDB's statistics may already count a part of these bytes, and long rows have a second entry.
  */
 const keyBytes: Interval = { low: 0, mid: 27, high: 60 };
 
@@ -59,31 +60,31 @@ export function workloadLines(tables: readonly ImportedTable[], language: Langua
   if (tables.length === 0) return [];
   const format = formatIn(language);
   const bytes = tables.map(logicalBytes);
-  const sized = tables.filter((_, at) => bytes[at] !== undefined);
-  const data = add(bytes.filter((one) => one !== undefined));
+  const sizedTables = tables.filter((_, index) => bytes[index] !== undefined);
+  const totalBytes = sumIntervals(bytes.filter((one) => one !== undefined));
   const lines: string[] = [];
-  if (data.mid === 0) lines.push(`# ${format(messages.noSize)}`);
+  if (totalBytes.mid === 0) lines.push(`# ${format(messages.noSize)}`);
   else {
-    const isInnodb = sized.every(
+    const isInnodb = sizedTables.every(
       ({ countedBy, dataBytes }) => countedBy === 'innodb' && dataBytes !== undefined,
     );
     lines.push(`# ${format(isInnodb ? messages.innodb : messages.estimated)}`);
-    if (sized.length < tables.length)
-      lines.push(`# ${format(messages.unsized, { count: tables.length - sized.length })}`);
+    if (sizedTables.length < tables.length)
+      lines.push(`# ${format(messages.unsized, { count: tables.length - sizedTables.length })}`);
     lines.push(
       isInnodb
-        ? `innodbSize: ${printBytes(sum(sized.map(({ dataBytes = 0 }) => dataBytes)))}`
-        : `data: { low: ${printBytes(data.low)}, mid: ${printBytes(data.mid)}, high: ${printBytes(data.high)} }`,
+        ? `innodbSize: ${printBytes(sum(sizedTables.map(({ dataBytes = 0 }) => dataBytes)))}`
+        : `data: { low: ${printBytes(totalBytes.low)}, mid: ${printBytes(totalBytes.mid)}, high: ${printBytes(totalBytes.high)} }`,
     );
   }
-  if (tables.length > mostListed) {
-    const args = { listed: mostListed, count: tables.length };
+  if (tables.length > maxListedTables) {
+    const args = { listed: maxListedTables, count: tables.length };
     lines.push(
-      `# ${format(data.mid === 0 ? messages.first : messages.largest, args)}`,
+      `# ${format(totalBytes.mid === 0 ? messages.first : messages.largest, args)}`,
       `tableCount: ${tables.length}`,
     );
   }
-  lines.push('tables:', ...largestFirst(tables).slice(0, mostListed).map(tableLine));
+  lines.push('tables:', ...largestFirst(tables).slice(0, maxListedTables).map(tableLine));
   return lines.map((line) => `  ${line}`);
 }
 
@@ -95,17 +96,20 @@ function logicalBytes({
   indexes,
   countedBy,
 }: ImportedTable): Interval | undefined {
-  const values = rows === undefined || rowBytes === undefined ? undefined : rows * rowBytes;
-  const reported = dataBytes ?? values;
-  if (reported === undefined) return undefined;
-  const hasIndexBytes = values !== undefined && reported > values * 1.01;
-  const entries = (rows ?? 0) * (indexes ?? (hasIndexBytes ? 1 : 0));
-  const unreported = times(exactly(dataBytes === undefined ? entries : 0), indexEntryBytes);
+  const allRowBytes = rows === undefined || rowBytes === undefined ? undefined : rows * rowBytes;
+  const reportedBytes = dataBytes ?? allRowBytes;
+  if (reportedBytes === undefined) return undefined;
+  // `dataBytes` includes the indexes. If it clearly exceeds the rows alone, a table whose indexes are unknown is
+  // assumed to have one.
+  const hasIndexBytes = allRowBytes !== undefined && reportedBytes > allRowBytes * 1.01;
+  const indexEntries = (rows ?? 0) * (indexes ?? (hasIndexBytes ? 1 : 0));
+  const unreportedIndexBytes = times(exactly(dataBytes === undefined ? indexEntries : 0), indexEntryBytes);
   if (countedBy === 'innodb')
-    return add([times(exactly(reported), otherSizes.innodbSize.factor), unreported]);
-  // If the number of rows is unknown, a row is assumed to have 200 bytes.
-  const keys = (rows ?? reported / 200) + (dataBytes === undefined ? 0 : entries);
-  return add([exactly(reported), times(exactly(keys), keyBytes), unreported]);
+    return sumIntervals([times(exactly(reportedBytes), otherSizes.innodbSize.factor), unreportedIndexBytes]);
+  // Each row has a key, and so has each index entry that `dataBytes` counts. If the number of rows is unknown, a row
+  // is assumed to have 200 bytes.
+  const keyCount = (rows ?? reportedBytes / 200) + (dataBytes === undefined ? 0 : indexEntries);
+  return sumIntervals([exactly(reportedBytes), times(exactly(keyCount), keyBytes), unreportedIndexBytes]);
 }
 
 const largestFirst = remembered((tables: readonly ImportedTable[]): readonly ImportedTable[] =>
@@ -118,7 +122,7 @@ const largestFirst = remembered((tables: readonly ImportedTable[]): readonly Imp
 function tableLine(table: ImportedTable): string {
   const { name, rows, rowBytes, primary, clustered, indexes, partitions, tiflash, countedBy } = table;
   const row = Math.round((rowBytes ?? 0) * (countedBy === 'innodb' ? otherSizes.innodbSize.factor.mid : 1));
-  // Values stay within what the plan accepts. Defaults are left out.
+  // The caps are the largest values that a plan accepts. Defaults are left out.
   const values = {
     name: stringText(name),
     rows: rows === undefined ? undefined : Math.min(rows, 1e15),
@@ -139,14 +143,19 @@ function tableLine(table: ImportedTable): string {
 export function hotKeyWarnings(tables: readonly ImportedTable[]): Message[] {
   const sorted = largestFirst(tables);
   return [messages.autoIncrement, messages.sequential, messages.rowId].flatMap((template) => {
-    const hot = sorted.filter((table) => hotCause(table) === template).map(({ name }) => name);
-    if (hot.length === 0) return [];
-    const names = hot.slice(0, mostNamed).join(', ');
-    const count = hot.length - mostNamed;
-    return [message(template, { tables: count > 0 ? message(messages.more, { names, count }) : names })];
+    const hotTables = sorted.filter((table) => hotCause(table) === template).map(({ name }) => name);
+    if (hotTables.length === 0) return [];
+    const names = hotTables.slice(0, maxNamedTables).join(', ');
+    const unnamedCount = hotTables.length - maxNamedTables;
+    return [
+      message(template, {
+        tables: unnamedCount > 0 ? message(messages.more, { names, count: unnamedCount }) : names,
+      }),
+    ];
   });
 }
 
+/** Returns the warning for a table whose inserts all go to one Region, or undefined if they are spread. */
 function hotCause({ primary, clustered }: ImportedTable): Template | undefined {
   const key: TableKey = {
     ...(primary === undefined ? {} : { primary: { value: primary } }),

@@ -4,15 +4,22 @@ import { type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { refused } from '../../base/result';
 import { parseQuantity } from '../../base/units/parse-quantity';
-import { isNameFor } from '../../workspace/names';
-import { type Names, platforms, replicas, type Survival, survivals, type Wishes } from './wishes';
+import { isValidNameFor } from '../../workspace/names';
+import {
+  type CountOrNames,
+  platforms,
+  replicas,
+  type StarterRequirements,
+  type Survival,
+  survivals,
+} from './wishes';
 
 /** The typed or chosen answers, by the name of the question. A missing answer has yet to be asked for. */
-export type Answers = Readonly<Partial<Record<keyof Wishes, string>>>;
+export type Answers = Readonly<Partial<Record<keyof StarterRequirements, string>>>;
 
 /** The most machines that `new` lays out. Larger clusters are not designed by hand. */
-export const machinesMost = 300;
-const zonesMost = 9;
+export const maxStarterMachines = 300;
+const maxZones = 9;
 
 const messages = {
   platform: tr('Answer tiup or kubernetes.'),
@@ -31,62 +38,68 @@ const messages = {
   data: tr('“{text}” is not an amount of data. Write it like 500 GB.'),
 };
 
-export function readPlatform(text: string): Result<Wishes['platform']> {
-  const value = platforms.find((platform) => platform === text.trim().toLowerCase());
-  return value === undefined ? refused(messages.platform) : { ok: true, result: value };
+export function readPlatform(text: string): Result<StarterRequirements['platform']> {
+  const knownPlatform = platforms.find((platform) => platform === text.trim().toLowerCase());
+  return knownPlatform === undefined ? refused(messages.platform) : { ok: true, result: knownPlatform };
 }
 
 /**
  * Parses a number of machines, or a list of addresses. Kubernetes accepts only a number, because Nodes have their own
  * names.
  */
-export function readMachines(text: string, platform: Wishes['platform']): Result<Names> {
+export function readMachines(text: string, platform: StarterRequirements['platform']): Result<CountOrNames> {
   const isName = (name: string) =>
-    platform === 'tiup' && isNameFor('host', name) && /[A-Za-z:]|\d+\.\d+\.\d+\.\d+/.test(name);
-  const wrong = platform === 'tiup' ? messages.address : messages.number;
-  return readNames(text, { most: machinesMost, isName, wrong });
+    platform === 'tiup' && isValidNameFor('host', name) && /[A-Za-z:]|\d+\.\d+\.\d+\.\d+/.test(name);
+  const invalidName = platform === 'tiup' ? messages.address : messages.number;
+  return readNames(text, { maxCount: maxStarterMachines, isName, invalidName });
 }
 
-export function readZones(text: string, machines: Names): Result<Names> {
-  const isName = (name: string) => isNameFor('label-value', name);
-  const read = readNames(text, { most: zonesMost, isName, wrong: messages.zone });
+/** Parses a number of zones, or a list of their names. Refuses more zones than machines. */
+export function readZones(text: string, machines: CountOrNames): Result<CountOrNames> {
+  const isName = (name: string) => isValidNameFor('label-value', name);
+  const read = readNames(text, { maxCount: maxZones, isName, invalidName: messages.zone });
   if (!read.ok || read.result.count <= machines.count) return read;
   return refused(messages.moreZones, { machines: machines.count, zones: read.result.count });
 }
 
+/** The rules for one kind of names: how many there may be, which are valid, and the message for an invalid one. */
 interface NameKind {
-  readonly most: number;
+  readonly maxCount: number;
   readonly isName: (text: string) => boolean;
-  readonly wrong: Template;
+  readonly invalidName: Template;
 }
 
-function readNames(text: string, { most, isName, wrong }: NameKind): Result<Names> {
-  const given = text.split(/[\s,;，；、]+/).filter((name) => name !== '');
-  const [first = ''] = given;
-  if (given.length < 2 && !/[A-Za-z.:]/.test(first)) {
+/** Parses either a count or a list of names. A single word without a letter, a dot or a colon is read as a count. */
+function readNames(text: string, { maxCount, isName, invalidName }: NameKind): Result<CountOrNames> {
+  const names = text.split(/[\s,;，；、]+/).filter((name) => name !== '');
+  const [first = ''] = names;
+  if (names.length < 2 && !/[A-Za-z.:]/.test(first)) {
     const count = /^\d{1,4}$/.test(first) ? Number(first) : 0;
-    return count < 1 || count > most
-      ? refused(messages.number, { text: first, most })
+    return count < 1 || count > maxCount
+      ? refused(messages.number, { text: first, most: maxCount })
       : { ok: true, result: { count } };
   }
-  const odd = given.find((name) => !isName(name));
-  if (odd !== undefined) return refused(wrong, { text: odd, most });
-  const twice = given.find((name, at) => given.indexOf(name) !== at);
-  if (twice !== undefined) return refused(messages.twice, { text: twice });
-  if (given.length > most) return refused(messages.number, { text: given.length, most });
-  return { ok: true, result: { count: given.length, given } };
+  const firstInvalid = names.find((name) => !isName(name));
+  if (firstInvalid !== undefined) return refused(invalidName, { text: firstInvalid, most: maxCount });
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate !== undefined) return refused(messages.twice, { text: duplicate });
+  if (names.length > maxCount) return refused(messages.number, { text: names.length, most: maxCount });
+  return { ok: true, result: { count: names.length, given: names } };
 }
 
-/** Parses the failure to survive. Refuses one that these machines and zones cannot survive, and says what they can. */
-export function readSurvival(text: string, machines: Names, zones: Names): Result<Survival> {
-  const value = survivals.find((survival) => survival === text.trim().toLowerCase());
-  if (value === undefined) return refused(messages.survive);
-  if (value !== 'nothing' && machines.count < replicas) {
+/**
+ * Parses the failure to survive. If these machines and zones cannot survive it, the refusal says what they can
+ * survive.
+ */
+export function readSurvival(text: string, machines: CountOrNames, zones: CountOrNames): Result<Survival> {
+  const level = survivals.find((survival) => survival === text.trim().toLowerCase());
+  if (level === undefined) return refused(messages.survive);
+  if (level !== 'nothing' && machines.count < replicas) {
     return refused(messages.fewMachines, { machines: machines.count });
   }
-  if (value === 'zone' && zones.count < replicas) return refused(messages.fewZones, { zones: zones.count });
-  // With three machines, surviving the loss of one costs nothing extra.
-  return { ok: true, result: value === 'nothing' && machines.count >= replicas ? 'machine' : value };
+  if (level === 'zone' && zones.count < replicas) return refused(messages.fewZones, { zones: zones.count });
+  // With three machines, surviving the loss of one costs nothing extra, so `nothing` is raised to `machine`.
+  return { ok: true, result: level === 'nothing' && machines.count >= replicas ? 'machine' : level };
 }
 
 /** Checks an amount of data, and returns it as written, for the plan. */

@@ -5,21 +5,21 @@ import type { Result } from '../../base/result';
 import { planPath } from '../../workspace/plans';
 import {
   type Answers,
-  machinesMost,
+  maxStarterMachines,
   readData,
   readMachines,
   readPlatform,
   readSurvival,
   readZones,
 } from './answers';
-import { type StarterFile, starterFiles, usualNames } from './files';
+import { defaultTopologyNames, type StarterFile, starterFiles } from './files';
 import { type Question, toQuestion } from './question';
 import { questions } from './questions';
-import type { Wishes } from './wishes';
+import type { StarterRequirements } from './wishes';
 
 export interface StarterOptions {
   readonly language: Language;
-  /** The file name of the topology. By default, a usual name that is not taken. */
+  /** The file name of the topology. By default, the platform's usual name, with a number added if that is taken. */
   readonly name?: string;
   /** The names of the files that already exist. */
   readonly taken?: readonly string[];
@@ -28,61 +28,83 @@ export interface StarterOptions {
 /** The topology, then its plan. */
 export type NewFiles = readonly [StarterFile, StarterFile];
 
+/** The next step of `new`: a question to ask, or the finished files. */
 export type Beginning = { readonly question: Question } | { readonly files: NewFiles };
 
 const messages = {
-  beyond: tr('{data} need more than {machines} machines. Check the amount.'),
-  tooMuch: tr('{data} need larger disks than TiKV should have (4 TB). {machines} machines are enough.'),
+  exceedsMaxMachines: tr('{data} need more than {machines} machines. Check the amount.'),
+  needsMoreMachines: tr(
+    '{data} need larger disks than TiKV should have (4 TB). {machines} machines are enough.',
+  ),
 };
 
 /** Reads the answers in order, and returns the first question whose answer is missing or invalid, or else the files. */
 export function beginCluster(answers: Answers, options: StarterOptions): Beginning {
   const { language } = options;
-  const ask = (id: keyof Wishes, { problem }: Unread, known: Partial<Wishes> = {}) => ({
-    question: toQuestion({ id, ...questions[id](known) }, Object.keys(questions), problem, language),
+  const ask = (
+    id: keyof StarterRequirements,
+    { problem }: UnreadAnswer,
+    earlierAnswers: Partial<StarterRequirements> = {},
+  ) => ({
+    question: toQuestion({ id, ...questions[id](earlierAnswers) }, Object.keys(questions), problem, language),
   });
-  const platform = read(answers.platform, readPlatform);
+  const platform = readAnswer(answers.platform, readPlatform);
   if (!platform.ok) return ask('platform', platform);
-  const machines = read(answers.machines, (text) => readMachines(text, platform.result));
+  const machines = readAnswer(answers.machines, (text) => readMachines(text, platform.result));
   if (!machines.ok) return ask('machines', machines, { platform: platform.result });
-  const zones = read(answers.zones, (text) => readZones(text, machines.result));
+  const zones = readAnswer(answers.zones, (text) => readZones(text, machines.result));
   if (!zones.ok) return ask('zones', zones, { machines: machines.result });
-  const places = { machines: machines.result, zones: zones.result };
-  const survive = read(answers.survive, (text) => readSurvival(text, places.machines, places.zones));
-  if (!survive.ok) return ask('survive', survive, places);
-  const data = read(answers.data, readData);
+  const machinesAndZones = { machines: machines.result, zones: zones.result };
+  const survive = readAnswer(answers.survive, (text) =>
+    readSurvival(text, machinesAndZones.machines, machinesAndZones.zones),
+  );
+  if (!survive.ok) return ask('survive', survive, machinesAndZones);
+  const data = readAnswer(answers.data, readData);
   if (!data.ok) return ask('data', data);
 
-  const name = options.name ?? freeName(usualNames[platform.result], options.taken ?? []);
-  const wishes = { platform: platform.result, ...places, survive: survive.result, data: data.result };
-  const made = starterFiles(wishes, name, language);
-  if (made.ok) return { files: [made.topology, made.plan] };
+  const name = options.name ?? freeName(defaultTopologyNames[platform.result], options.taken ?? []);
+  const wishes = {
+    platform: platform.result,
+    ...machinesAndZones,
+    survive: survive.result,
+    data: data.result,
+  };
+  // If the data does not fit, `generated.machines` is the number of machines that would be enough. It is undefined if
+  // even `maxStarterMachines` are too few.
+  const generated = starterFiles(wishes, name, language);
+  if (generated.ok) return { files: [generated.topology, generated.plan] };
   return ask('data', {
-    problem: message(made.machines === undefined ? messages.beyond : messages.tooMuch, {
-      data: data.result,
-      machines: made.machines ?? machinesMost,
-    }),
+    problem: message(
+      generated.machines === undefined ? messages.exceedsMaxMachines : messages.needsMoreMachines,
+      {
+        data: data.result,
+        machines: generated.machines ?? maxStarterMachines,
+      },
+    ),
   });
 }
 
 /** An answer that could not be read. `problem` is absent if the answer is missing. */
-interface Unread {
+interface UnreadAnswer {
   readonly problem?: Message;
 }
 
-function read<T>(
+function readAnswer<T>(
   text: string | undefined,
   reader: (text: string) => Result<T>,
-): Result<T> | ({ ok: false } & Unread) {
+): Result<T> | ({ ok: false } & UnreadAnswer) {
   return text === undefined ? { ok: false } : reader(text);
 }
 
-/** Returns `topology.yaml`, `topology-2.yaml` and so on: the first name that is free, and whose plan's name is free. */
-function freeName(usual: string, taken: readonly string[]): string {
+/**
+ * Returns the first of `topology.yaml`, `topology-2.yaml` and so on for which neither the topology nor its plan
+ * exists yet.
+ */
+function freeName(defaultName: string, taken: readonly string[]): string {
   const names = new Set(taken.map((name) => name.toLowerCase()));
   const isFree = (name: string) => !names.has(name) && !names.has(planPath(name));
   for (let number = 1; ; number += 1) {
-    const name = number === 1 ? usual : usual.replace('.yaml', `-${number}.yaml`);
+    const name = number === 1 ? defaultName : defaultName.replace('.yaml', `-${number}.yaml`);
     if (isFree(name)) return name;
   }
 }

@@ -8,14 +8,16 @@ import { planPath } from '../../workspace/plans';
 import { openWorkspace } from '../../workspace/workspace';
 import { kubernetesFile, type Pods } from './kubernetes-file';
 import type { Layout, Machine } from './layout';
-import { comment } from './messages';
-import { placeLabels, tiupFile } from './tiup-file';
+import { explanationLines } from './messages';
+import { locationLabelsText, tiupFile } from './tiup-file';
 import type { Platform, Purpose } from './wishes';
 
-export interface ClusterText {
+/** All that the two files need beside the layout of the machines. */
+export interface ClusterFileInputs {
   readonly platform: Platform;
   /** The file name of the topology. The name of the plan is derived from it. */
   readonly name: string;
+  /** The user's requirements, which the topology's opening comments mention. */
   readonly purpose: Purpose;
   /** The resources of the Pods. Used only for Kubernetes. */
   readonly pods: Pods;
@@ -26,18 +28,21 @@ export interface ClusterText {
 /** Returns the topology, then its plan. */
 export function clusterFiles(
   layout: Layout,
-  { platform, name, purpose, pods, planLines }: ClusterText,
+  { platform, name, purpose, pods, planLines }: ClusterFileInputs,
   language: Language,
 ): [InputFile, InputFile] {
   const isTiUP = platform === 'tiup';
   const topology = isTiUP
     ? tiupFile(layout, purpose, name, language)
     : kubernetesFile(layout, purpose, { name, pods }, language);
-  const hasPlaces = layout.hasZones || layout.machines[0]?.rack !== undefined;
-  const hosts = isTiUP && hasPlaces ? hostLines(layout.machines, language) : [];
+  const hasLocations = layout.hasZones || layout.machines[0]?.rack !== undefined;
+  const hosts = isTiUP && hasLocations ? hostLines(layout.machines, language) : [];
   return [
     { path: name, text: topology },
-    { path: planPath(name), text: [...comment('plan', language, 0), ...planLines, ...hosts, ''].join('\n') },
+    {
+      path: planPath(name),
+      text: [...explanationLines('plan', language, 0), ...planLines, ...hosts, ''].join('\n'),
+    },
   ];
 }
 
@@ -45,11 +50,11 @@ export function clusterFiles(
 function hostLines(machines: readonly Machine[], language: Language): readonly string[] {
   const lines = machines
     .filter(({ tikv, tiflash }) => !tikv && !tiflash)
-    .map((machine) => `  ${stringText(machine.address)}: { labels: { ${placeLabels(machine)} } }`);
-  return lines.length === 0 ? [] : [...comment('places', language, 0), 'hosts:', ...lines];
+    .map((machine) => `  ${stringText(machine.address)}: { labels: { ${locationLabelsText(machine)} } }`);
+  return lines.length === 0 ? [] : [...explanationLines('places', language, 0), 'hosts:', ...lines];
 }
 
-/** Returns the cluster of files that `clusterFiles` wrote, as every command sees it. */
+/** Reads files that `clusterFiles` wrote, and returns their cluster as every command sees it. */
 export function describeWritten(files: readonly InputFile[]): Description {
   const { clusters, plans } = openWorkspace(files);
   const [cluster] = clusters;

@@ -5,7 +5,7 @@ import { partName } from '../../model/results/names';
 import type { SimulateResult } from '../../model/results/results';
 import { shareAt } from '../../simulator/simulation/shares';
 import type { ScenarioDraft } from './scenario-drafts';
-import { scalar } from './write-drafts';
+import { scenarioScalar } from './write-drafts';
 
 const messages = {
   title: tr('Failure of {parts}'),
@@ -15,11 +15,16 @@ const messages = {
 };
 
 export interface SimulatedFailure {
-  /** Failure domains that fail at time 0. */
+  /** The paths of the failure domains that fail at time 0, such as `zone=z1`. */
   readonly parts: readonly string[];
+  /** The kind of failure. Default: `crash`. */
   readonly how?: string | undefined;
+  /** True if the plan's writes ran during the simulation. */
   readonly writes?: boolean | undefined;
-  /** True if the parts are healed only because service would not return otherwise. */
+  /**
+   * True if the user did not ask for the domains to come back, but the simulation healed them because service would
+   * not return otherwise.
+   */
   readonly isHealAdded: boolean;
   readonly result: SimulateResult;
 }
@@ -27,42 +32,44 @@ export interface SimulatedFailure {
 /** Returns the scenario. `file` is the path of the topology, relative to the scenario's folder. */
 export function failureDraft(failure: SimulatedFailure, file: string, language: Language): ScenarioDraft {
   const { parts, how = 'crash', writes, isHealAdded, result } = failure;
-  const { healsMs, seed, verdict, outcome } = result;
+  const { healsMs: healAtMs, seed, verdict, outcome } = result;
   const format = formatIn(language);
   const title = format(messages.title, {
     parts: parts.map((path) => partName(path, { withLevel: true })).join(', '),
   });
-  const subject = scalar(parts.join(','));
+  const failedDomains = scenarioScalar(parts.join(','));
   const lines = [
     comment(title),
-    `topology: ${scalar(file)}`,
+    `topology: ${scenarioScalar(file)}`,
     ...(seed === 1 ? [] : [`seed: ${seed}`]),
     ...(writes ? ['writes: plan', `until: ${duration(result.horizonMs)}`] : []),
     'events:',
-    `  - { at: 0 s, fail: ${subject}${how === 'crash' ? '' : `, how: ${how}`} }`,
+    `  - { at: 0 s, fail: ${failedDomains}${how === 'crash' ? '' : `, how: ${how}`} }`,
     ...(isHealAdded ? [`  ${comment(format(messages.back))}`] : []),
-    ...(healsMs === undefined ? [] : [`  - { at: ${duration(healsMs)}, heal: ${subject} }`]),
+    ...(healAtMs === undefined ? [] : [`  - { at: ${duration(healAtMs)}, heal: ${failedDomains} }`]),
     comment(format(messages.expected)),
     ...(verdict.ok ? [] : [comment(format(messages.fails, { headline: outcome.headline }))]),
     'expect:',
     ...expectations(failure).map((expectation) => `  - { ${expectation} }`),
   ];
-  const names = parts.slice(0, namedMost).map((path) => path.slice(path.lastIndexOf('=') + 1));
+  const names = parts.slice(0, maxNamedDomains).map((path) => path.slice(path.lastIndexOf('=') + 1));
   const name = `${names.join('-').replace(/[^\w.-]+/g, '-')}-down`;
   return { name, title, text: `${lines.join('\n')}\n` };
 }
 
-/** The most parts that appear in the file's name. */
-const namedMost = 3;
+/** The most failure domains that appear in the file's name. */
+const maxNamedDomains = 3;
 
 /** Returns the expectations as upper limits, so that a better cluster passes too. */
 function expectations({ result, isHealAdded }: SimulatedFailure): string[] {
-  const { lost, unavailable, client, healsMs = 0, curve } = result;
-  const lastingMs = healsMs / 2;
+  const { lost, unavailable, client, healsMs: healAtMs = 0, curve } = result;
+  // If the simulation added a heal, the outage is over at the end. So the unavailable Regions are also checked
+  // halfway to the heal.
+  const beforeHealMs = healAtMs / 2;
   return [
     `lost: ${shareLimit(lost)}`,
     ...(isHealAdded
-      ? [`unavailable: ${shareLimit(shareAt(unavailable, lastingMs))}, at: ${duration(lastingMs)}`]
+      ? [`unavailable: ${shareLimit(shareAt(unavailable, beforeHealMs))}, at: ${duration(beforeHealMs)}`]
       : []),
     `unavailable: ${shareLimit(unavailable.at(-1)?.share ?? 0)}, at: end`,
     ...(client.longestMs === null ? [] : [`downtime: "<= ${duration(client.longestMs)}"`]),
@@ -70,6 +77,7 @@ function expectations({ result, isHealAdded }: SimulatedFailure): string[] {
   ];
 }
 
+/** Formats a fraction as an upper limit, rounded up to a tenth of a percent. */
 function shareLimit(share: number): string {
   return share === 0 ? '"= 0"' : `"<= ${Math.min(1000, Math.ceil(share * 1000)) / 10} %"`;
 }

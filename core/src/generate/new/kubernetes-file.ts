@@ -6,7 +6,7 @@ import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import { gracefulSeconds, type Layout } from './layout';
-import { comment, survivalWords } from './messages';
+import { explanationLines, survivalCommentKeys } from './messages';
 import { componentHead, objectHead } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { levelsOf } from './tiup-file';
@@ -15,7 +15,10 @@ import { type Purpose, replicas } from './wishes';
 const zoneKey = 'topology.kubernetes.io/zone';
 const hostKey = 'kubernetes.io/hostname';
 
-/** Returns PD's location label for a level. Close reads need the short name `zone`, which TiDB Operator translates. */
+/**
+ * Returns PD's location label for a level. Close reads (reads from the replica in TiDB's own zone) need the short
+ * name `zone`, which TiDB Operator translates to the Node's label.
+ */
 export function storeLabel({ readsClose }: Layout, level: string): string {
   if (readsClose) return level;
   return level === 'host' ? hostKey : `topology.kubernetes.io/${level}`;
@@ -27,86 +30,97 @@ export type Pods = Readonly<
 >;
 
 /** Returns the Pods that `new` writes. `diskBytes` is undefined if the disk has not been sized yet. */
-export function usualPods(diskBytes: number | undefined): Pods {
+export function defaultPods(diskBytes: number | undefined): Pods {
   return {
     pd: { cpu: 2, memory: '8Gi', storage: '100Gi' },
-    // The smallest production Node has 16 cores and 64 GiB. This is what remains after the system's share.
+    // The smallest production Node has 16 cores and 64 GiB. TiKV gets what remains after the system's share.
     tikv: { cpu: 15, memory: '57Gi', storage: volume(diskBytes) },
     tidb: { cpu: 4, memory: '16Gi' },
   };
 }
 
+/** Returns the text of the manifest. `name` is the name of its file. */
 export function kubernetesFile(
   layout: Layout,
-  wishes: Purpose,
+  purpose: Purpose,
   { name, pods }: { readonly name: string; readonly pods: Pods },
   language: Language,
 ): string {
   const { machines, zones, hasZones, stores, copies, isolation, version } = layout;
-  const format = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
-    comment(word, language, column, args);
+  // Returns the lines of a comment, by its key in `messages.ts`, indented to `column`.
+  const commentLines = (key: Parameters<typeof explanationLines>[0], column: number, args = {}) =>
+    explanationLines(key, language, column, args);
+  // `replicas` is the default number of copies, 3. With fewer stores than that, the cluster keeps one copy.
+  const hasOneCopy = stores < replicas;
   const count = (role: SizedRole) => machines.filter((machine) => machine[role]).length;
-  const levels = hasZones ? [zoneKey, hostKey] : [hostKey];
-  const labels = levelsOf(layout).map((level) => storeLabel(layout, level));
+  const spreadKeys = hasZones ? [zoneKey, hostKey] : [hostKey];
+  const locationLabels = levelsOf(layout).map((level) => storeLabel(layout, level));
   const header = (clusterName: string) => [
     ...objectHead('TidbCluster', clusterName, 'tidb'),
     'spec:',
     `  version: ${version}`,
     '  timezone: UTC',
-    ...format('retain', 2),
+    ...commentLines('retain', 2),
     '  pvReclaimPolicy: Retain',
     '  enableDynamicConfiguration: true',
     '  configUpdateStrategy: RollingUpdate',
-    ...format('spread', 2),
+    ...commentLines('spread', 2),
     '  topologySpreadConstraints:',
-    ...levels.map((key) => `    - topologyKey: ${key}`),
-    ...(hasZones ? zoneLines(zones, wishes.zones.given === undefined ? format('zoneNames', 16) : []) : []),
+    ...spreadKeys.map((key) => `    - topologyKey: ${key}`),
+    ...(hasZones
+      ? zoneLines(zones, purpose.zones.given === undefined ? commentLines('zoneNames', 16) : [])
+      : []),
   ];
   const tidbConfig = [
     ...(pods.tiproxy
-      ? [...format('graceful', 6), `      graceful-wait-before-shutdown = ${gracefulSeconds}`]
+      ? [...commentLines('graceful', 6), `      graceful-wait-before-shutdown = ${gracefulSeconds}`]
       : []),
     ...(isOnS3(layout) ? ['      disaggregated-tiflash = true'] : []),
   ];
-  const hint = format('tiflash', 4, { labels: labels.map((key) => JSON.stringify(key)).join(', ') });
+  const tiflashComment = commentLines('tiflash', 4, {
+    labels: locationLabels.map((key) => JSON.stringify(key)).join(', '),
+  });
   const tiflash = (mode: TiFlashMode) =>
     tiflashLines(
       layout,
       mode,
       pods.tiflash,
-      mode === 'compute' ? [] : hint,
-      format('bucket', 8, { policy: policyFileName }),
+      mode === 'compute' ? [] : tiflashComment,
+      commentLines('bucket', 8, { policy: policyFileName }),
     );
   return [
-    ...format(survivalWords[wishes.survive], 0, { machines: machines.length, zones: zones.length }),
-    ...format('deploy', 0),
+    ...commentLines(survivalCommentKeys[purpose.survive], 0, {
+      machines: machines.length,
+      zones: zones.length,
+    }),
+    ...commentLines('deploy', 0),
     '#   kubectl create namespace tidb',
     `#   kubectl apply -f ${shellWord(name)}`,
     ...header('tidb'),
     ...componentHead(
       'pd',
       count('pd'),
-      stores < replicas ? [] : format(copies > replicas ? 'fiveMembers' : 'members', 4),
+      hasOneCopy ? [] : commentLines(copies > replicas ? 'fiveMembers' : 'members', 4),
     ),
-    ...format('failover', 4),
+    ...commentLines('failover', 4),
     '    maxFailoverCount: 0',
     ...resources(pods.pd),
     '    config: |',
     '      [replication]',
-    ...format(stores < replicas ? 'oneCopy' : copies > replicas ? 'fiveCopies' : 'copies', 6),
-    `      max-replicas = ${stores < replicas ? 1 : copies}`,
-    ...format(hasZones ? 'zoneLevels' : 'hostLevel', 6),
-    ...(layout.readsClose ? format('shortLabels', 6) : []),
-    `      location-labels = [${labels.map((key) => JSON.stringify(key)).join(', ')}]`,
+    ...commentLines(hasOneCopy ? 'oneCopy' : copies > replicas ? 'fiveCopies' : 'copies', 6),
+    `      max-replicas = ${hasOneCopy ? 1 : copies}`,
+    ...commentLines(hasZones ? 'zoneLevels' : 'hostLevel', 6),
+    ...(layout.readsClose ? commentLines('shortLabels', 6) : []),
+    `      location-labels = [${locationLabels.map((key) => JSON.stringify(key)).join(', ')}]`,
     ...(isolation === 'host'
       ? []
       : [
-          ...format('wideIsolation', 6, { level: isolation }),
+          ...commentLines('wideIsolation', 6, { level: isolation }),
           `      isolation-level = "${storeLabel(layout, isolation)}"`,
         ]),
     ...componentHead('tikv', stores),
     '    maxFailoverCount: 0',
-    ...format('memoryLimit', 4),
+    ...commentLines('memoryLimit', 4),
     ...resources(pods.tikv),
     '    config: {}',
     ...componentHead('tidb', count('tidb')),
@@ -116,12 +130,12 @@ export function kubernetesFile(
     ...resources(pods.tidb),
     ...(tidbConfig.length === 0 ? ['    config: {}'] : ['    config: |', ...tidbConfig]),
     ...(pods.tiproxy ? tiproxyLines(count('tiproxy'), pods.tiproxy) : []),
-    ...(pods.ticdc ? ticdcLines(count('ticdc'), pods.ticdc, format('ticdc', 4)) : []),
+    ...(pods.ticdc ? ticdcLines(count('ticdc'), pods.ticdc, commentLines('ticdc', 4)) : []),
     ...(isOnS3(layout)
       ? [
           ...tiflash('write'),
           '---',
-          ...format('computePart', 0),
+          ...commentLines('computePart', 0),
           ...header('tidb-compute'),
           '  cluster:',
           '    name: tidb',
@@ -133,23 +147,26 @@ export function kubernetesFile(
   ].join('\n');
 }
 
-/** Returns `spec.tiflash` for the nodes of one mode. TiDB Operator labels them with the labels of their Nodes. */
+/**
+ * Returns `spec.tiflash` for the nodes of one mode: coupled (on local disks), Write Nodes or Compute Nodes. No store
+ * labels are written, because TiDB Operator copies them from the Kubernetes Nodes.
+ */
 function tiflashLines(
   layout: Layout,
   mode: TiFlashMode,
   pod: Resources | undefined,
-  about: readonly string[],
-  aboutBucket: readonly string[],
+  comments: readonly string[],
+  bucketComment: readonly string[],
 ): readonly string[] {
   if (pod === undefined) return [];
-  // TiDB Operator 1 reads no dotted keys.
+  // TiDB Operator 1 does not read dotted keys, so each group of settings is a TOML table.
   const table = (name: string, settings: Readonly<Record<string, string | number>>) => [
     `        [${name}]`,
     ...Object.entries(settings).map(([key, value]) => `        ${key} = ${JSON.stringify(value)}`),
   ];
   const cache = { dir: '/data0/cache', capacity: cacheCapacity(layout) };
   return [
-    ...componentHead('tiflash', layout.machines.filter(({ tiflash }) => tiflash === mode).length, about),
+    ...componentHead('tiflash', layout.machines.filter(({ tiflash }) => tiflash === mode).length, comments),
     '    maxFailoverCount: 0',
     ...resources({ cpu: pod.cpu, memory: pod.memory }),
     '    storageClaims:',
@@ -162,7 +179,7 @@ function tiflashLines(
           '    config:',
           '      config: |',
           ...table('flash', { disaggregated_mode: `tiflash_${mode}` }),
-          ...aboutBucket,
+          ...bucketComment,
           ...table('storage.s3', s3Settings),
           ...(mode === 'compute' ? table('storage.remote.cache', cache) : []),
         ]),
@@ -177,11 +194,11 @@ function tiproxyLines(count: number, pod: Resources): readonly string[] {
 function ticdcLines(
   count: number,
   { storage, ...pod }: Resources,
-  about: readonly string[],
+  comments: readonly string[],
 ): readonly string[] {
   const directory = '/var/lib/ticdc-data';
   return [
-    ...componentHead('ticdc', count, about),
+    ...componentHead('ticdc', count, comments),
     ...resources(pod),
     '    storageVolumes:',
     `      - { name: data, storageSize: ${storage}, mountPath: ${directory} }`,
@@ -197,7 +214,7 @@ function ticdcLines(
 function monitorLines(
   { storage, ...pod }: Resources,
   version: string,
-  hasComputePart: boolean,
+  hasComputeCluster: boolean,
 ): readonly string[] {
   const image = (key: string, name: string, tag: string) => [
     `  ${key}:`,
@@ -210,7 +227,7 @@ function monitorLines(
     'spec:',
     '  clusters:',
     '    - name: tidb',
-    ...(hasComputePart ? ['    - name: tidb-compute'] : []),
+    ...(hasComputeCluster ? ['    - name: tidb-compute'] : []),
     '  persistent: true',
     `  storage: ${storage}`,
     ...image('prometheus', 'prom/prometheus', 'v2.27.1'),
@@ -223,7 +240,8 @@ function monitorLines(
   ];
 }
 
-function zoneLines(zones: readonly string[], about: readonly string[]): readonly string[] {
+/** Returns the affinity that keeps the Pods in these zones. */
+function zoneLines(zones: readonly string[], comments: readonly string[]): readonly string[] {
   return [
     '  affinity:',
     '    nodeAffinity:',
@@ -232,7 +250,7 @@ function zoneLines(zones: readonly string[], about: readonly string[]): readonly
     '          - matchExpressions:',
     `              - key: ${zoneKey}`,
     '                operator: In',
-    ...about,
+    ...comments,
     `                values: [${zones.map(stringText).join(', ')}]`,
   ];
 }
@@ -245,13 +263,13 @@ interface Resources {
 
 /** Returns the resources of a Pod, with requests equal to limits. */
 function resources({ cpu, memory, storage }: Resources): readonly string[] {
-  const own = [`      cpu: "${cpu}"`, `      memory: ${memory}`];
+  const cpuAndMemory = [`      cpu: "${cpu}"`, `      memory: ${memory}`];
   return [
     '    requests:',
-    ...own,
+    ...cpuAndMemory,
     ...(storage === undefined ? [] : [`      storage: ${storage}`]),
     '    limits:',
-    ...own,
+    ...cpuAndMemory,
   ];
 }
 

@@ -2,7 +2,7 @@
 import { newestLts } from '../../base/facts/versions';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import { replicas, type Wishes } from './wishes';
+import { replicas, type StarterRequirements } from './wishes';
 
 export interface Machine {
   readonly address: string;
@@ -40,7 +40,7 @@ export interface Layout {
   /** The level at which PD never puts two copies together. */
   readonly isolation: 'host' | 'rack' | 'zone' | 'region';
   readonly version: string;
-  /** The TiKV machine and its number of stores. Set only if each such machine runs several stores. */
+  /** The hardware of a TiKV machine, and the number of stores that divide it. Set only if that is more than one. */
   readonly split?: (Omit<CatalogueMachine, 'name'> & { readonly stores: number }) | undefined;
   /** The memory limit of a TiDB server on a machine that also runs PD. */
   readonly tidbMemoryBytes?: number | undefined;
@@ -59,40 +59,48 @@ export function layOut({
   platform,
   machines,
   zones,
-}: Pick<Wishes, 'platform' | 'machines' | 'zones'>): Layout {
-  const names = zones.given ?? Array.from({ length: zones.count }, (_, at) => exampleZone(platform, at));
-  const hasZones = names.length >= replicas;
-  const sizes = names.map((_, at) => share(machines.count, names.length, at));
-  const least = Math.min(...sizes);
-  const places = sizes.flatMap((size, zone) => Array.from({ length: size }, (_, at) => ({ zone, at })));
-  // PD and TiDB run on machines without data, as long as enough machines remain for the copies.
-  const isShared = hasZones ? least < 2 : machines.count < 2 * replicas;
-  const apart = hasZones
-    ? Math.max(1, Math.floor(least / machinesPerTidb))
+}: Pick<StarterRequirements, 'platform' | 'machines' | 'zones'>): Layout {
+  const zoneNames =
+    zones.given ??
+    Array.from({ length: zones.count }, (_, indexInZone) => exampleZone(platform, indexInZone));
+  const hasZones = zoneNames.length >= replicas;
+  const zoneSizes = zoneNames.map((_, indexInZone) =>
+    evenShare(machines.count, zoneNames.length, indexInZone),
+  );
+  const smallestZoneSize = Math.min(...zoneSizes);
+  const positions = zoneSizes.flatMap((size, zoneIndex) =>
+    Array.from({ length: size }, (_, indexInZone) => ({ zone: zoneIndex, at: indexInZone })),
+  );
+  // PD and TiDB run on machines without data, unless too few machines would remain for the copies.
+  const isShared = hasZones ? smallestZoneSize < 2 : machines.count < 2 * replicas;
+  // The number of machines without data: in each zone if the copies are spread over zones, else in the whole cluster.
+  const tidbMachineCount = hasZones
+    ? Math.max(1, Math.floor(smallestZoneSize / machinesPerTidb))
     : Math.max(replicas, Math.floor(machines.count / machinesPerTidb));
-  const isTrial = machines.count < replicas;
-  const roles = places.map(({ zone, at }, index) => {
-    const position = hasZones ? at : index;
-    const isFirst = hasZones ? at === 0 : index < replicas;
+  const hasOneCopy = machines.count < replicas;
+  const roles = positions.map(({ zone: zoneIndex, at: indexInZone }, index) => {
+    const position = hasZones ? indexInZone : index;
+    const isPdPosition = hasZones ? indexInZone === 0 : index < replicas;
     // The extra machines of a larger zone hold no data, because the smaller zones would fill up first anyway.
-    const isSurplus = hasZones && at >= least;
-    if (isTrial) return { pd: index === 0, tidb: index === 0, tikv: index === machines.count - 1 };
+    const isSurplus = hasZones && indexInZone >= smallestZoneSize;
+    if (hasOneCopy) return { pd: index === 0, tidb: index === 0, tikv: index === machines.count - 1 };
     return {
-      pd: isFirst && (!hasZones || zone < replicas),
-      tidb: isSurplus || (isShared ? isFirst : position < apart),
-      tikv: !isSurplus && (isShared || position >= apart),
+      pd: isPdPosition && (!hasZones || zoneIndex < replicas),
+      tidb: isSurplus || (isShared ? isPdPosition : position < tidbMachineCount),
+      tikv: !isSurplus && (isShared || position >= tidbMachineCount),
     };
   });
-  const watcher = roles.findLastIndex(({ tidb, tikv, pd }) => tidb && !tikv && !pd);
-  const monitoring = watcher >= 0 ? watcher : roles.findLastIndex(({ tidb }) => tidb);
+  // Monitoring prefers a machine that runs only TiDB.
+  const tidbOnlyIndex = roles.findLastIndex(({ tidb, tikv, pd }) => tidb && !tikv && !pd);
+  const monitoringIndex = tidbOnlyIndex >= 0 ? tidbOnlyIndex : roles.findLastIndex(({ tidb }) => tidb);
   return {
-    machines: places.map(({ zone, at }, index) => ({
-      address: machines.given?.[index] ?? exampleAddress(zone, at),
-      zone: names[zone] ?? '',
+    machines: positions.map(({ zone: zoneIndex, at: indexInZone }, index) => ({
+      address: machines.given?.[index] ?? exampleAddress(zoneIndex, indexInZone),
+      zone: zoneNames[zoneIndex] ?? '',
       ...(roles[index] ?? { pd: false, tidb: false, tikv: false }),
-      monitoring: index === monitoring,
+      monitoring: index === monitoringIndex,
     })),
-    zones: names,
+    zones: zoneNames,
     hasZones,
     isShared,
     stores: roles.filter(({ tikv }) => tikv).length,
@@ -102,17 +110,20 @@ export function layOut({
   };
 }
 
-/** Returns an example address for machine `at` of a zone. Both indexes start at 0. */
-export function exampleAddress(zone: number, at: number): string {
-  return `10.${Math.floor(at / 254)}.${zone + 1}.${(at % 254) + 1}`;
+/** Returns an example address for a machine of a zone. Both indexes start at 0. */
+export function exampleAddress(zoneIndex: number, indexInZone: number): string {
+  return `10.${Math.floor(indexInZone / 254)}.${zoneIndex + 1}.${(indexInZone % 254) + 1}`;
 }
 
-/** Returns an example name for the zone with index `at`. */
-export function exampleZone(platform: Wishes['platform'], at: number): string {
-  return platform === 'tiup' ? `z${at + 1}` : `zone-${'abcdefghi'.charAt(at)}`;
+/** Returns an example name for the zone with this index. */
+export function exampleZone(platform: StarterRequirements['platform'], index: number): string {
+  return platform === 'tiup' ? `z${index + 1}` : `zone-${'abcdefghi'.charAt(index)}`;
 }
 
-/** Returns the size of part `at` if `total` is divided into `parts` as evenly as possible, with the larger parts first. */
-export function share(total: number, parts: number, at: number): number {
-  return Math.floor(total / parts) + (at < total % parts ? 1 : 0);
+/**
+ * Returns the size of the part at `index` if `total` is divided into `parts` as evenly as possible, with the larger
+ * parts first.
+ */
+export function evenShare(total: number, parts: number, index: number): number {
+  return Math.floor(total / parts) + (index < total % parts ? 1 : 0);
 }

@@ -2,7 +2,7 @@
 import { type Arguments, type Language, message, render, tr } from '../../base/messages/message';
 import { wrapped } from '../../model/results/width';
 
-const words = {
+const commentTexts = {
   survivesZone: tr('TiDB on {machines} machines in {zones} zones. It keeps serving when any one zone fails.'),
   survivesRegion: tr(
     'TiDB on {machines} machines in {zones} regions. It keeps serving when any one region fails.',
@@ -75,7 +75,7 @@ const words = {
 };
 
 /** The key of a topology's first comment, by the failure that the cluster survives. */
-export const survivalWords = {
+export const survivalCommentKeys = {
   region: 'survivesRegion',
   zone: 'survivesZone',
   rack: 'survivesRack',
@@ -84,16 +84,16 @@ export const survivalWords = {
 } as const;
 
 /** The maximum width of a comment line, in columns. */
-const columnsMost = 100;
+const maxColumns = 100;
 
-/** Returns a comment as wrapped lines, indented to `column`. */
-export function comment(
-  word: keyof typeof words,
+/** Returns the comment with this key as wrapped lines, indented to `column`. */
+export function explanationLines(
+  key: keyof typeof commentTexts,
   language: Language,
   column: number,
   args: Arguments = {},
 ): readonly string[] {
-  const text = render(message(words[word], args), language);
-  const start = `${' '.repeat(column)}# `;
-  return wrapped(text, columnsMost - start.length).map((line) => start + line);
+  const text = render(message(commentTexts[key], args), language);
+  const prefix = `${' '.repeat(column)}# `;
+  return wrapped(text, maxColumns - prefix.length).map((line) => prefix + line);
 }

@@ -9,13 +9,17 @@ import {
   verbatim,
 } from '../../base/messages/message';
 
-/** `Text` is `Template` in a definition, and `string` once the language is chosen. */
+/**
+ * One answer that the user can pick. `Text` is an untranslated `Template` in a definition, and `string` once the
+ * language is chosen.
+ */
 export interface Choice<Text = Template> {
   readonly value: string;
   readonly label: Text;
   readonly detail: Text;
 }
 
+/** The definition of a question. */
 export interface QuestionRow<Text = Template> {
   /** The key of the answer. */
   readonly id: string;
@@ -27,11 +31,13 @@ export interface QuestionRow<Text = Template> {
   readonly hint?: Text;
 }
 
+/** A question as a client shows it: translated, and with its position among all questions. */
 export interface Question extends QuestionRow<string> {
   /** The reason why the last answer was refused. */
   readonly problem?: string;
-  /** The number of this question. Invariant: 1 <= step <= steps. */
+  /** The number of this question, from 1 to `steps`. */
   readonly step: number;
+  /** The number of questions in all. */
   readonly steps: number;
 }
 

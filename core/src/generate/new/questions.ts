@@ -1,15 +1,15 @@
 /** Lists the questions of `new`. */
 import { type Template, tr } from '../../base/messages/message';
 import { choice, type QuestionRow } from './question';
-import { replicas, type Wishes } from './wishes';
+import { replicas, type StarterRequirements } from './wishes';
 
-/** A function that builds a question from the earlier answers. */
-type RowOf = (known: Partial<Wishes>) => Omit<QuestionRow, 'id'>;
+/** A function that builds a question from the answers to the earlier questions. */
+type QuestionBuilder = (earlierAnswers: Partial<StarterRequirements>) => Omit<QuestionRow, 'id'>;
 
-const plain = (value: string, detail: Template) => choice(value, undefined, detail);
+const choiceWithDetail = (value: string, detail: Template) => choice(value, undefined, detail);
 
 /** The questions, in the order in which they are asked. */
-export const questions: Readonly<Record<keyof Wishes, RowOf>> = {
+export const questions: Readonly<Record<keyof StarterRequirements, QuestionBuilder>> = {
   platform: () => ({
     title: tr('Where will TiDB run?'),
     choices: [
@@ -29,10 +29,10 @@ export const questions: Readonly<Record<keyof Wishes, RowOf>> = {
   machines: ({ platform }) => ({
     title: tr('How many machines?'),
     choices: [
-      plain('3', tr('everything on each: the fewest that can lose a machine')),
-      plain('6', tr('3 for SQL and PD, 3 for data')),
-      plain('9', tr('3 for SQL and PD, 6 for data')),
-      plain('1', tr('to try it out')),
+      choiceWithDetail('3', tr('everything on each: the fewest that can lose a machine')),
+      choiceWithDetail('6', tr('3 for SQL and PD, 3 for data')),
+      choiceWithDetail('9', tr('3 for SQL and PD, 6 for data')),
+      choiceWithDetail('1', tr('to try it out')),
     ],
     suggested: '3',
     hint:
@@ -43,28 +43,29 @@ export const questions: Readonly<Record<keyof Wishes, RowOf>> = {
   zones: ({ machines }) => ({
     title: tr('In how many zones are they?'),
     choices: [
-      plain('1', tr('one data centre, or not sure')),
-      plain('2', tr('one zone would hold two of the three copies')),
-      plain('3', tr('a whole zone may fail')),
+      choiceWithDetail('1', tr('one data centre, or not sure')),
+      choiceWithDetail('2', tr('one zone would hold two of the three copies')),
+      choiceWithDetail('3', tr('a whole zone may fail')),
     ].filter(({ value }) => Number(value) <= (machines?.count ?? replicas)),
     suggested: '1',
     hint: tr('Choose, or type another number or the names: eu-1a, eu-1b, eu-1c'),
   }),
   survive: ({ machines, zones }) => {
-    const isTrial = (machines?.count ?? 0) < replicas;
-    const hasZones = (zones?.count ?? 0) >= replicas;
-    const takesZones = hasZones ? undefined : tr('takes three zones');
-    const takesMachines = isTrial ? tr('takes three machines') : undefined;
+    // `replicas` is 3, the fewest machines or zones that can survive the loss of one.
+    const hasTooFewMachines = (machines?.count ?? 0) < replicas;
+    const hasEnoughZones = (zones?.count ?? 0) >= replicas;
+    const zonesDetail = hasEnoughZones ? undefined : tr('takes three zones');
+    const machinesDetail = hasTooFewMachines ? tr('takes three machines') : undefined;
     const nothing = choice('nothing', tr('Nothing: this is a trial'));
-    const widest = hasZones ? 'zone' : 'machine';
+    const widestSurvivable = hasEnoughZones ? 'zone' : 'machine';
     return {
       title: tr('What may fail while it keeps serving?'),
       choices: [
-        choice('zone', tr('Any one zone'), takesZones),
-        choice('machine', tr('Any one machine'), takesMachines),
-        ...(isTrial ? [nothing] : []),
+        choice('zone', tr('Any one zone'), zonesDetail),
+        choice('machine', tr('Any one machine'), machinesDetail),
+        ...(hasTooFewMachines ? [nothing] : []),
       ],
-      suggested: isTrial ? 'nothing' : widest,
+      suggested: hasTooFewMachines ? 'nothing' : widestSurvivable,
     };
   },
   data: () => ({

@@ -11,8 +11,8 @@ import {
   bulkLoad,
   bulkLoadLines,
   growthLines,
-  missingKey,
-  scalar,
+  missingKeyForWrites,
+  scenarioScalar,
   tableNames,
   writeTitles,
 } from './write-drafts';
@@ -32,14 +32,15 @@ const messages = {
   scaleIn: tr('Store {store} is scaled in'),
 };
 
-const isBack = '{ unavailable: "= 0", from: 1 min }';
-const neverDown = '{ unavailable: "= 0", from: 0 s }';
-const allAccepted = '{ accepted: "> 99 %" }';
-const isRepaired = '{ degraded: "= 0", at: end }';
+/** The expectations that the scenarios use, as YAML. */
+const expectBackInAMinute = '{ unavailable: "= 0", from: 1 min }';
+const expectNeverDown = '{ unavailable: "= 0", from: 0 s }';
+const expectWritesAccepted = '{ accepted: "> 99 %" }';
+const expectRepaired = '{ degraded: "= 0", at: end }';
 
 /**
- * Returns the starter scenarios, except those that need a key that the plan lacks. A cluster without stores has none.
- * `file` is the path of the topology, relative to the scenario's folder.
+ * Returns the starter scenarios. A scenario is left out if it needs a key that the plan lacks, and a cluster without
+ * stores has none. `file` is the path of the topology, relative to the scenario's folder.
  */
 export function scenarioDrafts(
   cluster: Cluster,
@@ -54,65 +55,79 @@ export function scenarioDrafts(
   const store = domains.find(({ level }) => level === 'store');
   if (store === undefined) return [];
   const machine = domains.find(({ level }) => isMachineLevel(level)) ?? store;
-  const [largest = store] = domains;
-  const id = store.path.slice('store='.length);
-  const list = (items: string[]) => items.map((item) => `  - ${item}`);
-  const fromLines = (
+  // The domains are listed from the widest level down.
+  const [widestDomain = store] = domains;
+  const storeId = store.path.slice('store='.length);
+  const yamlItems = (items: string[]) => items.map((item) => `  - ${item}`);
+  const draftFromLines = (
     name: string,
     title: Template,
     args: Arguments,
     body: readonly string[],
     expect: string[],
   ) => {
-    const words = formatIn(language)(title, args);
-    const lines = [`# ${words}`, `topology: ${scalar(file)}`, ...body, 'expect:', ...list(expect)];
-    return { name, title: words, text: `${lines.join('\n')}\n` };
+    const translatedTitle = formatIn(language)(title, args);
+    const lines = [
+      `# ${translatedTitle}`,
+      `topology: ${scenarioScalar(file)}`,
+      ...body,
+      'expect:',
+      ...yamlItems(expect),
+    ];
+    return { name, title: translatedTitle, text: `${lines.join('\n')}\n` };
   };
-  const draft = (name: string, title: Template, args: Arguments, events: string[], expect: string[]) =>
-    fromLines(name, title, args, ['events:', ...list(events)], expect);
+  const draftFromEvents = (
+    name: string,
+    title: Template,
+    args: Arguments,
+    events: string[],
+    expect: string[],
+  ) => draftFromLines(name, title, args, ['events:', ...yamlItems(events)], expect);
   const [table] = tableNames(plan);
-  const about = ({ path }: { readonly path: string }) => ({ domain: partName(path, { withLevel: true }) });
+  const titleArgsOf = ({ path }: { readonly path: string }) => ({
+    domain: partName(path, { withLevel: true }),
+  });
   return [
-    draft(
-      `${levelWord(largest.level).replace(/\W/g, '-')}-outage`,
+    draftFromEvents(
+      `${levelWord(widestDomain.level).replace(/\W/g, '-')}-outage`,
       messages.outage,
-      about(largest),
+      titleArgsOf(widestDomain),
       [
-        `{ at: 0 s, fail: ${scalar(largest.path)}, how: power }`,
-        `{ at: 2 h, heal: ${scalar(largest.path)} }`,
+        `{ at: 0 s, fail: ${scenarioScalar(widestDomain.path)}, how: power }`,
+        `{ at: 2 h, heal: ${scenarioScalar(widestDomain.path)} }`,
       ],
-      [isBack, isRepaired],
+      [expectBackInAMinute, expectRepaired],
     ),
-    draft(
+    draftFromEvents(
       'machine-loss',
       messages.loss,
-      about(machine),
-      [`{ at: 0 s, fail: ${scalar(machine.path)} }`],
-      [isBack, isRepaired],
+      titleArgsOf(machine),
+      [`{ at: 0 s, fail: ${scenarioScalar(machine.path)} }`],
+      [expectBackInAMinute, expectRepaired],
     ),
-    draft(
+    draftFromEvents(
       'slow-disk',
       messages.slowDisk,
-      about(store),
-      [`{ at: 0 s, fail: ${scalar(store.path)}, how: { slowDisk: { factor: 1000 } } }`],
-      [neverDown],
+      titleArgsOf(store),
+      [`{ at: 0 s, fail: ${scenarioScalar(store.path)}, how: { slowDisk: { factor: 1000 } } }`],
+      [expectNeverDown],
     ),
-    draft('rolling-restart', messages.restart, {}, ['{ at: 0 s, do: restart }'], [neverDown]),
-    draft(
+    draftFromEvents('rolling-restart', messages.restart, {}, ['{ at: 0 s, do: restart }'], [expectNeverDown]),
+    draftFromEvents(
       'scale-in',
       messages.scaleIn,
-      { store: id },
-      [`{ at: 0 s, do: scaleIn, store: ${scalar(id)} }`],
-      [neverDown, isRepaired],
+      { store: storeId },
+      [`{ at: 0 s, do: scaleIn, store: ${scenarioScalar(storeId)} }`],
+      [expectNeverDown, expectRepaired],
     ),
-    ...(missingKey(plan, 'growth') === undefined
-      ? [fromLines('growth', writeTitles.growth, {}, growthLines, [allAccepted])]
+    ...(missingKeyForWrites(plan, 'growth') === undefined
+      ? [draftFromLines('growth', writeTitles.growth, {}, growthLines, [expectWritesAccepted])]
       : []),
     ...(table === undefined
       ? []
       : [
-          fromLines('bulk-load', writeTitles.bulkLoad, {}, bulkLoadLines({ ...bulkLoad, table }), [
-            allAccepted,
+          draftFromLines('bulk-load', writeTitles.bulkLoad, {}, bulkLoadLines({ ...bulkLoad, table }), [
+            expectWritesAccepted,
           ]),
         ]),
   ];

@@ -1,10 +1,13 @@
-/** Writes the parts of a TiUP topology or a manifest that `new`, `design` and `import` share. */
+/** Writes the pieces of YAML that `new`, `design` and `import` all need, for a TiUP topology or a Kubernetes manifest. */
 
 import type { Role } from '../../base/facts/roles';
 import { stringText } from '../../base/text/edit/render';
 import { sectionOfRole } from '../../input/schemas/tiup/topology';
 
-/** Returns the section of a topology for a role. `lines` contains all its servers, each beginning with its `hostLine`. */
+/**
+ * Returns the section of a topology for a role. `lines` has the YAML of all servers of the role, each beginning with
+ * its `hostLine`.
+ */
 export function serverSection(role: Role, lines: readonly string[]): string[] {
   return [`${sectionOfRole(role)?.name}:${lines.length === 0 ? ' []' : ''}`, ...lines];
 }
@@ -25,8 +28,8 @@ export function objectHead(kind: 'TidbCluster' | 'TidbMonitor', name: string, na
   return namespace === '' ? head : [...head, `  namespace: ${stringText(namespace)}`];
 }
 
-/** Returns the first lines of a component in a TidbCluster. The lines of `between` are placed above `replicas`. */
-export function componentHead(role: Role, replicas: number, between: readonly string[] = []): string[] {
+/** Returns the first lines of a component in a TidbCluster. `extraLines` are placed above the key `replicas`. */
+export function componentHead(role: Role, replicas: number, extraLines: readonly string[] = []): string[] {
   const image = role === 'pump' ? 'tidb-binlog' : role;
-  return [`  ${role}:`, `    baseImage: pingcap/${image}`, ...between, `    replicas: ${replicas}`];
+  return [`  ${role}:`, `    baseImage: pingcap/${image}`, ...extraLines, `    replicas: ${replicas}`];
 }

@@ -1,4 +1,7 @@
-/** Writes the topology for TiUP, with the reason for each setting. */
+/**
+ * Writes the topology for TiUP, with a comment on the reason for each setting. The constant `replicas` is the default
+ * number of copies, 3. A layout with fewer stores keeps only one copy.
+ */
 
 import { shellWord } from '../../answers/actions/shell';
 import type { SizedRole } from '../../base/facts/hardware';
@@ -7,32 +10,39 @@ import type { Arguments, Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
 import { gracefulSeconds, type Layout, type Machine } from './layout';
-import { comment, survivalWords } from './messages';
+import { explanationLines, survivalCommentKeys } from './messages';
 import { hostLine, serverSection } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { type Purpose, replicas } from './wishes';
 
-export function tiupFile(layout: Layout, wishes: Purpose, name: string, language: Language): string {
-  const { machines, hasZones, copies, version, split, tidbMemoryBytes } = layout;
-  const hasAllInEachZone = hasZones && layout.zones.length <= copies;
+export function tiupFile(layout: Layout, purpose: Purpose, name: string, language: Language): string {
+  // `split` is set if each TiKV machine runs several stores. It has their number and the machine's hardware.
+  const { machines, hasZones, copies, version, split: splitMachine, tidbMemoryBytes } = layout;
+  const hasFullCopyInEachZone = hasZones && layout.zones.length <= copies;
   const hasProxy = machines.some(({ tiproxy }) => tiproxy);
-  const format = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
-    comment(word, language, column, args);
-  const section = (role: SizedRole, more: Lines = () => [], as: Role = role) =>
+  // Returns the lines of a comment, by its key in `messages.ts`, indented to `column`.
+  const commentLines = (key: Parameters<typeof explanationLines>[0], column: number, args = {}) =>
+    explanationLines(key, language, column, args);
+  // Returns a section with a server for each machine that runs `role`. `extraLines` gives the settings of a server.
+  const section = (role: SizedRole, extraLines: ServerLines = () => [], sectionRole: Role = role) =>
     serverSection(
-      as,
+      sectionRole,
       machines
         .filter((machine) => machine[role])
-        .flatMap((machine, index) => [hostLine(machine.address), ...more(machine, index)]),
+        .flatMap((machine, index) => [hostLine(machine.address), ...extraLines(machine, index)]),
     );
-  const labels = (machine: Machine, host: string) =>
-    `      server.labels: { ${hasZones || machine.rack ? `${placeLabels(machine)}, ` : ''}host: ${host} }`;
-  const tidbLimit = ({ tikv, pd }: Machine) =>
+  const labelsLine = (machine: Machine, host: string) =>
+    `      server.labels: { ${hasZones || machine.rack ? `${locationLabelsText(machine)}, ` : ''}host: ${host} }`;
+  // Returns the memory limit of a TiDB that shares its machine with TiKV or PD, and else a falsy value.
+  const tidbMemoryLimit = ({ tikv, pd }: Machine) =>
     tikv ? '24G' : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
   return [
-    ...format(survivalWords[wishes.survive], 0, { machines: machines.length, zones: layout.zones.length }),
-    ...(wishes.machines.given === undefined ? format('exampleAddresses', 0) : []),
-    ...format('deploy', 0),
+    ...commentLines(survivalCommentKeys[purpose.survive], 0, {
+      machines: machines.length,
+      zones: layout.zones.length,
+    }),
+    ...(purpose.machines.given === undefined ? commentLines('exampleAddresses', 0) : []),
+    ...commentLines('deploy', 0),
     `#   tiup cluster check ${shellWord(name)} --user root`,
     `#   tiup cluster deploy NAME ${version} ${shellWord(name)} --user root`,
     `# regionwise: version=${version}`,
@@ -45,50 +55,65 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
     '',
     'server_configs:',
     '  pd:',
-    ...replicationLines(layout, format),
+    ...replicationLines(layout, commentLines),
+    // `isShared` means that TiKV shares its machines with TiDB.
     ...(layout.isShared
-      ? ['  tikv:', ...format('sharedMemory', 4), '    storage.block-cache.capacity: 20GiB']
+      ? ['  tikv:', ...commentLines('sharedMemory', 4), '    storage.block-cache.capacity: 20GiB']
       : []),
-    ...(split === undefined
+    ...(splitMachine === undefined
       ? []
-      : ['  tikv:', ...format('severalStores', 4, { stores: split.stores }), ...shareLines(split)]),
+      : [
+          '  tikv:',
+          ...commentLines('severalStores', 4, { stores: splitMachine.stores }),
+          ...storeShareLines(splitMachine),
+        ]),
     ...(isOnS3(layout) || hasProxy ? ['  tidb:'] : []),
-    ...(hasProxy ? [...format('graceful', 4), `    graceful-wait-before-shutdown: ${gracefulSeconds}`] : []),
+    ...(hasProxy
+      ? [...commentLines('graceful', 4), `    graceful-wait-before-shutdown: ${gracefulSeconds}`]
+      : []),
     ...(isOnS3(layout)
       ? [
           '    disaggregated-tiflash: true',
           '  tiflash:',
-          ...format('bucket', 4, { policy: policyFileName }),
+          ...commentLines('bucket', 4, { policy: policyFileName }),
           ...Object.entries(s3Settings).map(([key, value]) => `    storage.s3.${key}: ${value}`),
         ]
       : []),
     '',
-    ...(layout.stores < replicas ? [] : format(copies > replicas ? 'fiveMembers' : 'members', 0)),
+    ...(layout.stores < replicas ? [] : commentLines(copies > replicas ? 'fiveMembers' : 'members', 0)),
     ...section('pd'),
     '',
-    ...format(layout.stores < replicas ? 'oneTidb' : hasProxy ? 'behindProxy' : 'tidb', 0),
-    ...(tidbMemoryBytes === undefined ? [] : format('besidePd', 0)),
+    ...commentLines(layout.stores < replicas ? 'oneTidb' : hasProxy ? 'behindProxy' : 'tidb', 0),
+    ...(tidbMemoryBytes === undefined ? [] : commentLines('besidePd', 0)),
     ...section('tidb', (machine) => [
-      ...(hasZones ? ['    config:', `      labels: { ${placeLabels(machine)} }`] : []),
-      ...(tidbLimit(machine) ? ['    resource_control:', `      memory_limit: ${tidbLimit(machine)}`] : []),
+      ...(hasZones ? ['    config:', `      labels: { ${locationLabelsText(machine)} }`] : []),
+      ...(tidbMemoryLimit(machine)
+        ? ['    resource_control:', `      memory_limit: ${tidbMemoryLimit(machine)}`]
+        : []),
     ]),
     '',
-    ...format(hasAllInEachZone ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores', 0),
+    ...commentLines(
+      hasFullCopyInEachZone ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores',
+      0,
+    ),
     ...section('tikv', (machine, index) =>
       layout.stores < replicas
         ? []
-        : Array.from({ length: split?.stores ?? 1 }, (_, at) => [
-            ...(at === 0 ? [] : [hostLine(machine.address)]),
-            // TiUP names the directories of a store after its port.
-            ...(split === undefined ? [] : [`    port: ${20160 + at}`, `    status_port: ${20180 + at}`]),
+        : Array.from({ length: splitMachine?.stores ?? 1 }, (_, storeIndex) => [
+            ...(storeIndex === 0 ? [] : [hostLine(machine.address)]),
+            // Stores on one machine need only their own ports, because TiUP names a store's directories after its
+            // port.
+            ...(splitMachine === undefined
+              ? []
+              : [`    port: ${20160 + storeIndex}`, `    status_port: ${20180 + storeIndex}`]),
             '    config:',
-            labels(machine, `h${index + 1}`),
+            labelsLine(machine, `h${index + 1}`),
           ]).flat(),
     ),
     '',
     ...(machines.some(({ tiflash }) => tiflash)
       ? [
-          ...format('tiflash', 0, {
+          ...commentLines('tiflash', 0, {
             labels: levelsOf(layout)
               .map((level) => `"${level}"`)
               .join(', '),
@@ -96,13 +121,13 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
           ...section('tiflash', (machine, index) => [
             ...modeLines(machine, layout),
             '    learner_config:',
-            labels(machine, `f${index + 1}`),
+            labelsLine(machine, `f${index + 1}`),
           ]),
           '',
         ]
       : []),
-    ...(hasProxy ? [...format('tiproxy', 0), ...section('tiproxy'), ''] : []),
-    ...(machines.some(({ ticdc }) => ticdc) ? [...format('ticdc', 0), ...section('ticdc'), ''] : []),
+    ...(hasProxy ? [...commentLines('tiproxy', 0), ...section('tiproxy'), ''] : []),
+    ...(machines.some(({ ticdc }) => ticdc) ? [...commentLines('ticdc', 0), ...section('ticdc'), ''] : []),
     ...section('monitoring'),
     ...section('monitoring', undefined, 'grafana'),
     ...section('monitoring', undefined, 'alertmanager'),
@@ -111,7 +136,7 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
 }
 
 /** Returns the location labels of a machine, such as `region: east, zone: z1` or `rack: rack1`. */
-export function placeLabels({ region, zone, rack }: Machine): string {
+export function locationLabelsText({ region, zone, rack }: Machine): string {
   if (rack !== undefined) return `rack: ${rack}`;
   return `${region === undefined ? '' : `region: ${stringText(region)}, `}zone: ${stringText(zone)}`;
 }
@@ -119,19 +144,28 @@ export function placeLabels({ region, zone, rack }: Machine): string {
 const mib = 1024 ** 2;
 
 /**
- * Returns the settings that divide a machine between its stores. The memory limit is TiKV's default of 75 % of a
- * store's share. Source: TiDB documentation, hybrid-deployment-topology.
+ * Returns the settings that divide a machine between its stores. The memory limit is 75 % of a store's share, as
+ * TiKV's default is for a whole machine. Source: TiDB documentation, hybrid-deployment-topology.
  */
-function shareLines({ stores, cpuCores, memoryBytes, diskBytes }: NonNullable<Layout['split']>): string[] {
-  const each = (bytes: number) => `${Math.floor(bytes / stores / mib)}MiB`;
+function storeShareLines({
+  stores,
+  cpuCores,
+  memoryBytes,
+  diskBytes,
+}: NonNullable<Layout['split']>): string[] {
+  const perStore = (bytes: number) => `${Math.floor(bytes / stores / mib)}MiB`;
   return [
-    `    storage.block-cache.capacity: ${each(defaultCacheShare() * memoryBytes)}`,
-    `    memory-usage-limit: ${each(0.75 * memoryBytes)}`,
+    `    storage.block-cache.capacity: ${perStore(defaultCacheShare() * memoryBytes)}`,
+    `    memory-usage-limit: ${perStore(0.75 * memoryBytes)}`,
     `    readpool.unified.max-thread-count: ${Math.floor((0.8 * cpuCores) / stores)}`,
-    `    raftstore.capacity: ${each(diskBytes)}`,
+    `    raftstore.capacity: ${perStore(diskBytes)}`,
   ];
 }
 
+/**
+ * Returns the settings of a TiFlash Write Node or Compute Node. A coupled TiFlash, which has its data on local disks,
+ * needs none.
+ */
 function modeLines({ tiflash }: Machine, layout: Layout): string[] {
   if (tiflash === 'coupled') return [];
   const cache = [
@@ -152,26 +186,30 @@ export function levelsOf({ hasZones, machines }: Layout): string[] {
   return [...(machines[0]?.region === undefined ? [] : ['region']), 'zone', 'host'];
 }
 
-type Lines = (machine: Machine, index: number) => readonly string[];
+type ServerLines = (machine: Machine, index: number) => readonly string[];
 
 function replicationLines(
   layout: Layout,
-  format: (word: Parameters<typeof comment>[0], column: number, args?: Arguments) => readonly string[],
+  commentLines: (
+    key: Parameters<typeof explanationLines>[0],
+    column: number,
+    args?: Arguments,
+  ) => readonly string[],
 ): readonly string[] {
   const { hasZones, stores, zones, copies, isolation, machines } = layout;
-  if (stores < replicas) return [...format('oneCopy', 4), '    replication.max-replicas: 1'];
-  const inOneZone = zones.length > 1 ? 'twoZones' : machines[0]?.rack ? 'rackLevels' : 'hostLevel';
-  const isolated = [
-    ...format(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
+  if (stores < replicas) return [...commentLines('oneCopy', 4), '    replication.max-replicas: 1'];
+  const commentWithoutZones = zones.length > 1 ? 'twoZones' : machines[0]?.rack ? 'rackLevels' : 'hostLevel';
+  const isolationLines = [
+    ...commentLines(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
     `    replication.isolation-level: ${isolation}`,
   ];
   return [
-    ...format(copies > replicas ? 'fiveCopies' : 'copies', 4),
+    ...commentLines(copies > replicas ? 'fiveCopies' : 'copies', 4),
     `    replication.max-replicas: ${copies}`,
-    ...format(hasZones ? 'zoneLevels' : inOneZone, 4),
+    ...commentLines(hasZones ? 'zoneLevels' : commentWithoutZones, 4),
     `    replication.location-labels: [${levelsOf(layout).join(', ')}]`,
-    // With one store on each of as many machines as copies, isolation changes nothing and would be reported as a
-    // risk.
-    ...(stores > copies || layout.split || isolation !== 'host' ? isolated : []),
+    // Leave out isolation by host if there is exactly one store for each copy. It would change nothing, and `check`
+    // would report it as a risk.
+    ...(stores > copies || layout.split || isolation !== 'host' ? isolationLines : []),
   ];
 }

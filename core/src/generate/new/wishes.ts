@@ -3,29 +3,34 @@
 export const platforms = ['tiup', 'kubernetes'] as const;
 export type Platform = (typeof platforms)[number];
 
-/** The largest part that may fail while the cluster keeps serving. */
+/** The choices for the largest failure domain that may fail while the cluster keeps serving. */
 export const survivals = ['zone', 'machine', 'nothing'] as const;
 export type Survival = (typeof survivals)[number];
 
-export interface Wishes {
+/** The parsed answers to the questions of `new`. */
+export interface StarterRequirements {
   readonly platform: Platform;
-  readonly machines: Names;
-  readonly zones: Names;
+  readonly machines: CountOrNames;
+  readonly zones: CountOrNames;
   readonly survive: Survival;
   /** The size of one copy with its indexes, in a plan's notation, such as `500 GB`. */
   readonly data: string;
 }
 
-/** The requirements that the comments in a topology mention. */
-export interface Purpose extends Pick<Wishes, 'machines' | 'zones'> {
+/**
+ * The requirements that the opening comments of a generated topology mention. A topology from `design` may also have
+ * to survive the loss of a rack or of a geographic region.
+ */
+export interface Purpose extends Pick<StarterRequirements, 'machines' | 'zones'> {
   readonly survive: Survival | 'rack' | 'region';
 }
 
-/** The addresses of machines or the names of zones. If only their number was given, example names are generated. */
-export interface Names {
+/** Machines or zones as the user gave them: as a number, or as a list of addresses or names. */
+export interface CountOrNames {
   readonly count: number;
+  /** The listed addresses or names. If only a number was given, this is absent and examples are generated. */
   readonly given?: readonly string[];
 }
 
-/** The number of copies needed to survive the loss of one: two of three are a majority. */
+/** The default number of copies. Three are the fewest that keep a majority after the loss of one copy. */
 export const replicas = 3;

@@ -1,4 +1,7 @@
-/** Writes the usual scenarios with writes as lines of a scenario file, and checks that the plan has the keys they need. */
+/**
+ * Generates the two standard scenarios that simulate writes, growth and a bulk load, as lines of a scenario file.
+ * Also checks that the plan has the keys that they need.
+ */
 
 import { tr } from '../../base/messages/message';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -11,8 +14,9 @@ export const writeTitles = {
 export interface BulkLoad {
   /** The table to write into. By default, the rows are spread evenly over all data. */
   readonly table?: string | undefined;
-  /** The rate and the duration include their units, as in a scenario file. */
+  /** The rate with its unit, as in a scenario file. */
   readonly rate: string;
+  /** The duration with its unit. */
   readonly duration: string;
 }
 
@@ -22,15 +26,19 @@ export const bulkLoad: BulkLoad = { rate: '20 MB/s', duration: '1 h' };
 export const growthLines: readonly string[] = ['writes: plan', 'until: 1 year'];
 
 export function bulkLoadLines({ table, rate, duration }: BulkLoad): string[] {
-  const into = table === undefined ? '' : ` table: ${scalar(table)},`;
-  const [speed, time] = [rate, duration].map((text) =>
+  const tableField = table === undefined ? '' : ` table: ${scenarioScalar(table)},`;
+  const [rateYaml, durationYaml] = [rate, duration].map((text) =>
     /^\d[\w ./]*$/.test(text) ? text : JSON.stringify(text),
   );
-  return ['events:', `  - { at: 0 s, do: write,${into} rate: ${speed}, for: ${time} }`, `until: ${time}`];
+  return [
+    'events:',
+    `  - { at: 0 s, do: write,${tableField} rate: ${rateYaml}, for: ${durationYaml} }`,
+    `until: ${durationYaml}`,
+  ];
 }
 
 /** Returns a text as a YAML scalar, quoted if YAML could misread it. */
-export function scalar(text: string): string {
+export function scenarioScalar(text: string): string {
   return /^[a-z][\w./=-]*$/i.test(text) ? text : JSON.stringify(text);
 }
 
@@ -39,10 +47,16 @@ export function tableNames(plan: Plan | undefined): string[] {
   return plan?.workload.tables.flatMap(({ name }) => name?.value ?? []) ?? [];
 }
 
-/** Returns the key that the plan must have before its growth or load can be simulated, or undefined if none is missing. */
-export function missingKey(plan: Plan | undefined, subject: 'growth' | 'load'): string | undefined {
+/**
+ * Returns the key that the plan must have before its growth or its write load can be simulated, or undefined if none
+ * is missing.
+ */
+export function missingKeyForWrites(
+  plan: Plan | undefined,
+  simulated: 'growth' | 'load',
+): string | undefined {
   const { data, tables = [], growth, qps } = plan?.workload ?? {};
-  if (subject === 'load') return (qps ?? plan?.observed.ingest) === undefined ? 'workload.qps' : undefined;
+  if (simulated === 'load') return (qps ?? plan?.observed.ingest) === undefined ? 'workload.qps' : undefined;
   if (growth === undefined) return 'workload.growth';
   return (data ?? tables[0] ?? plan?.observed.storeUsed) === undefined ? 'workload.data' : undefined;
 }

@@ -1,4 +1,9 @@
-/** Asks for what the files of a cluster do not say, and writes the answers into its plan. */
+/**
+ * Asks for what the files of a cluster do not say, and writes the answers into its plan.
+ * - A question's `id` is the plan key that it asks for.
+ * - A question is *open* if the files do not answer it yet.
+ * - An *entry* is a plan key with its value.
+ */
 
 import { type Language, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -12,11 +17,11 @@ import { estimateQuestions } from './estimates';
 import { hardwareQuestions } from './hardware';
 import {
   type Answers,
+  acceptWithEntries,
   type KeyQuestion,
   type PlannedCluster,
   type PlanQuestion,
-  unknown,
-  writes,
+  unknownAnswer,
 } from './question';
 import { tableQuestions } from './tables';
 import { workloadQuestions } from './workload';
@@ -31,18 +36,21 @@ export interface AskOptions {
   /** The text of the plan. Empty if there is no plan. */
   readonly text: string;
   readonly answers: Answers;
-  /** Limits the questions to these keys, even if a file has their values, and to the open keys below them. */
+  /**
+   * Limits the questions to these keys, which are asked even if the files have their values. Open questions about
+   * their subkeys are asked too.
+   */
   readonly keys?: readonly string[] | undefined;
   readonly language: Language;
 }
 
-/** Returns all questions. An answer may open or close later questions. */
+/** Returns all questions, open or not. An answer may change which of the later questions are open. */
 export function allQuestions(planned: PlannedCluster, answers: Answers): PlanQuestion[] {
   const described = describeCluster(planned.cluster, planned.plan);
   return [
     ...workloadQuestions(planned, answers),
     ...hardwareQuestions(planned),
-    // The zones of an import may be known from its dumps alone.
+    // The described cluster includes the dumps, which may be the only source of an imported cluster's zones.
     ...zoneQuestions(described.demand.subject, answers),
     ...estimateQuestions(described),
     ...diskSpeedQuestions(planned),
@@ -56,8 +64,8 @@ export type SizingKey = (typeof sizingKeys)[number];
 
 /** Returns the keys that sizing needs and that no file has. */
 export function missingSizingKeys(planned: PlannedCluster): SizingKey[] {
-  const rows = [...workloadQuestions(planned, {}), ...hardwareQuestions(planned)];
-  return sizingKeys.filter((key) => rows.some(({ id, isOpen }) => id === key && isOpen));
+  const questions = [...workloadQuestions(planned, {}), ...hardwareQuestions(planned)];
+  return sizingKeys.filter((key) => questions.some(({ id, isOpen }) => id === key && isOpen));
 }
 
 /** Returns the first question whose answer is missing or refused, or else the plan's text with all answers. */
@@ -65,58 +73,69 @@ export function askPlan(
   planned: PlannedCluster,
   { text, answers, keys, language }: AskOptions,
 ): { readonly question: Question } | { readonly text: string } {
-  const asked = allQuestions(planned, answers).filter(({ id, isOpen, isOptional }) =>
+  const selected = allQuestions(planned, answers).filter(({ id, isOpen, isOptional }) =>
     keys === undefined
       ? isOpen && !isOptional
       : keys.some((key) => id === key || (isOpen && id.startsWith(`${key}.`))),
   );
   const path = planned.plan?.path ?? planPath(planned.cluster.path);
-  const rows = asked.map((row) => ({ ...row, entries: (answer: string) => chosenEntries(row, answer) }));
-  return askInTurn(rows, path, { text, answers, language });
+  const questions = selected.map((question) => ({
+    ...question,
+    entries: (answer: string) => chosenEntries(question, answer),
+  }));
+  return askInTurn(questions, path, { text, answers, language });
 }
 
-function chosenEntries(row: KeyQuestion, answer: string): Result<readonly PlanEntry[]> {
-  if (answer === unknown) return writes();
+/** Returns the entries for an answer. "I do not know" writes none. Only a question with a `hint` accepts typed text. */
+function chosenEntries(question: KeyQuestion, answer: string): Result<readonly PlanEntry[]> {
+  if (answer === unknownAnswer) return acceptWithEntries();
   if (answer === '') return { ok: false, problem: message(messages.empty) };
-  const isOffered = row.hint !== undefined || row.choices.some(({ value }) => value === answer);
-  return isOffered ? row.entries(answer) : { ok: false, problem: message(messages.noChoice) };
+  const isAllowed = question.hint !== undefined || question.choices.some(({ value }) => value === answer);
+  return isAllowed ? question.entries(answer) : { ok: false, problem: message(messages.noChoice) };
 }
 
 /** Writes the answers into the plan at `path`, up to the first question whose answer is missing or refused. */
 export function askInTurn(
-  rows: readonly KeyQuestion[],
+  questions: readonly KeyQuestion[],
   path: string,
   { text, answers, language }: Omit<AskOptions, 'keys'>,
 ): { readonly question: Question } | { readonly text: string } {
-  const ids = rows.map(({ id }) => id);
-  let written = text;
-  for (const row of rows) {
-    const answer = answers[row.id]?.trim();
-    const next = answer === undefined ? undefined : withEntries(path, written, row.entries(answer));
-    if (!next?.ok) return { question: toQuestion(row, ids, next?.problem, language) };
-    written = next.result;
+  const ids = questions.map(({ id }) => id);
+  let planText = text;
+  for (const question of questions) {
+    const answer = answers[question.id]?.trim();
+    const next = answer === undefined ? undefined : withEntries(path, planText, question.entries(answer));
+    if (!next?.ok) return { question: toQuestion(question, ids, next?.problem, language) };
+    planText = next.result;
   }
-  return { text: written };
+  return { text: planText };
 }
 
-/** Returns the plan's text with the entries of an answer, or the reason why the plan's reader would refuse them. */
+/** Returns the plan's text with the entries of an answer, or the error that they would cause in the plan. */
 export function withEntries(
   path: string,
   text: string,
   entries: Result<readonly PlanEntry[]>,
 ): Result<string> {
   if (!entries.ok) return entries;
-  // The answer is checked alone: a mistake elsewhere in the plan is no reason to refuse it.
-  const firsts = entries.result.map(({ path: own, yaml }) => ({ path: own.map(firstItem), yaml }));
-  const alone = withPlanEntries(path, '', [...new Map(firsts.map((one) => [one.path.join(), one])).values()]);
-  const problem = alone.ok ? firstPlanError(alone.result) : alone.problem;
+  // The answer is first checked in an empty plan, because a mistake elsewhere is no reason to refuse it. An empty
+  // plan has no list items, so each list index becomes 0, and entries with the same path are merged.
+  const entriesAtIndexZero = entries.result.map(({ path: keys, yaml }) => ({
+    path: keys.map(withIndexZero),
+    yaml,
+  }));
+  const answerOnlyPlan = withPlanEntries(path, '', [
+    ...new Map(entriesAtIndexZero.map((entry) => [entry.path.join(), entry])).values(),
+  ]);
+  const problem = answerOnlyPlan.ok ? firstPlanError(answerOnlyPlan.result) : answerOnlyPlan.problem;
   if (problem !== undefined) return { ok: false, problem };
   const next = withPlanEntries(path, text, entries.result);
-  // An answer may also contradict the rest of the plan.
+  // An answer may also contradict the rest of the plan, so the whole plan is checked too, unless it already had an
+  // error.
   const error = next.ok && firstPlanError(text) === undefined ? firstPlanError(next.result) : undefined;
   return error === undefined ? next : { ok: false, problem: error };
 }
 
-function firstItem(key: string | number): string | number {
+function withIndexZero(key: string | number): string | number {
   return typeof key === 'number' ? 0 : key;
 }

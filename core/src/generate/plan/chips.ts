@@ -1,6 +1,7 @@
 /**
  * Lists the assumptions of an answer that a key of the plan can settle. A report shows each as a chip that asks for
- * the key.
+ * the key. A verdict's condition lists the assumed facts that it rests on in `rests`, and names each fact by a plan
+ * key or a dump.
  */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
@@ -8,10 +9,10 @@ import { roleName } from '../../base/facts/roles';
 import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
 import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
 import type { ParsedFile } from '../../base/text/tree/node';
-import { printBytes, printNumber, printShare, printValue, roundFamily } from '../../base/units/print';
+import { naturalByteFamily, printBytes, printNumber, printShare, printValue } from '../../base/units/print';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { guessedMachines } from '../../model/description/nodes';
-import { usualReplicas } from '../../model/description/tiflash/spread';
+import { defaultTiflashReplicas } from '../../model/description/tiflash/spread';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import type { Condition } from '../../model/results/outcome';
 import type { Chip, ChipTopic } from '../../model/results/report';
@@ -23,7 +24,7 @@ const messages = {
   bySubnet: tr('zones by subnet'),
   confirm: tr('Write these zones into the plan'),
   hosts: tr('machines in any zone'),
-  sites: tr('Nodes in any zone'),
+  sites: tr('Kubernetes nodes in any zone'),
   data: tr('disks {share} full'),
   qps: tr('no queries'),
   growth: tr('no growth'),
@@ -52,25 +53,36 @@ const messages = {
   price: tr('other machines not priced'),
 };
 
-/** A key of the plan, its label, the topics that show it, and the other sources in a condition's `rests` that it settles. */
-type Row = readonly [key: string, label: Message, topics: readonly ChipTopic[], settles?: readonly string[]];
+/**
+ * The definition of a chip. `topics` are the parts of the report that show it. `settles` names the assumed facts,
+ * besides `key` itself, that are settled once the user answers the chip's question.
+ */
+type ChipRow = readonly [
+  key: string,
+  label: Message,
+  topics: readonly ChipTopic[],
+  settles?: readonly string[],
+];
 
-/** Returns the chips for everything that the files of a cluster leave open, in the best order for answering. */
+/** Returns a chip for each question that the files of a cluster do not answer yet, in the best order for answering. */
 export function chipsOf(planned: PlannedCluster, language: Language): Chip[] {
-  const open = new Map(allQuestions(planned, {}).flatMap((one) => (one.isOpen ? [[one.id, one]] : [])));
+  const openQuestions = new Map(
+    allQuestions(planned, {}).flatMap((question) => (question.isOpen ? [[question.id, question]] : [])),
+  );
   const cluster = describeCluster(planned.cluster, planned.plan);
   return rowsOf(cluster).flatMap(([key, label, topics, settles = []]) => {
+    // The chip for guessed zones asks no question: a click confirms the guess.
     const isGuess = label.template === messages.bySubnet;
-    const title = isGuess ? messages.confirm : open.get(key)?.title;
+    const title = isGuess ? messages.confirm : openQuestions.get(key)?.title;
     if (title === undefined) return [];
-    const words = { label: render(label, language), question: translate(title, language) };
-    return { key, ...words, settles: [key, ...settles], topics, ...(isGuess && { isGuess }) };
+    const texts = { label: render(label, language), question: translate(title, language) };
+    return { key, ...texts, settles: [key, ...settles], topics, ...(isGuess && { isGuess }) };
   });
 }
 
 /**
- * Returns the change to the plan that confirms the zones guessed by subnet. Returns undefined if no zone is guessed
- * or the edit fails.
+ * Returns the change to the plan that confirms the zones that were guessed from the machines' subnets. Returns
+ * undefined if no zone is guessed or the edit fails.
  */
 export function confirmedZones(
   { cluster, plan }: PlannedCluster,
@@ -83,48 +95,69 @@ export function confirmedZones(
 }
 
 /** Returns a row for each key that can have a chip. Its label names the value that the answers use while the key is missing. */
-function rowsOf(cluster: Description): Row[] {
+function rowsOf(cluster: Description): ChipRow[] {
   const { sheet, subject } = cluster.demand;
   const { knowsData, knowsQueries } = subject.workload;
-  const mid = (name: string) => sheet.value(name)?.mid ?? 0;
-  const share = (name: string) => ({ share: printShare(mid(name)) });
-  const both = ['capacity', 'failures'] as const;
-  const writes = ['capacity', 'writes'] as const;
-  const growth: Row = ['workload.growth', message(messages.growth), writes];
-  const rate = mid('write_rate');
-  const ingest = message(rate > 0 ? messages.ingest : messages.noWrites, {
-    rate: printValue(rate, 'byteRate'),
+  const middleValue = (name: string) => sheet.value(name)?.mid ?? 0;
+  const shareArgs = (name: string) => ({ share: printShare(middleValue(name)) });
+  const capacityAndFailures = ['capacity', 'failures'] as const;
+  const capacityAndWrites = ['capacity', 'writes'] as const;
+  const growthRow: ChipRow = ['workload.growth', message(messages.growth), capacityAndWrites];
+  const writeRate = middleValue('write_rate');
+  const ingestLabel = message(writeRate > 0 ? messages.ingest : messages.noWrites, {
+    rate: printValue(writeRate, 'byteRate'),
   });
   return [
-    ['hosts', message(guessedMachines(cluster.nodes).length > 0 ? messages.bySubnet : messages.hosts), both],
-    ['sites', message(messages.sites), both],
-    ['workload.data', message(messages.data, { share: printShare(assumedFill.mid) }), both, ['workload']],
-    ['workload.qps', message(messages.qps), both, ['workload']],
-    ...(knowsData ? [growth] : []),
-    ['formulas.compression_ratio', message(messages.compression, share('compression_ratio')), writes],
-    ['workload.reads', message(messages.reads, share('read_share')), writes],
+    [
+      'hosts',
+      message(guessedMachines(cluster.nodes).length > 0 ? messages.bySubnet : messages.hosts),
+      capacityAndFailures,
+    ],
+    ['sites', message(messages.sites), capacityAndFailures],
+    [
+      'workload.data',
+      message(messages.data, { share: printShare(assumedFill.mid) }),
+      capacityAndFailures,
+      ['workload'],
+    ],
+    ['workload.qps', message(messages.qps), capacityAndFailures, ['workload']],
+    ...(knowsData ? [growthRow] : []),
+    [
+      'formulas.compression_ratio',
+      message(messages.compression, shareArgs('compression_ratio')),
+      capacityAndWrites,
+    ],
+    ['workload.reads', message(messages.reads, shareArgs('read_share')), capacityAndWrites],
     ...hardwareRows(cluster),
-    ['objectives.headroom', message(messages.headroom, share('headroom')), ['capacity']],
+    ['objectives.headroom', message(messages.headroom, shareArgs('headroom')), ['capacity']],
     ['workload.hotData', message(messages.hot), ['capacity']],
-    ['observed.storeUsed', message(messages.used, { size: printBytes(mid('storage_per_store')) }), []],
-    // If the QPS is known, the write rate is derived from it.
-    ['observed.ingest', ingest, knowsQueries ? [] : ['capacity']],
-    ['formulas.insert_share', message(messages.inserts, share('insert_share')), []],
+    [
+      'observed.storeUsed',
+      message(messages.used, { size: printBytes(middleValue('storage_per_store')) }),
+      [],
+    ],
+    // If the QPS is known, no topic shows this chip, because the write rate is derived from the QPS.
+    ['observed.ingest', ingestLabel, knowsQueries ? [] : ['capacity']],
+    ['formulas.insert_share', message(messages.inserts, shareArgs('insert_share')), []],
     [
       'formulas.hot_region_rows',
-      message(messages.ceiling, { rows: printNumber(mid('hot_region_rows')) }),
+      message(messages.ceiling, { rows: printNumber(middleValue('hot_region_rows')) }),
       [],
     ],
     ['prices.node', message(messages.price), ['capacity']],
     ['workload.costPerQuery', message(messages.cost), ['capacity']],
     ['workload.autocommit', message(messages.autocommit), ['capacity']],
     ['workload.cdc', message(messages.cdc), ['capacity']],
-    ...(['tidb', 'tikv', 'tiflash'] as const).map((role): Row => {
+    ...(['tidb', 'tikv', 'tiflash'] as const).map((role): ChipRow => {
       const label = message(messages.cpu, { name: roleName(role) });
-      return [`observed.${role}Cpu`, label, both, ['observed']];
+      return [`observed.${role}Cpu`, label, capacityAndFailures, ['observed']];
     }),
     ...Object.entries(usualRoundTripMs).map(
-      ([level, ms]): Row => [`network.${level}`, message(messages.trip, { level, ms: ms.mid }), ['capacity']],
+      ([level, ms]): ChipRow => [
+        `network.${level}`,
+        message(messages.trip, { level, ms: ms.mid }),
+        ['capacity'],
+      ],
     ),
     ['workload.zone', message(messages.zone), ['capacity']],
     [
@@ -133,7 +166,7 @@ function rowsOf(cluster: Description): Row[] {
       ['writes'],
       ['hardware.tikv.disks.iops', 'hardware.tikv.disks.bandwidth'],
     ],
-    ['workload.tables[].tiflash', message(messages.tiflash, { count: usualReplicas }), ['capacity']],
+    ['workload.tables[].tiflash', message(messages.tiflash, { count: defaultTiflashReplicas }), ['capacity']],
     ['workload.tables[].row', message(messages.sizes), ['capacity'], ['workload.tables', 'workload']],
   ];
 }
@@ -141,18 +174,25 @@ function rowsOf(cluster: Description): Row[] {
 const machineRoles = ['tikv', 'tiflash', 'tidb', 'pd', 'tiproxy', 'ticdc', 'monitoring'] as const;
 
 /** Returns the rows for the disk, memory and cores of each component. A machine's size applies to all components on it. */
-function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): Row[] {
-  return machineRoles.flatMap((role): Row[] => {
-    const own = nodes.filter((node) => node.role === role);
-    const machines = new Set(own.map(({ machine }) => machine));
-    const roles = new Set(nodes.filter(({ machine }) => machines.has(machine)).map((node) => node.role));
-    const keys = (what: string) => [...roles].map((one) => `hardware.${one}.${what}`);
-    const ofCores = own.every(({ id }) => hardware.get(id)?.cores.length) ? [] : ['hardware', ...keys('cpu')];
-    const [cores, memory] = ['cores', 'memory'].map((what) => sheet.value(`${role}_node_${what}`)?.mid);
+function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): ChipRow[] {
+  return machineRoles.flatMap((role): ChipRow[] => {
+    const roleNodes = nodes.filter((node) => node.role === role);
+    const machines = new Set(roleNodes.map(({ machine }) => machine));
+    const rolesOnMachines = new Set(
+      nodes.filter(({ machine }) => machines.has(machine)).map((node) => node.role),
+    );
+    const keysFor = (resource: string) => [...rolesOnMachines].map((one) => `hardware.${one}.${resource}`);
+    // The question on memory also asks for the cores if they are unknown, and then settles them too.
+    const coreKeys = roleNodes.every(({ id }) => hardware.get(id)?.cores.length)
+      ? []
+      : ['hardware', ...keysFor('cpu')];
+    const [cores, memory] = ['cores', 'memory'].map(
+      (resource) => sheet.value(`${role}_node_${resource}`)?.mid,
+    );
     const args = {
       name: roleName(role),
       cores: printNumber(cores ?? 0),
-      memory: printBytes(memory ?? 0, roundFamily(memory ?? 0)),
+      memory: printBytes(memory ?? 0, naturalByteFamily(memory ?? 0)),
     };
     const isStore = role === 'tikv' || role === 'tiflash';
     return [
@@ -166,13 +206,13 @@ function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): Row[
         `hardware.${role}.memory`,
         message(cores && memory ? messages.machine : messages.anyMachine, args),
         ['capacity'],
-        [...keys('memory'), ...ofCores],
+        [...keysFor('memory'), ...coreKeys],
       ],
       [
         `hardware.${role}.cpu`,
         message(cores ? messages.cores : messages.anyMachine, args),
         ['capacity'],
-        ['hardware', ...keys('cpu')],
+        ['hardware', ...keysFor('cpu')],
       ],
     ];
   });
@@ -183,29 +223,34 @@ export interface RankedChips {
   /** The chips without which the verdict is unknown. */
   readonly needed: readonly Chip[];
   /** The chips that could change the mark of a condition. */
-  readonly turning: readonly Chip[];
+  readonly decisive: readonly Chip[];
   /** The chips that change only figures. */
   readonly others: readonly Chip[];
 }
 
-/** Ranks the chips of an answer. `measured` lists the keys that would narrow the answer's ranges, best first. */
+/**
+ * Ranks the chips of an answer, and lists each at most once. `narrowingKeys` are the plan keys that would narrow the
+ * answer's ranges, best first. A chip that settles neither a condition nor such a key is listed only if it has one of
+ * `topics`.
+ */
 export function rankChips(
   chips: readonly Chip[],
   conditions: readonly Condition[],
   topics: readonly ChipTopic[],
-  measured: readonly string[] = [],
+  narrowingKeys: readonly string[] = [],
 ): RankedChips {
-  const left = new Set(chips);
+  const unranked = new Set(chips);
+  // Removes the wanted chips from `unranked`, and returns them.
   const take = (isWanted: (chip: Chip) => boolean) =>
-    [...left].filter((chip) => isWanted(chip) && left.delete(chip));
-  const settling = (sources: readonly string[]) =>
-    take(({ settles }) => settles.some((source) => sources.includes(source)));
-  const open = conditions.filter(({ status }) => status === 'unknown');
+    [...unranked].filter((chip) => isWanted(chip) && unranked.delete(chip));
+  const takeSettling = (facts: readonly string[]) =>
+    take(({ settles }) => settles.some((fact) => facts.includes(fact)));
+  const unknownConditions = conditions.filter(({ status }) => status === 'unknown');
   return {
-    needed: settling(open.flatMap(({ rests }) => rests)),
-    turning: settling(conditions.flatMap(({ rests }) => rests)),
+    needed: takeSettling(unknownConditions.flatMap(({ rests }) => rests)),
+    decisive: takeSettling(conditions.flatMap(({ rests }) => rests)),
     others: [
-      ...measured.flatMap((key) => settling([key])),
+      ...narrowingKeys.flatMap((key) => takeSettling([key])),
       ...take((chip) => chip.topics.some((topic) => topics.includes(topic))),
     ],
   };

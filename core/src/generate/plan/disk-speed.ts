@@ -1,11 +1,11 @@
-/** Asks for the speed of TiKV's disks. */
+/** Asks for the speed of TiKV's disks. The answer becomes entries: keys of the plan with their values. */
 
 import { message, tr } from '../../base/messages/message';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
 import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
-import { optionalQuestion, type PlannedCluster, type PlanQuestion, writes } from './question';
+import { acceptWithEntries, optionalQuestion, type PlannedCluster, type PlanQuestion } from './question';
 
 const messages = {
   title: tr('How fast is a data disk of TiKV?'),
@@ -14,39 +14,58 @@ const messages = {
 
 type Speed = Readonly<Record<'iops' | 'bandwidth', string>>;
 
-/** Returns the question, but only once the disk sizes are known, because they show which stores share a disk. */
+/**
+ * Returns the question if a store lacks a disk speed. Returns none until the disk sizes are known, because the plan's
+ * sizes show which stores share a disk.
+ */
 export function diskSpeedQuestions({ cluster, plan }: PlannedCluster): PlanQuestion[] {
   const stores = cluster.instances.filter(isTiKV);
-  const open = stores.filter(({ resources }) => !(resources.diskIops && resources.diskBytesPerSecond));
-  const places = new Map(open.map((store) => placeOfDisks(store, plan)).map((one) => [one.path.join(), one]));
-  const isShared = new Set(stores.map(({ host, id }) => host?.value ?? id)).size < stores.length;
-  const lacksSize = [...places.values()].some(({ hardware }) => !hasSize(hardware));
-  if (open.length === 0 || open.some(({ resources }) => !resources.diskBytes) || (lacksSize && isShared))
+  const storesWithoutSpeed = stores.filter(
+    ({ resources }) => !(resources.diskIops && resources.diskBytesPerSecond),
+  );
+  const sectionsByPath = new Map(
+    storesWithoutSpeed
+      .map((store) => diskSectionOf(store, plan))
+      .map((section) => [section.path.join(), section]),
+  );
+  const hasSharedMachine = new Set(stores.map(({ host, id }) => host?.value ?? id)).size < stores.length;
+  const lacksSize = [...sectionsByPath.values()].some(({ hardware }) => !hasSize(hardware));
+  if (
+    storesWithoutSpeed.length === 0 ||
+    storesWithoutSpeed.some(({ resources }) => !resources.diskBytes) ||
+    (lacksSize && hasSharedMachine)
+  )
     return [];
   const entries = (answer: string) => {
     const speed = readSpeed(answer);
     if (speed === undefined) return { ok: false, problem: message(messages.noSpeed) } as const;
-    return writes(...[...places.values()].flatMap((place) => speedEntries(place, speed, plan)));
+    return acceptWithEntries(
+      ...[...sectionsByPath.values()].flatMap((section) => speedEntries(section, speed, plan)),
+    );
   };
-  const row = { id: 'hardware.tikv.disks', title: messages.title, isOpen: true, entries };
-  return [optionalQuestion(row, '20000 IOPS, 500 MB/s')];
+  const question = { id: 'hardware.tikv.disks', title: messages.title, isOpen: true, entries };
+  return [optionalQuestion(question, '20000 IOPS, 500 MB/s')];
 }
 
-/** The path in the plan that has the disks of a store, or at which they should be added. */
-interface DiskPlace {
+/**
+ * The section of the plan that lists the disks of a store, or to which they should be added. `hardware` is its
+ * present content.
+ */
+interface DiskSection {
   readonly path: readonly [string, string];
   readonly hardware?: Hardware | undefined;
 }
 
-function placeOfDisks({ host, id }: Instance, plan: Plan | undefined): DiskPlace {
+/** Returns the most specific section that has a disk size for a store, or else `hardware.tikv`. */
+function diskSectionOf({ host, id }: Instance, plan: Plan | undefined): DiskSection {
   const machine = host?.value ?? id;
-  const ofRole: DiskPlace = { path: ['hardware', 'tikv'], hardware: plan?.hardware.get('tikv') };
-  const places: DiskPlace[] = [
+  const tikvSection: DiskSection = { path: ['hardware', 'tikv'], hardware: plan?.hardware.get('tikv') };
+  const sections: DiskSection[] = [
     { path: ['hosts', machine], hardware: plan?.hosts.get(machine) },
-    ofRole,
+    tikvSection,
     { path: ['hardware', 'default'], hardware: plan?.hardware.get('default') },
   ];
-  return places.find(({ hardware }) => hasSize(hardware)) ?? ofRole;
+  return sections.find(({ hardware }) => hasSize(hardware)) ?? tikvSection;
 }
 
 function hasSize(hardware: Hardware | undefined): boolean {
@@ -54,21 +73,26 @@ function hasSize(hardware: Hardware | undefined): boolean {
 }
 
 /**
- * Returns the entries that add the missing speeds to listed disks. A single `disk` becomes a list of one. The size of
- * a volume stays in its manifest.
+ * Returns the entries that add the missing speeds to a section. A section may have one size under the key `disk`, a
+ * list under `disks`, or both. Only an item of `disks` can have speeds, so a lone `disk` becomes a list with one
+ * item. If the section has no disk at all, the new item gets no size, because the size of a Kubernetes volume stays
+ * in its manifest.
  */
-function speedEntries({ path, hardware }: DiskPlace, speed: Speed, plan: Plan | undefined): PlanEntry[] {
-  const single = planNodeAt(plan?.root, [...path, 'disk']);
-  const listed = hardware?.disks.slice(single === undefined ? 0 : 1) ?? [];
-  if (listed.length > 0 && (single === undefined || (hardware && speedAlone(hardware))))
-    return listed.flatMap((disk, at) =>
+function speedEntries({ path, hardware }: DiskSection, speed: Speed, plan: Plan | undefined): PlanEntry[] {
+  const singleDiskNode = planNodeAt(plan?.root, [...path, 'disk']);
+  // `hardware.disks` starts with the value of `disk`, if there is one.
+  const listedDisks = hardware?.disks.slice(singleDiskNode === undefined ? 0 : 1) ?? [];
+  // Add the speeds to the items of an existing list. If the section also has `disk`, do so only if one item states
+  // nothing but a speed.
+  if (listedDisks.length > 0 && (singleDiskNode === undefined || (hardware && speedAlone(hardware))))
+    return listedDisks.flatMap((disk, index) =>
       (['iops', 'bandwidth'] as const).flatMap((key) =>
-        disk[key] === undefined ? { path: [...path, 'disks', at, key], yaml: speed[key] } : [],
+        disk[key] === undefined ? { path: [...path, 'disks', index, key], yaml: speed[key] } : [],
       ),
     );
-  const size = single === undefined ? '' : `size: ${copyInFlow(single)}, `;
+  const size = singleDiskNode === undefined ? '' : `size: ${copyInFlow(singleDiskNode)}, `;
   const yaml = `[{ ${size}iops: ${speed.iops}, bandwidth: ${speed.bandwidth} }]`;
-  return [{ path: [...path, 'disks'], yaml, ...(single && { insteadOf: 'disk' }) }];
+  return [{ path: [...path, 'disks'], yaml, ...(singleDiskNode && { insteadOf: 'disk' }) }];
 }
 
 /** Parses an answer such as `20000 IOPS, 500 MB/s`, in either order. */

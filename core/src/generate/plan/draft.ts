@@ -11,7 +11,7 @@ import { zoneLevel } from './zones';
 
 const messages = {
   title: tr('Plan for the cluster in {topology}: its workload, objectives and hardware.'),
-  assumed: tr('To use a line, remove its leading # and replace the example with your value.'),
+  howToUse: tr('To use a line, remove its leading # and replace the example with your value.'),
   data: tr('with indexes, one copy, before compression'),
   growth: tr('or an amount, such as 5 GB/day'),
   qps: tr('peak QPS'),
@@ -26,15 +26,15 @@ const messages = {
 };
 
 /**
- * Returns the text of a first plan. Workload, objectives and hardware are commented out, so that no answer rests on
- * example values.
+ * Returns the text of a first plan. The values for workload, objectives and hardware are commented out, so that no
+ * answer depends on example values.
  */
 export function planDraft(cluster: Cluster, language: Language): string {
   const format = formatIn(language);
   const topology = cluster.path.split('/').at(-1) ?? cluster.path;
   const level = zoneLevel(cluster);
   const sections = [
-    [`# ${format(messages.title, { topology })}`, `# ${format(messages.assumed)}`],
+    [`# ${format(messages.title, { topology })}`, `# ${format(messages.howToUse)}`],
     [
       'workload:',
       `  # data: 500 GB # ${format(messages.data)}`,
@@ -47,8 +47,9 @@ export function planDraft(cluster: Cluster, language: Language): string {
       `  # rto: 1 min # ${format(messages.rto)}`,
       `  # headroom: 20 % # ${format(messages.headroom)}`,
     ],
-    titled(`hardware: # ${format(messages.hardware)}`, hardwareLines(cluster, format)),
-    titled(`hosts: # ${format(messages.hosts)}`, hostLines(cluster, format)),
+    sectionUnlessEmpty(`hardware: # ${format(messages.hardware)}`, hardwareLines(cluster, format)),
+    sectionUnlessEmpty(`hosts: # ${format(messages.hosts)}`, hostLines(cluster, format)),
+    // A manifest may spread its Pods over zones without naming them. The plan's key `sites` names those zones.
     cluster.kubernetes?.podSets.some(unnamedZoneSpread)
       ? [`# sites: [{ zone: zone-a }, { zone: zone-b }, { zone: zone-c }] # ${format(messages.sites)}`]
       : [],
@@ -56,20 +57,21 @@ export function planDraft(cluster: Cluster, language: Language): string {
   return `${sections.flat().join('\n')}\n`;
 }
 
-function titled(title: string, lines: readonly string[]): readonly string[] {
+function sectionUnlessEmpty(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [title, ...lines];
 }
 
+/** Returns an example line for each role that has an instance with unknown cores. */
 function hardwareLines(cluster: Cluster, format: Format): string[] {
   return databaseRoles.flatMap((role) => {
-    const nodes = cluster.instances.filter((instance) => instance.role === role);
-    const isTold = nodes.every(({ resources }) => resources.cpuCores !== undefined);
-    if (nodes.length === 0 || isTold) return [];
-    return [`  # ${role}: ${advisedMachine(role)} # ${format(messages.count, { count: nodes.length })}`];
+    const instances = cluster.instances.filter((instance) => instance.role === role);
+    const areCoresKnown = instances.every(({ resources }) => resources.cpuCores !== undefined);
+    if (instances.length === 0 || areCoresKnown) return [];
+    return [`  # ${role}: ${advisedMachine(role)} # ${format(messages.count, { count: instances.length })}`];
   });
 }
 
-/** Returns one line for each machine whose location its subnet suggests. */
+/** Returns one line for each machine whose location can be guessed from the stores in its subnet. */
 function hostLines(cluster: Cluster, format: Format): string[] {
   return [...locationsBySubnet(cluster)].map(
     ([host, labels]) =>

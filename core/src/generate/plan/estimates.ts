@@ -1,9 +1,9 @@
 /**
- * Asks for the values that sizing estimates if the plan omits them. These questions are asked only through a chip or
- * by key.
+ * Asks for the values that sizing estimates if the plan omits them. These questions are optional: they are asked only
+ * if the user clicks a chip or names the plan key.
  */
 
-import { unpricedMachines } from '../../answers/size/machines';
+import { unpricedMachineCount } from '../../answers/size/machines';
 import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
@@ -12,17 +12,24 @@ import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { widestLevel } from '../../model/sizing/round-trips';
 import { type Choice, choice } from '../new/question';
-import { optionalQuestion, type PlanQuestion, typedNumber, typedSize, writes, writesKey } from './question';
+import {
+  acceptWithEntries,
+  acceptWithKey,
+  optionalQuestion,
+  type PlanQuestion,
+  typedNumber,
+  typedSize,
+} from './question';
 
 const messages = {
   reads: tr('Which share of the queries are reads?'),
   cost: tr('How much CPU does a query take?'),
   simple: tr('Simple'),
-  simpleIs: tr('like sysbench'),
+  simpleDetail: tr('like sysbench'),
   typical: tr('Typical'),
-  typicalIs: tr('prepared statements that hit the plan cache'),
+  typicalDetail: tr('prepared statements that hit the plan cache'),
   heavy: tr('Heavy'),
-  heavyIs: tr('each statement is planned anew'),
+  heavyDetail: tr('each statement is planned anew'),
   autocommit: tr('Which share of the writes are a transaction of their own (autocommit)?'),
   cpu: tr('How much of its CPU does {name} use at the peak?'),
   cpuAt: tr('How much of its CPU does {name} use at {qps} QPS?'),
@@ -36,47 +43,59 @@ const messages = {
   allWrites: tr('All writes'),
   inserts: tr('Which share of the writes are inserts?'),
   noShare: tr('Type a share from 0 to 100 %, such as 30 %.'),
-  ceiling: tr('How many rows a second can one Region take?'),
+  regionRowLimit: tr('How many rows a second can one Region take?'),
   noRows: tr('Type a number above 0, such as 30000.'),
   zone: tr('In which zone does the application run?'),
   trip: tr('How long is a round trip between two {level}s?'),
   price: tr('What does a machine cost that has no price yet?'),
 };
 
-/** A question for one key. The answer is written as typed, unless `entries` converts it. */
-interface Row extends Partial<Pick<PlanQuestion, 'entries'>> {
+/**
+ * A question for the plan key `id`. The answer is written as typed, unless `entries` converts it to the keys and
+ * values to write.
+ */
+interface EstimateQuestion extends Partial<Pick<PlanQuestion, 'entries'>> {
   readonly id: string;
   readonly title: Template;
   readonly choices?: readonly Choice[];
   /** An example of a typed answer. Without an example, only the choices are valid. */
   readonly example?: string;
+  /** True if the question applies to the cluster and the files do not answer it yet. */
   readonly isOpen: boolean;
 }
 
 export function estimateQuestions(cluster: Description): PlanQuestion[] {
-  return [...dataRows(cluster), ...queryRows(cluster), ...cpuRows(cluster), ...latencyRows(cluster)].map(
-    ({ example, ...row }) => {
-      const toYaml = example?.includes('B') ? typedSize : typedNumber;
-      return optionalQuestion({ entries: (answer) => writesKey(row.id, toYaml(answer)), ...row }, example);
-    },
-  );
+  return [
+    ...dataQuestions(cluster),
+    ...queryQuestions(cluster),
+    ...cpuQuestions(cluster),
+    ...latencyQuestions(cluster),
+  ].map(({ example, ...question }) => {
+    // A `B` in the example, as in `300 GB`, means that the answer is a size.
+    const toYaml = example?.includes('B') ? typedSize : typedNumber;
+    return optionalQuestion(
+      { entries: (answer) => acceptWithKey(question.id, toYaml(answer)), ...question },
+      example,
+    );
+  });
 }
 
-function dataRows({ demand: { subject } }: Description): Row[] {
+function dataQuestions({ demand: { subject } }: Description): EstimateQuestion[] {
   const { plan, workload, measured } = subject;
-  const isModelled =
+  // The formulas of the profile `textbook` do not use these estimates.
+  const isDiskUseEstimated =
     workload.knowsData && measured.usedBytes === undefined && plan?.profile?.value !== 'textbook';
-  const isOwn = (formula: string) => plan?.formulas.some(({ name }) => name === formula) === true;
+  const planOverrides = (formula: string) => plan?.formulas.some(({ name }) => name === formula) === true;
   return [
     {
       id: 'formulas.compression_ratio',
       title: messages.compression,
       example: '45 %',
-      isOpen: isModelled && !isOwn('compression_ratio'),
+      isOpen: isDiskUseEstimated && !planOverrides('compression_ratio'),
       entries: (answer) => {
         const ratio = readRatio(answer);
         return ratio > 0 && ratio <= 1
-          ? writes({ path: ['formulas', 'compression_ratio'], yaml: String(ratio) })
+          ? acceptWithEntries({ path: ['formulas', 'compression_ratio'], yaml: String(ratio) })
           : { ok: false, problem: message(messages.noRatio) };
       },
     },
@@ -96,7 +115,7 @@ function dataRows({ demand: { subject } }: Description): Row[] {
       id: 'observed.storeUsed',
       title: messages.used,
       example: '610 GiB',
-      isOpen: isModelled,
+      isOpen: isDiskUseEstimated,
     },
     {
       id: 'observed.ingest',
@@ -108,27 +127,27 @@ function dataRows({ demand: { subject } }: Description): Row[] {
       id: 'formulas.insert_share',
       title: messages.inserts,
       example: '30 %',
-      isOpen: workload.tables.length > 0 && !isOwn('insert_share'),
+      isOpen: workload.tables.length > 0 && !planOverrides('insert_share'),
       entries: (answer) =>
         readRatio(answer) <= 1
-          ? writes({ path: ['formulas', 'insert_share'], yaml: String(readRatio(answer)) })
+          ? acceptWithEntries({ path: ['formulas', 'insert_share'], yaml: String(readRatio(answer)) })
           : { ok: false, problem: message(messages.noShare) },
     },
     {
       id: 'formulas.hot_region_rows',
-      title: messages.ceiling,
+      title: messages.regionRowLimit,
       example: '30000',
-      isOpen: workload.tables.length > 0 && !isOwn('hot_region_rows'),
+      isOpen: workload.tables.length > 0 && !planOverrides('hot_region_rows'),
       entries: (answer) =>
         /^[1-9]\d*$/.test(answer)
-          ? writes({ path: ['formulas', 'hot_region_rows'], yaml: `${answer}/1 s` })
+          ? acceptWithEntries({ path: ['formulas', 'hot_region_rows'], yaml: `${answer}/1 s` })
           : { ok: false, problem: message(messages.noRows) },
     },
     {
       id: 'prices.node',
       title: messages.price,
       example: '0.4 USD/h',
-      isOpen: (plan?.prices.nodes.size ?? 0) > 0 && unpricedMachines(subject) > 0,
+      isOpen: (plan?.prices.nodes.size ?? 0) > 0 && unpricedMachineCount(subject) > 0,
     },
   ];
 }
@@ -139,7 +158,7 @@ function readRatio(answer: string): number {
   return Number(percent ? `${digits}e-2` : digits);
 }
 
-function queryRows({ demand: { subject, sheet }, nodes }: Description): Row[] {
+function queryQuestions({ demand: { subject, sheet }, nodes }: Description): EstimateQuestion[] {
   const { plan } = subject;
   const { knowsQueries } = subject.workload;
   const { reads, statements, costPerQuery, autocommit, cdc } = plan?.workload ?? {};
@@ -156,7 +175,7 @@ function queryRows({ demand: { subject, sheet }, nodes }: Description): Row[] {
       id: 'workload.costPerQuery',
       title: messages.cost,
       choices: (['simple', 'typical', 'heavy'] as const).map((kind) =>
-        choice(kind, messages[kind], messages[`${kind}Is`]),
+        choice(kind, messages[kind], messages[`${kind}Detail`]),
       ),
       isOpen: knowsQueries && (costPerQuery ?? tidbCpu) === undefined,
     },
@@ -177,10 +196,10 @@ function queryRows({ demand: { subject, sheet }, nodes }: Description): Row[] {
 }
 
 /**
- * Returns the questions on measured CPU use. For TiDB and TiKV they need the QPS first, because a measurement refers
- * to a load.
+ * Returns the questions on measured CPU use. The questions for TiDB and TiKV apply only once the QPS is known,
+ * because a CPU use means little without the load at which it was measured.
  */
-function cpuRows({ demand: { subject } }: Description): Row[] {
+function cpuQuestions({ demand: { subject } }: Description): EstimateQuestion[] {
   const { plan, shapes, workload } = subject;
   const qps = plan?.observed.qps?.value.mid;
   return (['tidb', 'tikv', 'tiflash'] as const).map((role) => {
@@ -197,18 +216,20 @@ function cpuRows({ demand: { subject } }: Description): Row[] {
   });
 }
 
-/** Returns the questions that matter only for `objectives.p99`. */
-function latencyRows({ demand: { subject } }: Description): Row[] {
+/** Returns the questions that matter only for the latency objective, `objectives.p99`. */
+function latencyQuestions({ demand: { subject } }: Description): EstimateQuestion[] {
   const { plan, cluster } = subject;
   const level = widestLevel(subject);
   if (plan?.objectives.p99 === undefined || level === undefined) return [];
-  const zones = new Set([...instanceLocations(cluster).values()].flatMap((one) => one.value('zone') ?? []));
-  const { mid } = usualRoundTripMs[level];
+  const zones = new Set(
+    [...instanceLocations(cluster).values()].flatMap((location) => location.value('zone') ?? []),
+  );
+  const defaultMs = usualRoundTripMs[level].mid;
   return [
     {
       id: `network.${level}`,
       title: filled(messages.trip, { level }),
-      example: `${2 * mid} ms`,
+      example: `${2 * defaultMs} ms`,
       isOpen: plan.network[level] === undefined,
     },
     {

@@ -1,6 +1,6 @@
 /**
  * Defines a form field whose answer is written into a plan. The forms for sizing and for `design` consist of such
- * fields.
+ * fields. An answer is converted to entries: plan keys with their values. An empty value removes the key.
  */
 
 import { type Language, type Message, type Template, translate } from '../../base/messages/message';
@@ -9,41 +9,49 @@ import { asScalar } from '../../base/text/tree/walk';
 import { planNodeAt } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Question, toQuestion } from '../new/question';
-import { type KeyQuestion, writes } from './question';
+import { acceptWithEntries, type KeyQuestion } from './question';
 
-interface Look<Text> {
+/** How a field is shown. `Text` is a template before translation, and a string after it. */
+interface Appearance<Text> {
   /** The kind of input. A switch has the value `on` or is empty. */
   readonly kind: 'text' | 'choice' | 'buttons' | 'switch';
   /** The placeholder of an empty text field. */
   readonly example?: string | undefined;
   /** The words shown after the field, such as `a year`. */
   readonly after?: Text;
-  /** A query that returns the value. */
+  /** An SQL query with which the user can look up the value. */
   readonly sql?: string | undefined;
   /** True if the field is shown in the same row as the previous field. */
   readonly isJoined?: boolean;
-  /** True if the field is folded under *More*. */
+  /** True if the field is hidden until the user expands *More*. */
   readonly isRare?: boolean;
-  /** True if another file has the value, so the plan cannot change it. */
+  /** True if another file has the value, so the field is read-only. */
   readonly isFixed?: boolean;
 }
 
-/** The definition of a field. `suggested` is the value that the plan has, and `hint` says where to find one. */
-export interface FieldRow extends KeyQuestion, Partial<Look<Template>> {
+/**
+ * The definition of a field. It inherits `suggested`, which here is the plan's present value, and `hint`, which here
+ * tells the user where to look the value up.
+ */
+export interface FieldDefinition extends KeyQuestion, Partial<Appearance<Template>> {
   /** True if the entries depend on other fields, so they are written even if this field's answer is unchanged. */
   readonly isDerived?: boolean;
 }
 
-/** A field as a form shows it. */
-export interface AnswerField extends Omit<Question, 'step' | 'steps'>, Look<string> {}
+/** A field as a form shows it, with translated texts. Unlike a question of a wizard, it has no step number. */
+export interface AnswerField extends Omit<Question, 'step' | 'steps'>, Appearance<string> {}
 
 /** Renders a field. The default `kind` is `choice` if the field has choices, and otherwise `text`. */
-export function toField(row: FieldRow, problem: Message | undefined, language: Language): AnswerField {
-  const { step: _, steps: __, ...shown } = toQuestion(row, [], problem, language);
-  const { kind = row.choices.length > 0 ? 'choice' : 'text', example, after, sql } = row;
-  const { isJoined = false, isRare = false, isFixed = false } = row;
-  const words = after && { after: translate(after, language) };
-  return { ...shown, ...words, kind, example, sql, isJoined, isRare, isFixed };
+export function toField(
+  definition: FieldDefinition,
+  problem: Message | undefined,
+  language: Language,
+): AnswerField {
+  const { step: _, steps: __, ...question } = toQuestion(definition, [], problem, language);
+  const { kind = definition.choices.length > 0 ? 'choice' : 'text', example, after, sql } = definition;
+  const { isJoined = false, isRare = false, isFixed = false } = definition;
+  const translatedAfter = after && { after: translate(after, language) };
+  return { ...question, ...translatedAfter, kind, example, sql, isJoined, isRare, isFixed };
 }
 
 /** Returns the value at a key such as `workload.qps` as the plan spells it, or an empty text. */
@@ -57,14 +65,22 @@ export function removals(...keys: readonly string[]) {
   return keys.map((key) => ({ path: key.split('.'), yaml: '' }));
 }
 
-/** Returns a text field for a question. Clearing the field removes the keys that its value had written. */
-export function textField(question: KeyQuestion, own: Partial<FieldRow> & { suggested: string }): FieldRow {
+/**
+ * Returns a text field for a question. `overrides.suggested` is the field's present value. Clearing the field removes
+ * the question's own key, and every key that the present value would write as an answer.
+ */
+export function textField(
+  question: KeyQuestion,
+  overrides: Partial<FieldDefinition> & { suggested: string },
+): FieldDefinition {
   const { id, title } = question;
   const entries = (answer: string) => {
     if (answer !== '') return question.entries(answer);
-    const written = question.entries(own.suggested);
-    const paths = written.ok ? written.result.map(({ path }) => ({ path, yaml: '' })) : [];
-    return writes(...paths, ...removals(id));
+    const presentEntries = question.entries(overrides.suggested);
+    const presentRemovals = presentEntries.ok
+      ? presentEntries.result.map(({ path }) => ({ path, yaml: '' }))
+      : [];
+    return acceptWithEntries(...presentRemovals, ...removals(id));
   };
-  return { id, title, choices: [], entries, ...own };
+  return { id, title, choices: [], entries, ...overrides };
 }

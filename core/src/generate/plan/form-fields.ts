@@ -1,6 +1,7 @@
 /**
- * Defines the fields of the sizing form, except those for TiFlash's data and the prices. Each says where to find its
- * figure.
+ * Defines the fields of the sizing form, except those for TiFlash's data and the prices. A field's `suggested` is the
+ * plan's present value, its `hint` says where to find the figure, and its `entries` returns the plan keys and values
+ * to write for an answer.
  */
 
 import { roleName } from '../../base/facts/roles';
@@ -10,9 +11,16 @@ import { quantityText } from '../../input/formats/plan/edit';
 import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import { choice } from '../new/question';
 import { allQuestions } from './ask';
-import { type FieldRow, removals, textField, writtenAt } from './field';
+import { type FieldDefinition, removals, textField, writtenAt } from './field';
 import { hardwareFields } from './hardware';
-import { type Answers, type PlannedCluster, typedSize, unknown, writes, writesKey } from './question';
+import {
+  type Answers,
+  acceptWithEntries,
+  acceptWithKey,
+  type PlannedCluster,
+  typedSize,
+  unknownAnswer,
+} from './question';
 import { dataQuestion, growthQuestion, qpsQuestion } from './workload';
 
 const messages = {
@@ -65,13 +73,13 @@ const sizeSql: Readonly<Record<string, string>> = {
   data: tablesSql,
 };
 
-function found(key: string): { hint?: Template } {
+function hintFor(key: string): { hint?: Template } {
   const hint = whereToFind[key];
   return hint === undefined ? {} : { hint };
 }
 
 /** Returns the fields for the workload, the failure to survive and the machines. */
-export function mainFields(planned: PlannedCluster, answers: Answers): FieldRow[] {
+export function mainFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
   const { plan } = planned;
   const growth = writtenAt(plan, growthQuestion.id).replace(/(?<=%)\s*\/\s*year$/, '');
   return [
@@ -80,14 +88,15 @@ export function mainFields(planned: PlannedCluster, answers: Answers): FieldRow[
       title: messages.qps,
       suggested: writtenAt(plan, qpsQuestion.id),
       example: '40k',
-      ...found(qpsQuestion.id),
+      ...hintFor(qpsQuestion.id),
     }),
     textField(growthQuestion, {
       title: messages.growth,
       suggested: growth,
       example: '30 %',
+      // "a year" follows the field, unless the value has its own period, as in `5 GB/day`.
       ...(!(answers[growthQuestion.id] ?? growth).includes('/') && { after: messages.year }),
-      ...found(growthQuestion.id),
+      ...hintFor(growthQuestion.id),
     }),
     surviveField(planned),
     ...hardwareFields(planned),
@@ -95,87 +104,115 @@ export function mainFields(planned: PlannedCluster, answers: Answers): FieldRow[
 }
 
 /**
- * Returns the fields for the amount of data and its kind. They are written together, because the kind selects the
- * amount's key.
+ * Returns the fields for the amount of data and for its kind, such as "in MySQL". They are written together, because
+ * the kind is the plan key under which the amount is written.
  */
-function dataFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldRow[] {
+function dataFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldDefinition[] {
   const keys = ['data', ...otherSizeKeys] as const;
-  const stated = keys.find((key) => writtenAt(plan, `workload.${key}`) !== '');
-  // The plan assumes that `sizeOnDisk` covers three replicas.
-  const usual = cluster.replication.maxReplicas.value === 3 ? 'sizeOnDisk' : 'data';
-  const kinds = [...new Set([usual, 'innodbSize', 'data', stated ?? usual] as const)];
-  const kind = kinds.find((one) => one === answers.dataKind) ?? stated ?? usual;
-  const size = stated === undefined ? '' : writtenAt(plan, `workload.${stated}`);
+  const statedKind = keys.find((key) => writtenAt(plan, `workload.${key}`) !== '');
+  // A plan's `sizeOnDisk` is taken to cover three replicas, so it is the default only for a cluster with three.
+  const defaultKind = cluster.replication.maxReplicas.value === 3 ? 'sizeOnDisk' : 'data';
+  const kinds = [...new Set([defaultKind, 'innodbSize', 'data', statedKind ?? defaultKind] as const)];
+  const kind = kinds.find((one) => one === answers.dataKind) ?? statedKind ?? defaultKind;
+  const statedSize = statedKind === undefined ? '' : writtenAt(plan, `workload.${statedKind}`);
   const entries = () => {
-    const typed = (answers[dataQuestion.id] ?? size).normalize('NFKC').trim();
-    const gone = removals(...keys.flatMap((key) => (typed && key === kind ? [] : `workload.${key}`)));
-    if (typed === '') return writes(...gone);
-    const read = typed === size ? writesKey(dataQuestion.id, size) : dataQuestion.entries(typed);
-    if (!read.ok) return read;
-    const entry = { path: ['workload', kind], ...(stated && { insteadOf: stated }) };
-    return writes(...read.result.map(({ yaml }) => ({ ...entry, yaml })), ...gone);
+    const typed = (answers[dataQuestion.id] ?? statedSize).normalize('NFKC').trim();
+    const otherKindRemovals = removals(
+      ...keys.flatMap((key) => (typed && key === kind ? [] : `workload.${key}`)),
+    );
+    if (typed === '') return acceptWithEntries(...otherKindRemovals);
+    const sizeEntries =
+      typed === statedSize ? acceptWithKey(dataQuestion.id, statedSize) : dataQuestion.entries(typed);
+    if (!sizeEntries.ok) return sizeEntries;
+    const entry = { path: ['workload', kind], ...(statedKind && { insteadOf: statedKind }) };
+    return acceptWithEntries(
+      ...sizeEntries.result.map(({ yaml }) => ({ ...entry, yaml })),
+      ...otherKindRemovals,
+    );
   };
   return [
-    { id: dataQuestion.id, title: messages.data, choices: [], suggested: size, example: '2 TB', entries },
+    {
+      id: dataQuestion.id,
+      title: messages.data,
+      choices: [],
+      suggested: statedSize,
+      example: '2 TB',
+      entries,
+    },
     {
       id: 'dataKind',
       title: messages.kind,
       kind: 'buttons',
       choices: kinds.map((one) => choice(one, messages[one === 'data' ? 'raw' : one])),
-      suggested: stated ?? usual,
+      suggested: statedKind ?? defaultKind,
       isJoined: true,
       sql: sizeSql[kind],
       entries,
-      ...found(kind),
+      ...hintFor(kind),
     },
   ];
 }
 
-function surviveField({ cluster, plan }: PlannedCluster): FieldRow {
+function surviveField({ cluster, plan }: PlannedCluster): FieldDefinition {
   const id = 'objectives.survive';
   const suggested = writtenAt(plan, id);
-  const labels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
-  const levels = new Set(['host', 'zone', ...labels.map((name) => name.replace(/.*\//, '')), suggested]);
-  const known = ['host', 'zone', 'region'] as const;
+  const labels = cluster.replication.locationLabels.value.filter((messageKey) => !isMachineLevel(messageKey));
+  const levels = new Set([
+    'host',
+    'zone',
+    ...labels.map((messageKey) => messageKey.replace(/.*\//, '')),
+    suggested,
+  ]);
+  const translatedLevels = ['host', 'zone', 'region'] as const;
   return {
     id,
     title: messages.survive,
     kind: 'buttons',
     choices: [...levels].flatMap((level) => {
-      const name = known.find((one) => one === level);
-      return level === '' ? [] : choice(level, name && messages[name]);
+      const messageKey = translatedLevels.find((one) => one === level);
+      return level === '' ? [] : choice(level, messageKey && messages[messageKey]);
     }),
     suggested,
-    entries: (answer) => writesKey(id, quantityText(answer)),
+    entries: (answer) => acceptWithKey(id, quantityText(answer)),
   };
 }
 
-/** Returns a field for each remaining question that is open or that the plan has answered, and for measured memory. */
-export function rareFields(planned: PlannedCluster, answers: Answers): FieldRow[] {
+/**
+ * Returns the fields under *More*: the analytic queries, the measured memory, and each remaining question that the
+ * files do not answer yet or that the plan answers.
+ */
+export function rareFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
   const { plan } = planned;
-  const elsewhere =
+  const keysWithOtherFields =
     /^(?:workload\.(?:data|qps|growth)|hardware\.\w+\.(?:disk|memory|cpu)|prices\.node)$|\]\.tiflash/;
-  const asked = allQuestions(planned, answers).flatMap((question): FieldRow[] => {
+  const questionFields = allQuestions(planned, answers).flatMap((question): FieldDefinition[] => {
     const { id, isOpen, hint, example } = question;
-    // These keys hold lists and maps, which their questions only add to.
+    // These keys hold lists and maps, which their questions only add to, so their fields start empty.
     const suggested = /^(?:hosts|sites|hardware)\b/.test(id) ? '' : writtenAt(plan, id);
-    if (elsewhere.test(id) || !(isOpen || suggested)) return [];
-    const choices = question.choices.filter(({ value }) => value !== unknown);
+    if (keysWithOtherFields.test(id) || !(isOpen || suggested)) return [];
+    const choices = question.choices.filter(({ value }) => value !== unknownAnswer);
+    // A question without a hint accepts only its choices.
     if (hint === undefined) return [{ ...question, kind: 'buttons', choices, suggested }];
-    return [textField(question, { suggested, example: example ?? choices[0]?.value, ...found(id) })];
+    return [textField(question, { suggested, example: example ?? choices[0]?.value, ...hintFor(id) })];
   });
-  const memory = (['tikv', 'tidb'] as const).map((role) => {
+  const memoryFields = (['tikv', 'tidb'] as const).map((role) => {
     const id = `observed.${role}Memory`;
     const title = filled(messages.memory, { name: roleName(role) });
-    const entries = (answer: string) => writesKey(id, typedSize(answer, 'iB'));
-    const own = { suggested: writtenAt(plan, id), example: '30 GiB', ...found(id) };
-    return textField({ id, title, choices: [], suggested: '', entries }, own);
+    const entries = (answer: string) => acceptWithKey(id, typedSize(answer, 'iB'));
+    const overrides = { suggested: writtenAt(plan, id), example: '30 GiB', ...hintFor(id) };
+    return textField({ id, title, choices: [], suggested: '', entries }, overrides);
   });
-  return [...analyticsFields(planned, answers), ...asked, ...memory].map((row) => ({ ...row, isRare: true }));
+  return [...analyticsFields(planned, answers), ...questionFields, ...memoryFields].map((field) => ({
+    ...field,
+    isRare: true,
+  }));
 }
 
-/** Returns the fields for one kind of analytic query. A plan with more detail on its queries must be edited by hand. */
-function analyticsFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldRow[] {
+/**
+ * Returns the fields for one kind of analytic query: how often it runs and how many rows it scans. Returns none if
+ * the plan describes its queries in more detail, because the fields could not show that.
+ */
+function analyticsFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldDefinition[] {
   const { analytics = [] } = plan?.workload ?? {};
   const isSimple = analytics.length < 2 && analytics.every(({ rows, perHour }) => rows && perHour);
   if (!isSimple || !cluster.instances.some(({ role }) => role === 'tiflash')) return [];
@@ -184,20 +221,21 @@ function analyticsFields({ cluster, plan }: PlannedCluster, answers: Answers): F
     const suggested = writtenAt(plan, id);
     return { id, suggested, choices: [], key, typed: (answers[id] ?? suggested).trim() };
   };
-  const both = [field('perHour'), field('rows')] as const;
+  const fields = [field('perHour'), field('rows')] as const;
   const entries = () => {
-    if (both.every(({ typed }) => typed === '')) return writes(...removals('workload.analytics'));
-    if (both.some(({ typed }) => typed === ''))
+    if (fields.every(({ typed }) => typed === ''))
+      return acceptWithEntries(...removals('workload.analytics'));
+    if (fields.some(({ typed }) => typed === ''))
       return { ok: false, problem: message(messages.both) } as const;
-    return writes(
-      ...both.map(({ key, typed }) => ({
+    return acceptWithEntries(
+      ...fields.map(({ key, typed }) => ({
         path: ['workload', 'analytics', 0, key],
         yaml: quantityText(typed),
       })),
     );
   };
   return [
-    { ...both[0], title: messages.analytics, example: '600', entries },
-    { ...both[1], title: messages.scans, after: messages.rows, example: '100M', isJoined: true, entries },
+    { ...fields[0], title: messages.analytics, example: '600', entries },
+    { ...fields[1], title: messages.scans, after: messages.rows, example: '100M', isJoined: true, entries },
   ];
 }

@@ -7,13 +7,13 @@ import { clusterId } from '../../input/cluster/cluster-id';
 import type { InputFile } from '../../workspace/files';
 import { openWorkspace, type Workspace } from '../../workspace/workspace';
 import { withEntries } from './ask';
-import { type AnswerField, type FieldRow, toField } from './field';
+import { type AnswerField, type FieldDefinition, toField } from './field';
 import { mainFields, rareFields } from './form-fields';
 import { priceFields } from './prices';
 import type { Answers, PlannedCluster } from './question';
 import { tiflashFields } from './tiflash-data';
 
-const elsewhere = tr('This value comes from another key of the plan. Remove it there.');
+const setByOtherKey = tr('This value comes from another key of the plan. Remove it there.');
 
 export interface FormOptions {
   /** The path of the plan, and the text that the answers are written into. */
@@ -24,8 +24,9 @@ export interface FormOptions {
 }
 
 /**
- * Returns the fields for a cluster of the `workspace`, which was opened from `files`. A field shows its answer, or
- * else the plan's value. An invalid answer has a `problem` and is not written; the other answers still are.
+ * Returns the form's fields for a cluster, and the plan's new text. `workspace` must have been opened from `files`. A
+ * field shows its answer, or else the plan's value. A field with an invalid answer has a `problem`, and only the
+ * valid answers are written.
  */
 export function answerForm(
   cluster: Cluster,
@@ -33,30 +34,43 @@ export function answerForm(
   files: readonly InputFile[],
   { plan, answers, language }: FormOptions,
 ): { readonly fields: readonly AnswerField[]; readonly text: string } {
-  const others = trialFiles(cluster, workspace, files).filter(({ path }) => path !== plan.path);
+  const otherFiles = trialFiles(cluster, workspace, files).filter(({ path }) => path !== plan.path);
   let { text } = plan;
-  const reread = (): PlannedCluster => {
-    const { clusters, plans } = openWorkspace([...others, { path: plan.path, text }]);
-    const found = clusters.find((one) => clusterId(one) === clusterId(cluster)) ?? cluster;
-    return { cluster: found, plan: plans.get(found) };
+  const readWithCurrentText = (): PlannedCluster => {
+    const { clusters, plans } = openWorkspace([...otherFiles, { path: plan.path, text }]);
+    const reopened = clusters.find((candidate) => clusterId(candidate) === clusterId(cluster)) ?? cluster;
+    return { cluster: reopened, plan: plans.get(reopened) };
   };
-  const write = (row: FieldRow): AnswerField => {
-    const shown = { ...row, suggested: (row.isFixed ? undefined : answers[row.id]) ?? row.suggested };
+  // Writes a field's answer into `text`, and returns the field as shown. `suggested` is the text in the field. A
+  // field with `isFixed` is read-only, so its answer is ignored.
+  const applyAnswer = (field: FieldDefinition): AnswerField => {
+    const answered = {
+      ...field,
+      suggested: (field.isFixed ? undefined : answers[field.id]) ?? field.suggested,
+    };
     // A Chinese keyboard types digits and % in full width.
-    const answer = shown.suggested.normalize('NFKC').trim();
-    if (shown.suggested.trim() === row.suggested && !row.isDerived)
-      return toField(shown, undefined, language);
-    const next = withEntries(plan.path, text, row.entries(answer));
-    if (!next.ok) return toField(shown, next.problem, language);
-    const isStuck = answer === '' && next.result === text && row.id.startsWith('hardware.');
+    const answer = answered.suggested.normalize('NFKC').trim();
+    // An unchanged answer is not written, unless the field's result depends on other fields (`isDerived`).
+    if (answered.suggested.trim() === field.suggested && !field.isDerived)
+      return toField(answered, undefined, language);
+    const next = withEntries(plan.path, text, field.entries(answer));
+    if (!next.ok) return toField(answered, next.problem, language);
+    // If clearing a hardware field removes nothing, its value comes from another key, such as `hardware.default`.
+    const isSetByOtherKey = answer === '' && next.result === text && field.id.startsWith('hardware.');
     text = next.result;
-    return toField(shown, isStuck ? message(elsewhere) : undefined, language);
+    return toField(answered, isSetByOtherKey ? message(setByOtherKey) : undefined, language);
   };
   // Each group of fields depends on the answers to the earlier groups.
-  const first = reread();
-  const main = mainFields(first, answers).map(write);
-  const sized = text === plan.text ? first : reread();
-  const more = [...tiflashFields(sized, answers), ...rareFields(sized, answers)].map(write);
-  const prices = priceFields(first, text === plan.text ? first : reread(), answers).map(write);
+  const beforeAnswers = readWithCurrentText();
+  const main = mainFields(beforeAnswers, answers).map(applyAnswer);
+  const afterMainAnswers = text === plan.text ? beforeAnswers : readWithCurrentText();
+  const more = [...tiflashFields(afterMainAnswers, answers), ...rareFields(afterMainAnswers, answers)].map(
+    applyAnswer,
+  );
+  const prices = priceFields(
+    beforeAnswers,
+    text === plan.text ? beforeAnswers : readWithCurrentText(),
+    answers,
+  ).map(applyAnswer);
   return { fields: [...main, ...more, ...prices], text };
 }

@@ -1,11 +1,15 @@
-/** Defines the questions about the disks and machines of each component, and their fields in the form. */
+/**
+ * Defines the questions about the disks and machines of each component, and their fields in the sizing form. A
+ * question is open (`isOpen`) if the files do not answer it yet. Its `entries` returns the plan keys and values to
+ * write for an answer. A machine is represented by the list of its processes.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { isCompanion } from '../../base/facts/hardware';
 import { filled, message, tr, verbatim } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { asMap, asSequence, find, textAt } from '../../base/text/tree/walk';
-import { printBytes, roundFamily } from '../../base/units/print';
+import { naturalByteFamily, printBytes } from '../../base/units/print';
 import { mountOf } from '../../input/cluster/apply-plan';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { dataDirOf, likelyMounts } from '../../input/cluster/data-dir';
@@ -14,16 +18,16 @@ import { type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
 import { machineOf } from '../../model/sizing/components';
 import { choice } from '../new/question';
-import { type FieldRow, textField } from './field';
+import { type FieldDefinition, textField } from './field';
 import {
+  acceptWithEntries,
   optionalQuestion,
   type PlannedCluster,
   type PlanQuestion,
   typedNumber,
   typedSize,
-  unknown,
+  unknownAnswer,
   unknownChoice,
-  writes,
 } from './question';
 
 const messages = {
@@ -46,15 +50,18 @@ const messages = {
   fixed: tr('The grey values are from the cluster’s own files.'),
 };
 
-/** The components, in the order in which they are asked about. A shared machine belongs to its first component. */
+/**
+ * The components, in the order in which they are asked about. A shared machine belongs to the first component in this
+ * list that runs on it.
+ */
 const components = [
-  { role: 'tikv', name: 'TiKV', usualGiB: 64 },
-  { role: 'tiflash', name: 'TiFlash', usualGiB: 128 },
-  { role: 'tidb', name: 'TiDB', usualGiB: 48 },
-  { role: 'pd', name: 'PD', usualGiB: 16 },
-  { role: 'tiproxy', name: 'TiProxy', usualGiB: 16 },
-  { role: 'ticdc', name: 'TiCDC', usualGiB: 64 },
-  { role: 'monitoring', name: 'Prometheus', usualGiB: 16 },
+  { role: 'tikv', name: 'TiKV', typicalGiB: 64 },
+  { role: 'tiflash', name: 'TiFlash', typicalGiB: 128 },
+  { role: 'tidb', name: 'TiDB', typicalGiB: 48 },
+  { role: 'pd', name: 'PD', typicalGiB: 16 },
+  { role: 'tiproxy', name: 'TiProxy', typicalGiB: 16 },
+  { role: 'ticdc', name: 'TiCDC', typicalGiB: 64 },
+  { role: 'monitoring', name: 'Prometheus', typicalGiB: 16 },
 ] as const;
 
 /** The machine sizes that are offered, as cores and GiB. */
@@ -67,61 +74,72 @@ const shapes = [
   [32, 128],
 ] as const;
 
-/**
- * Returns each component with the nodes whose disks are asked for, and the machines that belong to it, as lists of
- * processes.
- */
-function partsOf({ instances }: Cluster) {
+/** Returns each component with the machines that belong to it, and with the instances whose disks are asked for. */
+function hardwareByComponent({ instances }: Cluster) {
   const machines = [...groupBy(instances, machineOf).values()];
-  const owners = groupBy(machines, (processes) =>
+  const machinesByComponent = groupBy(machines, (processes) =>
     components.find(({ role }) => processes.some((instance) => instance.role === role)),
   );
   return components.map((component) => {
     const { role } = component;
-    const owned = owners.get(component) ?? [];
+    const owned = machinesByComponent.get(component) ?? [];
+    // Always ask for the disks of stores. For PD, TiCDC and monitoring, ask only if a machine belongs to the
+    // component.
     const keepsData = isStore(role) || (owned.length > 0 && role !== 'tidb' && role !== 'tiproxy');
-    const stores = keepsData ? instances.filter((one) => one.role === role) : [];
-    return { ...component, stores, machines: owned, ofCluster: machines.length };
+    const diskUsers = keepsData ? instances.filter((one) => one.role === role) : [];
+    return { ...component, diskUsers, machines: owned, clusterMachineCount: machines.length };
   });
 }
 
-type Part = ReturnType<typeof partsOf>[number];
+type ComponentHardware = ReturnType<typeof hardwareByComponent>[number];
 
 /** Returns the questions about each component's machine, and about its disk if it stores data. */
 export function hardwareQuestions({ cluster, plan }: PlannedCluster): PlanQuestion[] {
-  return partsOf(cluster).flatMap((part) => [
-    ...(part.stores.length === 0 ? [] : [diskQuestion(part, plan)]),
-    ...(part.machines.length === 0 ? [] : [machineQuestion(part, plan), coresQuestion(part, plan)]),
+  return hardwareByComponent(cluster).flatMap((component) => [
+    ...(component.diskUsers.length === 0 ? [] : [diskQuestion(component, plan)]),
+    ...(component.machines.length === 0
+      ? []
+      : [machineQuestion(component, plan), coresQuestion(component, plan)]),
   ]);
 }
 
-/** Returns a form row for each component: its machine, then its disk. TiFlash comes last, next to the field for its data. */
-export function hardwareFields({ cluster, plan }: PlannedCluster): FieldRow[] {
-  const parts = partsOf(cluster).toSorted(
+/** Returns the fields of each component: its machine, then its disk. TiFlash comes last, next to the field for its data. */
+export function hardwareFields({ cluster, plan }: PlannedCluster): FieldDefinition[] {
+  const sortedComponents = hardwareByComponent(cluster).toSorted(
     (a, b) => Number(a.role === 'tiflash') - Number(b.role === 'tiflash'),
   );
-  return parts.flatMap((part) => {
-    const { role, name, machines, stores } = part;
-    const field = (question: PlanQuestion, values: string[], isFixed: boolean, own: Partial<FieldRow>) => {
-      const isAlike = new Set(values).size === 1;
-      const hint = isFixed ? messages.fixed : isAlike ? undefined : messages.differ;
-      const suggested = isAlike || isFixed ? [...new Set(values)].join(', ') : '';
+  return sortedComponents.flatMap((component) => {
+    const { role, name, machines, diskUsers } = component;
+    // `values` has the present value of each machine or disk. A fixed field is read-only.
+    const field = (
+      question: PlanQuestion,
+      values: string[],
+      isFixed: boolean,
+      overrides: Partial<FieldDefinition>,
+    ) => {
+      const areAllEqual = new Set(values).size === 1;
+      const hint = isFixed ? messages.fixed : areAllEqual ? undefined : messages.differ;
+      const suggested = areAllEqual || isFixed ? [...new Set(values)].join(', ') : '';
       const isRare = !isStore(role) && role !== 'tidb';
-      return textField(question, { suggested, isFixed, isRare, ...(hint && { hint }), ...own });
+      return textField(question, { suggested, isFixed, isRare, ...(hint && { hint }), ...overrides });
     };
-    const isFiled = (value: Sourced<number> | undefined) => value !== undefined && value.origin !== 'plan';
-    const isOfPods = machines
+    const isStatedOutsidePlan = (value: Sourced<number> | undefined) =>
+      value !== undefined && value.origin !== 'plan';
+    const hasFixedPodSize = machines
       .flat()
-      .every(({ host, resources: own }) => !host && isFiled(own.cpuCores) && isFiled(own.memoryBytes));
-    const isOfVolumes = stores.every(
-      ({ resources: own }) => isFiled(own.diskBytes) && own.machineDiskBytes === undefined,
+      .every(
+        ({ host, resources }) =>
+          !host && isStatedOutsidePlan(resources.cpuCores) && isStatedOutsidePlan(resources.memoryBytes),
+      );
+    const hasFixedDiskSize = diskUsers.every(
+      ({ resources }) => isStatedOutsidePlan(resources.diskBytes) && resources.machineDiskBytes === undefined,
     );
-    const { isShared } = disksOf(stores);
-    const sizes = stores.map(({ resources: own }) =>
-      sizeText((isShared ? own.machineDiskBytes : undefined) ?? own.diskBytes?.value),
+    const { isShared } = disksOf(diskUsers);
+    const sizes = diskUsers.map(({ resources }) =>
+      sizeText((isShared ? resources.machineDiskBytes : undefined) ?? resources.diskBytes?.value),
     );
-    const machine = { title: verbatim(name), example: '16c 64G' };
-    const disk = {
+    const machineAppearance = { title: verbatim(name), example: '16c 64G' };
+    const diskAppearance = {
       title: machines.length > 0 ? messages.withDisk : filled(messages.diskAlone, { name }),
       ...(isStore(role) && { after: isShared ? messages.shared : messages.each }),
       example: isStore(role) ? '2 TB' : '200 GB',
@@ -129,21 +147,30 @@ export function hardwareFields({ cluster, plan }: PlannedCluster): FieldRow[] {
     };
     return [
       ...(machines.length > 0
-        ? [field(machineQuestion(part, plan), machines.map(shapeText), isOfPods, machine)]
+        ? [
+            field(
+              machineQuestion(component, plan),
+              machines.map(shapeText),
+              hasFixedPodSize,
+              machineAppearance,
+            ),
+          ]
         : []),
-      ...(stores.length > 0 ? [field(diskQuestion(part, plan), sizes, isOfVolumes, disk)] : []),
+      ...(diskUsers.length > 0
+        ? [field(diskQuestion(component, plan), sizes, hasFixedDiskSize, diskAppearance)]
+        : []),
     ];
   });
 }
 
 function sizeText(bytes: number | undefined): string {
-  return bytes === undefined ? '' : printBytes(bytes, roundFamily(bytes));
+  return bytes === undefined ? '' : printBytes(bytes, naturalByteFamily(bytes));
 }
 
 /** Returns `16c 64G`, or as much of it as is known. */
 function shapeText(processes: readonly Instance[]): string {
   const [cores, memory] = (['cpu', 'memory'] as const).map(
-    (what) => processes.map((one) => stated(one, what)).find(Boolean)?.value,
+    (resource) => processes.map((one) => statedSize(one, resource)).find(Boolean)?.value,
   );
   return [cores && `${cores}c`, sizeText(memory).replace(' GiB', 'G')].filter(Boolean).join(' ');
 }
@@ -152,36 +179,38 @@ function isStore(role: string): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
-/** Returns the mount points of stores that share a machine, and whether these stores share one disk instead. */
+/** Returns the mount points of the stores that share a machine. `isShared` is true if they all seem to use one disk. */
 function disksOf(stores: readonly Instance[]) {
-  const crowded = [...groupBy(stores, machineOf).values()].filter(({ length }) => length > 1);
-  const paths = [...new Set(crowded.flatMap(likelyMounts))];
-  return { paths, isShared: crowded.length > 0 && paths.length === 0 };
+  const multiStoreMachines = [...groupBy(stores, machineOf).values()].filter(({ length }) => length > 1);
+  const paths = [...new Set(multiStoreMachines.flatMap(likelyMounts))];
+  return { paths, isShared: multiStoreMachines.length > 0 && paths.length === 0 };
 }
 
-function diskQuestion({ role, name, stores }: Part, plan: Plan | undefined): PlanQuestion {
-  const { paths, isShared } = disksOf(stores);
+function diskQuestion({ role, name, diskUsers }: ComponentHardware, plan: Plan | undefined): PlanQuestion {
+  const { paths, isShared } = disksOf(diskUsers);
   const sizes = isStore(role) ? ['500 GB', '1 TB', '2 TB', '4 TB'] : ['100 GB', '200 GB', '500 GB', '1 TB'];
   const title = isShared ? messages.sharedDisk : messages.disk;
-  const open = stores.filter(({ resources }) => resources.diskBytes === undefined);
-  // A machine's own entry takes priority over the entry of its component.
-  const places = groupBy(open.length > 0 ? open : stores, (store) =>
+  const withoutSize = diskUsers.filter(({ resources }) => resources.diskBytes === undefined);
+  // In the plan, a size under `hosts.MACHINE` overrides the size under `hardware.ROLE`. So if a machine already has a
+  // size under `hosts`, the answer is written there. The stores of all other machines are grouped under undefined,
+  // and their size goes under `hardware`.
+  const storesByHost = groupBy(withoutSize.length > 0 ? withoutSize : diskUsers, (store) =>
     plan?.hosts.get(machineOf(store))?.disks.some(({ size }) => size) ? machineOf(store) : undefined,
   );
   return {
     id: `hardware.${role}.disk`,
     title: filled(paths.length > 0 ? messages.disks : title, { name, paths: paths.join(', ') }),
     choices: [...sizes.map((size) => choice(size)), unknownChoice()],
-    suggested: isStore(role) ? '2 TB' : unknown,
+    suggested: isStore(role) ? '2 TB' : unknownAnswer,
     hint: messages.diskHint,
-    isOpen: open.length > 0,
+    isOpen: withoutSize.length > 0,
     isOptional: !isStore(role),
     entries: (answer) =>
-      writes(
-        ...[...places].flatMap(([host, own]) =>
+      acceptWithEntries(
+        ...[...storesByHost].flatMap(([host, stores]) =>
           sizeEntries(
             host === undefined ? ['hardware', role] : ['hosts', host],
-            own,
+            stores,
             typedSize(answer),
             plan,
           ),
@@ -191,29 +220,36 @@ function diskQuestion({ role, name, stores }: Part, plan: Plan | undefined): Pla
 }
 
 /**
- * Returns the entries that set a disk size. Listed disks keep their speeds. Stores on different mount points each
- * have their own disk.
+ * Returns the entries that set the disk size in one section of the plan. If the section lists a disk for each mount
+ * point, only the sizes change, so that the disks keep their speeds. Otherwise each mount point gets its own disk.
  */
-function sizeEntries(place: string[], stores: readonly Instance[], size: string, plan?: Plan): PlanEntry[] {
+function sizeEntries(
+  sectionPath: string[],
+  stores: readonly Instance[],
+  size: string,
+  plan?: Plan,
+): PlanEntry[] {
   const { paths } = disksOf(stores);
-  const listed = (asSequence(planNodeAt(plan?.root, [...place, 'disks']))?.items ?? []).flatMap(
-    (item, at) => {
+  const listedDisks = (asSequence(planNodeAt(plan?.root, [...sectionPath, 'disks']))?.items ?? []).flatMap(
+    (item, index) => {
       const path = textAt(asMap(item), 'path');
-      return find(asMap(item), 'size') ? { at, ...(path && { path }) } : [];
+      return find(asMap(item), 'size') ? { index, ...(path && { path }) } : [];
     },
   );
-  const used = new Set(stores.flatMap((store) => mountOf(dataDirOf(store) ?? '', listed)?.at ?? []));
-  if (used.size >= Math.max(1, paths.length))
-    return [...used].map((at) => ({ path: [...place, 'disks', at, 'size'], yaml: size }));
-  if (paths.length === 0) return [{ path: [...place, 'disk'], yaml: size }];
+  const usedIndexes = new Set(
+    stores.flatMap((store) => mountOf(dataDirOf(store) ?? '', listedDisks)?.index ?? []),
+  );
+  if (usedIndexes.size >= Math.max(1, paths.length))
+    return [...usedIndexes].map((index) => ({ path: [...sectionPath, 'disks', index, 'size'], yaml: size }));
+  if (paths.length === 0) return [{ path: [...sectionPath, 'disk'], yaml: size }];
   const disks = paths.map((path) => `{ path: ${stringText(path)}, size: ${size} }`);
-  return [{ path: [...place, 'disks'], yaml: `[${disks.join(', ')}]`, insteadOf: 'disk' }];
+  return [{ path: [...sectionPath, 'disks'], yaml: `[${disks.join(', ')}]`, insteadOf: 'disk' }];
 }
 
-function machineQuestion(part: Part, plan: Plan | undefined): PlanQuestion {
-  const { role, name, usualGiB } = part;
-  const { open, asked, targets, isPod } = lacking('memory', part, plan);
-  const knowsCores = asked.every((processes) => processes.some((one) => stated(one, 'cpu')));
+function machineQuestion(component: ComponentHardware, plan: Plan | undefined): PlanQuestion {
+  const { role, name, typicalGiB } = component;
+  const { open, asked, targets, isPod } = answerScope('memory', component, plan);
+  const knowsCores = asked.every((processes) => processes.some((one) => statedSize(one, 'cpu')));
   const choices = shapes.map(([cores, gib]) => {
     const memory = `${gib} GiB`;
     return knowsCores
@@ -224,14 +260,14 @@ function machineQuestion(part: Part, plan: Plan | undefined): PlanQuestion {
     id: `hardware.${role}.memory`,
     title: filled(isPod ? messages.pod : messages.machine, { name }),
     choices: [...choices, unknownChoice()],
-    suggested: choices[shapes.findIndex(([, gib]) => gib === usualGiB)]?.value ?? '',
+    suggested: choices[shapes.findIndex(([, gib]) => gib === typicalGiB)]?.value ?? '',
     hint: messages.machineHint,
     isOpen: open.length > 0,
     isOptional: isCompanion(role),
     entries: (answer) => {
       const values = readShape(answer);
       if (values === undefined) return { ok: false, problem: message(messages.noShape) };
-      return writes(
+      return acceptWithEntries(
         ...targets.flatMap((path) => values.map(([key, yaml]) => ({ path: [...path, key], yaml }))),
       );
     },
@@ -242,44 +278,55 @@ function machineQuestion(part: Part, plan: Plan | undefined): PlanQuestion {
  * Returns the question on cores, for machines whose memory is known. For other machines, the question on memory
  * covers the cores.
  */
-function coresQuestion(part: Part, plan: Plan | undefined): PlanQuestion {
-  const { open, targets, isPod } = lacking('cpu', part, plan);
-  const row = {
-    id: `hardware.${part.role}.cpu`,
-    title: filled(isPod ? messages.podCores : messages.cores, { name: part.name }),
-    isOpen: open.length > 0 && open.every((processes) => processes.some((one) => stated(one, 'memory'))),
+function coresQuestion(component: ComponentHardware, plan: Plan | undefined): PlanQuestion {
+  const { open, targets, isPod } = answerScope('cpu', component, plan);
+  const question = {
+    id: `hardware.${component.role}.cpu`,
+    title: filled(isPod ? messages.podCores : messages.cores, { name: component.name }),
+    isOpen: open.length > 0 && open.every((processes) => processes.some((one) => statedSize(one, 'memory'))),
     entries: (answer: string) =>
-      writes(...targets.map((path) => ({ path: [...path, 'cpu'], yaml: typedNumber(answer) }))),
+      acceptWithEntries(...targets.map((path) => ({ path: [...path, 'cpu'], yaml: typedNumber(answer) }))),
   };
-  return optionalQuestion(row, '16');
+  return optionalQuestion(question, '16');
 }
 
 /**
- * Returns the machines that lack a value (`open`), the machines to ask about, and the plan paths to write to. A
- * machine with other components has its own entry, which applies to them too. An answer for all `ofCluster` machines
- * becomes the default.
+ * Decides to which machines an answer on cores or memory applies, and where in the plan it is written. `open` are the
+ * machines that lack the value. `asked` are the open machines, or all machines if none is open. `targets` are the
+ * plan's sections to write to:
+ * - `hosts.MACHINE` for a machine that already has a size there.
+ * - `hardware.default` if the answer covers all machines of the cluster, some of them are shared with other
+ *   components, and `hardware.ROLE` lacks the value.
+ * - Otherwise `hosts.MACHINE` for a shared machine, and `hardware.ROLE` for any other machine.
  */
-function lacking(what: 'cpu' | 'memory', { role, machines, ofCluster }: Part, plan: Plan | undefined) {
-  const open = machines.filter((processes) => !processes.some((one) => stated(one, what)));
+function answerScope(
+  resource: 'cpu' | 'memory',
+  { role, machines, clusterMachineCount }: ComponentHardware,
+  plan: Plan | undefined,
+) {
+  const open = machines.filter((processes) => !processes.some((one) => statedSize(one, resource)));
   const asked = open.length > 0 ? open : machines;
   const isShared = (processes: readonly Instance[]) => processes.some((one) => one.role !== role);
-  const isListed = ([first]: readonly Instance[]) => {
+  const hasSizeInHosts = ([first]: readonly Instance[]) => {
     const { cpu, memory } = (first && plan?.hosts.get(machineOf(first))) ?? {};
     return (cpu ?? memory) !== undefined;
   };
-  const isDefault = asked.length === ofCluster && asked.some(isShared) && !plan?.hardware.get(role)?.[what];
-  const own = asked.filter((processes) => isListed(processes) || (!isDefault && isShared(processes)));
+  const writesDefault =
+    asked.length === clusterMachineCount && asked.some(isShared) && !plan?.hardware.get(role)?.[resource];
+  const withHostSection = asked.filter(
+    (processes) => hasSizeInHosts(processes) || (!writesDefault && isShared(processes)),
+  );
   const targets = [
-    ...(own.length === asked.length ? [] : [['hardware', isDefault ? 'default' : role]]),
-    ...own.flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
+    ...(withHostSection.length === asked.length ? [] : [['hardware', writesDefault ? 'default' : role]]),
+    ...withHostSection.flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
   ];
   return { open, asked, targets, isPod: asked[0]?.[0]?.host === undefined };
 }
 
 /** Returns the stated cores or memory of a Pod or a machine. A limit in a TiUP file does not give the machine's size. */
-function stated({ host, resources }: Instance, what: 'cpu' | 'memory'): Sourced<number> | undefined {
-  const ofPod = what === 'cpu' ? resources.cpuCores : resources.memoryBytes;
-  const ofMachine = what === 'cpu' ? resources.machineCores : resources.machineMemoryBytes;
+function statedSize({ host, resources }: Instance, resource: 'cpu' | 'memory'): Sourced<number> | undefined {
+  const ofPod = resource === 'cpu' ? resources.cpuCores : resources.memoryBytes;
+  const ofMachine = resource === 'cpu' ? resources.machineCores : resources.machineMemoryBytes;
   return host === undefined ? ofPod : ofMachine;
 }
 
@@ -288,6 +335,6 @@ function readShape(answer: string): [key: string, yaml: string][] | undefined {
   const [, cpu, memory] =
     /^(?:([\d.]+)\s*(?:cores?|v?cpus?|c|核)[\s,，/]*)?([\d.]+\s*[mgt](?:i?b|i)?)?$/i.exec(answer) ?? [];
   const values = Object.entries({ cpu, memory: memory && typedSize(memory, 'iB') });
-  const given = values.filter((pair): pair is [string, string] => pair[1] !== undefined);
-  return given.length === 0 ? undefined : given;
+  const typedValues = values.filter((pair): pair is [string, string] => pair[1] !== undefined);
+  return typedValues.length === 0 ? undefined : typedValues;
 }

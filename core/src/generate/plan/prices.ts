@@ -1,4 +1,7 @@
-/** Defines the form fields for the prices of a cluster: none, the list prices of AWS, or the user's own. */
+/**
+ * Defines the form fields for the prices of a cluster: none, the list prices of AWS, or the user's own. A field's
+ * `suggested` is the plan's present value, and its `entries` returns the plan keys and values to write.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -12,8 +15,8 @@ import { quantityText } from '../../input/formats/plan/edit';
 import { machineOf } from '../../model/sizing/components';
 import { choice } from '../new/question';
 import { awsMachineFor, awsPlanPrices } from './aws-prices';
-import { type FieldRow, removals, writtenAt } from './field';
-import { type Answers, type PlannedCluster, writes } from './question';
+import { type FieldDefinition, removals, writtenAt } from './field';
+import { type Answers, acceptWithEntries, type PlannedCluster } from './question';
 
 const messages = {
   prices: tr('Prices'),
@@ -26,55 +29,68 @@ const messages = {
   noPrice: tr('Type an amount with the code of its currency, such as 900 EUR.'),
 };
 
-type Mode = 'none' | 'aws' | 'own';
+type PriceSource = 'none' | 'aws' | 'own';
 
 /**
- * Returns the fields. `before` is the cluster without the form's answers, and `after` includes the answers on its
- * machines.
+ * Returns the form's fields: the choice of a price source and, for the user's own prices, one field for each price.
+ * `before` is the cluster without the form's answers, and `after` includes the answers about its machines.
  */
-export function priceFields(before: PlannedCluster, after: PlannedCluster, answers: Answers): FieldRow[] {
-  const stated = pairsOf(mapAt(before.plan?.root, 'prices')).map(({ key }) => `prices.${key.text}`);
-  const written = (key: string) => writtenAt(before.plan, key);
-  const isListed = () => {
+export function priceFields(
+  before: PlannedCluster,
+  after: PlannedCluster,
+  answers: Answers,
+): FieldDefinition[] {
+  const statedKeys = pairsOf(mapAt(before.plan?.root, 'prices')).map(({ key }) => `prices.${key.text}`);
+  const statedPrice = (key: string) => writtenAt(before.plan, key);
+  const matchesAwsPrices = () => {
     const { prices } = listPrices(before);
-    return prices.size === stated.length && stated.every((key) => prices.get(key) === written(key));
+    return (
+      prices.size === statedKeys.length && statedKeys.every((key) => prices.get(key) === statedPrice(key))
+    );
   };
-  const was: Mode = stated.length === 0 ? 'none' : isListed() ? 'aws' : 'own';
-  const modes = ['none', 'aws', 'own'] as const;
-  const mode = modes.find((one) => one === answers.prices) ?? was;
-  const list = mode === 'aws' ? listPrices(after) : undefined;
-  const own = mode !== 'own' ? [] : [...new Set(['prices.node', ...(was === 'own' ? stated : [])])];
-  const ownValue = (key: string) => (was === 'own' ? written(key) : '');
+  const sourceInPlan: PriceSource = statedKeys.length === 0 ? 'none' : matchesAwsPrices() ? 'aws' : 'own';
+  const sources = ['none', 'aws', 'own'] as const;
+  const source = sources.find((one) => one === answers.prices) ?? sourceInPlan;
+  const awsPrices = source === 'aws' ? listPrices(after) : undefined;
+  // For the user's own prices, ask for `prices.node` and for each price of the user's that the plan already has.
+  const customKeys =
+    source !== 'own' ? [] : [...new Set(['prices.node', ...(sourceInPlan === 'own' ? statedKeys : [])])];
+  const customPriceInPlan = (key: string) => (sourceInPlan === 'own' ? statedPrice(key) : '');
   // All prices are written at once, since they must have one currency.
   const entries = () => {
-    const prices = new Map(list?.prices);
-    for (const key of own) {
-      const typed = (answers[key] ?? ownValue(key)).normalize('NFKC').trim();
-      const yaml = typed === ownValue(key) || typed === '' ? typed : readPrice(typed);
+    const prices = new Map(awsPrices?.prices);
+    for (const key of customKeys) {
+      const typed = (answers[key] ?? customPriceInPlan(key)).normalize('NFKC').trim();
+      const yaml = typed === customPriceInPlan(key) || typed === '' ? typed : readPrice(typed);
       if (yaml === undefined) return { ok: false, problem: message(messages.noPrice) } as const;
       if (yaml !== '') prices.set(key, yaml);
     }
-    const gone = removals(...stated.filter((key) => !prices.has(key)));
-    return writes(...[...prices].map(([key, yaml]) => ({ path: key.split('.'), yaml })), ...gone);
+    const obsoleteRemovals = removals(...statedKeys.filter((key) => !prices.has(key)));
+    return acceptWithEntries(
+      ...[...prices].map(([key, yaml]) => ({ path: key.split('.'), yaml })),
+      ...obsoleteRemovals,
+    );
   };
-  const args = { region: awsRegion, date: awsOrigins.instances.date, instances: list?.instances ?? '' };
+  const args = { region: awsRegion, date: awsOrigins.instances.date, instances: awsPrices?.instances ?? '' };
   return [
     {
       id: 'prices',
       title: messages.prices,
       kind: 'buttons',
-      choices: modes.map((one) => choice(one, messages[one])),
-      suggested: was,
-      ...(mode !== 'none' && { hint: list ? filled(messages.list, args) : messages.anyCurrency }),
-      isDerived: mode === 'aws',
+      choices: sources.map((one) => choice(one, messages[one])),
+      suggested: sourceInPlan,
+      ...(source !== 'none' && { hint: awsPrices ? filled(messages.list, args) : messages.anyCurrency }),
+      // List prices depend on the machines, so they are written again even if this field is unchanged.
+      isDerived: source === 'aws',
       entries,
     },
-    ...own.map((id) => ({
+    ...customKeys.map((id) => ({
       id,
       title: id === 'prices.node' ? messages.node : verbatim(id.replace('prices.', '')),
       choices: [],
-      suggested: ownValue(id),
+      suggested: customPriceInPlan(id),
       example: '900 EUR',
+      // Show the field in the same row as the previous field.
       isJoined: true,
       entries,
     })),
@@ -82,61 +98,73 @@ export function priceFields(before: PlannedCluster, after: PlannedCluster, answe
 }
 
 /** The currency codes by symbol. ¥ is left out, because two currencies use it. */
-const signs: Readonly<Record<string, string>> = { $: 'USD', '€': 'EUR', '£': 'GBP', 元: 'CNY', RMB: 'CNY' };
+const currencyBySymbol: Readonly<Record<string, string>> = {
+  $: 'USD',
+  '€': 'EUR',
+  '£': 'GBP',
+  元: 'CNY',
+  RMB: 'CNY',
+};
 
 /** Converts `900 EUR`, `€900`, `6,500元` and `1.2 usd/h` to YAML. Returns undefined for any other text. */
 function readPrice(typed: string): string | undefined {
   const text = typed.replace(/(?<=\d),(?=\d{3}\b)/g, '').replace(/^([^\d\s]+)\s*([\d.]+)/, '$2 $1');
   const [, amount, unit = '', per = '/month'] = /^([\d.]+)\s*([a-z]{3}|[$€£元])\s*(\/.+)?$/i.exec(text) ?? [];
-  const currency = signs[unit.toUpperCase()] ?? unit.toUpperCase();
+  const currency = currencyBySymbol[unit.toUpperCase()] ?? unit.toUpperCase();
   return amount && quantityText(`${amount} ${currency}${per}`);
 }
 
-/** Returns the keys of `prices` at the list prices of AWS, and the names of the priced instances. */
+/** Returns the plan's price keys with the list prices of AWS as values, and the names of the EC2 instance types used. */
 function listPrices({ cluster }: PlannedCluster): { prices: Map<string, string>; instances: string } {
   const prices = new Map<string, string>();
-  const names = new Set<string>();
+  const typeNames = new Set<string>();
   const machines = [...groupBy(cluster.instances, machineOf).values()];
-  const price = (key: string, own: readonly (readonly Instance[])[]) => {
-    if (own.length === 0) return;
-    const chosen = own.map(awsMachineUnder);
-    for (const { name } of chosen) names.add(name);
+  const addPrice = (key: string, nodesByMachine: readonly (readonly Instance[])[]) => {
+    if (nodesByMachine.length === 0) return;
+    const offers = nodesByMachine.map(awsOfferForNodes);
+    for (const { name } of offers) typeNames.add(name);
     // The mean keeps the total correct if the machines differ.
-    const monthly = Math.round(sum(chosen.map((one) => one.monthly)) / chosen.length);
+    const monthly = Math.round(sum(offers.map((one) => one.monthly)) / offers.length);
     prices.set(`prices.${key}`, `${monthly} USD/month`);
   };
   for (const role of sizedRoles)
-    price(
+    addPrice(
       role,
       machines.map((nodes) => nodes.filter((node) => node.role === role)).filter(({ length }) => length > 0),
     );
-  price(
+  // `prices.node` covers the machines that run none of the `sizedRoles`.
+  addPrice(
     'node',
     machines.filter((nodes) => nodes.every(({ role }) => sizedRoles.every((sized) => sized !== role))),
   );
   if (cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write'))
     prices.set('prices.s3', awsPlanPrices.s3);
-  if (new Set([...instanceLocations(cluster).values()].flatMap((one) => one.value('zone') ?? [])).size > 1)
-    prices.set('prices.traffic', awsPlanPrices.traffic);
-  return { prices, instances: [...names].join(', ') };
+  const zones = new Set([...instanceLocations(cluster).values()].flatMap((one) => one.value('zone') ?? []));
+  if (zones.size > 1) prices.set('prices.traffic', awsPlanPrices.traffic);
+  return { prices, instances: [...typeNames].join(', ') };
 }
 
 /**
- * Returns the AWS instance for the nodes on one machine. As in sizing, an unknown size defaults to what TiDB's
- * documentation advises.
+ * Returns the EC2 instance type and its cost for the nodes on one machine. The cores and the memory come from the first
+ * of these that is known:
+ * - the size of the machine,
+ * - the sum of the nodes' limits or requests,
+ * - the size that TiDB's documentation advises, as in sizing.
  */
-function awsMachineUnder(nodes: readonly Instance[]) {
+function awsOfferForNodes(nodes: readonly Instance[]) {
   const [first] = nodes;
   const role = sizedRoles.find((one) => one === first?.role);
   const advised = role && advisedShapes.physical[role];
-  const total = (of: (resources: Instance['resources']) => number | undefined) =>
-    sum(nodes.map(({ resources }) => of(resources) ?? 0));
+  const total = (amountOf: (resources: Instance['resources']) => number | undefined) =>
+    sum(nodes.map(({ resources }) => amountOf(resources) ?? 0));
   const { machineCores, machineMemoryBytes } = first?.resources ?? {};
   return awsMachineFor(
     machineCores?.value ??
-      (total((own) => (own.cpuCores ?? own.requestedCores)?.value) || (advised?.cpuCores ?? 0)),
+      (total((resources) => (resources.cpuCores ?? resources.requestedCores)?.value) ||
+        (advised?.cpuCores ?? 0)),
     machineMemoryBytes?.value ??
-      (total((own) => (own.memoryBytes ?? own.requestedMemoryBytes)?.value) || (advised?.memoryBytes ?? 0)),
+      (total((resources) => (resources.memoryBytes ?? resources.requestedMemoryBytes)?.value) ||
+        (advised?.memoryBytes ?? 0)),
     nodes.flatMap(({ resources }) => resources.diskBytes?.value ?? []),
     role ?? '',
   );

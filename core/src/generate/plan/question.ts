@@ -8,7 +8,7 @@ import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Choice, choice, type QuestionRow } from '../new/question';
 
-/** A cluster with its plan applied, and that plan. */
+/** A plan, and its cluster with the plan's values applied. */
 export interface PlannedCluster {
   readonly cluster: Cluster;
   readonly plan: Plan | undefined;
@@ -19,67 +19,69 @@ export type Answers = Readonly<Record<string, string>>;
 
 /** A question whose `id` is the plan key that it asks for. The wizard and the form of `design` use such questions too. */
 export interface KeyQuestion extends QuestionRow {
-  /** Returns the plan entries for an answer. The plan's reader checks them afterwards. */
+  /** Returns the entries to write for an answer: plan keys with their values. They are validated afterwards. */
   readonly entries: (answer: string) => Result<readonly PlanEntry[]>;
 }
 
-/** A question about a cluster that has files already. */
+/** A question about an existing cluster, as opposed to one that is being designed. */
 export interface PlanQuestion extends KeyQuestion {
-  /** True if no file has the answer. */
+  /** True if the files do not answer the question yet. */
   readonly isOpen: boolean;
-  /** True if the question is asked only by its key, and not with all open questions. */
+  /** True if the question is asked only when its plan key is requested, and not together with all open questions. */
   readonly isOptional?: boolean;
   /** An example of a typed answer. */
   readonly example?: string | undefined;
 }
 
-/** The answer that writes nothing. */
-export const unknown = 'unknown';
+/** The answer "I do not know", which writes nothing. */
+export const unknownAnswer = 'unknown';
 
-/** Returns the choice for the answer `unknown`, optionally with its consequence. */
+/** Returns the choice "I do not know". `consequence` tells the user what follows from choosing it. */
 export function unknownChoice(consequence?: Template): Choice {
-  return choice(unknown, tr('I do not know'), consequence);
+  return choice(unknownAnswer, tr('I do not know'), consequence);
 }
 
 /** Returns the result of an accepted answer that writes these entries. */
-export function writes(...entries: readonly PlanEntry[]): Result<readonly PlanEntry[]> {
+export function acceptWithEntries(...entries: readonly PlanEntry[]): Result<readonly PlanEntry[]> {
   return { ok: true, result: entries };
 }
 
 /** Returns the result of an accepted answer that sets one key, such as `workload.qps`. */
-export function writesKey(key: string, yaml: string): Result<readonly PlanEntry[]> {
-  return writes({ path: key.split('.'), yaml });
+export function acceptWithKey(key: string, yaml: string): Result<readonly PlanEntry[]> {
+  return acceptWithEntries({ path: key.split('.'), yaml });
 }
 
 /**
- * Returns a typed size or rate as YAML with a full unit: `3T` becomes `3 TB`, and `500Gi` becomes `500 GiB`. `bare`
- * is the suffix for a single letter. Memory is sold in GiB, so it uses `iB`.
+ * Converts a size or rate that the user typed to YAML with a full unit: `3T` becomes `3 TB`, and `500Gi` becomes
+ * `500 GiB`. `defaultSuffix` completes a unit of one letter. Pass `iB` for memory, which is sold in GiB.
  */
-export function typedSize(answer: string, bare: 'B' | 'iB' = 'B'): string {
-  const spelled = (_: string, amount: string, letter: string, binary?: string, bytes?: string) =>
-    `${amount} ${letter.toUpperCase()}${binary ? 'iB' : bytes ? 'B' : bare}`;
-  return typedNumber(answer.replace(/([\d.]+)\s*([mgtp])(i)?(b)?(?=\s*(?:\/|$))/i, spelled));
+export function typedSize(answer: string, defaultSuffix: 'B' | 'iB' = 'B'): string {
+  const withFullUnit = (_: string, amount: string, letter: string, letterI?: string, letterB?: string) =>
+    `${amount} ${letter.toUpperCase()}${letterI ? 'iB' : letterB ? 'B' : defaultSuffix}`;
+  return typedNumber(answer.replace(/([\d.]+)\s*([mgtp])(i)?(b)?(?=\s*(?:\/|$))/i, withFullUnit));
 }
 
-/** Returns a typed number as YAML, without the commas between its thousands. */
+/** Converts a number that the user typed to YAML, without the commas between its thousands. */
 export function typedNumber(answer: string): string {
   return quantityText(answer.replace(/(?<=\d),(?=\d{3}(?!\d))/g, ''));
 }
 
 /**
- * Returns a question that is asked only by its key. With an `example`, the answer is typed; a client that can only
- * show choices offers the example. No value is suggested, because pressing Enter would turn a guess into a stated
- * fact.
+ * Returns an optional question. With an `example`, the user may type any answer, and the example is also a choice,
+ * for clients that can only show choices. "I do not know" is preselected, because pressing Enter on a value would
+ * turn a guess into a stated fact.
  */
 export function optionalQuestion(
-  row: Pick<PlanQuestion, 'id' | 'title' | 'isOpen' | 'entries'> & { readonly choices?: readonly Choice[] },
+  question: Pick<PlanQuestion, 'id' | 'title' | 'isOpen' | 'entries'> & {
+    readonly choices?: readonly Choice[];
+  },
   example?: string,
 ): PlanQuestion {
-  const typed = example === undefined ? [] : [choice(example)];
+  const exampleChoices = example === undefined ? [] : [choice(example)];
   return {
-    ...row,
-    choices: [...(row.choices ?? []), ...typed, unknownChoice()],
-    suggested: unknown,
+    ...question,
+    choices: [...(question.choices ?? []), ...exampleChoices, unknownChoice()],
+    suggested: unknownAnswer,
     ...(example && { example, hint: filled(tr('Type a value, such as {example}'), { example }) }),
     isOptional: true,
   };

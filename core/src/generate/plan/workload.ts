@@ -1,4 +1,7 @@
-/** Defines the questions about the platform, the data and the queries. *New Topology…* asks them too. */
+/**
+ * Defines the questions about the platform, the data and the queries. The *New Topology…* wizard asks them too. A
+ * question's `entries` returns the plan keys and values to write for an answer.
+ */
 
 import { tr } from '../../base/messages/message';
 import { readData, readPlatform, refusedData } from '../new/answers';
@@ -6,22 +9,23 @@ import { choice } from '../new/question';
 import { questions } from '../new/questions';
 import {
   type Answers,
+  acceptWithKey,
   type KeyQuestion,
   type PlannedCluster,
   type PlanQuestion,
   typedNumber,
   typedSize,
-  unknown,
+  unknownAnswer,
   unknownChoice,
-  writesKey,
 } from './question';
 
+/** The question about the platform. The plan has no key for it, so the answer is validated and not written. */
 export const platformQuestion: KeyQuestion = {
   id: 'platform',
   ...questions.platform({}),
   entries: (answer) => {
-    const read = readPlatform(answer);
-    return read.ok ? { ok: true, result: [] } : read;
+    const platform = readPlatform(answer);
+    return platform.ok ? { ok: true, result: [] } : platform;
   },
 };
 
@@ -30,7 +34,7 @@ export const dataQuestion: KeyQuestion = {
   ...questions.data({}),
   entries: (answer) => {
     const size = typedSize(answer);
-    return readData(size).ok ? writesKey('workload.data', size) : refusedData(answer);
+    return readData(size).ok ? acceptWithKey('workload.data', size) : refusedData(answer);
   },
 };
 
@@ -43,7 +47,7 @@ export const qpsQuestion: KeyQuestion = {
   ],
   suggested: '10k',
   hint: tr('Choose, or type another number: 25k'),
-  entries: (answer) => writesKey('workload.qps', typedNumber(answer)),
+  entries: (answer) => acceptWithKey('workload.qps', typedNumber(answer)),
 };
 
 export const growthQuestion: KeyQuestion = {
@@ -55,7 +59,7 @@ export const growthQuestion: KeyQuestion = {
   ],
   suggested: '20 %/year',
   hint: tr('Choose, or type another share a year: 30 %'),
-  entries: (answer) => writesKey('workload.growth', growthText(answer)),
+  entries: (answer) => acceptWithKey('workload.growth', growthText(answer)),
 };
 
 /** Returns a growth rate as YAML. A bare number or percentage is per year. */
@@ -63,18 +67,22 @@ export function growthText(answer: string): string {
   return typedSize(answer.replace(/^([\d.]+)\s*%?$/, '$1 %/year'));
 }
 
-/** Returns the questions on data, QPS and growth. Growth is open only once the amount of data is known. */
+/**
+ * Returns the questions on data, QPS and growth. A question is open (`isOpen`) if the files do not answer it yet. The
+ * question on growth is skipped if the amount of data stays unknown. It is optional if the write rate
+ * (`observed.ingest`) was measured.
+ */
 export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: Answers): PlanQuestion[] {
   const { workload, observed } = plan ?? {};
-  const knowsData =
+  const filesGiveData =
     (workload?.data ?? workload?.tables[0] ?? observed?.storeUsed ?? cluster.running) !== undefined;
-  const hasData = knowsData || answers['workload.data'] !== unknown;
+  const expectsDataAmount = filesGiveData || answers['workload.data'] !== unknownAnswer;
   return [
     {
       ...dataQuestion,
       title: tr('How much data does the cluster hold?'),
       choices: [...dataQuestion.choices, unknownChoice()],
-      isOpen: !knowsData,
+      isOpen: !filesGiveData,
     },
     {
       ...qpsQuestion,
@@ -84,7 +92,7 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
       ...growthQuestion,
       choices: [...growthQuestion.choices, unknownChoice()],
       hint: tr('Choose, or type a share a year or an amount: 30 %, 5 GB/day'),
-      isOpen: hasData && workload?.growth === undefined,
+      isOpen: expectsDataAmount && workload?.growth === undefined,
       isOptional: observed?.ingest !== undefined,
     },
   ];

@@ -1,4 +1,8 @@
-/** Asks for the locations of PD, TiDB and the other processes that have no labels. */
+/**
+ * Asks for the locations of PD, TiDB and the other processes that have no labels. A question is open (`isOpen`) if it
+ * still needs an answer. Its function `entries` returns the plan keys and values to write. "Zone" stands for a value
+ * of whichever level is asked for.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { filled, message, type Template, tr, verbatim } from '../../base/messages/message';
@@ -7,17 +11,17 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { instanceLocations } from '../../input/cluster/location';
 import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
-import { takesSites } from '../../input/formats/operator/domains';
+import { wouldSitesLocateStores } from '../../input/formats/operator/domains';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { domainsOf } from '../../model/sizing/domains';
 import { choice } from '../new/question';
 import {
   type Answers,
+  acceptWithEntries,
   type PlannedCluster,
   type PlanQuestion,
-  unknown,
+  unknownAnswer,
   unknownChoice,
-  writes,
 } from './question';
 
 const messages = {
@@ -43,105 +47,114 @@ export function zoneLevel(cluster: Cluster): string | undefined {
 }
 
 /**
- * Returns the questions on locations. For a manifest, asks for the zone names. For machines, asks once for all, and
- * then for each machine that remains open.
+ * Returns the questions on locations. For Kubernetes, they ask for the names of the zones. Otherwise the first
+ * question asks how to locate all machines. A further question follows for each machine that the first answer leaves
+ * without a location.
  */
 export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): PlanQuestion[] {
   if (cluster.kubernetes !== undefined) return sitesQuestions(cluster);
   const widest = zoneLevel(cluster);
   if (widest === undefined) return [];
   const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
-  // A finer level is asked for only after the wider ones are known, and only if a verdict needs it.
+  // Ask only about the widest level that still has questions. The questions are optional unless that level is
+  // `widest`.
   for (const level of levels.slice(levels.indexOf(widest))) {
     const questions = hostQuestions(cluster, level, answers, level === widest);
-    if (questions.length > 0) return questions.map((one) => ({ ...one, isOptional: level !== widest }));
+    if (questions.length > 0)
+      return questions.map((question) => ({ ...question, isOptional: level !== widest }));
   }
   return [];
 }
 
+/**
+ * Returns the questions on one level: first how to locate the machines, and then a question for each machine. Empty
+ * if all machines are located, or if fewer than two zones are known.
+ */
 function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWidest: boolean): PlanQuestion[] {
   const zones = [
-    ...new Set([...instanceLocations(cluster).values()].flatMap((one) => one.value(level) ?? [])),
+    ...new Set([...instanceLocations(cluster).values()].flatMap((location) => location.value(level) ?? [])),
   ];
-  const hosts = [...hostsWithout(cluster, level)];
+  const hosts = [...unlocatedHosts(cluster, level)];
   if (zones.length < 2 || hosts.length === 0) return [];
   const entry = (host: string, zone: string): PlanEntry => ({
     path: ['hosts', host, 'labels', level],
     yaml: stringText(zone),
   });
   const bySubnet = hosts.flatMap(([host, zone]) => (zone === undefined ? [] : [{ host, zone }]));
-  const inTurn =
-    isWidest && bySubnet.length === 0 && hosts.length > 1 ? turnsOf(cluster, new Map(hosts), zones) : [];
-  const offer = (answer: string, label: Template, places: readonly Placed[]) => {
-    const text = places.map(({ host, zone }) => `${host}: ${zone}`).join(', ');
-    return places.length === 0 ? [] : [choice(answer, label, verbatim(text))];
+  const roundRobin =
+    isWidest && bySubnet.length === 0 && hosts.length > 1
+      ? assignRoundRobin(cluster, new Map(hosts), zones)
+      : [];
+  const choiceUnlessEmpty = (answer: string, label: Template, assignments: readonly ZoneAssignment[]) => {
+    const text = assignments.map(({ host, zone }) => `${host}: ${zone}`).join(', ');
+    return assignments.length === 0 ? [] : [choice(answer, label, verbatim(text))];
   };
-  const all: PlanQuestion = {
+  const methodQuestion: PlanQuestion = {
     id: 'hosts',
     title: filled(messages.hosts, { level }),
     choices: [
-      ...offer('subnet', messages.subnet, bySubnet),
-      ...offer('in-turn', filled(messages.inTurn, { level }), inTurn),
+      ...choiceUnlessEmpty('subnet', messages.subnet, bySubnet),
+      ...choiceUnlessEmpty('in-turn', filled(messages.inTurn, { level }), roundRobin),
       choice('each', messages.each, filled(messages.count, { count: hosts.length })),
       unknownChoice(),
     ],
-    // A subnet is evidence, and the order of the file is not.
+    // The guess by subnet has evidence. Round-robin follows only the order of the file, so it is never suggested.
     suggested: bySubnet.length === 0 ? 'each' : 'subnet',
     isOpen: true,
     entries: (answer) => {
-      const places = answer === 'subnet' ? bySubnet : answer === 'in-turn' ? inTurn : [];
-      return writes(...places.map(({ host, zone }) => entry(host, zone)));
+      const assignments = answer === 'subnet' ? bySubnet : answer === 'in-turn' ? roundRobin : [];
+      return acceptWithEntries(...assignments.map(({ host, zone }) => entry(host, zone)));
     },
   };
-  const each = hosts.map(
+  const machineQuestions = hosts.map(
     ([host, guess]): PlanQuestion => ({
       id: `hosts.${host}.labels.${level}`,
       title: filled(messages.host, { level, host }),
       choices: [...zones.map((zone) => choice(zone)), unknownChoice()],
-      suggested: guess ?? unknown,
+      suggested: guess ?? unknownAnswer,
       hint: messages.hostHint,
       isOpen: answers.hosts === 'each' || (answers.hosts === 'subnet' && guess === undefined),
-      entries: (name) => (zones.includes(name) || isName(name) ? writes(entry(host, name)) : badName(name)),
+      entries: (name) =>
+        zones.includes(name) || isValidLabelValue(name)
+          ? acceptWithEntries(entry(host, name))
+          : refuseName(name),
     }),
   );
-  return [all, ...each];
+  return [methodQuestion, ...machineQuestions];
 }
 
-/** The components whose location decides a verdict. */
+/** The roles whose location decides a verdict. */
 const servingRoles: readonly string[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
 
 /**
- * Returns the machines whose `level` is unknown, each with the value that its subnet suggests. A machine without a
- * serving role is included only if there is such a guess.
+ * Returns the machines whose value for `level` is unknown, each with the value that its subnet suggests. A machine
+ * that runs none of the `servingRoles` is included only if there is such a guess.
  */
-function hostsWithout(cluster: Cluster, level: string): ReadonlyMap<string, string | undefined> {
+function unlocatedHosts(cluster: Cluster, level: string): ReadonlyMap<string, string | undefined> {
   return new Map(
-    [...instanceLocations(cluster)].flatMap(([instance, standing]) => {
+    [...instanceLocations(cluster)].flatMap(([instance, location]) => {
       const host = instance.host?.value;
-      if (host === undefined || statedValue(instance, standing, level) !== undefined) return [];
+      if (host === undefined || statedValue(instance, location, level) !== undefined) return [];
       const guess = locationsBySubnet(cluster).get(host)?.get(level);
       return guess !== undefined || servingRoles.includes(instance.role) ? [[host, guess]] : [];
     }),
   );
 }
 
-interface Placed {
+interface ZoneAssignment {
   readonly host: string;
   readonly zone: string;
 }
 
-/**
- * Assigns the zones round-robin to the machines of each component. A machine with several components counts for its
- * first.
- */
-function turnsOf(
+/** Assigns the zones round-robin to the machines of each role. A machine counts for the role of its first instance. */
+function assignRoundRobin(
   { instances }: Cluster,
   hosts: ReadonlyMap<string, unknown>,
   zones: readonly string[],
-): Placed[] {
-  const roleOn = (host: string) => instances.find((one) => one.host?.value === host)?.role;
-  return [...groupBy([...hosts.keys()], roleOn).values()].flatMap((own) =>
-    own.map((host, at) => ({ host, zone: zones[at % zones.length] ?? '' })),
+): ZoneAssignment[] {
+  const roleOn = (host: string) => instances.find((instance) => instance.host?.value === host)?.role;
+  return [...groupBy([...hosts.keys()], roleOn).values()].flatMap((roleHosts) =>
+    roleHosts.map((host, index) => ({ host, zone: zones[index % zones.length] ?? '' })),
   );
 }
 
@@ -151,32 +164,36 @@ function zonesChoice(count: number) {
   return choice(names, filled(messages.zones, { count }), filled(messages.named, { names }));
 }
 
+/**
+ * Returns the question for the plan's key `sites`, which names the zones of the Kubernetes Nodes. Returns no question
+ * if those names would locate no store.
+ */
 function sitesQuestions(cluster: Cluster): PlanQuestion[] {
-  if (!takesSites(cluster)) return [];
+  if (!wouldSitesLocateStores(cluster)) return [];
   return [
     {
       id: 'sites',
       title: messages.sites,
       choices: [zonesChoice(3), zonesChoice(2), unknownChoice()],
-      suggested: unknown,
+      suggested: unknownAnswer,
       hint: messages.sitesHint,
       isOpen: true,
       entries: (answer) => {
         const names = [...new Set(answer.split(/[\s,，、]+/).filter((name) => name !== ''))];
-        const bad = names.find((name) => !isName(name));
-        if (bad !== undefined) return badName(bad);
+        const invalidName = names.find((name) => !isValidLabelValue(name));
+        if (invalidName !== undefined) return refuseName(invalidName);
         // A single word is more likely a number of zones or an unfinished list than the only zone.
         if (names.length < 2) return { ok: false, problem: message(messages.fewSites) };
-        return writes({ path: ['sites'], yaml: flowText(names.map((zone) => ({ zone }))) });
+        return acceptWithEntries({ path: ['sites'], yaml: flowText(names.map((zone) => ({ zone }))) });
       },
     },
   ];
 }
 
-function isName(name: string): boolean {
+function isValidLabelValue(name: string): boolean {
   return /^[\w.-]+$/.test(name);
 }
 
-function badName(name: string) {
+function refuseName(name: string) {
   return { ok: false, problem: message(messages.badName, { name }) } as const;
 }

@@ -1,4 +1,4 @@
-/** Defines a control, which is a value of a cluster that *What if* can change, with its steps and edits. */
+/** Defines a control: a value of a cluster that *What if* can change. Its steps are the values that the user can choose. */
 
 import type { Message, Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -6,6 +6,7 @@ import type { Edit } from '../../base/text/tree/node';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 
 export const workloadKeys = ['data', 'qps', 'growth'] as const;
+/** The keys of the controls for the number of nodes of a component. */
 export const nodeKeys = ['tikv', 'tidb', 'tiflash', 'tiflash-write', 'tiflash-compute'] as const;
 
 /** The keys of all controls, in display order. `disk` and `memory` refer to TiKV. */
@@ -14,15 +15,15 @@ export const whatIfKeys = [...workloadKeys, ...nodeKeys, 'disk', 'memory', 'repl
 export type WhatIfKey = (typeof whatIfKeys)[number];
 
 /**
- * The wanted values: bytes for data, disk and memory, queries a second, growth as a fraction a year (0.3), and
- * counts. An omitted value is not changed.
+ * The wanted value of each control. Data, disk and memory are in bytes. Growth is a fraction a year, such as 0.3. An
+ * omitted value is not changed.
  */
 export type Wanted = Readonly<Partial<Record<WhatIfKey, number>>>;
 
 /** The changes to the files for one new value. */
-export interface Writing {
+export interface ControlEdits {
   readonly edits?: readonly Edit[];
-  /** The entries for the plan, which is created if it is missing. */
+  /** The keys and values to set in the plan. The plan is created if it is missing. */
   readonly entries?: readonly PlanEntry[];
   /** Notes on what else is changed, or must be done by hand. */
   readonly notes?: readonly Message[];
@@ -35,17 +36,19 @@ export interface ControlDefinition {
   readonly present: number | undefined;
   /** The text for the present value if `print` cannot express it, such as a range. */
   readonly presentText?: Message | undefined;
-  /** The step to start from if the present value is unknown. */
-  readonly usual?: number | undefined;
-  /** Returns the steps in ascending order. The caller adds the present value. */
+  /** The value at which the control starts if the present value is unknown. */
+  readonly defaultValue?: number | undefined;
+  /** Returns the steps in ascending order. They need not include the present value, because the caller adds it. */
   readonly steps: () => readonly number[];
+  /** Formats a value for display. */
   readonly print: (value: number) => Message;
   /** The reason why no value can be written. */
   readonly refusal?: Message | undefined;
-  readonly write: (value: number) => Result<Writing>;
+  /** Returns the changes to the files that set a value. */
+  readonly write: (value: number) => Result<ControlEdits>;
 }
 
-/** Returns the successful result of `write`. */
-export function written(writing: Writing): Result<Writing> {
-  return { ok: true, result: writing };
+/** Wraps the changes as a successful result of `ControlDefinition.write`. */
+export function acceptedEdits(edits: ControlEdits): Result<ControlEdits> {
+  return { ok: true, result: edits };
 }

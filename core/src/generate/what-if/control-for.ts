@@ -7,7 +7,10 @@ import { nodeControl } from './nodes';
 import { replicasControl } from './replicas';
 import { dataControl, growthControl, qpsControl } from './workload';
 
-/** Returns the control, or undefined if the cluster has no such value, such as the count of a missing TiFlash. */
+/**
+ * Returns the control for a draft, which is an editable copy of a cluster's files. Returns undefined if the cluster
+ * has no such value, such as the number of TiFlash nodes in a cluster without TiFlash.
+ */
 export function controlFor(draft: Draft, key: WhatIfKey): ControlDefinition | undefined {
   switch (key) {
     case 'data':

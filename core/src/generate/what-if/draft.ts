@@ -15,6 +15,7 @@ import {
 
 export interface Draft {
   readonly files: readonly InputFile[];
+  /** The version and the cluster name that the user set outside the files. They apply each time the files are read. */
   readonly versions: VersionOptions;
   readonly workspace: Workspace;
   readonly cluster: Cluster;
@@ -23,6 +24,7 @@ export interface Draft {
   readonly usedAddresses: readonly string[];
   /** The changes so far, in the order in which they were made. */
   readonly changes: readonly FileChange[];
+  /** Notes for the user on the side effects of those changes. */
   readonly notes: readonly Message[];
 }
 
@@ -30,9 +32,11 @@ export interface Draft {
 export function draftOf(workspace: Workspace, cluster: Cluster): Draft {
   const { version, tiupName } = cluster;
   return {
-    files: trialFiles(cluster, workspace, workspace.files.map(inputOf)),
+    // Only the files that matter to this cluster are copied. They include its plan, even if that is still empty.
+    files: trialFiles(cluster, workspace, workspace.files.map(toInputFile)),
     versions: {
       clusterName: tiupName,
+      // The origin `setting` means that a flag or an editor setting gave the version.
       ...(version.origin === 'setting' && { clusterVersion: version.value }),
     },
     workspace,
@@ -46,7 +50,12 @@ export function draftOf(workspace: Workspace, cluster: Cluster): Draft {
   };
 }
 
-function inputOf({ path, parsed: { text, whole }, dump, companion, governed }: AnalysedFile): InputFile {
+/**
+ * Converts an analysed file back to the input that it was read from. In an input, `state` flags a dump, and
+ * `companion` flags a file that is read only because another file needs it. `whole` is the complete text if `text` is
+ * only its beginning, and `governed` lists the settings files that apply.
+ */
+function toInputFile({ path, parsed: { text, whole }, dump, companion, governed }: AnalysedFile): InputFile {
   return {
     path,
     text,
@@ -63,16 +72,17 @@ export function textIn(files: readonly InputFile[], path: string): string {
 }
 
 /**
- * Returns the draft after reading `files`, or undefined if they no longer contain its cluster. Only unchanged files
- * of `known` are reused, because parsing an edited text incrementally would move the blocks of the old text.
+ * Returns the draft after reading `files`, or undefined if they no longer contain its cluster. Of `parsedBefore`,
+ * only the files with unchanged text are reused. An edited file is parsed from scratch, because an incremental parse
+ * would modify the old parse result, which the earlier draft still uses.
  */
 export function reopened(
   draft: Draft,
   files: readonly InputFile[],
-  known: readonly AnalysedFile[],
+  parsedBefore: readonly AnalysedFile[],
 ): Draft | undefined {
-  const same = known.filter(({ path, parsed }) => parsed.text === textIn(files, path));
-  const workspace = openWorkspace(files, draft.versions, { ...draft.workspace, files: same });
+  const unchanged = parsedBefore.filter(({ path, parsed }) => parsed.text === textIn(files, path));
+  const workspace = openWorkspace(files, draft.versions, { ...draft.workspace, files: unchanged });
   const cluster = workspace.clusters.find(
     ({ path, name }) => path === draft.cluster.path && name === draft.cluster.name,
   );

@@ -1,101 +1,117 @@
 /**
- * Defines the controls for the disk and the memory of TiKV's machines or Pods. Limits in the topology are scaled in
- * proportion.
+ * Defines the controls for the disk and the memory of TiKV's machines or Pods. A size can be stated in two ways: as
+ * hardware in the plan, or as a limit in the topology or manifest. A new size is written to the plan, and limits are
+ * scaled in proportion.
  */
 
 import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
-import { type ControlDefinition, written } from './control-definition';
+import { acceptedEdits, type ControlDefinition } from './control-definition';
 import type { Draft } from './draft';
 import { limitOf, scaleLimits } from './limits';
-import { type Part, plannedSize, writePlanned } from './planned-sizes';
+import { plannedSize, type SizedResource, writePlannedSize } from './planned-sizes';
 import { overriddenByDump, ownedByTiUP } from './refusals';
 import { familyOf, gigabytes, sizeYaml } from './sizes';
 
 const labels = {
   disk: tr('Disk'),
   memory: tr('Memory'),
-} satisfies Record<Part, Template>;
+} satisfies Record<SizedResource, Template>;
 
 const messages = {
-  partly: tr('partly unknown'),
+  partlyUnknown: tr('partly unknown'),
   disk: tr('The disks of TiKV differ today. All get the new size.'),
   memory: tr('The memory of TiKV differs today. All get the new size.'),
   shrinks: tr('Kubernetes cannot shrink a volume. A running cluster needs new stores for this.'),
-  price: tr(
+  priceUnchanged: tr(
     'The price of a TiKV machine in the plan stays the same. Change it there to see what other hardware costs.',
   ),
 };
 
-/** Returns true if the plan's price for a TiKV machine refers to different hardware than the draft has. */
+/** Returns true if the draft has changed TiKV's hardware while the plan still has the price of the old hardware. */
 export function hasOldPrice({ notes }: Draft): boolean {
-  return notes.some(({ template }) => template === messages.price);
+  return notes.some(({ template }) => template === messages.priceUnchanged);
 }
 
-/** The steps of the controls, in GB. */
-const usualDisks = [100, 200, 300, 500, 750, 1000, 1500, 2000, 3000, 4000, 6000, 8000, 12_000, 16_000];
-const usualMemories = [8, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512];
+/** The steps of the two controls, in GB or GiB. */
+const diskSteps = [100, 200, 300, 500, 750, 1000, 1500, 2000, 3000, 4000, 6000, 8000, 12_000, 16_000];
+const memorySteps = [8, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512];
 
 /** Returns the control for the data disk, in bytes. Stores that share a disk divide it. */
 export function diskControl(draft: Draft): ControlDefinition | undefined {
-  const dumped = [...(draft.cluster.running?.storeOf ?? [])].find(([store]) => isTiKV(store))?.[1];
-  const control = sizeControl(draft, 'disk', usualDisks, 2000);
-  return control && { ...control, refusal: overriddenByDump(dumped?.capacityBytes?.at) ?? control.refusal };
+  const firstDumpedStore = [...(draft.cluster.running?.storeOf ?? [])].find(([store]) => isTiKV(store))?.[1];
+  const control = sizeControl(draft, 'disk', diskSteps, 2000);
+  return (
+    control && {
+      ...control,
+      refusal: overriddenByDump(firstDumpedStore?.capacityBytes?.at) ?? control.refusal,
+    }
+  );
 }
 
 /** Returns the control for the memory, in bytes. */
 export function memoryControl(draft: Draft): ControlDefinition | undefined {
-  return sizeControl(draft, 'memory', usualMemories, 64);
+  return sizeControl(draft, 'memory', memorySteps, 64);
 }
 
 function sizeControl(
   draft: Draft,
-  part: Part,
+  resource: SizedResource,
   steps: readonly number[],
-  usual: number,
+  defaultGigabytes: number,
 ): ControlDefinition | undefined {
   const { cluster, plan } = draft;
   const stores = describeCluster(cluster, plan).demand.subject.cluster.instances.filter(isTiKV);
   if (stores.length === 0) return undefined;
-  const sizes = new Map(stores.map((store) => [store, sizeOf(draft, store, part)]));
-  const known = [...new Set([...sizes.values()].flatMap((size) => size?.bytes ?? []))].sort((a, b) => a - b);
-  const isPartly = known.length > 0 && [...sizes.values()].includes(undefined);
-  // Disks are sold in GB, and memory in GiB.
-  const family = known[0] ? familyOf(known[0]) : part === 'disk' ? 'decimal' : 'binary';
+  const sizes = new Map(stores.map((store) => [store, sizeOf(draft, store, resource)]));
+  const distinctSizes = [...new Set([...sizes.values()].flatMap((size) => size?.bytes ?? []))].sort(
+    (a, b) => a - b,
+  );
+  const isPartlyUnknown = distinctSizes.length > 0 && [...sizes.values()].includes(undefined);
+  // The steps use the units of the present size. Without one, disks use GB and memory uses GiB, as they are sold.
+  const unitFamily = distinctSizes[0]
+    ? familyOf(distinctSizes[0])
+    : resource === 'disk'
+      ? 'decimal'
+      : 'binary';
   const print = (bytes = 0) => printBytes(bytes, familyOf(bytes));
-  const range = known.length > 1 ? message(verbatim(`${print(known[0])}–${print(known.at(-1))}`)) : undefined;
+  const range =
+    distinctSizes.length > 1
+      ? message(verbatim(`${print(distinctSizes[0])}–${print(distinctSizes.at(-1))}`))
+      : undefined;
   return {
-    key: part,
-    label: labels[part],
-    present: known.length === 1 && !isPartly ? known[0] : undefined,
-    presentText: isPartly ? message(messages.partly) : range,
-    usual: known.at(-1) ?? gigabytes(usual, family),
-    steps: () => steps.map((size) => gigabytes(size, family)),
+    key: resource,
+    label: labels[resource],
+    present: distinctSizes.length === 1 && !isPartlyUnknown ? distinctSizes[0] : undefined,
+    presentText: isPartlyUnknown ? message(messages.partlyUnknown) : range,
+    defaultValue: distinctSizes.at(-1) ?? gigabytes(defaultGigabytes, unitFamily),
+    steps: () => steps.map((size) => gigabytes(size, unitFamily)),
     print: (bytes) => message(verbatim(print(bytes))),
-    refusal: stores.some((store) => limitOf(cluster, store, part)) ? ownedByTiUP(cluster) : undefined,
+    refusal: stores.some((store) => limitOf(cluster, store, resource)) ? ownedByTiUP(cluster) : undefined,
     write: (bytes) => {
       const factors = new Map(
         [...sizes].flatMap(([store, size]) => (size ? [[store, bytes / size.bytes] as const] : [])),
       );
-      const limits = scaleLimits(cluster, part, factors);
-      // A Pod cannot have more than the plan gives its Node.
-      const planned = stores.filter(
-        (store) => !sizes.get(store)?.isLimit || (plannedSize(store, part) ?? bytes) < bytes,
+      const limitChanges = scaleLimits(cluster, resource, factors);
+      // Edit the plan for each store whose size is not a limit. Also edit it for a Pod whose Node, according to the
+      // plan, is smaller than the new limit.
+      const storesToEditInPlan = stores.filter(
+        (store) => !sizes.get(store)?.isLimit || (plannedSize(store, resource) ?? bytes) < bytes,
       );
-      const machines = writePlanned(draft, part, planned, sizeYaml(bytes));
+      const planChanges = writePlannedSize(draft, resource, storesToEditInPlan, sizeYaml(bytes));
       const shrinks =
-        part === 'disk' && cluster.kubernetes !== undefined && known.some((size) => size > bytes);
+        resource === 'disk' && cluster.kubernetes !== undefined && distinctSizes.some((size) => size > bytes);
       const notes: (Message | false)[] = [
-        range !== undefined && message(messages[part]),
-        ...limits.notes,
+        range !== undefined && message(messages[resource]),
+        ...limitChanges.notes,
         shrinks && message(messages.shrinks),
-        known.length > 0 && (plan?.prices.nodes.size ?? 0) > 0 && message(messages.price),
+        distinctSizes.length > 0 && (plan?.prices.nodes.size ?? 0) > 0 && message(messages.priceUnchanged),
       ];
-      return written({
-        edits: [...limits.edits, ...machines.edits],
-        entries: machines.entries,
+      return acceptedEdits({
+        edits: [...limitChanges.edits, ...planChanges.edits],
+        entries: planChanges.entries,
         notes: notes.filter((note) => note !== false),
       });
     },
@@ -103,14 +119,15 @@ function sizeControl(
 }
 
 /**
- * Returns the size that the control shows for a store. A Pod's size takes priority over its Node's, and a machine's
- * over a process limit.
+ * Returns the size that the control shows for a store, and whether that size is a limit. A disk size from a dump (the
+ * origin `state`) comes first. A Pod's limit takes priority over its Node's size, and a machine's size over a process
+ * limit.
  */
-function sizeOf({ cluster }: Draft, store: Instance, part: Part) {
+function sizeOf({ cluster }: Draft, store: Instance, resource: SizedResource) {
   const { diskBytes } = store.resources;
-  if (part === 'disk' && diskBytes?.origin === 'state') return { bytes: diskBytes.value, isLimit: false };
-  const [limit, whole] = [limitOf(cluster, store, part), plannedSize(store, part)];
-  if (limit !== undefined && (whole === undefined || store.host === undefined))
+  if (resource === 'disk' && diskBytes?.origin === 'state') return { bytes: diskBytes.value, isLimit: false };
+  const [limit, machineBytes] = [limitOf(cluster, store, resource), plannedSize(store, resource)];
+  if (limit !== undefined && (machineBytes === undefined || store.host === undefined))
     return { bytes: limit, isLimit: true };
-  return whole === undefined ? undefined : { bytes: whole, isLimit: false };
+  return machineBytes === undefined ? undefined : { bytes: machineBytes, isLimit: false };
 }

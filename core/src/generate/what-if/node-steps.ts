@@ -1,61 +1,78 @@
-/** Computes the node counts that a component can have, adding or removing one machine at a time. */
+/** Computes the node counts that the slider of a component can have. Each step adds or removes one machine. */
 
 import type { Counts, Site } from '../../answers/size/sites';
 import { compareNatural } from '../../base/collections/natural';
-import { processesOf } from '../../model/capacity/fleet';
+import { remembered } from '../../base/collections/remembered';
+import { type Group, processesOf } from '../../model/capacity/fleet';
 import type { Node } from '../../model/description/nodes';
 
 export interface NodeStep {
   /** The number of nodes relative to today. Negative for fewer. */
-  readonly more: number;
+  readonly nodeDelta: number;
+  /** The number of machines at each site after the step. */
   readonly counts: Counts;
-  /** True if the machines are balanced over the sites. */
+  /** True if all sites have the same size or, where their difference is intended, have changed by the same number. */
   readonly isEven: boolean;
 }
 
 /**
- * Returns the steps that add up to `machines` machines, or remove them if `sign` is -1. Each step changes the site
- * that is furthest behind. Sites that differ by one machine are evened out. A larger difference, or different tiers,
- * counts as intended, and then all sites change by the same number. With `keepsEach`, no site loses its last machine.
+ * Returns up to `maxSteps` steps that each add a machine, or remove one if `sign` is -1. Sites that differ by one
+ * machine are evened out first. With `keepsEverySite`, no site loses its last machine, and two kinds of difference
+ * count as intended: more than one machine, or different tiers (sets of stores that the same placement rules may
+ * use). All sites then change in turn, so the difference stays.
  */
 export function nodeSteps(
   sites: readonly Site[],
   sign: 1 | -1,
-  machines: number,
-  keepsEach: boolean,
+  maxSteps: number,
+  keepsEverySite: boolean,
 ): NodeStep[] {
   const sizes = sites.map(({ present }) => present);
-  const isMeant =
-    keepsEach &&
+  const isDifferenceIntended =
+    keepsEverySite &&
     (Math.max(...sizes) - Math.min(...sizes) > 1 || new Set(sites.map(({ tier }) => tier)).size > 1);
   const counts = new Map(sites.map((site) => [site, site.present]));
-  const lead = ([site, count]: readonly [Site, number]) => sign * (isMeant ? count - site.present : count);
+  // Returns how far a site has moved in the direction of `sign`. The site with the lowest value changes next.
+  const progressOf = ([site, count]: readonly [Site, number]) =>
+    sign * (isDifferenceIntended ? count - site.present : count);
   const steps: NodeStep[] = [];
-  for (let more = 0; steps.length < machines; ) {
-    const open = [...counts].filter(([, count]) => sign > 0 || count > Number(keepsEach));
+  for (let nodeDelta = 0; steps.length < maxSteps; ) {
+    const changeableSites = [...counts].filter(([, count]) => sign > 0 || count > Number(keepsEverySite));
     // Among equal sites, the first gains a machine and the last loses one.
-    const [next] = (sign > 0 ? open : open.reverse()).sort((a, b) => lead(a) - lead(b));
+    const [next] = (sign > 0 ? changeableSites : changeableSites.reverse()).sort(
+      (a, b) => progressOf(a) - progressOf(b),
+    );
     if (next === undefined) break;
     const [site, count] = next;
     counts.set(site, count + sign);
-    more +=
+    // A machine may run several nodes. A new machine is a copy of the site's typical one, `model`.
+    nodeDelta +=
       sign > 0
         ? processesOf(site.model, site.component).length
-        : leaving(site, count).length - leaving(site, count - 1).length;
-    steps.push({ more, counts: new Map(counts), isEven: new Set([...counts].map(lead)).size === 1 });
+        : nodesToRemove(site, count).length - nodesToRemove(site, count - 1).length;
+    steps.push({
+      nodeDelta,
+      counts: new Map(counts),
+      isEven: new Set([...counts].map(progressOf)).size === 1,
+    });
   }
   return steps;
 }
 
 /**
- * Returns the nodes to remove so that a site has `count` machines. Among equal machines, those whose names sort last
- * are removed.
+ * Returns the nodes to remove so that a site has `count` machines. `site.removed` says how many machines each group
+ * of equal machines loses. Within a group, the machines whose names sort last are removed.
  */
-export function leaving(site: Site, count: number): Node[] {
-  return [...site.removed(Math.max(0, site.present - count))].flatMap(([group, machines]) =>
-    group.machines
-      .toSorted(([a], [b]) => compareNatural(a?.id ?? '', b?.id ?? ''))
-      .slice(-machines)
-      .flatMap((nodes) => processesOf(group, site.component).flatMap(({ index }) => nodes[index] ?? [])),
+export function nodesToRemove(site: Site, count: number): Node[] {
+  return [...site.removed(Math.max(0, site.present - count))].flatMap(([group, removedCount]) =>
+    sortedMachines(group)
+      .slice(-removedCount)
+      .flatMap((machineNodes) =>
+        processesOf(group, site.component).flatMap(({ index }) => machineNodes[index] ?? []),
+      ),
   );
 }
+
+const sortedMachines = remembered(({ machines }: Group) =>
+  machines.toSorted(([a], [b]) => compareNatural(a?.id ?? '', b?.id ?? '')),
+);

@@ -1,4 +1,4 @@
-/** Defines the control for the number of nodes of a component. New nodes are placed where `size` would order them. */
+/** Defines the control for the number of nodes of a component. New nodes go where the `size` command would put them. */
 
 import { addNodes, morePods } from '../../answers/size/add-nodes';
 import { newMachinesOf } from '../../answers/size/new-machines';
@@ -20,14 +20,19 @@ import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { componentNames, instancesOf } from '../../model/sizing/components';
-import { type ControlDefinition, type nodeKeys, type Writing, written } from './control-definition';
+import {
+  acceptedEdits,
+  type ControlDefinition,
+  type ControlEdits,
+  type nodeKeys,
+} from './control-definition';
 import { type Draft, textIn } from './draft';
-import { leaving, type NodeStep, nodeSteps } from './node-steps';
-import { overriddenByDump, ownedByTiUP, storesDump } from './refusals';
+import { type NodeStep, nodeSteps, nodesToRemove } from './node-steps';
+import { overriddenByDump, ownedByTiUP, placeInStoresDump } from './refusals';
 
 const messages = {
   noCount: tr('Whole machines cannot make {count} {name}. Choose another number.'),
-  blocked: tr(
+  notEditable: tr(
     'The nodes of {name} cannot be edited, because their section or the plan’s hosts are an alias or in an unusual style. Edit the files by hand.',
   ),
   overloaded: tr(
@@ -35,7 +40,7 @@ const messages = {
   ),
   scheduled: tr('The plan’s computeNodes give the number for each hour of the day. Change them there.'),
   examples: tr('The new {name} get example addresses: {addresses}. Replace them with yours.'),
-  leave: tr('These {name} are removed: {addresses}.'),
+  removed: tr('These {name} are removed: {addresses}.'),
   more: tr('{names} and {count} more'),
   observed: tr('The measured use of each {name} in the plan is scaled to the new number.'),
 };
@@ -47,18 +52,20 @@ export function nodeControl(
 ): ControlDefinition | undefined {
   const { cluster, plan } = draft;
   const described = describeCluster(cluster, plan);
-  const present = instancesOf(described.demand.subject.cluster, component).length;
-  if (present === 0) return undefined;
+  const presentCount = instancesOf(described.demand.subject.cluster, component).length;
+  if (presentCount === 0) return undefined;
   const name = componentNames[component];
   const isTiKV = component === 'tikv';
   const sites = once(() => sitesOf(placedFleetOf(described), component));
   const steps = once((): NodeStep[] =>
     ([-1, 1] as const)
-      .flatMap((sign) => nodeSteps(sites(), sign, Math.max(2 * present, 12 * sites().length), isTiKV))
-      .filter(({ more }) => present + more > 0),
+      .flatMap((sign) => nodeSteps(sites(), sign, Math.max(2 * presentCount, 12 * sites().length), isTiKV))
+      .filter(({ nodeDelta }) => presentCount + nodeDelta > 0),
   );
-  // With no more zones than replicas each zone has a copy of everything, so the smallest zone is the limit.
-  const staysEven = () =>
+  // Returns true if the slider must offer only the steps that keep the sites equal in size. That is so for TiKV if a
+  // tier has no more zones than replicas. A tier is a set of stores that the same placement rules may use. Each zone
+  // then holds a copy of all the tier's data, so the smallest zone is the limit, and an uneven step gains nothing.
+  const needsEvenSites = () =>
     isTiKV &&
     new Set(sites().map(({ tier }) => tier)).size * Math.ceil(described.demand.subject.replicas) >=
       sites().length;
@@ -66,56 +73,66 @@ export function nodeControl(
   return {
     key: component,
     label: verbatim(name),
-    present,
-    steps: () => steps().flatMap(({ more, isEven }) => (isEven || !staysEven() ? present + more : [])),
+    present: presentCount,
+    steps: () =>
+      steps().flatMap(({ nodeDelta, isEven }) =>
+        isEven || !needsEvenSites() ? presentCount + nodeDelta : [],
+      ),
     print: (count) => message(verbatim(String(count))),
     refusal:
       ownedByTiUP(cluster) ??
+      // Refuse the change if a dump of the stores exists, because the dump determines the number of nodes of each
+      // component that holds Regions.
       overriddenByDump(
-        component === 'tidb' || component === 'tiflash-compute' ? undefined : storesDump(cluster),
+        component === 'tidb' || component === 'tiflash-compute' ? undefined : placeInStoresDump(cluster),
       ) ??
       (isScheduled ? message(messages.scheduled) : undefined),
     write: (count) => {
-      const step = steps().find(({ more }) => present + more === count);
+      const step = steps().find(({ nodeDelta }) => presentCount + nodeDelta === count);
       if (step === undefined) return refused(messages.noCount, { count, name });
-      const use =
+      const measuredCpuShare =
         plan?.observed[isTiKV ? 'tikvCpu' : component === 'tidb' ? 'tidbCpu' : 'tiflashCpu']?.value.high ?? 0;
-      if (use * present > count && component !== 'tiflash-write')
-        return refused(messages.overloaded, { share: printShare(use), name, count });
-      const made = (count > present ? adding : removing)(draft, component, step.counts);
-      if (made === undefined) return refused(messages.blocked, { name });
-      const observed = find(plan?.root, 'observed');
+      // Refuse if the measured load would exceed 100 % of the CPUs of the new number of nodes.
+      if (measuredCpuShare * presentCount > count && component !== 'tiflash-write')
+        return refused(messages.overloaded, { share: printShare(measuredCpuShare), name, count });
+      const changes = (count > presentCount ? editsToAdd : editsToRemove)(draft, component, step.counts);
+      if (changes === undefined) return refused(messages.notEditable, { name });
+      const observedSection = find(plan?.root, 'observed');
+      // An edit within the plan's `observed` section means that the measurements were scaled. The user gets a note on
+      // that.
       const isScaled =
-        observed !== undefined &&
-        made.edits?.some(
-          (edit) => editsOverlap(edit, { at: observed, newText: '' }) && edit.at.block.path === plan?.path,
+        observedSection !== undefined &&
+        changes.edits?.some(
+          (edit) =>
+            editsOverlap(edit, { at: observedSection, newText: '' }) && edit.at.block.path === plan?.path,
         );
-      return written({
-        ...made,
-        notes: [...(made.notes ?? []), ...(isScaled ? [message(messages.observed, { name })] : [])],
+      return acceptedEdits({
+        ...changes,
+        notes: [...(changes.notes ?? []), ...(isScaled ? [message(messages.observed, { name })] : [])],
       });
     },
   };
 }
 
-function adding(
+function editsToAdd(
   { cluster, plan, usedAddresses }: Draft,
   component: Component,
   counts: Counts,
-): Writing | undefined {
+): ControlEdits | undefined {
   const described = describeCluster(cluster, plan);
   const orders = [{ component, add: newNodesOf(described, counts, component) }];
   const edits = addNodes(described, orders, usedAddresses);
   if (edits === undefined || cluster.kubernetes !== undefined) return edits && { edits };
   const machines = newMachinesOf(described, orders, usedAddresses);
-  // Only a plan can locate a TiDB server, and `addNodes` does not create a plan.
-  const placed = plan?.root === undefined && component === 'tidb' ? machines : [];
-  const entries = placed.flatMap(({ address, processes: [first] }) =>
+  // Only a plan can state the location of a TiDB server, and `addNodes` does not create a plan. Without a plan, the
+  // locations are therefore returned as `entries` for a new plan.
+  const machinesToLocate = plan?.root === undefined && component === 'tidb' ? machines : [];
+  const entries = machinesToLocate.flatMap(({ address, processes: [first] }) =>
     first === undefined || Object.keys(first.labels).length === 0
       ? []
       : { path: ['hosts', address], yaml: flowText({ labels: first.labels }) },
   );
-  const addresses = someOf(machines.map(({ address }) => address));
+  const addresses = abbreviatedList(machines.map(({ address }) => address));
   return {
     edits,
     entries,
@@ -123,22 +140,24 @@ function adding(
   };
 }
 
-function removing(draft: Draft, component: Component, counts: Counts): Writing | undefined {
-  const ids = [...counts].flatMap(([site, count]) => leaving(site, count).map(({ id }) => id));
+function editsToRemove(draft: Draft, component: Component, counts: Counts): ControlEdits | undefined {
+  const ids = [...counts].flatMap(([site, count]) => nodesToRemove(site, count).map(({ id }) => id));
   const edits = removeNodes(draft, new Set(ids));
-  // Kubernetes chooses which Pods are removed.
+  // Kubernetes chooses which Pods are removed, so no note names them.
   if (edits === undefined || draft.cluster.kubernetes !== undefined) return edits && { edits };
   return {
     edits,
-    notes: [message(messages.leave, { name: componentNames[component], addresses: someOf(ids) })],
+    notes: [message(messages.removed, { name: componentNames[component], addresses: abbreviatedList(ids) })],
   };
 }
 
-const namedMost = 6;
+const maxListedNames = 6;
 
-function someOf(all: readonly string[]): Message | string {
-  const names = all.slice(0, namedMost).join(', ');
-  return all.length > namedMost ? message(messages.more, { names, count: all.length - namedMost }) : names;
+function abbreviatedList(items: readonly string[]): Message | string {
+  const names = items.slice(0, maxListedNames).join(', ');
+  return items.length > maxListedNames
+    ? message(messages.more, { names, count: items.length - maxListedNames })
+    : names;
 }
 
 /**
@@ -147,32 +166,33 @@ function someOf(all: readonly string[]): Message | string {
  */
 function removeNodes(draft: Draft, ids: ReadonlySet<string>): Edit[] | undefined {
   const { cluster, plan } = draft;
-  const gone = cluster.instances.filter(({ id }) => ids.has(id));
-  const edits = cluster.kubernetes === undefined ? removeServers(draft, gone) : removePods(draft, ids);
+  const removedInstances = cluster.instances.filter(({ id }) => ids.has(id));
+  const edits =
+    cluster.kubernetes === undefined ? removeServers(draft, removedInstances) : removePods(draft, ids);
   if (edits.length === 0) return undefined;
   return [
     ...edits,
     ...removeHosts(draft, ids),
-    ...rescaleObserved(describeCluster(cluster, plan), [gone], -1),
+    ...rescaleObserved(describeCluster(cluster, plan), [removedInstances], -1),
   ];
 }
 
-function removeServers({ cluster, files }: Draft, gone: readonly Instance[]): Edit[] {
-  const list = asSequence(find(asMap(cluster.root), gone[0]?.section ?? '')?.value);
-  const nodes = new Set(gone.map(({ node }) => resolve(node)));
+function removeServers({ cluster, files }: Draft, removedInstances: readonly Instance[]): Edit[] {
+  const list = asSequence(find(asMap(cluster.root), removedInstances[0]?.section ?? '')?.value);
+  const nodes = new Set(removedInstances.map(({ node }) => resolve(node)));
   const items = list?.items.filter((item) => nodes.has(resolve(item))) ?? [];
-  if (list === undefined || items.length !== gone.length) return [];
+  if (list === undefined || items.length !== removedInstances.length) return [];
   return removeEntries(textIn(files, list.block.path), list, new Set(items));
 }
 
 function removePods({ cluster }: Draft, ids: ReadonlySet<string>): Edit[] {
-  return (cluster.kubernetes?.podSets ?? []).flatMap((set) => {
-    const fewer = set.instances.filter((id) => ids.has(id)).length;
-    return fewer === 0 ? [] : morePods(cluster, set, -fewer);
+  return (cluster.kubernetes?.podSets ?? []).flatMap((podSet) => {
+    const removedCount = podSet.instances.filter((id) => ids.has(id)).length;
+    return removedCount === 0 ? [] : morePods(cluster, podSet, -removedCount);
   });
 }
 
-/** Removes the plan's entries for machines that become empty, because such an entry is an error. */
+/** Removes the machines that become empty from the plan's `hosts`, because a host without an instance is an error. */
 function removeHosts({ cluster, plan, files }: Draft, ids: ReadonlySet<string>): Edit[] {
   const hosts = asMap(find(plan?.root, 'hosts')?.value);
   if (hosts === undefined) return [];

@@ -1,4 +1,8 @@
-/** Writes the disk or the memory of TiKV's machines into the plan, without changing any other machine. */
+/**
+ * Writes the disk size or the memory of TiKV's machines into the plan, without changing any other machine. The plan
+ * gives a size in one of three sections, by falling priority: `hosts.MACHINE`, `hardware.ROLE` and
+ * `hardware.default`.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { stringText } from '../../base/text/edit/render';
@@ -11,57 +15,70 @@ import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Disk, Hardware, Plan } from '../../input/formats/plan/plan';
 import type { Draft } from './draft';
 
-export type Part = 'disk' | 'memory';
+export type SizedResource = 'disk' | 'memory';
 
 /** Returns the bytes that the plan gives the machine of an instance. */
-export function plannedSize({ resources }: Instance, part: Part): number | undefined {
-  return part === 'disk' ? resources.machineDiskBytes : resources.machineMemoryBytes?.value;
+export function plannedSize({ resources }: Instance, resource: SizedResource): number | undefined {
+  return resource === 'disk' ? resources.machineDiskBytes : resources.machineMemoryBytes?.value;
 }
 
 /**
- * Returns the changes that set the size. A size that only TiKV's machines use is edited in place. Otherwise an entry
- * of higher priority is added: for the component, or for the machine if it also runs something else.
+ * Returns the changes that give the machines of `stores` the size `yaml`. A value that only TiKV's machines use is
+ * edited in place (`edits`). Otherwise a value of higher priority is added (`entries`): under `hardware.tikv`, or
+ * under `hosts` if the machine also runs something else.
  */
-export function writePlanned(
+export function writePlannedSize(
   { cluster, plan }: Draft,
-  part: Part,
+  resource: SizedResource,
   stores: readonly Instance[],
   yaml: string,
 ): { edits: Edit[]; entries: PlanEntry[] } {
   const machines = groupBy(cluster.instances, machineOf);
+  // Returns the offset in the plan of the value that sizes an instance. Equal offsets mean a shared value.
   const offsetOf = (instance: Instance) => {
-    const at = sourceOf(plan, instance, part)?.at;
+    const at = sourceOf(plan, instance, resource)?.at;
     return at && absolute(at).from;
   };
-  const foreign = new Set(
-    [...machines.values()].flatMap((all) => (all.some(isTiKV) ? [] : all.map(offsetOf))),
+  const offsetsOfOtherMachines = new Set(
+    [...machines.values()].flatMap((instances) => (instances.some(isTiKV) ? [] : instances.map(offsetOf))),
   );
   const edits: Edit[] = [];
   const entries = new Map<string, PlanEntry>();
-  for (const [machine, own] of groupBy(stores, machineOf)) {
-    // PD and TiDB on a store's machine share its memory, but may have their own disk.
-    const guests = (machines.get(machine) ?? []).filter(
-      (one) => !isTiKV(one) && (part === 'memory' || one.role === 'tiflash'),
+  for (const [machine, machineStores] of groupBy(stores, machineOf)) {
+    // Find the other processes on the machine that the new size affects. For memory, these are all of them. For the
+    // disk, only TiFlash counts, because PD and TiDB may have disks of their own.
+    const cohosted = (machines.get(machine) ?? []).filter(
+      (instance) => !isTiKV(instance) && (resource === 'memory' || instance.role === 'tiflash'),
     );
-    const sources = own.flatMap((store) => sourceOf(plan, store, part) ?? []);
-    const offsets = own.map(offsetOf);
-    const isOwn = sources.length > 0 && !offsets.some((at) => foreign.has(at));
-    if (isOwn && guests.every((guest) => part === 'disk' || offsets.includes(offsetOf(guest)))) {
+    const sources = machineStores.flatMap((store) => sourceOf(plan, store, resource) ?? []);
+    const offsets = machineStores.map(offsetOf);
+    const isOnlyForTikv = sources.length > 0 && !offsets.some((offset) => offsetsOfOtherMachines.has(offset));
+    // Edit the value in place if no machine without TiKV uses it. For memory, the other processes on this machine
+    // must also take their size from that value.
+    if (
+      isOnlyForTikv &&
+      cohosted.every((instance) => resource === 'disk' || offsets.includes(offsetOf(instance)))
+    ) {
       edits.push(...sources.map(({ at }) => ({ at, newText: yaml })));
       continue;
     }
+    // Otherwise add a value of higher priority.
     const [source] = sources;
-    const isHost = guests.length > 0 || (source !== undefined && source.of === plan?.hosts.get(machine));
-    const home = isHost ? ['hosts', machine] : ['hardware', 'tikv'];
-    const disks = part === 'disk' ? (source?.of.disks ?? []) : [];
+    const needsHostSection =
+      cohosted.length > 0 || (source !== undefined && source.section === plan?.hosts.get(machine));
+    const sectionPath = needsHostSection ? ['hosts', machine] : ['hardware', 'tikv'];
+    const disks = resource === 'disk' ? (source?.section.disks ?? []) : [];
+    // Several disks, mount points or speeds need the list `disks`. Its other values are copied unchanged.
     const isList =
       disks.length > 1 || disks.some((disk) => (disk.path ?? disk.iops ?? disk.bandwidth) !== undefined);
     const list = disks.map((disk) =>
       diskYaml(disk, sources.some(({ at }) => at === disk.size?.at) ? yaml : undefined),
     );
     entries.set(
-      home.join(),
-      isList ? { path: [...home, 'disks'], yaml: `[${list.join(', ')}]` } : { path: [...home, part], yaml },
+      sectionPath.join(),
+      isList
+        ? { path: [...sectionPath, 'disks'], yaml: `[${list.join(', ')}]` }
+        : { path: [...sectionPath, resource], yaml },
     );
   }
   return { edits, entries: [...entries.values()] };
@@ -71,26 +88,27 @@ function machineOf({ host, id }: Instance): string {
   return host?.value ?? id;
 }
 
-/** Returns the plan entry that gives an instance its size: that of its machine, else of its component, else the default. */
+/** Returns the section that gives an instance its size, and the place of that size. */
 function sourceOf(
   plan: Plan | undefined,
   instance: Instance,
-  part: Part,
-): { of: Hardware; at: Place } | undefined {
-  for (const of of [
+  resource: SizedResource,
+): { section: Hardware; at: Place } | undefined {
+  for (const section of [
     plan?.hosts.get(machineOf(instance)),
     plan?.hardware.get(instance.role),
     plan?.hardware.get('default'),
   ]) {
     const disks =
-      of?.disks.flatMap(({ path, size }) => (size ? { size, ...(path && { path: path.value }) } : [])) ?? [];
-    const at = part === 'disk' ? mountOf(dataDirOf(instance) ?? '', disks)?.size.at : of?.memory?.at;
-    if (of !== undefined && at !== undefined) return { of, at };
+      section?.disks.flatMap(({ path, size }) => (size ? { size, ...(path && { path: path.value }) } : [])) ??
+      [];
+    const at = resource === 'disk' ? mountOf(dataDirOf(instance) ?? '', disks)?.size.at : section?.memory?.at;
+    if (section !== undefined && at !== undefined) return { section, at };
   }
   return undefined;
 }
 
-/** Returns a disk in its original spelling, optionally with a new size. */
+/** Returns a disk as YAML, with its values spelled as in the plan. `newSize` replaces its size. */
 function diskYaml({ path, size, iops, bandwidth }: Disk, newSize: string | undefined): string {
   const spelled = (at: Place | undefined) => at?.block.text.slice(at.from, at.to);
   const fields = {

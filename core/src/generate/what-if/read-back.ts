@@ -1,4 +1,7 @@
-/** Checks that the edited files have the wanted value, and no new error. */
+/**
+ * Checks the edits of a control by reading the edited files back: they must have the wanted value, and no new error.
+ * A draft is an editable copy of a cluster's files.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Finding } from '../../base/findings/finding';
@@ -10,22 +13,22 @@ import type { Draft } from './draft';
 
 const messages = {
   error: tr('With this value {path} would get an error: {error}'),
-  missed: tr(
+  valueNotSet: tr(
     '“{label}” cannot be set to {value}, because the files give it through an alias, a template or in an unusual style. Edit them by hand.',
   ),
 };
 
 /**
- * Returns true if a size that was read back is close to the intended one. Files round sizes to three digits or to
- * whole GiB.
+ * Returns true if two values differ by at most the fraction `tolerance`. The default allows for sizes in files, which
+ * are rounded to three digits or to whole GiB.
  */
-export function isCloseTo(read: number | undefined, meant: number, tolerance = 0.01): boolean {
-  return read !== undefined && Math.abs(read - meant) <= tolerance * meant;
+export function isCloseTo(actual: number | undefined, expected: number, tolerance = 0.01): boolean {
+  return actual !== undefined && Math.abs(actual - expected) <= tolerance * expected;
 }
 
 /**
- * Returns what is wrong with `after`, which is `before` with the control's edits for `value`, or undefined if it is
- * correct.
+ * Returns what is wrong with the draft `after`, or undefined if it is correct. `after` is the result of setting the
+ * control to `value` in `before`.
  */
 export function readBackProblem(
   before: Draft,
@@ -39,17 +42,22 @@ export function readBackProblem(
       path: error.at.block.path.split('/').at(-1) ?? '',
       error: error.message,
     });
-  const read = controlFor(after, key)?.present;
+  const actual = controlFor(after, key)?.present;
   const isSize = key === 'data' || key === 'disk' || key === 'memory';
-  const isExact = isSize ? isCloseTo(read, value) : isCloseTo(read, value, 1e-6);
-  return isExact ? undefined : message(messages.missed, { label: message(label), value: print(value) });
+  const hasWantedValue = isSize ? isCloseTo(actual, value) : isCloseTo(actual, value, 1e-6);
+  return hasWantedValue
+    ? undefined
+    : message(messages.valueNotSet, { label: message(label), value: print(value) });
 }
 
-/** Returns an error of syntax or shape that `after` has and `before` does not. */
+/**
+ * Returns an error of syntax or structure that `after` has and `before` does not. Errors are compared by counting
+ * those of each code.
+ */
 export function newError(before: Draft, after: Draft): Finding | undefined {
-  const known = groupBy(readingErrors(before), ({ code }) => code);
+  const oldErrorsByCode = groupBy(readingErrors(before), ({ code }) => code);
   return [...groupBy(readingErrors(after), ({ code }) => code)]
-    .find(([code, all]) => all.length > (known.get(code)?.length ?? 0))?.[1]
+    .find(([code, errors]) => errors.length > (oldErrorsByCode.get(code)?.length ?? 0))?.[1]
     .at(-1);
 }
 

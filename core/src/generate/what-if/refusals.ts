@@ -1,4 +1,4 @@
-/** Lists the reasons why a value cannot be changed that several controls share. */
+/** Builds refusals, the messages on why a value cannot be changed. Several controls of *What if* use these. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
@@ -22,6 +22,6 @@ export function overriddenByDump(at: Place | undefined): Message | undefined {
 }
 
 /** Returns the place of the first store in the dump of the stores. */
-export function storesDump({ running }: Cluster): Place | undefined {
+export function placeInStoresDump({ running }: Cluster): Place | undefined {
   return running?.state.stores?.[0]?.at;
 }

@@ -1,4 +1,7 @@
-/** Writes the wanted values into a draft, one after the other, and reads each back. */
+/**
+ * Writes the wanted values of *What if* into a draft, which is an editable copy of a cluster's files. After each
+ * value, the files are read again to check that the edit worked.
+ */
 
 import { tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -7,63 +10,67 @@ import { changeBetween, checkEdits, type FileChange } from '../../base/text/edit
 import { isBrokenPlan, planPath } from '../../input/formats/plan/edit';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import { changedFiles, type InputFile } from '../../workspace/files';
-import { nodeKeys, type Wanted, type WhatIfKey, type Writing, workloadKeys } from './control-definition';
+import { type ControlEdits, nodeKeys, type Wanted, type WhatIfKey, workloadKeys } from './control-definition';
 import { controlFor } from './control-for';
 import { type Draft, reopened, textIn } from './draft';
 import { readBackProblem } from './read-back';
 
 const messages = {
-  none: tr('The cluster has no value “{key}”.'),
-  broken: tr('{path} has a syntax error, so nothing can be written into it. Correct it first.'),
-  lost: tr('With this value the files would no longer describe a whole cluster.'),
+  noSuchControl: tr('The cluster has no value “{key}”.'),
+  brokenPlan: tr('{path} has a syntax error, so nothing can be written into it. Correct it first.'),
+  clusterLost: tr('With this value the files would no longer describe a whole cluster.'),
 };
 
 /**
- * The order of writing. New nodes are copies of present ones, so hardware comes first. Sliders change most often, and
- * come last.
+ * The order in which values are written. Hardware comes before the node counts, because new nodes are copies of
+ * present ones. The workload changes most often and comes last, so that the drafts before it can be reused.
  */
-const order: readonly WhatIfKey[] = ['disk', 'memory', ...nodeKeys, 'replicas', ...workloadKeys];
+const writeOrder: readonly WhatIfKey[] = ['disk', 'memory', ...nodeKeys, 'replicas', ...workloadKeys];
 
-export type Setting = readonly [key: WhatIfKey, value: number];
+/** A control and its wanted value. */
+export type ControlValue = readonly [key: WhatIfKey, value: number];
 
 /** Returns the wanted values that differ from the present ones, in the order in which they are written. */
-export function settingsOf(draft: Draft, wanted: Wanted): Setting[] {
-  return order.flatMap((key): Setting[] => {
+export function changedControlValues(draft: Draft, wanted: Wanted): ControlValue[] {
+  return writeOrder.flatMap((key): ControlValue[] => {
     const value = wanted[key];
     return value === undefined || value === controlFor(draft, key)?.present ? [] : [[key, value]];
   });
 }
 
 /**
- * Returns the draft with one more value. Refuses if the edited files would not have that value, or would have a new
- * error.
+ * Returns the draft with a control set to a value. Refuses if the edited files would not have that value, or would
+ * have a new error.
  */
-export function withSetting(draft: Draft, [key, value]: Setting): Result<Draft> {
+export function withControlValue(draft: Draft, [key, value]: ControlValue): Result<Draft> {
   const control = controlFor(draft, key);
-  if (control === undefined) return refused(messages.none, { key });
+  if (control === undefined) return refused(messages.noSuchControl, { key });
   if (control.refusal !== undefined) return { ok: false, problem: control.refusal };
-  const writing = control.write(value);
-  if (!writing.ok) return writing;
-  const after = withWriting(draft, writing.result);
+  const changes = control.write(value);
+  if (!changes.ok) return changes;
+  const after = withControlEdits(draft, changes.result);
   const problem = after.ok ? readBackProblem(draft, after.result, control, value) : undefined;
   return problem === undefined ? after : { ok: false, problem };
 }
 
-/** Applies the edits and entries, and returns the draft after reading its files again. */
-export function withWriting(draft: Draft, writing: Writing): Result<Draft> {
-  const { entries = [], notes = [] } = writing;
-  const checked = checkEdits(
-    writing.edits ?? [],
+/**
+ * Applies the changes of a control, and returns the draft after reading its files again. `edits` replace text in any
+ * file, and `entries` set keys in the plan.
+ */
+export function withControlEdits(draft: Draft, changes: ControlEdits): Result<Draft> {
+  const { entries = [], notes = [] } = changes;
+  const textChanges = checkEdits(
+    changes.edits ?? [],
     draft.workspace.files.map(({ parsed }) => parsed),
   );
-  if (!checked.ok) return checked;
-  const edited = changedFiles(draft.files, checked.result);
-  const planned = planChanges(edited, draft.plan?.path ?? planPath(draft.cluster.path), entries);
-  if (!planned.ok) return planned;
-  const after = reopened(draft, changedFiles(edited, planned.result), draft.workspace.files);
-  if (after === undefined) return refused(messages.lost);
-  const changes = [...draft.changes, ...checked.result, ...planned.result];
-  return { ok: true, result: { ...after, changes, notes: [...draft.notes, ...notes] } };
+  if (!textChanges.ok) return textChanges;
+  const editedFiles = changedFiles(draft.files, textChanges.result);
+  const entryChanges = planChanges(editedFiles, draft.plan?.path ?? planPath(draft.cluster.path), entries);
+  if (!entryChanges.ok) return entryChanges;
+  const after = reopened(draft, changedFiles(editedFiles, entryChanges.result), draft.workspace.files);
+  if (after === undefined) return refused(messages.clusterLost);
+  const allChanges = [...draft.changes, ...textChanges.result, ...entryChanges.result];
+  return { ok: true, result: { ...after, changes: allChanges, notes: [...draft.notes, ...notes] } };
 }
 
 function planChanges(
@@ -73,7 +80,7 @@ function planChanges(
 ): Result<FileChange[]> {
   if (entries.length === 0) return { ok: true, result: [] };
   const text = textIn(files, path);
-  if (isBrokenPlan(text)) return refused(messages.broken, { path });
-  const after = withPlanEntries(path, text, entries);
-  return after.ok ? { ok: true, result: [changeBetween(path, text, after.result)] } : after;
+  if (isBrokenPlan(text)) return refused(messages.brokenPlan, { path });
+  const newText = withPlanEntries(path, text, entries);
+  return newText.ok ? { ok: true, result: [changeBetween(path, text, newText.result)] } : newText;
 }

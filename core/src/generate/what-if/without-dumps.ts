@@ -1,6 +1,7 @@
 /**
- * Moves the measurements of a dump of the stores into the plan. The dump takes priority over the files, so no edit
- * would otherwise change an answer.
+ * Replaces a dump of the stores by its measurements, which are written into the plan. The dump takes priority over
+ * the files, so no edit of *What if* would otherwise change an answer. A draft is an editable copy of a cluster's
+ * files, and an entry is a plan key with its value.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -12,11 +13,12 @@ import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
+import { storesOnSameDisk } from '../../model/description/stores';
 import type { WhatIfKey } from './control-definition';
 import { type Draft, reopened } from './draft';
-import { writePlanned } from './planned-sizes';
+import { writePlannedSize } from './planned-sizes';
 import { isCloseTo, newError } from './read-back';
-import { withWriting } from './rewrite';
+import { withControlEdits } from './rewrite';
 import { sizeYaml } from './sizes';
 
 const messages = {
@@ -26,7 +28,7 @@ const messages = {
   moved: tr('The plan gets the data and the disks that the dumps measured.'),
 };
 
-/** The values that a dump of the stores decides. */
+/** The controls whose values a dump of the stores overrides. */
 export const dumpedKeys: readonly WhatIfKey[] = [
   'data',
   'tikv',
@@ -37,45 +39,52 @@ export const dumpedKeys: readonly WhatIfKey[] = [
 ];
 
 /** One store as PD reports it, and as the files describe it. */
-interface Pair {
+interface StorePair {
   readonly dumped: DescribedStore;
   readonly stated: DescribedStore;
 }
 
 /**
- * Returns the cluster of the files alone, with the data and disks that the dumps measured. Returns undefined if there
- * is no dump of the stores, or if the files cannot replace it: a store has other labels, is being removed, or has a
- * disk that the plan cannot describe or that other data fills.
+ * Returns a draft without the dump, whose plan has the data and the disks that the dump measured. Returns undefined
+ * if there is no dump of the stores, or if the files cannot replace it. They cannot if a store has other labels in
+ * the dump, if it is being removed, if the plan cannot describe its disk, or if unrelated data fills that disk.
  */
 export function withoutDumps(draft: Draft): Draft | undefined {
-  const bare = draft.cluster.running?.state.stores && bareDraft(draft);
-  if (bare === undefined) return undefined;
+  const undumped = draft.cluster.running?.state.stores && withoutDumpFiles(draft);
+  if (undumped === undefined) return undefined;
   const [running, stated] = [
     describeCluster(draft.cluster, draft.plan),
-    describeCluster(bare.cluster, bare.plan),
+    describeCluster(undumped.cluster, undumped.plan),
   ];
-  const disks = diskWriting(pairsOf(running, stated), bare);
-  const entries = [...amountEntries(running, stated), ...disks.entries];
-  const notes = [messages.balanced, ...(entries.length + disks.edits.length > 0 ? [messages.moved] : [])];
-  const moved = withWriting(bare, { entries, edits: disks.edits, notes: notes.map((note) => message(note)) });
-  if (!moved.ok || newError(bare, moved.result) !== undefined) return undefined;
-  const readBack = describeCluster(moved.result.cluster, moved.result.plan);
+  const diskChanges = diskSizeChanges(pairsOf(running, stated), undumped);
+  const entries = [...amountEntries(running, stated), ...diskChanges.entries];
+  const notes = [
+    messages.balanced,
+    ...(entries.length + diskChanges.edits.length > 0 ? [messages.moved] : []),
+  ];
+  const measuredDraft = withControlEdits(undumped, {
+    entries,
+    edits: diskChanges.edits,
+    notes: notes.map((note) => message(note)),
+  });
+  if (!measuredDraft.ok || newError(undumped, measuredDraft.result) !== undefined) return undefined;
+  const readBack = describeCluster(measuredDraft.result.cluster, measuredDraft.result.plan);
   const pairs = pairsOf(running, readBack);
-  const isSame =
+  const matchesDump =
     amountEntries(running, readBack).length === 0 &&
-    hasDisks(pairs) &&
-    pairs.every(hasPlace) &&
+    hasSameDisks(pairs) &&
+    pairs.every(hasSameLocationAndState) &&
     !hasOtherData(running, readBack);
-  return isSame ? moved.result : undefined;
+  return matchesDump ? measuredDraft.result : undefined;
 }
 
-/** Returns the draft without the dumps of stores and Regions, but with the version that they gave. */
-function bareDraft(draft: Draft): Draft | undefined {
+/** Returns the draft without the dumps of stores and Regions. A version that came from them (the origin `state`) is kept. */
+function withoutDumpFiles(draft: Draft): Draft | undefined {
   const {
     cluster: { version },
     workspace,
   } = draft;
-  const dumps = workspace.files.flatMap(({ path, dump }) =>
+  const dumpPaths = workspace.files.flatMap(({ path, dump }) =>
     dump?.contents?.kind === 'stores' || dump?.contents?.kind === 'regions' ? path : [],
   );
   const versions = {
@@ -84,17 +93,17 @@ function bareDraft(draft: Draft): Draft | undefined {
   };
   return reopened(
     { ...draft, versions },
-    draft.files.filter(({ path }) => !dumps.includes(path)),
+    draft.files.filter(({ path }) => !dumpPaths.includes(path)),
     workspace.files,
   );
 }
 
 /**
- * Pairs the stores of both sides. A store on only one side belongs to a change that is not rolled out yet, and is
- * skipped.
+ * Pairs each store of the running cluster with the same store in the files. A store that only one of them has belongs
+ * to a change that is not rolled out yet, and is skipped.
  */
-function pairsOf(running: Description, files: Description): Pair[] {
-  const byAddress = new Map(files.stores.map((one) => [one.node.id, one]));
+function pairsOf(running: Description, described: Description): StorePair[] {
+  const byAddress = new Map(described.stores.map((one) => [one.node.id, one]));
   return running.stores.flatMap((dumped) => {
     const stated = byAddress.get(dumped.node.id);
     return stated === undefined ? [] : { dumped, stated };
@@ -103,73 +112,84 @@ function pairsOf(running: Description, files: Description): Pair[] {
 
 /** Returns entries for the measured amounts that the files lack or give differently. */
 function amountEntries(running: Description, stated: Description): PlanEntry[] {
-  const { stores } = stated.demand.subject;
+  const { stores: storeCount } = stated.demand.subject;
   const amountsOf = ({ demand: { subject } }: Description) => [
     { path: ['workload', 'data'], value: subject.workload.given.get('data')?.value.mid, print: dumpedSize },
     { path: ['observed', 'regions'], value: subject.measured.regions?.value.mid, print: String },
     {
       path: ['observed', 'storeUsed'],
       value: subject.measured.usedBytes?.value.mid,
-      print: (total: number) => dumpedSize(total / stores),
+      print: (total: number) => dumpedSize(total / storeCount),
     },
   ];
-  const planned = amountsOf(stated);
-  return amountsOf(running).flatMap(({ path, value, print }, at) =>
-    value === undefined || isCloseTo(planned[at]?.value, value) ? [] : { path, yaml: print(value) },
+  const statedAmounts = amountsOf(stated);
+  return amountsOf(running).flatMap(({ path, value, print }, index) =>
+    value === undefined || isCloseTo(statedAmounts[index]?.value, value) ? [] : { path, yaml: print(value) },
   );
 }
 
 /**
- * Returns the changes for the disks: one size for all TiKV if each machine has one disk of that size, otherwise an
- * entry for each machine.
+ * Returns the changes that give the plan the dumped disk sizes. If every TiKV machine has one disk, and all have the
+ * same size, that size is written once. Each other machine whose disks differ from the dump gets its own entry.
  */
-function diskWriting(pairs: readonly Pair[], bare: Draft) {
+function diskSizeChanges(pairs: readonly StorePair[], undumped: Draft) {
   const machines = [...groupBy(pairs, ({ stated }) => stated.node.machineName).values()];
-  const lacking = machines.filter((own) => !hasDisks(own));
-  const ofTikv = machines.filter((own) => own.some(({ dumped }) => dumped.node.role === 'tikv'));
-  const least = Math.min(...ofTikv.flat().map(dumpedBytes));
-  const isCommon =
-    ofTikv.some((own) => lacking.includes(own)) &&
-    ofTikv.every((own) => disksOf(own, 'dumped').length === 1 && isCloseTo(dumpedBytes(own[0]), least));
-  const common = writePlanned(
-    bare,
-    'disk',
-    isCommon ? bare.cluster.instances.filter(isTiKV) : [],
-    dumpedSize(least),
+  const mismatchedMachines = machines.filter((machinePairs) => !hasSameDisks(machinePairs));
+  const tikvMachines = machines.filter((machinePairs) =>
+    machinePairs.some(({ dumped }) => dumped.node.role === 'tikv'),
   );
-  const others = lacking.filter((own) => !(isCommon && ofTikv.includes(own)));
+  const smallestBytes = Math.min(...tikvMachines.flat().map(dumpedBytes));
+  const writesCommonSize =
+    tikvMachines.some((machinePairs) => mismatchedMachines.includes(machinePairs)) &&
+    tikvMachines.every(
+      (machinePairs) =>
+        firstStorePerDisk(machinePairs, 'dumped').length === 1 &&
+        isCloseTo(dumpedBytes(machinePairs[0]), smallestBytes),
+    );
+  const commonChanges = writePlannedSize(
+    undumped,
+    'disk',
+    writesCommonSize ? undumped.cluster.instances.filter(isTiKV) : [],
+    dumpedSize(smallestBytes),
+  );
+  const remainingMachines = mismatchedMachines.filter(
+    (machinePairs) => !(writesCommonSize && tikvMachines.includes(machinePairs)),
+  );
   return {
-    edits: common.edits,
-    entries: [...common.entries, ...others.map((own) => machineEntry(own, bare))],
+    edits: commonChanges.edits,
+    entries: [
+      ...commonChanges.entries,
+      ...remainingMachines.map((machinePairs) => machineEntry(machinePairs, undumped)),
+    ],
   };
 }
 
 /** Returns the plan entry for one machine. Several disks are identified by the `data_dir` of their stores. */
-function machineEntry(own: readonly [Pair, ...Pair[]], { cluster }: Draft): PlanEntry {
-  const home = ['hosts', own[0].stated.node.machineName];
-  const disks = disksOf(own, 'dumped').map((pair) => {
+function machineEntry(machinePairs: readonly [StorePair, ...StorePair[]], { cluster }: Draft): PlanEntry {
+  const sectionPath = ['hosts', machinePairs[0].stated.node.machineName];
+  const disks = firstStorePerDisk(machinePairs, 'dumped').map((pair) => {
     const store = cluster.instances.find(({ id }) => id === pair.stated.node.id);
     return `{ path: ${stringText((store && dataDirOf(store)) ?? '')}, size: ${dumpedSize(dumpedBytes(pair))} }`;
   });
   return disks.length === 1
-    ? { path: [...home, 'disk'], yaml: dumpedSize(dumpedBytes(own[0])) }
-    : { path: [...home, 'disks'], yaml: `[${disks.join(', ')}]`, insteadOf: 'disk' };
+    ? { path: [...sectionPath, 'disk'], yaml: dumpedSize(dumpedBytes(machinePairs[0])) }
+    : { path: [...sectionPath, 'disks'], yaml: `[${disks.join(', ')}]`, insteadOf: 'disk' };
 }
 
-/** Returns the first store on each disk. */
-function disksOf(pairs: readonly Pair[], side: keyof Pair): Pair[] {
+/** Returns the first store on each disk, according to the dump or to the files. */
+function firstStorePerDisk(pairs: readonly StorePair[], side: keyof StorePair): StorePair[] {
   return [...groupBy(pairs, (pair) => pair[side].disk).values()].map(([first]) => first);
 }
 
 /** Returns true if the files give these stores the same number and sizes of disks as the dump. */
-function hasDisks(pairs: readonly Pair[]): boolean {
+function hasSameDisks(pairs: readonly StorePair[]): boolean {
   return (
     pairs.every((pair) => isCloseTo(pair.stated.store.capacityBytes, dumpedBytes(pair))) &&
-    disksOf(pairs, 'stated').length === disksOf(pairs, 'dumped').length
+    firstStorePerDisk(pairs, 'stated').length === firstStorePerDisk(pairs, 'dumped').length
   );
 }
 
-function dumpedBytes({ dumped }: Pair): number {
+function dumpedBytes({ dumped }: StorePair): number {
   return dumped.store.capacityBytes;
 }
 
@@ -178,8 +198,8 @@ function dumpedSize(bytes: number): string {
   return sizeYaml(bytes, 'binary');
 }
 
-/** Returns true if the store has the same failure domains on both sides, and is Offline on both or on neither. */
-function hasPlace({ dumped, stated }: Pair): boolean {
+/** Returns true if the dump and the files agree on the store's failure domains, and on whether it is Offline. */
+function hasSameLocationAndState({ dumped, stated }: StorePair): boolean {
   const keyOf = ({ node, state }: DescribedStore) =>
     JSON.stringify([[...node.domains].sort(), state === 'Offline']);
   return keyOf(dumped) === keyOf(stated);
@@ -192,13 +212,14 @@ const overheadShare = 0.1;
  * Returns true if a dump shows much more on a disk than its stores and colocated processes use. No key of the plan
  * can express that.
  */
-function hasOtherData(running: Description, files: Description): boolean {
-  const otherBytes = ({ stores }: Description, { store, disk }: DescribedStore) =>
-    store.capacityBytes -
-    store.availableBytes -
-    sum(stores.map((one) => (one.disk === disk ? one.store.usedBytes : 0)));
-  return pairsOf(running, files).some(
+function hasOtherData(running: Description, fromFiles: Description): boolean {
+  const nonStoreBytes = ({ stores }: Description, described: DescribedStore) =>
+    described.store.capacityBytes -
+    described.store.availableBytes -
+    sum(storesOnSameDisk(stores, described).map(({ store }) => store.usedBytes));
+  return pairsOf(running, fromFiles).some(
     (pair) =>
-      otherBytes(running, pair.dumped) - otherBytes(files, pair.stated) > overheadShare * dumpedBytes(pair),
+      nonStoreBytes(running, pair.dumped) - nonStoreBytes(fromFiles, pair.stated) >
+      overheadShare * dumpedBytes(pair),
   );
 }

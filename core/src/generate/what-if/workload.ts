@@ -1,4 +1,7 @@
-/** Defines the controls for data, QPS and growth. They edit the plan, and scale the measurements that depend on them. */
+/**
+ * Defines the controls for data, QPS and growth. A control's `write` returns the plan keys to set (`entries`). It also
+ * returns `edits` that scale the dependent measurements under the plan's `observed`.
+ */
 
 import { scaleObserved } from '../../answers/size/observed';
 import { type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
@@ -10,9 +13,9 @@ import { sources } from '../../model/sizing/assumptions';
 import { familiesOf } from '../../model/sizing/families';
 import { dataAfter } from '../../model/sizing/growing';
 import { hasTiFlashTables } from '../../model/sizing/subject';
-import { type ControlDefinition, type Writing, written } from './control-definition';
+import { acceptedEdits, type ControlDefinition, type ControlEdits } from './control-definition';
 import type { Draft } from './draft';
-import { overriddenByDump, storesDump } from './refusals';
+import { overriddenByDump, placeInStoresDump } from './refusals';
 import { gigabytes, roundNumbers, sizeYaml } from './sizes';
 
 const labels = {
@@ -32,7 +35,7 @@ const messages = {
   unmeasured: tr(
     'The measured use of the CPUs is taken to be that of this QPS. Give the QPS of the measurement as observed.qps.',
   ),
-  idle: tr('Growth counts only once the data is known.'),
+  growthNeedsData: tr('Growth counts only once the data is known.'),
 };
 
 const secondsOfDay = 86_400;
@@ -40,33 +43,41 @@ const secondsOfDay = 86_400;
 /** Returns the control for the data, in bytes. A size that is estimated from other facts is marked as an estimate. */
 export function dataControl({ cluster, plan }: Draft): ControlDefinition {
   const { workload, measured } = describeCluster(cluster, plan).demand.subject;
-  const known = workload.given.get('data');
-  const family = familiesOf(cluster, plan).data;
-  const print = (bytes: number) => printBytes(bytes, family);
-  // Round, because the steps are whole bytes and `1.2 TiB` is not.
-  const present = known && Math.round(known.value.mid);
-  const isGiven = plan?.workload.data !== undefined && known?.source === sources.plan;
-  const isEstimate = known !== undefined && !isGiven && known.source !== sources.counted;
+  const dataAmount = workload.given.get('data');
+  const unitFamily = familiesOf(cluster, plan).data;
+  const print = (bytes: number) => printBytes(bytes, unitFamily);
+  // Round the present value to whole bytes, as the control's steps are. A size such as `1.2 TiB` is not a whole number
+  // of bytes.
+  const present = dataAmount && Math.round(dataAmount.value.mid);
+  const isStatedInPlan = plan?.workload.data !== undefined && dataAmount?.source === sources.plan;
+  const isEstimate = dataAmount !== undefined && !isStatedInPlan && dataAmount.source !== sources.counted;
   return {
     key: 'data',
     label: labels.data,
     present,
     presentText: isEstimate
-      ? message(messages.about, { value: print(known.value.mid) })
-      : rangeOf(known?.value, print),
-    usual: gigabytes(1000, family),
+      ? message(messages.about, { value: print(dataAmount.value.mid) })
+      : rangeText(dataAmount?.value, print),
+    defaultValue: gigabytes(1000, unitFamily),
     steps: () =>
-      around(present ? present / 1e9 : undefined, 100, 200_000).map((size) => gigabytes(size, family)),
+      stepsAround(present ? present / 1e9 : undefined, 100, 200_000).map((size) =>
+        gigabytes(size, unitFamily),
+      ),
     print: (bytes) => message(verbatim(print(bytes))),
-    refusal: overriddenByDump(measured.usedBytes?.isCounted ? storesDump(cluster) : undefined),
+    // `isCounted` means that the used space comes from PD's dump and not from the plan.
+    refusal: overriddenByDump(measured.usedBytes?.isCounted ? placeInStoresDump(cluster) : undefined),
     write: (bytes) => {
-      const along = scaledAlong(plan, ['storeUsed', 'regions'], present ? bytes / present : 1);
-      return written({
+      const scaledMeasurements = scaleMeasurements(
+        plan,
+        ['storeUsed', 'regions'],
+        present ? bytes / present : 1,
+      );
+      return acceptedEdits({
         entries: [{ path: ['workload', 'data'], yaml: sizeYaml(bytes) }],
-        edits: along.edits,
+        edits: scaledMeasurements.edits,
         notes: [
-          ...rangeNote('data', isGiven ? known?.value : undefined),
-          ...along.notes,
+          ...rangeNote('data', isStatedInPlan ? dataAmount?.value : undefined),
+          ...scaledMeasurements.notes,
           ...(hasTiFlashTables(plan) ? [message(messages.tables)] : []),
         ],
       });
@@ -77,30 +88,35 @@ export function dataControl({ cluster, plan }: Draft): ControlDefinition {
 /** Returns the control for the queries a second at the peak. */
 export function qpsControl({ plan }: Draft): ControlDefinition {
   const { workload, observed } = plan ?? {};
-  const known = (workload?.qps ?? observed?.qps)?.value;
-  const present = known?.mid;
-  // Without observed.qps, a measured CPU use is assumed to belong to the planned load, even if that load changes.
-  const isLoose = (observed?.tidbCpu ?? observed?.tikvCpu) !== undefined && observed?.qps === undefined;
+  const qpsInterval = (workload?.qps ?? observed?.qps)?.value;
+  const present = qpsInterval?.mid;
+  // Without `observed.qps`, a measured CPU use is taken to belong to the planned QPS, so raising the QPS would not
+  // raise the CPU use. `write` therefore records the present QPS as `observed.qps`.
+  const cpuLacksQps = (observed?.tidbCpu ?? observed?.tikvCpu) !== undefined && observed?.qps === undefined;
   return {
     key: 'qps',
     label: labels.qps,
     present,
-    presentText: rangeOf(known, printNumber),
-    usual: 10_000,
-    steps: () => around(present, 500, 1_000_000).filter(Number.isInteger),
+    presentText: rangeText(qpsInterval, printNumber),
+    defaultValue: 10_000,
+    steps: () => stepsAround(present, 500, 1_000_000).filter(Number.isInteger),
     print: (qps) => message(verbatim(printNumber(qps))),
     write: (qps) => {
-      const along = scaledAlong(plan, ['ingest'], present ? qps / present : 1);
-      const loose = present
+      const scaledMeasurements = scaleMeasurements(plan, ['ingest'], present ? qps / present : 1);
+      const cpuNote = present
         ? message(messages.measuredAt, { qps: printNumber(present) })
         : message(messages.unmeasured);
-      return written({
+      return acceptedEdits({
         entries: [
           { path: ['workload', 'qps'], yaml: String(qps) },
-          ...(isLoose && present ? [{ path: ['observed', 'qps'], yaml: String(present) }] : []),
+          ...(cpuLacksQps && present ? [{ path: ['observed', 'qps'], yaml: String(present) }] : []),
         ],
-        edits: along.edits,
-        notes: [...rangeNote('qps', workload?.qps?.value), ...(isLoose ? [loose] : []), ...along.notes],
+        edits: scaledMeasurements.edits,
+        notes: [
+          ...rangeNote('qps', workload?.qps?.value),
+          ...(cpuLacksQps ? [cpuNote] : []),
+          ...scaledMeasurements.notes,
+        ],
       });
     },
   };
@@ -109,68 +125,67 @@ export function qpsControl({ plan }: Draft): ControlDefinition {
 const growthPercents = [0, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100, 125, 150, 200, 300];
 
 /**
- * Returns the control for growth, as a fraction a year. Bytes a day are converted to the fraction that they add in
- * the first year.
+ * Returns the control for growth, as a fraction a year. If the plan states bytes a day, the present value is the
+ * fraction by which the data grows in the first year.
  */
 export function growthControl({ cluster, plan }: Draft): ControlDefinition {
   const growth = plan?.workload.growth;
   const data = describeCluster(cluster, plan).demand.subject.workload.given.get('data')?.value.mid;
-  const daily = growth?.value.dimension === 'byteRate' ? growth.value : undefined;
-  const firstYear = growth && data ? dataAfter(data, 12, growth, 'mid') / data - 1 : undefined;
-  const printDaily = (rate: number) => printBytes(rate * secondsOfDay, daily?.family);
-  const shares = rangeOf(growth?.value, (share) => printShare(share, 'exact'));
+  const byteRate = growth?.value.dimension === 'byteRate' ? growth.value : undefined;
+  const firstYearShare = growth && data ? dataAfter(data, 12, growth, 'mid') / data - 1 : undefined;
+  const printDaily = (rate: number) => printBytes(rate * secondsOfDay, byteRate?.family);
+  const shareRange = rangeText(growth?.value, (share) => printShare(share, 'exact'));
   return {
     key: 'growth',
     label: labels.growth,
-    present: daily ? firstYear : growth?.value.mid,
-    presentText: daily
-      ? message(messages.daily, { bytes: rangeOf(daily, printDaily) ?? printDaily(daily.mid) })
-      : shares && message(messages.yearly, { share: shares }),
-    usual: 0.2,
+    present: byteRate ? firstYearShare : growth?.value.mid,
+    presentText: byteRate
+      ? message(messages.daily, { bytes: rangeText(byteRate, printDaily) ?? printDaily(byteRate.mid) })
+      : shareRange && message(messages.yearly, { share: shareRange }),
+    defaultValue: 0.2,
     steps: () => growthPercents.map((percent) => percent / 100),
     print: (share) => message(messages.yearly, { share: printShare(share) }),
     write: (share) =>
-      written({
+      acceptedEdits({
         entries: [{ path: ['workload', 'growth'], yaml: `${Number((share * 100).toPrecision(6))} %/year` }],
         notes: [
           ...rangeNote('growth', growth?.value),
-          ...(data === undefined ? [message(messages.idle)] : []),
+          ...(data === undefined ? [message(messages.growthNeedsData)] : []),
         ],
       }),
   };
 }
 
 /** Returns the edits that multiply the plan's measurements `keys` by `factor`, and a note that names them. */
-export function scaledAlong(
+export function scaleMeasurements(
   plan: Plan | undefined,
   keys: readonly (keyof Observed)[],
   factor: number,
-): Required<Pick<Writing, 'edits' | 'notes'>> {
-  const own = factor === 1 ? [] : keys.filter((key) => plan?.observed[key] !== undefined);
-  const names = own.map((key) => `observed.${key}`).join(', ');
+): Required<Pick<ControlEdits, 'edits' | 'notes'>> {
+  const statedKeys = factor === 1 ? [] : keys.filter((key) => plan?.observed[key] !== undefined);
+  const names = statedKeys.map((key) => `observed.${key}`).join(', ');
   return {
-    edits: own.flatMap((key) => scaleObserved(plan, key, factor)),
-    notes: own.length === 0 ? [] : [message(messages.scaled, { keys: names })],
+    edits: statedKeys.flatMap((key) => scaleObserved(plan, key, factor)),
+    notes: statedKeys.length === 0 ? [] : [message(messages.scaled, { keys: names })],
   };
 }
 
-/**
- * Returns round steps from a tenth of the present value to ten times as much, or from `least` to `most` if it is
- * unknown.
- */
-function around(present: number | undefined, least: number, most: number): number[] {
-  return present ? roundNumbers(present / 10, present * 10) : roundNumbers(least, most);
+/** Returns round steps from a tenth of the present value to ten times as much, or from `min` to `max` if it is unknown. */
+function stepsAround(present: number | undefined, min: number, max: number): number[] {
+  return present ? roundNumbers(present / 10, present * 10) : roundNumbers(min, max);
 }
 
-function rangeOf(
-  known: Interval | undefined,
+/** Formats an interval as `low–high`. Returns undefined if it is a single value or unknown. */
+function rangeText(
+  interval: Interval | undefined,
   print: (value: number) => string | Message,
 ): Message | undefined {
-  return known === undefined || isExact(known)
+  return interval === undefined || isExact(interval)
     ? undefined
-    : message(verbatim('{low}–{high}'), { low: print(known.low), high: print(known.high) });
+    : message(verbatim('{low}–{high}'), { low: print(interval.low), high: print(interval.high) });
 }
 
-function rangeNote(key: string, known: Interval | undefined): Message[] {
-  return known === undefined || isExact(known) ? [] : [message(messages.range, { key })];
+/** Returns a note that one value replaces the plan's range for `key`, if the plan has a range. */
+function rangeNote(key: string, interval: Interval | undefined): Message[] {
+  return interval === undefined || isExact(interval) ? [] : [message(messages.range, { key })];
 }

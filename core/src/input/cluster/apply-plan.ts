@@ -1,3 +1,8 @@
+/**
+ * Applies a plan's hardware and locations to the instances of a cluster. A `Sourced` value carries the place where a
+ * file states it.
+ */
+
 import { groupBy } from '../../base/collections/maps';
 import { present } from '../../base/collections/present';
 import type { Cluster, Instance, Label, Resources } from './cluster';
@@ -10,7 +15,7 @@ import type { SurviveObjective } from './survive-objective';
 export interface PlannedHardware {
   readonly version?: Sourced<string>;
   readonly hosts: ReadonlyMap<string, PlannedHost>;
-  /** The hardware by component. It is the fallback for values that `hosts` lacks. */
+  /** The hardware by role. It is the fallback for values that `hosts` lacks. */
   readonly byRole?: ReadonlyMap<string, PlannedHost>;
   /** The fallback for values that `hosts` and `byRole` both lack. */
   readonly otherHosts?: PlannedHost;
@@ -44,67 +49,75 @@ export interface PlannedDisk extends DiskSpeed {
  * labels to a store, because PD learns them only from the store. A shared disk is divided among its stores.
  */
 export function withPlan(cluster: Cluster, plan: PlannedHardware): Cluster {
-  const stores = groupBy(
+  const storesByHost = groupBy(
     cluster.instances.filter((one) => isStore(one) && one.host),
     ({ host }) => host?.value,
   );
   const instances = cluster.instances.map((instance) => {
     const host = hardwareFor(instance, plan);
     if (host === undefined) return instance;
-    const sameMachine = stores.get(instance.host?.value ?? '') ?? [instance];
+    const sameMachine = storesByHost.get(instance.host?.value ?? '') ?? [instance];
     return {
       ...instance,
-      labels: isStore(instance) ? instance.labels : [...instance.labels, ...missing(instance, host)],
+      labels: isStore(instance) ? instance.labels : [...instance.labels, ...labelsToAdd(instance, host)],
       resources: resourcesOf(instance, host, sameMachine),
     };
   });
   const { version, replicaRead, survive } = plan;
-  const outranked = cluster.version.origin === 'setting' || version === undefined;
+  // A version from a flag or from the settings takes priority over the plan's.
+  const keepsClusterVersion = cluster.version.origin === 'setting' || version === undefined;
   return {
     ...cluster,
     instances,
-    version: outranked ? cluster.version : version,
+    version: keepsClusterVersion ? cluster.version : version,
     ...(replicaRead === undefined ? {} : { replicaRead }),
     ...(survive === undefined ? {} : { survive }),
   };
 }
 
-/** Returns an instance's hardware. Each value comes from its machine's entry, or else its component's, or the default. */
+/**
+ * Returns an instance's hardware. Each value comes from the first section of the plan that has it: that of the
+ * machine, of the role, or the default.
+ */
 function hardwareFor(instance: Instance, plan: PlannedHardware): PlannedHost | undefined {
-  const own = plan.hosts.get(instance.host?.value ?? instance.id);
-  const all = [own, plan.byRole?.get(instance.role), plan.otherHosts].filter((host) => host !== undefined);
-  if (all.length === 0) return undefined;
-  const first = (key: 'cpuCores' | 'memoryBytes' | 'numaNodes') => all.find((host) => host[key])?.[key];
+  const machineSection = plan.hosts.get(instance.host?.value ?? instance.id);
+  const sections = [machineSection, plan.byRole?.get(instance.role), plan.otherHosts].filter(
+    (host) => host !== undefined,
+  );
+  if (sections.length === 0) return undefined;
+  const firstStated = (key: 'cpuCores' | 'memoryBytes' | 'numaNodes') =>
+    sections.find((host) => host[key])?.[key];
+  // `present` drops the undefined fields.
   return present<PlannedHost>({
-    labels: own?.labels ?? [],
-    cpuCores: first('cpuCores'),
-    memoryBytes: first('memoryBytes'),
-    numaNodes: first('numaNodes'),
-    ...disksOf(all),
+    labels: machineSection?.labels ?? [],
+    cpuCores: firstStated('cpuCores'),
+    memoryBytes: firstStated('memoryBytes'),
+    numaNodes: firstStated('numaNodes'),
+    ...disksOf(sections),
   });
 }
 
-/** Returns the disks of the first entry that has any. Each speed comes from the first entry that states it. */
-function disksOf(all: readonly PlannedHost[]): Pick<PlannedHost, 'disks' | 'diskSpeed'> {
-  const sized = all.find(({ disks }) => disks.length > 0);
-  const disks = sized?.disks ?? [];
-  if (all.every(({ diskSpeed }) => diskSpeed === undefined)) return { disks };
+/** Returns the disks of the first section that has any. Each speed comes from the first section that states it. */
+function disksOf(sections: readonly PlannedHost[]): Pick<PlannedHost, 'disks' | 'diskSpeed'> {
+  const sectionWithDisks = sections.find(({ disks }) => disks.length > 0);
+  const disks = sectionWithDisks?.disks ?? [];
+  if (sections.every(({ diskSpeed }) => diskSpeed === undefined)) return { disks };
   const speedOf = (disk?: PlannedDisk) => {
-    const stated = all.flatMap((host) => [host === sized ? disk : undefined, host.diskSpeed]);
-    const first = (key: keyof DiskSpeed) => stated.find((one) => one?.[key])?.[key];
-    return present<DiskSpeed>({ iops: first('iops'), bytesPerSecond: first('bytesPerSecond') });
+    const speeds = sections.flatMap((host) => [host === sectionWithDisks ? disk : undefined, host.diskSpeed]);
+    const firstStated = (key: keyof DiskSpeed) => speeds.find((one) => one?.[key])?.[key];
+    return present<DiskSpeed>({ iops: firstStated('iops'), bytesPerSecond: firstStated('bytesPerSecond') });
   };
   return { disks: disks.map((disk) => ({ ...disk, ...speedOf(disk) })), diskSpeed: speedOf() };
 }
 
-function missing(instance: Instance, host: PlannedHost): readonly Label[] {
-  const own = new Set(instance.labels.map(({ key }) => key.toLowerCase()));
-  return host.labels.filter(({ key }) => !own.has(key.toLowerCase()));
+function labelsToAdd(instance: Instance, host: PlannedHost): readonly Label[] {
+  const existingKeys = new Set(instance.labels.map(({ key }) => key.toLowerCase()));
+  return host.labels.filter(({ key }) => !existingKeys.has(key.toLowerCase()));
 }
 
 /**
- * Returns an instance's resources: the smaller of the machine's hardware, from the plan, and the process's limit,
- * from the file (`resource_control`, a Pod's limits or `raftstore.capacity`).
+ * Returns an instance's resources. Each is the smaller of two values: the machine's hardware in the plan, and the
+ * process's limit in the topology or manifest (`resource_control`, a Pod's limits or `raftstore.capacity`).
  */
 function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Instance[]): Resources {
   const { cpuCores, memoryBytes, numaNodes } = host;
@@ -122,6 +135,7 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
     machineMemoryBytes: memoryBytes,
     machineDiskBytes: disk?.wholeBytes,
     diskBytes,
+    // A small first disk matters only if the disks, and not a limit, decide the size.
     smallFirstDisk: diskBytes === disk?.part ? disk?.smallFirstDisk : undefined,
     diskIops: speed.iops,
     diskBytesPerSecond: speed.bytesPerSecond,
@@ -138,6 +152,10 @@ function smaller(
   return a.value < b.value ? a : b;
 }
 
+/**
+ * An instance's part of its disks: `part` is in bytes. `wholeBytes` is the size of the undivided disk, and `shared`
+ * is an id of the disk if several stores use it.
+ */
 interface DiskPart extends DiskSpeed, Pick<Resources, 'smallFirstDisk'> {
   readonly part: Sourced<number>;
   readonly wholeBytes?: number;
@@ -146,37 +164,42 @@ interface DiskPart extends DiskSpeed, Pick<Resources, 'smallFirstDisk'> {
 
 /** Returns an instance's part of the disks under its data directories. Stores on the same disk get equal parts. */
 function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance[]): DiskPart | undefined {
-  const [mine, ...more] = mountsOf(instance, host);
-  if (mine === undefined) return undefined;
-  const sharers = (disk: PlannedDisk) =>
+  const [firstDisk, ...furtherDisks] = mountsOf(instance, host);
+  if (firstDisk === undefined) return undefined;
+  const storeCountOn = (disk: PlannedDisk) =>
     isStore(instance) ? stores.filter((store) => mountsOf(store, host).includes(disk)).length : 1;
-  const sharing = sharers(mine);
-  const first = divided(mine.sizeBytes, sharing);
-  const all = more.reduce((sum, disk) => sum + Math.floor(disk.sizeBytes.value / sharers(disk)), first.value);
+  const storeCount = storeCountOn(firstDisk);
+  const firstPart = divided(firstDisk.sizeBytes, storeCount);
+  const totalBytes = furtherDisks.reduce(
+    (sum, disk) => sum + Math.floor(disk.sizeBytes.value / storeCountOn(disk)),
+    firstPart.value,
+  );
   return {
-    // TiFlash needs a tenth of its data on the first of several disks.
-    part: { ...first, value: Math.min(all, 10 * first.value) },
-    ...((instance.role !== 'tiflash' || host.disks.length === 1) && { wholeBytes: mine.sizeBytes.value }),
-    ...(all > 10 * first.value && {
-      smallFirstDisk: { path: mine.path ?? '', sizeBytes: first.value, allBytes: all },
+    // TiFlash keeps a tenth of its data on the first of several disks, so it can use at most ten times that disk.
+    part: { ...firstPart, value: Math.min(totalBytes, 10 * firstPart.value) },
+    ...((instance.role !== 'tiflash' || host.disks.length === 1) && {
+      wholeBytes: firstDisk.sizeBytes.value,
     }),
-    ...dividedSpeed(mine, sharing),
-    ...(sharing <= 1 ? {} : { shared: `${instance.host?.value ?? ''} ${mine.path ?? ''}` }),
+    ...(totalBytes > 10 * firstPart.value && {
+      smallFirstDisk: { path: firstDisk.path ?? '', sizeBytes: firstPart.value, allBytes: totalBytes },
+    }),
+    ...dividedSpeed(firstDisk, storeCount),
+    ...(storeCount <= 1 ? {} : { shared: `${instance.host?.value ?? ''} ${firstDisk.path ?? ''}` }),
   };
 }
 
-function divided(whole: Sourced<number>, sharing: number): Sourced<number> {
-  return sharing <= 1 ? whole : { ...whole, value: Math.floor(whole.value / sharing) };
+function divided(whole: Sourced<number>, storeCount: number): Sourced<number> {
+  return storeCount <= 1 ? whole : { ...whole, value: Math.floor(whole.value / storeCount) };
 }
 
-function dividedSpeed({ iops, bytesPerSecond }: DiskSpeed = {}, sharing = 1): DiskSpeed {
+function dividedSpeed({ iops, bytesPerSecond }: DiskSpeed = {}, storeCount = 1): DiskSpeed {
   return {
-    ...(iops && { iops: divided(iops, sharing) }),
-    ...(bytesPerSecond && { bytesPerSecond: divided(bytesPerSecond, sharing) }),
+    ...(iops && { iops: divided(iops, storeCount) }),
+    ...(bytesPerSecond && { bytesPerSecond: divided(bytesPerSecond, storeCount) }),
   };
 }
 
-/** Returns the disks under an instance's data. Only TiFlash can have several; its `storage` lists replace `data_dir`. */
+/** Returns the disks that hold an instance's data. Only TiFlash can have several; its `storageDirs` replace `data_dir`. */
 function mountsOf({ node, role, storageDirs }: Instance, host: PlannedHost): PlannedDisk[] {
   const written = storageDirs ?? dataDirOf({ node }) ?? '';
   const directories = role === 'tiflash' ? written.split(',') : [written];
@@ -188,8 +211,8 @@ export function mountOf<Disk extends Pick<PlannedDisk, 'path'>>(
   directory: string,
   disks: readonly Disk[],
 ): Disk | undefined {
-  const under = disks.filter(({ path }) => path !== undefined && isUnder(directory, path));
-  const longest = under.sort((a, b) => (b.path ?? '').length - (a.path ?? '').length)[0];
+  const containing = disks.filter(({ path }) => path !== undefined && isUnder(directory, path));
+  const longest = containing.sort((a, b) => (b.path ?? '').length - (a.path ?? '').length)[0];
   return longest ?? disks[0];
 }
 

@@ -2,7 +2,7 @@ import type { Cluster, Instance } from './cluster';
 import type { RunningState, RunningStoreState } from './running';
 import { isWorse } from './shown';
 
-/** Returns the cluster without the stores that PD's dump does not list or has removed. */
+/** Returns the cluster without the stores that PD's dump does not list, or lists as removed. */
 export function asRunning(cluster: Cluster): Cluster {
   const absent = cluster.running?.absent;
   if (absent === undefined || absent.size === 0) return cluster;
@@ -10,16 +10,25 @@ export function asRunning(cluster: Cluster): Cluster {
 }
 
 /** Returns the names of the pd-ctl commands whose dumps are present. */
-export function partsOf({ stores, config, members, regions }: RunningState): string[] {
-  const parts = { store: stores, config, member: members, health: members?.[0]?.isHealthy, region: regions };
-  return Object.entries(parts).flatMap(([name, part]) => (part === undefined ? [] : [name]));
+export function dumpedCommandsOf({ stores, config, members, regions }: RunningState): string[] {
+  const outputByCommand = {
+    store: stores,
+    config,
+    member: members,
+    health: members?.[0]?.isHealthy,
+    region: regions,
+  };
+  return Object.entries(outputByCommand).flatMap(([name, output]) => (output === undefined ? [] : [name]));
 }
 
-/** Returns the worst state that the store dump or other output reports for an instance. The default is `Up`. */
+/**
+ * Returns the worse of two states of an instance: that in PD's dump of the stores (`running`), and that in other
+ * pasted output such as `tiup cluster display` (`shown`). The default is `Up`.
+ */
 export function shownStateOf({ running, shown }: Cluster, instance: Instance): RunningStoreState {
-  const dumped = running?.storeOf.get(instance)?.state ?? 'Up';
-  const other = shown?.states.get(instance.id)?.state;
-  return other !== undefined && isWorse(other, dumped) ? other : dumped;
+  const dumpedState = running?.storeOf.get(instance)?.state ?? 'Up';
+  const pastedState = shown?.states.get(instance.id)?.state;
+  return pastedState !== undefined && isWorse(pastedState, dumpedState) ? pastedState : dumpedState;
 }
 
 /** Returns whether PD has removed a store permanently. The topology may still list the store. */

@@ -1,3 +1,8 @@
+/**
+ * Defines a cluster as its files describe it, whichever tool deploys it. A `Sourced` value carries its origin and the
+ * place where a file states it.
+ */
+
 import type { Role } from '../../base/facts/roles';
 import type { MapNode, Place, YamlNode } from '../../base/text/tree/node';
 import type { Label } from './label';
@@ -25,16 +30,19 @@ export type DocumentKind =
 
 export type { Label, Role };
 
-/** The hardware that the file or the plan states, in bytes and cores. A field is undefined if neither states it. */
+/** The hardware that the topology or the plan states, in bytes and cores. A field is undefined if neither states it. */
 export interface Resources {
   readonly cpuCores?: Sourced<number>;
   readonly memoryBytes?: Sourced<number>;
-  /** What a Pod requests. Its Node has at least this much, and the Pod may use more. */
+  /** The cores and the memory that a Pod requests. Its Kubernetes Node has at least this much, and the Pod may use more. */
   readonly requestedCores?: Sourced<number>;
   readonly requestedMemoryBytes?: Sourced<number>;
   /** The size of the disk. If several stores share the disk, this store's part. */
   readonly diskBytes?: Sourced<number>;
-  /** TiFlash's first disk, if it is so small that it limits `diskBytes` to less than `allBytes`, the sum of all disks. */
+  /**
+   * TiFlash's first disk, if it is so small that it limits the capacity. TiFlash keeps a tenth of its data on that
+   * disk. `diskBytes` is then less than `allBytes`, the total size of TiFlash's disks.
+   */
   readonly smallFirstDisk?: { readonly path: string; readonly sizeBytes: number; readonly allBytes: number };
   /** The operations and bytes per second of the store's part of the disk. Only a plan states them. */
   readonly diskIops?: Sourced<number>;
@@ -45,7 +53,10 @@ export interface Resources {
   readonly numaNodes?: Sourced<number>;
   readonly machineCores?: Sourced<number>;
   readonly machineMemoryBytes?: Sourced<number>;
-  /** The size of the whole data disk. Undefined for TiFlash on a machine with several disks, since it may use each. */
+  /**
+   * The size of the whole data disk. Undefined for TiFlash on a machine with several disks, since TiFlash may use all
+   * of them.
+   */
   readonly machineDiskBytes?: number;
 }
 
@@ -61,6 +72,7 @@ export interface Tenants {
   readonly memoryLimitBytes: number;
 }
 
+/** How a TiFlash runs: with storage and compute in one process, or as a Write Node or a Compute Node. */
 export type TiFlashMode = 'coupled' | 'write' | 'compute';
 
 /** One process of the cluster. */
@@ -80,20 +92,24 @@ export interface Instance {
   readonly name?: Sourced<string>;
   readonly labels: readonly Label[];
   /**
-   * The location that the plan states for a TiFlash store or a Pod. It counts for failures, even if PD has no such
-   * label.
+   * The location that the plan states for a TiFlash store or a Pod. It decides what fails together, even if PD does
+   * not know these labels.
    */
   readonly plannedDomains?: readonly Label[];
-  /** Labels in a section that the component does not read, such as TiFlash's under `config`. */
+  /** Labels in a section that the component does not read, such as TiFlash's under `config`. They have no effect. */
   readonly misplacedLabels: readonly Label[];
   readonly tiflashMode?: TiFlashMode;
   /** The directories of TiFlash's `storage` lists, joined by commas. They replace `data_dir`. */
   readonly storageDirs?: string | undefined;
   readonly resources: Resources;
-  /** `place` is the whole item. `head` is the token to underline for the whole instance, such as the host's value. */
+  /** The place of the instance's whole list item. */
   readonly place: Place;
+  /** The token to underline in a finding on the whole instance, such as the host's value. */
   readonly head: Place;
-  /** The instance's YAML node and its configuration maps, for rules that check keys. */
+  /**
+   * The instance's YAML node and its configuration maps, for rules that check keys. `learnerConfig` is TiFlash's
+   * `learner_config`.
+   */
   readonly node: YamlNode | undefined;
   readonly config: YamlNode | undefined;
   readonly learnerConfig?: YamlNode | undefined;
@@ -106,7 +122,7 @@ export interface Replication {
   readonly locationLabels: Sourced<readonly string[]>;
   readonly locationLabelPlaces: readonly Place[];
   readonly isolationLevel: Sourced<string>;
-  /** The YAML node of the setting, for the rule that requires one name and not a list. */
+  /** The YAML node of `isolation-level`, for the rule that requires one name and not a list. */
   readonly isolationLevelNode?: YamlNode;
   readonly maxStoreDownTimeMs: Sourced<number>;
   readonly lowSpaceRatio: Sourced<number>;
@@ -116,6 +132,7 @@ export interface Replication {
   readonly refused: readonly RefusedSetting[];
 }
 
+/** A setting with the value that the file has (`written`), and the default that is used instead (`counted`). */
 export interface RefusedSetting {
   readonly key: string;
   readonly written: string;
@@ -126,6 +143,7 @@ export interface RefusedSetting {
 export interface Section {
   readonly role: Role;
   readonly name: string;
+  /** The place of the section's key. `place` covers the whole section. */
   readonly key: Place;
   readonly place: Place;
 }
@@ -136,7 +154,7 @@ export interface KubernetesIdentity {
   readonly namespace: string;
   readonly joins?: { readonly namespace: string; readonly name: Sourced<string> };
   readonly podSets: readonly PodSet[];
-  /** The TidbMonitors and similar objects that watch the cluster. Only `change` looks them up. */
+  /** The TidbMonitors and similar objects that watch the cluster. Only the `change` command fills this field. */
   readonly monitors?: readonly MapNode[];
   /** The Pods of the cluster's TidbMonitors. They are not nodes of the cluster, and only sizing counts them. */
   readonly prometheus?: readonly MonitorPods[];
@@ -153,7 +171,7 @@ export interface ClusterPart {
   readonly path: string;
 }
 
-/** A cluster as its files describe it. `missing` lists the parts that a fragment or a cluster of only stores lacks. */
+/** A cluster as its files describe it. */
 export interface Cluster {
   readonly kind: DocumentKind;
   readonly path: string;
@@ -165,12 +183,13 @@ export interface Cluster {
   readonly replication: Replication;
   readonly sections: readonly Section[];
   /**
-   * The root map, for rules on keys that the model omits. A scale-out file has the root of its base, whose settings
-   * apply.
+   * The root YAML map, for rules on keys that this type omits. A scale-out file has the root of the topology that it
+   * extends, because that topology's settings apply.
    */
   readonly root: YamlNode | undefined;
-  /** True for a part of a cluster, such as an overlay or a scale-out file without a base. Cluster-wide rules skip it. */
+  /** True for a part of a cluster, such as a patch or a scale-out file without its topology. Cluster-wide rules skip it. */
   readonly fragment: boolean;
+  /** What a fragment, or a file that lists only stores, lacks to be a whole cluster. */
   readonly missing: readonly string[];
   readonly place: Place;
   /** The value of `tidb_replica_read`. Only a plan states it. */
@@ -188,7 +207,10 @@ export interface Cluster {
   readonly tiflashStatements?: readonly TiflashStatement[];
   /** The running state from the dumps. */
   readonly running?: Running;
-  /** The state from other pasted output, which comes from the comments of an import or from files beside the cluster. */
+  /**
+   * The states of the nodes, from pasted output that is not a dump, such as that of `tiup cluster display`. The
+   * states are read from comments that an import wrote, or from files beside the cluster.
+   */
   readonly shown?: Shown | undefined;
 }
 
@@ -197,11 +219,11 @@ export interface Running {
   readonly state: RunningState;
   /** The cluster as the file and the plan describe it, without the dumps. */
   readonly written: Cluster;
-  /** The store of each instance that PD lists. */
+  /** PD's record of each instance that PD lists as a store. */
   readonly storeOf: ReadonlyMap<Instance, RunningStore>;
   /** The stores of the file that PD does not list or has removed. They hold no Regions. */
   readonly absent: ReadonlySet<Instance>;
-  /** The stores that PD lists and the file does not. They are added to the model. */
+  /** The stores that PD lists and the file does not. They are added to the cluster's `instances`. */
   readonly unlisted: ReadonlySet<Instance>;
 }
 

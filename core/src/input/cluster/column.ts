@@ -5,15 +5,15 @@ export class Column<A extends TypedArray> {
   length = 0;
   private values: A;
 
-  constructor(private readonly make: new (length: number) => A) {
-    this.values = new make(1024);
+  constructor(private readonly ArrayType: new (length: number) => A) {
+    this.values = new ArrayType(1024);
   }
 
   push(value: number): void {
     if (this.length === this.values.length) {
-      const wider = new this.make(this.length * 2);
-      wider.set(this.values);
-      this.values = wider;
+      const larger = new this.ArrayType(this.length * 2);
+      larger.set(this.values);
+      this.values = larger;
     }
     this.values[this.length++] = value;
   }

@@ -6,7 +6,10 @@ export function dataDirOf({ node }: Pick<Instance, 'node'>): string | undefined 
   return textAt(asMap(node), 'data_dir');
 }
 
-/** Returns the parent folders of the stores' data directories. Empty if they are equal (one shared disk) or unknown. */
+/**
+ * Guesses the mount points of stores on one machine: the distinct parent folders of their data directories. Returns
+ * none if all have the same parent, which suggests one shared disk, or if a directory is not a single absolute path.
+ */
 export function likelyMounts(stores: readonly Instance[]): string[] {
   const directories = stores.map((store) => dataDirOf(store) ?? '');
   if (!directories.every((directory) => /^\/[^,]+$/.test(directory))) return [];

@@ -16,6 +16,7 @@ export function holdsClusters(kind: DocumentKind): boolean {
   return kind.startsWith('tiup') || kind === 'tidbcluster' || kind === 'operator-v2';
 }
 
+/** Returns whether a place is in the file at `path`. */
 export function isIn({ block }: Place, path: string): boolean {
   return block.path === path;
 }

@@ -10,12 +10,20 @@ export interface WrittenLabel {
 
 /** A location label of an instance. */
 export interface Label extends WrittenLabel {
-  /** True if the deployment tool does not read the value as a string, as with a bare number or `on`. */
+  /** True if the deployment tool parses the value as another type than a string, such as a bare number or `on`. */
   readonly notString: boolean;
-  /** The source of the label, such as `server.labels` in `config`, `learner_config` or `server_configs`. */
+  /** Where the label is written. */
   readonly where: LabelHome;
 }
 
+/**
+ * The places in which a label can be written:
+ * - `config`, `learner-config`, `server-configs`: TiUP's `config`, `learner_config` and `server_configs`.
+ * - `store-labels`: `server.labels` in a group of TiDB Operator v2.
+ * - `scheduling`: a manifest's scheduling constraints.
+ * - `plan`: the plan.
+ * - `state`: a dump.
+ */
 export type LabelHome =
   | 'config'
   | 'learner-config'

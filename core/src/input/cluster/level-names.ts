@@ -1,6 +1,7 @@
-/** The usual names of location labels, from the coarsest level to the finest. This is the only such table. */
+/** Recognises the usual names of location labels, such as `zone` and `rack`. */
 
-const ranks: readonly (readonly string[])[] = [
+/** The usual names, in groups from the coarsest level to the finest. The index of a group is its rank. */
+const namesByRank: readonly (readonly string[])[] = [
   ['region', 'city', 'country'],
   ['zone', 'az', 'dc', 'idc', 'datacenter', 'data-center', 'site', 'campus'],
   ['room', 'hall', 'floor', 'row'],
@@ -9,18 +10,18 @@ const ranks: readonly (readonly string[])[] = [
 ];
 
 /**
- * Returns the rank of a level's name, from 0 for the coarsest, or undefined for a custom name. A prefix, as in
- * `topology.kubernetes.io/zone`, is ignored. Names of the same rank (zone, az, dc) may be nested in any order.
+ * Returns the rank of a level's name, or undefined for a custom name. A prefix, as in `topology.kubernetes.io/zone`,
+ * is ignored. A cluster may use several names of one rank, such as zone and dc, in any order.
  */
 export function rankOf(level: string): number | undefined {
   const name = level.slice(level.lastIndexOf('/') + 1).toLowerCase();
-  const rank = ranks.findIndex((names) => names.includes(name));
+  const rank = namesByRank.findIndex((names) => names.includes(name));
   return rank < 0 ? undefined : rank;
 }
 
 /** Returns whether a level's name suggests that each of its values is one machine. */
 export function isMachineLevel(level: string): boolean {
-  return rankOf(level) === ranks.length - 1;
+  return rankOf(level) === namesByRank.length - 1;
 }
 
 /** Returns whether a level's name suggests a zone or a data centre. */
@@ -33,10 +34,13 @@ export function isWithinZone(level: string): boolean {
   return (rankOf(level) ?? 0) > 1;
 }
 
-/** Expands `zone` to `topology.kubernetes.io/zone`, if exactly one level has that ending and none is named `zone`. */
+/**
+ * Expands a short name such as `zone` to the one of `levels` that ends in it, such as `topology.kubernetes.io/zone`.
+ * Returns the name unchanged if a level has exactly that name, or if there is no single match.
+ */
 export function fullLevelName(name: string, levels: readonly string[]): string {
-  const short = name.toLowerCase();
-  if (levels.some((level) => level.toLowerCase() === short)) return name;
-  const [only, ...others] = levels.filter((level) => level.toLowerCase().endsWith(`/${short}`));
-  return only !== undefined && others.length === 0 ? only : name;
+  const lowerName = name.toLowerCase();
+  if (levels.some((level) => level.toLowerCase() === lowerName)) return name;
+  const [match, ...otherMatches] = levels.filter((level) => level.toLowerCase().endsWith(`/${lowerName}`));
+  return match !== undefined && otherMatches.length === 0 ? match : name;
 }

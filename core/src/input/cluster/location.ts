@@ -1,3 +1,5 @@
+/** Finds the location of an instance from its labels, and names failure domains. */
+
 import { append } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
@@ -9,18 +11,19 @@ import { isStore } from './cluster';
  * match wins.
  */
 export function labelValue(instance: Instance, key: string): string {
-  const wanted = key.toLowerCase();
+  const lowerKey = key.toLowerCase();
   // Compare the lengths first, which rules out most keys.
-  const found = instance.labels.find(
-    (label) => label.key.length === key.length && label.key.toLowerCase() === wanted,
+  const match = instance.labels.find(
+    (label) => label.key.length === key.length && label.key.toLowerCase() === lowerKey,
   );
-  return found?.value ?? '';
+  return match?.value ?? '';
 }
 
 /** The location of an instance. A value is undefined if no label states it. */
 export interface InstanceLocation {
   /** The machine's address. On Kubernetes it is the Pod's name, because a manifest names no machine. */
   readonly machine: string;
+  /** The value for each level, from coarse to fine. */
   readonly location: readonly (string | undefined)[];
   /** Returns the value of a label on the instance, or else on a store on the same machine. */
   readonly value: (key: string) => string | undefined;
@@ -33,17 +36,17 @@ export interface InstanceLocation {
 export function locateInstance(
   instance: Instance,
   levels: readonly string[],
-  onMachine: Pick<ReadonlyMap<string, readonly Instance[]>, 'get'>,
+  storesByMachine: Pick<ReadonlyMap<string, readonly Instance[]>, 'get'>,
 ): InstanceLocation {
   const machine = instance.host?.value ?? instance.id;
-  const sameMachine = onMachine.get(machine) ?? [];
-  const value = (key: string) => {
-    const own = labelValue(instance, key);
-    if (own !== '') return own;
+  const sameMachine = storesByMachine.get(machine) ?? [];
+  const valueOfLabel = (key: string) => {
+    const ownValue = labelValue(instance, key);
+    if (ownValue !== '') return ownValue;
     const store = sameMachine.find((other) => isStore(other) && labelValue(other, key) !== '');
     return store && labelValue(store, key);
   };
-  return { machine, location: levels.map(value), value };
+  return { machine, location: levels.map(valueOfLabel), value: valueOfLabel };
 }
 
 /** Returns the location of every instance of a cluster. */
@@ -60,17 +63,17 @@ export const instanceLocations = remembered(
 );
 
 /**
- * Returns the path of a failure domain from coarse to fine, such as `zone=z1/host=h2`. Levels without a value are
- * omitted.
+ * Returns the path of the failure domain that contains a location on the level `levelIndex`, such as
+ * `zone=z1/host=h2`. Coarser levels without a value are omitted. Returns undefined if the level itself has no value.
  */
 export function domainPath(
   levels: readonly string[],
   located: InstanceLocation | undefined,
-  level: number,
+  levelIndex: number,
 ): string | undefined {
-  if (located?.location[level] === undefined) return undefined;
+  if (located?.location[levelIndex] === undefined) return undefined;
   return levels
-    .slice(0, level + 1)
+    .slice(0, levelIndex + 1)
     .flatMap((key, index) => {
       const value = located.location[index];
       return value === undefined ? [] : [`${key}=${value}`];

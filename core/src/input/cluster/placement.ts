@@ -1,4 +1,7 @@
-/** Defines placement rules and policies as they are read from files: PD's rule, with the places of its parts. */
+/**
+ * Defines PD's placement rules and TiDB's placement policies as they are read from files, with the places of their
+ * parts.
+ */
 
 import type { Place } from '../../base/text/tree/node';
 import type { Rule, RuleGroup, RuleRole } from '../../engines/placement/model/rule';
@@ -13,7 +16,7 @@ export interface PlacedWord {
 export interface LabelWord {
   readonly kind: 'label-key' | 'label-value';
   readonly text: string;
-  /** The key that a value belongs to. */
+  /** For a label value, the label's key. */
   readonly of?: string;
   /** The place of the word. For a key that an option only implies, the place of that option. */
   readonly at: Place;
@@ -34,28 +37,35 @@ export interface WrittenRule {
   /** The token that names the rule: its id, or the option of a policy. */
   readonly at: Place;
   readonly countAt: Place;
-  /** In the order of `rule.labelConstraints`. */
+  /** The places of the constraints, in the order of `rule.labelConstraints`. */
   readonly constraints: readonly ConstraintPlaces[];
-  /** In the order of `rule.locationLabels`. */
+  /** The places of the location labels, in the order of `rule.locationLabels`. */
   readonly locationLabels: readonly Place[];
-  /** The rule's range keys that are not encoded. PD rejects them unless its `key-type` is raw. */
+  /**
+   * The rule's start and end keys, if they lack TiKV's key encoding. PD rejects such keys unless its `key-type` is
+   * `raw`.
+   */
   readonly bareKeys?: readonly PlacedWord[];
 }
 
+/** A rule group with its place. */
 export interface WrittenGroup {
   readonly group: RuleGroup;
   readonly at: Place;
 }
 
 /**
- * The shape of a rule file. `rules` are added to PD's rules. A `bundle` replaces its group, and `bundles` replace all
- * groups. `groups` has only the settings of groups.
+ * What a rule file holds:
+ * - `rules`: a list of rules, which are added to PD's rules.
+ * - `bundle`: one group with its rules, which replaces that group in PD.
+ * - `bundles`: a list of bundles, which replaces all groups.
+ * - `groups`: only the settings of groups.
  */
 export type RuleFileShape = 'rules' | 'bundle' | 'bundles' | 'groups';
 
 export interface RuleFile {
   readonly path: string;
-  /** True if the file comes from `--state`, so that it has all of PD's rules. */
+  /** True if the file is a dump, and therefore has all of PD's rules. */
   readonly isDump?: true;
   readonly shape: RuleFileShape;
   readonly rules: readonly WrittenRule[];
@@ -68,25 +78,28 @@ export interface PlacementPolicy {
   readonly name: string;
   readonly at: Place;
   readonly rules: readonly WrittenRule[];
-  /** The names of the tables that the file attaches the policy to as a whole, without their databases. */
+  /** The tables that use the policy for the whole table, and not only for a partition. The names omit the database. */
   readonly tables: readonly string[];
   /** The `SURVIVAL_PREFERENCES`, coarse to fine. They are the location labels of all the policy's rules. */
   readonly survivalPreferences: readonly PlacedWord[];
 
-  /** The empty place after the policy's last option. */
+  /** The empty range after the policy's last option, where another option can be inserted. */
   readonly end: Place;
 }
 
-/** An object that a policy can be attached to. `name` is as written, with or without its database. */
+/** An object that a policy can be attached to. Its `name` is spelled as in the file, with or without the database. */
 export interface PolicyTarget {
   readonly kind: 'TABLE' | 'DATABASE' | 'RANGE';
   readonly name: string;
-  /** The parts of `name`, if one of them contains a dot. */
+  /**
+   * The database and the table as separate names. Present only if either name contains a dot, so that `name` cannot be
+   * split.
+   */
   readonly parts?: readonly string[];
   readonly partition?: string;
 }
 
-/** A `PLACEMENT POLICY = p` clause. `policy` is undefined for `DEFAULT`. */
+/** A `PLACEMENT POLICY = p` clause, which attaches a policy to a target. `policy` is undefined for `DEFAULT`. */
 export interface Attachment {
   readonly policy: PlacedWord | undefined;
   readonly target: PolicyTarget | undefined;
@@ -96,7 +109,7 @@ export interface Attachment {
 export interface Placement {
   readonly ruleFiles: readonly RuleFile[];
   readonly policies: readonly PlacementPolicy[];
-  /** In the order of the files. */
+  /** The clauses that attach policies, in the order of the files. */
   readonly attachments: readonly Attachment[];
   readonly words: readonly LabelWord[];
 }

@@ -1,3 +1,5 @@
+/** Defines the sets of Pods in a Kubernetes manifest, and how they are scheduled. */
+
 import type { Role } from '../../base/facts/roles';
 import type { MapNode, Place, ScalarNode } from '../../base/text/tree/node';
 
@@ -8,9 +10,9 @@ export interface PodSet {
   readonly name: string;
   /** The ids of its instances. */
   readonly instances: readonly string[];
-  /** The place of the replica count, or else of the token that names the set. */
+  /** The place of the number of Pods (`replicas`). If the manifest omits it, this equals `head`. */
   readonly countAt: Place;
-  /** The token that names the set. */
+  /** The place of the token that names the set. */
   readonly head: Place;
   /** The map that describes the Pods: `spec.tikv`, or a group's `spec.template.spec`. */
   readonly pods: MapNode;
@@ -18,13 +20,16 @@ export interface PodSet {
   readonly spec: MapNode;
   readonly scheduling: Scheduling;
   readonly container: Container;
-  /** The configuration of the Pods. It is present even if the number of Pods is unknown. */
+  /** The server's configuration. It is here as well as in the instances, because a set of unknown size has no instances. */
   readonly config: MapNode | undefined;
-  /** The learner's configuration. Only TiFlash has one. */
+  /** The configuration of the TiKV learner that runs inside TiFlash. Undefined for other roles. */
   readonly learnerConfig: MapNode | undefined;
 }
 
-/** The requests and limits of the server's container, as written. In TiDB Operator v2, one value may be both. */
+/**
+ * The requests and limits of the server's container, as written. In TiDB Operator v2, one YAML value may be both the
+ * request and the limit.
+ */
 export interface Container {
   readonly requests: Amounts;
   readonly limits: Amounts;
@@ -34,18 +39,18 @@ export type Amounts = Readonly<Record<'cpu' | 'memory', ScalarNode | undefined>>
 
 /** What a manifest asks of Kubernetes' scheduler for the Pods of a set. */
 export interface Scheduling {
-  /** The strict spread constraints, which name the Node labels that the Pods are spread over. */
+  /** The topology spread constraints that the scheduler must obey. Each names a Node label to spread the Pods over. */
   readonly spread: readonly Spread[];
-  /** True if anti-affinity or tidb-scheduler keeps the Pods apart. */
+  /** True if any anti-affinity, required or preferred, or tidb-scheduler keeps the Pods apart. */
   readonly apart: boolean;
   /** True if a required anti-affinity selects these Pods, so that no two of them share a Node. */
   readonly mustBeApart: boolean;
   /** The topology keys of the anti-affinity terms that select these Pods. */
   readonly avoided?: readonly TopologyKey[];
   /** The place of the anti-affinity if it is only preferred. Kubernetes ignores it when Nodes are scarce. */
-  readonly wish?: Place;
+  readonly preferredAntiAffinity?: Place;
   /** The place of an anti-affinity that selects none of these Pods, if nothing else keeps them apart. */
-  readonly stray?: Place;
+  readonly ineffectiveAntiAffinity?: Place;
   /** The zones that the Pods may run in, if the manifest names them. */
   readonly zones?: Zones;
 }
@@ -68,6 +73,7 @@ export interface Zones {
   readonly even: boolean;
 }
 
+/** A zone for Pods. It gets Pods in proportion to its `weight`. */
 export interface Zone {
   readonly name: string;
   readonly at: Place;

@@ -9,7 +9,7 @@ import type { Sourced } from './source';
 /** PD's state of a store. It is `Disconnected` after 20 s without a heartbeat, and `Down` after `max-store-down-time`. */
 export type RunningStoreState = 'Up' | 'Offline' | 'Tombstone' | 'Disconnected' | 'Down';
 
-/** Further status fields of a store, from its heartbeat and PD's records. Dumps of old versions lack some of them. */
+/** The further status fields of a store, which mirror those of `pd-ctl store`. Dumps of old versions lack some of them. */
 export interface RunningStatus {
   readonly nodeState?: NodeState;
   /** The time of the last heartbeat, in milliseconds since 1970. */
@@ -38,10 +38,11 @@ export interface RunningStore {
   readonly capacityBytes?: Sourced<number>;
   readonly availableBytes?: Sourced<number>;
   readonly usedBytes?: Sourced<number>;
+  /** The number of leaders on the store. `regions` is the number of its Regions. */
   readonly leaders?: number;
   readonly regions?: number;
   readonly status: RunningStatus;
-  /** The place of the address's value. */
+  /** The place of the store's address in the dump. `stateAt` is the place of its state. */
   readonly at: Place;
   readonly stateAt: Place;
 }
@@ -50,17 +51,21 @@ export interface RunningStore {
 export const peerRoles = ['voter', 'learner', 'incoming', 'demoting', 'witness'] as const;
 export type PeerRole = (typeof peerRoles)[number];
 
-/** The Regions of a dump as columns, since there may be millions. */
+/** The Regions of a dump. There may be millions, so each field is an array with one element for each Region or peer. */
 export interface RunningRegions {
   readonly count: number;
   readonly ids: Float64Array;
   /** The text of the dump and the offset of each Region's object in it, for reading fields that are not stored here. */
   readonly text: LongText;
   readonly offsets: Float64Array;
-  /** The peers of Region r have the indexes from `starts[r]` up to, but not including, `starts[r + 1]`. */
+  /**
+   * The peers of the Region with the index `r` have the indexes from `starts[r]` up to, but not including,
+   * `starts[r + 1]`.
+   */
   readonly starts: Uint32Array;
-  /** The store id of each peer, and the index of its role in `peerRoles`. */
+  /** The store id of each peer. */
   readonly stores: Float64Array;
+  /** The role of each peer, as an index into `peerRoles`. */
   readonly roles: Uint8Array;
   readonly place: Place;
 }
@@ -70,9 +75,9 @@ export interface RunningMember {
   readonly name: string;
   /** The host and port of the member's first client URL, such as `10.0.1.1:2379`. */
   readonly address: string;
-  /** Only `pd-ctl health` gives it. */
+  /** Whether the member is healthy. Undefined without a dump of `pd-ctl health`. */
   readonly isHealthy?: boolean;
-  /** Only `pd-ctl member` gives it. */
+  /** Set for the PD leader, if there is a dump of `pd-ctl member`. */
   readonly isLeader?: true;
   readonly at: Place;
 }
@@ -88,9 +93,9 @@ export interface RunningState {
   readonly regions?: RunningRegions;
   /** The names of the paused schedulers, such as `balance-leader-scheduler`. */
   readonly pausedSchedulers?: readonly string[];
-  /** The store ids in a scheduler's own configuration, by its type. */
+  /** The ids of the stores that a scheduler such as evict-leader is configured for, by the scheduler's type. */
   readonly schedulerStores?: Readonly<Record<string, readonly number[] | undefined>>;
-  /** The place of PD's reply that placement rules are disabled. */
+  /** The place of PD's reply that placement rules are disabled, if a dump has that reply. */
   readonly rulesOff?: Place;
   /** The place for findings about the dumps as a whole. */
   readonly place: Place;

@@ -1,24 +1,31 @@
-/** Finds the stores that share a disk. They compete for its space, and each reports the same free space to PD. */
 import type { Instance } from './cluster';
 import type { RunningStore } from './running';
 
+/** Returns PD's record of a store from the dumps, or undefined if there is none. */
 type RunningOf = (instance: Instance) => RunningStore | undefined;
 
-/** Returns, for each store, the index of the first store on the same disk. */
-export function disksOf(instances: readonly Instance[], runningOf: RunningOf): readonly number[] {
-  const onMachine = new Map<string, readonly number[]>();
-  return instances.map((instance, at) => {
+/**
+ * Returns, for each store, the index of the first store on the same disk. Stores that share a disk compete for its
+ * space, and each reports the same free space to PD.
+ */
+export function diskIndexesOf(instances: readonly Instance[], runningOf: RunningOf): readonly number[] {
+  const indexesByMachine = new Map<string, readonly number[]>();
+  return instances.map((instance, index) => {
     const machine = instance.host?.value ?? instance.id;
-    const before = onMachine.get(machine) ?? [];
-    onMachine.set(machine, [...before, at]);
-    return before.find((other) => isOneDisk(instance, instances[other], runningOf)) ?? at;
+    const earlierIndexes = indexesByMachine.get(machine) ?? [];
+    indexesByMachine.set(machine, [...earlierIndexes, index]);
+    return earlierIndexes.find((other) => isOneDisk(instance, instances[other], runningOf)) ?? index;
   });
 }
 
+/**
+ * Returns whether two stores of a machine share a disk. The dumps decide if they list both stores, and otherwise the
+ * plan does.
+ */
 function isOneDisk(a: Instance, b: Instance | undefined, runningOf: RunningOf): boolean {
   if (b === undefined) return false;
-  const [inA, inB] = [runningOf(a), runningOf(b)];
-  if (inA !== undefined && inB !== undefined) return reportsOneDisk(inA, inB);
+  const [dumpedA, dumpedB] = [runningOf(a), runningOf(b)];
+  if (dumpedA !== undefined && dumpedB !== undefined) return reportsOneDisk(dumpedA, dumpedB);
   const disk = a.resources.sharedDisk;
   return disk !== undefined && disk === b.resources.sharedDisk;
 }
@@ -27,8 +34,8 @@ function isOneDisk(a: Instance, b: Instance | undefined, runningOf: RunningOf): 
 function reportsOneDisk(a: RunningStore, b: RunningStore): boolean {
   const [capacity, available] = [a.capacityBytes?.value, a.availableBytes?.value];
   if (capacity === undefined || available === undefined || capacity !== b.capacityBytes?.value) return false;
-  const differs = Math.abs(available - (b.availableBytes?.value ?? 0)) > capacity / 100;
-  const held = (a.usedBytes?.value ?? 0) + (b.usedBytes?.value ?? 0);
-  // The factor allows for the small overhead of a file system.
-  return !differs && held > 0 && capacity - available >= held * 0.98;
+  const freeSpaceDiffers = Math.abs(available - (b.availableBytes?.value ?? 0)) > capacity / 100;
+  const dataOfBoth = (a.usedBytes?.value ?? 0) + (b.usedBytes?.value ?? 0);
+  // The occupied space may be up to 2 % less than the stores report, to allow for the file system's accounting.
+  return !freeSpaceDiffers && dataOfBoth > 0 && capacity - available >= dataOfBoth * 0.98;
 }

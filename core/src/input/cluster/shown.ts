@@ -1,4 +1,7 @@
-/** Defines what pasted output other than PD's dumps has shown of a running cluster, and what is still unknown. */
+/**
+ * Defines what is known of a running cluster from pasted output that is not a dump of PD, such as
+ * `tiup cluster display`. "Shown" means that such output has a fact, and "unseen" that it lacks the fact.
+ */
 
 import type { Place } from '../../base/text/tree/node';
 import type { RunningStoreState } from './running';
@@ -14,7 +17,7 @@ export const unseenWords = [
 ] as const;
 export type Unseen = (typeof unseenWords)[number];
 
-/** A node that is not up. */
+/** The state of a node that the output shows as not up. */
 export interface ShownState {
   readonly state: RunningStoreState;
   /** The state as the output spells it, such as `Pending Offline` or `CrashLoopBackOff`. */
@@ -23,11 +26,12 @@ export interface ShownState {
   readonly at: Place;
 }
 
+/** What the pasted output says of one cluster. */
 export interface Shown {
   readonly unseen: ReadonlySet<Unseen>;
   /** The components for which the output shows the state of every node. */
   readonly seenRoles: ReadonlySet<string>;
-  /** The states by instance id. */
+  /** The states of the nodes that are not up, by instance id. */
   readonly states: ReadonlyMap<string, ShownState>;
   /** The id of the PD leader. */
   readonly pdLeader?: string | undefined;
@@ -42,7 +46,7 @@ export function stateOfWord(word: string | undefined): RunningStoreState | undef
   return /^disconnected/i.test(word) ? 'Disconnected' : 'Down';
 }
 
-const bestFirst: readonly (RunningStoreState | undefined)[] = [
+const statesFromBestToWorst: readonly (RunningStoreState | undefined)[] = [
   undefined,
   'Up',
   'Offline',
@@ -51,9 +55,12 @@ const bestFirst: readonly (RunningStoreState | undefined)[] = [
   'Tombstone',
 ];
 
-/** Returns whether `state` is worse than `other`. The worse state wins, as a source may be outdated or miss a fault. */
+/**
+ * Returns whether `state` is worse than `other`. If two sources disagree, callers take the worse state, because
+ * either source may be outdated or may have missed a fault.
+ */
 export function isWorse(state: RunningStoreState | undefined, other: RunningStoreState | undefined): boolean {
-  return bestFirst.indexOf(state) > bestFirst.indexOf(other);
+  return statesFromBestToWorst.indexOf(state) > statesFromBestToWorst.indexOf(other);
 }
 
 /** Returns whether a node in this state serves no requests. */

@@ -1,6 +1,16 @@
 import type { Place } from '../../base/text/tree/node';
 
-/** The source of a value, from the most specific to the least. */
+/**
+ * Where a value comes from, from the most specific source to the least:
+ * - `file`: the value's own key.
+ * - `global`: a shared section of the same file.
+ * - `plan`: the plan.
+ * - `state`: a dump.
+ * - `directive`: a `# regionwise:` comment.
+ * - `setting`: a flag or the tool's settings.
+ * - `default`: a default.
+ * - `derived`: a computation from other values.
+ */
 export type Origin = 'file' | 'global' | 'plan' | 'state' | 'directive' | 'setting' | 'default' | 'derived';
 
 /** A value with its source. `at` is undefined if no file states the value, as for a default. */

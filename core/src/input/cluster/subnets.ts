@@ -14,7 +14,7 @@ export function subnetOf({ host }: Instance): string | undefined {
   return /^(\d+\.\d+\.\d+)\.\d+$/.exec(host?.value ?? '')?.[1];
 }
 
-/** Returns the value of a location label: the instance's own, that of a store on its machine, or the plan's. */
+/** Returns the value of a location label: the instance's own, or else that of a store on its machine, or else the plan's. */
 export function statedValue(
   instance: Instance,
   located: InstanceLocation | undefined,
@@ -25,8 +25,9 @@ export function statedValue(
 }
 
 /**
- * Returns the labels that the `stores` of one subnet share, down to the first level on which they differ. Returns no
- * labels if the subnet has all `storeCount` stores of the cluster.
+ * Returns the labels that the `stores` of one subnet share, from the coarsest level to the last one on which they
+ * agree. Returns no labels if the subnet has all `storeCount` stores of the cluster, because it then says nothing
+ * about location.
  */
 export function sharedLocation(
   stores: readonly Instance[],
@@ -39,34 +40,43 @@ export function sharedLocation(
   if (first === undefined || stores.length === storeCount) return shared;
   for (const level of levels.filter((name) => !isMachineLevel(name))) {
     const value = locationOf(first)?.value(level);
-    if (value === undefined || !stores.every((store) => isSame(locationOf(store)?.value(level), value)))
+    if (
+      value === undefined ||
+      !stores.every((store) => equalsIgnoringCase(locationOf(store)?.value(level), value))
+    )
       break;
     shared.set(level, value);
   }
   return shared;
 }
 
-function isSame(one: string | undefined, other: string): boolean {
+function equalsIgnoringCase(one: string | undefined, other: string): boolean {
   return one === other || one?.toLowerCase() === other.toLowerCase();
 }
 
-/** Returns the missing labels that each machine's subnet suggests, by address. Skips a machine with a conflicting label. */
+/**
+ * Returns, by a machine's address, the labels that it lacks and that the stores of its subnet share. A machine is
+ * skipped if one of its stated labels contradicts those stores.
+ */
 export const locationsBySubnet = remembered((cluster: Cluster): ReadonlyMap<string, Location> => {
-  const where = instanceLocations(cluster);
+  const locations = instanceLocations(cluster);
   const levels = cluster.replication.locationLabels.value;
   const storeCount = cluster.instances.filter(isTiKV).length;
   const guesses = new Map<string, Location>();
-  for (const [subnet, inside] of groupBy(cluster.instances, subnetOf)) {
+  for (const [subnet, subnetInstances] of groupBy(cluster.instances, subnetOf)) {
     if (subnet === undefined) continue;
-    const shared = [...sharedLocation(inside.filter(isTiKV), storeCount, levels, (one) => where.get(one))];
-    const others = inside.filter((one) => !isTiKV(one));
-    for (const [host, own] of groupBy(others, (one) => one.host?.value ?? '')) {
-      const stated = (level: string) => own.map((one) => statedValue(one, where.get(one), level));
-      const lacking = shared.filter(([level]) => stated(level).includes(undefined));
-      const agrees = shared.every(([level, value]) =>
-        stated(level).every((one) => isSame(one ?? value, value)),
+    const sharedLabels = [
+      ...sharedLocation(subnetInstances.filter(isTiKV), storeCount, levels, (one) => locations.get(one)),
+    ];
+    const nonTikvInstances = subnetInstances.filter((one) => !isTiKV(one));
+    for (const [host, hostInstances] of groupBy(nonTikvInstances, (one) => one.host?.value ?? '')) {
+      const statedValues = (level: string) =>
+        hostInstances.map((one) => statedValue(one, locations.get(one), level));
+      const missingLabels = sharedLabels.filter(([level]) => statedValues(level).includes(undefined));
+      const agrees = sharedLabels.every(([level, value]) =>
+        statedValues(level).every((one) => equalsIgnoringCase(one ?? value, value)),
       );
-      if (agrees && lacking.length > 0) guesses.set(host, new Map(lacking));
+      if (agrees && missingLabels.length > 0) guesses.set(host, new Map(missingLabels));
     }
   }
   return guesses;

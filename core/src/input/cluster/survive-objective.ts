@@ -22,12 +22,15 @@ export function surviveLevel(name: string): SurviveLevel {
   return { value: name, unit: isMachineLevel(name) ? 'machine' : 'domain' };
 }
 
-/** The failure to survive if the plan states none. */
+/** The failure to survive if the plan states none. This default depends on what is judged. */
 export const unstatedSurvival = {
-  /** Sizing leaves room for the loss of one store. */
+  /** For capacity: sizing leaves room for the loss of one store. */
   capacity: surviveLevel('store'),
-  /** `design` plans for the loss of one machine, and `rto` and `rpo` are judged for that loss. */
+  /**
+   * For a cluster on machines: the loss of one machine. The `design` command plans for this loss, and the objectives
+   * for recovery time and data loss are judged against it.
+   */
   machines: surviveLevel('host'),
-  /** On Kubernetes the default is one store, because no file says which Pods share a Node. */
+  /** For a cluster on Kubernetes: the loss of one store, because no file says which Pods share a Node. */
   pods: surviveLevel('store'),
 } as const;

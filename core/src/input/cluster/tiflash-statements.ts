@@ -1,4 +1,4 @@
-/** The statements of SQL files that decide which tables have TiFlash replicas. */
+/** Defines the parsed SQL statements that decide which tables have TiFlash replicas. */
 
 import type { Place } from '../../base/text/tree/node';
 import type { PlacedWord } from './placement';
@@ -9,7 +9,10 @@ export interface SqlTableName {
   readonly table: string;
 }
 
-/** A `SET TIFLASH REPLICA count LOCATION LABELS …` clause. The table `*` means all tables that ALTER DATABASE affects. */
+/**
+ * A `SET TIFLASH REPLICA count LOCATION LABELS …` clause of ALTER TABLE or ALTER DATABASE. For ALTER DATABASE, the
+ * table in `name` is `*`.
+ */
 export interface SetReplicas {
   readonly kind: 'table' | 'database';
   readonly name: SqlTableName;
@@ -18,7 +21,10 @@ export interface SetReplicas {
   readonly labels: readonly PlacedWord[];
 }
 
-/** A statement that affects TiFlash replicas. A rename is represented as a `create` with `like`, and then a `drop`. */
+/**
+ * A statement that affects TiFlash replicas. `like` is the table that `CREATE TABLE … LIKE` copies. A rename is
+ * represented as such a copy, followed by a `drop` of the old table.
+ */
 export type TiflashStatement =
   | SetReplicas
   | {
@@ -34,7 +40,7 @@ export function setsReplicas(statement: TiflashStatement): statement is SetRepli
   return statement.kind === 'table' || statement.kind === 'database';
 }
 
-/** Returns what follows `SET TIFLASH REPLICA`. */
+/** Returns the SQL text that follows `SET TIFLASH REPLICA`. */
 export function replicaSetting(count: number, labels: readonly string[]): string {
   if (count === 0 || labels.length === 0) return `${count}`;
   return `${count} LOCATION LABELS ${labels.map((key) => JSON.stringify(key)).join(', ')}`;

@@ -1,4 +1,4 @@
-/** Finds the maps that configure a component, for TiUP and for TiDB Operator. */
+/** Finds the YAML maps that hold a component's settings, in a TiUP topology or a TiDB Operator manifest. */
 
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap, mapAt } from '../../base/text/tree/walk';
@@ -14,7 +14,7 @@ export function componentMaps(
   return [...new Set(maps)].filter((map) => map !== undefined);
 }
 
-/** Returns `server_configs.<component>` of a TiUP topology. */
+/** Returns the settings that all instances of a component share: `server_configs.<component>` of a TiUP topology. */
 export function sharedConfig(cluster: Cluster, component: string): MapNode | undefined {
   return mapAt(asMap(cluster.root), 'server_configs', component);
 }

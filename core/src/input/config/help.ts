@@ -1,4 +1,7 @@
-/** Collects the facts about a configuration key for hovers and completion. The editor code turns them into text. */
+/**
+ * Collects the facts about a configuration key for hovers and completion. They come from the settings catalogue,
+ * which lists the known keys of every release. The editor code turns the facts into text.
+ */
 
 import { present } from '../../base/collections/present';
 import { parseVersion } from '../../base/facts/versions';
@@ -24,23 +27,29 @@ export interface ConfigHelp {
   readonly type: ConfigType;
   /** What the setting does. Undefined if the catalogue has only its name. */
   readonly meaning?: Template;
-  /** The default in this version. Null if the server computes it at start-up, as `derived` explains. */
+  /** The default in this version. Null if the server computes the default at start-up. */
   readonly fallback: ConfigDefault;
+  /** Describes how the server computes the default, if it does. */
   readonly derived?: Template;
   readonly unit?: Template;
   /** The bounds as text, such as `1 … 16384`. */
   readonly bounds?: Template;
+  /** The valid values of an enumerated setting. */
   readonly allowed?: readonly string[];
+  /** The release that introduced the key. */
   readonly since?: string;
+  /** The release that deprecated the key. */
   readonly deprecated?: string;
+  /** The release that removed the key. */
   readonly removed?: string;
   readonly replacedBy?: Template;
-  /** Undefined if the version is unknown. */
+  /** Whether this version has the key. Undefined if the version is unknown. */
   readonly presence?: Presence;
   /** How a change of the setting takes effect. Omitted for completion candidates, to keep completion fast. */
   readonly change?: SettingClass | undefined;
   /** True if PD reads the setting from the file only when the cluster is created. */
   readonly persisted: boolean;
+  /** True if the key is undocumented and meant for developers. */
   readonly hidden: boolean;
 }
 
@@ -61,37 +70,42 @@ export function configCandidates(
   version: string,
 ): readonly ConfigHelp[] {
   const prefix = section === '' ? '' : `${section}.`;
-  const own = [...configKeys(component).values()];
-  const inherited = component === 'tiflash-learner' ? [...configKeys('tikv').values()] : [];
-  const isKnown = parseVersion(version) !== undefined;
-  const offered = [...own, ...inherited.filter(({ key }) => !configKeys(component).has(key))].filter(
+  const componentKeys = [...configKeys(component).values()];
+  // TiFlash's learner is an embedded TiKV, so it also has TiKV's keys.
+  const inheritedKeys = component === 'tiflash-learner' ? [...configKeys('tikv').values()] : [];
+  const isVersionKnown = parseVersion(version) !== undefined;
+  const offeredKeys = [
+    ...componentKeys,
+    ...inheritedKeys.filter(({ key }) => !configKeys(component).has(key)),
+  ].filter(
     (key) =>
       key.key.startsWith(prefix) &&
       !key.hidden &&
       key.deprecated(version) === undefined &&
-      (!isKnown || key.presence(version) === 'present'),
+      (!isVersionKnown || key.presence(version) === 'present'),
   );
-  return [...new Set(offered)].map((key) => helpOf(key, version));
+  return [...new Set(offeredKeys)].map((key) => helpOf(key, version));
 }
 
 function helpOf(key: ConfigKey, version: string): ConfigHelp {
-  const text = (english: string | undefined) => (english === undefined ? undefined : catalogueText(english));
+  const templateOf = (english: string | undefined) =>
+    english === undefined ? undefined : catalogueText(english);
   const isBounded = key.min !== undefined || key.max !== undefined;
   return present<ConfigHelp>({
     component: key.component,
     key: key.key,
     type: key.type,
-    meaning: text(key.meaning),
+    meaning: templateOf(key.meaning),
     fallback: key.fallback(version),
-    derived: text(key.derived),
-    unit: text(key.unit),
+    derived: templateOf(key.derived),
+    unit: templateOf(key.unit),
     bounds: isBounded ? boundsText(key) : undefined,
     allowed: allowedWords(key, version),
     since: key.since,
-    // A deprecation in a later release counts too, because it matters for an upgrade.
+    // The empty version stands for any release. A later deprecation counts too, because it matters for an upgrade.
     deprecated: key.deprecated(version) ?? key.deprecated(''),
     removed: key.removed,
-    replacedBy: text(key.replacedBy),
+    replacedBy: templateOf(key.replacedBy),
     presence: parseVersion(version) && key.presence(version),
     persisted: key.persisted,
     hidden: key.hidden,

@@ -8,37 +8,43 @@ import { type ConfigComponent, configKey } from '../schemas/config/catalogue';
 import { sharedConfig } from './component-maps';
 import { configContextOf } from './maps';
 
-/** The lookups for one instance. Each returns undefined if the default depends on the machine or the value is unreadable. */
+/**
+ * The lookups for one instance. `path` is a dotted key. A lookup returns undefined if the default depends on the
+ * machine or the value is unreadable.
+ */
 export interface InstanceSettings {
   readonly version: string;
   /** Returns the value in the files, without falling back to the default. */
   readonly stated: (path: string) => string | undefined;
+  /** Returns the value as text. */
   readonly word: (path: string) => string | undefined;
+  /** Returns the items of a list as text. */
   readonly words: (path: string) => readonly string[];
   /** Returns a plain number, or a size in bytes. */
   readonly amount: (path: string) => number | undefined;
 }
 
-/** Returns a function that gives an instance's settings, or the component's shared settings for undefined. */
+/** Returns a function that gives an instance's settings. Without an instance, that function gives the shared settings. */
 export function instanceSettings(
   cluster: Cluster,
   component: ConfigComponent,
 ): (instance: Instance | undefined) => InstanceSettings {
   const { version } = configContextOf(cluster, component);
-  const shared = sharedConfig(cluster, component);
-  const fallback = (path: string) => configKey(component, path)?.fallback(version) ?? undefined;
+  const sharedSettings = sharedConfig(cluster, component);
+  const defaultAt = (path: string) => configKey(component, path)?.fallback(version) ?? undefined;
   return (instance) => {
-    const node = (path: string) => (findPath(asMap(instance?.config), path) ?? findPath(shared, path))?.value;
-    const stated = (path: string) => asScalar(node(path))?.text;
-    const word = (path: string) => stated(path) ?? fallback(path)?.toString();
+    const yamlNodeAt = (path: string) =>
+      (findPath(asMap(instance?.config), path) ?? findPath(sharedSettings, path))?.value;
+    const stated = (path: string) => asScalar(yamlNodeAt(path))?.text;
+    const word = (path: string) => stated(path) ?? defaultAt(path)?.toString();
     return {
       version,
       stated,
       word,
       words: (path) =>
-        asSequence(node(path))?.items.map((item) => asScalar(item)?.text ?? '') ??
-        [fallback(path) ?? []].flat().map(String),
-      amount: (path) => amountIn(stated(path)) ?? amountIn(fallback(path)?.toString()),
+        asSequence(yamlNodeAt(path))?.items.map((item) => asScalar(item)?.text ?? '') ??
+        [defaultAt(path) ?? []].flat().map(String),
+      amount: (path) => amountIn(stated(path)) ?? amountIn(defaultAt(path)?.toString()),
     };
   };
 }

@@ -7,10 +7,11 @@ import { asMap, asScalar, find, mapAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../cluster/cluster';
 import { type ConfigComponent, configComponents } from '../schemas/config/catalogue';
 
+/** One YAML map of settings, with the facts that are needed to check it. It is not a Kubernetes ConfigMap. */
 export interface ConfigMap {
   readonly component: ConfigComponent;
   readonly map: MapNode;
-  /** Empty if the program's own version is unknown. */
+  /** The program's version. Empty if the program has its own version numbers and no file states one. */
   readonly version: string;
   /** True if no file states the version, so that the version is a guess. */
   readonly guessed: boolean;
@@ -22,33 +23,41 @@ export interface ConfigMap {
 
 /** Returns the file's own configuration maps without duplicates: the shared maps, and then those of single instances. */
 export const configMapsOf = remembered((cluster: Cluster): readonly ConfigMap[] => {
-  const judges = new Map(
+  const contexts = new Map(
     configComponents.map((component) => [component, configContextOf(cluster, component)]),
   );
-  const judged = (component: ConfigComponent | undefined, node: YamlNode | undefined): ConfigMap[] => {
-    const [map, judge] = [asMap(node), component && judges.get(component)];
-    return component === undefined || map === undefined || judge === undefined
+  const toConfigMaps = (component: ConfigComponent | undefined, node: YamlNode | undefined): ConfigMap[] => {
+    const [map, context] = [asMap(node), component && contexts.get(component)];
+    return component === undefined || map === undefined || context === undefined
       ? []
-      : [kept(component, map, judge)];
+      : [cachedConfigMap(component, map, context)];
   };
-  const ownMaps = ({ role, config, learnerConfig }: Pick<Instance, 'role' | 'config' | 'learnerConfig'>) =>
-    judged(componentOfRole(role), config).concat(judged('tiflash-learner', learnerConfig));
-  const all = concat([
-    ...(asMap(sharedOf(cluster))?.pairs ?? []).map(({ key, value }) =>
-      judged(componentOfSection(key.text), value),
+  const mapsOfInstance = ({
+    role,
+    config,
+    learnerConfig,
+  }: Pick<Instance, 'role' | 'config' | 'learnerConfig'>) =>
+    toConfigMaps(componentOfRole(role), config).concat(toConfigMaps('tiflash-learner', learnerConfig));
+  const allMaps = concat([
+    ...(asMap(serverConfigsOf(cluster))?.pairs ?? []).map(({ key, value }) =>
+      toConfigMaps(componentOfSection(key.text), value),
     ),
-    concat(eachInstance(cluster.instances, JSON.stringify([...judges.values()]), ownMaps)),
-    // Include Pod sets whose replica count is missing or 0, because their settings can still be wrong.
-    ...(cluster.kubernetes?.podSets ?? []).map(ownMaps),
+    concat(mapInstancesCached(cluster.instances, JSON.stringify([...contexts.values()]), mapsOfInstance)),
+    // A Pod set (the Pods of one component) without replicas has no instances, but its settings can still be wrong.
+    ...(cluster.kubernetes?.podSets ?? []).map(mapsOfInstance),
   ]);
   const seen = new Set<MapNode>();
-  return all.filter(({ map }) => !seen.has(map) && seen.add(map));
+  return allMaps.filter(({ map }) => !seen.has(map) && seen.add(map));
 });
 
-const eachInstance = rememberedEach<Instance, readonly ConfigMap[]>();
+/** Caches the maps of each instance. Its second argument encodes the contexts, so a changed context clears the cache. */
+const mapInstancesCached = rememberedEach<Instance, readonly ConfigMap[]>();
 
-/** Returns `server_configs`. A scale-out file has none of its own; the settings of its base are checked in the base. */
-function sharedOf(cluster: Cluster): YamlNode | undefined {
+/**
+ * Returns `server_configs`, the shared settings. Returns undefined for a scale-out file, because the shared settings
+ * are checked in the topology that the file extends.
+ */
+function serverConfigsOf(cluster: Cluster): YamlNode | undefined {
   if (cluster.kind !== 'tiup' && cluster.kind !== 'tiup-meta') return undefined;
   return find(asMap(cluster.root), 'server_configs')?.value;
 }
@@ -62,22 +71,23 @@ export function componentOfRole(role: Role): ConfigComponent | undefined {
   return configComponents.find((component) => component === role);
 }
 
-const byMap = new WeakMap<MapNode, readonly ConfigMap[]>();
-
 /**
- * Returns the cached `ConfigMap` if nothing changed, so that caches keyed by it stay valid. Two are cached for each
- * map, because a rule may run for a second version.
+ * The two newest `ConfigMap`s of each YAML map. Two are kept, because a rule may check the same map against a second
+ * version of the program.
  */
-function kept(component: ConfigComponent, map: MapNode, judge: ConfigContext): ConfigMap {
-  const before = byMap.get(map) ?? [];
-  const same = before.find((one) => one.component === component && isSame(one, judge));
-  if (same !== undefined) return same;
-  const config = { component, map, ...judge };
-  byMap.set(map, [config, ...before.slice(0, 1)]);
+const configMapCache = new WeakMap<MapNode, readonly ConfigMap[]>();
+
+/** Returns the cached `ConfigMap` if its context is unchanged, so that other caches keyed by that object stay valid. */
+function cachedConfigMap(component: ConfigComponent, map: MapNode, context: ConfigContext): ConfigMap {
+  const cachedMaps = configMapCache.get(map) ?? [];
+  const unchanged = cachedMaps.find((one) => one.component === component && isSameContext(one, context));
+  if (unchanged !== undefined) return unchanged;
+  const config = { component, map, ...context };
+  configMapCache.set(map, [config, ...cachedMaps.slice(0, 1)]);
   return config;
 }
 
-function isSame(a: ConfigContext, b: ConfigContext): boolean {
+function isSameContext(a: ConfigContext, b: ConfigContext): boolean {
   return (
     a.version === b.version &&
     a.guessed === b.guessed &&
@@ -86,27 +96,28 @@ function isSame(a: ConfigContext, b: ConfigContext): boolean {
   );
 }
 
+/** The version and the deployer against which a component's settings are checked. */
 type ConfigContext = Omit<ConfigMap, 'component' | 'map'>;
 
-/** Returns the version and the deployer against which a component's settings are checked. */
+/** Returns a component's context. The component's own version overrides the cluster's version. */
 export function configContextOf(cluster: Cluster, component: ConfigComponent): ConfigContext {
-  const own = ownVersion(cluster, component);
-  // TiProxy has its own version numbers.
-  const version = own ?? (component === 'tiproxy' ? '' : cluster.version.value);
+  const componentVersion = componentVersionOf(cluster, component);
+  // TiProxy has its own version numbers, so the cluster's version does not apply to it.
+  const version = componentVersion ?? (component === 'tiproxy' ? '' : cluster.version.value);
   return {
     version,
-    guessed: own === undefined && cluster.version.origin === 'default',
+    guessed: componentVersion === undefined && cluster.version.origin === 'default',
     deployer: cluster.kind.startsWith('tiup') ? 'tiup' : 'operator',
     deployed: cluster.kind === 'tiup-meta',
   };
 }
 
 /** Returns a component's own version: `component_versions.tikv` in TiUP, or `spec.tikv.version` in a manifest. */
-function ownVersion(cluster: Cluster, component: ConfigComponent): string | undefined {
+function componentVersionOf(cluster: Cluster, component: ConfigComponent): string | undefined {
   const root = asMap(cluster.root);
   const name = component === 'tiflash-learner' ? 'tiflash' : component;
-  const inTiUP = find(mapAt(root, 'component_versions'), name === 'ticdc' ? 'cdc' : name);
-  const part = mapAt(root, 'spec', name);
-  const text = asScalar((inTiUP ?? find(part, 'version'))?.value)?.text;
+  const tiupPair = find(mapAt(root, 'component_versions'), name === 'ticdc' ? 'cdc' : name);
+  const manifestSection = mapAt(root, 'spec', name);
+  const text = asScalar((tiupPair ?? find(manifestSection, 'version'))?.value)?.text;
   return text === undefined || text === '' ? undefined : text;
 }

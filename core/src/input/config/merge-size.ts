@@ -9,15 +9,18 @@ const mib = 1024 ** 2;
 
 /** Returns the size in bytes up to which PD merges Regions of different tables, or undefined if that is disabled. */
 export function mergeBytes(cluster: Cluster): number | undefined {
-  const running = cluster.running?.state.config;
-  const maps = [...(running === undefined ? [] : [running]), ...componentMaps(cluster, 'pd')];
-  const text = (key: string) =>
+  const dumpedConfig = cluster.running?.state.config;
+  // The configuration of the running PD, from a dump, overrides the files.
+  const maps = [...(dumpedConfig === undefined ? [] : [dumpedConfig]), ...componentMaps(cluster, 'pd')];
+  const scheduleSetting = (key: string) =>
     maps
       .map((map) => asScalar(findPath(map, `schedule.${key}`)?.value)?.text)
       .find((text) => text !== undefined);
-  if (booleanOf(text('enable-cross-table-merge') ?? 'true') === false) return undefined;
-  const stated = text('max-merge-region-size');
-  const bytes = stated === undefined ? Number.NaN : Number(stated) * mib;
-  const inForce = Number.isFinite(bytes) ? bytes : defaultMergeBytes(cluster.version.value);
-  return inForce > 0 ? inForce : undefined;
+  if (booleanOf(scheduleSetting('enable-cross-table-merge') ?? 'true') === false) return undefined;
+  const statedMib = scheduleSetting('max-merge-region-size');
+  const statedBytes = statedMib === undefined ? Number.NaN : Number(statedMib) * mib;
+  const effectiveBytes = Number.isFinite(statedBytes)
+    ? statedBytes
+    : defaultMergeBytes(cluster.version.value);
+  return effectiveBytes > 0 ? effectiveBytes : undefined;
 }

@@ -6,17 +6,23 @@
 import { atLeast } from '../../base/facts/versions';
 import type { Resolved } from '../../base/text/tree/scalar';
 import type { ConfigEntry } from '../formats/keys';
-import { tomlHostOf } from '../formats/operator/config/config';
+import { tomlSourceScalarOf } from '../formats/operator/config/config';
 import { type ConfigKey, configKey, configKeys } from '../schemas/config/catalogue';
 import { refusesRange } from '../schemas/config/reactions';
 import type { ConfigMap } from './maps';
 
-/** Returns whether PD receives the values with their written types. TiDB Operator converts the values of a YAML map. */
+/**
+ * Returns whether PD receives the values with the types in which they are written. That holds under TiUP and for TOML
+ * text in a manifest. It does not hold for a YAML map in a manifest, because TiDB Operator converts those values.
+ */
 export function reachesPdAsWritten({ component, deployer, map }: ConfigMap): boolean {
-  return component === 'pd' && (deployer === 'tiup' || tomlHostOf(map) !== undefined);
+  return component === 'pd' && (deployer === 'tiup' || tomlSourceScalarOf(map) !== undefined);
 }
 
-/** Returns whether PD decodes a key. It skips keys that its version lacks, and `enable-grpc-gateway` has no TOML name. */
+/**
+ * Returns whether PD decodes a key. PD skips keys that its version lacks. It also skips `enable-grpc-gateway`, whose
+ * Go field has no TOML name.
+ */
 export function isDecodedByPd(key: ConfigKey, { version }: ConfigMap): boolean {
   return key.presence(version) === 'present' && key.key !== 'enable-grpc-gateway';
 }
@@ -26,12 +32,13 @@ export function needsDecimalPoint({ type }: ConfigKey, config: ConfigMap): boole
   return type === 'float' && reachesPdAsWritten(config) && !atLeast(config.version, 'v26.3.0');
 }
 
-/** Returns whether a section of PD's configuration, such as `log.file`, has a value instead of keys. */
+/** Returns whether a section of PD's configuration, such as `log.file`, is given a value although it needs keys. */
 export function isPdSectionWithValue({ key, value }: ConfigEntry, config: ConfigMap): boolean {
   if (!reachesPdAsWritten(config) || value?.kind === 'map' || configKey('pd', key) !== undefined)
     return false;
   return [...configKeys('pd').values()].some(
-    (known) => known.key.startsWith(`${key}.`) && known.presence(config.version) === 'present',
+    (catalogueKey) =>
+      catalogueKey.key.startsWith(`${key}.`) && catalogueKey.presence(config.version) === 'present',
   );
 }
 
@@ -40,35 +47,38 @@ export function isPdSize(text: string): boolean {
   return /^\d+(?:\.\d+)? ?[kmgtp]?i?b?$/i.test(text);
 }
 
-/** Returns why PD cannot decode a value, `none` if it can, or undefined if PD behaves like the other programs. */
+/**
+ * Returns why PD cannot decode a value: it has the wrong `type`, or an invalid `unit`. Returns `none` if PD can
+ * decode it. Returns undefined if PD has no special behaviour for the value, so that the general rules apply.
+ */
 export function faultInPd(
-  found: Resolved,
+  scalar: Resolved,
   key: ConfigKey,
   config: ConfigMap,
 ): 'type' | 'unit' | 'none' | undefined {
-  const isNumber = found.type === 'integer' || found.type === 'float';
+  const isNumber = scalar.type === 'integer' || scalar.type === 'float';
   switch (key.type) {
     case 'float':
-      if (found.type !== 'integer' || isRefusedRange(found.value, key)) return undefined;
+      // A ratio of 80 is reported for its range elsewhere, and not here for its missing decimal point.
+      if (scalar.type !== 'integer' || isRefusedAsOutOfRange(scalar.value, key)) return undefined;
       return needsDecimalPoint(key, config) ? 'type' : undefined;
     case 'size':
-      // PD's decoder formats a number as text and then parses that text as a size.
-      if (isNumber) return found.value >= 0 ? 'none' : 'unit';
+      // PD's decoder formats a number as text and parses that text as a size, so only a negative number fails.
+      if (isNumber) return scalar.value >= 0 ? 'none' : 'unit';
       return undefined;
     case 'duration':
-      return found.type === 'float' || (found.type === 'string' && found.value === '') ? 'unit' : undefined;
+      return scalar.type === 'float' || (scalar.type === 'string' && scalar.value === '')
+        ? 'unit'
+        : undefined;
     case 'enum':
-      return isNumber || (found.type === 'boolean' && !key.enum?.includes('true')) ? 'type' : undefined;
+      return isNumber || (scalar.type === 'boolean' && !key.enum?.includes('true')) ? 'type' : undefined;
     default:
       return undefined;
   }
 }
 
-/**
- * Returns whether PD rejects a value's range. A ratio of 80 is reported for its range, not for its missing decimal
- * point.
- */
-function isRefusedRange(value: number, { key, min, max }: ConfigKey): boolean {
+/** Returns whether a value is outside the key's bounds, and PD refuses to start because of that. */
+function isRefusedAsOutOfRange(value: number, { key, min, max }: ConfigKey): boolean {
   const isOutside = (typeof min === 'number' && value < min) || (typeof max === 'number' && value > max);
   return isOutside && refusesRange('pd', key);
 }

@@ -13,9 +13,10 @@ export function regionSplitBytes(cluster: Cluster): number {
 
 /** Returns the split size that the files set, in bytes, or undefined if they set none. */
 export function statedSplitBytes(cluster: Cluster): number | undefined {
-  // All stores should have the same value, so only the first is read. Its own setting overrides the shared setting.
-  const first = cluster.instances.find(({ role }) => role === 'tikv');
-  return splitBytesIn(asMap(first?.config)) ?? splitBytesIn(sharedConfig(cluster, 'tikv'));
+  // All stores should have the same value, so only the first store is read. Its own setting overrides the shared
+  // setting.
+  const firstTikv = cluster.instances.find(({ role }) => role === 'tikv');
+  return splitBytesIn(asMap(firstTikv?.config)) ?? splitBytesIn(sharedConfig(cluster, 'tikv'));
 }
 
 function splitBytesIn(map: MapNode | undefined): number | undefined {

@@ -1,27 +1,31 @@
-/** Returns whether two values of a setting are equivalent, such as `1h` and `60m`, or `zone,host` and `[zone, host]`. */
 import type { YamlNode } from '../../base/text/tree/node';
 import { asScalar, resolve } from '../../base/text/tree/walk';
 import type { ConfigMap } from './maps';
 import type { Setting } from './setting';
 import { amountOfText } from './value';
 
+/**
+ * Returns whether two values of a setting are equivalent, such as `1h` and `60m`, or `zone,host` and `[zone, host]`.
+ * A value that has no text form, such as a map, cannot be compared and counts as equivalent.
+ */
 export function sameValue({ entry, key }: Setting, other: YamlNode, config: ConfigMap): boolean {
-  const [one, two] = [valueText(entry.value), valueText(other)];
-  if (one === undefined || two === undefined) return true;
-  if (one === two) return true;
-  const [a, b] = [amountOfText(one, key, config), amountOfText(two, key, config)];
-  if (a !== undefined && b !== undefined) return a === b;
-  return one.toLowerCase() === two.toLowerCase() && key.type !== 'string' && key.type !== 'string[]';
+  const [text, otherText] = [valueText(entry.value), valueText(other)];
+  if (text === undefined || otherText === undefined) return true;
+  if (text === otherText) return true;
+  const [amount, otherAmount] = [amountOfText(text, key, config), amountOfText(otherText, key, config)];
+  if (amount !== undefined && otherAmount !== undefined) return amount === otherAmount;
+  // Case matters only in free text.
+  return text.toLowerCase() === otherText.toLowerCase() && key.type !== 'string' && key.type !== 'string[]';
 }
 
 /** Returns a scalar's text, or a list's items joined by commas. Returns undefined for a map. */
 export function valueText(node: YamlNode | undefined): string | undefined {
-  const found = resolve(node);
-  if (found?.kind === 'scalar')
-    return found.text
+  const resolvedNode = resolve(node);
+  if (resolvedNode?.kind === 'scalar')
+    return resolvedNode.text
       .split(',')
       .map((part) => part.trim())
       .join(',');
-  if (found?.kind !== 'sequence') return undefined;
-  return found.items.map((item) => asScalar(item)?.text ?? '').join(',');
+  if (resolvedNode?.kind !== 'sequence') return undefined;
+  return resolvedNode.items.map((item) => asScalar(item)?.text ?? '').join(',');
 }

@@ -1,4 +1,4 @@
-/** Pairs each setting of a configuration map with its key's entry in the catalogue. */
+/** Pairs each setting of a configuration map with its definition in the catalogue, which lists all known keys. */
 
 import { remembered } from '../../base/collections/remembered';
 import { atLeast, oldestKnown, parseVersion } from '../../base/facts/versions';
@@ -7,17 +7,19 @@ import { type ConfigKey, configKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
 
 export interface Setting {
+  /** The key and the value as the file has them. */
   readonly entry: ConfigEntry;
+  /** The catalogue's definition of the key. */
   readonly key: ConfigKey;
 }
 
-/** Matches the keys that other rule families check in more detail than the catalogue allows. */
-const judgedElsewhere =
+/** Matches the keys that have dedicated rules, which check more than the catalogue knows. */
+const keysWithDedicatedRules =
   /^(?:server\.labels$|labels$|replication\.(?:location-labels|isolation-level|max-replicas)$|flash\.(?:disaggregated_mode|service_addr)$|storage\.s3(?:\.|$))/;
 
-/** Returns the settings with a known key, except those that another rule family checks. */
+/** Returns the settings with a known key, except those that have dedicated rules. */
 export const settingsOf = remembered((config: ConfigMap): readonly Setting[] =>
-  allSettingsOf(config).filter(({ entry }) => !judgedElsewhere.test(entry.key)),
+  allSettingsOf(config).filter(({ entry }) => !keysWithDedicatedRules.test(entry.key)),
 );
 
 /** Returns the settings with a known key, except those inside maps that accept any key. */
@@ -25,21 +27,24 @@ export function allSettingsOf(config: ConfigMap): readonly Setting[] {
   const settings: Setting[] = [];
   for (const entry of configEntries(config.map)) {
     const key = configKey(config.component, entry.key);
-    if (key === undefined || isFree(config, entry.key)) continue;
+    if (key === undefined || isInFreeFormMap(config, entry.key)) continue;
     settings.push({ entry, key });
   }
   return settings;
 }
 
 /** Returns whether a key is inside a map that accepts any key, such as labels, schedulers or store limits. */
-export function isFree(config: ConfigMap, key: string): boolean {
+export function isInFreeFormMap(config: ConfigMap, key: string): boolean {
   for (let dot = key.lastIndexOf('.'); dot > 0; dot = key.lastIndexOf('.', dot - 1)) {
     if (configKey(config.component, key.slice(0, dot))?.type === 'object') return true;
   }
   return false;
 }
 
-/** Returns whether the version predates the catalogue, so its keys and values may differ. TiProxy has its own versions. */
+/**
+ * Returns whether the version is older than the catalogue, so that its keys and values may differ. This is never true
+ * for TiProxy, whose version numbers are not those of the cluster.
+ */
 export function isBeforeCatalogue({ component, version }: Pick<ConfigMap, 'component' | 'version'>): boolean {
   return component !== 'tiproxy' && !atLeast(version, oldestKnown);
 }

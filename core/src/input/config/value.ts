@@ -1,4 +1,7 @@
-/** Decodes configuration values as each program does. The programs differ in how they parse sizes and durations. */
+/**
+ * Decodes configuration values as each program does. The programs differ in how they parse sizes and durations. A
+ * `ConfigKey` is the definition of a key in the catalogue of known keys, and a `ConfigEntry` is a setting in a file.
+ */
 
 import type { ScalarNode } from '../../base/text/tree/node';
 import { type Resolved, resolveScalar } from '../../base/text/tree/scalar';
@@ -10,17 +13,21 @@ import type { ConfigComponent, ConfigKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
 import { faultInPd, isDecodedByPd, isPdSize } from './pd-decoding';
 
+/** Why a value cannot be decoded: it has the wrong type, or it is a size or a duration with an invalid unit. */
 export type ValueFault = 'type' | 'unit';
 
-const rust: readonly ConfigComponent[] = ['tikv', 'tiflash-learner'];
+const rustComponents: readonly ConfigComponent[] = ['tikv', 'tiflash-learner'];
 
-/** Returns true for TiKV and TiFlash's learner. Rust's decoder is stricter than Go's, and its units differ. */
+/**
+ * Returns true for TiKV and for TiFlash's learner, an embedded TiKV. Their decoder is stricter than Go's, and has
+ * other units.
+ */
 export function isRust({ component }: { readonly component: ConfigComponent }): boolean {
-  return rust.includes(component);
+  return rustComponents.includes(component);
 }
 
-/** Returns the type and value that the deployer's decoder gives a scalar before it writes the component's file. */
-export function resolved(scalar: ScalarNode, { deployer }: ConfigMap): Resolved {
+/** Returns a scalar's type and value as the deployer (TiUP or TiDB Operator) decodes it for the component's file. */
+export function decodeConfigScalar(scalar: ScalarNode, { deployer }: ConfigMap): Resolved {
   return resolveScalar(scalar, deployer === 'tiup' ? 'tiup' : 'kubernetes');
 }
 
@@ -32,21 +39,25 @@ export function faultOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): 
   if (key.type === 'object') return faultOfTable(value, key, config);
   const isList = key.type.endsWith('[]');
   if (value.kind === 'sequence') return isList ? undefined : 'type';
-  // `{PASSWORD}` is a placeholder that happens to be a map.
+  // YAML parses a placeholder such as `{PASSWORD}` as a map without values, so such a map is accepted for a string.
   if (value.kind === 'map') {
-    const isFilled = value.pairs.length > 0 && value.pairs.every((pair) => asScalar(pair.value)?.text);
-    return value.flow && !isFilled && key.type === 'string' ? undefined : 'type';
+    const isMapWithValues = value.pairs.length > 0 && value.pairs.every((pair) => asScalar(pair.value)?.text);
+    return value.flow && !isMapWithValues && key.type === 'string' ? undefined : 'type';
   }
   if (isPlaceholder(value)) return undefined;
-  const found = resolved(value, config);
-  if (found.type === 'null') return undefined;
+  const decoded = decodeConfigScalar(value, config);
+  if (decoded.type === 'null') return undefined;
   if (isList) return 'type';
-  if (config.component === 'tiflash') return faultInTiFlash(found, key);
-  const inPd = config.component === 'pd' ? faultInPd(found, key, config) : undefined;
-  return inPd === 'none' ? undefined : (inPd ?? faultOfScalar(found, key, config));
+  if (config.component === 'tiflash') return faultInTiFlash(decoded, key);
+  const pdFault = config.component === 'pd' ? faultInPd(decoded, key, config) : undefined;
+  // `none` means that PD can decode the value. If `pdFault` is undefined, the general rules apply.
+  return pdFault === 'none' ? undefined : (pdFault ?? faultOfScalar(decoded, key, config));
 }
 
-/** Reports a scalar in place of a table. Some tables of PD and TiFlash also have scalar forms, and are not checked. */
+/**
+ * Reports a scalar where a table is expected. Only the Rust programs and `labels` are checked, because some tables of
+ * PD and TiFlash also have scalar forms.
+ */
 function faultOfTable(
   value: NonNullable<ConfigEntry['value']>,
   { key }: ConfigKey,
@@ -54,7 +65,7 @@ function faultOfTable(
 ): ValueFault | undefined {
   if (value.kind !== 'scalar' || isPlaceholder(value) || !(isRust(config) || key === 'labels'))
     return undefined;
-  return resolved(value, config).type === 'null' ? undefined : 'type';
+  return decodeConfigScalar(value, config).type === 'null' ? undefined : 'type';
 }
 
 /** Returns whether a value is a placeholder, such as `<the number of cores>` or `{{ .Capacity }}`. */
@@ -63,33 +74,33 @@ export function isPlaceholder(scalar: ScalarNode): boolean {
 }
 
 /** Reports letters in a numeric setting. TiFlash parses most values from text, so it accepts everything else. */
-function faultInTiFlash(found: Resolved, { type }: ConfigKey): ValueFault | undefined {
+function faultInTiFlash(decoded: Resolved, { type }: ConfigKey): ValueFault | undefined {
   if (type !== 'int' && type !== 'int|float') return undefined;
-  return found.type === 'string' && /[A-Za-z]/.test(found.value) ? 'type' : undefined;
+  return decoded.type === 'string' && /[A-Za-z]/.test(decoded.value) ? 'type' : undefined;
 }
 
-function faultOfScalar(found: Resolved, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
+function faultOfScalar(decoded: Resolved, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
   switch (key.type) {
     case 'bool':
-      // Some of TiDB's boolean settings also accept text and "null".
-      return found.type === 'boolean' || (config.component === 'tidb' && found.type === 'string')
+      // Some of TiDB's boolean settings also accept text, such as "null".
+      return decoded.type === 'boolean' || (config.component === 'tidb' && decoded.type === 'string')
         ? undefined
         : 'type';
     case 'int':
-      return found.type === 'integer' ? undefined : 'type';
+      return decoded.type === 'integer' ? undefined : 'type';
     case 'float':
     case 'int|float':
-      return found.type === 'integer' || found.type === 'float' ? undefined : 'type';
+      return decoded.type === 'integer' || decoded.type === 'float' ? undefined : 'type';
     case 'size':
-      if (found.type === 'integer') return undefined;
-      if (found.type !== 'string') return 'type';
-      return sizeBytes(found.value, config) === undefined ? 'unit' : undefined;
+      if (decoded.type === 'integer') return undefined;
+      if (decoded.type !== 'string') return 'type';
+      return sizeBytes(decoded.value, config) === undefined ? 'unit' : undefined;
     case 'duration':
-      return takesMilliseconds(key) && found.type === 'integer' && found.value >= 0
+      return takesMilliseconds(key) && decoded.type === 'integer' && decoded.value >= 0
         ? undefined
-        : faultOfDuration(found, config);
+        : faultOfDuration(decoded, config);
     case 'string':
-      return found.type === 'integer' || found.type === 'float' || found.type === 'boolean'
+      return decoded.type === 'integer' || decoded.type === 'float' || decoded.type === 'boolean'
         ? 'type'
         : undefined;
     case 'enum':
@@ -111,37 +122,38 @@ function takesMilliseconds({ component, key }: ConfigKey): boolean {
   );
 }
 
-function faultOfDuration(found: Resolved, config: ConfigMap): ValueFault | undefined {
-  if (found.type === 'boolean') return 'type';
-  if (found.type === 'string') {
-    return found.value === '' || durationMs(found.value, config) !== undefined ? undefined : 'unit';
+function faultOfDuration(decoded: Resolved, config: ConfigMap): ValueFault | undefined {
+  if (decoded.type === 'boolean') return 'type';
+  if (decoded.type === 'string') {
+    return decoded.value === '' || durationMs(decoded.value, config) !== undefined ? undefined : 'unit';
   }
-  const isStrict = isRust(config) || config.component === 'pd';
-  const isNumber = found.type === 'integer' || found.type === 'float';
-  return isStrict && isNumber && (isRust(config) || found.value !== 0) ? 'unit' : undefined;
+  // The Rust programs reject every number without a unit. PD rejects every such number but 0.
+  const needsUnit = isRust(config) || config.component === 'pd';
+  const isNumber = decoded.type === 'integer' || decoded.type === 'float';
+  return needsUnit && isNumber && (isRust(config) || decoded.value !== 0) ? 'unit' : undefined;
 }
 
 /** Parses a size into bytes. TiKV's units are case-sensitive, and PD's are not. */
 export function sizeBytes(text: string, config: ConfigMap): number | undefined {
   if (config.component === 'pd')
     return isPdSize(text) ? parseReadableSize(text.replace(/ib?$/i, '')) : undefined;
-  const isTiKVs = /^\s*[0-9.]+(?:[eE][-+]?[0-9]+)?\s*(?:B|[KMGTPE](?:i?B)?)?\s*$/.test(text);
-  return isRust(config) && !isTiKVs ? undefined : parseReadableSize(text);
+  const hasTiKVSyntax = /^\s*[0-9.]+(?:[eE][-+]?[0-9]+)?\s*(?:B|[KMGTPE](?:i?B)?)?\s*$/.test(text);
+  return isRust(config) && !hasTiKVSyntax ? undefined : parseReadableSize(text);
 }
 
 /**
- * Parses a duration into milliseconds. TiKV accepts days and needs units in descending order. The others use Go's
- * format.
+ * Parses a duration into milliseconds. TiKV accepts days and needs units in descending order. The other programs use
+ * Go's format.
  */
 export function durationMs(text: string, config: ConfigMap): number | undefined {
   if (!isRust(config)) return parseGoDuration(text);
-  const found =
+  const match =
     /^\s*(?:([0-9.]+)d)?(?:([0-9.]+)h)?(?:([0-9.]+)m)?(?:([0-9.]+)s)?(?:([0-9.]+)ms)?(?:([0-9.]+)us)?\s*$/.exec(
       text,
     );
-  if (found === null || text.trim() === '') return undefined;
-  const factors = [86_400_000, 3_600_000, 60_000, 1000, 1, 0.001];
-  const total = factors.reduce((sum, factor, index) => sum + Number(found[index + 1] ?? 0) * factor, 0);
+  if (match === null || text.trim() === '') return undefined;
+  const msPerUnit = [86_400_000, 3_600_000, 60_000, 1000, 1, 0.001];
+  const total = msPerUnit.reduce((sum, factor, index) => sum + Number(match[index + 1] ?? 0) * factor, 0);
   return Number.isNaN(total) ? undefined : total;
 }
 
@@ -149,12 +161,12 @@ export function durationMs(text: string, config: ConfigMap): number | undefined 
 export function amountOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): number | undefined {
   if (entry.value?.kind !== 'scalar' || isPlaceholder(entry.value)) return undefined;
   if (faultOf(entry, key, config) !== undefined) return undefined;
-  const found = resolved(entry.value, config);
-  if (found.type === 'integer' || found.type === 'float') return found.value;
-  return found.type === 'string' ? amountOfText(found.value, key, config) : undefined;
+  const decoded = decodeConfigScalar(entry.value, config);
+  if (decoded.type === 'integer' || decoded.type === 'float') return decoded.value;
+  return decoded.type === 'string' ? amountOfText(decoded.value, key, config) : undefined;
 }
 
-/** Works like `amountOf` for a text, such as a default or a bound in the catalogue. */
+/** Parses a text, such as a default or a bound in the catalogue, into bytes, milliseconds or a plain number. */
 export function amountOfText(text: string, key: ConfigKey, config: ConfigMap): number | undefined {
   if (key.type === 'size') return sizeBytes(text, config);
   if (key.type === 'duration') return durationMs(text, config);

@@ -1,19 +1,22 @@
-/** The codes that the file readers report, with their titles. Rules declare their own codes. */
+/**
+ * The finding codes that the readers of all file formats report, with their titles. The lint rules declare their own
+ * codes.
+ */
 import type { Described } from '../../base/findings/described';
 import { manifestCodes } from './operator/codes';
 import { ruleDescribed } from './pd/rules/codes';
-import { planDescribed } from './plan/codes';
-import { scenarioDescribed } from './scenario/codes';
-import { settingsDescribed } from './settings/codes';
-import { policyDescribed } from './sql/codes';
+import { planCodeDescriptions } from './plan/codes';
+import { scenarioCodeDescriptions } from './scenario/codes';
+import { settingsCodeDescriptions } from './settings/codes';
+import { policyCodeDescriptions } from './sql/codes';
 import { topologyCodes } from './tiup/shape/codes';
 
 export const readerCodes: readonly Described[] = [
   ...topologyCodes,
   ...manifestCodes,
-  ...planDescribed,
-  ...scenarioDescribed,
-  ...settingsDescribed,
+  ...planCodeDescriptions,
+  ...scenarioCodeDescriptions,
+  ...settingsCodeDescriptions,
   ...ruleDescribed,
-  ...policyDescribed,
+  ...policyCodeDescriptions,
 ];

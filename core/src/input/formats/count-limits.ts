@@ -16,31 +16,33 @@ const messages = {
   ),
 };
 
+/** A count that is too large: its place in a file, and the error message. */
 export interface ExceededLimit {
   readonly at: Place;
   readonly message: Message;
 }
 
-/** Returns every count of Pods or replicas that exceeds its limit, in a cluster and in its rules and policies. */
+/** Returns every count of Pods or replicas that exceeds its limit, in a cluster and in its placement rules and policies. */
 export function exceededLimits(cluster: Cluster): ExceededLimit[] {
   const { replication, placement, tiflashStatements = [], kubernetes, place } = cluster;
   const exceeded: ExceededLimit[] = [];
-  const check = (kind: keyof typeof messages, name: string, count: number, at: Place) => {
+  const checkLimit = (kind: keyof typeof messages, name: string, count: number, at: Place) => {
     const limit = limits[kind];
     if (count > limit) exceeded.push({ at, message: message(messages[kind], { name, count, limit }) });
   };
-  check('copies', 'max-replicas', replication.maxReplicas.value, replication.maxReplicas.at ?? place);
+  checkLimit('copies', 'max-replicas', replication.maxReplicas.value, replication.maxReplicas.at ?? place);
   for (const { rule, countAt } of placement?.ruleFiles.flatMap(({ rules }) => rules) ?? [])
-    check('copies', `${rule.groupId}/${rule.id}`, rule.count, countAt);
+    checkLimit('copies', `${rule.groupId}/${rule.id}`, rule.count, countAt);
   for (const { name, rules, at } of placement?.policies ?? []) {
     const count = rules.reduce((sum, { rule }) => sum + rule.count, 0);
-    check('copies', name, count, at);
+    checkLimit('copies', name, count, at);
   }
   for (const { name, count, countAt } of tiflashStatements.filter(setsReplicas))
-    check('copies', sqlTableName(name), count, countAt);
+    checkLimit('copies', sqlTableName(name), count, countAt);
   for (const { name, pods, spec, countAt } of kubernetes?.podSets ?? []) {
+    // `pods` is the map that describes the Pods, and the enclosing `spec` is its fallback.
     const replicas = find(pods, 'replicas') ?? find(spec, 'replicas');
-    check('pods', name, requestedPods(asScalar(replicas?.value)), countAt);
+    checkLimit('pods', name, requestedPods(asScalar(replicas?.value)), countAt);
   }
   return exceeded;
 }

@@ -7,24 +7,28 @@ import { remembered } from '../../base/collections/remembered';
 import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, resolve } from '../../base/text/tree/walk';
 
-/** A pair that was found by its path, with its value. */
+/** A key-value pair that was found by its dotted path. `value` is the pair's value. */
 export interface Found {
   readonly pair: Pair;
   readonly value: YamlNode | undefined;
 }
 
-/** Returns every pair whose dotted path is `path`, in the file's order. Several results contradict each other. */
+/**
+ * Returns every pair whose dotted path is `path`, in the file's order. There are several if the file sets a key in
+ * several spellings.
+ */
 export function findAll(map: MapNode | undefined, path: string): Found[] {
-  const found: Found[] = [];
+  const matches: Found[] = [];
 
   for (const pair of entries(map)) {
     const key = pair.key.text;
-    if (key === path) found.push({ pair, value: pair.value });
-    else if (isBelow(path, key)) found.push(...findAll(asMap(pair.value), path.slice(key.length + 1)));
+    if (key === path) matches.push({ pair, value: pair.value });
+    else if (isBelow(path, key)) matches.push(...findAll(asMap(pair.value), path.slice(key.length + 1)));
   }
-  return found;
+  return matches;
 }
 
+/** Returns whether the dotted `path` continues `parent`, as `a.b.c` continues `a.b`. */
 function isBelow(path: string, parent: string): boolean {
   return path.length > parent.length && path[parent.length] === '.' && path.startsWith(parent);
 }
@@ -34,27 +38,30 @@ export function findPath(map: MapNode | undefined, path: string): Found | undefi
   return findAll(map, path).at(-1);
 }
 
-/** A pair below a path. `rest` is the remainder of its own path, such as `zone` for `server.labels.zone`. */
+/**
+ * A pair below a given path. `rest` is the remainder of the pair's path, such as `zone` for `server.labels.zone`
+ * below `server.labels`.
+ */
 export interface FoundBelow extends Found {
   readonly rest: string;
 }
 
 /** Returns every pair one level below `path` in any spelling, such as the labels of `server.labels`. */
 export function findBelow(map: MapNode | undefined, path: string): FoundBelow[] {
-  const found: FoundBelow[] = [];
+  const matches: FoundBelow[] = [];
 
   for (const pair of entries(map)) {
     const key = pair.key.text;
     if (key === path) {
       for (const child of entries(asMap(pair.value)))
-        found.push({ pair: child, value: child.value, rest: child.key.text });
+        matches.push({ pair: child, value: child.value, rest: child.key.text });
     } else if (isBelow(key, path)) {
-      found.push({ pair, value: pair.value, rest: key.slice(path.length + 1) });
+      matches.push({ pair, value: pair.value, rest: key.slice(path.length + 1) });
     } else if (isBelow(path, key)) {
-      found.push(...findBelow(asMap(pair.value), path.slice(key.length + 1)));
+      matches.push(...findBelow(asMap(pair.value), path.slice(key.length + 1)));
     }
   }
-  return found;
+  return matches;
 }
 
 /** A setting or a section of a configuration map. */
@@ -62,27 +69,30 @@ export interface ConfigEntry {
   /** The full dotted key. */
   readonly key: string;
   /** The path of the parent, such as `raftstore` for a nested `capacity`. Empty for a top-level key. */
-  readonly above: string;
+  readonly parentPath: string;
+  /** The map that contains `pair`. */
   readonly map: MapNode;
   readonly pair: Pair;
+  /** The pair's value, with an alias resolved. */
   readonly value: Exclude<YamlNode, { kind: 'alias' }> | undefined;
 }
 
 /** The nesting limit. No program nests its keys so deeply, but aliases could nest without end. */
-const deepest = 12;
+const maxDepth = 12;
 
 /** Returns every pair of a map and its nested maps, in the file's order. A section comes before its keys. */
 export const configEntries = remembered((map: MapNode): readonly ConfigEntry[] => {
-  const found: ConfigEntry[] = [];
-  walk(map, '', 0, found);
-  return found;
+  const collected: ConfigEntry[] = [];
+  collectEntries(map, '', 0, collected);
+  return collected;
 });
 
-function walk(map: MapNode, above: string, depth: number, found: ConfigEntry[]): void {
+/** Appends the pairs of `map` and of its nested maps to `collected`. */
+function collectEntries(map: MapNode, parentPath: string, depth: number, collected: ConfigEntry[]): void {
   for (const pair of entries(map)) {
-    const key = above === '' ? pair.key.text : `${above}.${pair.key.text}`;
+    const key = parentPath === '' ? pair.key.text : `${parentPath}.${pair.key.text}`;
     const value = resolve(pair.value);
-    found.push({ key, above, map, pair, value });
-    if (value?.kind === 'map' && depth < deepest) walk(value, key, depth + 1, found);
+    collected.push({ key, parentPath, map, pair, value });
+    if (value?.kind === 'map' && depth < maxDepth) collectEntries(value, key, depth + 1, collected);
   }
 }

@@ -1,8 +1,10 @@
+/** Detects the format of a parsed file and calls the reader of that format. */
+
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFinding } from '../../base/findings/syntax';
 import type { ParsedFile, ScalarNode, YamlNode } from '../../base/text/tree/node';
 import { isSql } from '../../base/text/yaml/directives';
-import { isGenerated, mayHaveTemplate } from '../../base/text/yaml/templates';
+import { hasTemplateControlFlow, mayHaveTemplate } from '../../base/text/yaml/templates';
 import type { Cluster, DocumentKind } from '../cluster/cluster';
 import type { RuleFile } from '../cluster/placement';
 import { checkAutoscalers } from './operator/autoscalers';
@@ -10,7 +12,7 @@ import { detectTidbClusters } from './operator/detect';
 import { checkGroup } from './operator/group';
 import { readGroups } from './operator/groups/cluster';
 import { groupObjects } from './operator/groups/objects';
-import { isLeftOut, judgeManifest } from './operator/judge';
+import { isAboutMissingField, judgeManifest } from './operator/judge';
 import { unknownKinds } from './operator/kind';
 import { readTidbCluster } from './operator/tidb-cluster';
 import { detectRules } from './pd/rules/detect';
@@ -22,7 +24,7 @@ import { isScenario, readScenario } from './scenario/read';
 import type { Scenario } from './scenario/scenario';
 import { isSettings, readSettings } from './settings/read';
 import type { Settings } from './settings/settings';
-import { withShownComments } from './shown';
+import { withImportDirectives } from './shown';
 import { readSql, type SqlFile } from './sql/read';
 import { detectTopology } from './tiup/detect';
 import { checkTopology } from './tiup/shape/topology';
@@ -47,24 +49,29 @@ export interface ReadResult {
 
 /** Reads a parsed file. The content decides its kind, except for settings. An unrelated file has the kind `none`. */
 export function readParsed(parsed: ParsedFile): ReadResult {
-  const read = readWritten(parsed);
-  const quoted = read.clusters.length === 0 ? [] : quotedTemplates(parsed);
-  const clusters = read.clusters.map((cluster) => withShownComments(cluster, parsed));
-  // The running cluster has the fields that an import could not see.
+  const result = readByFormat(parsed);
+  const templateFindings = result.clusters.length === 0 ? [] : checkQuotedTemplates(parsed);
+  const clusters = result.clusters.map((cluster) => withImportDirectives(cluster, parsed));
+  // Do not report missing fields in a manifest that `import` wrote without seeing the Pods' specification. The
+  // running cluster has those fields. `shown.unseen` lists what the imported output lacked.
   const isPodSpecUnseen = clusters.some(({ shown }) => shown?.unseen.has('pod-spec'));
-  const findings = isPodSpecUnseen ? read.findings.filter((finding) => !isLeftOut(finding)) : read.findings;
+  const findings = isPodSpecUnseen
+    ? result.findings.filter((finding) => !isAboutMissingField(finding))
+    : result.findings;
   return {
-    ...read,
-    clusters: isGenerated(parsed.text) ? clusters.map(asFragment) : clusters,
-    findings: quoted.length === 0 ? findings : [...findings, ...quoted],
+    ...result,
+    clusters: hasTemplateControlFlow(parsed.text) ? clusters.map(asFragment) : clusters,
+    findings: templateFindings.length === 0 ? findings : [...findings, ...templateFindings],
   };
 }
 
+/** Marks a cluster as a fragment, because a template's loops or conditions may add parts to it. */
 function asFragment(cluster: Cluster): Cluster {
   return { ...cluster, fragment: true, missing: [...cluster.missing, '{{ … }}'] };
 }
 
-function readWritten(parsed: ParsedFile): ReadResult {
+/** Tries each format in turn, and reads the file with the first that matches. */
+function readByFormat(parsed: ParsedFile): ReadResult {
   if (isSettings(parsed.path)) {
     const { settings, findings } = readSettings(parsed);
     return { kind: 'settings', clusters: [], findings, settings };
@@ -91,50 +98,53 @@ function readWritten(parsed: ParsedFile): ReadResult {
     return { kind: 'scenario', clusters: [], findings, scenario };
   }
   const root = parsed.documents[0]?.root;
-  const shape = detectRules(root);
-  if (root !== undefined && shape !== undefined) {
-    const { file, findings } = readRules(parsed.path, root, shape);
+  const ruleFileShape = detectRules(root);
+  if (root !== undefined && ruleFileShape !== undefined) {
+    const { file, findings } = readRules(parsed.path, root, ruleFileShape);
     return { kind: 'pd-json', clusters: [], findings, rules: file };
   }
+  // The remaining formats are those of TiDB Operator: TidbCluster manifests of v1, and the objects of v2.
   const manifests = parsed.documents.flatMap(({ root, place }) =>
-    detectTidbClusters(root).map((found) => ({ found, place })),
+    detectTidbClusters(root).map((manifest) => ({ manifest, place })),
   );
-  const objects = groupObjects(parsed);
-  const autoscalers = checkAutoscalers(parsed);
-  const unknown = unknownKinds(parsed);
-  if (manifests.length + objects.length + autoscalers.length + unknown.length === 0) {
-    return { kind: kindByLook(parsed), clusters: [], findings: [] };
+  const v2Objects = groupObjects(parsed);
+  const autoscalerFindings = checkAutoscalers(parsed);
+  const unknownKindObjects = unknownKinds(parsed);
+  if (manifests.length + v2Objects.length + autoscalerFindings.length + unknownKindObjects.length === 0) {
+    return { kind: guessUnparsableKind(parsed), clusters: [], findings: [] };
   }
-  const isOfFirst = manifests.length > 0 || (objects.length === 0 && unknown[0]?.group === 'pingcap.com');
-  const tidbClusters = manifests.map(({ found, place }) => readTidbCluster(parsed, found, place));
+  // `pingcap.com` is the API group of TiDB Operator v1.
+  const isOperatorV1 =
+    manifests.length > 0 || (v2Objects.length === 0 && unknownKindObjects[0]?.group === 'pingcap.com');
+  const tidbClusters = manifests.map(({ manifest, place }) => readTidbCluster(parsed, manifest, place));
   return {
-    kind: isOfFirst ? 'tidbcluster' : 'operator-v2',
-    clusters: [...tidbClusters, ...readGroups(parsed, objects)],
+    kind: isOperatorV1 ? 'tidbcluster' : 'operator-v2',
+    clusters: [...tidbClusters, ...readGroups(parsed, v2Objects)],
     findings: [
-      ...manifests.flatMap(({ found }, index) =>
-        judgeManifest(found, tidbClusters[index]?.fragment === true),
+      ...manifests.flatMap(({ manifest }, index) =>
+        judgeManifest(manifest, tidbClusters[index]?.fragment === true),
       ),
-      ...objects.flatMap(({ root }) => checkGroup(root)),
-      ...autoscalers,
-      ...unknown.map(({ finding }) => finding),
+      ...v2Objects.flatMap(({ root }) => checkGroup(root)),
+      ...autoscalerFindings,
+      ...unknownKindObjects.map(({ finding }) => finding),
     ],
   };
 }
 
-const unreadable = new Set(['yaml/too-large', 'yaml/too-deep', 'yaml/binary']);
+const unparsableCodes = new Set(['yaml/too-large', 'yaml/too-deep', 'yaml/binary']);
 
 /**
- * Guesses the kind of a file that is too large, too deep or binary, so that the problem is reported. Returns `none`
- * for any other file.
+ * Guesses the kind of a file that could not be parsed because it is too large, too deep or binary. The kind is needed
+ * because the parser's problem is reported only for a file of a known kind. Returns `none` for any other file.
  */
-function kindByLook({ problems, text: raw }: ParsedFile): DocumentKind {
-  if (!problems.some(({ code }) => unreadable.has(code))) return 'none';
-  // UTF-16 without a byte order mark has a zero byte beside every letter.
+function guessUnparsableKind({ problems, text: raw }: ParsedFile): DocumentKind {
+  if (!problems.some(({ code }) => unparsableCodes.has(code))) return 'none';
+  // Zero bytes are removed, because UTF-16 without a byte order mark has one beside every letter.
   const text = withoutDefinitions(raw.replaceAll('\0', ''));
   if (/^[ \t{]*["']?(?:tikv|tidb|pd|tiflash)_servers["']?[ \t]*:/m.test(text)) return 'tiup';
   if (/^[ \t{]*["']?kind["']?[ \t]*:[ \t]*["']?TidbCluster\b/m.test(text)) return 'tidbcluster';
-  const isOperator2 = /^[ \t{]*["']?apiVersion["']?[ \t]*:[ \t]*["']?core\.pingcap\.com\//m;
-  return isOperator2.test(text) ? 'operator-v2' : 'none';
+  const operatorV2Pattern = /^[ \t{]*["']?apiVersion["']?[ \t]*:[ \t]*["']?core\.pingcap\.com\//m;
+  return operatorV2Pattern.test(text) ? 'operator-v2' : 'none';
 }
 
 /** Removes CustomResourceDefinitions. They contain the names of TiDB Operator's kinds but describe no cluster. */
@@ -142,22 +152,22 @@ function withoutDefinitions(text: string): string {
   if (!text.includes('CustomResourceDefinition')) return text;
   const documents = text.split(/^---/m);
   return documents
-    .filter((each) => !/^[ "{]*kind["']?[ \t]*:[ \t]*["']?CustomResourceDefinition/m.test(each))
+    .filter((document) => !/^[ "{]*kind["']?[ \t]*:[ \t]*["']?CustomResourceDefinition/m.test(document))
     .join('---');
 }
 
 /**
- * Returns one finding for the first template in quotes, which parses although its value is unknown. Returns none if
- * the parser has already reported a template.
+ * Returns one finding for the first template expression in quotes, such as `"{{ host }}"`. It is valid YAML, but its
+ * value is unknown. Returns no finding if the parser has already reported a template.
  */
-function quotedTemplates({ documents, problems, text }: ParsedFile): Finding[] {
+function checkQuotedTemplates({ documents, problems, text }: ParsedFile): Finding[] {
   if (!mayHaveTemplate(text) || problems.some(({ code }) => code === 'yaml/template')) return [];
-  const found = documents.flatMap(({ root }) => [...templatesIn(root)]);
-  const [first] = found;
+  const templates = documents.flatMap(({ root }) => [...templatesIn(root)]);
+  const [first] = templates;
   if (first === undefined) return [];
   const args = {
     found: first.text.length > 40 ? `${first.text.slice(0, 39)}…` : first.text,
-    count: found.length,
+    count: templates.length,
   };
   const { block, from, to } = first;
   return [syntaxFinding({ code: 'yaml/template', at: { block, from, to }, args })];

@@ -17,9 +17,12 @@ const pdDefaults = {
   strictlyMatchLabel: false,
 } as const;
 
-/** Returns the replication settings. `maps` are in order of precedence: the first map that sets a key wins. */
+/**
+ * Returns the replication settings. `maps` are in order of precedence: the first map that sets a key wins. An invalid
+ * value is listed in `refused`, and the default is used instead.
+ */
 export function readReplication(maps: readonly (MapNode | undefined)[]): Replication {
-  const node = (path: string): YamlNode | undefined => {
+  const findValue = (path: string): YamlNode | undefined => {
     for (const map of maps) {
       const value = findPath(map, path)?.value;
       if (value !== undefined) return value;
@@ -27,79 +30,86 @@ export function readReplication(maps: readonly (MapNode | undefined)[]): Replica
     return undefined;
   };
   const refused: RefusedSetting[] = [];
-  const setting = <T extends string | number | boolean>(
+  const readSetting = <T extends string | number | boolean>(
     key: string,
     parse: (text: string) => T | undefined,
     fallback: T,
-    counted = String(fallback),
+    fallbackText = String(fallback),
   ): Sourced<T> => {
-    const scalar = asScalar(node(key));
+    const scalar = asScalar(findValue(key));
     if (scalar === undefined) return byDefault(fallback);
     const value = parse(scalar.text);
     if (value !== undefined) return fromFile(value, scalar);
-    if (scalar.text !== '') refused.push({ key, written: scalar.text, counted });
+    // `written` is the invalid text, and `counted` is the default that is used instead.
+    if (scalar.text !== '') refused.push({ key, written: scalar.text, counted: fallbackText });
     return byDefault(fallback);
   };
-  const levels = readLevels(node('replication.location-labels'));
-  const isolation = node('replication.isolation-level');
+  const locationLabels = readLocationLabels(findValue('replication.location-labels'));
+  const isolation = findValue('replication.isolation-level');
   return {
-    maxReplicas: setting('replication.max-replicas', positiveInteger, pdDefaults.maxReplicas),
-    locationLabels: levels.value,
-    locationLabelPlaces: levels.places,
+    maxReplicas: readSetting('replication.max-replicas', parsePositiveInteger, pdDefaults.maxReplicas),
+    locationLabels: locationLabels.value,
+    locationLabelPlaces: locationLabels.places,
     isolationLevel: readIsolation(isolation),
     ...(isolation === undefined ? {} : { isolationLevelNode: isolation }),
-    maxStoreDownTimeMs: setting(
+    maxStoreDownTimeMs: readSetting(
       'schedule.max-store-down-time',
       parseGoDuration,
       pdDefaults.maxStoreDownTimeMs,
       '30m',
     ),
-    lowSpaceRatio: setting('schedule.low-space-ratio', ratio, pdDefaults.lowSpaceRatio),
-    enablePlacementRules: setting(
+    lowSpaceRatio: readSetting('schedule.low-space-ratio', parseRatio, pdDefaults.lowSpaceRatio),
+    enablePlacementRules: readSetting(
       'replication.enable-placement-rules',
       booleanOf,
       pdDefaults.enablePlacementRules,
     ),
-    strictlyMatchLabel: setting('replication.strictly-match-label', booleanOf, pdDefaults.strictlyMatchLabel),
+    strictlyMatchLabel: readSetting(
+      'replication.strictly-match-label',
+      booleanOf,
+      pdDefaults.strictlyMatchLabel,
+    ),
     refused,
   };
 }
 
-function readLevels(value: YamlNode | undefined): {
+/** Reads `location-labels`: the label names, and the place of each. */
+function readLocationLabels(value: YamlNode | undefined): {
   value: Sourced<readonly string[]>;
   places: readonly Place[];
 } {
-  const found = resolve(value);
-  if (found?.kind === 'sequence') {
-    const scalars = found.items.map(asScalar).filter((item) => item !== undefined);
+  const resolved = resolve(value);
+  if (resolved?.kind === 'sequence') {
+    const scalars = resolved.items.map(asScalar).filter((item) => item !== undefined);
     return {
       value: fromFile(
         scalars.map((scalar) => scalar.text),
-        found,
+        resolved,
       ),
       places: scalars,
     };
   }
-  if (found?.kind === 'scalar' && found.text.trim() !== '') {
-    // PD splits a string at its commas. TiUP rejects the string, which another finding reports.
-    const levels = found.text.split(',').map((level) => level.trim());
-    return { value: fromFile(levels, found), places: levels.map(() => found) };
+  if (resolved?.kind === 'scalar' && resolved.text.trim() !== '') {
+    // PD splits a string at its commas, so the same is done here. TiUP rejects a string, which another finding
+    // reports.
+    const labels = resolved.text.split(',').map((level) => level.trim());
+    return { value: fromFile(labels, resolved), places: labels.map(() => resolved) };
   }
   return { value: byDefault([]), places: [] };
 }
 
-/** Reads the isolation level. PD needs one name. For a list, the first item is used, and a rule reports the error. */
+/** Reads the isolation level. PD needs one name. For a list, the first item is used, and a lint rule reports the error. */
 function readIsolation(value: YamlNode | undefined): Sourced<string> {
-  const found = resolve(value);
-  if (found?.kind === 'scalar') return fromFile(found.text, found);
-  if (found?.kind === 'sequence') return fromFile(asScalar(found.items[0])?.text ?? '', found);
+  const resolved = resolve(value);
+  if (resolved?.kind === 'scalar') return fromFile(resolved.text, resolved);
+  if (resolved?.kind === 'sequence') return fromFile(asScalar(resolved.items[0])?.text ?? '', resolved);
   return byDefault('');
 }
 
-function positiveInteger(text: string): number | undefined {
+function parsePositiveInteger(text: string): number | undefined {
   return /^[0-9]+$/.test(text) && Number(text) > 0 ? Number(text) : undefined;
 }
 
-function ratio(text: string): number | undefined {
+function parseRatio(text: string): number | undefined {
   return /^[0-9]*\.?[0-9]+$/.test(text) ? Number(text) : undefined;
 }

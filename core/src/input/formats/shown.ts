@@ -1,8 +1,6 @@
 /**
- * Reads the comments in which an imported file records facts that its format has no key for:
- * `# regionwise: unknown=max-replicas,tidb`, `# regionwise: seen-states=pd,tikv`,
- * `# regionwise: pd-leader=10.0.0.1:2379`, and `# regionwise: state=Down` on the line of a node's host. A manifest
- * has no line for a Pod, so `pod=NAME` precedes `state=` there.
+ * Reads the directives that the `import` command writes into a file, for facts about the running cluster that the
+ * format has no key for. A directive is a `name=value` in a comment that starts with `# regionwise:`.
  */
 
 import type { Directive, ParsedFile } from '../../base/text/tree/node';
@@ -10,45 +8,60 @@ import { absolute } from '../../base/text/tree/place';
 import type { Cluster } from '../cluster/cluster';
 import { type ShownState, stateOfWord, unseenWords } from '../cluster/shown';
 
-const names = ['unknown', 'seen-states', 'pd-leader', 'state'];
+const directiveNames = [
+  // `unknown=max-replicas,tidb` lists the facts that the import could not see.
+  'unknown',
+  // `seen-states=pd,tikv` lists the roles for which it saw the state of every node.
+  'seen-states',
+  // `pd-leader=10.0.0.1:2379` names PD's leader.
+  'pd-leader',
+  // `state=Down` is on the line of a node's host. A manifest has no line for a Pod, so `pod=NAME` precedes it there.
+  'state',
+];
 
-/** Returns the cluster with the facts from these comments. Unknown words are ignored. */
-export function withShownComments(cluster: Cluster, { directives, text }: ParsedFile): Cluster {
-  if (!directives.some(({ name }) => names.includes(name))) return cluster;
-  const listed = (wanted: string) =>
-    new Set(directives.flatMap(({ name, value }) => (name === wanted ? value.split(',') : [])));
-  const [unknown, seen] = [listed('unknown'), listed('seen-states')];
-  const lineOf = (offset: number) => text.lastIndexOf('\n', offset);
-  const byLine = new Map<number, ShownState>();
-  const states = new Map<string, ShownState>();
+/**
+ * Returns the cluster with its field `shown` set to the facts that the directives give. Unrecognized values are
+ * ignored.
+ */
+export function withImportDirectives(cluster: Cluster, { directives, text }: ParsedFile): Cluster {
+  if (!directives.some(({ name }) => directiveNames.includes(name))) return cluster;
+  const valuesOf = (directiveName: string) =>
+    new Set(directives.flatMap(({ name, value }) => (name === directiveName ? value.split(',') : [])));
+  const [unknownFacts, seenRoles] = [valuesOf('unknown'), valuesOf('seen-states')];
+  const lineBreakBefore = (offset: number) => text.lastIndexOf('\n', offset);
+  // A line is identified by the offset of the line break before it.
+  const statesByLine = new Map<number, ShownState>();
+  const statesById = new Map<string, ShownState>();
   for (const [index, directive] of directives.entries()) {
-    const shown = directive.name === 'state' ? shownBy(directive) : undefined;
-    if (shown === undefined) continue;
-    const before = directives[index - 1];
-    const line = lineOf(directive.from);
-    if (before?.name === 'pod' && lineOf(before.from) === line) states.set(before.value, shown);
-    else byLine.set(line, shown);
+    const nodeState = directive.name === 'state' ? stateOfDirective(directive) : undefined;
+    if (nodeState === undefined) continue;
+    const previousDirective = directives[index - 1];
+    const line = lineBreakBefore(directive.from);
+    if (previousDirective?.name === 'pod' && lineBreakBefore(previousDirective.from) === line)
+      statesById.set(previousDirective.value, nodeState);
+    else statesByLine.set(line, nodeState);
   }
-  for (const { id, host, head } of byLine.size === 0 ? [] : cluster.instances) {
-    const shown = host === undefined ? undefined : byLine.get(lineOf(absolute(head).from));
-    if (shown !== undefined) states.set(id, shown);
+  // `head` is the token that stands for an instance, which is the value of its `host`.
+  for (const { id, host, head } of statesByLine.size === 0 ? [] : cluster.instances) {
+    const nodeState = host === undefined ? undefined : statesByLine.get(lineBreakBefore(absolute(head).from));
+    if (nodeState !== undefined) statesById.set(id, nodeState);
   }
   return {
     ...cluster,
     shown: {
-      unseen: new Set(unseenWords.filter((word) => unknown.has(word))),
-      seenRoles: seen,
-      states,
-      pdLeader: [...listed('pd-leader')][0],
+      unseen: new Set(unseenWords.filter((word) => unknownFacts.has(word))),
+      seenRoles,
+      states: statesById,
+      pdLeader: [...valuesOf('pd-leader')][0],
     },
   };
 }
 
 /**
- * Returns the state in a `state=` comment. `Up` is the default, and an import does not list a Tombstone, so both are
- * ignored.
+ * Returns the state in a `state=` directive. Ignores `Up`, which is the default, and `Tombstone`, because an import
+ * lists no such store.
  */
-function shownBy(directive: Directive): ShownState | undefined {
+function stateOfDirective(directive: Directive): ShownState | undefined {
   const state = stateOfWord(directive.value);
   if (state === undefined || state === 'Up' || state === 'Tombstone') return undefined;
   return { state, word: directive.value, at: directive };

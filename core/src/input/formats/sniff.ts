@@ -1,11 +1,11 @@
 /**
- * Returns whether a text is worth parsing, in linear time. If it returns false, the text is certainly none of our
- * formats.
+ * Returns whether a text may be in a format that Regionwise reads, and so is worth parsing. It takes linear time. If
+ * it returns false, the text is certainly in no such format.
  */
 export function mayBeOurs(path: string, text: string): boolean {
-  if (/\.jsonc?$/i.test(path)) return jsonWords.test(text);
-  if (/\.sql$/i.test(path)) return sqlWords.test(text);
-  return ourNames.test(path) || ourWords.test(text) || jsonWords.test(text);
+  if (/\.jsonc?$/i.test(path)) return jsonKeywords.test(text);
+  if (/\.sql$/i.test(path)) return sqlKeywords.test(text);
+  return ownFileNames.test(path) || yamlKeywords.test(text) || jsonKeywords.test(text);
 }
 
 /** Returns whether a text may hold objects of TiDB Operator. If it returns false, the text certainly has none. */
@@ -14,21 +14,21 @@ export function mayBeManifest(text: string): boolean {
 }
 
 /** Matches the file names of plans, scenarios and settings. */
-const ourNames = /\.(?:plan|scenario|regionwise)\.ya?ml$/i;
+const ownFileNames = /\.(?:plan|scenario|regionwise)\.ya?ml$/i;
 
 /**
- * Matches TiUP's sections (or their endings, for misspelt names), TiDB Operator's kinds, and the essential keys of
- * plans and scenarios.
+ * Matches TiUP's section names, TiDB Operator's kinds, and the essential keys of plans and scenarios. For most
+ * sections it matches only the ending, so that a misspelt name matches too.
  */
-const ourWords =
+const yamlKeywords =
   /server|_masters|_workers|alertmanagers|monitored|TidbCluster|pingcap|workload|objectives|events/i;
 
 /**
- * Matches the essential keys of rules, groups and topologies. It is stricter than `ourWords`, as much JSON contains
- * "server".
+ * Matches the essential keys of PD's placement rules and rule groups, of topologies and of manifests. It is stricter
+ * than `yamlKeywords`, because much unrelated JSON contains "server".
  */
-const jsonWords =
+const jsonKeywords =
   /(?:group_id|label_constraints|location_labels|is_witness|\boverride|_servers)["']?\s*:|TidbCluster/i;
 
-/** Matches the SQL that Regionwise reads: placement policies, their attachments, and TiFlash replicas. */
-const sqlWords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b/i;
+/** Matches the SQL that Regionwise reads: statements that define or use placement policies, or set TiFlash replicas. */
+const sqlKeywords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b/i;

@@ -6,7 +6,10 @@ import { scalarAt } from '../../base/text/tree/walk';
 import type { Sourced } from '../cluster/source';
 import { fromFile } from '../cluster/source';
 
-/** Returns the version in `# regionwise: version=v8.5.0`, or else the version that the file states, or else `newestLts`. */
+/**
+ * Returns the version in the comment `# regionwise: version=v8.5.0`, or else the version that the file states, or
+ * else the newest long-term support release.
+ */
 export function versionOf(parsed: ParsedFile, stated: Sourced<string> | undefined): Sourced<string> {
   const directive = parsed.directives.find(({ name }) => name === 'version');
   if (directive !== undefined) return { value: directive.value, origin: 'directive', at: directive };

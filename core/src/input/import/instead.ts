@@ -3,7 +3,7 @@
 import { type Message, message, tr } from '../../base/messages/message';
 
 const messages = {
-  values: tr(
+  helmValues: tr(
     '{path} has the values of the Helm chart tidb-cluster, which leave out the chart’s defaults. Give the rendered chart: `helm get manifest RELEASE | regionwise check -`, or `helm template` in its place.',
   ),
   podsAsYaml: tr(
@@ -11,11 +11,11 @@ const messages = {
   ),
 };
 
-/** Returns the advice for Helm values or a YAML list of Pods, and undefined for any other text. */
-export function insteadOf(path: string, text: string): Message | undefined {
+/** Returns the advice for Helm values or for a YAML list of Pods or Nodes. Returns undefined for any other text. */
+export function adviceForUnreadableFile(path: string, text: string): Message | undefined {
   const hasKey = (key: string) => new RegExp(`^${key}:[ \\t]*(?:#.*)?\\r?$`, 'm').test(text);
   if (hasKey('pd') && hasKey('tikv') && /^ +(?:replicas|image|storageClassName):/m.test(text))
-    return message(messages.values, { path });
-  const isList = hasKey('items') && /^[- ] kind: (?:Pod|Node)\r?$/m.test(text);
-  return isList ? message(messages.podsAsYaml, { path }) : undefined;
+    return message(messages.helmValues, { path });
+  const isPodOrNodeList = hasKey('items') && /^[- ] kind: (?:Pod|Node)\r?$/m.test(text);
+  return isPodOrNodeList ? message(messages.podsAsYaml, { path }) : undefined;
 }

@@ -10,6 +10,7 @@ import type { RunningStoreState } from '../cluster/running';
 import type { DumpKind } from '../formats/pd/kind';
 import type { Script } from './schema/script';
 
+/** What one source says about one cluster. */
 export interface Inventory {
   /** The cluster's name in TiUP or Kubernetes. */
   readonly name?: string;
@@ -25,9 +26,9 @@ export interface Inventory {
   readonly machines?: ReadonlyMap<string, Labels>;
   /** The tables with their sizes. */
   readonly tables?: readonly ImportedTable[];
-  /** The statements about tables. They must be applied after the statements of earlier files. */
+  /** The SQL statements about tables. They must be applied after the statements of earlier files. */
   readonly script?: Script;
-  /** The files for `state/`, in the format that pd-ctl prints. */
+  /** The files that the import writes to the folder `state/`, in the format that pd-ctl prints. */
   readonly dumps?: readonly ImportedDump[];
   readonly measured?: readonly Measurement[];
   readonly warnings?: readonly Message[];
@@ -50,8 +51,11 @@ export interface ImportedNode {
   readonly address: string;
   /** The node's other ports. */
   readonly ports?: Ports;
-  /** The less likely reading of TiFlash's ports, whose order depends on TiUP's version. */
-  readonly portsOtherwise?: Ports;
+  /**
+   * The same ports under their less likely keys. TiUP lists TiFlash's ports without names, in an order that depends
+   * on its version.
+   */
+  readonly alternativePorts?: Ports;
   /** The name of a PD member. */
   readonly name?: string;
   /** True for the PD leader. */
@@ -59,20 +63,23 @@ export interface ImportedNode {
   readonly tiflashMode?: 'write' | 'compute';
   /** The Kubernetes Node of a Pod. */
   readonly machine?: string;
-  /** The TidbCluster of a Pod, and the failure domains of its Node. Both are set when the sources are merged. */
+  /** The TidbCluster of a Pod. It is set when the sources are merged. */
   readonly owner?: PodOwner;
-  readonly place?: Labels;
+  /** The location of a Pod's Kubernetes Node. It is set when the sources are merged. */
+  readonly machineLocation?: Labels;
+  /** The labels of the store. */
   readonly labels?: Labels;
   /** The state as the source spells it, such as `Up`, `Pending Offline` or `CrashLoopBackOff`. */
   readonly state?: string;
-  /** The state in a dump that the import keeps. */
+  /** The store's state in a dump that the import writes to `state/`. */
   readonly dumpedState?: RunningStoreState;
   readonly dataDir?: string;
   readonly deployDir?: string;
   /** The physical cores of the node's machine. */
   readonly physicalCores?: number;
-  /** The logical cores and the bytes that the process may use. */
+  /** The logical cores that the process may use. */
   readonly cores?: number;
+  /** The memory that the process may use. */
   readonly memoryBytes?: number;
   /** The size of the node's data disk. */
   readonly diskBytes?: number;
@@ -89,7 +96,7 @@ export interface ImportedTable {
   readonly dataBytes?: number;
   /** The number of secondary indexes. */
   readonly indexes?: number;
-  /** A value of the plan's `workload.tables[].primary`. */
+  /** How the primary key is generated, such as `auto_increment`. It is a value of the plan's `workload.tables[].primary`. */
   readonly primary?: string;
   readonly clustered?: boolean;
   readonly partitions?: number;
@@ -103,7 +110,7 @@ export interface ImportedTable {
 
 export interface ImportedDump {
   readonly kind: DumpKind;
-  /** The JSON text. A list of Regions comes in pieces, which are written in order. */
+  /** The JSON text. A list of Regions is large, so it comes in chunks, which are written in order. */
   readonly text: string | Iterable<string>;
   /** True if the dump was built from other, less detailed output. PD's own dump of the same kind overrides it. */
   readonly isDerived?: true;
@@ -119,5 +126,8 @@ export interface Measurement {
   readonly source: Message;
 }
 
-/** What a reader found in a text; undefined if the text is of another kind. `line` locates a problem, counting from 1. */
-export type Read = (Result<readonly Inventory[]> & { readonly line?: number }) | undefined;
+/**
+ * The result of reading a text: its inventories, or a problem with its `line`, counted from 1. Undefined if the text
+ * is not in the format that the reader handles.
+ */
+export type ImportResult = (Result<readonly Inventory[]> & { readonly line?: number }) | undefined;

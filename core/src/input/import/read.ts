@@ -1,4 +1,7 @@
-/** Reads a file or a paste for an import. It finds the output of each command by its content. */
+/**
+ * Reads a file or pasted terminal text for an import. The text may mix prompts, the output of several commands, and a
+ * schema. Each output is recognized by its content. A block here is the lines of one output.
+ */
 
 import { message } from '../../base/messages/message';
 import { readDisplay } from './cluster/display';
@@ -6,24 +9,31 @@ import { isClusterInfo, isHardware, readClusterInfo, readHardware } from './clus
 import { readJson } from './cluster/json';
 import { readKubectl } from './cluster/kubectl';
 import { isStoreStatus, readStoreStatus } from './cluster/store-status';
-import type { Inventory, Read } from './inventory';
+import type { ImportResult, Inventory } from './inventory';
 import { readDdl } from './schema/ddl';
 import { readTableSizes } from './schema/sizes';
 import { readBox } from './tables/box';
 import { readDelimited } from './tables/delimited';
 import type { ReaderFor, Table } from './tables/table';
 import { readVertical } from './tables/vertical';
-import { type Block, found, type Position, refused } from './terminal/block';
+import { importedResult, importProblem, type OutputBlock, type PastePosition } from './terminal/block';
 import { continuedPrompt, isPrompt, type Line, linesOf, sqlPrompt } from './terminal/lines';
 import { withinLineLimit } from './terminal/long-text';
 import { messages } from './terminal/messages';
 
 /** How many characters `looksPasted` reads. They cover a banner and a few commands before the first known output. */
 const headLength = 16_384;
-/** Matches a query whose result has known columns. Unknown columns then mean that the result is truncated. */
-const wholeTable = /select\s+\*\s+from\s+(?:\S+\.)?`?(?:tikv_store_status|cluster_info)\b/i;
-/** Matches the start of most lines of a schema. No prompt or other output begins this way. */
+/**
+ * Matches `SELECT *` from a table whose columns are known. If the result of this query is not recognized, it must be
+ * truncated.
+ */
+const selectAllQuery = /select\s+\*\s+from\s+(?:\S+\.)?`?(?:tikv_store_status|cluster_info)\b/i;
+/**
+ * Matches the start of most lines of a schema. No prompt or other output begins this way, so such a line needs no
+ * further checks.
+ */
 const schemaLine = /^(?:$|[ )]|--(?: |$)|\/\*|CREATE TABLE `|DROP )/;
+/** The columns in which `SHOW CREATE` prints its statement. */
 const statementColumns = ['create table', 'create policy', 'create database'];
 const sizeColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_length', 'tidb_pk_type'];
 
@@ -36,66 +46,71 @@ export function looksPasted(head: string): boolean {
  * Reads schemas and the output of TiUP, pd-ctl, kubectl and an SQL client. Returns undefined if the text has none of
  * them. Truncated output gives a problem, and then nothing of the text is used.
  */
-export function readPasted(text: string): Read {
+export function readPasted(text: string): ImportResult {
   return withinLineLimit(text, readLines);
 }
 
-function readLines(text: string): Read {
+/** Reads each recognized output, and then the remaining lines as a schema. */
+function readLines(text: string): ImportResult {
   const lines = linesOf(text);
-  const parts: Inventory[] = [];
-  const unknown: number[] = [];
-  const rest: Line[] = [];
-  let [command, used] = ['', ''];
+  const inventories: Inventory[] = [];
+  const unrecognizedLineNumbers: number[] = [];
+  const remainingLines: Line[] = [];
+  // The command whose output comes next, and the database of the last `USE`.
+  let [command, usedDatabase] = ['', ''];
   for (let at = 0; at < lines.length; ) {
     const line = lines[at] ?? { text: '', number: 0 };
     if (command === '' && schemaLine.test(line.text)) {
-      rest.push(line);
+      remainingLines.push(line);
       at++;
       continue;
     }
-    const block = readBlock({ lines, at, command }, used);
-    if (block?.read?.ok === false) return block.read;
-    if (block !== undefined && block.read === undefined && wholeTable.test(command)) {
-      return refused(message(messages.cutResult), line.number);
+    // `block` is undefined if no output starts at this line. Its `content` is undefined for output of an unknown kind.
+    const block = readBlock({ lines, lineIndex: at, command }, usedDatabase);
+    if (block?.content?.ok === false) return block.content;
+    if (block !== undefined && block.content === undefined && selectAllQuery.test(command)) {
+      return importProblem(message(messages.truncatedResult), line.number);
     }
     if (block !== undefined) {
-      if (block.read === undefined) unknown.push(line.number);
-      else for (const part of block.read.result) parts.push(part);
+      if (block.content === undefined) unrecognizedLineNumbers.push(line.number);
+      else for (const part of block.content.result) inventories.push(part);
       command = '';
     } else if (isPrompt(line.text)) {
       command = line.text;
-      used = /> use `?([^\s`;]+)/i.exec(command)?.[1] ?? used;
+      usedDatabase = /> use `?([^\s`;]+)/i.exec(command)?.[1] ?? usedDatabase;
     } else if (command !== '' && continuedPrompt.test(line.text)) command += line.text.replace('->', '');
-    // A statement typed at the prompt may define a table, and a `$` alone may be a delimiter.
+    // Keep the lines outside any output for the schema. Prompts are dropped, except that a statement at an SQL prompt
+    // may define a table, and a `$` alone may be an SQL delimiter.
     if (block === undefined && (!isPrompt(line.text) || sqlPrompt.test(line.text) || line.text === '$'))
-      rest.push(line);
+      remainingLines.push(line);
     at = Math.max(block?.end ?? 0, at + 1);
   }
-  const schema = readRest(rest, parts.length > 0);
+  const schema = readRest(remainingLines, inventories.length > 0);
   if (schema?.ok === false) return schema;
-  const all = [...parts, ...(schema?.result ?? [])];
-  if (all.length === 0) return schema;
-  const warnings = unknown.map((line) => message(messages.leftOut, { line }));
-  return { ok: true, result: warnings.length === 0 ? all : [...all, { warnings }] };
+  const allInventories = [...inventories, ...(schema?.result ?? [])];
+  if (allInventories.length === 0) return schema;
+  const warnings = unrecognizedLineNumbers.map((line) => message(messages.unknownOutput, { line }));
+  return { ok: true, result: warnings.length === 0 ? allInventories : [...allInventories, { warnings }] };
 }
 
 /**
  * Reads SQL that `readPasted` does not recognize as a schema, such as placement policies alone or a migration that
  * only changes rows. Returns undefined if the text is not SQL.
  */
-export function readOtherSql(path: string, text: string): Read {
+export function readOtherSql(path: string, text: string): ImportResult {
+  // A `.sql` file is accepted even if it has only queries or comments.
   const anySql = /\.sql$/i.test(path) ? 'always' : 'changes';
-  return withinLineLimit(text, (own) => readDdl(linesOf(own), { anySql }));
+  return withinLineLimit(text, (checkedText) => readDdl(linesOf(checkedText), { anySql }));
 }
 
-function readBlock(position: Position, usedDatabase: string): Block | undefined {
+function readBlock(position: PastePosition, usedDatabase: string): OutputBlock | undefined {
   // No output begins with an indented line.
-  if (!/^\S/.test(position.lines[position.at]?.text ?? '')) return undefined;
+  if (!/^\S/.test(position.lines[position.lineIndex]?.text ?? '')) return undefined;
   const readerFor: ReaderFor = (columns) => {
     if (statementColumns.some((column) => columns.includes(column)))
       return (table) => readStatements(table, position.command, usedDatabase);
-    if (columns.includes('create view')) return () => found();
-    if (isTables(columns)) return readSizes;
+    if (columns.includes('create view')) return () => importedResult();
+    if (isTableSizes(columns)) return readSizes;
     if (isStoreStatus(columns)) return readStoreStatus;
     if (isHardware(columns)) return readHardware;
     return isClusterInfo(columns) ? readClusterInfo : undefined;
@@ -110,35 +125,43 @@ function readBlock(position: Position, usedDatabase: string): Block | undefined 
   );
 }
 
-/** Returns whether the columns are those of TABLES. PARTITIONS has similar columns, but one row for each partition. */
-function isTables(columns: readonly string[]): boolean {
+/**
+ * Returns whether the columns are those of information_schema.TABLES. PARTITIONS has similar columns, but one row for
+ * each partition.
+ */
+function isTableSizes(columns: readonly string[]): boolean {
   const has = (column: string) => columns.includes(column);
   return has('table_name') && !has('partition_name') && sizeColumns.some(has);
 }
 
-function readSizes({ rows }: Table): Read {
-  const read = readTableSizes(rows.map(({ cells }) => cells));
-  return read?.ok === false ? refused(read.problem, rows[(read.line ?? 1) - 1]?.line) : read;
+/** Reads table sizes. `readTableSizes` locates a problem by its row, which is converted here to a line of the text. */
+function readSizes({ rows }: Table): ImportResult {
+  const result = readTableSizes(rows.map(({ cells }) => cells));
+  return result?.ok === false ? importProblem(result.problem, rows[(result.line ?? 1) - 1]?.line) : result;
 }
 
 /** Reads the results of `SHOW CREATE`. They do not name the database, so it is taken from the command or the prompt. */
-function readStatements({ rows }: Table, command: string, usedDatabase: string): Read {
-  const named =
+function readStatements({ rows }: Table, command: string, usedDatabase: string): ImportResult {
+  const databaseMatch =
     /create\s+table\s+`?([^\s`.]+)`?\./i.exec(command) ?? /^(?:mysql|mariadb) \[([^\]()]+)\]>/i.exec(command);
-  const database = named?.[1] ?? (usedDatabase || undefined);
-  const parts: Inventory[] = [];
+  const database = databaseMatch?.[1] ?? (usedDatabase || undefined);
+  const inventories: Inventory[] = [];
   for (const { cells, line } of rows) {
     const text = statementColumns.map((column) => cells.get(column) ?? '').join('');
-    const read = readDdl([{ text, number: line }], { database, anySql: 'changes' });
-    if (read === undefined) return refused(message(messages.badRow), line);
-    if (!read.ok) return refused(read.problem, line);
-    parts.push(...read.result);
+    const result = readDdl([{ text, number: line }], { database, anySql: 'changes' });
+    if (result === undefined) return importProblem(message(messages.badRow), line);
+    if (!result.ok) return importProblem(result.problem, line);
+    inventories.push(...result.result);
   }
-  return { ok: true, result: parts };
+  return { ok: true, result: inventories };
 }
 
-/** Reads the lines that are not part of any other output as a schema. */
-function readRest(rest: readonly Line[], hasOutput: boolean): Read {
-  if (!rest.some(({ text }) => /(?:create|alter|drop|rename)(?:\s|$)/i.test(text))) return undefined;
-  return readDdl(rest, hasOutput ? { anySql: 'changes' } : {});
+/**
+ * Reads the remaining lines as a schema. `hasOutput` is true if the text also had recognized output, in which case
+ * more kinds of SQL are accepted.
+ */
+function readRest(remainingLines: readonly Line[], hasOutput: boolean): ImportResult {
+  if (!remainingLines.some(({ text }) => /(?:create|alter|drop|rename)(?:\s|$)/i.test(text)))
+    return undefined;
+  return readDdl(remainingLines, hasOutput ? { anySql: 'changes' } : {});
 }

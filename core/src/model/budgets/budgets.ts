@@ -5,52 +5,63 @@ import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Description } from '../description/describe';
 import type { Budget } from '../results/budget';
-import { bytesBy } from '../sizing/disk/part';
-import { lazily } from '../sizing/intervals';
-import type { OwnBudget } from '../sizing/own-budget';
+import { lazyBytes } from '../sizing/disk/part';
+import { lazyInterval } from '../sizing/intervals';
+import type { SingleBudget } from '../sizing/own-budget';
 import { spaceBudgetsOf } from './disk/space';
 import { memoryBudgetsOf } from './memory/loaded';
 
 /** Returns the budgets of the present nodes, `month` months from now: memory first, then disks, each in file order. */
-export function budgetsOf(described: Description, month: number): readonly OwnBudget[] {
+export function budgetsOf(described: Description, month: number): readonly SingleBudget[] {
   return [...memoryBudgetsOf(described, month), ...spaceBudgetsOf(described, month)];
 }
 
-/** Groups the budgets with equal figures, in the order of their first occurrence. */
-export function equalBudgets<One extends OwnBudget>(budgets: readonly One[]): [One, ...One[]][] {
-  // Copies of a budget share one `neededBytes` object, so it is a cheap cache key. In a large cluster most budgets
-  // are copies.
-  const keys = new Map<Interval, string>();
-  return [...groupBy(budgets, (one) => cached(keys, one.neededBytes, () => figuresOf(one))).values()];
+/** Groups the budgets with equal figures. The groups are in the order of their first budget. */
+export function equalBudgets<AnyBudget extends SingleBudget>(
+  budgets: readonly AnyBudget[],
+): [AnyBudget, ...AnyBudget[]][] {
+  // In a large cluster most budgets are copies of another budget. The copies share one `neededBytes` object, so the
+  // key is computed only once for all of them.
+  const keyCache = new Map<Interval, string>();
+  return [...groupBy(budgets, (one) => cached(keyCache, one.neededBytes, () => groupingKeyOf(one))).values()];
 }
 
-/** Returns the budgets as `size` reports them: equal budgets are merged, and all figures are whole bytes. */
-export function mergedBudgets(budgets: readonly OwnBudget[]): Budget[] {
-  return equalBudgets(budgets).map((equal) => {
+/** Returns the budgets as the `size` command reports them: equal budgets are merged, and all figures are whole bytes. */
+export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
+  return equalBudgets(budgets).map((group) => {
     const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, leastBytes, status, parts }] =
-      equal;
-    const whole = parts.map(({ name, of, bytes }) => ({
+      group;
+    // `of` is the id of the instance that a part belongs to. `end` is the low, middle or high estimate.
+    const roundedParts = parts.map(({ name, of, bytes }) => ({
       name,
       ...(of && { of }),
-      bytes: bytesBy((end) => bytes[end]),
+      bytes: lazyBytes((end) => bytes[end]),
     }));
-    const mid = sum(whole.map(({ bytes }) => bytes.mid));
+    const midTotalBytes = sum(roundedParts.map(({ bytes }) => bytes.mid));
     return {
       resource,
       scope,
-      count: equal.length,
+      count: group.length,
       components,
       totalBytes: totalBytes && Math.round(totalBytes),
       limitBytes: limitBytes && Math.round(limitBytes),
-      neededBytes: lazily((end) => (end === 'mid' ? mid : Math.round(neededBytes[end]))),
+      neededBytes: lazyInterval((end) => (end === 'mid' ? midTotalBytes : Math.round(neededBytes[end]))),
       ...(resource === 'disk' && { leastBytes: leastBytes ?? 0 }),
       status,
-      parts: whole,
+      parts: roundedParts,
     };
   });
 }
 
-function figuresOf({ resource, components, totalBytes, limitBytes, status, parts }: OwnBudget): string {
+/** Returns a key that is equal for budgets with equal figures, whichever machine or disk they describe. */
+function groupingKeyOf({
+  resource,
+  components,
+  totalBytes,
+  limitBytes,
+  status,
+  parts,
+}: SingleBudget): string {
   const bytes = parts.map(({ name, bytes }) => `${name} ${Math.round(bytes.mid)}`).sort();
   return `${resource} ${components} ${totalBytes} ${limitBytes} ${status} ${bytes}`;
 }

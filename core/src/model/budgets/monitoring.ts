@@ -1,11 +1,11 @@
 /** Sizes a machine for Prometheus, Grafana and Alertmanager that is not in any topology yet. */
 
 import { sum } from '../../base/collections/sum';
-import { allInputs, formulasOf } from '../../engines/formula/catalogue';
-import { derived } from '../../engines/formula/formula';
+import { allInputs, formulasByProfile } from '../../engines/formula/catalogue';
+import { derivedSource } from '../../engines/formula/formula';
 import { Sheet } from '../../engines/formula/sheet';
 import type { Plan } from '../../input/formats/plan/plan';
-import { planOverrides, value } from '../sizing/given';
+import { givenValue, planOverrides } from '../sizing/given';
 import { systemNeeds } from '../sizing/memory/process-needs';
 
 /** TiUP's default retention of metrics. */
@@ -20,17 +20,23 @@ export function monitoringNeeds(
   stores: number,
   plan: Plan,
 ): { memoryBytes: number; diskBytes: number } {
-  const programs = ['prometheus_caches', 'grafana_caches', 'alertmanager_caches'];
-  const given = new Map([
-    ['monitored_processes', value(processes, derived)],
-    ['monitored_stores', value(stores, derived)],
-    ['monitored_instances', value(processes + programs.length, derived)],
-    ['metrics_retention', value(retentionSeconds, derived)],
+  // One formula for each of the three monitoring programs. These programs are monitored too.
+  const memoryFormulas = ['prometheus_caches', 'grafana_caches', 'alertmanager_caches'];
+  const inputs = new Map([
+    ['monitored_processes', givenValue(processes, derivedSource)],
+    ['monitored_stores', givenValue(stores, derivedSource)],
+    ['monitored_instances', givenValue(processes + memoryFormulas.length, derivedSource)],
+    ['metrics_retention', givenValue(retentionSeconds, derivedSource)],
   ]);
-  const sheet = new Sheet(formulasOf.physical, allInputs, given, planOverrides(plan));
-  const bytes = (formula: string) => sheet.value(formula)?.mid ?? 0;
+  const sheet = new Sheet(formulasByProfile.physical, allInputs, inputs, planOverrides(plan));
+  const bytesOf = (formula: string) => sheet.value(formula)?.mid ?? 0;
+  const isWholeMachine = true;
   return {
-    memoryBytes: sum(programs.map(bytes)) + systemNeeds(bytes('prometheus_caches'), true, plan).bytes.mid,
-    diskBytes: bytes('prometheus_samples') + bytes('profiling_data'),
+    memoryBytes:
+      sum(memoryFormulas.map(bytesOf)) +
+      // The needs of the operating system and its page cache are based on the memory of Prometheus alone, because
+      // only Prometheus stores data.
+      systemNeeds(bytesOf('prometheus_caches'), isWholeMachine, plan).bytes.mid,
+    diskBytes: bytesOf('prometheus_samples') + bytesOf('profiling_data'),
   };
 }

@@ -1,12 +1,16 @@
-/** Computes how much of each resource the workload uses with all nodes up, and the month in which it exceeds its limit. */
+/**
+ * Computes how much of each resource the workload uses with all nodes up. A `Use` has the fraction of one resource
+ * that is taken on a component's busiest node, and the month in which that fraction exceeds its limit. A `Usage` is
+ * the capacity judge's figure for a single month, from which a `Use` is built.
+ */
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { placedFleetOf } from '../capacity/assumed-domains';
 import { placedAllUp, usagesAllUp } from '../capacity/judge';
 import { hotLeaderUse } from '../capacity/limit/hot-region';
-import { measuredStep } from '../capacity/other-bytes';
-import { onStatedDisks } from '../capacity/stated-disks';
+import { measuredFillStep } from '../capacity/other-bytes';
+import { withoutGuessedDisks } from '../capacity/stated-disks';
 import type { Usage } from '../capacity/usage';
 import { isBeyond } from '../capacity/usage';
 import { outOfService } from '../description/absent-nodes';
@@ -21,21 +25,32 @@ import { memoryBudgetsOf } from './memory/loaded';
 
 /** Returns the uses, sorted by the month in which they reach their limit, and then by use relative to the limit. */
 export function usesOf(cluster: Description, horizon: number): Use[] {
-  const demand = onStatedDisks(cluster.demand);
-  const loaded = { ...demand, works: demand.works.filter(({ resource }) => resource !== 'memory') };
-  const months = new Map<number, readonly Usage[]>();
+  const demand = withoutGuessedDisks(cluster.demand);
+  const demandWithoutMemory = {
+    ...demand,
+    works: demand.works.filter(({ resource }) => resource !== 'memory'),
+  };
+  const usagesCache = new Map<number, readonly Usage[]>();
   const usagesIn = (month: number) =>
-    cached(months, month, () =>
-      usagesAllUp(placedFleetOf(cluster), loaded, { month, end: 'mid' }).map((usage) =>
+    cached(usagesCache, month, () =>
+      usagesAllUp(placedFleetOf(cluster), demandWithoutMemory, { month, end: 'mid' }).map((usage) =>
         withHotRegion(withActualFill(usage, cluster, month), demand, month),
       ),
     );
-  const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit, isDeadline }, at): Use[] => {
-    const month = fewest((tried) => isBeyond(usagesIn(tried)[at]?.use ?? 0, limit), horizon, horizon) ?? null;
-    // A deadline that is met says nothing about how busy the nodes are.
+  const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit, isDeadline }, index): Use[] => {
+    // The first month in which the use exceeds its limit, or null if that does not happen within the horizon.
+    const month =
+      fewest(
+        (candidateMonth) => isBeyond(usagesIn(candidateMonth)[index]?.use ?? 0, limit),
+        horizon,
+        horizon,
+      ) ?? null;
+    // `isDeadline` marks the brief load of queries that must finish in time. That load is left out if the queries
+    // always meet their deadline, because it does not show how busy the nodes usually are.
     if (isDeadline && month === null) return [];
     return Number.isFinite(use) && use > 0 ? [{ scope, component, resource, use, limit, month }] : [];
   });
+  // Components that share a machine report the same use, so duplicates are removed.
   return [
     ...groupBy(
       [...uses, ...memoryUses(cluster, horizon)],
@@ -43,41 +58,49 @@ export function usesOf(cluster: Description, horizon: number): Use[] {
     ).values(),
   ]
     .map(([first]) => first)
-    .sort((a, b) => rankOf(a) - rankOf(b) || b.use / b.limit - a.use / a.limit);
+    .sort((a, b) => sortableMonth(a) - sortableMonth(b) || b.use / b.limit - a.use / a.limit);
 }
 
-function rankOf({ month }: Use): number {
+function sortableMonth({ month }: Use): number {
   return month ?? Number.MAX_SAFE_INTEGER;
 }
 
-/** Returns the memory use of each component whose budget is exceeded. Others are omitted, because caches fill any memory. */
+/**
+ * Returns the memory use of each component whose budget is exceeded. The other components are omitted, because their
+ * caches fill whatever memory there is.
+ */
 function memoryUses(cluster: Description, horizon: number): Use[] {
   return [...memoryLoadsByComponent(cluster.demand.subject).keys()].flatMap((component) => {
     const budgetsIn = (month: number) =>
       memoryBudgetsOf(cluster, month).filter(({ components }) => components.includes(component));
+    // An excess is a need for more memory than is available. `cappedProcess` is set if a single process exceeds its
+    // own memory limit, and such an excess counts only for that process's component.
     const excessesIn = (month: number) =>
       worstExcesses(budgetsIn(month)).filter(
-        ({ capped }) => !capped || componentOf(capped.instance) === component,
+        ({ capped: cappedProcess }) => !cappedProcess || componentOf(cappedProcess.instance) === component,
       );
-    const month = fewest((tried) => excessesIn(tried).length > 0, horizon, horizon);
-    const [worst, ...others] = month === undefined ? [] : excessesIn(month);
+    const month = fewest((candidateMonth) => excessesIn(candidateMonth).length > 0, horizon, horizon);
+    const [worst, ...otherExcesses] = month === undefined ? [] : excessesIn(month);
     if (month === undefined || worst === undefined) return [];
-    const { budget, capped, bytes, ofBytes } = worst;
-    const today = budgetsIn(0).find(({ scope }) => scope === budget.scope) ?? budget;
-    const needed =
-      today.processes.find(({ instance }) => instance === capped?.instance)?.needs.bytes ??
-      today.neededBytes.mid;
-    const isShared = capped === undefined && (budget.instances.length > 1 || budget.tenants !== undefined);
-    const own =
-      others.length + 1 === budgetsIn(0).length
+    const { budget, capped: cappedProcess, bytes, availableBytes } = worst;
+    const budgetToday = budgetsIn(0).find(({ scope }) => scope === budget.scope) ?? budget;
+    const neededBytesToday =
+      budgetToday.processes.find(({ instance }) => instance === cappedProcess?.instance)?.needs.bytes ??
+      budgetToday.neededBytes.mid;
+    // `tenants` are the processes of other clusters on the machine.
+    const isSharedMachine =
+      cappedProcess === undefined && (budget.instances.length > 1 || budget.tenants !== undefined);
+    // If all budgets of the component are exceeded, the scope is the whole role.
+    const roleOrNodeId =
+      otherExcesses.length + 1 === budgetsIn(0).length
         ? roleOf(component)
-        : (capped?.instance ?? budget.instances[0])?.id;
-    const scope = isShared || own === undefined ? `machine=${budget.scope}` : own;
+        : (cappedProcess?.instance ?? budget.instances[0])?.id;
+    const scope = isSharedMachine || roleOrNodeId === undefined ? `machine=${budget.scope}` : roleOrNodeId;
     return {
       scope,
       component,
       resource: 'memory',
-      use: (month === 0 ? bytes : needed) / ofBytes,
+      use: (month === 0 ? bytes : neededBytesToday) / availableBytes,
       limit: 1,
       month,
     };
@@ -86,25 +109,27 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
 
 /**
  * Corrects a disk's use for uneven filling, because the capacity judge assumes that PD fills all disks evenly. The
- * fullest disk today is the one that a dump shows, or else the one that PD's score fills most.
+ * fullest disk is taken from a dump. Without a dump, today's fullest TiKV disk is predicted from PD's placement.
  */
 function withActualFill(usage: Usage, cluster: Description, month: number): Usage {
   const { component, resource, use, limit } = usage;
   if (resource !== 'disk-space' || (component !== 'tikv' && component !== 'tiflash')) return usage;
   const absent = outOfService(cluster);
   const measured = fullestMeasured(cluster, component, (node) => !absent.includes(node));
-  const isToday = month === 0 && component === 'tikv';
-  const fullest = measured ?? (isToday ? fullestPlaced(cluster, limit) : undefined);
-  if (fullest === undefined || Math.abs(fullest.use - use) <= measuredStep) return usage;
-  return fullest.use > use || (isToday && measured !== undefined) ? { ...usage, ...fullest } : usage;
+  const isTikvToday = month === 0 && component === 'tikv';
+  const fullest = measured ?? (isTikvToday ? fullestPlaced(cluster, limit) : undefined);
+  if (fullest === undefined || Math.abs(fullest.use - use) <= measuredFillStep) return usage;
+  // A higher figure always replaces the judge's figure. A lower one does so only if it is today's measurement of
+  // TiKV.
+  return fullest.use > use || (isTikvToday && measured !== undefined) ? { ...usage, ...fullest } : usage;
 }
 
 /**
- * Returns the fullest TiKV disk with all nodes up. PD keeps a small disk at its `limit` until the large disks reach
- * it too.
+ * Returns the use of the fullest TiKV disk with all nodes up, capped at `limit`. The cap applies because PD keeps a
+ * small disk at its limit until the large disks reach the limit too.
  */
 function fullestPlaced(cluster: Description, limit: number): Pick<Usage, 'use'> | undefined {
-  const demand = onStatedDisks(cluster.demand);
+  const demand = withoutGuessedDisks(cluster.demand);
   const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }).find(
     ({ component }) => component === 'tikv',
   );
@@ -117,21 +142,26 @@ function fullestPlaced(cluster: Description, limit: number): Pick<Usage, 'use'> 
  */
 function withHotRegion(usage: Usage, demand: Demand, month: number): Usage {
   if (usage.component !== 'tikv' || usage.resource !== 'cpu') return usage;
-  const own = hotLeaderUse(demand, month);
-  // The hot Region's followers use as much CPU as its leader. All other load is even.
+  const leaderUse = hotLeaderUse(demand, month);
+  // The leader's store has `leaderUse` plus the load that is spread evenly over all stores. That even load is
+  // `usage.use` without the hot Region's cost, which `usage.use` includes as an average over all stores. The cost is
+  // twice `leaderUse`, because the Region's followers together use as much CPU as its leader.
   return {
     ...usage,
-    use: Math.max(usage.use, own + Math.max(0, usage.use - (2 * own) / demand.subject.stores)),
+    use: Math.max(usage.use, leaderUse + Math.max(0, usage.use - (2 * leaderUse) / demand.subject.stores)),
   };
 }
 
-/** Returns the ratio of the busiest CPU of TiDB and TiKV to the formulas' figure for equal, dedicated machines. */
+/**
+ * Returns the CPU use of the busiest TiDB or TiKV node, divided by the use that the formulas give for equal machines
+ * with one process each. Returns 1 if either is unknown.
+ */
 export function cpuSkew(cluster: Description, demand: Demand): number {
   const uses = usagesAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }).filter(
     ({ component, resource }) => resource === 'cpu' && (component === 'tidb' || component === 'tikv'),
   );
-  const even = demand.sheet.value('busiest_cpu_use')?.mid;
-  return even && uses.length > 0
-    ? Number((Math.max(...uses.map(({ use }) => use)) / even).toPrecision(6))
+  const evenUse = demand.sheet.value('busiest_cpu_use')?.mid;
+  return evenUse && uses.length > 0
+    ? Number((Math.max(...uses.map(({ use }) => use)) / evenUse).toPrecision(6))
     : 1;
 }

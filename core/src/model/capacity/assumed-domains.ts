@@ -1,25 +1,29 @@
-/** Assigns assumed places to the machines whose failure domain no file gives. */
+/** Assigns assumed locations to the machines whose failure domain no file gives. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
-import { type Fleet, type Group, type Labels, nodeCount, partOf, processesOf } from './fleet';
+import { type Fleet, type Group, type Labels, nodeCount, processesOf, subgroupOf } from './fleet';
 import { fleetWithOtherBytes } from './other-bytes';
 import { domainPath } from './tolerance';
 
-/** The assumed domains if none is known. Clouds have at least three zones in a region, and three copies need as many. */
-const usualDomains = ['?1', '?2', '?3'];
+/**
+ * The names of the assumed domains, if no domain is known. There are three, because three copies need three domains,
+ * and a cloud region has at least three zones.
+ */
+const placeholderDomains = ['?1', '?2', '?3'];
 
 /** Returns true if a label value is one of the assumed domains. */
-export function isAssumedValue(value: string): boolean {
-  return usualDomains.includes(value);
+export function isAssumedDomain(value: string): boolean {
+  return placeholderDomains.includes(value);
 }
 
+/** A fleet in which the machines of unknown location have an assumed one. */
 export interface PlacedFleet extends Fleet {
   /** The nodes whose domain is assumed. */
-  readonly unplaced: readonly Node[];
+  readonly nodesWithAssumedDomain: readonly Node[];
 }
 
 /**
@@ -28,56 +32,70 @@ export interface PlacedFleet extends Fleet {
  */
 export const placedFleetOf = remembered((cluster: Description): PlacedFleet => {
   const fleet = fleetWithOtherBytes(cluster);
+  // The label keys of the domains whose loss the cluster must survive.
   const { keys } = fleet.tolerance;
-  if (keys.length === 0 || keys.some(isMachineLevel)) return { ...fleet, unplaced: [] };
-  const isPlaced = ({ place }: Group) => domainPath(place, keys) !== undefined;
-  const groups = fleet.groups.filter(isPlaced);
-  const known = groupBy(
+  if (keys.length === 0 || keys.some(isMachineLevel)) return { ...fleet, nodesWithAssumedDomain: [] };
+  const hasKnownDomain = ({ location }: Group) => domainPath(location, keys) !== undefined;
+  const groups = fleet.groups.filter(hasKnownDomain);
+  const storeGroupsByDomain = groupBy(
     groups.filter((group) => processesOf(group, 'tikv').length > 0),
-    ({ place }) => domainPath(place, keys),
+    ({ location }) => domainPath(location, keys),
   );
-  const places: Labels[] =
-    known.size > 0
-      ? [...known.values()].map(([{ place }]) => new Map([...place].filter(([key]) => keys.includes(key))))
-      : usualDomains.map((value) => new Map(keys.map((key) => [key, value])));
-  const unplaced: Node[] = [];
-  for (const group of fleet.groups.filter((one) => !isPlaced(one))) {
-    const fitting = places.filter((place) =>
-      keys.every((key) => (group.place.get(key) ?? place.get(key)) === place.get(key)),
+  const locations: Labels[] =
+    storeGroupsByDomain.size > 0
+      ? [...storeGroupsByDomain.values()].map(
+          ([{ location }]) => new Map([...location].filter(([key]) => keys.includes(key))),
+        )
+      : placeholderDomains.map((value) => new Map(keys.map((key) => [key, value])));
+  const nodesWithAssumedDomain: Node[] = [];
+  for (const group of fleet.groups.filter((candidate) => !hasKnownDomain(candidate))) {
+    // Keep the locations that agree with the labels that the group does have. If exactly one is left, the group's
+    // domain follows from its labels and is not an assumption.
+    const matchingLocations = locations.filter((location) =>
+      keys.every((key) => (group.location.get(key) ?? location.get(key)) === location.get(key)),
     );
-    if (fitting.length !== 1) unplaced.push(...group.machines.flat());
+    if (matchingLocations.length !== 1) nodesWithAssumedDomain.push(...group.machines.flat());
     groups.push(
-      ...(fitting.length === 0 ? [group] : spreadOver(group, fitting, groups, cluster.isKubernetes)),
+      ...(matchingLocations.length === 0
+        ? [group]
+        : spreadOver(group, matchingLocations, groups, cluster.isKubernetes)),
     );
   }
-  return { ...fleet, groups, unplaced };
+  return { ...fleet, groups, nodesWithAssumedDomain };
 });
 
 /**
- * Spreads a group over `places`. `setsLabels` is true under TiDB Operator, which gives a store the labels of its
- * Node; elsewhere PD does not see the assumed place.
+ * Spreads the machines of a group over `locations`. Each machine goes to the location that has the fewest nodes of
+ * the group's component. `setsLabels` is true under TiDB Operator, which gives a store the labels of its Kubernetes
+ * Node. Otherwise the assumed location is not added to the store's labels, so PD does not see it.
  */
 function spreadOver(
   group: Group,
-  places: readonly Labels[],
-  others: readonly Group[],
+  locations: readonly Labels[],
+  placedGroups: readonly Group[],
   setsLabels: boolean,
 ): Group[] {
   const component = group.processes[0]?.component ?? 'tikv';
-  const targets = places.map((place) => {
-    const there = others.filter((other) =>
-      [...place].every(([key, value]) => other.place.get(key) === value),
+  const targets = locations.map((location) => {
+    const groupsThere = placedGroups.filter((other) =>
+      [...location].every(([key, value]) => other.location.get(key) === value),
     );
-    return { place, before: nodeCount(there, component), added: 0 };
+    return { place: location, before: nodeCount(groupsThere, component), added: 0 };
   });
-  for (let left = group.count; left > 0; left--)
+  // `before` counts the nodes that a location already has, and `added` the machines that it gets here.
+  for (let machinesLeft = group.count; machinesLeft > 0; machinesLeft--)
     targets.reduce((a, b) => (b.before + b.added < a.before + a.added ? b : a)).added++;
   let start = 0;
-  return targets.flatMap(({ place, added }) => {
-    const processes = group.processes.map((one) =>
-      setsLabels ? { ...one, labels: new Map([...place, ...one.labels]) } : one,
+  return targets.flatMap(({ place: location, added }) => {
+    const processes = group.processes.map((node) =>
+      setsLabels ? { ...node, labels: new Map([...location, ...node.labels]) } : node,
     );
     start += added;
-    return partOf({ ...group, place: new Map([...place, ...group.place]) }, start - added, added, processes);
+    return subgroupOf(
+      { ...group, location: new Map([...location, ...group.location]) },
+      start - added,
+      added,
+      processes,
+    );
   });
 }

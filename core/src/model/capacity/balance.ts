@@ -7,42 +7,48 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { lowSpaceFloorBytes, regionScoreV2 } from '../../engines/placement/score/region-v2';
 import { diskOf, foreignBytesOf } from './fleet';
-import type { Stores } from './spread';
+import type { StoreOfGroup } from './spread';
 
-/** One kind of store, with the bytes that it would hold if the data were divided in proportion to the disks. */
-export interface Balanced extends Stores {
+/**
+ * A store that stands for the same store on each machine of a group. `bytes` is what one such store would hold if the
+ * data were divided in proportion to the disks.
+ */
+export interface StoreWithBytes extends StoreOfGroup {
   readonly bytes: number;
 }
 
-/** The score at several amounts of data. Values between two points are interpolated linearly. */
+/** A store's score at several amounts of data. Values between two points are interpolated linearly. */
 type ScoreCurve = readonly { readonly bytes: number; readonly score: number }[];
 
 /**
- * The factor by which each point of a curve reduces the distance to the low-space threshold, near which the score
- * rises steeply.
+ * Each point of a curve is closer to the low-space threshold than the previous point, by this factor. The points are
+ * thus densest near the threshold, where the score rises steeply.
  */
-const approach = 0.85;
-const points = 40;
-const halvings = 50;
+const distanceFactor = 0.85;
+const curvePointCount = 40;
+/** The number of steps in the search for the score that all stores share. */
+const bisectionSteps = 50;
 
 /**
- * Returns the bytes of each store once all scores are equal. PD moves copies only among stores that the rules treat
- * alike, which are those that are equally full in `stores`.
+ * Returns the bytes of each store once all scores are equal. PD moves copies only among stores that the placement
+ * rules treat alike, so each such set is balanced separately. Stores are in one set if they have the same rules, and
+ * the same ratio of `bytes` to disk size (`diskWeight`).
  */
-export function balancedBytes(stores: readonly Balanced[], lowSpaceRatio: number): number[] {
-  const result = new Map<Balanced, number>();
-  const pools = groupBy(
+export function balancedBytes(stores: readonly StoreWithBytes[], lowSpaceRatio: number): number[] {
+  const result = new Map<StoreWithBytes, number>();
+  const storeSets = groupBy(
     stores,
-    ({ process: one, bytes }) => `${one.rules} ${(bytes / one.diskWeight).toPrecision(4)}`,
+    ({ process: store, bytes }) => `${store.rules} ${(bytes / store.diskWeight).toPrecision(4)}`,
   );
-  for (const pool of pools.values()) {
-    if (new Set(pool.map(({ process: one }) => one.diskWeight)).size === 1) continue;
-    const curves = pool.map((store) => ({ store, curve: scoreCurve(store, lowSpaceRatio) }));
-    const wanted = sum(pool.map(({ group, bytes }) => group.count * bytes));
+  for (const storeSet of storeSets.values()) {
+    if (new Set(storeSet.map(({ process: store }) => store.diskWeight)).size === 1) continue;
+    const curves = storeSet.map((store) => ({ store, curve: scoreCurve(store, lowSpaceRatio) }));
+    const totalBytes = sum(storeSet.map(({ group, bytes }) => group.count * bytes));
+    // Bisect, on a logarithmic scale, for the score at which the stores together hold all their bytes.
     let [low, high] = [1, 1e13];
-    for (let step = 0; step < halvings; step++) {
+    for (let step = 0; step < bisectionSteps; step++) {
       const score = Math.sqrt(low * high);
-      if (sum(curves.map(({ store, curve }) => store.group.count * bytesAt(curve, score))) < wanted)
+      if (sum(curves.map(({ store, curve }) => store.group.count * bytesAt(curve, score))) < totalBytes)
         low = score;
       else high = score;
     }
@@ -51,12 +57,19 @@ export function balancedBytes(stores: readonly Balanced[], lowSpaceRatio: number
   return stores.map((store) => result.get(store) ?? store.bytes);
 }
 
-function scoreCurve({ group, process: one }: Stores, lowSpaceRatio: number): ScoreCurve {
-  const capacityBytes = diskOf(group, one);
-  const freeBytes = capacityBytes - foreignBytesOf(group, one);
-  const roomBytes = Math.max(0, freeBytes - lowSpaceFloorBytes(capacityBytes, lowSpaceRatio));
-  const amounts = [roomBytes + 100 * capacityBytes, roomBytes];
-  for (let left = roomBytes, at = 0; at < points; at++, left *= approach) amounts.push(roomBytes - left);
+function scoreCurve({ group, process: store }: StoreOfGroup, lowSpaceRatio: number): ScoreCurve {
+  const capacityBytes = diskOf(group, store);
+  // The space that other files leave to the store.
+  const freeBytes = capacityBytes - foreignBytesOf(group, store);
+  const bytesUntilLowSpace = Math.max(0, freeBytes - lowSpaceFloorBytes(capacityBytes, lowSpaceRatio));
+  // The first amount lies far beyond the disk's size, so that the curve also covers overfull stores.
+  const amounts = [bytesUntilLowSpace + 100 * capacityBytes, bytesUntilLowSpace];
+  for (
+    let distance = bytesUntilLowSpace, index = 0;
+    index < curvePointCount;
+    index++, distance *= distanceFactor
+  )
+    amounts.push(bytesUntilLowSpace - distance);
   return amounts
     .sort((a, b) => a - b)
     .map((bytes) => {
@@ -71,6 +84,7 @@ function scoreCurve({ group, process: one }: Stores, lowSpaceRatio: number): Sco
     });
 }
 
+/** Returns the bytes at which a store has this score. */
 function bytesAt(curve: ScoreCurve, score: number): number {
   const next = curve.findIndex((point) => point.score >= score);
   const [from, to] = [curve[next - 1], curve.at(next)];

@@ -1,4 +1,7 @@
-/** Removes the labels that change no store's share, so that more machines fall into the same group. */
+/**
+ * Simplifies a fleet: removes a location label that does not affect how much any store holds, so that more machines
+ * fall into the same group.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -7,31 +10,32 @@ import type { CopyRule } from './copy-rules';
 import { type Fleet, type Group, type Labels, pathOf } from './fleet';
 
 /**
- * Returns the fleet without its finest level, typically racks, if no rule or objective names that level and each of
- * its domains is too small ever to receive two copies of a Region.
+ * Returns the fleet without its finest level, typically racks. Returns the fleet unchanged if a rule or an objective
+ * names that level, or if one of its domains is large enough to receive two copies of a Region.
  */
-export const coarsened = remembered((fleet: Fleet): Fleet => {
+export const coarsenedFleet = remembered((fleet: Fleet): Fleet => {
   const { groups, rules, tolerance } = fleet;
-  const key = [
-    ...(groups.find(({ processes }) => processes[0]?.component === 'tikv')?.place.keys() ?? []),
+  const finestKey = [
+    ...(groups.find(({ processes }) => processes[0]?.component === 'tikv')?.location.keys() ?? []),
   ].at(-1);
-  if (key === undefined || tolerance.application?.has(key) || tolerance.keys.includes(key)) return fleet;
-  const without = (labels: Labels) => new Map([...labels].filter(([other]) => other !== key));
-  const parents = [...groupBy(groups, ({ place }) => pathOf(without(place))).values()];
-  const matters = (rule: CopyRule, index: number) =>
-    rule.isolationLevel.toLowerCase() === key ||
-    parents.some((own) => hasLargeDomain(own, key, index, rule.count));
-  if (rules.some(matters)) return fleet;
+  if (finestKey === undefined || tolerance.application?.has(finestKey) || tolerance.keys.includes(finestKey))
+    return fleet;
+  const withoutFinest = (labels: Labels) => new Map([...labels].filter(([other]) => other !== finestKey));
+  const parentDomains = [...groupBy(groups, ({ location }) => pathOf(withoutFinest(location))).values()];
+  const needsFinestLevel = (rule: CopyRule, index: number) =>
+    rule.isolationLevel.toLowerCase() === finestKey ||
+    parentDomains.some((siblings) => hasLargeDomain(siblings, finestKey, index, rule.count));
+  if (rules.some(needsFinestLevel)) return fleet;
   const kindOf = ({ kind, processes }: Group) =>
-    `${kind} ${processes.map(({ labels }) => pathOf(without(labels)))}`;
-  const merged = parents.flatMap((own) =>
-    [...groupBy(own, kindOf).values()].map(
+    `${kind} ${processes.map(({ labels }) => pathOf(withoutFinest(labels)))}`;
+  const merged = parentDomains.flatMap((siblings) =>
+    [...groupBy(siblings, kindOf).values()].map(
       (alike): Group => ({
         ...alike[0],
         count: sum(alike.map(({ count }) => count)),
-        place: without(alike[0].place),
-        processes: alike[0].processes.map((one) => ({ ...one, labels: without(one.labels) })),
-        // Two machines are enough: one to name a failure, and one that survives it.
+        location: withoutFinest(alike[0].location),
+        processes: alike[0].processes.map((one) => ({ ...one, labels: withoutFinest(one.labels) })),
+        // `machines` lists only two machines of each merged group: one to name a failure, and one that survives it.
         machines: alike.flatMap(({ machines }) => machines.slice(0, 2)),
       }),
     ),
@@ -40,16 +44,18 @@ export const coarsened = remembered((fleet: Fleet): Fleet => {
 });
 
 /**
- * Returns true if one value of the label has so many of a rule's stores or disks that it would hold more than one
- * copy after another value fails.
+ * Returns true if one domain of the label `key` would hold more than one copy of a Region after another domain fails.
+ * That is so if it has more than 1 / (`copies` + 1) of the rule's stores, or of their disk space.
  */
-function hasLargeDomain(groups: readonly Group[], key: string, rule: number, copies: number): boolean {
-  const places = [...groupBy(groups, ({ place }) => place.get(key)).values()];
+function hasLargeDomain(groups: readonly Group[], key: string, ruleIndex: number, copies: number): boolean {
+  const domains = [...groupBy(groups, ({ location }) => location.get(key)).values()];
   return [false, true].some((byDisk) => {
     const weightOf = ({ count, processes }: Group) =>
       count *
-      sum(processes.map(({ rules, diskWeight }) => (rules.includes(rule) ? (byDisk ? diskWeight : 1) : 0)));
-    const weights = places.map((own) => sum(own.map(weightOf)));
+      sum(
+        processes.map(({ rules, diskWeight }) => (rules.includes(ruleIndex) ? (byDisk ? diskWeight : 1) : 0)),
+      );
+    const weights = domains.map((domain) => sum(domain.map(weightOf)));
     return Math.max(...weights) * (copies + 1) > sum(weights);
   });
 }

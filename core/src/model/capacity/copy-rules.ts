@@ -18,11 +18,11 @@ export interface CopyRule
   readonly dataClass: number;
   /** The class's fraction of all data, from 0 to 1. */
   readonly share: number;
-  /** The priority for leading: the live stores with the lowest number lead the data. Infinite for learners. */
-  readonly leads: number;
+  /** The priority for holding leaders: the live stores with the lowest number lead the Regions. Infinite for learners. */
+  readonly leaderPriority: number;
 }
 
-const leadOrder: Readonly<Record<RuleRole, number>> = {
+const leaderPriorityByRole: Readonly<Record<RuleRole, number>> = {
   leader: 0,
   voter: 1,
   follower: 2,
@@ -40,28 +40,34 @@ export function copyRulesOf({
   openIsolation,
   unknownLabels,
 }: Description): CopyRule[] {
-  const tikv = stores.filter(({ node }) => node.role === 'tikv');
-  // Drop constraints on labels that only Kubernetes has, because they cannot be evaluated for a manifest.
-  const known = (rule: Rule): Rule => ({
+  const tikvStores = stores.filter(({ node }) => node.role === 'tikv');
+  // Drop the constraints on `unknownLabels`. Only the Kubernetes Nodes have the values of those labels, so the
+  // constraints cannot be evaluated. Also restore the isolation levels that depend on those labels: the description
+  // has removed them, and keeps the original rules in `openIsolation`.
+  const evaluableRule = (rule: Rule): Rule => ({
     ...rule,
     labelConstraints: rule.labelConstraints.filter(({ key }) => !unknownLabels.includes(key)),
     isolationLevel: (
       openIsolation.find(({ groupId, id }) => groupId === rule.groupId && id === rule.id) ?? rule
     ).isolationLevel,
   });
-  const onTikv = (rules: readonly Rule[] = []) => rules.filter((rule) => !isForTiflash(rule)).map(known);
+  const tikvRulesOf = (rules: readonly Rule[] = []) =>
+    rules.filter((rule) => !isForTiflash(rule)).map(evaluableRule);
   const hasStore = ({ labelConstraints }: Rule) =>
-    tikv.some(({ store }) => matchesConstraints(store, labelConstraints));
-  const usual = defaultRules(view.config.replication, false);
+    tikvStores.some(({ store }) => matchesConstraints(store, labelConstraints));
+  const pdDefaultRules = defaultRules(view.config.replication, false);
   const result = classes
     .flatMap(({ rules, share }, dataClass): CopyRule[] => {
-      // PD refuses a rule that matches no store, and the data stays under the others.
+      // PD refuses a rule that matches no store. The class then falls back to the rules of the first (main) class, or
+      // else to PD's default rules.
       const accepted =
-        [onTikv(rules), onTikv(classes[0]?.rules)].find((list) => list.every(hasStore)) ?? usual;
-      const alike = groupBy([...accepted, ...rules.filter(isForTiflash)], ({ labelConstraints }) =>
-        JSON.stringify(labelConstraints),
+        [tikvRulesOf(rules), tikvRulesOf(classes[0]?.rules)].find((list) => list.every(hasStore)) ??
+        pdDefaultRules;
+      const rulesByConstraints = groupBy(
+        [...accepted, ...rules.filter(isForTiflash)],
+        ({ labelConstraints }) => JSON.stringify(labelConstraints),
       );
-      return [...alike.values()].map((merged) => ({
+      return [...rulesByConstraints.values()].map((merged) => ({
         component: isForTiflash(merged[0]) ? 'tiflash' : 'tikv',
         count: sum(merged.map(({ count }) => count)),
         labelConstraints: merged[0].labelConstraints,
@@ -69,15 +75,15 @@ export function copyRulesOf({
         isolationLevel: merged[0].isolationLevel,
         dataClass,
         share,
-        leads: Math.min(...merged.map(({ role }) => leadOrder[role])),
+        leaderPriority: Math.min(...merged.map(({ role }) => leaderPriorityByRole[role])),
       }));
     })
     .filter(({ share }) => share > 0);
-  return result.some(({ component }) => component === 'tiflash') ? result : [...result, anyTiflash];
+  return result.some(({ component }) => component === 'tiflash') ? result : [...result, fallbackTiflashRule];
 }
 
 /** The fallback rule for TiFlash replicas that are in the plan but not yet in PD's rules. */
-const anyTiflash: CopyRule = {
+const fallbackTiflashRule: CopyRule = {
   component: 'tiflash',
   count: 1,
   labelConstraints: [{ key: 'engine', op: 'in', values: ['tiflash'] }],
@@ -85,7 +91,7 @@ const anyTiflash: CopyRule = {
   isolationLevel: '',
   dataClass: 0,
   share: 1,
-  leads: leadOrder.learner,
+  leaderPriority: leaderPriorityByRole.learner,
 };
 
 /** Returns the indexes of the rules that may put copies on a store with these labels. */

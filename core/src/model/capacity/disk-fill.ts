@@ -1,4 +1,4 @@
-/** Computes when TiKV's disks exceed a given fill, by the loads of the capacity judge. Disks of unknown size never do. */
+/** Computes when TiKV's disks become fuller than a given fraction. A disk of unknown size never counts as full. */
 
 import { fewest } from '../../base/collections/fewest';
 import type { Description } from '../description/describe';
@@ -7,26 +7,32 @@ import { diskWorkOf } from '../sizing/demand';
 import type { End } from '../sizing/growing';
 import type { Outlook } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
-import { allUp } from './judge';
-import { onStatedDisks } from './stated-disks';
+import { situationAllUp } from './judge';
+import { withoutGuessedDisks } from './stated-disks';
 import { loadsOf, usagesBeyond } from './usage';
 
 /** The limit of the search: a century. */
-const monthsMost = 1200;
-/** Returns the fill at which PD counts a disk as low on space, less the share of TiKV's placeholder file. */
+const maxMonths = 1200;
+/**
+ * Returns the fraction of a disk that data can fill before PD counts the disk as low on space. TiKV's placeholder
+ * file, which reserves space for emergencies, is subtracted.
+ */
 export function lowSpaceShare({ subject, sheet }: Demand): number {
   return subject.cluster.replication.lowSpaceRatio.value - (sheet.value('placeholder_share')?.mid ?? 0);
 }
 
-/** Returns true if any TiKV disk is fuller than `share`, with all nodes up. */
-export function isFilled(cluster: Description, share: number, outlook: Outlook): boolean {
-  const work = diskWorkOf(onStatedDisks(cluster.demand), 'tikv');
+/** Returns true if any TiKV disk is fuller than the fraction `maxFill`, with all nodes up. */
+export function isAnyDiskFullerThan(cluster: Description, maxFill: number, outlook: Outlook): boolean {
+  const work = diskWorkOf(withoutGuessedDisks(cluster.demand), 'tikv');
   if (work === undefined) return false;
-  const loads = loadsOf([{ ...work, limit: share }], [], outlook);
-  return usagesBeyond(allUp(placedFleetOf(cluster)), loads).length > 0;
+  const loads = loadsOf([{ ...work, limit: maxFill }], [], outlook);
+  return usagesBeyond(situationAllUp(placedFleetOf(cluster)), loads).length > 0;
 }
 
-/** Returns the first month in which a disk is fuller than `share` (0 is today), or undefined if that never happens. */
-export function monthFilled(cluster: Description, share: number, end: End): number | undefined {
-  return fewest((month) => isFilled(cluster, share, { month, end }), 0, monthsMost);
+/**
+ * Returns the first month in which a disk is fuller than `maxFill` (0 is today), or undefined if that never happens.
+ * `end` selects the low, middle or high estimate.
+ */
+export function monthFilled(cluster: Description, maxFill: number, end: End): number | undefined {
+  return fewest((month) => isAnyDiskFullerThan(cluster, maxFill, { month, end }), 0, maxMonths);
 }

@@ -7,53 +7,58 @@ import type { Duration } from '../results/size-result';
 import { sources } from '../sizing/assumptions';
 import { billedMonthInputs } from '../sizing/billed-month';
 import type { Demand } from '../sizing/demand';
-import { value } from '../sizing/given';
-import { atEachEnd, byEnd } from '../sizing/intervals';
+import { givenValue } from '../sizing/given';
+import { atEachEnd, roundedAtEachEnd } from '../sizing/intervals';
 import type { Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
-import { nodeParts } from './node-parts';
+import { workFractionsByNode } from './node-parts';
 
 /** Returns the inputs of the backup formulas that depend on the month and on the placement of the copies. */
 export function durationInputs(cluster: Description, demand: Demand, month: number): [string, GivenValue][] {
   if (!demand.subject.workload.knowsData) return [];
 
-  const largestShare = (of: 'copies' | 'leaders'): number => {
+  // Returns the largest share that any one store has. A share of 1 is a whole copy of all data, or all leaders.
+  const largestShare = (dividedBy: 'copies' | 'leaders'): number => {
+    // A dummy `Work` of amount 1, which the capacity judge divides among the stores. `shareByCopies` makes it divide
+    // by the copies (1) or by the leaders (0).
     const work: Work = {
       component: 'tikv',
       resource: 'restore',
       amount: () => 1,
-      copied: of === 'copies' ? 1 : 0,
+      shareByCopies: dividedBy === 'copies' ? 1 : 0,
       copies: 1,
       limit: 1,
-      usual: 1,
+      typicalCapacity: 1,
     };
-    const parts = nodeParts(placedFleetOf(cluster), demand, work, month);
+    const parts = workFractionsByNode(placedFleetOf(cluster), demand, work, month);
     const { replicas, stores } = demand.subject;
-    return Math.max(0, ...parts.values()) || (of === 'copies' ? replicas : 1) / stores;
+    // If the judge assigns nothing, assume an even division.
+    return Math.max(0, ...parts.values()) || (dividedBy === 'copies' ? replicas : 1) / stores;
   };
   return [
     [
       'snapshot_growth',
-      value(
+      givenValue(
         atEachEnd((end) => demand.growing.data(month, end)),
-        sources.grown,
+        sources.atHorizon,
       ),
     ],
-    ['fullest_store_share', value(largestShare('copies'), sources.topology)],
-    ['leading_store_share', value(largestShare('leaders'), sources.topology)],
+    ['fullest_store_share', givenValue(largestShare('copies'), sources.topology)],
+    ['leading_store_share', givenValue(largestShare('leaders'), sources.topology)],
   ];
 }
 
-const sheetIn = remembered((cluster: Description, month: string) =>
+/** The month is a string here, because `remembered` takes only a string as its second cache key. */
+const cachedBackupSheet = remembered((cluster: Description, month: string) =>
   cluster.demand.sheet.with([
     ...durationInputs(cluster, cluster.demand, Number(month)),
     ...billedMonthInputs(cluster.demand, Number(month)),
   ]),
 );
 
-/** Returns the cluster's sheet of formulas, with the inputs for backups and the bill in `month`. */
+/** Returns the cluster's sheet, with the inputs that the formulas for backups and for cloud costs need in `month`. */
 export function backupSheet(cluster: Description, month: number): Sheet {
-  return sheetIn(cluster, `${month}`);
+  return cachedBackupSheet(cluster, `${month}`);
 }
 
 /**
@@ -64,6 +69,6 @@ export function durationsOf(cluster: Description, month: number): Duration[] {
   const sheet = backupSheet(cluster, month);
   return (['backup', 'restore', 'import'] as const).flatMap((what) => {
     const seconds = sheet.value(`${what}_time`);
-    return seconds === undefined ? [] : { what, ms: byEnd((end) => seconds[end] * 1000) };
+    return seconds === undefined ? [] : { what, ms: roundedAtEachEnd((end) => seconds[end] * 1000) };
   });
 }

@@ -1,86 +1,105 @@
-/** Lists the single failures that a fleet must survive, one of each kind. */
+/**
+ * Lists the single failures that a fleet must survive: the loss of one domain, machine or process. Of several
+ * failures with the same effect, only one is listed.
+ */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { processDomain } from '../../input/cluster/location';
-import { isAssumedValue } from './assumed-domains';
-import { type Fleet, type Group, type Process, partOf, pathOf } from './fleet';
-import { domainPath, isAt } from './tolerance';
+import { isAssumedDomain } from './assumed-domains';
+import { type Fleet, type Group, type Process, pathOf, subgroupOf } from './fleet';
+import { domainPath, matchesLocation } from './tolerance';
 
 export interface SingleFailure {
   /** The domain in the syntax of `--fail`. Empty for a machine that is still to be bought, or a domain without a name. */
   readonly domain: string;
+  /** The machines and processes that remain. */
   readonly survivors: readonly Group[];
 }
 
 /**
- * Returns one failure of each kind, widest first. Two failures are of one kind if they remove equal machines from
- * equal places.
+ * Returns one failure of each kind, those of whole domains first. Two failures are of one kind if they remove equal
+ * machines from domains with equal contents. `unit` is the smallest thing that may fail, `keys` are the labels of the
+ * domains that may fail, and `application` is the location of the application.
  */
 export function singleFailures({ groups, tolerance: { unit, keys, application } }: Fleet): SingleFailure[] {
   if (unit === 'nothing') return [];
-  const kindInPlace = kindsInDomain(groups);
+  const kindInDomain = kindsInDomain(groups);
+  // Machines at the application's location are a kind of their own, because the queries arrive there.
   const kindOf = (group: Group) =>
-    kindInPlace(group) + (application && isAt(group.place, application) ? ' near' : '');
-  const domains = [...groupBy(groups, ({ place }) => domainPath(place, keys))].flatMap(([domain, lost]) =>
-    domain === undefined ? [] : [lost],
+    kindInDomain(group) + (application && matchesLocation(group.location, application) ? ' near' : '');
+  const domains = [...groupBy(groups, ({ location }) => domainPath(location, keys))].flatMap(
+    ([domain, lost]) => (domain === undefined ? [] : [lost]),
   );
-  const wide = oneOfEach(domains, (lost) =>
+  const domainFailures = firstOfEachKind(domains, (lost) =>
     lost
       .map((group) => `${group.count} ${kindOf(group)}`)
       .sort()
       .join(),
   ).map((lost) => {
-    const place = [...lost[0].place].filter(([key, value]) => keys.includes(key) && !isAssumedValue(value));
-    return { domain: pathOf(place), survivors: groups.filter((group) => !lost.includes(group)) };
+    const location = [...lost[0].location].filter(
+      ([key, value]) => keys.includes(key) && !isAssumedDomain(value),
+    );
+    return { domain: pathOf(location), survivors: groups.filter((group) => !lost.includes(group)) };
   });
-  const narrow = oneOfEach(groups, kindOf).flatMap((group) => failuresOn(groups, group, unit));
-  return [...wide, ...narrow];
+  const unitFailures = firstOfEachKind(groups, kindOf).flatMap((group) => failuresOn(groups, group, unit));
+  return [...domainFailures, ...unitFailures];
 }
 
 /**
- * Returns the failures on the first machine of a group: of the whole machine, or of each of its processes. Losing one
- * of several stores can need more room than losing the machine, because only the machine's other stores may be able
- * to take its copies.
+ * Returns the failures on the first machine of a group. If `unit` is `process`, each process fails alone. Otherwise
+ * the whole machine fails, and on a machine with several stores each kind of store also fails alone.
+ *
+ * The loss of one store can need more room than the loss of its machine, because the machine's other stores may be
+ * the only ones that can take its copies.
  */
 function failuresOn(groups: readonly Group[], group: Group, unit: 'process' | 'machine'): SingleFailure[] {
-  const others = [...groups.filter((other) => other !== group), ...partOf(group, 1, group.count - 1)];
+  const otherMachines = [
+    ...groups.filter((other) => other !== group),
+    ...subgroupOf(group, 1, group.count - 1),
+  ];
   const nodes = group.machines[0] ?? [];
-  const without = (lost: Process): SingleFailure => {
+  const failureOf = (lost: Process): SingleFailure => {
     const node = nodes[lost.index];
-    const left = group.processes.filter((one) => one !== lost);
+    const remainingProcesses = group.processes.filter((other) => other !== lost);
     return {
       domain: node ? processDomain(node.role, node.id, node.name) : '',
-      survivors: [...others, ...partOf(group, 0, 1, left)],
+      survivors: [...otherMachines, ...subgroupOf(group, 0, 1, remainingProcesses)],
     };
   };
-  if (unit === 'process') return group.processes.map(without);
+  if (unit === 'process') return group.processes.map(failureOf);
   const stores = group.processes.filter(({ component }) => component === 'tikv');
-  const unlike =
-    stores.length > 1 ? oneOfEach(stores, ({ diskWeight, rules }) => `${diskWeight} ${rules}`) : [];
+  const distinctStores =
+    stores.length > 1 ? firstOfEachKind(stores, ({ diskWeight, rules }) => `${diskWeight} ${rules}`) : [];
   return [
-    { domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: others },
-    ...unlike.map(without),
+    { domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: otherMachines },
+    ...distinctStores.map(failureOf),
   ];
 }
 
-function oneOfEach<Item>(items: readonly Item[], kindOf: (item: Item) => string): Item[] {
+function firstOfEachKind<Item>(items: readonly Item[], kindOf: (item: Item) => string): Item[] {
   return [...groupBy(items, kindOf).values()].map(([first]) => first);
 }
 
-/** Returns a function that classifies a group by its machine and by the contents of each enclosing domain. */
+/**
+ * Returns a function that gives each group a key. Two groups have the same key if their machines are equal, and their
+ * enclosing domains have equal contents on every level.
+ */
 export function kindsInDomain(groups: readonly Group[]): (group: Group) => string {
   const kinds = new Map(groups.map((group) => [group, group.kind]));
-  const numbers = new Map<string, number>();
-  const visit = (inside: readonly Group[], depth: number) => {
-    for (const [value, own] of groupBy(inside, ({ place }) => [...place.values()][depth])) {
-      if (value === undefined) continue;
-      const contents = own
+  const idByContents = new Map<string, number>();
+  const visit = (enclosedGroups: readonly Group[], depth: number) => {
+    for (const [labelValue, domainGroups] of groupBy(
+      enclosedGroups,
+      ({ location }) => [...location.values()][depth],
+    )) {
+      if (labelValue === undefined) continue;
+      const contents = domainGroups
         .map(({ count, kind }) => `${count} ${kind}`)
         .sort()
         .join();
-      const number = cached(numbers, contents, () => numbers.size);
-      for (const group of own) kinds.set(group, `${kinds.get(group)}/${number}`);
-      visit(own, depth + 1);
+      const contentsId = cached(idByContents, contents, () => idByContents.size);
+      for (const group of domainGroups) kinds.set(group, `${kinds.get(group)}/${contentsId}`);
+      visit(domainGroups, depth + 1);
     }
   };
   visit(groups, 0);

@@ -1,6 +1,6 @@
 /**
- * Builds the fleet: the machines of a cluster as the capacity judge sees them. Equal machines in the same place form
- * one group, so that judging a thousand stores costs little more than judging ten.
+ * Builds the fleet: the machines of a cluster as the capacity judge sees them. Equal machines in the same location
+ * form one group, so that judging a thousand stores costs little more than judging ten.
  */
 
 import { cached, groupBy } from '../../base/collections/maps';
@@ -13,41 +13,47 @@ import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
 import type { HostPlan } from '../../input/formats/plan/plan';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
+import { storesOnSameDisk } from '../description/stores';
 import type { Component } from '../results/size-result';
-import { loadedComponentOf, roleOf } from '../sizing/components';
+import { roleOf, workloadComponentOf } from '../sizing/components';
 import { type CopyRule, copyRulesOf, rulesFor } from './copy-rules';
-import { type Equipped, type Pool, poolsOf } from './pools';
+import { type NodeWithHardware, type Pool, poolsOf } from './pools';
 import { type Tolerance, toleranceOf } from './tolerance';
 
 /** Label values by key, coarse to fine. Keys are in lower case. */
 export type Labels = ReadonlyMap<string, string>;
 
 /** A placeholder for a label value that no other machine has, such as a host name. */
-export const ownValue = '*';
+export const uniqueLabelValue = '*';
 
 export interface Process {
   /** The index of the process on its machine. */
   readonly index: number;
   readonly component: Component;
-  /** The labels of a store that the rules use. */
+  /** The store's labels, reduced to the location labels and those that the rules use. */
   readonly labels: Labels;
-  /** The indexes of the rules that may put copies on this process. */
+  /** The rules that may put copies on this process, as indexes into `Fleet.rules`. */
   readonly rules: readonly number[];
-  /** The disk size less what colocated processes use, or the usual size. Only the ratios between stores matter. */
+  /**
+   * The store's weight when data is divided by disk size: its disk in bytes, less what colocated processes use. A
+   * typical size stands in for an unknown one.
+   */
   readonly diskWeight: number;
 }
 
+/** Equal machines in the same location. `processes` and `pools` describe one of them. */
 export interface Group {
   /** The number of machines. */
   readonly count: number;
-  /** A key that is equal for machines with the same processes, hardware and rules, in any place. */
+  /** A key that is equal for machines with the same processes, hardware and rules, in any location. */
   readonly kind: string;
   readonly processes: readonly Process[];
+  /** The resources of a machine, such as its cores and disks, each with the processes that share it. */
   readonly pools: readonly Pool[];
   /** True if the plan gives the hardware of these machines under `hosts`, instead of for the component. */
-  readonly isSpecial?: boolean;
+  readonly hasOwnHardware?: boolean;
   /** The location of the machines, as far as it is known. */
-  readonly place: Labels;
+  readonly location: Labels;
   /** The nodes of each machine, by process index. Empty for machines that are still to be bought. */
   readonly machines: readonly (readonly Node[])[];
 }
@@ -63,59 +69,69 @@ export interface Fleet {
 export const fleetOf = remembered((cluster: Description): Fleet => {
   const rules = copyRulesOf(cluster);
   const tolerance = toleranceOf(cluster);
-  const lower = (keys: readonly string[]) => [...new Set(keys.map((key) => key.toLowerCase()))];
-  const constrained = lower(rules.flatMap(({ labelConstraints }) => labelConstraints.map(({ key }) => key)));
-  const levels = lower([...cluster.levels, ...rules.flatMap(({ locationLabels }) => locationLabels)]);
-  const placeKeys = lower([...tolerance.keys, ...levels]);
-  const labelKeys = lower([...levels, ...constrained]);
+  const uniqueLowerCase = (keys: readonly string[]) => [...new Set(keys.map((key) => key.toLowerCase()))];
+  const constraintKeys = uniqueLowerCase(
+    rules.flatMap(({ labelConstraints }) => labelConstraints.map(({ key }) => key)),
+  );
+  const levels = uniqueLowerCase([
+    ...cluster.levels,
+    ...rules.flatMap(({ locationLabels }) => locationLabels),
+  ]);
+  const locationKeys = uniqueLowerCase([...tolerance.keys, ...levels]);
+  const labelKeys = uniqueLowerCase([...levels, ...constraintKeys]);
   const members = membersOf(cluster);
-  const valueOn = labelReader(members, levels, constrained);
-  const labelsOf = (keys: readonly string[], member: Member, isPlace: boolean) => {
+  const labelValueOf = labelReader(members, levels, constraintKeys);
+  const labelsOf = (keys: readonly string[], member: Member, isLocation: boolean) => {
     const labels = new Map<string, string>();
     for (const key of keys) {
-      const value = valueOn(member, key, isPlace);
-      if (value === ownValue && isPlace) break;
+      const value = labelValueOf(member, key, isLocation);
+      // Stop a location before the label that names a single machine, so that several machines can share the
+      // location.
+      if (value === uniqueLabelValue && isLocation) break;
       if (value !== '') labels.set(key, value);
     }
     return labels;
   };
   const machines = [...groupBy(members, ({ node }) => node.machine).values()];
-  const alike = groupBy(machines, (own) =>
-    own
+  // Machines form one group if their nodes agree in hardware, location and labels.
+  const machinesByKey = groupBy(machines, (machineMembers) =>
+    machineMembers
       .map(
         (member) =>
-          `${member.signature} ${placeKeys.map((key) => valueOn(member, key, true))} ${labelKeys.map((key) => valueOn(member, key, false))}`,
+          `${member.signature} ${locationKeys.map((key) => labelValueOf(member, key, true))} ${labelKeys.map((key) => labelValueOf(member, key, false))}`,
       )
       .join(),
   );
-  const kinds = new Map<string, string>();
-  const { shapes, plan } = cluster.demand.subject;
-  const groups = [...alike]
+  const kindIds = new Map<string, string>();
+  const { shapes: typicalHardware, plan } = cluster.demand.subject;
+  const groups = [...machinesByKey]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([, same]): Group => {
-      const [first] = same;
+    .map(([, equalMachines]): Group => {
+      const [first] = equalMachines;
       const processes = first.map(
         (member, index): Process => ({
           index,
           component: member.component,
           labels: labelsOf(labelKeys, member, false),
           rules: rulesFor(rules, member.component, member.labels),
-          diskWeight: member.diskBytes ?? (shapes[roleOf(member.component)].diskBytes || 1),
+          diskWeight: member.diskBytes ?? (typicalHardware[roleOf(member.component)].diskBytes || 1),
         }),
       );
       const pools = poolsOf(first, plan?.observed ?? {});
       return {
-        count: same.length,
+        count: equalMachines.length,
         kind: cached(
-          kinds,
+          kindIds,
           JSON.stringify([pools, processes.map((one) => [one.component, one.rules])]),
-          () => `${kinds.size}`,
+          () => `${kindIds.size}`,
         ),
         processes,
         pools,
-        isSpecial: same.every(([{ node }]) => hasOwnHardware(plan?.hosts.get(node.machineName))),
-        place: labelsOf(placeKeys, first[0], true),
-        machines: same.map((own) => own.map(({ node }) => node)),
+        hasOwnHardware: equalMachines.every(([{ node }]) =>
+          hasOwnHardware(plan?.hosts.get(node.machineName)),
+        ),
+        location: labelsOf(locationKeys, first[0], true),
+        machines: equalMachines.map((machineMembers) => machineMembers.map(({ node }) => node)),
       };
     });
   return { groups, rules, tolerance };
@@ -125,7 +141,8 @@ function hasOwnHardware(host: HostPlan | undefined): boolean {
   return (host?.cpu ?? host?.memory ?? host?.disks[0]) !== undefined;
 }
 
-interface Member extends Equipped {
+/** A node with all that decides which group its machine joins. */
+interface Member extends NodeWithHardware {
   readonly node: Node;
   readonly component: Component;
   /** The labels as PD stores them. Empty unless the member is a store. */
@@ -134,22 +151,24 @@ interface Member extends Equipped {
   readonly signature: string;
 }
 
-/** Returns the nodes that carry load, TiKV first, because its labels locate a machine best. */
+/**
+ * Returns the nodes that carry load, sorted by descending signature. That puts TiKV before TiFlash, TiDB and PD. The
+ * first node of a machine gives its location, and TiKV's labels locate a machine best.
+ */
 function membersOf({ nodes, stores, hardware: hardwareById }: Description): Member[] {
   const storeOf = new Map(stores.map((one) => [one.node.id, one]));
-  const onDisk = groupBy(stores, ({ disk }) => disk);
   const members: Member[] = [];
   for (const node of nodes) {
-    const component = loadedComponentOf(node);
+    const component = workloadComponentOf(node);
     if (component === undefined) continue;
     const described = storeOf.get(node.id);
     const diskBytes =
-      (described && described.store.capacityBytes / (onDisk.get(described.disk)?.length ?? 1)) || undefined;
+      (described && described.store.capacityBytes / storesOnSameDisk(stores, described).length) || undefined;
     const hardware = hardwareById.get(node.id);
     const labels = described?.store.labels ?? [];
-    const exclusive = labels.filter(({ key }) => isExclusiveLabel(key));
+    const exclusiveLabels = labels.filter(({ key }) => isExclusiveLabel(key));
     // Round the size, because disks of one model report slightly different sizes.
-    const signature = `${component} ${diskBytes?.toPrecision(4)} ${exclusive.length} ${JSON.stringify(hardware)}`;
+    const signature = `${component} ${diskBytes?.toPrecision(4)} ${exclusiveLabels.length} ${JSON.stringify(hardware)}`;
     members.push({ node, component, hardware, diskBytes, labels, signature });
   }
   return members.sort((a, b) =>
@@ -158,34 +177,45 @@ function membersOf({ nodes, stores, hardware: hardwareById }: Description): Memb
 }
 
 /**
- * Returns a function that reads labels. It gives `ownValue` for a host label that names one machine and that no rule
- * uses.
+ * Returns a function that reads a member's value for a label: from its real location if `isLocation`, and else from
+ * the labels that PD has. The function returns `uniqueLabelValue` for a host label that names only one machine and
+ * that no rule uses.
  */
-function labelReader(members: readonly Member[], levels: readonly string[], constrained: readonly string[]) {
-  const unnamed = levels.length > 1 && rankOf(levels.at(-1) ?? '') === undefined ? levels.at(-1) : undefined;
-  const hostKey = levels.find(isMachineLevel) ?? unnamed ?? '';
-  const path = levels.slice(0, levels.indexOf(hostKey) + 1);
-  const named = members.filter(({ node }) => node.domains.has(hostKey));
-  const hosts = groupBy(named, ({ node }) => path.map((key) => node.domains.get(key)).join());
-  const shared = new Set(
+function labelReader(
+  members: readonly Member[],
+  levels: readonly string[],
+  constraintKeys: readonly string[],
+) {
+  // A finest level that is not a well-known label is taken to name the host.
+  const customFinestLevel =
+    levels.length > 1 && rankOf(levels.at(-1) ?? '') === undefined ? levels.at(-1) : undefined;
+  const hostKey = levels.find(isMachineLevel) ?? customFinestLevel ?? '';
+  const keysDownToHost = levels.slice(0, levels.indexOf(hostKey) + 1);
+  const membersWithHost = members.filter(({ node }) => node.domains.has(hostKey));
+  const hosts = groupBy(membersWithHost, ({ node }) =>
+    keysDownToHost.map((key) => node.domains.get(key)).join(),
+  );
+  // A member keeps its real host value if a rule uses the host label, or if several machines have that value.
+  const membersKeepingHost = new Set(
     [...hosts.values()]
       .filter(
-        (own) =>
-          constrained.includes(hostKey) || own.some(({ node }) => node.machine !== own[0].node.machine),
+        (hostMembers) =>
+          constraintKeys.includes(hostKey) ||
+          hostMembers.some(({ node }) => node.machine !== hostMembers[0].node.machine),
       )
       .flat(),
   );
-  return (member: Member, key: string, isPlace: boolean): string => {
-    const value = isPlace ? (member.node.domains.get(key) ?? '') : labelValueIn(member.labels, key);
-    return key === hostKey && value !== '' && !shared.has(member) ? ownValue : value;
+  return (member: Member, key: string, isLocation: boolean): string => {
+    const value = isLocation ? (member.node.domains.get(key) ?? '') : labelValueIn(member.labels, key);
+    return key === hostKey && value !== '' && !membersKeepingHost.has(member) ? uniqueLabelValue : value;
   };
 }
 
 /**
- * Returns a subgroup of `count` machines from index `start`, optionally with only some processes. Empty if nothing
- * remains.
+ * Returns a part of a group, as a list of one group: `count` machines from index `start`, optionally with only some
+ * processes. The list is empty if no machine or no process remains.
  */
-export function partOf(group: Group, start: number, count: number, processes = group.processes): Group[] {
+export function subgroupOf(group: Group, start: number, count: number, processes = group.processes): Group[] {
   if (count <= 0 || processes.length === 0) return [];
   const kind =
     processes.length === group.processes.length
@@ -194,15 +224,17 @@ export function partOf(group: Group, start: number, count: number, processes = g
   return [{ ...group, count, kind, processes, machines: group.machines.slice(start, start + count) }];
 }
 
-/** Returns the groups reduced to these nodes. */
+/** Returns the groups reduced to these nodes. A group is split if its machines keep different processes. */
 export function groupsWith(groups: readonly Group[], nodes: readonly Node[]): Group[] {
   if (nodes.length === 0) return [];
   const ids = new Set(nodes.map(({ id }) => id));
   return groups.flatMap((group) => {
-    if (group.machines.every((own) => own.every(({ id }) => ids.has(id)))) return group;
-    const alike = groupBy(group.machines, (own) => own.map(({ id }) => ids.has(id)).join());
-    return [...alike.values()].flatMap((machines) =>
-      partOf(
+    if (group.machines.every((machineNodes) => machineNodes.every(({ id }) => ids.has(id)))) return group;
+    const machinesByKeptProcesses = groupBy(group.machines, (machineNodes) =>
+      machineNodes.map(({ id }) => ids.has(id)).join(),
+    );
+    return [...machinesByKeptProcesses.values()].flatMap((machines) =>
+      subgroupOf(
         { ...group, machines },
         0,
         machines.length,
@@ -221,7 +253,7 @@ export function diskPoolOf({ pools }: Group, { index }: Pick<Process, 'index'>):
   return pools.find(({ resource, users }) => resource === 'disk-space' && users.includes(index));
 }
 
-/** Returns the size of a store's disk in bytes, or the usual size if it is unknown. */
+/** Returns the size of a store's disk in bytes, or a typical size if it is unknown. */
 export function diskOf(group: Group, store: Process): number {
   return diskPoolOf(group, store)?.capacity ?? store.diskWeight;
 }

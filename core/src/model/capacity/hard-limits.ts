@@ -1,9 +1,9 @@
-/** Lists the resources whose exhaustion makes requests wait or fail. */
+/** Lists the resources with a hard limit: those whose exhaustion makes requests wait or fail. */
 
 import type { Component, Resource } from '../results/resource';
 import type { Work } from '../sizing/work';
 
-/** The resources with hard limits. The limits of all others are only advice. */
+/** The resources with a hard limit. For any other resource, exceeding the limit does not delay requests by itself. */
 export const hardLimits: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'connections'];
 
 /** Returns true if requests wait or fail once this resource of the component is used up. */
@@ -12,8 +12,8 @@ export function isHardLimit({ component, resource }: Pick<Work, 'component' | 'r
 }
 
 /**
- * Returns true if overloading the component delays queries. PD's use is only an estimate, and an overloaded TiCDC
- * only falls behind.
+ * Returns true if overloading the component is taken to delay queries. PD is excluded, because its use is only an
+ * estimate. TiCDC is excluded, because an overloaded TiCDC only falls behind.
  */
 export function delaysQueries(component: Component): boolean {
   return component !== 'pd' && component !== 'ticdc';

@@ -1,11 +1,14 @@
-/** Collects the inputs of the formulas for hot data, from the plan and from the stores that serve reads. */
+/**
+ * Collects the inputs of the formulas for hot data: the part of the data that is read often, and should fit into
+ * TiKV's block caches.
+ */
 
 import { sum } from '../../base/collections/sum';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import type { Description } from '../description/describe';
 import { sources } from '../sizing/assumptions';
-import { value } from '../sizing/given';
+import { givenValue } from '../sizing/given';
 import { times } from '../sizing/intervals';
 import { idleNeeds } from '../sizing/memory/process-needs';
 import { placedFleetOf } from './assumed-domains';
@@ -13,56 +16,67 @@ import { processesOf } from './fleet';
 import { spreadCopies, spreadLeaders } from './spread';
 
 /**
- * Returns the inputs, or none without `workload.hotData`. An unknown input is omitted, so the figures that need it
- * are too.
+ * Returns the inputs, or none without `workload.hotData`. An unknown input is omitted, so the formulas that need it
+ * have no value.
  */
 export function hotDataInputs(cluster: Description): [string, GivenValue][] {
   const { subject, sheet } = cluster.demand;
   const { hotData, replicaRead } = subject.plan?.workload ?? {};
   if (hotData === undefined) return [];
-  const data = subject.workload.knowsData ? sheet.value('data') : undefined;
+  const dataBytes = subject.workload.knowsData ? sheet.value('data') : undefined;
   const hot = hotData.value;
+  // The plan gives the hot data either as a share of all data or in bytes. The formulas need both.
   const isShare = hot.dimension === 'share';
-  const bytes = isShare ? data && times(data, hot) : atMost(hot, data?.mid);
-  const share = isShare ? atMost(hot, 1) : data && atMost(times(hot, exactly(1 / data.mid)), 1);
-  const copies = copiesRead(replicaRead?.value, subject.copies);
-  const caches = cachesRead(cluster, copies === 1);
-  const known = caches.filter((cache) => cache !== undefined);
-  const rows = [
-    ['hot_data', bytes, sources.plan],
-    ['hot_data_share', share, sources.plan],
+  const hotBytes = isShare ? dataBytes && times(dataBytes, hot) : atMost(hot, dataBytes?.mid);
+  const hotShare = isShare ? atMost(hot, 1) : dataBytes && atMost(times(hot, exactly(1 / dataBytes.mid)), 1);
+  const copies = copiesServingReads(replicaRead?.value, subject.copies);
+  const cacheSizes = readCacheSizes(cluster, copies === 1);
+  const knownCacheSizes = cacheSizes.filter((cache) => cache !== undefined);
+  const inputs = [
+    ['hot_data', hotBytes, sources.plan],
+    ['hot_data_share', hotShare, sources.plan],
     ['read_copies', copies, replicaRead === undefined ? sources.assumption : sources.plan],
-    ['read_stores', caches.length || undefined, sources.topology],
-    ['read_caches', known.length < caches.length ? undefined : sum(known) || undefined, sources.topology],
+    ['read_stores', cacheSizes.length || undefined, sources.topology],
+    [
+      'read_caches',
+      knownCacheSizes.length < cacheSizes.length ? undefined : sum(knownCacheSizes) || undefined,
+      sources.topology,
+    ],
   ] as const;
-  return rows.flatMap(([name, amount, source]) =>
-    amount === undefined ? [] : [[name, value(amount, source)]],
+  return inputs.flatMap(([name, amount, source]) =>
+    amount === undefined ? [] : [[name, givenValue(amount, source)]],
   );
 }
 
-function atMost({ low, mid, high }: Interval, most = Number.POSITIVE_INFINITY): Interval {
-  return { low: Math.min(low, most), mid: Math.min(mid, most), high: Math.min(high, most) };
+function atMost({ low, mid, high }: Interval, max = Number.POSITIVE_INFINITY): Interval {
+  return { low: Math.min(low, max), mid: Math.min(mid, max), high: Math.min(high, max) };
 }
 
 /** Returns how many copies of a Region serve reads. Source: TiDB documentation, follower-read. */
-function copiesRead(replicaRead: string | undefined, copies: number): number {
+function copiesServingReads(replicaRead: string | undefined, copies: number): number {
   if (replicaRead === 'follower') return Math.max(1, copies - 1);
   return replicaRead === 'leader-and-follower' || replicaRead?.startsWith('closest') ? copies : 1;
 }
 
-/** Returns the block cache of each TiKV that serves reads, in bytes. Placement rules can keep leaders off some stores. */
-function cachesRead(cluster: Description, onlyLeaders: boolean): (number | undefined)[] {
+/**
+ * Returns the size of the block cache of each TiKV that serves reads, in bytes. With `onlyLeaders`, stores that the
+ * placement rules keep free of leaders are left out.
+ */
+function readCacheSizes(cluster: Description, onlyLeaders: boolean): (number | undefined)[] {
   const { groups, rules } = placedFleetOf(cluster);
   const stores = groups.flatMap((group) => processesOf(group, 'tikv').map((process) => ({ group, process })));
-  const holdings = spreadCopies(stores, rules, { byDisk: false, isCrowded: false });
-  const shares = onlyLeaders
-    ? spreadLeaders(stores, holdings, rules)
-    : holdings.map((holding) => sum([...holding.values()]));
-  const { cluster: files, plan } = cluster.demand.subject;
-  const bytesById = new Map([...idleNeeds(files, plan)].map(([{ id }, { cacheBytes }]) => [id, cacheBytes]));
+  const copiesByStore = spreadCopies(stores, rules, { byDisk: false, isCrowded: false });
+  const readShares = onlyLeaders
+    ? spreadLeaders(stores, copiesByStore, rules)
+    : copiesByStore.map((copiesByRule) => sum([...copiesByRule.values()]));
+  const { cluster: clusterInFiles, plan } = cluster.demand.subject;
+  const cacheBytesById = new Map(
+    [...idleNeeds(clusterInFiles, plan)].map(([{ id }, { cacheBytes }]) => [id, cacheBytes]),
+  );
+  // Each entry of `stores` stands for one process on every machine of a group of equal machines.
   return stores
-    .filter((_, at) => (shares[at] ?? 0) > 0)
+    .filter((_, storeIndex) => (readShares[storeIndex] ?? 0) > 0)
     .flatMap(({ group, process: { index } }) =>
-      group.machines.map((nodes) => bytesById.get(nodes[index]?.id ?? '')),
+      group.machines.map((nodes) => cacheBytesById.get(nodes[index]?.id ?? '')),
     );
 }

@@ -1,6 +1,8 @@
 /**
  * The capacity judge: checks whether a fleet has enough of every resource for a demand, with all nodes up and after
- * each failure that the plan must survive.
+ * each failure that the plan must survive. A `Situation` is the machines that serve, with each process's share of the
+ * data. A `Load` is a work with its amount in one outlook. A `Usage` is the fraction of a resource that the busiest
+ * node of a component uses.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -8,11 +10,11 @@ import { once, remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { companionRoles } from '../../base/facts/hardware';
 import type { Component } from '../results/size-result';
-import { isLoaded } from '../sizing/companions';
+import { carriesLoad } from '../sizing/companions';
 import { type Demand, knowsLoad } from '../sizing/demand';
 import { hasWorkload } from '../sizing/subject';
 import type { Outlook } from '../sizing/work';
-import { coarsened } from './coarsen';
+import { coarsenedFleet } from './coarsen';
 import type { CopyRule } from './copy-rules';
 import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount } from './fleet';
@@ -21,14 +23,17 @@ import { placedCopies } from './placed-copies';
 import { type Situation, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
-/** A resource beyond its limit. */
+/**
+ * A usage with the failure after which it occurs. It is beyond its limit, except in the lists of `judgedUsages` and
+ * `placedUsages`.
+ */
 export interface Shortfall extends Usage {
-  /** The failure that causes the shortfall, as in `SingleFailure`. Undefined if it occurs with all nodes up. */
+  /** The failed domain in the syntax of `--fail`, or empty if it has no name. Undefined with all nodes up. */
   readonly failure: string | undefined;
 }
 
 /** A component with too few nodes to survive a failure, whatever the load is. */
-export interface TooFew {
+export interface NodeShortage {
   readonly component: Component;
   /** The failure that takes all nodes of the component, if that is the reason. */
   readonly failure?: string;
@@ -39,37 +44,41 @@ export interface Capacity {
   readonly usages: readonly Usage[];
   /** The shortfalls, sorted by how far they exceed their limits, worst first. */
   readonly shortfalls: readonly Shortfall[];
-  readonly tooFew: readonly TooFew[];
+  /** The components that need more nodes under any load. */
+  readonly tooFew: readonly NodeShortage[];
 }
 
-/** Returns the placement of the data with all nodes up. */
-export const allUp = remembered((fleet: Fleet) => situationOf(fleet.rules, coarsened(fleet).groups, false));
+/** Returns the situation with all nodes up. */
+export const situationAllUp = remembered((fleet: Fleet) =>
+  situationOf(fleet.rules, coarsenedFleet(fleet).groups, false),
+);
 
 /**
- * Returns the placement after each kind of failure, once PD has rebuilt what it can. Each is lazy, because a search
- * seldom needs all.
+ * Returns the situation after each kind of failure, once PD has rebuilt what it can. Each is lazy, because a search
+ * for the number of nodes seldom needs all.
  */
 export const afterFailures = remembered((fleet: Fleet) =>
-  singleFailures(coarsened(fleet)).map(({ domain, survivors }) => ({
+  singleFailures(coarsenedFleet(fleet)).map(({ domain, survivors }) => ({
     domain,
     survivors,
     situation: once(() => situationOf(fleet.rules, survivors, true)),
   })),
 );
 
+/** Returns the failures to judge. Without a workload there are none. */
 function judgedFailures(fleet: Fleet, { subject }: Demand) {
   return hasWorkload(subject) ? afterFailures(fleet) : [];
 }
 
 /** Returns the use of each resource with all nodes up. */
 export function usagesAllUp(fleet: Fleet, { works }: Demand, outlook: Outlook): Usage[] {
-  return usagesOf(allUp(fleet), loadsOf(works, fleet.groups, outlook));
+  return usagesOf(situationAllUp(fleet), loadsOf(works, fleet.groups, outlook));
 }
 
 /** Judges a fleet in one month. The placement is cached for each fleet, so other months are cheap. */
 export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): Capacity {
   return {
-    usages: usagesOf(allUp(fleet), loadsOf(demand.works, coarsened(fleet).groups, outlook)),
+    usages: usagesOf(situationAllUp(fleet), loadsOf(demand.works, coarsenedFleet(fleet).groups, outlook)),
     shortfalls: beyondLimits(fleet, demand, outlook),
     tooFew: tooFewOf(fleet, demand),
   };
@@ -80,7 +89,10 @@ export function beyondLimits(fleet: Fleet, demand: Demand, outlook: Outlook): Sh
   return judgedUsages(fleet, demand, outlook, usagesBeyond).sort((a, b) => b.use / b.limit - a.use / a.limit);
 }
 
-/** Returns true if `judgeCapacity` would find a shortage that more nodes of these components fix. Stops at the first. */
+/**
+ * Returns true if `judgeCapacity` would find a shortage that more nodes of these components fix. Stops at the first
+ * shortage.
+ */
 export function lacksNodes(
   fleet: Fleet,
   demand: Demand,
@@ -91,18 +103,18 @@ export function lacksNodes(
   const tooFew = tooFewOf(fleet, demand);
   return (
     tooFew.some(({ component }) => components.includes(component)) ||
-    lacksRoom(fleet, demand, outlook, components)
+    lacksNodesForLoad(fleet, demand, outlook, components)
   );
 }
 
 /** Returns true if the load needs more nodes of these components. Unlike `lacksNodes`, ignores the minimum counts. */
-export function lacksRoom(
+export function lacksNodesForLoad(
   fleet: Fleet,
   demand: Demand,
   outlook: Outlook,
   components: readonly Component[],
 ): boolean {
-  return exceeds(
+  return exceedsAnyLimit(
     fleet,
     demand,
     outlook,
@@ -110,20 +122,21 @@ export function lacksRoom(
   );
 }
 
-/** Returns true if `beyondLimits` has a shortfall for which `matters` is true. Stops at the first. */
-export function exceeds(
+/** Returns true if `matters` is true for any usage beyond its limit. Stops at the first such usage. */
+export function exceedsAnyLimit(
   fleet: Fleet,
   demand: Demand,
   outlook: Outlook,
   matters: (usage: Usage) => boolean,
 ): boolean {
-  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
-  const isShort = (situation: Situation, own: readonly Load[]) => usagesBeyond(situation, own).some(matters);
-  const lasting = duringFailures(loads);
+  const loads = loadsOf(demand.works, coarsenedFleet(fleet).groups, outlook);
+  const hasShortfall = (situation: Situation, situationLoads: readonly Load[]) =>
+    usagesBeyond(situation, situationLoads).some(matters);
+  const failureLoads = loadsDuringFailures(loads);
   // Try the failures first, because the widest failure rejects most fleets.
   return (
-    judgedFailures(fleet, demand).some(({ situation }) => isShort(situation(), lasting)) ||
-    isShort(allUp(fleet), loads)
+    judgedFailures(fleet, demand).some(({ situation }) => hasShortfall(situation(), failureLoads)) ||
+    hasShortfall(situationAllUp(fleet), loads)
   );
 }
 
@@ -137,19 +150,19 @@ export function judgedUsages(
   outlook: Outlook,
   usagesIn = usagesOf,
 ): Shortfall[] {
-  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
-  const lasting = duringFailures(loads);
+  const loads = loadsOf(demand.works, coarsenedFleet(fleet).groups, outlook);
+  const failureLoads = loadsDuringFailures(loads);
   return [
-    ...usagesIn(allUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
+    ...usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
     ...judgedFailures(fleet, demand).flatMap(({ domain, situation }) =>
-      usagesIn(situation(), lasting).map((usage) => ({ failure: domain, ...usage })),
+      usagesIn(situation(), failureLoads).map((usage) => ({ failure: domain, ...usage })),
     ),
   ];
 }
 
 /**
- * Returns `judgedUsages`, plus the disk use that PD's real placement gives after a repair. Node counts rely on all
- * free space, which PD uses only as a last resort.
+ * Returns `judgedUsages`, plus the disk use after each repair as PD really places the copies. The two differ because
+ * `judgedUsages` lets a repair use all free space, which PD does only as a last resort.
  */
 export function placedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
   const afterRepairs = judgedFailures(fleet, demand).flatMap(({ domain, survivors, situation }) =>
@@ -163,7 +176,7 @@ export function placedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Sh
 
 /** Returns the disk use that PD's placement gives with all nodes up. */
 export function placedAllUp(fleet: Fleet, demand: Demand, outlook: Outlook): Usage[] {
-  return placedDisks(fleet, coarsened(fleet).groups, allUp(fleet), demand, outlook);
+  return placedDisks(fleet, coarsenedFleet(fleet).groups, situationAllUp(fleet), demand, outlook);
 }
 
 /** Returns the disk use that PD's placement gives on the `serving` groups. `situation` must describe the same groups. */
@@ -174,72 +187,79 @@ function placedDisks(
   demand: Demand,
   outlook: Outlook,
 ): Usage[] {
-  const { groups, rules } = coarsened(fleet);
-  const disks = loadsOf(
+  const { groups, rules } = coarsenedFleet(fleet);
+  const diskLoads = loadsOf(
     demand.works.filter(({ resource }) => resource === 'disk-space'),
     groups,
     outlook,
   );
-  const tikv = disks.find(({ work }) => work.component === 'tikv');
+  const tikvLoad = diskLoads.find(({ work }) => work.component === 'tikv');
   const filling = {
-    copyBytes: tikv ? tikv.amount / tikv.work.copies : 0,
+    copyBytes: tikvLoad ? tikvLoad.amount / tikvLoad.work.copies : 0,
     lowSpaceRatio: demand.subject.cluster.replication.lowSpaceRatio.value,
   };
-  const held = groupBy(placedCopies(serving, rules, filling), ({ group }) => group);
-  const placed = situation.map(({ group, shares }) => ({
+  const storesByGroup = groupBy(placedCopies(serving, rules, filling), ({ group }) => group);
+  // A disk's use is computed from `room`, so it is replaced by the copies that PD puts on the store.
+  const placedSituation = situation.map(({ group, shares }) => ({
     group,
     shares: shares.map((share) => ({
       ...share,
-      room: held.get(group)?.find(({ process: one }) => one.index === share.index)?.held ?? 0,
+      room: storesByGroup.get(group)?.find(({ process: one }) => one.index === share.index)?.held ?? 0,
     })),
   }));
-  return usagesOf(placed, disks);
+  return usagesOf(placedSituation, diskLoads);
 }
 
 /**
  * Returns the loads that apply during a failure. A restore is left out, because it runs on a cluster with all of its
  * nodes.
  */
-function duringFailures(loads: readonly Load[]): readonly Load[] {
+function loadsDuringFailures(loads: readonly Load[]): readonly Load[] {
   const isRestore = ({ work }: Load) => work.resource === 'restore';
   return loads.some(isRestore) ? loads.filter((load) => !isRestore(load)) : loads;
 }
 
-/** Returns true if the usage exceeds its limit and more nodes of the component would lower it. */
+/** Returns true if more nodes of the component are needed. `scalable` is the highest use that more nodes can lower. */
 export function needsNodes({ scalable, limit }: Usage): boolean {
   return isBeyond(scalable, limit);
 }
 
 /** Returns only the `tooFew` of `judgeCapacity`. */
-export function tooFewOf(fleet: Fleet, demand: Demand): TooFew[] {
+export function tooFewOf(fleet: Fleet, demand: Demand): NodeShortage[] {
   const { subject } = demand;
-  const { groups, rules, tolerance } = coarsened(fleet);
-  const result: TooFew[] = [...leastNodes(subject)].flatMap(([component, least]) =>
-    nodeCount(groups, component) < least ? [{ component }] : [],
+  const { groups, rules, tolerance } = coarsenedFleet(fleet);
+  const belowMinimum: NodeShortage[] = [...leastNodes(subject)].flatMap(([component, minCount]) =>
+    nodeCount(groups, component) < minCount ? [{ component }] : [],
   );
-  const placesFor = (own: readonly CopyRule[]) =>
+  // Returns how many copies of a Region the stores of these rules can hold. If any failure must be survived, a
+  // machine holds at most one.
+  const copySlotsFor = (ruleSet: readonly CopyRule[]) =>
     sum(
       groups.map(({ count, processes }) => {
         const stores = processes.filter((store) =>
-          own.some((rule) => store.rules.includes(rules.indexOf(rule))),
+          ruleSet.some((rule) => store.rules.includes(rules.indexOf(rule))),
         ).length;
         return count * (tolerance.unit === 'nothing' ? stores : Math.min(1, stores));
       }),
     );
-  const onTikv = subject.workload.knowsData ? rules.filter(({ component }) => component === 'tikv') : [];
-  const sets = [...onTikv.map((rule) => [rule]), ...groupBy(onTikv, ({ dataClass }) => dataClass).values()];
-  if (sets.some((own) => placesFor(own) < sum(own.map(({ count }) => count))))
-    result.push({ component: 'tikv' });
-  const serving: Component[] = [
+  const tikvRules = subject.workload.knowsData ? rules.filter(({ component }) => component === 'tikv') : [];
+  // There must be enough stores for each rule alone, and for all rules of a data class together.
+  const ruleSets = [
+    ...tikvRules.map((rule) => [rule]),
+    ...groupBy(tikvRules, ({ dataClass }) => dataClass).values(),
+  ];
+  if (ruleSets.some((ruleSet) => copySlotsFor(ruleSet) < sum(ruleSet.map(({ count }) => count))))
+    belowMinimum.push({ component: 'tikv' });
+  const statelessComponents: Component[] = [
     ...(subject.isTikvAlone ? [] : (['tidb'] as const)),
-    ...companionRoles.filter((role) => isLoaded(subject, role)),
+    ...companionRoles.filter((role) => carriesLoad(subject, role)),
     ...(knowsLoad(demand, 'tiflash-compute') ? (['tiflash-compute'] as const) : []),
   ];
-  const allLost = serving.flatMap((component) => {
+  const lostByOneFailure = statelessComponents.flatMap((component) => {
     const fatal = judgedFailures(fleet, demand).find(
       ({ survivors }) => nodeCount(survivors, component) === 0,
     );
     return fatal === undefined ? [] : [{ component, failure: fatal.domain }];
   });
-  return [...allLost, ...result];
+  return [...lostByOneFailure, ...belowMinimum];
 }

@@ -4,48 +4,52 @@ import { remembered } from '../../base/collections/remembered';
 import { isWithinZone } from '../../input/cluster/level-names';
 import { mostStatedReplicas } from '../description/tiflash/replicas';
 import type { Component } from '../results/size-result';
-import { isLoaded } from '../sizing/companions';
+import { carriesLoad } from '../sizing/companions';
 import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subject';
 import { hasTiflashQueries } from '../sizing/tiflash/queries';
 
 /**
- * Returns the components whose nodes are counted, each with its minimum under any load. If the amount of data is
- * unknown, all present stores are kept. PD and monitoring are omitted, because no load changes their count.
+ * Returns the minimum number of nodes of each component, however small the load is. If the amount of data is unknown,
+ * the minimum is the present number of stores. PD and monitoring are omitted, because no load changes their count.
  */
 export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, number> => {
+  // `shapes` has the present number of nodes of each role.
   const { cluster, plan, shapes, workload, replicas } = subject;
+  // One spare node is needed, unless the plan asks to survive no failure.
   const spare = plan?.objectives.survive?.unit === 'nothing' ? 0 : 1;
-  const least = new Map<Component, number>([
+  const minCounts = new Map<Component, number>([
     ['tikv', workload.knowsData ? 1 : shapes.tikv.count || Math.ceil(replicas)],
   ]);
-  if (!subject.isTikvAlone) least.set('tidb', Math.max(1 + spare, closeReaders(subject)));
-  const tiflash = Math.max(
+  if (!subject.isTikvAlone) minCounts.set('tidb', Math.max(1 + spare, minTidbForClosestReads(subject)));
+  const minTiflashStores = Math.max(
     1 + spare,
     ...(plan?.workload.tables ?? []).map((table) => table.tiflash?.value ?? 0),
     mostStatedReplicas(cluster, plan),
   );
   if (isDisaggregated(cluster)) {
-    least.set('tiflash-write', tiflash);
-    const forLoad = hasTiflashQueries(plan) ? 1 : 0;
-    least.set(
+    minCounts.set('tiflash-write', minTiflashStores);
+    const minForQueries = hasTiflashQueries(plan) ? 1 : 0;
+    minCounts.set(
       'tiflash-compute',
-      Math.max(forLoad, ...(plan?.computeNodes ?? []).map((hours) => hours.replicas)),
+      Math.max(minForQueries, ...(plan?.computeNodes ?? []).map((period) => period.replicas)),
     );
-  } else if (hasTiFlashTables(plan)) least.set('tiflash', tiflash);
-  else if (shapes.tiflash.count > 0) least.set('tiflash', shapes.tiflash.count);
+  } else if (hasTiFlashTables(plan)) minCounts.set('tiflash', minTiflashStores);
+  else if (shapes.tiflash.count > 0) minCounts.set('tiflash', shapes.tiflash.count);
   for (const role of ['tiproxy', 'ticdc'] as const) {
-    const count = isLoaded(subject, role) ? 1 + spare : shapes[role].count;
-    if (count > 0) least.set(role, count);
+    const count = carriesLoad(subject, role) ? 1 + spare : shapes[role].count;
+    if (count > 0) minCounts.set(role, count);
   }
-  return least;
+  return minCounts;
 });
 
 /**
- * Returns the number of TiDB servers that `closest` replica reads need, which is one in each zone. A zone without a
- * TiDB server would have its reads served by the stores of other zones.
+ * Returns the number of TiDB servers that `closest` replica reads need: one in each zone, but no more than the cluster
+ * has now. In a zone without a TiDB server, the stores' share of the reads would go to the stores of other zones.
  */
-function closeReaders({ plan, shapes, wanted: { domains } }: Subject): number {
-  const isClose = plan?.workload.replicaRead?.value.startsWith('closest') && plan.workload.zone === undefined;
-  const isZoned = domains.level !== undefined && !isWithinZone(domains.level);
-  return isClose && isZoned ? Math.min(shapes.tidb.count, domains.domains.length) : 0;
+function minTidbForClosestReads({ plan, shapes, survivalDomains: { domains: spread } }: Subject): number {
+  const readsClosestInEveryZone =
+    plan?.workload.replicaRead?.value.startsWith('closest') && plan.workload.zone === undefined;
+  // `spread` has the level of failure that sizing plans for, and the failure domains on that level.
+  const spansZones = spread.level !== undefined && !isWithinZone(spread.level);
+  return readsClosestInEveryZone && spansZones ? Math.min(shapes.tidb.count, spread.domains.length) : 0;
 }

@@ -1,4 +1,7 @@
-/** Divides an amount among takers so that the fullest taker is as empty as possible. */
+/**
+ * Divides an amount among takers, such as stores or zones, so that the fullest taker is as empty as possible. A
+ * taker's fill is what it holds divided by its weight.
+ */
 
 /** A group of `count` equal takers. The other fields describe one of them. */
 export interface Taker {
@@ -6,10 +9,12 @@ export interface Taker {
   readonly weight: number;
   /** The amount that the taker already holds. */
   readonly held: number;
+  /** The bounds on the part that the taker receives: at least `least`, and at most `most`. */
   readonly least: number;
   readonly most: number;
 }
 
+/** The part of one taker: `wanted` ignores its bounds, and `given` is clamped to them. */
 interface Part {
   readonly taker: Taker;
   wanted: number;
@@ -20,30 +25,32 @@ interface Part {
  * Returns the part for one taker of each group, so that `(held + part) / weight` is equal for all that are not at a
  * bound. Source: the variable-fixing method of Bitran and Hax, 1981.
  */
-export function levelOut(takers: readonly Taker[], amount: number): number[] {
+export function divideToEqualFill(takers: readonly Taker[], amount: number): number[] {
   const parts: Part[] = [];
   for (const taker of takers) parts.push({ taker, wanted: Number.NaN, given: Number.NaN });
-  let free = parts;
-  let left = amount;
-  while (free.length > 0) {
-    let total = left;
-    let weight = 0;
-    for (const { taker } of free) {
+  let unfixedParts = parts;
+  let amountLeft = amount;
+  while (unfixedParts.length > 0) {
+    let total = amountLeft;
+    let totalWeight = 0;
+    for (const { taker } of unfixedParts) {
       total += taker.count * taker.held;
-      weight += taker.count * taker.weight;
+      totalWeight += taker.count * taker.weight;
     }
+    // The amount that the clamping leaves undistributed. It is negative if the clamping hands out too much.
     let excess = 0;
-    for (const part of free) {
+    for (const part of unfixedParts) {
       const { taker } = part;
-      part.wanted = (total / weight) * taker.weight - taker.held;
+      part.wanted = (total / totalWeight) * taker.weight - taker.held;
       part.given = Math.max(taker.least, Math.min(taker.most, part.wanted));
       excess += taker.count * (part.wanted - part.given);
     }
     if (!(Math.abs(excess) > 1e-14)) break;
-    // From now on the level moves in one direction, so takers at the bound on that side are fixed.
+    // With a positive excess the common fill can only rise, so the takers at their upper bound stay there. With a
+    // negative excess, the same holds for the lower bound.
     const isFixed = ({ wanted, given }: Part) => (excess > 0 ? wanted > given : wanted < given);
-    for (const part of free) if (isFixed(part)) left -= part.taker.count * part.given;
-    free = free.filter((part) => !isFixed(part));
+    for (const part of unfixedParts) if (isFixed(part)) amountLeft -= part.taker.count * part.given;
+    unfixedParts = unfixedParts.filter((part) => !isFixed(part));
   }
   return parts.map(({ given }) => given);
 }

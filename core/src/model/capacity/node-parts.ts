@@ -1,33 +1,44 @@
-/** Computes what the capacity judge assigns to each node: its part of a work, and the copies that it needs room for. */
+/**
+ * Computes what the capacity judge assigns to each node: its fraction of a work, and the copies that it needs room
+ * for. The judge uses a coarsened fleet, in which groups that differ only in an irrelevant label are merged. Its
+ * result is a situation: each group with one share for each process.
+ */
 
 import { remembered } from '../../base/collections/remembered';
 import type { Demand } from '../sizing/demand';
 import type { Work } from '../sizing/work';
-import { coarsened } from './coarsen';
+import { coarsenedFleet } from './coarsen';
 import { kindsInDomain } from './failures';
 import type { Fleet } from './fleet';
-import { afterFailures, allUp } from './judge';
-import { loadsOf, partsOf } from './usage';
+import { afterFailures, situationAllUp } from './judge';
+import { loadsOf, workFractionReader } from './usage';
 
 /** Returns each node's fraction of the work's amount in `month`, by node id. Each PD member has the whole amount. */
-export function nodeParts(
+export function workFractionsByNode(
   fleet: Fleet,
   demand: Demand,
   work: Work,
   month: number,
 ): ReadonlyMap<string, number> {
-  const situation = allUp(fleet);
-  const disks = demand.works.filter(({ resource }) => resource === 'disk-space');
-  const partOf = partsOf(situation, loadsOf(disks, coarsened(fleet).groups, { month, end: 'mid' }), work);
-  const parts = new Map<string, number>();
+  const situation = situationAllUp(fleet);
+  const diskWorks = demand.works.filter(({ resource }) => resource === 'disk-space');
+  const fractionOf = workFractionReader(
+    situation,
+    loadsOf(diskWorks, coarsenedFleet(fleet).groups, { month, end: 'mid' }),
+    work,
+  );
+  const fractionById = new Map<string, number>();
   for (const { group, shares } of situation)
     for (const share of shares.filter(({ component }) => component === work.component))
-      for (const nodes of group.machines) parts.set(nodes[share.index]?.id ?? '', partOf(share));
-  return forAllNodes(fleet, parts);
+      for (const nodes of group.machines) fractionById.set(nodes[share.index]?.id ?? '', fractionOf(share));
+  return extendToAllNodes(fleet, fractionById);
 }
 
-/** Extends the values to all nodes, because the groups of a coarsened fleet list only the first of the merged machines. */
-function forAllNodes<Value>({ groups }: Fleet, byId: Map<string, Value>): ReadonlyMap<string, Value> {
+/**
+ * Copies the values of each group's first machine to its other machines. This is needed because a coarsened fleet
+ * lists only some machines of each group that it has merged.
+ */
+function extendToAllNodes<Value>({ groups }: Fleet, byId: Map<string, Value>): ReadonlyMap<string, Value> {
   for (const { machines } of groups)
     for (const nodes of machines)
       nodes.forEach(({ id }, index) => {
@@ -47,24 +58,24 @@ export interface Room {
 
 /** Returns the room that each store needs, by node id. */
 export const roomsOf = remembered((fleet: Fleet): ReadonlyMap<string, Room> => {
-  const { groups } = coarsened(fleet);
-  // The judge tries one failure of each kind, so its result applies to all stores of a kind. Survivors keep their
-  // group's `place` object.
+  const { groups } = coarsenedFleet(fleet);
+  // The judge tries only one failure of each kind, so its result applies to all stores of the same kind. A failure
+  // splits groups, but the parts keep the `location` object, so that object is the key here.
   const kindOf = kindsInDomain(groups);
-  const kinds = new Map(groups.map((group) => [group.place, kindOf(group)]));
-  const most = new Map<string, number>();
+  const kindByLocation = new Map(groups.map((group) => [group.location, kindOf(group)]));
+  const maxRoomByKind = new Map<string, number>();
   for (const { situation } of afterFailures(fleet))
     for (const { group, shares } of situation())
       for (const { index, room } of shares) {
-        const key = `${kinds.get(group.place)} ${index}`;
-        most.set(key, Math.max(most.get(key) ?? 0, room));
+        const key = `${kindByLocation.get(group.location)} ${index}`;
+        maxRoomByKind.set(key, Math.max(maxRoomByKind.get(key) ?? 0, room));
       }
   const rooms = new Map<string, Room>();
-  for (const { group, shares } of allUp(fleet))
+  for (const { group, shares } of situationAllUp(fleet))
     for (const { index, room: held } of shares) {
-      const repair = (most.get(`${kinds.get(group.place)} ${index}`) ?? 0) - held;
+      const repair = (maxRoomByKind.get(`${kindByLocation.get(group.location)} ${index}`) ?? 0) - held;
       const room = { held, repair: repair > 1e-9 ? repair : 0 };
       for (const nodes of group.machines) rooms.set(nodes[index]?.id ?? '', room);
     }
-  return forAllNodes(fleet, rooms);
+  return extendToAllNodes(fleet, rooms);
 });

@@ -1,4 +1,7 @@
-/** Adds the disk contents that are not the data of any store to the fleet. */
+/**
+ * Adds the *other bytes* to the disks of a fleet. The other bytes are everything on a store's disk that is not the
+ * data of a store, such as the files of colocated processes.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -9,50 +12,72 @@ import { type StoreDisk, storeDisks } from '../description/store-disks';
 import type { Fleet, Group } from './fleet';
 import { fleetOf } from './fleet';
 
-/** The fraction of its weight that a disk keeps if other files fill it, so that the copies always have a place. */
-const leastWeight = 1e-3;
+/**
+ * The smallest fraction of its weight that a disk keeps, even if other bytes fill it. Stores get copies in proportion
+ * to their weights, so a weight of 0 could leave the copies nowhere to go.
+ */
+const minWeightShare = 1e-3;
 
 /** The step to which the other bytes of measured disks are rounded, as a fraction of the disk. This keeps the groups few. */
-export const measuredStep = 0.01;
+export const measuredFillStep = 0.01;
 
+/** `growingBytes` is the part of `otherBytes` that grows with the queries. */
 type OtherBytes = Pick<StoreDisk, 'otherBytes' | 'growingBytes'>;
 
-/** Returns the fleet of the cluster, with the other bytes of `storeDisks` on its disks. */
+/**
+ * Returns the fleet of the cluster with the other bytes on its disks. A group is split if its machines differ in
+ * these bytes.
+ */
 export const fleetWithOtherBytes = remembered((cluster: Description): Fleet => {
   const fleet = fleetOf(cluster);
   const disks = storeDisks(cluster);
   if (![...disks.values()].some(({ otherBytes }) => otherBytes > 0)) return fleet;
-  const usable = cluster.demand.sheet.value('usable_share')?.mid || 1;
-  const keyOf = ({ id }: Node) => {
+  // The fraction of a disk that may be filled.
+  const usableShare = cluster.demand.sheet.value('usable_share')?.mid || 1;
+  const groupingKeyOf = ({ id }: Node) => {
     const disk = disks.get(id);
-    return disk?.isMeasured ? Math.round(disk.otherBytes / disk.sizeBytes / measuredStep) : disk?.otherBytes;
+    return disk?.isMeasured
+      ? Math.round(disk.otherBytes / disk.sizeBytes / measuredFillStep)
+      : disk?.otherBytes;
   };
   const groups = fleet.groups.flatMap((group) =>
-    [...groupBy(group.machines, (nodes) => nodes.map(keyOf).join())].map(([key, machines]) => {
-      const mean = (index: number, part: keyof OtherBytes) =>
-        sum(machines.map((nodes) => disks.get(nodes[index]?.id ?? '')?.[part] ?? 0)) / machines.length;
-      const own = machines[0].map((_, at) => ({
-        otherBytes: mean(at, 'otherBytes'),
-        growingBytes: mean(at, 'growingBytes'),
+    [...groupBy(group.machines, (nodes) => nodes.map(groupingKeyOf).join())].map(([key, machines]) => {
+      const mean = (index: number, field: keyof OtherBytes) =>
+        sum(machines.map((nodes) => disks.get(nodes[index]?.id ?? '')?.[field] ?? 0)) / machines.length;
+      const otherBytesByProcess = machines[0].map((_, index) => ({
+        otherBytes: mean(index, 'otherBytes'),
+        growingBytes: mean(index, 'growingBytes'),
       }));
-      const part = { ...group, machines, count: machines.length };
-      return own.some(({ otherBytes }) => otherBytes > 0)
-        ? beside({ ...part, kind: `${group.kind} ${key}` }, own, usable)
-        : part;
+      const subgroup = { ...group, machines, count: machines.length };
+      return otherBytesByProcess.some(({ otherBytes }) => otherBytes > 0)
+        ? groupWithOtherBytes({ ...subgroup, kind: `${group.kind} ${key}` }, otherBytesByProcess, usableShare)
+        : subgroup;
     }),
   );
   return { ...fleet, groups };
 });
 
 /** Returns the group with other bytes on its disks. PD balances by free space, so these bytes lower a store's weight. */
-function beside(group: Group, byIndex: readonly OtherBytes[], usable: number): Group {
-  const processes = group.processes.map((one) => {
-    const left = one.diskWeight - (byIndex[one.index]?.otherBytes ?? 0) / usable;
-    return { ...one, diskWeight: Math.max(left, one.diskWeight * leastWeight) };
+function groupWithOtherBytes(
+  group: Group,
+  otherBytesByProcess: readonly OtherBytes[],
+  usableShare: number,
+): Group {
+  const processes = group.processes.map((machineProcess) => {
+    const remainingWeight =
+      machineProcess.diskWeight - (otherBytesByProcess[machineProcess.index]?.otherBytes ?? 0) / usableShare;
+    return {
+      ...machineProcess,
+      diskWeight: Math.max(remainingWeight, machineProcess.diskWeight * minWeightShare),
+    };
   });
+  // A pool is one resource of a machine. Its `users` are process indexes, and `foreign` is the amount that these
+  // processes cannot use.
   const pools = group.pools.map((pool) => {
-    const own = pool.resource === 'disk-space' ? byIndex[pool.users[0] ?? 0] : undefined;
-    return own === undefined ? pool : { ...pool, foreign: own.otherBytes, growing: own.growingBytes };
+    const onDisk = pool.resource === 'disk-space' ? otherBytesByProcess[pool.users[0] ?? 0] : undefined;
+    return onDisk === undefined
+      ? pool
+      : { ...pool, foreign: onDisk.otherBytes, growing: onDisk.growingBytes };
   });
   return { ...group, processes, pools };
 }

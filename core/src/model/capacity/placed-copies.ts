@@ -1,64 +1,79 @@
 /**
- * Models where PD puts the copies while every disk still has room. The counts of `size` use the more generous
- * `Share.room`.
+ * Models where PD puts the copies while every disk still has room. The `size` command does not count nodes with this
+ * model: it lets a repair use all free space.
  */
 
 import { rememberedPair } from '../../base/collections/remembered';
 import { balancedBytes } from './balance';
 import type { CopyRule } from './copy-rules';
 import type { Group } from './fleet';
-import { storesIn, totalOf } from './shares';
-import { type Stores, spreadCopies } from './spread';
+import { storesIn, totalCopiesOf } from './shares';
+import { type StoreOfGroup, spreadCopies } from './spread';
 
-/** The same store on each machine of a group. `held` is what one of them holds, with 1 for one copy of all data. */
-export interface Placed extends Stores {
+/** A store that each machine of a group has. `held` is the data on one such store, where 1 is one copy of all data. */
+export interface StoreWithCopies extends StoreOfGroup {
   readonly held: number;
 }
 
-/** The inputs of PD's score, other than the disks. */
-export interface Filling {
+/** The inputs of the score by which PD balances the stores, other than the disks. */
+export interface ScoreInputs {
   /** The size of one copy of all data on TiKV. */
   readonly copyBytes: number;
   readonly lowSpaceRatio: number;
 }
 
-/** Caches the division in proportion to the disks, which is the same for any amount of data. */
-const byDisk = rememberedPair((groups: readonly Group[], rules: readonly CopyRule[]) =>
-  placed(storesIn(groups), rules, false),
+/** Returns the copies divided in proportion to the disks. The result is the same for any amount of data, so it is cached. */
+const proportionalCopies = rememberedPair((groups: readonly Group[], rules: readonly CopyRule[]) =>
+  divideByWeight(storesIn(groups), rules, false),
 );
 
 /**
  * Returns the copies of each store. PD keeps the copies of a Region as far apart as it can, so a lost store's copies
- * stay in its zone. If no other machine is left, PD puts two copies on one. Source: tikv/pd
+ * stay in its zone. If no other machine is left, PD puts two copies on the same machine. Source: tikv/pd
  * pkg/schedule/checker/replica_strategy.go, SelectStoreToAdd.
  */
 export function placedCopies(
   groups: readonly Group[],
   rules: readonly CopyRule[],
-  filling: Filling,
-): readonly Placed[] {
-  const even = byDisk(groups, rules);
-  const tikv = even.filter(({ process: one }) => one.component === 'tikv');
-  if (new Set(tikv.map(({ process: one }) => one.diskWeight)).size <= 1) return even;
+  scoreInputs: ScoreInputs,
+): readonly StoreWithCopies[] {
+  const proportional = proportionalCopies(groups, rules);
+  const tikvStores = proportional.filter(({ process: storeProcess }) => storeProcess.component === 'tikv');
+  if (new Set(tikvStores.map(({ process: storeProcess }) => storeProcess.diskWeight)).size <= 1)
+    return proportional;
+  // PD's score does not fill unequal disks in proportion to their size. Compute the bytes at which the scores are
+  // equal, and divide the copies again with these bytes as the weights.
   const bytes = balancedBytes(
-    tikv.map((one) => ({ ...one, bytes: one.held * filling.copyBytes })),
-    filling.lowSpaceRatio,
+    tikvStores.map((store) => ({ ...store, bytes: store.held * scoreInputs.copyBytes })),
+    scoreInputs.lowSpaceRatio,
   );
-  const weights = new Map(tikv.map((one, at) => [one, Math.max(1, bytes[at] ?? 0)]));
-  const weighted = even.map((store) => {
-    const { group, process: one } = store;
-    return { group, process: { ...one, diskWeight: weights.get(store) ?? one.diskWeight } };
+  const weights = new Map(tikvStores.map((store, index) => [store, Math.max(1, bytes[index] ?? 0)]));
+  const weighted = proportional.map((store) => {
+    const { group, process: storeProcess } = store;
+    return { group, process: { ...storeProcess, diskWeight: weights.get(store) ?? storeProcess.diskWeight } };
   });
-  const balanced = placed(weighted, rules, false);
-  return even.map((one, at) => ({ ...one, held: balanced[at]?.held ?? 0 }));
+  const balanced = divideByWeight(weighted, rules, false);
+  return proportional.map((store, index) => ({ ...store, held: balanced[index]?.held ?? 0 }));
 }
 
 /** Returns the copies of each store once disks run short, and PD keeps copies apart only as far as `isolation-level` demands. */
-export function crowdedCopies(groups: readonly Group[], rules: readonly CopyRule[]): readonly Placed[] {
-  return placed(storesIn(groups), rules, true);
+export function crowdedCopies(
+  groups: readonly Group[],
+  rules: readonly CopyRule[],
+): readonly StoreWithCopies[] {
+  return divideByWeight(storesIn(groups), rules, true);
 }
 
-function placed(stores: readonly Stores[], rules: readonly CopyRule[], isCrowded: boolean): Placed[] {
+/** Divides the copies in proportion to `diskWeight`. `isCrowded` means that disks run short, as in `crowdedCopies`. */
+function divideByWeight(
+  stores: readonly StoreOfGroup[],
+  rules: readonly CopyRule[],
+  isCrowded: boolean,
+): StoreWithCopies[] {
   const holdings = spreadCopies(stores, rules, { byDisk: true, isCrowded });
-  return stores.map(({ group, process: one }, at) => ({ group, process: one, held: totalOf(holdings[at]) }));
+  return stores.map(({ group, process: storeProcess }, index) => ({
+    group,
+    process: storeProcess,
+    held: totalCopiesOf(holdings[index]),
+  }));
 }

@@ -14,70 +14,85 @@ export interface Pool {
   readonly capacity: number | undefined;
   /** The processes that use the pool, by their index on the machine. */
   readonly users: readonly number[];
-  /** The amount that is used on any machine, such as the memory of the operating system. */
+  /** The amount that every machine needs for itself, such as the memory of the operating system. */
   readonly reserved: number;
   /** For memory: what each process of the machine uses without any load, by process index. */
   readonly idle?: readonly number[];
-  /** The amount used by other clusters, and by components that are not counted for this resource. 0 on a new machine. */
+  /**
+   * The amount that is taken by other clusters, and by processes that are not among the `users`. 0 on a new machine.
+   */
   readonly foreign: number;
   /** The part of `foreign` that grows with the queries. */
   readonly growing?: number;
 }
 
 /** A node with its hardware. `diskBytes` is its part of the disk. */
-export interface Equipped {
+export interface NodeWithHardware {
   readonly node: Pick<Node, 'role'>;
   readonly hardware: NodeHardware | undefined;
   readonly diskBytes: number | undefined;
 }
 
-/** Returns the pools of the machine that runs these nodes. */
-export function poolsOf(nodes: readonly Equipped[], observed: Observed): Pool[] {
+/** Returns the pools of the machine that runs these nodes. `observed` holds the plan's measurements. */
+export function poolsOf(nodes: readonly NodeWithHardware[], observed: Observed): Pool[] {
   const pools = new Map<string, Pool>();
-  const use = (index: number, resource: Resource, capacity?: number, key = `${index}`, foreign = 0) => {
+  // Adds the process at `index` to a pool. Processes with the same `key` share the pool. By default each has its own.
+  const addUser = (index: number, resource: Resource, capacity?: number, key = `${index}`, foreign = 0) => {
     const users = [...(pools.get(`${resource} ${key}`)?.users ?? []), index];
     pools.set(`${resource} ${key}`, { resource, capacity, users, reserved: 0, foreign });
   };
-  const isApart = measuredApart(nodes, observed);
+  const hasSeparateCpuPool = separateCpuPoolTest(nodes, observed);
   nodes.forEach(({ node: { role }, hardware, diskBytes }, index) => {
+    // A process may run on several sets of cores. A set without a `key` is a quota of this process alone.
     for (const { key, cores } of hardware?.cores ?? []) {
+      // `tenants` are the processes of other clusters on the machine.
       const foreign = key === 'machine' ? hardware?.tenants?.busyCores : 0;
-      use(index, 'cpu', cores, `${isApart(role) ? role : ''} ${key ?? index} ${cores}`, foreign);
+      addUser(
+        index,
+        'cpu',
+        cores,
+        `${hasSeparateCpuPool(role) ? role : ''} ${key ?? index} ${cores}`,
+        foreign,
+      );
     }
-    if (!hardware?.cores.length) use(index, 'cpu');
-    if (role === 'pd') use(index, 'timestamps');
-    else use(index, 'network', undefined, role === 'tiflash' ? undefined : 'machine');
-    if (role === 'tidb') use(index, 'connections', hardware?.connections);
+    if (!hardware?.cores.length) addUser(index, 'cpu');
+    if (role === 'pd') addUser(index, 'timestamps');
+    else addUser(index, 'network', undefined, role === 'tiflash' ? undefined : 'machine');
+    if (role === 'tidb') addUser(index, 'connections', hardware?.connections);
     if (role === 'tikv' || role === 'tiflash') {
-      use(index, 'disk-space', diskBytes);
-      // TiFlash's traffic is measured as a share of a node, not in bytes.
-      use(index, 'disk-bandwidth', role === 'tikv' ? hardware?.diskBytesPerSecond : undefined);
+      addUser(index, 'disk-space', diskBytes);
+      // TiFlash's pool has no capacity in bytes, because its disk traffic is given as a share of a node.
+      addUser(index, 'disk-bandwidth', role === 'tikv' ? hardware?.diskBytesPerSecond : undefined);
     }
     if (role === 'tikv') {
-      use(index, 'iops', hardware?.iops);
-      use(index, 'regions');
-      use(index, 'restore');
+      addUser(index, 'iops', hardware?.iops);
+      addUser(index, 'regions');
+      addUser(index, 'restore');
     }
   });
   return [...pools.values(), ...memoryPools(nodes)];
 }
 
 /**
- * Returns a test for the roles whose CPU use must not be added to that of the other processes on the machine. If the
- * measured shares add up to more than 1, each must describe the whole machine. Also, PD's use is an estimate, which
- * must not change a measurement.
+ * Returns a test for the roles whose CPU use must not be added to that of the other processes on the machine.
+ * - If the observed CPU shares of the roles add up to more than 1, all roles are separate, because each share must
+ *   already cover the whole machine.
+ * - If any share is observed, PD is separate, because its estimated use must not change a measurement.
  */
-function measuredApart(nodes: readonly Equipped[], observed: Observed): (role: Role) => boolean {
-  const total = sum(
+function separateCpuPoolTest(
+  nodes: readonly NodeWithHardware[],
+  observed: Observed,
+): (role: Role) => boolean {
+  const totalObservedShare = sum(
     (['tidb', 'tikv', 'tiflash'] as const)
       .filter((role) => nodes.some(({ node }) => node.role === role))
       .map((role) => observed[`${role}Cpu`]?.value.mid ?? 0),
   );
-  return (role) => total > 1 || (role === 'pd' && total > 0);
+  return (role) => totalObservedShare > 1 || (role === 'pd' && totalObservedShare > 0);
 }
 
 /** Returns the memory pools: one for the machine or for each Pod, and one for each process with its own limit. */
-function memoryPools(nodes: readonly Equipped[]): Pool[] {
+function memoryPools(nodes: readonly NodeWithHardware[]): Pool[] {
   const idle = nodes.map(({ hardware }) => hardware?.memory?.idleBytes ?? 0);
   const pool = (capacity: number | undefined, users: readonly number[], reserved = 0, foreign = 0): Pool => ({
     resource: 'memory',
@@ -91,10 +106,10 @@ function memoryPools(nodes: readonly Equipped[]): Pool[] {
     if (hardware?.memory === undefined) return [];
     const { totalBytes, capBytes, systemBytes, otherBytes, isPod } = hardware.memory;
     const users = isPod ? [index] : [...nodes.keys()];
-    const isCapped = capBytes !== undefined && capBytes !== totalBytes;
+    const hasOwnLimit = capBytes !== undefined && capBytes !== totalBytes;
     return [
       ...(index === users[0] ? [pool(totalBytes, users, systemBytes, otherBytes)] : []),
-      ...(isCapped ? [pool(capBytes, [index])] : []),
+      ...(hasOwnLimit ? [pool(capBytes, [index])] : []),
     ];
   });
 }

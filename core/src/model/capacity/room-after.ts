@@ -1,29 +1,34 @@
-/** Decides whether the disks have room for the copies of lost stores. No other file decides this by formulas. */
+/**
+ * Decides whether the disks have room for the copies of lost stores. It computes PD's placement with formulas, which
+ * is faster but less exact than running PD's checkers on sampled Regions. Amounts of copies (`held`) are in units of
+ * one copy of all data.
+ */
 
-import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { countTolerance } from '../../engines/placement/settle/follow-counts';
 import { outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
+import { storeDisks } from '../description/store-disks';
 import { componentOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import type { Outlook } from '../sizing/work';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
 import { fleetWithOtherBytes } from './other-bytes';
-import { crowdedCopies, type Placed, placedCopies } from './placed-copies';
-import type { Stores } from './spread';
+import { crowdedCopies, placedCopies, type StoreWithCopies } from './placed-copies';
+import type { StoreOfGroup } from './spread';
 import { isBeyond } from './usage';
 
 type StoreComponent = 'tikv' | 'tiflash';
 
 export interface RepairRoom {
   /**
-   * `ample`: no disk comes near `low-space-ratio`, or PD has no store to rebuild on.
-   * `tight`: the result is within the error of the formulas.
-   * `fills`: a disk reaches the ratio, and the other copies are placed elsewhere.
-   * `short`: some copies fit on no disk.
+   * How much room the disks have:
+   * - `ample`: no disk comes near `low-space-ratio`, or PD has no store to rebuild on.
+   * - `tight`: the fullest disk stays below the ratio, but by less than the error of the formulas.
+   * - `fills`: a disk reaches the ratio, and the remaining copies go to other disks.
+   * - `short`: some copies fit on no disk.
    */
   readonly state: 'ample' | 'tight' | 'fills' | 'short';
   /** The used fraction of all remaining disks together, once PD has rebuilt the copies that fit. */
@@ -34,17 +39,17 @@ export interface RepairRoom {
   readonly hasDataOfToday: boolean;
 }
 
-/** The fraction of a disk by which PD stops short of the ratio, because it counts the copies in transit. */
+/** The fraction of a disk by which PD stops short of `low-space-ratio`, because it counts the copies in transit. */
 const stopMargin = 0.01;
 
 /**
- * The largest difference between the formulas and PD's checkers, as a fraction of a disk. `even` is for equal,
- * equally full stores.
+ * The largest difference between the formulas and PD's checkers, as a fraction of a disk. `even` applies if all
+ * stores are equal and equally full, and `usual` otherwise.
  */
 const formulaError = { usual: 0.05, even: 0.02 };
 
 /** A store counts as a target of the repair if it gains more than this share of its copies. */
-const leastGain = 1e-3;
+const minGain = 1e-3;
 
 const today: Outlook = { month: 0, end: 'mid' };
 
@@ -60,92 +65,100 @@ export function roomAfter(
 ): RepairRoom | undefined {
   const stores = cluster.stores.filter(({ node }) => componentOf(node) === component);
   const bytesToday = copyBytesOf(cluster, component);
-  const added = addedBytesOf(cluster.demand, component, outlook, bytesToday);
-  const copyBytes = bytesToday + added;
+  const addedBytes = addedBytesOf(cluster.demand, component, outlook, bytesToday);
+  const copyBytes = bytesToday + addedBytes;
   if (!(copyBytes > 0) || stores.some(({ store }) => store.capacityBytes === 0)) return undefined;
   const { lowSpaceRatio } = cluster.view.config.schedule;
+  // A group is a set of equal machines. A placed store is one `process` of a group, and stands for that store on each
+  // of the group's machines. `group.machines[m][store.index]` is its node on machine `m`.
   const { groups, rules } = fleetWithOtherBytes(cluster);
   const absent = new Set(outOfService(cluster));
-  const left = groupsWith(
+  const remainingGroups = groupsWith(
     groups,
     stores.flatMap(({ node }) => (lost.has(node) || absent.has(node) ? [] : node)),
   );
-  const filling = { copyBytes, lowSpaceRatio };
-  const placed = placedCopies(groups, rules, filling);
-  const before = heldByNode(placed);
-  const heldBefore = ({ group, process: one }: Stores) => before.get(group.machines[0]?.[one.index]) ?? 0;
-  const counted = countedShares(cluster);
-  const isTarget = ({ group, process: one, held }: Placed) =>
-    held > heldBefore({ group, process: one }) * (1 + leastGain) ||
-    group.machines.some((nodes) => held > (counted.get(nodes[one.index]) ?? held) * (1 + countTolerance));
-  const bytesOn = ({ group, process: one }: Stores, held: number) =>
-    held * copyBytes + foreignBytesOf(group, one);
-  // A lost store leaves its free part of a shared disk to the others, and its files stay.
-  const fillOf = (one: Placed) => {
-    const { group, process: store } = one;
-    const sharing = diskSharers(cluster).get(group.machines[0]?.[store.index]) ?? [];
-    const gone = sharing.filter((node) => lost.has(node) || absent.has(node));
-    const kept = sum(gone.map((node) => bytesOn(one, before.get(node) ?? 0)));
-    const users = Math.max(1, sharing.length - gone.length);
-    return (users * bytesOn(one, one.held) + kept) / ((users + gone.length) * diskOf(group, store));
+  const scoreInputs = { copyBytes, lowSpaceRatio };
+  const placedBefore = placedCopies(groups, rules, scoreInputs);
+  const heldBeforeByNode = heldByNode(placedBefore);
+  const heldBefore = ({ group, process: store }: StoreOfGroup) =>
+    heldBeforeByNode.get(group.machines[0]?.[store.index]) ?? 0;
+  const dumpedShares = dumpedSharesOf(cluster);
+  // A store receives copies if it will hold more than before, by the formulas or by the count in a dump.
+  const receivesCopies = ({ group, process: store, held }: StoreWithCopies) =>
+    held > heldBefore({ group, process: store }) * (1 + minGain) ||
+    group.machines.some(
+      (nodes) => held > (dumpedShares.get(nodes[store.index]) ?? held) * (1 + countTolerance),
+    );
+  const bytesOn = ({ group, process: store }: StoreOfGroup, held: number) =>
+    held * copyBytes + foreignBytesOf(group, store);
+  // Returns the used fraction of a store's disk, which several stores may share. The files of a lost store stay on
+  // the disk, and the remaining stores can use its free space.
+  const fillOf = (placedStore: StoreWithCopies) => {
+    const { group, process: store } = placedStore;
+    const sharing = storeDisks(cluster).get(group.machines[0]?.[store.index]?.id ?? '')?.sharedBy ?? [];
+    const goneStores = sharing.filter((node) => lost.has(node) || absent.has(node));
+    const bytesOfGoneStores = sum(
+      goneStores.map((node) => bytesOn(placedStore, heldBeforeByNode.get(node) ?? 0)),
+    );
+    const remainingStoreCount = Math.max(1, sharing.length - goneStores.length);
+    return (
+      (remainingStoreCount * bytesOn(placedStore, placedStore.held) + bytesOfGoneStores) /
+      ((remainingStoreCount + goneStores.length) * diskOf(group, store))
+    );
   };
-  const fullest = (all: readonly Placed[]) => Math.max(0, ...all.filter(isTarget).map(fillOf));
-  const after = placedCopies(left, rules, filling);
-  const total = (amount: (one: Placed) => number) => sum(after.map((one) => one.group.count * amount(one)));
-  const mean = (held: (one: Placed) => number) =>
-    total((one) => bytesOn(one, held(one))) / (total((one) => diskOf(one.group, one.process)) || 1);
-  const meanFillBefore = Math.min(1, mean(heldBefore));
-  const means = {
-    hasDataOfToday: added === 0,
+  const highestTargetFill = (placedStores: readonly StoreWithCopies[]) =>
+    Math.max(0, ...placedStores.filter(receivesCopies).map(fillOf));
+  const placedAfter = placedCopies(remainingGroups, rules, scoreInputs);
+  const sumOverStores = (amount: (one: StoreWithCopies) => number) =>
+    sum(placedAfter.map((one) => one.group.count * amount(one)));
+  const meanFillOf = (held: (one: StoreWithCopies) => number) =>
+    sumOverStores((one) => bytesOn(one, held(one))) /
+    (sumOverStores((one) => diskOf(one.group, one.process)) || 1);
+  const meanFillBefore = Math.min(1, meanFillOf(heldBefore));
+  const figures = {
+    hasDataOfToday: addedBytes === 0,
     meanFillBefore,
     meanFill: Math.max(
       meanFillBefore,
       Math.min(
         lowSpaceRatio,
-        mean(({ held }) => held),
+        meanFillOf(({ held }) => held),
       ),
     ),
   };
-  const [fill, stop] = [fullest(after), lowSpaceRatio - stopMargin];
-  if (!isBeyond(fill, stop)) {
-    const kinds = placed.map(
+  const [highestFill, stopFill] = [highestTargetFill(placedAfter), lowSpaceRatio - stopMargin];
+  if (!isBeyond(highestFill, stopFill)) {
+    const sizesAndFills = placedBefore.map(
       (one) => `${diskOf(one.group, one.process)} ${bytesOn(one, one.held).toPrecision(6)}`,
     );
     const isEven =
-      new Set(kinds).size === 1 && cluster.classes.length === 1 && !cluster.dumps.includes('store');
+      new Set(sizesAndFills).size === 1 && cluster.classes.length === 1 && !cluster.dumps.includes('store');
     return {
-      ...means,
-      state: fill < lowSpaceRatio - formulaError[isEven ? 'even' : 'usual'] ? 'ample' : 'tight',
+      ...figures,
+      state: highestFill < lowSpaceRatio - formulaError[isEven ? 'even' : 'usual'] ? 'ample' : 'tight',
     };
   }
-  // Within the margin the last copies may still fit, and the counts of `size` rely on that.
-  const isShort = isBeyond(fullest(crowdedCopies(left, rules)), lowSpaceRatio);
-  return { ...means, state: isShort ? 'short' : 'fills' };
+  // A disk fills up, so place the copies again with `crowdedCopies`, which keeps them apart only as far as
+  // `isolation-level` demands. This test omits `stopMargin`: the last copies may still fit within that margin, and
+  // the node counts of the `size` command rely on that.
+  const isShort = isBeyond(highestTargetFill(crowdedCopies(remainingGroups, rules)), lowSpaceRatio);
+  return { ...figures, state: isShort ? 'short' : 'fills' };
 }
 
-/** Returns for each store that shares its disk all stores on that disk. */
-const diskSharers = remembered(({ stores }: Description) => {
-  const sharers = new Map<Node | undefined, readonly Node[]>();
-  for (const same of groupBy(stores, ({ disk }) => disk).values()) {
-    const nodes = same.map(({ node }) => node);
-    if (nodes.length > 1) for (const node of nodes) sharers.set(node, nodes);
-  }
-  return sharers;
-});
-
-const heldByNode = remembered((placed: readonly Placed[]) => {
+/** Returns the amount of copies that each node holds. */
+const heldByNode = remembered((placed: readonly StoreWithCopies[]) => {
   const held = new Map<Node | undefined, number>();
-  for (const { group, process: one, held: copies } of placed)
-    for (const nodes of group.machines) held.set(nodes[one.index], copies);
+  for (const { group, process: store, held: copies } of placed)
+    for (const nodes of group.machines) held.set(nodes[store.index], copies);
   return held;
 });
 
 /** Returns the share of all Regions that a dump counts on each TiKV store. It can be less than PD's best placement gives. */
-const countedShares = remembered(({ dumps, stores, data }: Description) => {
+const dumpedSharesOf = remembered(({ dumps, stores, data }: Description) => {
   const tikv = dumps.includes('store') ? stores.filter(({ node }) => node.role === 'tikv') : [];
-  const isCounted = tikv.some(({ store }) => store.regionCount > 0);
+  const hasRegionCounts = tikv.some(({ store }) => store.regionCount > 0);
   return new Map<Node | undefined, number>(
-    isCounted ? tikv.map(({ node, store }) => [node, store.regionCount / data.regions]) : [],
+    hasRegionCounts ? tikv.map(({ node, store }) => [node, store.regionCount / data.regions]) : [],
   );
 });
 
@@ -156,8 +169,8 @@ function copyBytesOf({ data }: Description, component: StoreComponent): number {
 }
 
 /**
- * Returns the bytes by which a copy has grown in `outlook`. `bytesToday` includes the stores' Raft logs, which do not
- * grow.
+ * Returns the bytes by which one copy of all data has grown in `outlook`. `bytesToday` includes the stores' Raft
+ * logs, which do not grow, so the growth applies to at most the stored data.
  */
 function addedBytesOf(
   { works, subject }: Demand,
@@ -167,6 +180,9 @@ function addedBytesOf(
 ): number {
   const work = works.find((one) => one.component === component && one.resource === 'disk-space');
   if (work === undefined || outlook === today) return 0;
-  const stored = work.amount(today, subject.stores);
-  return (work.amount(outlook, subject.stores) / stored - 1) * Math.min(bytesToday, stored / work.copies);
+  const storedBytesToday = work.amount(today, subject.stores);
+  return (
+    (work.amount(outlook, subject.stores) / storedBytesToday - 1) *
+    Math.min(bytesToday, storedBytesToday / work.copies)
+  );
 }

@@ -1,4 +1,10 @@
-/** Computes today's load on the nodes that remain after a failure or during an operation. */
+/**
+ * Computes today's load on the nodes that remain after a failure or during an operation.
+ *
+ * - A `Load` is a work with its amount.
+ * - A `Usage` is the fraction of a resource that the busiest node uses.
+ * - A hard limit is a resource whose exhaustion delays requests, such as the CPU.
+ */
 
 import { remembered } from '../../base/collections/remembered';
 import { isCompanion } from '../../base/facts/hardware';
@@ -13,17 +19,20 @@ import type { Outlook, Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { fleetOf, groupsWith, nodeCount } from './fleet';
 import { delaysQueries, hardLimits, isHardLimit } from './hard-limits';
-import { exceeds } from './judge';
+import { exceedsAnyLimit } from './judge';
 import { fleetWithOtherBytes } from './other-bytes';
 import { situationOf } from './shares';
 import { type Load, loadsOf, type Usage, usagesOf } from './usage';
 
 const now: Outlook = { month: 0, end: 'mid' };
 
-/** Returns today's loads. The bytes come from the description, because a scenario may have changed them. */
+/**
+ * Returns today's loads on the disks and on the hard limits. The disk loads are built from `data` instead of the
+ * demand, because a scenario may have changed the amount of data.
+ */
 const loadsToday = remembered((cluster: Description): Load[] => {
   const { demand, data, classes, view } = cluster;
-  const disks = (['tikv', 'tiflash'] as const)
+  const diskWorks = (['tikv', 'tiflash'] as const)
     .filter(
       (component) =>
         !data.isAssumed &&
@@ -34,15 +43,15 @@ const loadsToday = remembered((cluster: Description): Load[] => {
         component,
         resource: 'disk-space',
         amount: () => data.regions * copyBytesOn(data, component),
-        copied: 1,
+        shareByCopies: 1,
         copies: 1,
         limit: view.config.schedule.lowSpaceRatio,
-        usual: undefined,
+        typicalCapacity: undefined,
       }),
     );
   return loadsOf(
     [
-      ...disks,
+      ...diskWorks,
       ...demand.works.filter(({ resource, isDeadline }) => hardLimits.includes(resource) && !isDeadline),
     ],
     fleetOf(cluster).groups,
@@ -51,9 +60,12 @@ const loadsToday = remembered((cluster: Description): Load[] => {
 });
 
 /**
- * Returns the use of disks and hard limits on the `serving` nodes. Nodes that are `away` keep their copies, and the
- * copies of all other nodes are rebuilt. Omits estimated load on guessed hardware, which cannot support a verdict.
- * Also omits the companions, because the callers do not track their failures.
+ * Returns the use of disks and hard limits on the `serving` nodes. Nodes that are `away` keep their copies. The
+ * copies of nodes that are in neither list are rebuilt. The result omits:
+ *
+ * - PD;
+ * - estimated load on guessed hardware, which cannot support a verdict;
+ * - the companions, because the callers do not track their failures.
  */
 export function servingLoad(
   cluster: Description,
@@ -63,9 +75,9 @@ export function servingLoad(
   const loads = loadsToday(cluster);
   if (loads.length === 0) return [];
   const { groups, rules } = fleetWithOtherBytes(cluster);
-  const [up, waiting] = [groupsWith(groups, serving), groupsWith(groups, away)];
-  const isRepair = nodeCount([...up, ...waiting], 'tikv') < nodeCount(groups, 'tikv');
-  return usagesOf(situationOf(rules, up, isRepair, waiting), loads).filter(
+  const [servingGroups, awayGroups] = [groupsWith(groups, serving), groupsWith(groups, away)];
+  const isRepair = nodeCount([...servingGroups, ...awayGroups], 'tikv') < nodeCount(groups, 'tikv');
+  return usagesOf(situationOf(rules, servingGroups, isRepair, awayGroups), loads).filter(
     ({ component, isAssumed }) =>
       component !== 'pd' &&
       !isCompanion(component) &&
@@ -74,36 +86,37 @@ export function servingLoad(
 }
 
 /** Returns `servingLoad` with all nodes up. */
-export const usualLoad = remembered((cluster: Description) => servingLoad(cluster, cluster.nodes));
+export const usagesWithAllNodes = remembered((cluster: Description) => servingLoad(cluster, cluster.nodes));
 
 /** The load after a loss. */
 export interface LoadAfter {
   /** The resources that are busy or overloaded, the busiest first. */
   readonly busy: readonly Overload[];
   /** The roles that are overloaded if their nodes of unknown location fail too. */
-  readonly open: readonly Role[];
+  readonly possiblyOverloadedRoles: readonly Role[];
 }
 
-/** Returns the load without the `lost` nodes. The nodes in `perhaps` have no known location, and may be lost too. */
+/** Returns the load without the `lost` nodes. The `possiblyLost` nodes have no known location, and may be lost too. */
 export function loadAfter(
   cluster: Description,
   lost: ReadonlySet<Node>,
-  perhaps: ReadonlySet<Node>,
+  possiblyLost: ReadonlySet<Node>,
 ): LoadAfter {
   const overfull = overfullDisks(cluster);
-  const without = (isLost: (node: Node) => boolean) =>
-    usualLoad(cluster).some(isHardLimit)
+  const usagesWithout = (isLost: (node: Node) => boolean) =>
+    usagesWithAllNodes(cluster).some(isHardLimit)
       ? servingLoad(
           cluster,
           cluster.nodes.filter((node) => !isLost(node)),
         ).filter(isHardLimit)
       : [];
-  const atWorst = perhaps.size === 0 ? [] : without((node) => lost.has(node) || perhaps.has(node));
+  const worstCaseUsages =
+    possiblyLost.size === 0 ? [] : usagesWithout((node) => lost.has(node) || possiblyLost.has(node));
   return {
-    busy: busiestFirst([...overfull, ...without((node) => lost.has(node))].flatMap(byScope)),
-    open: [...new Set(atWorst.flatMap(({ use, component }) => (use > 1 ? roleOf(component) : [])))].filter(
-      (role) => [...perhaps].some((node) => node.role === role),
-    ),
+    busy: busiestFirst([...overfull, ...usagesWithout((node) => lost.has(node))].flatMap(overloadsByScope)),
+    possiblyOverloadedRoles: [
+      ...new Set(worstCaseUsages.flatMap(({ use, component }) => (use > 1 ? roleOf(component) : []))),
+    ].filter((role) => [...possiblyLost].some((node) => node.role === role)),
   };
 }
 
@@ -114,25 +127,33 @@ export function loadAfter(
 export function overfullDisks(cluster: Description): Usage[] {
   return cluster.dumps.includes('store')
     ? []
-    : usualLoad(cluster).filter(({ resource, use }) => resource === 'disk-space' && use > 1);
+    : usagesWithAllNodes(cluster).filter(({ resource, use }) => resource === 'disk-space' && use > 1);
 }
 
-/** Returns the use of the whole component, and also that of its busiest part if the nodes differ. */
-export function byScope({ component, resource, scope, use, mean }: Usage): Overload[] {
+/**
+ * Returns the mean use of the whole role. If the nodes differ, also returns the use of the busiest node, machine or
+ * domain, which `scope` names. `at` is the fraction in use.
+ */
+export function overloadsByScope({ component, resource, scope, use, mean }: Usage): Overload[] {
   const role = roleOf(component);
   const busiest = { scope, resource, at: use };
   return scope === role ? [busiest] : [{ scope: role, resource, at: mean }, busiest];
 }
 
-/** Returns true if the cores of a component are unknown, and usual machines would be overloaded after a failure. */
+/** Returns true if the cores of a component are unknown, and typical machines would be overloaded after a failure. */
 export function mayBeOverloaded(cluster: Description): boolean {
   const { demand } = cluster;
-  const isGuessed = ({ component, resource }: Pick<Work, 'component' | 'resource'>) =>
+  const isCpuOfUnknownMachine = ({ component, resource }: Pick<Work, 'component' | 'resource'>) =>
     resource === 'cpu' &&
     delaysQueries(component) &&
     demand.subject.shapes[roleOf(component)].cpuCores === undefined;
   return (
-    demand.works.some(isGuessed) &&
-    exceeds(placedFleetOf(cluster), demand, now, (one) => isGuessed(one) && one.isAssumed && one.use > 1)
+    demand.works.some(isCpuOfUnknownMachine) &&
+    exceedsAnyLimit(
+      placedFleetOf(cluster),
+      demand,
+      now,
+      (usage) => isCpuOfUnknownMachine(usage) && usage.isAssumed && usage.use > 1,
+    )
   );
 }

@@ -1,23 +1,28 @@
-/** Computes each process's share of its component's work. The shares do not depend on the amount of work. */
+/**
+ * Computes each process's share of the copies and of the leaders. The shares do not depend on the amount of data or
+ * of queries.
+ */
 
 import type { Component } from '../results/size-result';
 import type { CopyRule } from './copy-rules';
 import type { Group, Process } from './fleet';
-import { type Holding, type Stores, spreadCopies, spreadLeaders } from './spread';
+import { type Holding, type StoreOfGroup, spreadCopies, spreadLeaders } from './spread';
 
-/** The share of one process. An amount of 1 is one copy of all data. */
+/** The share of one process. Copies are counted so that 1 is one copy of all data. */
 export interface Share {
   readonly component: Component;
-  /** `index` is the position on its machine, and `serial` the position among all processes of the situation. */
+  /** The position of the process on its machine. */
   readonly index: number;
+  /** The position of the process among all processes of the `Situation`. */
   readonly serial: number;
-  /**
-   * The copies that the process holds while the disks are empty, and when they are full. These differ only for
-   * unequal disks.
-   */
+  /** The copies that the process holds while the disks are nearly empty. PD then gives all stores equal amounts. */
   readonly whenEmpty: number;
+  /** The copies that it holds when the disks are nearly full. PD then divides them in proportion to the disks. */
   readonly whenFull: number;
-  /** The fewest copies that the process needs room for. */
+  /**
+   * The copies that its disk must have room for. This is `whenFull`, except after a repair, which may use all free
+   * space.
+   */
   readonly room: number;
   /** For a TiKV, its fraction of all leaders. */
   readonly leaders: number;
@@ -27,8 +32,8 @@ export interface Share {
 export type Situation = readonly { readonly group: Group; readonly shares: readonly Share[] }[];
 
 /**
- * Places the data on `serving`. `isRepair` means that other machines have failed, and PD may use all room. Machines
- * that are `away` keep their copies, but have no leaders.
+ * Places the data on the `serving` machines. `isRepair` means that other machines have failed, and PD may use all
+ * free space. Machines that are `away` keep their copies, but have no leaders.
  */
 export function situationOf(
   rules: readonly CopyRule[],
@@ -36,49 +41,58 @@ export function situationOf(
   isRepair: boolean,
   away: readonly Group[] = [],
 ): Situation {
-  const up = storesIn(serving);
-  const stores = [...up, ...storesIn(away)];
-  const spread = (byDisk: boolean, isCrowded: boolean) =>
-    spreadCopies(stores, rules, { byDisk, isCrowded, separatesMachines: isCrowded }).slice(0, up.length);
-  const disks = new Set<number>();
-  for (const { process: one } of stores) if (one.component === 'tikv') disks.add(one.diskWeight);
-  const whenFull = spread(true, false);
-  const whenEmpty = disks.size > 1 ? spread(false, false) : whenFull;
-  // A count of nodes must not rely on two copies sharing a machine while PD has another machine to use.
-  const room = isRepair ? spread(true, true) : whenFull;
-  const leaders = spreadLeaders(up, whenEmpty, rules);
-  let [serial, store] = [0, 0];
+  const servingStores = storesIn(serving);
+  const stores = [...servingStores, ...storesIn(away)];
+  // `isCrowded` means that space is short, so PD keeps copies apart only as far as `isolation-level` demands.
+  const spread = ({ byDisk = false, isCrowded = false }) =>
+    spreadCopies(stores, rules, { byDisk, isCrowded, separatesMachines: isCrowded }).slice(
+      0,
+      servingStores.length,
+    );
+  const distinctDiskWeights = new Set<number>();
+  for (const { process: machineProcess } of stores)
+    if (machineProcess.component === 'tikv') distinctDiskWeights.add(machineProcess.diskWeight);
+  const whenFull = spread({ byDisk: true });
+  const whenEmpty = distinctDiskWeights.size > 1 ? spread({ byDisk: false }) : whenFull;
+  // A repair uses the crowded placement. Even then, the copies of a Region stay on separate machines while there are
+  // enough machines, so that no answer relies on two copies sharing a machine.
+  const room = isRepair ? spread({ byDisk: true, isCrowded: true }) : whenFull;
+  const leaders = spreadLeaders(servingStores, whenEmpty, rules);
+  let [serial, nextStoreIndex] = [0, 0];
   return serving.map((group) => ({
     group,
-    shares: group.processes.map((one) => {
-      const at = isStore(one) ? store++ : up.length;
+    shares: group.processes.map((machineProcess) => {
+      // A process that is not a store gets an index past the end, so all its shares are 0.
+      const storeIndex = isStore(machineProcess) ? nextStoreIndex++ : servingStores.length;
       return {
-        component: one.component,
-        index: one.index,
+        component: machineProcess.component,
+        index: machineProcess.index,
         serial: serial++,
-        whenEmpty: totalOf(whenEmpty[at]),
-        whenFull: totalOf(whenFull[at]),
-        room: totalOf(room[at]),
-        leaders: leaders[at] ?? 0,
+        whenEmpty: totalCopiesOf(whenEmpty[storeIndex]),
+        whenFull: totalCopiesOf(whenFull[storeIndex]),
+        room: totalCopiesOf(room[storeIndex]),
+        leaders: leaders[storeIndex] ?? 0,
       };
     }),
   }));
 }
 
+/** Returns true for a TiKV, and for any other process on which a placement rule may put copies. */
 function isStore({ component, rules }: Process): boolean {
   return component === 'tikv' || rules.length > 0;
 }
 
 /** Returns the processes of these machines that can hold copies. */
-export function storesIn(groups: readonly Group[]): Stores[] {
-  const stores: Stores[] = [];
+export function storesIn(groups: readonly Group[]): StoreOfGroup[] {
+  const stores: StoreOfGroup[] = [];
   for (const group of groups)
-    for (const one of group.processes) if (isStore(one)) stores.push({ group, process: one });
+    for (const machineProcess of group.processes)
+      if (isStore(machineProcess)) stores.push({ group, process: machineProcess });
   return stores;
 }
 
-/** Returns the copies of all rules together. */
-export function totalOf(holding: Holding | undefined): number {
+/** Returns the copies that a store holds under all rules together. */
+export function totalCopiesOf(holding: Holding | undefined): number {
   let total = 0;
   for (const copies of holding?.values() ?? []) total += copies;
   return total;

@@ -1,13 +1,16 @@
-/** Computes how much data each store holds and leads once PD has balanced. An amount of 1 is one copy of all data. */
+/**
+ * Computes how much data each store holds and leads once PD has balanced. An amount of 1 is one copy of all data. For
+ * each rule, the stores form a tree by their location labels, and the rule's copies are divided from the root down.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import type { CopyRule } from './copy-rules';
-import { type Group, ownValue, type Process } from './fleet';
-import { levelOut, type Taker } from './level-out';
+import { type Group, type Process, uniqueLabelValue } from './fleet';
+import { divideToEqualFill, type Taker } from './level-out';
 
-/** The same store on each machine of a group. */
-export interface Stores {
+/** One store of a group of equal machines. It stands for the same store on each machine of the group. */
+export interface StoreOfGroup {
   readonly group: Group;
   readonly process: Process;
 }
@@ -24,17 +27,22 @@ export interface SpreadOptions {
   readonly separatesMachines?: boolean;
 }
 
-interface Leaf extends Stores {
+/** A store with the copies assigned so far. `held` is the sum of `holding`, and `weight` is its relative size. */
+interface Leaf extends StoreOfGroup {
   readonly weight: number;
   readonly holding: Holding;
   held: number;
 }
 
-/** A node of the location tree: `count` equal places or stores. The other fields describe one of them. */
+/**
+ * A subtree of the location tree: `count` equal domains, machines or stores. The other fields describe a single one
+ * of these.
+ */
 interface Branch {
   readonly count: number;
   /** The most copies of one Region that the branch can hold. */
   readonly slots: number;
+  /** `weight` and `held` are the sums over the stores in the branch. */
   readonly weight: number;
   readonly held: number;
   readonly children: readonly Branch[];
@@ -42,11 +50,11 @@ interface Branch {
 }
 
 /** The number of passes if rules share stores. Each pass places every rule again, given the copies of the others. */
-const sweeps = 3;
+const passCount = 3;
 
-/** Returns the copies on each of these stores. Copies for which a rule has no place are left out. */
+/** Returns the copies on each of these stores. Copies for which a rule has no store are left out. */
 export function spreadCopies(
-  stores: readonly Stores[],
+  stores: readonly StoreOfGroup[],
   rules: readonly CopyRule[],
   options: SpreadOptions,
 ): Holding[] {
@@ -59,24 +67,27 @@ export function spreadCopies(
       held: 0,
     }),
   );
-  const choices = rules
+  // Pair each rule with the stores that it may use (`own`). The rules with the fewest stores come first, because they
+  // have the least choice.
+  const leavesByRule = rules
     .map((rule, index) => ({ rule, own: leaves.filter(({ process: store }) => store.rules.includes(index)) }))
-    .filter(({ own }) => own.length > 0)
+    .filter(({ own: ruleLeaves }) => ruleLeaves.length > 0)
     .sort((a, b) => a.own.length - b.own.length);
-  const overlap = leaves.some(({ process: store }) => store.rules.length > 1);
-  for (let sweep = 0; sweep < (overlap ? sweeps : 1); sweep++) {
-    for (const { rule, own } of choices) {
-      for (const leaf of own) leaf.held -= leaf.holding.get(rule) ?? 0;
-      let root = branch(1, branchesOf(own, rule, 0, options), false);
+  const rulesShareStores = leaves.some(({ process: store }) => store.rules.length > 1);
+  for (let pass = 0; pass < (rulesShareStores ? passCount : 1); pass++) {
+    for (const { rule, own: ruleLeaves } of leavesByRule) {
+      for (const leaf of ruleLeaves) leaf.held -= leaf.holding.get(rule) ?? 0;
+      let root = branch(1, branchesOf(ruleLeaves, rule, 0, options), false);
+      // If the rule has too few machines for its copies, let the copies share machines.
       if (options.separatesMachines && root.slots < rule.count)
-        root = branch(1, branchesOf(own, rule, 0, { ...options, separatesMachines: false }), false);
+        root = branch(1, branchesOf(ruleLeaves, rule, 0, { ...options, separatesMachines: false }), false);
       distribute(root, Math.min(rule.count, root.slots), rule, options.isCrowded);
     }
   }
   return leaves.map(({ holding }) => holding);
 }
 
-function branch(count: number, children: readonly Branch[], takesOne: boolean): Branch {
+function branch(count: number, children: readonly Branch[], holdsAtMostOneCopy: boolean): Branch {
   let slots = 0;
   let weight = 0;
   let held = 0;
@@ -85,7 +96,7 @@ function branch(count: number, children: readonly Branch[], takesOne: boolean): 
     weight += child.count * child.weight;
     held += child.count * child.held;
   }
-  return { count, children, slots: takesOne ? 1 : slots, weight, held, leaf: undefined };
+  return { count, children, slots: holdsAtMostOneCopy ? 1 : slots, weight, held, leaf: undefined };
 }
 
 /** Builds the tree of the rule's location labels from `depth` down. */
@@ -99,32 +110,37 @@ function branchesOf(
   const { separatesMachines = false } = options;
   if (key === undefined)
     return separatesMachines
-      ? machinesOf(leaves, true)
-      : leaves.map((leaf) => storeOf(leaf, leaf.group.count));
+      ? machineBranches(leaves, true)
+      : leaves.map((leaf) => storeBranch(leaf, leaf.group.count));
   const isIsolated = depth === rule.locationLabels.indexOf(rule.isolationLevel);
   const branches: Branch[] = [];
-  groupBy(leaves, ({ process: { labels } }) => labels.get(key)?.toLowerCase()).forEach((own, value) => {
-    if (value === ownValue) branches.push(...machinesOf(own, separatesMachines || isIsolated));
-    else {
-      const children = branchesOf(own, rule, depth + 1, options);
-      if (value === undefined || (options.isCrowded && !isIsolated)) branches.push(...children);
-      else branches.push(branch(1, children, isIsolated));
-    }
-  });
+  groupBy(leaves, ({ process: { labels } }) => labels.get(key)?.toLowerCase()).forEach(
+    (domainLeaves, labelValue) => {
+      // This label value stands for a host name that is different on each machine, so each machine is a branch.
+      if (labelValue === uniqueLabelValue)
+        branches.push(...machineBranches(domainLeaves, separatesMachines || isIsolated));
+      else {
+        const children = branchesOf(domainLeaves, rule, depth + 1, options);
+        // A domain gets no branch of its own if its stores lack the label, or if PD gives up isolation on this level.
+        if (labelValue === undefined || (options.isCrowded && !isIsolated)) branches.push(...children);
+        else branches.push(branch(1, children, isIsolated));
+      }
+    },
+  );
   return branches;
 }
 
-function machinesOf(leaves: readonly Leaf[], takesOne: boolean): Branch[] {
-  return [...groupBy(leaves, ({ group }) => group).values()].map((same) =>
+function machineBranches(leaves: readonly Leaf[], holdsAtMostOneCopy: boolean): Branch[] {
+  return [...groupBy(leaves, ({ group }) => group).values()].map((groupLeaves) =>
     branch(
-      same[0].group.count,
-      same.map((leaf) => storeOf(leaf, 1)),
-      takesOne,
+      groupLeaves[0].group.count,
+      groupLeaves.map((leaf) => storeBranch(leaf, 1)),
+      holdsAtMostOneCopy,
     ),
   );
 }
 
-function storeOf(leaf: Leaf, count: number): Branch {
+function storeBranch(leaf: Leaf, count: number): Branch {
   return { count, children: [], slots: 1, weight: leaf.weight, held: leaf.held, leaf };
 }
 
@@ -135,91 +151,116 @@ function distribute({ children, leaf }: Branch, copies: number, rule: CopyRule, 
     leaf.held += copies * rule.share;
     return;
   }
-  // With 1.25 copies, a quarter of the Regions have two here.
-  const whole = Math.floor(copies);
-  const fewer = deepest(children, whole);
-  const more = deepest(children, whole + 1);
-  const bound = (slots: number, less: number) =>
-    (1 + whole - copies) * Math.min(slots, Math.max(0, fewer - less)) +
-    (copies - whole) * Math.min(slots, Math.max(0, more - less));
+  // PD spreads each Region's copies evenly, so a child gets either `maxCopiesPerChild` copies or one less. These are
+  // the child's upper bound (`belowMax` is 0) and lower bound (`belowMax` is 1).
+  // `copies` is a mean: with 1.25, three quarters of the Regions have one copy here, and a quarter have two.
+  // `meanBound` averages a bound over both kinds of Region.
+  const wholeCopies = Math.floor(copies);
+  const maxPerChildRoundedDown = maxCopiesPerChild(children, wholeCopies);
+  const maxPerChildRoundedUp = maxCopiesPerChild(children, wholeCopies + 1);
+  const meanBound = (slots: number, belowMax: number) =>
+    (1 + wholeCopies - copies) * Math.min(slots, Math.max(0, maxPerChildRoundedDown - belowMax)) +
+    (copies - wholeCopies) * Math.min(slots, Math.max(0, maxPerChildRoundedUp - belowMax));
+  // Each child takes a part of the copies between its `least` and `most`, so that all become equally full.
   const takers = children.map(({ count, weight, held, slots }) => ({
     count,
     weight,
     held: held / rule.share,
-    least: isCrowded ? 0 : bound(slots, 1),
-    most: isCrowded ? slots : bound(slots, 0),
+    least: isCrowded ? 0 : meanBound(slots, 1),
+    most: isCrowded ? slots : meanBound(slots, 0),
   }));
-  let parts = levelOut(takers, copies);
+  let parts = divideToEqualFill(takers, copies);
+  // If a child gets more than one copy, some of its own children may be saturated. Divide again without those.
   if (!isCrowded && parts.some((part) => part > 1)) {
-    const open = takers.map((taker, at) =>
-      withoutSaturated(taker, children[at]?.children ?? [], parts[at] ?? 0, rule),
+    const unsaturatedTakers = takers.map((taker, index) =>
+      withoutSaturated(taker, children[index]?.children ?? [], parts[index] ?? 0, rule),
     );
-    if (open.some((taker, at) => taker !== takers[at])) parts = levelOut(open, copies);
+    if (unsaturatedTakers.some((taker, index) => taker !== takers[index]))
+      parts = divideToEqualFill(unsaturatedTakers, copies);
   }
-  let at = 0;
-  for (const child of children) distribute(child, parts[at++] ?? 0, rule, isCrowded);
+  let index = 0;
+  for (const child of children) distribute(child, parts[index++] ?? 0, rule, isCrowded);
 }
 
 /**
- * Removes the saturated children from a taker. A large rack may hold a copy of every Region and still be emptier than
- * its zone. More copies in the zone then fill only the other racks, so only their weight counts.
+ * Returns the taker without the weight and the copies of its saturated children: those that can take no more copies.
+ * A large rack may hold a copy of every Region and still be emptier than its zone. More copies in the zone then fill
+ * only the other racks, so only their weight counts.
  */
 function withoutSaturated(
   taker: Taker,
-  inside: readonly Branch[],
+  children: readonly Branch[],
   copies: number,
   { share }: CopyRule,
 ): Taker {
-  const level = (taker.held + copies) / taker.weight;
-  const depth = deepest(inside, Math.ceil(copies));
+  const fill = (taker.held + copies) / taker.weight;
+  const maxPerChild = maxCopiesPerChild(children, Math.ceil(copies));
   let { weight, held } = taker;
-  for (const child of inside) {
-    const most = child.held / share + Math.min(child.slots, depth);
-    if (level * child.weight <= most + 1e-9) continue;
+  for (const child of children) {
+    const maxHeld = child.held / share + Math.min(child.slots, maxPerChild);
+    if (fill * child.weight <= maxHeld + 1e-9) continue;
     weight -= child.count * child.weight;
-    held -= child.count * most;
+    held -= child.count * maxHeld;
   }
   return weight === taker.weight || weight <= 0 ? taker : { ...taker, weight, held };
 }
 
 /**
- * Returns the most copies of a Region in one child. PD's isolation score is highest when the children differ by at
- * most one. Source: tikv/pd pkg/schedule/placement/fit.go, isolationScore.
+ * Returns the most copies of a Region that one child gets if `copies` are spread evenly. PD's isolation score is
+ * highest when the children differ by at most one. Source: tikv/pd pkg/schedule/placement/fit.go, isolationScore.
  */
-export function deepest(children: readonly Pick<Branch, 'count' | 'slots'>[], copies: number): number {
-  let depth = 0;
-  for (let placed = 0; placed < copies; depth++) {
+export function maxCopiesPerChild(
+  children: readonly Pick<Branch, 'count' | 'slots'>[],
+  copies: number,
+): number {
+  let copiesPerChild = 0;
+  for (let placed = 0; placed < copies; copiesPerChild++) {
     const before = placed;
-    for (const { count, slots } of children) if (slots > depth) placed += count;
+    for (const { count, slots } of children) if (slots > copiesPerChild) placed += count;
     if (placed === before) break;
   }
-  return depth;
+  return copiesPerChild;
 }
 
-/** Returns each store's fraction of all leaders. PD balances leaders by count, among the copies that may lead. */
+/**
+ * Returns each store's fraction of all leaders. PD balances leaders by count, among the copies that may lead. The
+ * data classes with the fewest possible leader stores are divided first.
+ */
 export function spreadLeaders(
-  stores: readonly Stores[],
+  stores: readonly StoreOfGroup[],
   holdings: readonly Holding[],
   rules: readonly CopyRule[],
 ): number[] {
-  const usable = rules.filter(
-    (rule) => Number.isFinite(rule.leads) && holdings.some((holding) => holding.get(rule)),
+  const rulesThatMayLead = rules.filter(
+    (rule) => Number.isFinite(rule.leaderPriority) && holdings.some((holding) => holding.get(rule)),
   );
-  const choices = [...groupBy(usable, ({ dataClass }) => dataClass).values()].map((own) => {
-    const leading = own.filter(({ leads }) => own.every((other) => leads <= other.leads));
-    const most = stores.map((_, at) => sum(leading.map((rule) => holdings[at]?.get(rule) ?? 0)));
-    return { share: own[0].share, most, width: most.filter((amount) => amount > 0).length };
-  });
+  const dataClasses = [...groupBy(rulesThatMayLead, ({ dataClass }) => dataClass).values()].map(
+    (classRules) => {
+      // Only the rules with the lowest `leaderPriority` lead. A store leads at most the copies that it has under
+      // them.
+      const leadingRules = classRules.filter(({ leaderPriority }) =>
+        classRules.every((other) => leaderPriority <= other.leaderPriority),
+      );
+      const maxLeaders = stores.map((_, index) =>
+        sum(leadingRules.map((rule) => holdings[index]?.get(rule) ?? 0)),
+      );
+      return {
+        share: classRules[0].share,
+        most: maxLeaders,
+        storeCount: maxLeaders.filter((amount) => amount > 0).length,
+      };
+    },
+  );
   let leaders = stores.map(() => 0);
-  for (const { share, most } of choices.sort((a, b) => a.width - b.width)) {
-    const takers = stores.map(({ group }, at) => ({
+  for (const { share, most: maxLeaders } of dataClasses.sort((a, b) => a.storeCount - b.storeCount)) {
+    const takers = stores.map(({ group }, index) => ({
       count: group.count,
       weight: 1,
-      held: leaders[at] ?? 0,
+      held: leaders[index] ?? 0,
       least: 0,
-      most: most[at] ?? 0,
+      most: maxLeaders[index] ?? 0,
     }));
-    leaders = levelOut(takers, share).map((part, at) => part + (takers[at]?.held ?? 0));
+    leaders = divideToEqualFill(takers, share).map((part, index) => part + (takers[index]?.held ?? 0));
   }
   return leaders;
 }

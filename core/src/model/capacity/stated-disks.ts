@@ -5,32 +5,43 @@ import type { Component } from '../results/size-result';
 import { instancesOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import { diskWorkOf } from '../sizing/demand';
-import { diskParts } from '../sizing/disk-parts';
+import { diskBytesReader } from '../sizing/disk-parts';
 import type { Subject } from '../sizing/subject';
 
 /**
- * Returns the components that have a store whose disk no file gives. Nodes that are still to be bought have the disk
- * that the order names.
+ * Returns the components that have a store whose disk size no file gives. Nodes that are still to be bought do not
+ * count, because their order names a disk.
  */
-export const withUnknownDisks = remembered(({ cluster, plan }: Subject): readonly Component[] => {
-  const diskOf = diskParts(cluster);
-  const isFormula = plan?.formulas.some(({ name }) => name === 'store_disk');
-  return (isFormula ? (['tiflash'] as const) : (['tikv', 'tiflash'] as const)).filter((component) =>
-    instancesOf(cluster, component).some((store) => diskOf(store) === undefined),
+export const componentsWithUnknownDisks = remembered(({ cluster, plan }: Subject): readonly Component[] => {
+  const diskOf = diskBytesReader(cluster);
+  const isTikvDiskSetByFormula = plan?.formulas.some(({ name }) => name === 'store_disk');
+  return (isTikvDiskSetByFormula ? (['tiflash'] as const) : (['tikv', 'tiflash'] as const)).filter(
+    (component) => instancesOf(cluster, component).some((store) => diskOf(store) === undefined),
   );
 });
 
-/** Returns the demand with no limit for disks of unknown size. */
-export const onStatedDisks = remembered((demand: Demand): Demand => {
-  const unknown = withUnknownDisks(demand.subject);
-  if (unknown.length === 0) return demand;
+/**
+ * Returns the demand with no limit for disks of unknown size. It removes `typicalCapacity`, the size that a `Work`
+ * assumes for such a disk.
+ */
+export const withoutGuessedDisks = remembered((demand: Demand): Demand => {
+  const components = componentsWithUnknownDisks(demand.subject);
+  if (components.length === 0) return demand;
   const works = demand.works.map((work) =>
-    work.resource === 'disk-space' && unknown.includes(work.component) ? { ...work, usual: undefined } : work,
+    work.resource === 'disk-space' && components.includes(work.component)
+      ? { ...work, typicalCapacity: undefined }
+      : work,
   );
   return { ...demand, works };
 });
 
-/** Returns true if the component holds data on disks of unknown size. None of its stores may then be called spare. */
+/**
+ * Returns true if the component holds data on disks of unknown size. No answer may then say that it has more stores
+ * than it needs.
+ */
 export function fillsUnknownDisks(demand: Demand, component: Component): boolean {
-  return withUnknownDisks(demand.subject).includes(component) && diskWorkOf(demand, component) !== undefined;
+  return (
+    componentsWithUnknownDisks(demand.subject).includes(component) &&
+    diskWorkOf(demand, component) !== undefined
+  );
 }

@@ -8,55 +8,72 @@ import { nodesByRole } from '../description/failures/nodes-by-role';
 import { levelWord } from '../results/names';
 
 export interface Tolerance {
-  /** The smallest thing that may fail. Surviving a zone includes surviving a machine in it. */
+  /**
+   * The smallest thing that may fail. If a whole domain may fail, this is `machine`, because a cluster that survives
+   * the loss of a domain must also survive the loss of a machine.
+   */
   readonly unit: 'nothing' | 'process' | 'machine';
   /**
    * The label keys that identify a domain that may fail as a whole, coarse to fine, in lower case. Empty if no domain
    * may fail.
    */
   readonly keys: readonly string[];
-  /** The level of `objectives.survive`. Set only if the cluster has fewer than two domains on that level. */
+  /**
+   * The level that the plan's `objectives.survive` names. Set only if the cluster has fewer than two domains on that
+   * level, so that it cannot survive the loss of one.
+   */
   readonly missingLevel?: string;
-  /** The location of the application. A failure there counts as a different kind from the same failure elsewhere. */
+  /** The location of the application. A failure there is judged separately, because the queries arrive there. */
   readonly application?: ReadonlyMap<string, string>;
 }
 
 /** Returns the tolerance that `objectives.survive` asks for. By default, one process may fail. */
 export function toleranceOf(cluster: Description): Tolerance {
-  const application = cluster.demand.subject.application?.place;
+  const application = cluster.demand.subject.application?.location;
   return { ...wantedTolerance(cluster), ...(application && { application }) };
 }
 
 function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description): Tolerance {
-  const { value, unit } = demand.subject.plan?.objectives.survive ?? unstatedSurvival.capacity;
+  const { value: levelToSurvive, unit } =
+    demand.subject.plan?.objectives.survive ?? unstatedSurvival.capacity;
   if (unit === 'nothing' || unit === 'process') return { unit, keys: [] };
-  const wanted = value.toLowerCase();
-  const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wanted);
-  const unknown = unknownLabels.find((key) => isWanted(key) && !isMachineLevel(key));
-  if (unknown !== undefined) return { unit: 'machine', keys: [unknown.toLowerCase()] };
-  const where = nodesByRole(nodes);
-  const keys = (levelKeys(levels, where).find((path) => isWanted(path.at(-1))) ?? []).map((key) =>
+  const wantedLevel = levelToSurvive.toLowerCase();
+  const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wantedLevel);
+  // If the wanted level is one of `unknownLabels`, accept it without counting its domains. The values of these labels
+  // are only on the Kubernetes Nodes.
+  const wantedUnknownLabel = unknownLabels.find((key) => isWanted(key) && !isMachineLevel(key));
+  if (wantedUnknownLabel !== undefined) return { unit: 'machine', keys: [wantedUnknownLabel.toLowerCase()] };
+  const byRole = nodesByRole(nodes);
+  // The label keys from the coarsest level down to the wanted one.
+  const keys = (levelKeys(levels, byRole).find((path) => isWanted(path.at(-1))) ?? []).map((key) =>
     key.toLowerCase(),
   );
-  const domains = new Set(where.stores.flatMap((store) => domainPath(store.domains, keys) ?? []));
+  const domains = new Set(byRole.stores.flatMap((store) => domainPath(store.domains, keys) ?? []));
   return domains.size >= 2 || unit === 'machine'
     ? { unit: 'machine', keys }
-    : { unit: 'machine', keys: [], missingLevel: wanted };
+    : { unit: 'machine', keys: [], missingLevel: wantedLevel };
 }
 
 /**
- * Returns true if `place` matches `wanted` in the labels that both have. A machine that is still to be bought may
- * have only a region.
+ * Returns true if `location` matches `wanted` in the labels that both have. Labels that only one of them has are
+ * ignored, because a machine that is still to be bought may have only its cloud region.
  */
-export function isAt(place: ReadonlyMap<string, string>, wanted: ReadonlyMap<string, string>): boolean {
-  const shared = [...wanted].filter(([key]) => place.has(key));
+export function matchesLocation(
+  location: ReadonlyMap<string, string>,
+  wanted: ReadonlyMap<string, string>,
+): boolean {
+  const commonLabels = [...wanted].filter(([key]) => location.has(key));
   return (
-    shared.length > 0 && shared.every(([key, value]) => place.get(key)?.toLowerCase() === value.toLowerCase())
+    commonLabels.length > 0 &&
+    commonLabels.every(([key, value]) => location.get(key)?.toLowerCase() === value.toLowerCase())
   );
 }
 
 /** Returns a path such as `zone=z1`, in lower case as PD compares it, or undefined if one of the labels is unknown. */
-export function domainPath(place: ReadonlyMap<string, string>, keys: readonly string[]): string | undefined {
-  if (keys.length === 0 || !keys.every((key) => place.has(key))) return undefined;
-  return keys.map((key) => `${key}=${place.get(key)?.toLowerCase()}`).join('/');
+export function domainPath(
+  location: ReadonlyMap<string, string>,
+  keys: readonly string[],
+): string | undefined {
+  if (keys.length === 0 || !keys.every((key) => location.has(key))) return undefined;
+  return keys.map((key) => `${key}=${location.get(key)?.toLowerCase()}`).join('/');
 }

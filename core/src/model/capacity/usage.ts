@@ -1,6 +1,12 @@
 /**
- * Computes how much of each resource the busiest node uses. Memory is included only to count nodes, for fleets that
- * do not exist yet and after failures. The memory budgets judge the existing machines.
+ * Computes how much of each resource the busiest node uses.
+ *
+ * - A `Situation` lists the groups of equal machines that serve.
+ * - A `Share` is one process on such a machine, with its part of the copies and leaders.
+ * - A `Pool` is one resource of a machine, which several processes may share.
+ *
+ * Memory is included only to compute how many nodes are needed. The memory of existing machines is judged by the
+ * budgets.
  */
 
 import { append, cached, groupBy } from '../../base/collections/maps';
@@ -9,11 +15,11 @@ import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/work';
-import { isAssumedValue } from './assumed-domains';
+import { isAssumedDomain } from './assumed-domains';
 import { type Group, nodeCount, pathOf } from './fleet';
 import type { Pool } from './pools';
 import type { Share, Situation } from './shares';
-import { isAt } from './tolerance';
+import { matchesLocation } from './tolerance';
 
 /** The use of one resource by one component. Uses are shares of a capacity, and may exceed 1. */
 export interface Usage {
@@ -34,27 +40,24 @@ export interface Usage {
   readonly isDeadline?: boolean;
 }
 
-/** A pool with the processes that use it. */
-interface Row {
+/** A pool of one group, with the shares of the processes that use it. Called a row below. */
+interface PoolInUse {
   readonly group: Group;
   readonly pool: Pool;
   readonly users: readonly Share[];
 }
 
-/**
- * A small cache of rows. The futures reuse a few situations, but a search tries thousands, whose rows would fill the
- * memory.
- */
-const recentRows = new Map<Situation, ReadonlyMap<Resource, readonly Row[]>>();
-const recentMost = 32;
+/** A cache that is kept small. The futures reuse a few situations, but a search for node counts tries thousands. */
+const rowsCache = new Map<Situation, ReadonlyMap<Resource, readonly PoolInUse[]>>();
+const maxCachedSituations = 32;
 
-function rowsOf(situation: Situation, resource: Resource): readonly Row[] {
-  if (recentRows.size > recentMost) recentRows.clear();
-  return cached(recentRows, situation, rowsByResource).get(resource) ?? [];
+function rowsOf(situation: Situation, resource: Resource): readonly PoolInUse[] {
+  if (rowsCache.size > maxCachedSituations) rowsCache.clear();
+  return cached(rowsCache, situation, rowsByResource).get(resource) ?? [];
 }
 
-function rowsByResource(situation: Situation): Map<Resource, Row[]> {
-  const rows = new Map<Resource, Row[]>();
+function rowsByResource(situation: Situation): Map<Resource, PoolInUse[]> {
+  const rows = new Map<Resource, PoolInUse[]>();
   for (const { group, shares } of situation)
     for (const pool of group.pools)
       append(rows, pool.resource, {
@@ -74,8 +77,12 @@ function filterShares(shares: readonly Share[], passes: (share: Share) => boolea
 export interface Load {
   readonly work: Work;
   readonly amount: number;
+  /** The amount that each node needs in addition, such as its Raft log. */
   readonly perNode: number;
-  /** The factor on the `growing` part of a pool. */
+  /**
+   * The growth factor of the queries. It scales `Pool.growing`: what colocated processes use of a pool, as far as
+   * that grows with the queries.
+   */
   readonly growth?: number | undefined;
 }
 
@@ -101,7 +108,7 @@ export function usagesOf(situation: Situation, loads: readonly Load[]): Usage[] 
  */
 export function usagesBeyond(situation: Situation, loads: readonly Load[]): Usage[] {
   return peaksOf(situation, loads)
-    .filter(({ use, drawer }) => isBeyond(rounded(use), drawer.work.limit))
+    .filter(({ use, dividedLoad }) => isBeyond(rounded(use), dividedLoad.work.limit))
     .map(usageOf);
 }
 
@@ -109,125 +116,154 @@ export function isBeyond(use: number, limit: number): boolean {
   return use > limit + 1e-9;
 }
 
-const byResource = remembered((loads: readonly Load[]) => groupBy(loads, ({ work }) => work.resource));
+const loadsByResource = remembered((loads: readonly Load[]) => groupBy(loads, ({ work }) => work.resource));
 
 function peaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
   const disks = diskPeaksOf(situation, loads);
   const fullness = fullnessOf(disks);
   const peaks: Peak[] = [];
-  byResource(loads).forEach((sharing, resource) => {
+  loadsByResource(loads).forEach((resourceLoads, resource) => {
     peaks.push(
-      ...(resource === 'disk-space' ? disks : peaksOn(rowsOf(situation, resource), sharing, fullness)),
+      ...(resource === 'disk-space' ? disks : peaksOn(rowsOf(situation, resource), resourceLoads, fullness)),
     );
   });
   return peaks;
 }
 
 function diskPeaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
-  const onDisks = byResource(loads).get('disk-space');
+  const onDisks = loadsByResource(loads).get('disk-space');
   return onDisks === undefined ? [] : peaksOn(rowsOf(situation, 'disk-space'), onDisks, 1);
 }
 
-/** Returns the use of TiKV's fullest disk relative to its limit, from 0 to 1. */
+/**
+ * Returns the fullness: the use of TiKV's fullest disk relative to its limit, from 0 to 1. PD divides the copies
+ * evenly at 0, and in proportion to the disks at 1.
+ */
 function fullnessOf(disks: readonly Peak[]): number {
-  const tikv = disks.find(({ drawer }) => drawer.work.component === 'tikv');
-  const limit = tikv?.drawer.work.limit ?? 0;
+  const tikv = disks.find(({ dividedLoad }) => dividedLoad.work.component === 'tikv');
+  const limit = tikv?.dividedLoad.work.limit ?? 0;
   return tikv === undefined || !(limit > 0) ? 0 : Math.min(1, rounded(tikv.use) / limit);
 }
 
 /** Returns a function that gives each process's fraction of `work`, from 0 to 1. */
-export function partsOf(situation: Situation, loads: readonly Load[], work: Work): (share: Share) => number {
+export function workFractionReader(
+  situation: Situation,
+  loads: readonly Load[],
+  work: Work,
+): (share: Share) => number {
   const fullness = fullnessOf(diskPeaksOf(situation, loads));
-  return divideLoad({ work, amount: 1, perNode: 0 }, rowsOf(situation, work.resource), fullness).drawn;
+  return divideLoad({ work, amount: 1, perNode: 0 }, rowsOf(situation, work.resource), fullness).amountOf;
 }
 
 /** Returns the peak of each load. All `loads` are on the same resource. */
-function peaksOn(rows: readonly Row[], loads: readonly Load[], fullness: number): Peak[] {
-  const drawers: DividedLoad[] = [];
-  for (const load of loads) drawers.push(divideLoad(load, rows, fullness));
+function peaksOn(rows: readonly PoolInUse[], loads: readonly Load[], fullness: number): Peak[] {
+  const dividedLoads: DividedLoad[] = [];
+  for (const load of loads) dividedLoads.push(divideLoad(load, rows, fullness));
   const peaks: Peak[] = [];
-  for (const drawer of drawers) {
-    const peak = peakOf(drawer, drawers);
+  for (const dividedLoad of dividedLoads) {
+    const peak = peakOf(dividedLoad, dividedLoads);
     if (peak !== undefined) peaks.push(peak);
   }
   return peaks;
 }
 
-/** A load, divided among the processes of its component. `drawn` returns the amount of one process. */
+/**
+ * A load, divided among the processes of its component. `amountOf` returns the amount of one process, and `mean` is
+ * the mean use.
+ */
 interface DividedLoad {
   readonly work: Work;
-  readonly rows: readonly Row[];
-  readonly drawn: (share: Share) => number;
+  readonly rows: readonly PoolInUse[];
+  readonly amountOf: (share: Share) => number;
   readonly mean: number;
   readonly growth: number;
 }
 
 /** The same process on `count` machines. `size` is its part of the smallest pool that it uses. */
-interface Sized {
+interface ProcessCapacity {
   readonly share: Share;
   readonly count: number;
   readonly size: number;
-  /** True if the process is in the place where the queries arrive. */
+  /** True if the process is in the location where the application's queries arrive. */
   readonly isNear: boolean;
 }
 
+/**
+ * Divides a load among the processes of its component. The part `fractionByCopies` is divided by the copies that each
+ * process holds, and the remainder by the queries that it receives.
+ */
 function divideLoad(
   { work, amount, perNode, growth = 1 }: Load,
-  all: readonly Row[],
+  allRows: readonly PoolInUse[],
   fullness: number,
 ): DividedLoad {
-  const { component, resource, copied, copies, usual, place, costOn } = work;
+  const {
+    component,
+    resource,
+    shareByCopies: fractionByCopies,
+    copies,
+    typicalCapacity,
+    clientLocation,
+    costFactorOn,
+  } = work;
   // Memory load is divided evenly: connections do not depend on a server's memory, or on whether that is known.
   const isEven = resource === 'memory';
   const isOwn = (share: Share) => share.component === component;
-  const rows: Row[] = [];
-  // Indexed by the serial of the process.
-  const sizes: Sized[] = [];
+  const rows: PoolInUse[] = [];
+  // Indexed by `share.serial`, the position of a process among all processes of the situation.
+  const sizes: ProcessCapacity[] = [];
   let isAnyNear = false;
-  for (const row of all) {
-    const own = filterShares(row.users, isOwn);
-    const known = row.pool.capacity ?? usual;
-    const size = (known ?? (isEven ? Number.POSITIVE_INFINITY : 0)) / own.length;
-    if (own.length === 0 || size <= 0) continue;
-    if (known !== undefined) rows.push(row);
-    const isNear = place !== undefined && isAt(row.group.place, place);
+  for (const row of allRows) {
+    const ownUsers = filterShares(row.users, isOwn);
+    const knownCapacity = row.pool.capacity ?? typicalCapacity;
+    const size = (knownCapacity ?? (isEven ? Number.POSITIVE_INFINITY : 0)) / ownUsers.length;
+    if (ownUsers.length === 0 || size <= 0) continue;
+    if (knownCapacity !== undefined) rows.push(row);
+    const isNear = clientLocation !== undefined && matchesLocation(row.group.location, clientLocation);
     isAnyNear ||= isNear;
-    for (const share of own) {
-      const least = Math.min(size, sizes[share.serial]?.size ?? size);
-      sizes[share.serial] = { share, count: row.group.count, size: least, isNear };
+    for (const share of ownUsers) {
+      const smallestSize = Math.min(size, sizes[share.serial]?.size ?? size);
+      sizes[share.serial] = { share, count: row.group.count, size: smallestSize, isNear };
     }
   }
   let capacity = 0;
-  let askedCapacity = 0;
+  let totalQueryWeight = 0;
   const users = sizes.filter(Boolean);
   for (const { count, size, isNear } of users) {
     capacity += count * size;
-    if (isNear === isAnyNear) askedCapacity += count * (isEven ? 1 : size);
+    // If any process is near the application, only those that are near receive queries. Otherwise all do.
+    if (isNear === isAnyNear) totalQueryWeight += count * (isEven ? 1 : size);
   }
-  const drawn = (share: Share) => {
-    // Any PD member may be the leader. Servers without Regions receive queries in proportion to their size.
+  const amountOf = (share: Share) => {
+    // Any PD member may be the leader, so each needs the whole amount. Servers without Regions receive queries in
+    // proportion to their size.
     if (component === 'pd') return amount;
     const sized = sizes[share.serial];
-    const asked = sized?.isNear !== isAnyNear ? 0 : isEven ? 1 : sized.size;
-    const queries = component === 'tikv' ? share.leaders : asked / (askedCapacity || 1);
+    const queryWeight = sized?.isNear !== isAnyNear ? 0 : isEven ? 1 : sized.size;
+    const queryShare = component === 'tikv' ? share.leaders : queryWeight / (totalQueryWeight || 1);
+    // The copies that the process holds. For disk space, these are the copies that it must have room for (`room`).
+    // For other resources, they lie between its copies with empty disks and its copies with full disks.
     const held =
       resource === 'disk-space'
         ? share.room
         : share.whenEmpty + fullness * (share.whenFull - share.whenEmpty);
-    const cost = costOn === undefined || sized === undefined ? 1 : costOn(sized.size);
-    return perNode + cost * amount * ((copied * held) / copies + (1 - copied) * queries);
+    // A process may need more or less for the same load than a process of the typical size.
+    const cost = costFactorOn === undefined || sized === undefined ? 1 : costFactorOn(sized.size);
+    return (
+      perNode + cost * amount * ((fractionByCopies * held) / copies + (1 - fractionByCopies) * queryShare)
+    );
   };
   let total = 0;
-  for (const { share, count } of users) total += count * drawn(share);
-  return { work, rows, drawn, mean: total / capacity, growth };
+  for (const { share, count } of users) total += count * amountOf(share);
+  return { work, rows, amountOf, mean: total / capacity, growth };
 }
 
-/** The use of each row of a divided load, and the highest of these uses. */
+/** The use of each row of a divided load. `use` is the highest of them, and `worst` is its row. */
 interface Peak {
-  readonly drawer: DividedLoad;
+  readonly dividedLoad: DividedLoad;
   readonly uses: readonly number[];
   readonly use: number;
-  readonly worst: Row;
+  readonly worst: PoolInUse;
   readonly scalable: number;
 }
 
@@ -235,50 +271,64 @@ interface Peak {
  * The fraction of memory above which caches alone overfill a machine. Such a machine needs other settings, not more
  * nodes.
  */
-const fixedMemoryMost = 0.9;
+const maxIdleMemoryShare = 0.9;
 
-function peakOf(drawer: DividedLoad, drawers: readonly DividedLoad[]): Peak | undefined {
-  const { component, resource, limit, usual = 0 } = drawer.work;
-  let scalable = component === 'pd' ? 0 : drawer.mean;
+/**
+ * Returns the use of each row of a load, or undefined if it has no rows. `dividedLoads` are all loads on the same
+ * resource, because other components may use the same pools.
+ */
+function peakOf(dividedLoad: DividedLoad, dividedLoads: readonly DividedLoad[]): Peak | undefined {
+  const { component, resource, limit, typicalCapacity = 0 } = dividedLoad.work;
+  let scalable = component === 'pd' ? 0 : dividedLoad.mean;
   let use = Number.NEGATIVE_INFINITY;
   const uses: number[] = [];
-  for (const { pool, users } of drawer.rows) {
-    const capacity = pool.capacity ?? usual;
+  for (const { pool, users } of dividedLoad.rows) {
+    const capacity = pool.capacity ?? typicalCapacity;
     const isMemory = resource === 'memory';
-    let apart = isMemory ? pool.foreign : 0;
-    let fixed = pool.reserved + pool.foreign - apart + (pool.growing ?? 0) * (drawer.growth - 1);
+    let othersMemory = isMemory ? pool.foreign : 0;
+    // `fixed` is the use that more nodes do not lower, and `variable` the use that they lower. `pool.reserved` is
+    // what the machine itself needs, and `pool.foreign` is what other clusters and processes outside `users` take.
+    let fixed = pool.reserved + pool.foreign - othersMemory + (pool.growing ?? 0) * (dividedLoad.growth - 1);
     let variable = 0;
     for (const share of users) {
-      const drawn =
-        (share.component === component ? drawer : lastingOf(drawers, share.component))?.drawn(share) ?? 0;
+      const amount =
+        (share.component === component ? dividedLoad : steadyLoadOf(dividedLoads, share.component))?.amountOf(
+          share,
+        ) ?? 0;
       const idle = pool.idle?.[share.index] ?? 0;
-      if (isMemory && share.component !== component) apart += idle + drawn;
+      if (isMemory && share.component !== component) othersMemory += idle + amount;
       else {
         fixed += idle;
-        if (share.component === 'pd') fixed += drawn;
-        else if (component !== 'pd') variable += drawn;
+        if (share.component === 'pd') fixed += amount;
+        else if (component !== 'pd') variable += amount;
       }
     }
-    const own = (fixed + variable + apart) / capacity;
-    const room = (isMemory ? fixedMemoryMost : limit) * capacity;
-    // Memory that other components use is lowered by their settings, and not by more nodes of this component.
-    if (fixed < room)
-      scalable = Math.max(scalable, fixed + apart < room ? own : (fixed + variable) / capacity);
-    uses.push(own);
-    use = Math.max(use, own);
+    const rowUse = (fixed + variable + othersMemory) / capacity;
+    const allowedAmount = (isMemory ? maxIdleMemoryShare : limit) * capacity;
+    // A row counts for `scalable` only if more nodes could bring it within the allowed amount. If the memory of other
+    // components prevents that, leave their memory out: their settings lower it, and more nodes of this component do
+    // not.
+    if (fixed < allowedAmount)
+      scalable = Math.max(
+        scalable,
+        fixed + othersMemory < allowedAmount ? rowUse : (fixed + variable) / capacity,
+      );
+    uses.push(rowUse);
+    use = Math.max(use, rowUse);
   }
-  const at = uses.indexOf(use);
-  const worst = at < 0 ? undefined : drawer.rows[at];
-  return worst && { drawer, uses, use, worst, scalable };
+  const index = uses.indexOf(use);
+  const worst = index < 0 ? undefined : dividedLoad.rows[index];
+  return worst && { dividedLoad, uses, use, worst, scalable };
 }
 
-function lastingOf(drawers: readonly DividedLoad[], component: Component): DividedLoad | undefined {
-  return drawers.find(({ work }) => work.component === component && !work.isDeadline);
+/** Returns a component's permanent load, as opposed to the brief load of queries with a deadline. */
+function steadyLoadOf(dividedLoads: readonly DividedLoad[], component: Component): DividedLoad | undefined {
+  return dividedLoads.find(({ work }) => work.component === component && !work.isDeadline);
 }
 
-function usageOf({ drawer: { work, rows, mean }, uses, use, worst, scalable }: Peak): Usage {
+function usageOf({ dividedLoad: { work, rows, mean }, uses, use, worst, scalable }: Peak): Usage {
   const { component, resource, limit } = work;
-  const busiest = rows.filter((_, at) => (uses[at] ?? 0) > use * (1 - 1e-6));
+  const busiest = rows.filter((_, index) => (uses[index] ?? 0) > use * (1 - 1e-6));
   return {
     component,
     resource,
@@ -287,7 +337,7 @@ function usageOf({ drawer: { work, rows, mean }, uses, use, worst, scalable }: P
     mean: rounded(mean),
     scalable: rounded(scalable),
     scope: scopeOf(component, worst, busiest, rows),
-    isAssumed: worst.pool.capacity === undefined && work.isUsualAssumed === true,
+    isAssumed: worst.pool.capacity === undefined && work.isCapacityAssumed === true,
     ...(work.isDeadline && { isDeadline: true }),
   };
 }
@@ -295,9 +345,9 @@ function usageOf({ drawer: { work, rows, mean }, uses, use, worst, scalable }: P
 /** Returns the widest name that covers only the busiest nodes. */
 function scopeOf(
   component: Component,
-  { group, pool, users }: Row,
-  busiest: readonly Row[],
-  rows: readonly Row[],
+  { group, pool, users }: PoolInUse,
+  busiest: readonly PoolInUse[],
+  rows: readonly PoolInUse[],
 ): string {
   const node = group.machines[0]?.[users[0]?.index ?? 0];
   const isSharedMachine =
@@ -309,14 +359,15 @@ function scopeOf(
   if (isSharedMachine) return `machine=${node.machineName}`;
   if (busiest.length === rows.length) return roleOf(component);
   const busy = new Set(busiest.flatMap((row) => row.users));
-  let others = rows.filter((row) =>
+  let lessBusyRows = rows.filter((row) =>
     row.users.some((share) => share.component === component && !busy.has(share)),
   );
-  if (others.length === 0) return roleOf(component);
-  const place = [...group.place];
-  for (const [depth, [key, value]] of place.entries()) {
-    others = others.filter((row) => row.group.place.get(key) === value);
-    if (others.length === 0 && !isAssumedValue(value)) return pathOf(place.slice(0, depth + 1));
+  if (lessBusyRows.length === 0) return roleOf(component);
+  // Go from the widest level to the finest, until the busiest node's domain contains no less busy node.
+  const location = [...group.location];
+  for (const [depth, [key, value]] of location.entries()) {
+    lessBusyRows = lessBusyRows.filter((row) => row.group.location.get(key) === value);
+    if (lessBusyRows.length === 0 && !isAssumedDomain(value)) return pathOf(location.slice(0, depth + 1));
   }
   return node.id;
 }

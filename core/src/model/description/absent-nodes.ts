@@ -1,4 +1,4 @@
-/** Lists the nodes that the files show as down or leaving. Every answer reads this one list. */
+/** Lists the nodes that the files show as down or leaving. All commands use this list, so that they agree. */
 
 import { remembered } from '../../base/collections/remembered';
 import { isDisconnected } from '../../engines/placement/store/state';
@@ -15,8 +15,8 @@ export interface AbsentNodes {
 }
 
 /**
- * Returns the absent nodes. A store's own state takes priority over its node's, because the simulator can bring a
- * store back.
+ * Returns the absent nodes. For TiKV and TiFlash, the state of the store is used instead of `node.isDown`, because
+ * the simulator can bring a store back.
  */
 export const absentNodes = remembered(({ nodes, stores, view }: Description): AbsentNodes => {
   const silentStores = new Set(stores.flatMap((one) => (isSilentStore(one, view.nowMs) ? one.node : [])));
@@ -35,8 +35,8 @@ export function outOfService(cluster: Description): Node[] {
 }
 
 /**
- * Returns true if a store does not answer. PD prints Disconnected and Down only for a store that is not leaving, so
- * an Offline store is judged by its last heartbeat. Source: tikv/pd, `BuildStoreInfo`.
+ * Returns true if a store does not answer. PD prints a leaving store as Offline, never as Disconnected or Down, so
+ * such a store is judged by its last heartbeat. Source: tikv/pd, `BuildStoreInfo`.
  */
 function isSilentStore({ state, store }: DescribedStore, nowMs: number): boolean {
   return isDownState(state) || (state === 'Offline' && isDisconnected(store, nowMs));

@@ -15,7 +15,7 @@ import { holdsRegions } from './stores';
 
 /** The facts from dumps that a change makes outdated. */
 export interface Outdated {
-  /** The ids of the nodes that leave or are deployed anew. */
+  /** The ids of the nodes that are removed or deployed anew. */
   readonly replaced: ReadonlySet<string>;
   /** The ids of the stores whose labels change. */
   readonly relabelled: ReadonlySet<string>;
@@ -26,9 +26,9 @@ export interface Outdated {
 }
 
 /**
- * Returns the description of `wanted`, with all facts about the running cluster that remain true after the change.
- * The plan's observations are converted with today's cores and bytes, so fewer or smaller nodes are busier. If copies
- * move, PD is assumed to have balanced them.
+ * Returns the description of `wanted`, the cluster of the new files, with all facts about the running cluster that
+ * remain true after the change. The plan's observed shares of CPU and disk refer to today's nodes, so fewer or
+ * smaller nodes are busier. If copies move, PD is assumed to have balanced them.
  */
 export function describeAfterChange(
   today: Description,
@@ -38,43 +38,58 @@ export function describeAfterChange(
 ): Description {
   const { subject } = today.demand;
   const { running, placement, instances } = subject.cluster;
-  const staying = new Map(instances.flatMap((one) => (outdated.replaced.has(one.id) ? [] : [[one.id, one]])));
-  const statedDisks = new Map((running?.written.instances ?? instances).map((one) => [one.id, diskOf(one)]));
-  const isResized = (one: Instance) => (diskOf(one) ?? statedDisks.get(one.id)) !== statedDisks.get(one.id);
-  const isSame = (isOwn: (one: Instance) => boolean) =>
-    [...instances, ...wanted.instances].every((one) => !isOwn(one) || staying.has(one.id));
+  const stayingById = new Map(
+    instances.flatMap((one) => (outdated.replaced.has(one.id) ? [] : [[one.id, one]])),
+  );
+  // The disk sizes as today's files state them. `running.written` is the cluster before the dumps were merged into
+  // it.
+  const statedDisks = new Map(
+    (running?.written.instances ?? instances).map((one) => [one.id, diskBytesOf(one)]),
+  );
+  const isResized = (one: Instance) =>
+    (diskBytesOf(one) ?? statedDisks.get(one.id)) !== statedDisks.get(one.id);
+  // Returns true if the change neither adds, removes nor redeploys any instance that matches `isIncluded`.
+  const keepsAll = (isIncluded: (one: Instance) => boolean) =>
+    [...instances, ...wanted.instances].every((one) => !isIncluded(one) || stayingById.has(one.id));
   const keepsCopies =
-    isSame(holdsRegions) &&
+    keepsAll(holdsRegions) &&
     !outdated.rules &&
     outdated.relabelled.size === 0 &&
     !wanted.instances.some((one) => holdsRegions(one) && isResized(one));
-  const measuredStore = (one: Instance): Instance => {
-    const old = staying.get(one.id);
+  // Gives a store today's disk size and labels, unless the new files change them.
+  const withMeasuredDiskAndLabels = (store: Instance): Instance => {
+    const old = stayingById.get(store.id);
     // As in the simulation, a new store whose disk no file gives is assumed to be like the others.
-    const like = old ?? instances.find(({ role }) => role === one.role);
-    const { diskBytes } = (diskOf(one) === undefined || !isResized(one) ? like : one)?.resources ?? {};
-    const keepsLabels = old !== undefined && one.host !== undefined && !outdated.relabelled.has(one.id);
-    const resources = diskBytes === undefined ? one.resources : { ...one.resources, diskBytes };
-    return { ...one, resources, labels: keepsLabels ? old.labels : one.labels };
+    const diskModel = old ?? instances.find(({ role }) => role === store.role);
+    const { diskBytes } =
+      (diskBytesOf(store) === undefined || !isResized(store) ? diskModel : store)?.resources ?? {};
+    const keepsLabels = old !== undefined && store.host !== undefined && !outdated.relabelled.has(store.id);
+    const resources = diskBytes === undefined ? store.resources : { ...store.resources, diskBytes };
+    return { ...store, resources, labels: keepsLabels ? old.labels : store.labels };
   };
-  const written: Cluster = {
+  // If copies move, the dump of the stores is dropped. The disk sizes and labels that it gave are then copied to the
+  // stores.
+  const clusterAfter: Cluster = {
     ...wanted,
     ...(!outdated.rules && placement !== undefined && { placement }),
-    instances: wanted.instances.map((one) => (holdsRegions(one) && !keepsCopies ? measuredStore(one) : one)),
-    shown: shownAfter(today, wanted, staying),
+    instances: wanted.instances.map((one) =>
+      holdsRegions(one) && !keepsCopies ? withMeasuredDiskAndLabels(one) : one,
+    ),
+    shown: shownAfter(today, wanted, stayingById),
   };
-  const keepsMembers = isSame(({ role }) => role === 'pd');
+  const keepsMembers = keepsAll(({ role }) => role === 'pd');
   const state = running && stateAfter(running.state, outdated, keepsCopies, keepsMembers);
+  // If the dump of the stores is dropped, keep the bytes that it showed on each disk besides the store's data.
   const otherBytes = new Map<string, ColocatedBytes>();
   for (const [id, { isMeasured, otherBytes: bytes }] of keepsCopies ? [] : storeDisks(today))
-    if (isMeasured && staying.has(id)) otherBytes.set(id, { bytes, growingBytes: 0 });
-  return describeAnew(state === undefined ? written : withState(written, state), plan, {
+    if (isMeasured && stayingById.has(id)) otherBytes.set(id, { bytes, growingBytes: 0 });
+  return describeAnew(state === undefined ? clusterAfter : withState(clusterAfter, state), plan, {
     subject,
     otherBytes,
   });
 }
 
-function diskOf({ resources }: Instance): number | undefined {
+function diskBytesOf({ resources }: Instance): number | undefined {
   return resources.diskBytes?.value;
 }
 
@@ -95,6 +110,7 @@ function stateAfter(
   };
 }
 
+/** Returns a YAML map without the keys at these dotted paths. */
 function withoutKeys(map: MapNode, paths: readonly string[], prefix = ''): MapNode {
   const pairs = map.pairs.flatMap((pair) => {
     const [path, inner] = [prefix + pair.key.text, asMap(pair.value)];
@@ -105,19 +121,19 @@ function withoutKeys(map: MapNode, paths: readonly string[], prefix = ''): MapNo
 }
 
 /**
- * Returns the shown states after the change. A remaining node is still down or leaving, even if the dump that shows
- * it is outdated.
+ * Returns the node states that `Cluster.shown` records, such as those of `tiup cluster display`, after the change. A
+ * node that stays is still down or leaving, even if the dump that shows it is outdated.
  */
 function shownAfter(
   today: Description,
   wanted: Cluster,
-  staying: ReadonlyMap<string, Instance>,
+  stayingById: ReadonlyMap<string, Instance>,
 ): Shown | undefined {
   const { silent, leaving } = absentNodes(today);
   const states = new Map<string, ShownState>();
   for (const node of [...leaving, ...silent]) {
-    const [at, state] = [staying.get(node.id)?.head, silent.has(node) ? 'Down' : 'Offline'] as const;
-    if (at !== undefined) states.set(node.id, { state, word: state, at });
+    const [place, state] = [stayingById.get(node.id)?.head, silent.has(node) ? 'Down' : 'Offline'] as const;
+    if (place !== undefined) states.set(node.id, { state, word: state, at: place });
   }
   const shown = wanted.shown ?? today.demand.subject.cluster.shown;
   if (shown === undefined && states.size === 0) return undefined;

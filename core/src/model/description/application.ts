@@ -19,24 +19,27 @@ export function applicationOf(
 ): Application | undefined {
   const zone = plan?.workload.zone?.value.toLowerCase();
   if (zone === undefined) return undefined;
-  const isNear = ({ domains }: Node) =>
+  const isInApplicationZone = ({ domains }: Node) =>
     [...domains].some(([key, value]) => isZoneLevel(key) && value.toLowerCase() === zone);
-  const server = nodes.find((node) => node.role === 'tidb' && isNear(node));
+  const server = nodes.find((node) => node.role === 'tidb' && isInApplicationZone(node));
   if (server === undefined) return undefined;
   const stores = nodes.filter(({ role }) => role === 'tikv');
-  const isLedNear = ({ rules }: DataClass) => {
-    const own = rules.filter((rule) => !isForTiflash(rule));
-    const role = own.some((rule) => rule.role === 'leader') ? 'leader' : 'voter';
-    const leading = stores.filter(({ domains }) => {
+  // Returns true if all stores that may lead a data class are in the zone. If the class has rules with the role
+  // `leader`, only their stores may lead.
+  const areLeadersInZone = ({ rules }: DataClass) => {
+    const tikvRules = rules.filter((rule) => !isForTiflash(rule));
+    const role = tikvRules.some((rule) => rule.role === 'leader') ? 'leader' : 'voter';
+    const storesThatMayLead = stores.filter(({ domains }) => {
       const store = { ...blankStore, labels: [...domains].map(([key, value]) => ({ key, value })) };
-      return own.some((rule) => rule.role === role && matchesConstraints(store, rule.labelConstraints));
+      return tikvRules.some((rule) => rule.role === role && matchesConstraints(store, rule.labelConstraints));
     });
-    return leading.length > 0 && leading.every(isNear);
+    return storesThatMayLead.length > 0 && storesThatMayLead.every(isInApplicationZone);
   };
   return {
-    place: new Map([...server.domains].filter(([key]) => rankOf(key) !== undefined && !isWithinZone(key))),
+    // The location keeps only the well-known labels down to the zone, such as `region` and `zone`.
+    location: new Map([...server.domains].filter(([key]) => rankOf(key) !== undefined && !isWithinZone(key))),
     areLeadersNear:
-      nodes.some((node) => node.role === 'pd' && isNear(node)) &&
-      classes.every((one) => one.share === 0 || isLedNear(one)),
+      nodes.some((node) => node.role === 'pd' && isInApplicationZone(node)) &&
+      classes.every((dataClass) => dataClass.share === 0 || areLeadersInZone(dataClass)),
   };
 }

@@ -25,17 +25,24 @@ export interface DataClass {
   readonly share: number;
 }
 
-export interface ClassesAt {
-  /** The classes. The first is the main class, whose range begins the key space. */
+export interface DataClasses {
+  /**
+   * The classes. The first is the main class: it holds the start of the key space, and all data without rules of its
+   * own.
+   */
   readonly classes: readonly DataClass[];
   /** True if the sizes of the classes are unknown, and assumed to be equal. */
   readonly areSharesAssumed: boolean;
 }
 
-/** The assumed size of an unlisted table: about one Region, which is the minimum for a table. */
+/**
+ * The assumed size of a table that a SQL statement names but the plan does not list: about one Region, which is the
+ * minimum for a table.
+ */
 const smallTableBytes = 96 * 2 ** 20;
 
-interface Building {
+/** A class whose ranges are still being collected. `startKeys` has the start of each range. */
+interface ClassDraft {
   readonly names: Set<string>;
   readonly rules: readonly Rule[];
   readonly range: KeyRange;
@@ -43,71 +50,78 @@ interface Building {
 }
 
 /**
- * Returns one class for all ranges under equal rules. `dataBytesOf` returns the amount of all data. A measured amount
- * depends on the number of copies, so that function receives the classes as if the tables were all the data.
+ * Returns one class for all ranges under equal rules. `dataBytesOf` returns the amount of all data. It needs the
+ * number of copies for that, so it receives preliminary classes, whose shares count only the listed tables.
  */
 export function classesOf(
-  set: RuleSet | undefined,
+  ruleSet: RuleSet | undefined,
   config: Config,
   tables: readonly DescribedTable[],
   placement: Placement | undefined,
   dataBytesOf: (byTables: readonly DataClass[]) => number,
-): ClassesAt {
-  const usual = defaultRules(config.replication, config.schedule.enableWitness);
-  const found = new Map<string, Building>();
-  const list = set?.list ?? [{ startKey: '', applied: usual }];
-  list.forEach(({ startKey, applied }, at) => {
-    const key = JSON.stringify(applied.map(contentOf));
-    const range = { startKey, endKey: list[at + 1]?.startKey ?? '' };
-    const known = found.get(key) ?? { names: new Set<string>(), rules: applied, range, startKeys: [] };
-    for (const name of namesOf(applied, placement)) known.names.add(name);
-    known.startKeys.push(startKey);
-    found.set(key, known);
+): DataClasses {
+  const pdDefaultRules = defaultRules(config.replication, config.schedule.enableWitness);
+  const draftByRules = new Map<string, ClassDraft>();
+  const ranges = ruleSet?.list ?? [{ startKey: '', applied: pdDefaultRules }];
+  ranges.forEach(({ startKey, applied }, index) => {
+    const key = JSON.stringify(applied.map(placementFieldsOf));
+    const range = { startKey, endKey: ranges[index + 1]?.startKey ?? '' };
+    const draft = draftByRules.get(key) ?? { names: new Set<string>(), rules: applied, range, startKeys: [] };
+    for (const name of namesOf(applied, placement)) draft.names.add(name);
+    draft.startKeys.push(startKey);
+    draftByRules.set(key, draft);
   });
-  const classes = [...found.values()];
-  const usualNames = classes[0]?.names ?? new Set();
+  const classes = [...draftByRules.values()];
+  const mainClassNames = classes[0]?.names ?? new Set();
   const withShares = (shares: readonly number[] | undefined) =>
-    classes.map(({ names, rules, range }, at) => ({
-      names: at === 0 ? [] : [...names].filter((name) => !usualNames.has(name)),
+    classes.map(({ names, rules, range }, index) => ({
+      names: index === 0 ? [] : [...names].filter((name) => !mainClassNames.has(name)),
       rules,
       range,
-      share: shares?.[at] ?? 1 / classes.length,
+      share: shares?.[index] ?? 1 / classes.length,
     }));
   const byTables = sharesOf(classes, tables, 0);
   const dataBytes = byTables === undefined ? 0 : dataBytesOf(withShares(byTables));
-  const isSized = classes.length === 1 || dataBytes > 0 || tables.some(({ bytes }) => bytes !== undefined);
-  const shares = isSized ? sharesOf(classes, tables, dataBytes) : undefined;
+  const areSizesKnown =
+    classes.length === 1 || dataBytes > 0 || tables.some(({ bytes }) => bytes !== undefined);
+  const shares = areSizesKnown ? sharesOf(classes, tables, dataBytes) : undefined;
   return { classes: withShares(shares), areSharesAssumed: shares === undefined };
 }
 
 /** Returns each class's fraction of the data, by the plan's tables. Returns undefined if a table has no size. */
 function sharesOf(
-  classes: readonly Building[],
+  classes: readonly ClassDraft[],
   tables: readonly DescribedTable[],
   dataBytes: number,
 ): readonly number[] | undefined {
   if (classes.length === 1) return [1];
-  const classOf = new Map(classes.flatMap(({ startKeys }, at) => startKeys.map((key) => [key, at])));
+  const classIndexByStartKey = new Map(
+    classes.flatMap(({ startKeys }, classIndex) => startKeys.map((key) => [key, classIndex])),
+  );
   const bytes = classes.map(() => 0);
   for (const table of tables) {
-    // Only a SQL statement names an unlisted table. Its rule counts, but its size is kept too small to affect any
-    // disk.
-    const own = table.isUnlisted && table.policy === undefined ? smallTableBytes : table.bytes;
-    if (own === undefined) return undefined;
+    // An unlisted table has no size. It gets a small one, so that its rule counts but affects no disk.
+    const tableBytes = table.isUnlisted && table.policy === undefined ? smallTableBytes : table.bytes;
+    if (tableBytes === undefined) return undefined;
     // A table without its own rules belongs to the main class.
-    const at = classOf.get(tableRange(table.id).startKey) ?? 0;
-    bytes[at] = (bytes[at] ?? 0) + own;
+    const classIndex = classIndexByStartKey.get(tableRange(table.id).startKey) ?? 0;
+    bytes[classIndex] = (bytes[classIndex] ?? 0) + tableBytes;
   }
-  const listed = sum(bytes);
+  const listedBytes = sum(bytes);
   // All data outside the listed tables belongs to the main class.
-  const rest = Math.max(0, dataBytes - listed);
-  return listed === 0 ? undefined : bytes.map((part, at) => (part + (at === 0 ? rest : 0)) / (listed + rest));
+  const remainingBytes = Math.max(0, dataBytes - listedBytes);
+  return listedBytes === 0
+    ? undefined
+    : bytes.map(
+        (part, classIndex) =>
+          (part + (classIndex === 0 ? remainingBytes : 0)) / (listedBytes + remainingBytes),
+      );
 }
 
-/** Returns the index of the class of the plan's table at `index`. */
-export function classOfTable(classes: readonly DataClass[], view: RuleView, index: number): number {
-  const { startKey, endKey } = tableRange(firstTableId + index);
-  const keyOf = (rules: readonly Rule[]) => JSON.stringify(rules.map(contentOf));
+/** Returns the index of the class that a table belongs to. `tableIndex` is the table's position in the plan. */
+export function classOfTable(classes: readonly DataClass[], view: RuleView, tableIndex: number): number {
+  const { startKey, endKey } = tableRange(firstTableId + tableIndex);
+  const keyOf = (rules: readonly Rule[]) => JSON.stringify(rules.map(placementFieldsOf));
   const key = keyOf(view.rulesFor(startKey, endKey));
   return Math.max(
     0,
@@ -116,10 +130,21 @@ export function classOfTable(classes: readonly DataClass[], view: RuleView, inde
 }
 
 /** Returns the fields of a rule that decide where copies are placed. */
-function contentOf({ role, isWitness, count, labelConstraints, locationLabels, isolationLevel }: Rule) {
+function placementFieldsOf({
+  role,
+  isWitness,
+  count,
+  labelConstraints,
+  locationLabels,
+  isolationLevel,
+}: Rule) {
   return [role, isWitness, count, labelConstraints, locationLabels, isolationLevel];
 }
 
+/**
+ * Returns the names that users know these rules by: the placement policy, or else the rule group. PD's default rules
+ * have none.
+ */
 function namesOf(rules: readonly Rule[], placement: Placement | undefined): readonly string[] {
   const policies = new Set(placement?.policies.map(({ name }) => name));
   return rules.flatMap(({ groupId, id }) => {

@@ -1,25 +1,29 @@
-/** Computes how much data the cluster holds: the figure of the sizing, from dumps or the plan, or else an assumption. */
+/**
+ * Computes how much data the cluster holds. The amount comes from the sizing formulas, which use the dumps or the
+ * plan. If neither gives it, it is assumed.
+ */
 
 import { sum } from '../../base/collections/sum';
 import { assumedFill } from '../../base/facts/assumed-fill';
+import { maxIsolatedCopies } from '../../engines/placement/filter/isolation';
+import { matchesConstraints } from '../../engines/placement/label-constraint';
+import type { Rule } from '../../engines/placement/model/rule';
+import type { Store } from '../../engines/placement/model/store';
 import type { Role } from '../../input/cluster/cluster';
 import { instancesOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
-import { ownPartsReader } from '../sizing/disk/own-parts';
+import { nonRegionPartsReader } from '../sizing/disk/own-parts';
 import { fillSheet } from '../sizing/sheet';
 import { type DataClass, isForTiflash, tikvCopies } from './classes';
 
 export interface Data {
   /** The number of Regions in the cluster. */
   readonly regions: number;
-  /** The mean disk space of one copy of a Region, in bytes. */
+  /** The mean disk space of one copy of a Region on TiKV, in bytes. */
   readonly copyBytes: number;
-  /**
-   * The mean disk space of one copy in TiFlash. Set if a dump has measured it, or the plan gives the sizes of its
-   * tables.
-   */
+  /** The same on TiFlash. Set if a dump has measured it, or the plan gives the sizes of the tables with TiFlash replicas. */
   readonly tiflashCopyBytes?: number;
-  /** The bytes on a Write Node's own disk, from its budget in `size`. Its copies are in S3. */
+  /** The bytes on the local disk of a TiFlash Write Node. They do not include its copies, which are in S3. */
   readonly writeNodeBytes: number;
   /** True if the amount is unknown, and the disks are assumed to be filled to `assumedFill`. */
   readonly isAssumed: boolean;
@@ -30,51 +34,71 @@ export const assumedDiskBytes = 1.5e12;
 
 /** Returns the cluster's data. `splitBytes` is the size at which TiKV splits a Region. */
 export function dataOf(demand: Demand, splitBytes: number): Data {
-  const { subject, sheet: planned } = demand;
+  const { subject, sheet: demandSheet } = demand;
   const [writeNode] = instancesOf(subject.cluster, 'tiflash-write');
-  const parts = writeNode === undefined ? [] : ownPartsReader(demand, 0)(writeNode);
-  const writeNodeBytes = sum(parts.map(({ bytes }) => bytes.mid));
+  const writeNodeParts = writeNode === undefined ? [] : nonRegionPartsReader(demand, 0)(writeNode);
+  const writeNodeBytes = sum(writeNodeParts.map(({ bytes }) => bytes.mid));
   const { cluster, plan, copies } = subject;
-  const stores = cluster.instances.filter(({ role }) => role === 'tikv');
+  const tikvStores = cluster.instances.filter(({ role }) => role === 'tikv');
 
   if (subject.workload.knowsData) {
-    const sheet = plan?.profile?.value === 'textbook' ? fillSheet(subject, 'physical').sheet : planned;
-    const count = sheet.value('regions_count')?.mid;
-    const used = sheet.value('storage_per_store')?.mid;
-    if (count !== undefined && used !== undefined && count > 0) {
-      // A measurement covers the copies that exist, but the formulas count all copies that the rules ask for.
+    // The `textbook` formulas are a rule of thumb for buying disks, so the `physical` ones give the real bytes.
+    const sheet = plan?.profile?.value === 'textbook' ? fillSheet(subject, 'physical').sheet : demandSheet;
+    const regionCount = sheet.value('regions_count')?.mid;
+    const bytesPerStore = sheet.value('storage_per_store')?.mid;
+    if (regionCount !== undefined && bytesPerStore !== undefined && regionCount > 0) {
+      // Measured bytes cover only the copies that exist (`copies`). Estimated bytes cover all copies that the rules
+      // ask for (`replicas`).
       const { peers, usedBytes } = subject.measured;
-      const held = usedBytes === undefined ? subject.replicas : copies;
-      const tiflashCopyBytes = (sheet.value('tiflash_storage')?.mid ?? 0) / (count * subject.tiflashCopies);
+      const copiesPerRegion = usedBytes === undefined ? subject.replicas : copies;
+      const tiflashCopyBytes =
+        (sheet.value('tiflash_storage')?.mid ?? 0) / (regionCount * subject.tiflashCopies);
       return {
         ...(tiflashCopyBytes > 0 && Number.isFinite(tiflashCopyBytes) ? { tiflashCopyBytes } : {}),
-        regions: Math.max(1, Math.round(count)),
-        copyBytes: (used * stores.length) / (peers ?? count * Math.max(1, held)),
+        regions: Math.max(1, Math.round(regionCount)),
+        copyBytes:
+          (bytesPerStore * tikvStores.length) / (peers ?? regionCount * Math.max(1, copiesPerRegion)),
         writeNodeBytes,
         isAssumed: false,
       };
     }
   }
   const bytes =
-    sum(stores.map(({ resources }) => resources.diskBytes?.value ?? assumedDiskBytes)) * assumedFill.mid;
+    sum(tikvStores.map(({ resources }) => resources.diskBytes?.value ?? assumedDiskBytes)) * assumedFill.mid;
   const regions = Math.max(1, Math.round(bytes / Math.max(1, copies) / splitBytes));
   return { regions, copyBytes: splitBytes, writeNodeBytes, isAssumed: true };
 }
 
-/** Returns the mean number of copies of a Region on TiKV, with at most one on each of `stores` stores. */
-export function copiesOf(classes: readonly DataClass[], stores = Number.POSITIVE_INFINITY): number {
+/**
+ * Returns the mean number of copies of a Region on TiKV, with at most one on each of `storeCount` stores. If
+ * `labelledStores` are given, a rule with an isolation level gets at most one copy in each of their locations.
+ */
+export function copiesOf(
+  classes: readonly DataClass[],
+  storeCount = Number.POSITIVE_INFINITY,
+  labelledStores: readonly Store[] = [],
+): number {
+  const withAllowedCount = (rule: Rule): Rule => {
+    const matching = labelledStores.filter((store) => matchesConstraints(store, rule.labelConstraints));
+    return matching.length === 0
+      ? rule
+      : { ...rule, count: Math.min(rule.count, maxIsolatedCopies(rule, matching)) };
+  };
   const mean = classes.reduce(
-    (sum, { rules, share }) => sum + share * Math.min(tikvCopies(rules), stores),
+    (sum, { rules, share }) => sum + share * Math.min(tikvCopies(rules.map(withAllowedCount)), storeCount),
     0,
   );
   // Round, because the shares add up to 1 only approximately.
   return Number(mean.toPrecision(12));
 }
 
-/** Returns the mean number of copies of a Region in TiFlash, with at most one on each of `stores` stores. */
-export function tiflashCopiesOf(classes: readonly DataClass[], stores = Number.POSITIVE_INFINITY): number {
+/** Returns the mean number of copies of a Region in TiFlash, with at most one on each of `storeCount` stores. */
+export function tiflashCopiesOf(
+  classes: readonly DataClass[],
+  storeCount = Number.POSITIVE_INFINITY,
+): number {
   return classes.reduce(
-    (sum, { rules, share }) => sum + share * Math.min(rules.find(isForTiflash)?.count ?? 0, stores),
+    (sum, { rules, share }) => sum + share * Math.min(rules.find(isForTiflash)?.count ?? 0, storeCount),
     0,
   );
 }

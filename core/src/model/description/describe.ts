@@ -12,10 +12,10 @@ import { profileOf } from '../../engines/placement/profile';
 import { ruleView } from '../../engines/placement/rules/rule-list';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
-import { asRunning, partsOf } from '../../input/cluster/as-running';
+import { asRunning, dumpedCommandsOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningRegions } from '../../input/cluster/running';
-import { podsInTurn } from '../../input/formats/operator/domains';
+import { podsWithAssumedZone } from '../../input/formats/operator/domains';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
 import { unlistedInstance } from '../../input/formats/pd/apply';
 import { memberOf } from '../../input/formats/pd/match';
@@ -67,7 +67,7 @@ export interface Description {
   readonly deployedAs: string;
   /** The most Pods that TiDB Operator adds to replace TiKV stores that stay down. */
   readonly failoverPods: number;
-  /** The parts of the cluster that the files leave out. */
+  /** The parts of the cluster that the files leave out, as a scale-out file does. */
   readonly missing: readonly string[];
   readonly standings: Standings;
   readonly nodes: readonly Node[];
@@ -75,11 +75,14 @@ export interface Description {
   readonly levels: readonly string[];
   /** The location labels whose values are only on the Kubernetes Nodes, and in no file. */
   readonly unknownLabels: readonly string[];
-  /** The rules whose isolation level depends on `unknownLabels`. PD's decisions are computed without that isolation. */
+  /**
+   * The original rules whose isolation level depends on `unknownLabels`. In `rules` and `view`, that isolation level
+   * is removed.
+   */
   readonly openIsolation: readonly Rule[];
-  /** PD's settings, stores and rules, as its decisions see them. */
+  /** PD's settings, stores and rules, in the form that the model of PD's scheduling reads. */
   readonly view: ClusterView;
-  /** The stores in file order. `view` has them by id. */
+  /** The stores in file order. */
   readonly stores: readonly DescribedStore[];
   readonly storeById: ReadonlyMap<number, DescribedStore>;
   /** The space that TiDB, PD, TiCDC and monitoring use on the stores' disks, by the store's address. */
@@ -90,12 +93,16 @@ export interface Description {
   readonly diskReserve: DiskReserve;
   /** The placement rules. Undefined if they are switched off. */
   readonly rules: RuleSet | undefined;
-  /** The data by the rules that govern it, the main class first. */
+  /** The data classes. The first is the main class, which has the cluster's default rules. */
   readonly classes: readonly DataClass[];
   /** True if the sizes of the classes are unknown, and assumed to be equal. */
   readonly areSharesAssumed: boolean;
-  /** The lowest TiFlash replica count among the tables that are only assumed to be spread by `levels`. */
+  /**
+   * The lowest TiFlash replica count among the tables whose replicas are assumed to be spread by `levels`, because no
+   * file gives their location labels. Undefined if there are none.
+   */
   readonly unlabelledReplicas: number | undefined;
+  /** The amount of data. */
   readonly data: Data;
   /** The resources that the plan's workload needs from each component. */
   readonly demand: Demand;
@@ -104,6 +111,7 @@ export interface Description {
   /** The Regions from a dump, if there is one. */
   readonly regions: RegionSource | undefined;
   readonly raftstore: RaftstoreSettings;
+  /** How long TiDB retries and waits for a request. */
   readonly requests: Requests;
   readonly snapshotBytesPerSecond: number;
   /** `tidb_gc_life_time`, if a scenario has set it. */
@@ -127,47 +135,69 @@ export interface Description {
 }
 
 /** A cache of descriptions by cluster and plan, because lens, hover and report ask for the same one. */
-const made = new WeakMap<Cluster, { readonly plan: Plan | undefined; readonly description: Description }>();
+const descriptionCache = new WeakMap<
+  Cluster,
+  { readonly plan: Plan | undefined; readonly description: Description }
+>();
 
-/** Returns the description of a cluster. Never refuses: unknown facts are assumed, and listed as assumptions. */
+/** Returns the description of a cluster. It never fails: unknown facts are assumed, and listed as assumptions. */
 export function describeCluster(cluster: Cluster, plan?: Plan): Description {
-  const known = made.get(cluster);
-  if (known !== undefined && known.plan === plan) return known.description;
+  const entry = descriptionCache.get(cluster);
+  if (entry !== undefined && entry.plan === plan) return entry.description;
   const description = describeAnew(cluster, plan);
-  made.set(cluster, { plan, description });
+  descriptionCache.set(cluster, { plan, description });
   return description;
 }
 
 /** What was measured on an earlier state of a cluster. */
-export interface Earlier {
-  /** The nodes that the plan has observed, and the data on them. */
+export interface EarlierMeasurements {
+  /** The sizing inputs of that state. The plan's observations refer to its nodes and its data. */
   readonly subject: Subject;
   /** The space that a dump showed on each disk besides the store's data, by store id. */
   readonly otherBytes: ReadonlyMap<string, ColocatedBytes>;
 }
 
-/** Returns a description without caching it. With `earlier`, the cluster carries the load and the data of that state. */
-export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?: Earlier): Description {
+/**
+ * Returns a description without caching it. `written` is the cluster as its files state it. With `earlier`, the
+ * cluster carries the load and the data of that state.
+ */
+export function describeAnew(
+  written: Cluster,
+  plan: Plan | undefined,
+  earlier?: EarlierMeasurements,
+): Description {
   const standings = standingsOf(written);
+  // Merge the dumps into the cluster, and fill in likely values for what an import did not see.
   const cluster = likelyCluster(withDumpedMembers(asRunning(written)), standings);
-  const asked = pdConfigOf(cluster);
+  const statedConfig = pdConfigOf(cluster);
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);
   const nodes = nodesOf(cluster);
-  const unknown = unknownLabels(cluster, nodes);
+  const unknownLabelKeys = unknownLabels(cluster, nodes);
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
-  const isLabelled = standings.storeLabels !== 'unknown' && cluster.placement !== undefined;
-  const ruled = rulesOf(cluster, tables, asked, isLabelled ? labelledStores(cluster) : []);
-  const { config, rules, open } = knownIsolation(asked, ruled.set, unknown);
+  const storesWithLabels = standings.storeLabels === 'unknown' ? [] : labelledStores(cluster);
+  const statedRules = rulesOf(
+    cluster,
+    tables,
+    statedConfig,
+    cluster.placement === undefined ? [] : storesWithLabels,
+  );
+  const { config, rules, openIsolation } = knownIsolation(statedConfig, statedRules.set, unknownLabelKeys);
   const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;
   const tikvCount = nodes.filter(({ role }) => role === 'tikv').length;
   const { classes, areSharesAssumed } = classesOf(rules, config, tables, cluster.placement, (byTables) => {
-    const held = copiesOf(byTables, tikvCount) || 1;
-    return logicalData(plan, measuredOf(cluster, plan, tikvCount, held), splitBytes, held)?.value.mid ?? 0;
+    const heldCopies = copiesOf(byTables, tikvCount, storesWithLabels) || 1;
+    return (
+      logicalData(plan, measuredOf(cluster, plan, tikvCount, heldCopies), splitBytes, heldCopies)?.value
+        .mid ?? 0
+    );
   });
-  const dump = cluster.running?.state.regions;
-  const isWhole = dump !== undefined && isWholeDump(dump, cluster.running?.state.stores ?? []);
-  const copies = copiesOf(classes, tikvCount);
+  const regionDump = cluster.running?.state.regions;
+  const hasAllRegions =
+    regionDump !== undefined && isWholeDump(regionDump, cluster.running?.state.stores ?? []);
+  const copies = copiesOf(classes, tikvCount, storesWithLabels);
+  // `wanted` and `tiflash` are the copies that the rules ask for. `held` and `tiflashHeld` are those that the stores
+  // can hold.
   const subject = subjectOf(
     withMonitorPods(cluster),
     withStatedReplicas(cluster, plan),
@@ -182,7 +212,7 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
   );
   const demand = demandOf(subject);
   const data = dataOf(demand, splitBytes);
-  const at = storesOf(cluster, {
+  const initial = storesOf(cluster, {
     nodes,
     data,
     copies,
@@ -192,28 +222,30 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
   });
   const dumps = dumpsOf(cluster);
   const colocated = new Map([
-    ...colocatedBytesOf({ stores: at.stores, demand }),
+    ...colocatedBytesOf({ stores: initial.stores, demand }),
     ...(earlier?.otherBytes ?? []),
   ]);
   // A measured or assumed fill already includes the colocated processes.
   const stores =
-    dumps.includes('store') || data.isAssumed ? at.stores : withColocatedBytes(at.stores, colocated);
+    dumps.includes('store') || data.isAssumed
+      ? initial.stores
+      : withColocatedBytes(initial.stores, colocated);
   const view = clusterView({
     stores: stores.map(({ store }) => store),
-    nowMs: at.nowMs,
+    nowMs: initial.nowMs,
     config,
     profile: profileOf(version),
     rules: rules === undefined ? noRules : ruleView(rules.list),
   });
   const unknownFacts = unknownFactMessages(cluster, standings);
-  const unlabelled = unlabelledReplicas(cluster, tables);
-  const guessed = guessedMachines(nodes).length;
+  const minUnlabelledReplicas = unlabelledReplicas(cluster, tables);
+  const machinesZonedBySubnet = guessedMachines(nodes).length;
   const commonAssumptions = [
-    ...(guessed > 0 ? [message(messages.bySubnet, { count: guessed })] : []),
+    ...(machinesZonedBySubnet > 0 ? [message(messages.bySubnet, { count: machinesZonedBySubnet })] : []),
     ...versionRangeMessages(version),
-    ...(podsInTurn(cluster).length > 0 ? [message(messages.podsInTurn)] : []),
+    ...(podsWithAssumedZone(cluster).length > 0 ? [message(messages.podsInTurn)] : []),
     ...unlistedAssumption(tables),
-    ...spreadAssumption(unlabelled, nodes, config.replication.locationLabels),
+    ...spreadAssumption(minUnlabelledReplicas, nodes, config.replication.locationLabels),
   ];
   const isolation = cluster.replication.isolationLevel.value;
   return {
@@ -231,8 +263,8 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
     standings,
     nodes,
     levels: config.replication.locationLabels,
-    unknownLabels: unknown,
-    openIsolation: open,
+    unknownLabels: unknownLabelKeys,
+    openIsolation,
     view,
     stores,
     storeById: new Map(stores.map((described) => [described.store.id, described])),
@@ -243,48 +275,53 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
     rules,
     classes,
     areSharesAssumed,
-    unlabelledReplicas: unlabelled,
+    unlabelledReplicas: minUnlabelledReplicas,
     data,
     demand,
     hardware: hardwareOf(cluster, plan),
-    regions: dump === undefined ? undefined : regionSource(dump, isWhole),
+    regions: regionDump === undefined ? undefined : regionSource(regionDump, hasAllRegions),
     raftstore: raftstoreOf(cluster),
     requests: requestsOf(cluster, plan),
     snapshotBytesPerSecond: snapshotBytesPerSecond(cluster),
     dumps,
-    ...(isolation === asked.replication.isolationLevel ? {} : { refusedIsolation: isolation }),
-    ruleAssumptions: cluster.placement === undefined ? [] : ruled.assumptions,
-    refusedRules: ruled.assumptions.filter(({ template }) => template === messages.rulesRefused),
+    ...(isolation === statedConfig.replication.isolationLevel ? {} : { refusedIsolation: isolation }),
+    ruleAssumptions: cluster.placement === undefined ? [] : statedRules.assumptions,
+    refusedRules: statedRules.assumptions.filter(({ template }) => template === messages.rulesRefused),
     unknownFacts,
     commonAssumptions,
     assumptions: [
       ...unknownFacts,
       ...commonAssumptions,
       ...stateAssumptions(cluster, nodes, schedulers, standings),
-      ...(dump === undefined || isWhole ? [] : [partOfRegions(dump)]),
-      ...(dump === undefined ? [] : surplusAssumption(version)),
-      ...at.assumptions,
-      ...ruled.assumptions,
-      ...unknownLabelsMessage(unknown),
+      ...(regionDump === undefined || hasAllRegions ? [] : [partialDumpMessage(regionDump)]),
+      ...(regionDump === undefined ? [] : surplusAssumption(version)),
+      ...initial.assumptions,
+      ...statedRules.assumptions,
+      ...unknownLabelsMessage(unknownLabelKeys),
     ],
   };
 }
 
-/** Returns the assumption on how PD removes surplus peers, which occur in dumps and when stores return. */
+/**
+ * Returns the assumption that this version of PD removes surplus peers as the current one does. Empty if that is
+ * known. Such peers occur in dumps and when stores return.
+ */
 export function surplusAssumption(version: string): readonly Message[] {
   return repairsSurplusAsNow(version) ? [] : [message(messages.surplus, { version })];
 }
 
-function partOfRegions({ count }: RunningRegions): Message {
+function partialDumpMessage({ count }: RunningRegions): Message {
   return message(messages.partOfRegions, { count });
 }
 
+/** Returns the pd-ctl commands whose output was given. */
 function dumpsOf({ running, placement }: Cluster): readonly string[] {
   if (running === undefined) return [];
   const hasRules = running.state.rulesOff !== undefined || placement?.ruleFiles.some(({ isDump }) => isDump);
-  return [...partsOf(running.state), ...(hasRules ? ['placement-rules'] : [])];
+  return [...dumpedCommandsOf(running.state), ...(hasRules ? ['placement-rules'] : [])];
 }
 
+/** Returns the assumptions about the running cluster: which dumps are used, and which nodes are down. */
 function stateAssumptions(
   cluster: Cluster,
   nodes: readonly Node[],
@@ -293,22 +330,24 @@ function stateAssumptions(
 ): readonly Message[] {
   const { running } = cluster;
   const members = running?.state.members ?? [];
-  const dead = deadMembers(nodes).map(({ name }) => name);
-  const silent = nodes.filter(
+  const deadMemberNames = deadMembers(nodes).map(({ name }) => name);
+  const nodesShownDown = nodes.filter(
     ({ id, role, isDown }) => isDown && role !== 'pd' && cluster.shown?.states.has(id),
   );
-  const what = dumpsOf(cluster).join(', ');
+  const dumpNames = dumpsOf(cluster).join(', ');
   const names = schedulers.running.map(({ type }) => type).join(', ');
   return [
-    ...(what === '' ? [] : [message(messages.running, { what })]),
+    ...(dumpNames === '' ? [] : [message(messages.running, { what: dumpNames })]),
     ...(running?.state.config === undefined ? [message(messages.settings)] : []),
     ...(schedulers.isAssumed ? [message(messages.schedulersDefault, { names })] : []),
     ...schedulers.withUnknownStores.map((type) => message(messages.schedulerStores, { type })),
     ...(members.length > 0 && memberStates === 'assumed' ? [message(messages.membersAlive)] : []),
-    ...(dead.length === 0 ? [] : [message(messages.membersDead, { names: dead.join(', ') })]),
-    ...(silent.length === 0
+    ...(deadMemberNames.length === 0
       ? []
-      : [message(messages.shownDown, { names: silent.map(({ id }) => id).join(', ') })]),
+      : [message(messages.membersDead, { names: deadMemberNames.join(', ') })]),
+    ...(nodesShownDown.length === 0
+      ? []
+      : [message(messages.shownDown, { names: nodesShownDown.map(({ id }) => id).join(', ') })]),
   ];
 }
 
@@ -320,22 +359,25 @@ export function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
 }
 
 /**
- * Returns the cluster with the PD members of its dump. The file's members are kept if the dump has equally many, or
- * none of them, because the two then probably spell the same members differently.
+ * Returns the cluster with the PD members of its dump. The file's members are kept if the dump has equally many
+ * members, or matches none of the file's. In both cases the two probably spell the same members differently.
  */
 export function withDumpedMembers(cluster: Cluster): Cluster {
   const members = cluster.running?.state.members;
   if (members === undefined || cluster.kind === 'tiup-scale-out') return cluster;
   const listed = cluster.instances.filter(({ role }) => role === 'pd');
   const matched = new Set(listed.flatMap((instance) => memberOf(cluster, instance) ?? []));
-  if ((matched.size === 0 && cluster.shown?.unseen.has('pd') !== true) || listed.length === members.length)
-    return cluster;
-  const kept = cluster.instances.filter((instance) => instance.role !== 'pd' || memberOf(cluster, instance));
+  // If an import did not see PD, the file has no real members that could match.
+  const isPdUnseen = cluster.shown?.unseen.has('pd') === true;
+  if ((matched.size === 0 && !isPdUnseen) || listed.length === members.length) return cluster;
+  const confirmedInstances = cluster.instances.filter(
+    (instance) => instance.role !== 'pd' || memberOf(cluster, instance),
+  );
   const added = members
     .filter((member) => !matched.has(member))
     .map((member) => ({
       ...unlistedInstance('pd', member, cluster, members),
       name: { value: member.name, origin: 'state' as const, at: member.at },
     }));
-  return { ...cluster, instances: [...kept, ...added] };
+  return { ...cluster, instances: [...confirmedInstances, ...added] };
 }

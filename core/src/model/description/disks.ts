@@ -9,7 +9,7 @@ import type { Demand } from '../sizing/demand';
 import type { DescribedStore } from './stores';
 
 /** The parts of a description that determine which instance writes to which disk. */
-export interface Writers {
+export interface DiskUsageInputs {
   readonly stores: readonly DescribedStore[];
   readonly demand: Demand;
 }
@@ -21,29 +21,34 @@ export interface Disk {
   readonly totalBytes: number | undefined;
 }
 
-const writers: readonly Role[] = ['tikv', 'tiflash', 'tidb', 'pd', 'ticdc', 'monitoring'];
+const rolesWithDisk: readonly Role[] = ['tikv', 'tiflash', 'tidb', 'pd', 'ticdc', 'monitoring'];
 
 /**
  * Returns the disks. Two instances of a machine share a disk if the plan names the same disk for both, or if a dump
  * shows it.
  */
-export const usedDisks = remembered(({ stores, demand }: Writers): Disk[] => {
-  const instances = demand.subject.cluster.instances.filter(({ role }) => writers.includes(role));
+export const usedDisks = remembered(({ stores, demand }: DiskUsageInputs): Disk[] => {
+  const instances = demand.subject.cluster.instances.filter(({ role }) => rolesWithDisk.includes(role));
   const storeOf = new Map(stores.map((store) => [store.node.id, store]));
   const onMachine = groupBy(instances, ({ host, id }) => host?.value ?? id);
-  const diskOf = (instance: Instance) => {
-    const same = (onMachine.get(instance.host?.value ?? instance.id) ?? []).filter((other) =>
+  // Returns a value that is the same for all instances on one disk.
+  const diskKeyOf = (instance: Instance) => {
+    const onSamePlannedDisk = (onMachine.get(instance.host?.value ?? instance.id) ?? []).filter((other) =>
       isOnePlannedDisk(instance, other),
     );
-    const [store] = [instance, ...same].flatMap(({ id }) => storeOf.get(id) ?? []);
-    return store?.disk ?? same[0] ?? instance;
+    const [store] = [instance, ...onSamePlannedDisk].flatMap(({ id }) => storeOf.get(id) ?? []);
+    return store?.disk ?? onSamePlannedDisk[0] ?? instance;
   };
-  return [...groupBy(instances, diskOf).values()].map((own) => {
-    const [store] = own.flatMap(({ id }) => storeOf.get(id) ?? []);
-    // The plan divides a disk's size among TiKV and TiFlash, and gives all other roles the whole size.
-    const ofCaches = sum(own.map((one) => (one.tiflashMode === 'compute' ? statedBytes(one) : 0)));
-    const divided = (store?.store.capacityBytes ?? 0) + ofCaches;
-    return { instances: own, totalBytes: divided || statedBytes(own[0]) || undefined };
+  return [...groupBy(instances, diskKeyOf).values()].map((onDisk) => {
+    const [store] = onDisk.flatMap(({ id }) => storeOf.get(id) ?? []);
+    // For a TiKV or TiFlash instance, the size from the plan is its part of the disk. For any other role it is the
+    // size of the whole disk. A store's `capacityBytes` already covers all stores on the disk, so only the parts of
+    // Compute Nodes are added to it.
+    const computeNodeBytes = sum(
+      onDisk.map((instance) => (instance.tiflashMode === 'compute' ? statedBytes(instance) : 0)),
+    );
+    const sumOfParts = (store?.store.capacityBytes ?? 0) + computeNodeBytes;
+    return { instances: onDisk, totalBytes: sumOfParts || statedBytes(onDisk[0]) || undefined };
   });
 });
 
@@ -51,6 +56,7 @@ function statedBytes({ resources }: Instance): number {
   return resources.diskBytes?.value ?? 0;
 }
 
+/** Returns true if both instances take their disk size from the same place in the plan. */
 function isOnePlannedDisk({ resources: { diskBytes } }: Instance, other: Instance): boolean {
   return diskBytes?.origin === 'plan' && diskBytes.at === other.resources.diskBytes?.at;
 }

@@ -8,14 +8,14 @@ import { undefinedPolicies } from './tables';
 
 /**
  * How well a fact is known.
- * `measured`: a dump or pasted output shows it.
- * `stated`: a file says it, or leaves it to a documented default.
- * `assumed`: no source gives it, and the usual value is used.
- * `unknown`: a running cluster has a value that was not seen.
+ * - `measured`: a dump or pasted output shows it.
+ * - `stated`: a file says it, or leaves it to a documented default.
+ * - `assumed`: no source gives it, and the usual value is used.
+ * - `unknown`: a running cluster has a value that was not seen.
  */
 export type Standing = 'measured' | 'stated' | 'assumed' | 'unknown';
 
-/** The command that shows each fact. A verdict's `rests` lists these commands. */
+/** The command that shows each fact. A verdict lists these commands for the facts that it rests on. */
 export const factSources = {
   replicas: 'pd-ctl config show replication',
   locationLabels: 'pd-ctl config show replication',
@@ -26,8 +26,9 @@ export const factSources = {
   rules: 'pd-ctl config placement-rules show',
   /** The definitions of the placement policies that tables use. */
   policies: 'SHOW CREATE PLACEMENT POLICY',
-  /** `members` lists the PD members, and `servers` the TiDB servers. */
+  /** The list of PD members. */
   members: 'pd-ctl member',
+  /** The list of TiDB servers. */
   servers: 'tiup cluster display',
   /** The volumes, limits and spreading of Pods. */
   podSpec: 'kubectl get tidbcluster -o yaml',
@@ -38,59 +39,63 @@ export type Fact = keyof typeof factSources;
 export type Standings = Readonly<Record<Fact, Standing>>;
 
 /**
- * Returns how well the files and dumps give each fact. A fact that an import did not see is unknown until a file or
- * dump gives it.
+ * Returns how well the files and dumps give each fact. The `import` command records what its input did not show in
+ * `shown.unseen`, and the roles whose states it did show in `shown.seenRoles`. An unseen fact is unknown until a file
+ * or dump gives it.
  */
 export function standingsOf(cluster: Cluster): Standings {
   const { running, placement, shown, replication, instances } = cluster;
   const { config, stores, members } = running?.state ?? {};
-  const standing = (isMeasured: boolean, word: Unseen, isStated: boolean): Standing =>
-    isMeasured ? 'measured' : !isStated && shown?.unseen.has(word) === true ? 'unknown' : 'stated';
-  const states = (isDumped: boolean, role: Role): Standing =>
+  const standingOf = (isMeasured: boolean, unseenKey: Unseen, isStated: boolean): Standing =>
+    isMeasured ? 'measured' : !isStated && shown?.unseen.has(unseenKey) === true ? 'unknown' : 'stated';
+  const standingOfStates = (isDumped: boolean, role: Role): Standing =>
     isDumped || shown?.seenRoles.has(role) === true ? 'measured' : 'assumed';
-  const has = (wanted: Role) => instances.some(({ role }) => role === wanted);
+  const hasRole = (wanted: Role) => instances.some(({ role }) => role === wanted);
   const hasRuleDump = placement?.ruleFiles.some(({ isDump }) => isDump) === true;
-  const setting = (word: Unseen, { origin }: Sourced<unknown>) =>
-    standing(
-      origin === 'state' || findPath(config, `replication.${word}`) !== undefined,
-      word,
+  const standingOfSetting = (unseenKey: Unseen, { origin }: Sourced<unknown>) =>
+    standingOf(
+      // The origin `state` means that the value comes from a dump.
+      origin === 'state' || findPath(config, `replication.${unseenKey}`) !== undefined,
+      unseenKey,
       origin !== 'default',
     );
   return {
-    replicas: setting('max-replicas', replication.maxReplicas),
-    locationLabels: setting('location-labels', replication.locationLabels),
-    storeLabels: standing(
+    replicas: standingOfSetting('max-replicas', replication.maxReplicas),
+    locationLabels: standingOfSetting('location-labels', replication.locationLabels),
+    storeLabels: standingOf(
       stores !== undefined,
       'store-labels',
+      // Labels from the plan or from the scheduling of Pods do not count as stated store labels.
       instances.some(
         ({ role, labels }) =>
           role === 'tikv' && labels.some(({ where }) => where !== 'plan' && where !== 'scheduling'),
       ),
     ),
-    storeStates: states(stores !== undefined, 'tikv'),
-    memberStates: states(members?.[0]?.isHealthy !== undefined, 'pd'),
-    serverStates: states(false, 'tidb'),
+    storeStates: standingOfStates(stores !== undefined, 'tikv'),
+    memberStates: standingOfStates(members?.[0]?.isHealthy !== undefined, 'pd'),
+    serverStates: standingOfStates(false, 'tidb'),
     rules: hasRuleDump ? 'measured' : rulesStanding(cluster),
     policies: hasRuleDump ? 'measured' : undefinedPolicies(cluster).length > 0 ? 'unknown' : 'stated',
-    members: standing(members !== undefined, 'pd', has('pd')),
-    servers: standing(false, 'tidb', has('tidb')),
-    podSpec: standing(false, 'pod-spec', false),
+    members: standingOf(members !== undefined, 'pd', hasRole('pd')),
+    servers: standingOf(false, 'tidb', hasRole('tidb')),
+    podSpec: standingOf(false, 'pod-spec', false),
   };
 }
 
 /**
- * Returns the standing of the rules without a dump of them. A TiFlash with Regions proves that unseen rules exist,
- * because it receives copies only through TiDB's rule for each table. Source: docs, troubleshoot-tiflash.
+ * Returns the standing of the placement rules if there is no dump of them. They are `unknown` if a TiFlash store has
+ * Regions. TiFlash receives copies only through the rule that TiDB adds for each table, so rules must exist that were
+ * not seen. Source: TiDB documentation, troubleshoot-tiflash.
  */
 function rulesStanding({ running, placement }: Cluster): Standing {
-  const isInUse = running?.state.stores?.some(
+  const hasTiflashRegions = running?.state.stores?.some(
     ({ isTiFlash, regions = 0, state }) => isTiFlash && regions > 0 && state !== 'Tombstone',
   );
-  return isInUse === true ? 'unknown' : placement === undefined ? 'assumed' : 'stated';
+  return hasTiflashRegions === true ? 'unknown' : placement === undefined ? 'assumed' : 'stated';
 }
 
 /** Returns true if placement rules that were not given decide what this node holds. */
-export function areRulesOpen(
+export function dependsOnUnknownRules(
   { standings }: { readonly standings: Standings },
   { role }: { readonly role: string },
 ): boolean {

@@ -7,13 +7,15 @@ export function fillOf(
   stores: readonly DescribedStore[],
   usedBytes: (store: DescribedStore) => number,
 ): number | undefined {
-  // Write Nodes keep their data in S3.
-  const known = stores.filter(({ node, store }) => node.tiflashMode !== 'write' && store.capacityBytes > 0);
-  const disks = new Map(known.map(({ disk, store }) => [disk, store.capacityBytes]));
-  const capacity = sum([...disks.values()]);
-  // Round, so that 50 % plus 50 % does not exceed 100 %.
+  // Write Nodes are left out, because they keep their data in S3.
+  const storesWithKnownDisk = stores.filter(
+    ({ node, store }) => node.tiflashMode !== 'write' && store.capacityBytes > 0,
+  );
+  const capacityByDisk = new Map(storesWithKnownDisk.map(({ disk, store }) => [disk, store.capacityBytes]));
+  const capacity = sum([...capacityByDisk.values()]);
+  // Round off the floating-point noise, so that 50 % plus 50 % does not exceed 100 %.
   return capacity > 0
-    ? Number((sum(known.map((store) => usedBytes(store))) / capacity).toPrecision(12))
+    ? Number((sum(storesWithKnownDisk.map((store) => usedBytes(store))) / capacity).toPrecision(12))
     : undefined;
 }
 

@@ -3,28 +3,33 @@
 import { sum } from '../../base/collections/sum';
 import type { Cluster, Instance, Tenants } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
-import { loadedComponentOf } from '../sizing/components';
+import { workloadComponentOf } from '../sizing/components';
 import { connectionLimits } from '../sizing/connections';
 import { type CorePool, corePools } from '../sizing/core-pools';
 import { idleMemoryBudgets } from '../sizing/memory/machines';
 
 export interface NodeHardware {
+  /** The sets of cores that the node runs on. Other processes may share them. */
   readonly cores: readonly CorePool[];
   readonly memory: NodeMemory | undefined;
   readonly iops: number | undefined;
   readonly diskBytesPerSecond: number | undefined;
+  /** The most connections that a TiDB server accepts. */
   readonly connections: number | undefined;
+  /** What the processes of other clusters use on the same machine. */
   readonly tenants: Tenants | undefined;
 }
 
 /** A node's figures in the memory budget of its machine or Pod, without any load, in bytes. */
 interface NodeMemory {
   readonly idleBytes: number;
+  /** The upper limit on the memory of this process alone, if it has one. */
   readonly capBytes: number | undefined;
   /** The memory of the machine or the Pod. */
   readonly totalBytes: number | undefined;
+  /** The memory that the operating system needs. */
   readonly systemBytes: number;
-  /** The memory of other clusters, and of components that are not counted, such as monitoring. */
+  /** The memory of other clusters, and of components that the capacity judge ignores, such as monitoring. */
   readonly otherBytes: number;
   readonly isPod: boolean;
 }
@@ -52,8 +57,8 @@ export function hardwareOf(cluster: Cluster, plan: Plan | undefined): ReadonlyMa
 function memoriesOf(cluster: Cluster, plan: Plan | undefined): ReadonlyMap<Instance, NodeMemory> {
   const memories = new Map<Instance, NodeMemory>();
   for (const { processes, totalBytes, system, tenants } of idleMemoryBudgets(cluster, plan)) {
-    const others = processes.filter(({ instance }) => loadedComponentOf(instance) === undefined);
-    const otherBytes = sum(others.map(({ needs }) => needs.bytes)) + (tenants?.memoryBytes ?? 0);
+    const ignoredProcesses = processes.filter(({ instance }) => workloadComponentOf(instance) === undefined);
+    const otherBytes = sum(ignoredProcesses.map(({ needs }) => needs.bytes)) + (tenants?.memoryBytes ?? 0);
     for (const { instance, needs, capBytes } of processes)
       memories.set(instance, {
         idleBytes: needs.bytes,

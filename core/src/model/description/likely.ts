@@ -1,6 +1,6 @@
 /**
- * Fills in likely values for the facts that an import did not see. These facts remain unknown in `standings` and in
- * the assumptions.
+ * Fills in likely values for the facts that the `import` command did not see in its input. The standing of these
+ * facts remains `unknown`, and the assumptions list them.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -41,18 +41,18 @@ export function likelyCluster(cluster: Cluster, standings: Standings): Cluster {
   return { ...cluster, replication, instances };
 }
 
-/** Returns the assumptions on the unknown facts of a cluster from `likelyCluster`. */
+/** Returns the assumptions on the unknown facts. The cluster must be a result of `likelyCluster`. */
 export function unknownFactMessages({ replication, instances }: Cluster, standings: Standings): Message[] {
   const levels = replication.locationLabels.value;
   const hasLabels = instances.some((instance) => isTiKV(instance) && instance.labels.length > 0);
-  const rows = [
+  const templateByFact = [
     ['replicas', messages.replicas],
     ['locationLabels', levels.length > 0 ? messages.levels : messages.noLevels],
     ['storeLabels', hasLabels ? messages.nodeLabels : messages.storeLabels],
     ['rules', messages.rules],
   ] as const;
   const args = { count: replication.maxReplicas.value, levels: levels.join(', ') };
-  return rows.flatMap(([fact, template]) =>
+  return templateByFact.flatMap(([fact, template]) =>
     standings[fact] === 'unknown' ? message(template, { ...args, command: factSources[fact] }) : [],
   );
 }
@@ -64,37 +64,42 @@ export function unknownFactMessages({ replication, instances }: Cluster, standin
 function countedCopies({ running }: Cluster): number | undefined {
   const stores =
     running?.state.stores?.filter(({ isTiFlash, state }) => !isTiFlash && state !== 'Tombstone') ?? [];
-  // A store that is not up still shows its last counts.
+  // A store that is not up still shows its last counts, which would distort the ratio.
   if (stores.some(({ state }) => state !== 'Up')) return undefined;
   const ratio = sum(stores.map(({ regions = 0 }) => regions)) / sum(stores.map(({ leaders = 0 }) => leaders));
   const copies = Math.round(ratio);
-  // If every store has a copy, `max-replicas` may be higher than the number that PD can place.
-  const mayWantMore = copies >= stores.length && copies < 3;
-  return copies >= 1 && copies <= stores.length && Math.abs(ratio - copies) < 0.02 && !mayWantMore
+  // Reject a count below the default of 3 if every store holds a copy. `max-replicas` may then be higher, and PD only
+  // lacks the stores for more copies.
+  const mayBeLimitedByStores = copies >= stores.length && copies < 3;
+  return copies >= 1 && copies <= stores.length && Math.abs(ratio - copies) < 0.02 && !mayBeLimitedByStores
     ? copies
     : undefined;
 }
 
 /**
- * Returns the labels that name a level and that most stores have, coarse to fine. Within one rank, the label with
- * more values is finer.
+ * Returns the well-known label keys that most stores have, coarse to fine by their rank. Of two keys with the same
+ * rank, the one with more values is finer.
  */
 function likelyLevels(stores: readonly Instance[]): string[] {
-  const labels = stores.flatMap(({ labels: own, host, plannedDomains = [] }) =>
-    own.length === 0 && host === undefined ? plannedDomains : own,
+  // A Pod without labels uses the location that the plan gives it.
+  const labels = stores.flatMap(({ labels: storeLabels, host, plannedDomains = [] }) =>
+    storeLabels.length === 0 && host === undefined ? plannedDomains : storeLabels,
   );
   return [...groupBy(labels, ({ key }) => key.toLowerCase()).values()]
-    .flatMap((same) => {
-      const [{ key }] = same;
+    .flatMap((labelsWithKey) => {
+      const [{ key }] = labelsWithKey;
       const rank = rankOf(key);
-      const values = new Set(same.map(({ value }) => value)).size;
-      return rank === undefined || same.length * 2 <= stores.length ? [] : { key, rank, values };
+      const values = new Set(labelsWithKey.map(({ value }) => value)).size;
+      return rank === undefined || labelsWithKey.length * 2 <= stores.length ? [] : { key, rank, values };
     })
     .sort((a, b) => a.rank - b.rank || a.values - b.values)
     .map(({ key }) => key);
 }
 
-/** Returns a store with the location labels of its Node, which TiDB Operator copies to it. */
+/**
+ * Returns a TiKV Pod with the location labels of its Kubernetes Node, which TiDB Operator copies to it. Returns any
+ * other instance unchanged.
+ */
 function withNodeLabels(instance: Instance, levels: readonly string[]): Instance {
   const labels =
     isTiKV(instance) && instance.host === undefined ? statedLabels(instance.plannedDomains, levels) : [];

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 
-/** The messages for the assumptions that are made if neither files nor dumps give PD's state. */
+/** The messages for the assumptions that a description makes, mostly where neither files nor dumps give PD's state. */
 export const messages = {
   settings: tr('PD uses the settings of this file: no dump of its configuration was given.'),
   running: tr('PD’s state comes from the dumps ({what}).'),
@@ -20,7 +20,7 @@ export const messages = {
   surplus: tr(
     'Surplus peers are removed as in the newest PD: {version} may keep one that is down, or remove a healthy one first.',
   ),
-  limitsOpen: tr('Store limits are assumed to have room. No dump shows how much of them is in use.'),
+  storeLimitsUnused: tr('Store limits are assumed to have room. No dump shows how much of them is in use.'),
   schedulersDefault: tr('PD’s default schedulers run: {names}.'),
   schedulerStores: tr(
     '{type}-scheduler runs, but its stores are not known. Save the output of `pd-ctl scheduler config {type}-scheduler` as {type}.json beside the other dumps.',

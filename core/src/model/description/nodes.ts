@@ -20,26 +20,32 @@ export interface Node {
   readonly id: string;
   readonly role: Role;
   readonly tiflashMode?: TiFlashMode;
-  /** The size of a Compute Node's cache. */
+  /** The size of the cache of a TiFlash Compute Node. */
   readonly cacheBytes?: number;
   /** The member name for PD, otherwise the id. */
   readonly name: string;
   /** A key for the machine. Nodes with the same key fail together. */
   readonly machine: string;
-  /** The machine's address as written. On Kubernetes this is the Pod's name, because no machine is known yet. */
+  /**
+   * The machine's address, spelled as in the file. On Kubernetes this is the Pod's name, because no machine is known
+   * yet.
+   */
   readonly machineName: string;
   /** The machine's address. Absent for Pods, because Kubernetes chooses their machines later. */
   readonly address?: string;
   /** Set only for a Pod outside the cluster's own namespace. */
   readonly namespace?: string;
-  /** True if a dump, pasted output or a comment shows the node as Down or Disconnected. Every answer counts it as failed. */
+  /**
+   * True if a dump, pasted command output or a comment in the file shows the node as Down or Disconnected. Every
+   * answer counts it as failed.
+   */
   readonly isDown: boolean;
   readonly labels: readonly StoreLabel[];
   /** The known failure domains of the node: label values by their key in lower case. */
   readonly domains: ReadonlyMap<string, string>;
   /**
-   * `domains` plus the values that the subnet suggests. Absent if nothing is guessed. No mark or advice may rest on
-   * them.
+   * `domains` plus the values that are guessed from other machines in the same subnet. Absent if nothing is guessed.
+   * No verdict or advice may depend on a guess.
    */
   readonly likelyDomains?: ReadonlyMap<string, string>;
 }
@@ -48,15 +54,18 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
   const machines = new Map(cluster.instances.map((instance) => [instance, machineOf(instance, cluster)]));
   const stores = cluster.instances.filter(({ role }) => role === 'tikv' || role === 'tiflash');
   const storesByMachine = groupBy(stores, (instance) => machines.get(instance) ?? '');
-  const shared = new Map([...storesByMachine].map(([machine, own]) => [machine, sharedDomains(own)]));
+  const domainsByMachine = new Map(
+    [...storesByMachine].map(([machine, machineStores]) => [machine, sharedDomains(machineStores)]),
+  );
   const guesses = locationsBySubnet(cluster);
   return cluster.instances.map((instance): Node => {
     const { id, role, tiflashMode, name, host, labels, namespace } = instance;
     const machine = machines.get(instance) ?? '';
-    const own = ownDomains(instance);
-    const around = shared.get(machine) ?? own;
-    const domains = around === own ? own : new Map([...around, ...own]);
-    const guess = [...(guesses.get(host?.value ?? '') ?? [])].map(
+    const instanceDomains = ownDomains(instance);
+    const machineDomains = domainsByMachine.get(machine) ?? instanceDomains;
+    const domains =
+      machineDomains === instanceDomains ? instanceDomains : new Map([...machineDomains, ...instanceDomains]);
+    const guessedDomains = [...(guesses.get(host?.value ?? '') ?? [])].map(
       ([key, value]) => [key.toLowerCase(), value] as const,
     );
     return {
@@ -73,13 +82,13 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
       ...(host === undefined ? {} : { address: host.value }),
       labels: labels.map(({ key, value }) => ({ key, value })),
       domains,
-      ...(guess.length > 0 && { likelyDomains: new Map([...guess, ...domains]) }),
+      ...(guessedDomains.length > 0 && { likelyDomains: new Map([...guessedDomains, ...domains]) }),
     };
   });
 }
 
-/** Returns a copy of the node in the place that its subnet suggests, for comparing places. */
-export function atLikelyPlace(node: Node): Node {
+/** Returns a copy of the node at the location that its subnet suggests. Use it only to compare locations. */
+export function atLikelyLocation(node: Node): Node {
   return node.likelyDomains === undefined ? node : { ...node, domains: node.likelyDomains };
 }
 
@@ -93,12 +102,18 @@ export function deadMembers(nodes: readonly Node[]): readonly Node[] {
   return nodes.filter(({ role, isDown }) => role === 'pd' && isDown);
 }
 
-/** Returns a node's value for a label: its own, else that of the stores on the same machine, else undefined. */
+/**
+ * Returns a node's value for a label. A node without that label takes the value from the stores on its machine. Returns
+ * undefined if they have none either.
+ */
 export function domainOf({ domains }: Node, key: string): string | undefined {
   return domains.get(key.toLowerCase());
 }
 
-/** Returns an instance's own domains. As in PD, keys are case-insensitive, and the first of two equal keys wins. */
+/**
+ * Returns the domains that an instance's labels or the plan give it. As in PD, keys are case-insensitive, and the
+ * first of two equal keys wins, which is why the list is reversed.
+ */
 const ownDomains = remembered(
   ({ labels, plannedDomains = [] }: Instance): ReadonlyMap<string, string> =>
     new Map(
@@ -111,15 +126,15 @@ const ownDomains = remembered(
 
 /** Returns the domains on which the stores of a machine agree. A key with conflicting values is omitted. */
 function sharedDomains(stores: readonly Instance[]): ReadonlyMap<string, string> {
-  const places = stores.map((store) => ownDomains(store));
-  if (places.length === 1 && places[0] !== undefined) return places[0];
-  const keys = new Set(places.flatMap((own) => [...own.keys()]));
+  const locations = stores.map((store) => ownDomains(store));
+  if (locations.length === 1 && locations[0] !== undefined) return locations[0];
+  const keys = new Set(locations.flatMap((location) => [...location.keys()]));
   return new Map(
     [...keys].flatMap((key) => {
-      const values = places.flatMap((own) => own.get(key) ?? []);
+      const values = locations.flatMap((location) => location.get(key) ?? []);
       const [first = ''] = values;
-      const agree = values.every((value) => value.toLowerCase() === first.toLowerCase());
-      return agree ? [[key, first] as const] : [];
+      const allAgree = values.every((value) => value.toLowerCase() === first.toLowerCase());
+      return allAgree ? [[key, first] as const] : [];
     }),
   );
 }
@@ -137,6 +152,6 @@ function machineOf(instance: Instance, { replication }: Cluster): string {
     const values = levels.map((level) => domains.get(level.toLowerCase())?.toLowerCase() ?? '');
     return `labels ${JSON.stringify(values)}`;
   }
-  const node = domains.get('kubernetes.io/hostname');
-  return node === undefined ? `pod ${instance.id}` : `node ${node}`;
+  const kubernetesNode = domains.get('kubernetes.io/hostname');
+  return kubernetesNode === undefined ? `pod ${instance.id}` : `node ${kubernetesNode}`;
 }

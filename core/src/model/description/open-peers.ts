@@ -3,10 +3,10 @@ import { isForTiflash } from './classes';
 import type { Description } from './describe';
 
 /**
- * Removes from a Region the TiFlash peers that unknown placement rules have placed. The known rules would treat them
- * as orphans.
+ * Removes a dumped Region's TiFlash peers if the rules that placed them are unknown. Under the known rules, PD would
+ * treat them as orphans and delete them.
  */
-export function withoutOpenPeers(cluster: Description, region: Region): Region {
+export function withoutPeersOfUnknownRules(cluster: Description, region: Region): Region {
   if (cluster.standings.rules !== 'unknown' || cluster.regions === undefined) return region;
   if (cluster.view.rules.rulesFor(region.startKey, region.endKey).some(isForTiflash)) return region;
   const peers = region.peers.filter(({ storeId }) => cluster.storeById.get(storeId)?.node.role !== 'tiflash');

@@ -1,20 +1,21 @@
-/** Checks whether a manifest keeps the Pods of each component on different Nodes. */
+/** Checks whether a manifest keeps the Pods of each component on different Kubernetes Nodes. */
 
 import type { Role } from '../../base/facts/roles';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Scheduling } from '../../input/cluster/pod-set';
 import type { Description } from './describe';
 
-/** The components that a loss can break. */
+/** The components whose loss can break the service. */
 const roles: readonly Role[] = ['tikv', 'pd', 'tidb', 'tiflash', 'tiproxy'];
 
 /**
- * Returns true if the loss of a Node takes at most one Pod of each component. A strict spread over the Nodes counts
- * too; it needs as many Nodes as Pods, which the answers list as an assumption.
+ * Returns true if the loss of a Kubernetes Node takes at most one Pod of each component. A required anti-affinity
+ * (`mustBeApart`) ensures that. So does a spread over the Nodes with a skew of 1, if there are as many Nodes as Pods.
+ * The answers list this number of Nodes as an assumption.
  */
 export function arePodsApart(cluster: Description): boolean {
   return roles.every((role) =>
-    holds(
+    isRoleKeptApart(
       cluster,
       role,
       ({ mustBeApart, spread }) =>
@@ -26,12 +27,19 @@ export function arePodsApart(cluster: Description): boolean {
 
 /** Returns true if a required anti-affinity gives each Pod of the role its own Node, however few Nodes there are. */
 export function mustPodsBeApart(cluster: Description, role: Role): boolean {
-  return holds(cluster, role, ({ mustBeApart }) => mustBeApart);
+  return isRoleKeptApart(cluster, role, ({ mustBeApart }) => mustBeApart);
 }
 
-function holds({ demand }: Description, role: Role, isApart: (scheduling: Scheduling) => boolean): boolean {
+/** Returns true if the role has at most one Pod, or if all its Pods are in one set whose scheduling passes `isApart`. */
+function isRoleKeptApart(
+  { demand }: Description,
+  role: Role,
+  isApart: (scheduling: Scheduling) => boolean,
+): boolean {
   const sets = demand.subject.cluster.kubernetes?.podSets ?? [];
-  // The rules of a set keep only its own Pods apart.
-  const [set, other] = sets.filter((one) => one.role === role && one.instances.length > 0);
-  return other === undefined && (set === undefined || set.instances.length === 1 || isApart(set.scheduling));
+  // The scheduling rules of a Pod set keep only its own Pods apart, so a second set may share their Nodes.
+  const [set, secondSet] = sets.filter((podSet) => podSet.role === role && podSet.instances.length > 0);
+  return (
+    secondSet === undefined && (set === undefined || set.instances.length === 1 || isApart(set.scheduling))
+  );
 }

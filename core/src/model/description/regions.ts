@@ -9,15 +9,16 @@ export interface RegionSource {
   readonly count: number;
   /** True if the dump has all Regions of the cluster. `pd-ctl region topsize`, for example, lists only some. */
   readonly isWhole: boolean;
-  /** The stores and roles of the peers as columns, without an object for each Region. */
+  /** The stores and roles of the peers as parallel arrays, without an object for each Region. */
   readonly columns: RegionColumns;
   /** Yields all Regions in the order of the dump. */
   readonly all: () => Generator<Region, void, undefined>;
   readonly find: (id: number) => Region | undefined;
   /** Returns the Region at an index in the dump. */
-  readonly at: (row: number) => Region | undefined;
+  readonly at: (index: number) => Region | undefined;
 }
 
+/** The arrays of a dump of Regions, without its source text and the positions in it. */
 export type RegionColumns = Omit<RunningRegions, 'place' | 'text' | 'offsets'>;
 
 export function regionSource(regions: RunningRegions, isWhole: boolean): RegionSource {
@@ -26,22 +27,24 @@ export function regionSource(regions: RunningRegions, isWhole: boolean): RegionS
     isWhole,
     columns: regions,
     all: () => regionsOf(regions),
-    at: (row) => regionAt(regions, row),
+    at: (index) => regionAt(regions, index),
     find: (id) => {
-      const row = regions.ids.indexOf(id);
-      return row < 0 ? undefined : regionAt(regions, row);
+      const index = regions.ids.indexOf(id);
+      return index < 0 ? undefined : regionAt(regions, index);
     },
   };
 }
 
+/** Returns the ids of the stores that have a voter, ascending. `stores` and `roles` have one entry for each peer. */
 const voterStores = remembered(({ stores, roles }: RunningRegions): readonly number[] => {
-  const learner = peerRoles.indexOf('learner');
+  const learnerRoleCode = peerRoles.indexOf('learner');
   const ids = new Set<number>();
-  for (let peer = 0; peer < stores.length; peer++) if (roles[peer] !== learner) ids.add(stores[peer] ?? 0);
+  for (let peerIndex = 0; peerIndex < stores.length; peerIndex++)
+    if (roles[peerIndex] !== learnerRoleCode) ids.add(stores[peerIndex] ?? 0);
   return [...ids].sort((a, b) => a - b);
 });
 
-/** A store that has left the cluster, or that the dump of the stores lacks, with its id in PD. */
+/** A store that has left the cluster (`isTombstone`), or that the dump of the stores lacks. `id` is its id in PD. */
 export interface RemovedStore {
   readonly id: number;
   readonly isTombstone: boolean;

@@ -1,4 +1,4 @@
-/** Words the reasons for which PD refuses placement rules. */
+/** The reasons for which PD refuses placement rules, as text for messages. */
 import { type Template, tr } from '../../base/messages/message';
 import type { RuleErrorCode } from '../../engines/placement/rules/rule-error';
 

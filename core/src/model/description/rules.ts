@@ -1,6 +1,6 @@
 /**
- * Builds the placement rules that PD holds: its defaults, and the rules from files, dumps, policies and TiFlash
- * replicas.
+ * Builds the placement rules that PD holds: its defaults, and the rules from files, dumps, placement policies and
+ * TiFlash replicas. A bundle is PD's term for a rule group together with its rules.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -25,7 +25,7 @@ import { tableRange } from './table-range';
 import type { DescribedTable } from './tables';
 import { globalPolicy, undefinedPolicies } from './tables';
 
-export interface RulesAt {
+export interface RulesWithAssumptions {
   /** The rules. Undefined if placement rules are switched off. */
   readonly set: RuleSet | undefined;
   readonly assumptions: readonly Message[];
@@ -33,49 +33,54 @@ export interface RulesAt {
 
 /** The prefix of TiDB's rule group for a table with a policy. Source: pingcap/tidb pkg/ddl/placement/bundle.go. */
 export const policyPrefix = 'TiDB_DDL_';
-const policyIndex = 40;
+/** The index that TiDB gives such a group. PD applies the groups in the order of their indexes. */
+const policyGroupIndex = 40;
 
 /**
- * Returns the cluster's rules. PD would match a bundle's rules against `stores`, which is empty if their labels are
- * unknown.
+ * Returns the cluster's rules. PD refuses a new rule that matches none of `stores`. Pass no stores if their labels
+ * are unknown, to skip that check.
  */
 export function rulesOf(
   cluster: Cluster,
   tables: readonly DescribedTable[],
   config: Config,
   stores: readonly Store[] = [],
-): RulesAt {
+): RulesWithAssumptions {
   const { ruleFiles = [], policies = [] } = cluster.placement ?? {};
   if (!config.replication.enablePlacementRules) {
-    const isOff =
+    const isWorthMentioning =
       ruleFiles.length + policies.length > 0 || cluster.replication.enablePlacementRules.origin !== 'default';
-    return { set: undefined, assumptions: isOff ? [message(messages.rulesOff)] : [] };
+    return { set: undefined, assumptions: isWorthMentioning ? [message(messages.rulesOff)] : [] };
   }
-  const dumped = ruleFiles.filter(({ isDump }) => isDump === true);
-  const builder = new Builder(config);
+  const dumpFiles = ruleFiles.filter(({ isDump }) => isDump === true);
+  const builder = new RuleSetBuilder(config);
   // A dump has all rules that PD holds, including those of policies and TiFlash.
-  if (dumped.length > 0) {
-    builder.load(dumped.flatMap(changesOf), dumped[0]?.path ?? '');
+  if (dumpFiles.length > 0) {
+    builder.load(dumpFiles.flatMap(changesOf), dumpFiles[0]?.path ?? '');
     return builder.answer([]);
   }
   for (const file of ruleFiles) {
-    // PD accepts or refuses a bundle as a whole. A plain list is PD's output of rules that it already holds, so it
-    // need not match.
-    const matched = file.shape === 'rules' ? [] : stores;
-    if (builder.load(changesOf(file), file.path, matched))
+    // Check a file's rules against the stores only if PD has yet to load them, as with a file of bundles. A plain list
+    // of rules is PD's own output, so PD holds those rules already.
+    const storesToMatch = file.shape === 'rules' ? [] : stores;
+    if (builder.load(changesOf(file), file.path, storesToMatch))
       builder.assume(messages.rulesFile, { path: file.path });
   }
   const global = globalPolicy(cluster);
   if (global !== undefined)
     builder.load([{ do: 'setBundles', bundles: [globalBundle(global)], override: false }], global.name);
   builder.loadTiflash(tables.filter(({ tiflash }) => tiflash > 0));
-  const assumed = [...groupBy(tables, ({ policy }) => policy)].flatMap(([policy, own]) => {
-    if (policy === undefined) return [];
-    const bundle = policyBundle(policy, own);
-    const isTaken = builder.load([{ do: 'setBundles', bundles: [bundle], override: false }], bundle.id);
-    return isTaken && own.some(({ isAssumed }) => isAssumed) ? policy.name : [];
-  });
-  if (assumed.length > 0) builder.assume(messages.policies, { names: assumed.join(', ') });
+  const assumedPolicyNames = [...groupBy(tables, ({ policy }) => policy)].flatMap(
+    ([policy, policyTables]) => {
+      if (policy === undefined) return [];
+      const bundle = policyBundle(policy, policyTables);
+      const isAccepted = builder.load([{ do: 'setBundles', bundles: [bundle], override: false }], bundle.id);
+      // An assumed table stands in for the unknown tables of a policy.
+      return isAccepted && policyTables.some(({ isAssumed }) => isAssumed) ? policy.name : [];
+    },
+  );
+  if (assumedPolicyNames.length > 0)
+    builder.assume(messages.policies, { names: assumedPolicyNames.join(', ') });
   for (const name of undefinedPolicies(cluster)) builder.assume(messages.undefinedPolicy, { name });
   return builder.answer([message(messages.rulesDefault)]);
 }
@@ -85,13 +90,13 @@ function policyBundle({ name, rules }: PlacementPolicy, tables: readonly Describ
   const id = `${policyPrefix}${name}`;
   return {
     id,
-    index: policyIndex,
+    index: policyGroupIndex,
     override: true,
-    rules: tables.flatMap((table, at) =>
+    rules: tables.flatMap((table, tableIndex) =>
       rules.map(({ rule }) => {
         // Rule ids must be unique within a group.
-        const own = at === 0 ? rule.id : `${rule.id}/${table.name}`;
-        return { ...rule, ...tableRange(table.id), id: own, groupId: id };
+        const ruleId = tableIndex === 0 ? rule.id : `${rule.id}/${table.name}`;
+        return { ...rule, ...tableRange(table.id), id: ruleId, groupId: id };
       }),
     ),
   };
@@ -112,8 +117,8 @@ function globalBundle({ rules }: PlacementPolicy): RuleBundle {
 }
 
 /**
- * Returns the changes that load a file. A dump or a list of bundles replaces all rules; a list of rules or one bundle
- * is added to them.
+ * Returns the changes that load a file into PD. A dump or a list of bundles replaces all rules. A list of rules or a
+ * single bundle is added to them.
  */
 function changesOf(file: RuleFile): readonly RuleChange[] {
   const rules = file.rules.map(({ rule }) => rule);
@@ -135,42 +140,45 @@ function changesOf(file: RuleFile): readonly RuleChange[] {
 function bundlesOf(rules: readonly Rule[], groups: readonly RuleGroup[]): readonly RuleBundle[] {
   const ids = new Set([...groups.map(({ id }) => id), ...rules.map(({ groupId }) => groupId)]);
   return [...ids].map((id) => ({
-    ...(groups.find((group) => group.id === id) ?? usualGroup(id)),
+    ...(groups.find((group) => group.id === id) ?? defaultGroup(id)),
     rules: rules.filter(({ groupId }) => groupId === id),
   }));
 }
 
 /** Returns the group as TiDB would define it, for a list of rules that does not define its groups. */
-function usualGroup(id: string): RuleGroup {
+function defaultGroup(id: string): RuleGroup {
   if (id === tiflashGroup.id) return tiflashGroup;
   const isPolicy = id.startsWith(policyPrefix);
-  return { id, index: isPolicy ? policyIndex : 0, override: isPolicy };
+  return { id, index: isPolicy ? policyGroupIndex : 0, override: isPolicy };
 }
 
 /** Applies rule changes in order. A change that PD would refuse is skipped and recorded as an assumption. */
-class Builder {
+class RuleSetBuilder {
   private set: RuleSet | undefined;
   private readonly assumptions: Message[] = [];
   private readonly context: RuleContext;
 
   constructor(private readonly config: Config) {
-    const first = ruleSet(defaultRules(config.replication, config.schedule.enableWitness), []);
-    this.set = first.ok ? first.value : undefined;
+    const defaultSet = ruleSet(defaultRules(config.replication, config.schedule.enableWitness), []);
+    this.set = defaultSet.ok ? defaultSet.value : undefined;
     const { maxReplicas } = config.replication;
     this.context = { keyType: config.keyType, maxReplicas, stores: [] };
   }
 
   /**
-   * Applies the changes, or returns false. Without `stores`, a rule need not match any store: a rule that PD holds
-   * may have matched a removed one.
+   * Applies all the changes, or none if PD would refuse one. Returns true if they were applied. `sourceName` names
+   * their origin in the message. Without `stores`, a rule need not match any store.
    */
-  load(changes: readonly RuleChange[], path: string, stores: readonly Store[] = []): boolean {
+  load(changes: readonly RuleChange[], sourceName: string, stores: readonly Store[] = []): boolean {
     let set = this.set;
     for (const change of changes) {
       if (set === undefined) return false;
       const changed = changeRules(set, change, { ...this.context, stores });
       if (!changed.ok) {
-        this.assume(messages.rulesRefused, { path, reason: message(ruleErrors[changed.error.code]) });
+        this.assume(messages.rulesRefused, {
+          path: sourceName,
+          reason: message(ruleErrors[changed.error.code]),
+        });
         return false;
       }
       set = changed.value;
@@ -180,8 +188,8 @@ class Builder {
   }
 
   /**
-   * Adds the rules for TiFlash replicas. TiDB's rule has only the labels of its SQL statement. Without a statement,
-   * PD's labels are assumed.
+   * Adds the rules for TiFlash replicas. A table's rule has the location labels of its `SET TIFLASH REPLICA`
+   * statement. If no file has that statement, PD's location labels are assumed.
    */
   loadTiflash(tables: readonly DescribedTable[]): void {
     if (tables.length === 0) return;
@@ -202,7 +210,7 @@ class Builder {
     this.assumptions.push(message(template, args));
   }
 
-  answer(more: readonly Message[]): RulesAt {
-    return { set: this.set, assumptions: [...more, ...this.assumptions] };
+  answer(firstAssumptions: readonly Message[]): RulesWithAssumptions {
+    return { set: this.set, assumptions: [...firstAssumptions, ...this.assumptions] };
   }
 }

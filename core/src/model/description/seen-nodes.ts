@@ -1,4 +1,7 @@
-/** Collects what dumps and pasted output show of the nodes, for the drawing. */
+/**
+ * Collects the state and the disk fill of the nodes, as dumps and pasted command output show them. The diagram of the
+ * cluster displays these.
+ */
 
 import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -6,6 +9,7 @@ import type { RunningStoreState } from '../../input/cluster/running';
 import type { SeenNode } from '../results/report';
 import type { Description } from './describe';
 
+/** Translates PD's store states to those of the diagram. */
 const storeStates: Readonly<Record<RunningStoreState, SeenNode['state']>> = {
   Up: undefined,
   Disconnected: 'down',
@@ -17,11 +21,11 @@ const storeStates: Readonly<Record<RunningStoreState, SeenNode['state']>> = {
 /** Returns the nodes that are not up, and the stores whose fill was measured. */
 export function seenNodes(cluster: Cluster, { nodes }: Description): SeenNode[] {
   const { running, replication, instances } = cluster;
-  const states = new Map(instances.map((one) => [one.id, shownStateOf(cluster, one)]));
-  const stores = new Map([...(running?.storeOf ?? [])].map(([{ id }, store]) => [id, store]));
+  const stateById = new Map(instances.map((instance) => [instance.id, shownStateOf(cluster, instance)]));
+  const dumpedStoreById = new Map([...(running?.storeOf ?? [])].map(([{ id }, store]) => [id, store]));
   return nodes.flatMap(({ id, isDown }): SeenNode[] => {
-    const store = stores.get(id);
-    const state = isDown ? 'down' : storeStates[states.get(id) ?? 'Up'];
+    const store = dumpedStoreById.get(id);
+    const state = isDown ? 'down' : storeStates[stateById.get(id) ?? 'Up'];
     const [capacity, available] = [store?.capacityBytes?.value, store?.availableBytes?.value];
     const fill = capacity && available !== undefined ? 1 - available / capacity : undefined;
     if (state === undefined && fill === undefined) return [];

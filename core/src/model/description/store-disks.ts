@@ -1,19 +1,27 @@
 /** Records what is on the disk of each store. Every answer about space reads these records. */
 
-import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
 import type { Description } from './describe';
 import type { Node } from './nodes';
+import { storesOnSameDisk } from './stores';
 
-/** One store's part of its disk. Stores that share a disk have equal parts of its size and of its other bytes. */
+/**
+ * One store's part of its disk. Stores that share a disk divide its size, and the bytes that belong to no store,
+ * equally.
+ */
 export interface StoreDisk {
+  /** All stores on this disk, including this one. */
+  readonly sharedBy: readonly Node[];
   /** The store's part of the disk's size. 0 if no file gives it. */
   readonly sizeBytes: number;
   /** The store's own data. */
   readonly ownBytes: number;
-  /** Everything else, such as logs and backups: what a dump shows, or else what the plan gives the other processes. */
+  /**
+   * The bytes of everything else, such as logs and backups. They come from a dump, or else from the estimate for the
+   * colocated processes.
+   */
   readonly otherBytes: number;
   /** The part of `otherBytes` that grows with the queries. */
   readonly growingBytes: number;
@@ -28,22 +36,26 @@ export const storeDisks = remembered((cluster: Description): ReadonlyMap<string,
   const { stores, colocated, data, diskReserve } = cluster;
   const hasDump = cluster.dumps.includes('store');
   const disks = new Map<string, StoreDisk>();
-  for (const sharing of groupBy(stores, ({ disk }) => disk).values()) {
-    const dataBytes = sum(sharing.map(({ store }) => store.usedBytes));
-    for (const { node, store, hasPdId } of sharing) {
-      const isMeasured = hasDump && hasPdId && store.capacityBytes > 0;
-      const measured = (store.capacityBytes - store.availableBytes - dataBytes) / sharing.length;
-      // An assumed fill covers the whole disk, so it includes the other processes.
-      const planned = isMeasured || data.isAssumed ? undefined : colocated.get(node.id);
-      disks.set(node.id, {
-        sizeBytes: store.capacityBytes / sharing.length,
-        ownBytes: store.usedBytes,
-        otherBytes: isMeasured ? Math.max(0, Math.round(measured)) : (planned?.bytes ?? 0),
-        growingBytes: planned?.growingBytes ?? 0,
-        isMeasured,
-        refusesWrites: isMeasured && node.role === 'tikv' && diskReserve(store) !== undefined,
-      });
-    }
+  for (const described of stores) {
+    const { node, store, hasPdId } = described;
+    const storesOnDisk = storesOnSameDisk(stores, described);
+    const dataBytes = sum(storesOnDisk.map((other) => other.store.usedBytes));
+    // `hasPdId` means that the dump lists this store.
+    const isMeasured = hasDump && hasPdId && store.capacityBytes > 0;
+    const measuredOtherBytes = (store.capacityBytes - store.availableBytes - dataBytes) / storesOnDisk.length;
+    // Use the estimate for the colocated processes only if the disk is not measured and the amount of data is known.
+    // If that amount is unknown, the fill of the whole disk is assumed, and already includes those processes.
+    const colocatedEstimate = isMeasured || data.isAssumed ? undefined : colocated.get(node.id);
+    disks.set(node.id, {
+      sharedBy: storesOnDisk.map((other) => other.node),
+      sizeBytes: store.capacityBytes / storesOnDisk.length,
+      ownBytes: store.usedBytes,
+      otherBytes: isMeasured ? Math.max(0, Math.round(measuredOtherBytes)) : (colocatedEstimate?.bytes ?? 0),
+      growingBytes: colocatedEstimate?.growingBytes ?? 0,
+      isMeasured,
+      // `diskReserve` returns undefined as long as TiKV accepts every write.
+      refusesWrites: isMeasured && node.role === 'tikv' && diskReserve(store) !== undefined,
+    });
   }
   return disks;
 });
@@ -55,16 +67,19 @@ export function fullStores(cluster: Description): Node[] {
   return cluster.stores.flatMap(({ node }) => (disks.get(node.id)?.refusesWrites ? node : []));
 }
 
-/** Returns the fullest disk that a dump shows among the stores of a role, as a share of 0..1. */
+/**
+ * Returns the fullest disk that a dump shows among the stores of a role that pass `isIncluded`. `scope` is the node's
+ * id, and `use` the filled fraction, from 0 to 1.
+ */
 export function fullestMeasured(
   cluster: Description,
   role: Role,
-  isCounted: (node: Node) => boolean,
+  isIncluded: (node: Node) => boolean,
 ): { readonly scope: string; readonly use: number } | undefined {
   if (!cluster.dumps.includes('store')) return undefined;
   const disks = storeDisks(cluster);
   return cluster.stores
-    .filter(({ node }) => node.role === role && disks.get(node.id)?.isMeasured && isCounted(node))
+    .filter(({ node }) => node.role === role && disks.get(node.id)?.isMeasured && isIncluded(node))
     .map(({ node, store }) => ({ scope: node.id, use: 1 - store.availableBytes / store.capacityBytes }))
     .sort((a, b) => b.use - a.use)[0];
 }

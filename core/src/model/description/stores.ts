@@ -1,5 +1,10 @@
-/** Describes the stores of a cluster in the form that PD's decisions need. */
+/**
+ * Describes the stores of a cluster in the form that the model of PD's scheduling needs. A store's figures come from
+ * a dump (`RunningStore`) if there is one, and otherwise from the files and the plan.
+ */
 
+import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { type Message, message } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { blankStore, type NodeState, type Store, type StoreLabel } from '../../engines/placement/model/store';
@@ -9,7 +14,7 @@ import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
-import { disksOf } from '../../input/cluster/shared-disks';
+import { diskIndexesOf } from '../../input/cluster/shared-disks';
 import type { Data } from './data';
 import { messages } from './messages';
 import type { Node } from './nodes';
@@ -21,7 +26,7 @@ export interface DescribedStore {
   readonly store: Store;
   /** A number for the disk. Stores with the same number share a disk. */
   readonly disk: number;
-  /** The worst state that a dump or other output shows. */
+  /** The worst state that a dump or pasted command output shows. */
   readonly state: RunningStoreState;
   /** True if the id is PD's. Without a dump that lists the store, the id is generated. */
   readonly hasPdId: boolean;
@@ -29,25 +34,37 @@ export interface DescribedStore {
   readonly isListed: boolean;
 }
 
-export interface StoresAt {
+const storesByDisk = remembered((stores: readonly DescribedStore[]) => groupBy(stores, ({ disk }) => disk));
+
+/** Returns all of `stores` that are on the same disk as `store`, including `store` itself. */
+export function storesOnSameDisk(
+  stores: readonly DescribedStore[],
+  store: DescribedStore,
+): readonly DescribedStore[] {
+  return storesByDisk(stores).get(store.disk) ?? [store];
+}
+
+/** The stores at the time `nowMs`, which is that of the latest heartbeat in the dump. */
+export interface StoresSnapshot {
   readonly stores: readonly DescribedStore[];
   readonly nowMs: number;
   readonly assumptions: readonly Message[];
 }
 
 /** The inputs for describing stores, besides the running cluster. */
-export interface StoresFrom {
+export interface StoreInputs {
   readonly nodes: readonly Node[];
   readonly data: Data;
   /** The number of copies of a Region on TiKV. */
   readonly copies: number;
   readonly maxStoreDownMs: number;
+  /** The size at which TiKV splits a Region. */
   readonly splitBytes: number;
   readonly schedulers: readonly RunningScheduler[];
 }
 
 /** The current time for a cluster without heartbeats. It is late enough for any store to have been silent for days. */
-const someMomentMs = 1_000_000_000;
+const defaultNowMs = 1_000_000_000;
 const mib = 1024 ** 2;
 
 /** Returns true for TiKV and TiFlash, except Compute Nodes, which hold no Regions and are not stores in PD. */
@@ -58,72 +75,79 @@ export function holdsRegions({ role, tiflashMode }: Pick<Instance, 'role' | 'tif
 /** Returns a store's labels as PD holds them. TiFlash adds the label `engine`, which distinguishes it from TiKV. */
 export function storeLabels(instance: Instance, running?: RunningStore): readonly StoreLabel[] {
   const labels = running?.labels ?? instance.labels;
-  const plain = labels.map(({ key, value }) => ({ key, value }));
-  const isMarked = plain.some(({ key }) => key === 'engine');
-  return instance.role === 'tiflash' && !isMarked ? [{ key: 'engine', value: 'tiflash' }, ...plain] : plain;
+  const plainLabels = labels.map(({ key, value }) => ({ key, value }));
+  const hasEngineLabel = plainLabels.some(({ key }) => key === 'engine');
+  return instance.role === 'tiflash' && !hasEngineLabel
+    ? [{ key: 'engine', value: 'tiflash' }, ...plainLabels]
+    : plainLabels;
 }
 
-/** Returns the keys for which a PD of that version refuses a store with these labels, under `strictly-match-label`. */
+/** Returns the label keys for which PD of that version refuses this store, if `strictly-match-label` is on. */
 export function refusedLabelKeys(
   { role, tiflashMode }: Pick<Instance, 'role' | 'tiflashMode'>,
   labels: readonly StoreLabel[],
   levels: readonly string[],
   version: string,
 ): string[] {
-  const own = [
+  const engineLabels = [
     ...(role === 'tiflash' ? [{ key: engineKey, value: 'tiflash' }] : []),
     ...(tiflashMode === 'write' ? [{ key: engineRoleKey, value: 'write' }] : []),
   ];
-  return [...new Set(strictMismatches([...labels, ...own], levels, version))];
+  return [...new Set(strictMismatches([...labels, ...engineLabels], levels, version))];
 }
 
 /**
- * Returns stores that have only labels. Empty if a part of the cluster is missing, or a Pod's labels come from an
- * unknown Node.
+ * Returns stores with nothing but an id and labels, for matching placement rules. Empty if not all labels are known:
+ * the cluster is a fragment, or a Pod is in no dump and gets its labels from an unknown Kubernetes Node.
  */
 export function labelledStores({ instances, running, fragment }: Cluster): readonly Store[] {
   const stores = instances.filter(holdsRegions);
-  if (fragment || stores.some((one) => one.host === undefined && !running?.storeOf.has(one))) return [];
-  return stores.map((one, at) => ({
+  if (fragment || stores.some((store) => store.host === undefined && !running?.storeOf.has(store))) return [];
+  return stores.map((store, index) => ({
     ...blankStore,
-    id: at + 1,
-    labels: storeLabels(one, running?.storeOf.get(one)),
+    id: index + 1,
+    labels: storeLabels(store, running?.storeOf.get(store)),
   }));
 }
 
-export function storesOf(cluster: Cluster, from: StoresFrom): StoresAt {
-  const { nodes, schedulers } = from;
+/** Describes every store of the cluster, and lists the assumptions that were needed for it. */
+export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot {
+  const { nodes, schedulers } = inputs;
   const instances = cluster.instances.filter(holdsRegions);
   const runningOf = (instance: Instance) => cluster.running?.storeOf.get(instance);
   const dumped = instances.flatMap((instance) => runningOf(instance) ?? []);
   const heartbeats = dumped.flatMap(({ status }) => status.heartbeatMs ?? []);
-  const nowMs = heartbeats.reduce((latest, moment) => Math.max(latest, moment), 0) || someMomentMs;
+  const nowMs = heartbeats.reduce((latest, moment) => Math.max(latest, moment), 0) || defaultNowMs;
   const ids = idsOf(instances, runningOf);
-  const disks = disksOf(instances, runningOf);
+  const disks = diskIndexesOf(instances, runningOf);
   const nodeOf = new Map(nodes.map((node) => [node.id, node]));
-  const paused = (type: string, id: number) =>
+  // Returns true if a running scheduler of this type acts on the store.
+  const isTargetOf = (type: string, id: number) =>
     schedulers.some((scheduler) => scheduler.type === type && scheduler.storeIds.includes(id));
-  const onDisk = (disk: number) => disks.filter((other) => other === disk).length;
-  const fill = plannedFill(from, instances.filter(({ role }) => role === 'tikv').length);
+  const storeCountOnDisk = (disk: number) => disks.filter((other) => other === disk).length;
+  const fill = plannedFill(inputs, instances.filter(({ role }) => role === 'tikv').length);
   const stores = instances.flatMap((instance, index): DescribedStore[] => {
     const running = runningOf(instance);
     const id = ids[index] ?? 0;
     const disk = disks[index] ?? index;
     const node = nodeOf.get(instance.id);
     if (node === undefined) return [];
-    const part = instance.resources.diskBytes?.value ?? 0;
-    const held = instance.role === 'tikv' ? fill : undefined;
-    const sharing = instance.resources.sharedDisk === undefined ? 1 : onDisk(disk);
+    // If several stores share a disk, `diskBytes` is this store's part of it.
+    const diskPartBytes = instance.resources.diskBytes?.value ?? 0;
+    const storeFill = instance.role === 'tikv' ? fill : undefined;
+    const storesOnDisk = instance.resources.sharedDisk === undefined ? 1 : storeCountOnDisk(disk);
     const state = shownStateOf(cluster, instance);
     const store: Store = {
       ...blankStore,
       id,
       labels: withHost(storeLabels(instance, running), node, cluster),
       nodeState: nodeStateOf(state, running),
-      lastHeartbeatMs: nowMs - silentMs(state, running?.status.heartbeatMs, nowMs, from.maxStoreDownMs),
-      pauseLeaderIn: paused('evict-leader', id),
-      pauseLeaderOut: paused('grant-leader', id),
-      ...(running === undefined ? filled(part * sharing, held, sharing) : runningFill(running, part, from)),
+      lastHeartbeatMs: nowMs - silentMs(state, running?.status.heartbeatMs, nowMs, inputs.maxStoreDownMs),
+      pauseLeaderIn: isTargetOf('evict-leader', id),
+      pauseLeaderOut: isTargetOf('grant-leader', id),
+      ...(running === undefined
+        ? filledStoreFigures(diskPartBytes * storesOnDisk, storeFill, storesOnDisk)
+        : dumpedStoreFigures(running, diskPartBytes, inputs)),
     };
     return [
       {
@@ -136,30 +160,34 @@ export function storesOf(cluster: Cluster, from: StoresFrom): StoresAt {
       },
     ];
   });
-  const slow = evictedAsSlow(
+  const slowStoreIds = evictedAsSlow(
     stores.map(({ store }) => store),
     nowMs,
     schedulers,
   );
-  const described = stores.map((one) =>
-    slow.has(one.store.id) ? { ...one, store: { ...one.store, evictedAsSlow: true } } : one,
+  const described = stores.map((entry) =>
+    slowStoreIds.has(entry.store.id) ? { ...entry, store: { ...entry.store, evictedAsSlow: true } } : entry,
   );
   return {
     stores: described,
     nowMs,
-    assumptions: assumptionsOf(stores, dumped.length, heartbeats.length, from.data),
+    assumptions: assumptionsOf(stores, dumped.length, heartbeats.length, inputs.data),
   };
 }
 
-/** Adds a host label to a Pod's store, because TiDB Operator copies the labels of the Pod's Node to the store. */
+/**
+ * Adds a host label to a Pod's store if the finest location label needs one, because TiDB Operator copies the labels
+ * of the Pod's Kubernetes Node to the store.
+ */
 function withHost(
   labels: readonly StoreLabel[],
   node: Node,
   { replication }: Cluster,
 ): readonly StoreLabel[] {
   const finest = replication.locationLabels.value.at(-1);
-  const isTold = labels.some(({ key }) => key.toLowerCase() === finest?.toLowerCase());
-  if (node.address !== undefined || finest === undefined || isTold || !isMachineLevel(finest)) return labels;
+  const hasFinestLabel = labels.some(({ key }) => key.toLowerCase() === finest?.toLowerCase());
+  if (node.address !== undefined || finest === undefined || hasFinestLabel || !isMachineLevel(finest))
+    return labels;
   return [...labels, { key: finest, value: node.machine }];
 }
 
@@ -168,9 +196,9 @@ function idsOf(
   instances: readonly Instance[],
   runningOf: (instance: Instance) => RunningStore | undefined,
 ): readonly number[] {
-  const known = instances.map((instance) => runningOf(instance)?.id);
-  let next = known.reduce<number>((most, id) => Math.max(most, id ?? 0), 0);
-  return known.map((id) => id ?? ++next);
+  const dumpedIds = instances.map((instance) => runningOf(instance)?.id);
+  let lastId = dumpedIds.reduce<number>((highest, id) => Math.max(highest, id ?? 0), 0);
+  return dumpedIds.map((id) => id ?? ++lastId);
 }
 
 /** What each TiKV store holds if all hold the same amount. */
@@ -180,8 +208,9 @@ interface Fill {
   readonly leaders: number;
 }
 
+/** Spreads the data evenly over `stores` TiKV stores. Returns undefined if the amount of data is only assumed. */
 export function plannedFill(
-  { data, copies }: Pick<StoresFrom, 'data' | 'copies'>,
+  { data, copies }: Pick<StoreInputs, 'data' | 'copies'>,
   stores: number,
 ): Fill | undefined {
   if (data.isAssumed || stores === 0) return undefined;
@@ -193,11 +222,18 @@ export function plannedFill(
   };
 }
 
-/** Returns the figures of a store that holds `fill`, on a disk that `sharing` stores share. */
-export function filled(capacityBytes: number, fill: Fill | undefined, sharing: number): Partial<Store> {
+/**
+ * Returns the figures of a store that holds `fill`. Its disk has `capacityBytes`, and `storesOnDisk` equally filled
+ * stores share it.
+ */
+export function filledStoreFigures(
+  capacityBytes: number,
+  fill: Fill | undefined,
+  storesOnDisk: number,
+): Partial<Store> {
   const { usedBytes = 0, regions = 0, leaders = 0 } = fill ?? {};
-  const used = capacityBytes === 0 ? usedBytes : Math.min(usedBytes, capacityBytes / sharing);
-  const available = Math.max(0, capacityBytes - used * sharing);
+  const used = capacityBytes === 0 ? usedBytes : Math.min(usedBytes, capacityBytes / storesOnDisk);
+  const available = Math.max(0, capacityBytes - used * storesOnDisk);
   return {
     capacityBytes,
     availableBytes: available,
@@ -210,7 +246,11 @@ export function filled(capacityBytes: number, fill: Fill | undefined, sharing: n
   };
 }
 
-function runningFill(running: RunningStore, diskBytes: number, { splitBytes }: StoresFrom): Partial<Store> {
+function dumpedStoreFigures(
+  running: RunningStore,
+  diskBytes: number,
+  { splitBytes }: StoreInputs,
+): Partial<Store> {
   const { status, regions = 0, leaders = 0 } = running;
   const regionMib = splitBytes / mib;
   const capacity = running.capacityBytes?.value ?? diskBytes;
@@ -236,6 +276,7 @@ function runningFill(running: RunningStore, diskBytes: number, { splitBytes }: S
   };
 }
 
+/** PD has two sets of store states. This maps those that pd-ctl prints to PD's internal `NodeState`. */
 const nodeStates: Readonly<Record<RunningStore['state'], NodeState>> = {
   Up: 'Serving',
   Disconnected: 'Serving',
@@ -244,7 +285,11 @@ const nodeStates: Readonly<Record<RunningStore['state'], NodeState>> = {
   Tombstone: 'Removed',
 };
 
-/** Returns PD's node state for a store. A leaving store may also be down. */
+/**
+ * Returns PD's internal state of a store. The dump (`running`) decides, unless pasted command output shows the store
+ * as Offline and the dump does not. `state` alone is not enough, because it says Down for a leaving store that is
+ * also down.
+ */
 function nodeStateOf(state: RunningStoreState, running: RunningStore | undefined): NodeState {
   if (running === undefined || (state === 'Offline' && running.state !== state)) return nodeStates[state];
   return running.status.nodeState ?? nodeStates[running.state];
@@ -260,38 +305,43 @@ function silentMs(
   nowMs: number,
   maxStoreDownMs: number,
 ): number {
-  const stated = heartbeatMs === undefined ? undefined : nowMs - heartbeatMs;
+  const sinceHeartbeatMs = heartbeatMs === undefined ? undefined : nowMs - heartbeatMs;
   switch (state) {
     case 'Up':
-      return Math.min(stated ?? 0, disconnectedAfterMs);
+      return Math.min(sinceHeartbeatMs ?? 0, disconnectedAfterMs);
     case 'Disconnected':
-      return Math.min(Math.max(stated ?? 0, disconnectedAfterMs + 1), maxStoreDownMs);
+      return Math.min(Math.max(sinceHeartbeatMs ?? 0, disconnectedAfterMs + 1), maxStoreDownMs);
     case 'Down':
-      return Math.max(stated ?? 0, maxStoreDownMs + 1);
+      return Math.max(sinceHeartbeatMs ?? 0, maxStoreDownMs + 1);
     case 'Offline':
     case 'Tombstone':
-      return stated ?? 0;
+      return sinceHeartbeatMs ?? 0;
   }
 }
 
 function assumptionsOf(
   stores: readonly DescribedStore[],
-  dumped: number,
-  heartbeats: number,
+  dumpedStoreCount: number,
+  heartbeatCount: number,
   data: Data,
 ): readonly Message[] {
-  const unknown = stores.filter(({ store }) => store.capacityBytes === 0).length;
-  const disk = unknown === 0 ? [] : [message(messages.diskUnknown, { count: unknown, all: stores.length })];
-  if (dumped > 0) {
+  const unknownDiskCount = stores.filter(({ store }) => store.capacityBytes === 0).length;
+  const diskMessages =
+    unknownDiskCount === 0
+      ? []
+      : [message(messages.diskUnknown, { count: unknownDiskCount, all: stores.length })];
+  if (dumpedStoreCount > 0) {
     return [
-      ...(heartbeats === 0 ? [message(messages.noHeartbeat)] : []),
-      ...disk,
-      message(messages.limitsOpen),
+      ...(heartbeatCount === 0 ? [message(messages.noHeartbeat)] : []),
+      ...diskMessages,
+      message(messages.storeLimitsUnused),
     ];
   }
-  const states = message(stores.every(({ state }) => state === 'Up') ? messages.allUp : messages.othersUp);
-  if (data.isAssumed) return [states, message(messages.fillUnknown)];
+  const stateMessage = message(
+    stores.every(({ state }) => state === 'Up') ? messages.allUp : messages.othersUp,
+  );
+  if (data.isAssumed) return [stateMessage, message(messages.fillUnknown)];
   const tikv = stores.find(({ node }) => node.role === 'tikv');
   const used = printBytes(tikv?.store.usedBytes ?? 0);
-  return [states, ...disk, message(messages.evenFill, { used })];
+  return [stateMessage, ...diskMessages, message(messages.evenFill, { used })];
 }

@@ -10,10 +10,11 @@ export function tableRange(id: number): KeyRange {
 }
 
 /**
- * Encodes `t` and the id as eight bytes with the sign bit flipped. Each group of eight bytes is followed by a byte
- * for its padding.
+ * Returns the first key of a table, in hexadecimal. The raw key is `t` (0x74) and the id as eight bytes with the sign
+ * bit flipped. TiKV's encoding pads it to groups of eight bytes, and follows each group with 0xff minus the number of
+ * padding bytes: `ff` for the first group, and `f8` for the second.
  */
 function tablePrefix(id: number): string {
-  const bytes = `74${(BigInt(id) + 2n ** 63n).toString(16).padStart(16, '0')}`;
-  return `${bytes.slice(0, 16)}ff${bytes.slice(16).padEnd(16, '0')}f8`;
+  const rawKeyHex = `74${(BigInt(id) + 2n ** 63n).toString(16).padStart(16, '0')}`;
+  return `${rawKeyHex.slice(0, 16)}ff${rawKeyHex.slice(16).padEnd(16, '0')}f8`;
 }

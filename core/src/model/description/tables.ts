@@ -13,7 +13,7 @@ export interface DescribedTable extends TiflashSetting {
   readonly policy?: PlacementPolicy;
   /** The size of one copy of rows and indexes, before compression. Undefined if the plan does not give it. */
   readonly bytes?: number;
-  /** True if no file attaches the policy to a table, so this table is assumed. */
+  /** True if this table is invented. A policy that no file attaches to a table gets one invented table. */
   readonly isAssumed: boolean;
   /** True if a SQL statement sets the table's TiFlash replicas, and the plan does not list the table. */
   readonly isUnlisted?: boolean;
@@ -23,8 +23,8 @@ export interface DescribedTable extends TiflashSetting {
 export const firstTableId = 1_000_000;
 
 /**
- * Returns all tables of the plan, then those that only SQL files name. `bytesOf` returns the size of a table of the
- * plan.
+ * Returns all tables of the plan, then those that only SQL files name, then one invented table for each unattached
+ * policy. `bytesOf` returns the size of a table of the plan.
  */
 export function tablesOf(
   cluster: Cluster,
@@ -32,35 +32,48 @@ export function tablesOf(
   bytesOf: (table: Table) => number | undefined,
 ): readonly DescribedTable[] {
   const policies = cluster.placement?.policies.filter(({ rules }) => rules.length > 0) ?? [];
-  const policyOf = new Map(policies.flatMap((policy) => policy.tables.map((name) => [keyOf(name), policy])));
-  const stated = statedReplicas(cluster, plan);
-  const planned = (plan?.workload.tables ?? []).map((table, at) => {
-    const name = table.name?.value ?? `#${at + 1}`;
+  const policyByTable = new Map(
+    policies.flatMap((policy) => policy.tables.map((name) => [comparableName(name), policy])),
+  );
+  const replicaStatements = statedReplicas(cluster, plan);
+  const planTables = (plan?.workload.tables ?? []).map((table, index) => {
+    const name = table.name?.value ?? `#${index + 1}`;
     const bytes = bytesOf(table);
-    const set = stated.planned[at];
-    const setting = set === undefined ? { tiflash: table.tiflash?.value ?? 0 } : tiflashSettingOf(set);
+    const statement = replicaStatements.planned[index];
+    const setting =
+      statement === undefined ? { tiflash: table.tiflash?.value ?? 0 } : tiflashSettingOf(statement);
     return { name, ...setting, ...(bytes === undefined ? {} : { bytes }), isAssumed: false };
   });
-  const listed = [
-    ...planned,
-    ...stated.others.map(({ name, set }) => ({
+  const planAndTiflashTables = [
+    ...planTables,
+    ...replicaStatements.others.map(({ name, set: statement }) => ({
       name,
-      ...tiflashSettingOf(set),
+      ...tiflashSettingOf(statement),
       isAssumed: false,
       isUnlisted: true,
     })),
   ];
-  const known = new Set(listed.map(({ name }) => keyOf(name)));
-  const named = policies.flatMap(({ tables }) => tables.filter((name) => !known.has(keyOf(name))));
-  const unattached = policies.filter(
+  const knownNames = new Set(planAndTiflashTables.map(({ name }) => comparableName(name)));
+  const namesOnlyInPolicies = policies.flatMap(({ tables }) =>
+    tables.filter((name) => !knownNames.has(comparableName(name))),
+  );
+  const unattachedPolicies = policies.filter(
     (policy) => policy.tables.length === 0 && policy !== globalPolicy(cluster),
   );
   return [
-    ...listed.map((table) => ({ ...table, policy: policyOf.get(keyOf(table.name)) })),
-    ...named.map((name) => ({ name, tiflash: 0, isAssumed: false, policy: policyOf.get(keyOf(name)) })),
-    ...unattached.map((policy) => ({ name: policy.name, tiflash: 0, isAssumed: true, policy })),
-  ].map(({ policy, ...table }, at) => {
-    return { id: firstTableId + at, ...table, ...(policy === undefined ? {} : { policy }) };
+    ...planAndTiflashTables.map((table) => ({
+      ...table,
+      policy: policyByTable.get(comparableName(table.name)),
+    })),
+    ...namesOnlyInPolicies.map((name) => ({
+      name,
+      tiflash: 0,
+      isAssumed: false,
+      policy: policyByTable.get(comparableName(name)),
+    })),
+    ...unattachedPolicies.map((policy) => ({ name: policy.name, tiflash: 0, isAssumed: true, policy })),
+  ].map(({ policy, ...table }, index) => {
+    return { id: firstTableId + index, ...table, ...(policy === undefined ? {} : { policy }) };
   });
 }
 
@@ -70,32 +83,37 @@ export function unlistedAssumption(tables: readonly DescribedTable[]): Message[]
   return first ? [message(messages.tiflashUnlisted, { name: first.name, count: more.length + 1 })] : [];
 }
 
-/** Returns the policies that tables, partitions or ranges use after all statements, and that no file defines. */
+/**
+ * Returns the names of the policies that are in use but that no file defines. A policy is in use if a table, partition
+ * or range has it after all SQL statements have run. The list is empty if there is a dump of the rules, because the
+ * definitions are then not needed.
+ */
 export function undefinedPolicies({ placement }: Cluster): readonly string[] {
   if (placement === undefined || placement.ruleFiles.some(({ isDump }) => isDump)) return [];
-  const last = new Map(
+  const lastPolicyByTarget = new Map(
     placement.attachments.map(({ target, policy }) => [
       `${target?.kind} ${target?.name} ${target?.partition}`,
       policy?.text,
     ]),
   );
   const defined = new Set(placement.policies.map(({ name }) => name.toLowerCase()));
-  return [...new Set(last.values())].flatMap((name) =>
+  return [...new Set(lastPolicyByTarget.values())].flatMap((name) =>
     name === undefined || defined.has(name.toLowerCase()) ? [] : name,
   );
 }
 
 /** Returns a table's name for comparison: in lower case, and without its database. */
-function keyOf(name: string): string {
+function comparableName(name: string): string {
   return name.toLowerCase().split('.').at(-1) ?? '';
 }
 
 /** Returns the policy that the last `ALTER RANGE global` gives to all data without its own policy. */
 export function globalPolicy({ placement }: Cluster): PlacementPolicy | undefined {
-  const last = placement?.attachments.findLast(
+  const lastAttachment = placement?.attachments.findLast(
     ({ target }) => target?.kind === 'RANGE' && target.name.toLowerCase() === 'global',
   );
   return placement?.policies.findLast(
-    ({ name, rules }) => rules.length > 0 && name.toLowerCase() === last?.policy?.text.toLowerCase(),
+    ({ name, rules }) =>
+      rules.length > 0 && name.toLowerCase() === lastAttachment?.policy?.text.toLowerCase(),
   );
 }

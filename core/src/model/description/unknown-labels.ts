@@ -1,9 +1,10 @@
 /**
  * Handles the location labels that TiDB Operator copies from the Kubernetes Nodes to the stores. A manifest does not
- * have their values, so everything that depends on them is unknown, and PD's decisions are computed without them.
+ * have their values, so everything that depends on them is unknown. PD's decisions are computed without them.
  */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import { type Isolation, isolationIndexOf } from '../../engines/placement/location';
 import type { Config } from '../../engines/placement/model/config';
 import type { Rule } from '../../engines/placement/model/rule';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
@@ -13,7 +14,6 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { domainOf, type Node } from './nodes';
 
 /** An isolation level with its location labels. */
-type Isolation = Pick<Rule, 'isolationLevel' | 'locationLabels'>;
 
 const messages = {
   labels: tr(
@@ -22,26 +22,26 @@ const messages = {
   isolation: tr(
     'Whether isolation-level {level} leaves places for the missing copies is not known: that depends on the labels of the Kubernetes Nodes, which `kubectl get nodes --show-labels` shows.',
   ),
-  allowed: tr('Suppose that it does. {rebuilt}'),
+  supposingAllowed: tr('Suppose that it does. {rebuilt}'),
 };
 
 /** Returns the location labels that some TiKV Pod lacks, coarse to fine. Empty if a dump lists the stores. */
 export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonly string[] {
-  const known = new Set([...(cluster.running?.storeOf.keys() ?? [])].map(({ id }) => id));
+  const dumpedIds = new Set([...(cluster.running?.storeOf.keys() ?? [])].map(({ id }) => id));
   const pods = nodes.filter(
-    ({ id, role, address }) => role === 'tikv' && address === undefined && !known.has(id),
+    ({ id, role, address }) => role === 'tikv' && address === undefined && !dumpedIds.has(id),
   );
   const levels = cluster.replication.locationLabels.value;
   return levels.filter(
-    (level) => !isOwnHost(level, levels) && pods.some((pod) => domainOf(pod, level) === undefined),
+    (level) => !isFinestHostLabel(level, levels) && pods.some((pod) => domainOf(pod, level) === undefined),
   );
 }
 
 /**
- * Returns true for the finest label if it names machines. Each Pod is assumed to have its own Node, and so its own
- * value.
+ * Returns true for the finest label if it names machines. That label counts as known, because each Pod is assumed to
+ * have its own Node, and so its own value.
  */
-function isOwnHost(level: string, levels: readonly string[]): boolean {
+function isFinestHostLabel(level: string, levels: readonly string[]): boolean {
   return level === levels.at(-1) && isMachineLevel(level);
 }
 
@@ -49,19 +49,22 @@ export function unknownLabelsMessage(labels: readonly string[]): readonly Messag
   return labels.length === 0 ? [] : [message(messages.labels, { labels: labels.join(', ') })];
 }
 
-/** Returns the doubt about an isolation level that depends on unknown labels. Empty if `rule` is undefined. */
-export function openIsolationMessage(rule: Isolation | undefined): readonly Message[] {
+/**
+ * Returns the message that the effect of an isolation level is unknown. Pass the rule whose level depends on unknown
+ * labels, or undefined for no message.
+ */
+export function unknownIsolationMessage(rule: Isolation | undefined): readonly Message[] {
   return rule === undefined ? [] : [message(messages.isolation, { level: rule.isolationLevel })];
 }
 
 /**
- * Returns the message `rebuilt`. If the isolation depends on unknown labels, states that doubt first and makes the
- * message conditional.
+ * Returns `rebuilt`, a message on how PD rebuilds the copies. `rule` is set if its isolation level depends on unknown
+ * labels. That doubt then comes first, and the message becomes conditional.
  */
 export function ifIsolationAllows(rule: Isolation | undefined, rebuilt: Message): readonly Message[] {
   return rule === undefined
     ? [rebuilt]
-    : [...openIsolationMessage(rule), message(messages.allowed, { rebuilt })];
+    : [...unknownIsolationMessage(rule), message(messages.supposingAllowed, { rebuilt })];
 }
 
 /** PD's settings and rules, without the isolation levels that depend on unknown labels. */
@@ -69,27 +72,34 @@ export interface KnownIsolation {
   readonly config: Config;
   readonly rules: RuleSet | undefined;
   /** The original form of the rules whose isolation level was removed. */
-  readonly open: readonly Rule[];
+  readonly openIsolation: readonly Rule[];
 }
 
 export function knownIsolation(
   config: Config,
   rules: RuleSet | undefined,
-  unknown: readonly string[],
+  unknownKeys: readonly string[],
 ): KnownIsolation {
-  const isOpen = ({ isolationLevel, locationLabels }: Isolation) => {
-    if (isolationLevel === '' || isOwnHost(isolationLevel, locationLabels)) return false;
-    const upTo = locationLabels.slice(0, Math.max(0, locationLabels.indexOf(isolationLevel)) + 1);
-    return upTo.some((label) => unknown.includes(label));
+  const dependsOnUnknown = ({ isolationLevel, locationLabels }: Isolation) => {
+    if (isolationLevel === '' || isFinestHostLabel(isolationLevel, locationLabels)) return false;
+    const labelsDownToLevel = locationLabels.slice(
+      0,
+      isolationIndexOf({ isolationLevel, locationLabels }) + 1,
+    );
+    return labelsDownToLevel.some((label) => unknownKeys.includes(label));
   };
-  const stated = <T extends Isolation>(one: T): T => (isOpen(one) ? { ...one, isolationLevel: '' } : one);
+  const withoutUnknownIsolation = <T extends Isolation>(one: T): T =>
+    dependsOnUnknown(one) ? { ...one, isolationLevel: '' } : one;
   const { replication, schedule } = config;
-  const open = (rules?.rules ?? defaultRules(replication, schedule.enableWitness)).filter(isOpen);
-  if (open.length === 0) return { config, rules, open };
-  const known = rules === undefined ? undefined : ruleSet(rules.rules.map(stated), rules.groups);
+  const openIsolation = (rules?.rules ?? defaultRules(replication, schedule.enableWitness)).filter(
+    dependsOnUnknown,
+  );
+  if (openIsolation.length === 0) return { config, rules, openIsolation };
+  const rebuiltSet =
+    rules === undefined ? undefined : ruleSet(rules.rules.map(withoutUnknownIsolation), rules.groups);
   return {
-    config: { ...config, replication: stated(replication) },
-    rules: known?.ok === true ? known.value : rules,
-    open,
+    config: { ...config, replication: withoutUnknownIsolation(replication) },
+    rules: rebuiltSet?.ok === true ? rebuiltSet.value : rules,
+    openIsolation,
   };
 }

@@ -1,4 +1,7 @@
-/** Words the assumption for a version that is newer or older than the releases that Regionwise knows. */
+/**
+ * Builds the assumption that an answer lists if the cluster's version is newer or older than the releases that
+ * Regionwise knows.
+ */
 
 import { atLeast, newestLts, oldestKnown } from '../../base/facts/versions';
 import { type Message, message, tr } from '../../base/messages/message';

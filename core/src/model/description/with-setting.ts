@@ -1,4 +1,7 @@
-/** Describes a cluster after `pd-ctl config set` or `pd-ctl store limit all`. */
+/**
+ * Describes a cluster after one setting has changed while it runs: through `pd-ctl config set` or
+ * `pd-ctl store limit all`, or in TiDB or TiKV.
+ */
 
 import { nearestWords } from '../../base/collections/nearest-words';
 import { message, tr } from '../../base/messages/message';
@@ -19,7 +22,7 @@ import { snapshotKeys } from './settings/snapshots';
 
 const messages = {
   unknown: tr('PD {version} has no setting {key}.'),
-  near: tr('PD {version} has no setting {key}. Did you mean {near}?'),
+  unknownWithSuggestion: tr('PD {version} has no setting {key}. Did you mean {near}?'),
   value: tr('“{text}” is not a value of {key}. Write it as pd-ctl takes it.'),
   gcLife: tr('“{text}” is not a value of tidb_gc_life_time. Write a duration of at least 10m, such as 72h.'),
   level: tr(
@@ -27,7 +30,7 @@ const messages = {
   ),
   rule: tr('PD refuses to change {key}, because the rule pd/default was edited. Change that rule instead.'),
   ratios: tr('PD refuses this: low-space-ratio must stay above high-space-ratio after each change.'),
-  idle: tr('The setting {key} is not modelled: it changes nothing here.'),
+  notModelled: tr('The setting {key} is not modelled: it changes nothing here.'),
 };
 
 /** Matches the key for `pd-ctl store limit all N`, which is not a path in PD's configuration. */
@@ -36,7 +39,8 @@ export const storeLimitKey = /^(?:schedule\.)?store-limit$/;
 /** A variable of TiDB, not a setting of PD. */
 export const gcLifeKey = 'tidb_gc_life_time';
 
-const replicationRows = new Map<string, (text: string) => Partial<ReplicationConfig> | undefined>([
+/** For each replication setting, a parser that returns the changed fields, or undefined for an invalid text. */
+const replicationParsers = new Map<string, (text: string) => Partial<ReplicationConfig> | undefined>([
   ['replication.max-replicas', (text) => (/^[1-9]$/.test(text) ? { maxReplicas: Number(text) } : undefined)],
   [
     'replication.location-labels',
@@ -47,78 +51,85 @@ const replicationRows = new Map<string, (text: string) => Partial<ReplicationCon
 ]);
 
 /**
- * Returns the cluster with a changed setting, or refuses it as PD would. `key` is a path, or its last part as pd-ctl
- * accepts it.
+ * Returns the cluster with a changed setting, or refuses the change as PD would. `key` is a dotted path, or only its
+ * last part, as pd-ctl accepts it.
  */
 export function withSetting(cluster: Description, key: string, text: string): Result<Description> {
   const { view, version } = cluster;
   const badValue = refused(messages.value, { key, text });
-  const changed = (part: Partial<Description>): Result<Description> => ({
+  const withChanges = (changes: Partial<Description>): Result<Description> => ({
     ok: true,
-    result: { ...cluster, ...part },
+    result: { ...cluster, ...changes },
   });
   if (storeLimitKey.test(key))
-    return Number(text) > 0 ? changed({ storeLimits: () => Number(text) }) : badValue;
+    return Number(text) > 0 ? withChanges({ storeLimits: () => Number(text) }) : badValue;
   if (key === gcLifeKey) {
     const gcLifeMs = parseGoDuration(text.replaceAll(' ', '').replace(/min$/, 'm')) ?? 0;
-    return gcLifeMs >= 10 * 60_000 ? changed({ gcLifeMs }) : refused(messages.gcLife, { text });
+    return gcLifeMs >= 10 * 60_000 ? withChanges({ gcLifeMs }) : refused(messages.gcLife, { text });
   }
   if (snapshotKeys.includes(key)) {
     const bytes = parseReadableSize(text);
     return bytes === undefined
       ? badValue
-      : changed({ snapshotBytesPerSecond: bytes || Number.POSITIVE_INFINITY });
+      : withChanges({ snapshotBytesPerSecond: bytes || Number.POSITIVE_INFINITY });
   }
-  const path = [key, `schedule.${key}`, `replication.${key}`].find((each) => hasPdSetting(version, each));
+  const path = [key, `schedule.${key}`, `replication.${key}`].find((candidate) =>
+    hasPdSetting(version, candidate),
+  );
   if (path === undefined) return unknownSetting(key, version);
   if (
     path === 'replication.enable-placement-rules' &&
     booleanOf(text) === true &&
     cluster.rules === undefined
   ) {
-    const first = ruleSet(defaultRules(view.config.replication, false), []);
-    if (first.ok)
-      return withReplication({ ...cluster, rules: first.value }, { enablePlacementRules: true }, key);
+    // When placement rules are switched on, PD creates its default rule from the replication settings.
+    const defaultSet = ruleSet(defaultRules(view.config.replication, false), []);
+    if (defaultSet.ok)
+      return withReplication({ ...cluster, rules: defaultSet.value }, { enablePlacementRules: true }, key);
   }
-  const replication = replicationRows.get(path);
-  if (replication !== undefined) {
-    const part = replication(text);
-    return part === undefined ? badValue : withReplication(cluster, part, key);
+  const parseReplication = replicationParsers.get(path);
+  if (parseReplication !== undefined) {
+    const changes = parseReplication(text);
+    return changes === undefined ? badValue : withReplication(cluster, changes, key);
   }
-  const row = Object.entries(scheduleRows).find(([, [name]]) => path === `schedule.${name}`);
-  if (row === undefined)
-    return changed({ assumptions: [...cluster.assumptions, message(messages.idle, { key })] });
-  const [field, [, parse]] = row;
+  // `scheduleRows` maps each field of the schedule configuration to PD's name for it and its parser.
+  const scheduleSetting = Object.entries(scheduleRows).find(([, [name]]) => path === `schedule.${name}`);
+  if (scheduleSetting === undefined)
+    return withChanges({ assumptions: [...cluster.assumptions, message(messages.notModelled, { key })] });
+  const [field, [, parse]] = scheduleSetting;
   const value = parse(text);
   const schedule = { ...view.config.schedule, [field]: value };
   if (schedule.lowSpaceRatio <= schedule.highSpaceRatio && path.endsWith('-space-ratio'))
     return refused(messages.ratios);
   return value === undefined
     ? badValue
-    : changed({ view: { ...view, config: { ...view.config, schedule } } });
+    : withChanges({ view: { ...view, config: { ...view.config, schedule } } });
 }
 
 function unknownSetting(key: string, version: string): Result<never> {
-  const known = [...configKeys('pd').keys(), 'store-limit', gcLifeKey].filter((other) => other !== key);
-  const [near] = nearestWords(key, known);
+  const otherKeys = [...configKeys('pd').keys(), 'store-limit', gcLifeKey].filter((other) => other !== key);
+  const [near] = nearestWords(key, otherKeys);
   return near === undefined
     ? refused(messages.unknown, { key, version })
-    : refused(messages.near, { key, version, near });
+    : refused(messages.unknownWithSuggestion, { key, version, near });
 }
 
 function withReplication(
   cluster: Description,
-  part: Partial<ReplicationConfig>,
+  changes: Partial<ReplicationConfig>,
   key: string,
 ): Result<Description> {
   const { view, rules } = cluster;
-  const replication = { ...view.config.replication, ...part };
+  const replication = { ...view.config.replication, ...changes };
   const change = changeReplication(rules?.rules ?? [], view.config.replication, replication);
   if (!change.ok)
     return refused(change.refusal === 'isolation-level-unknown' ? messages.level : messages.rule, { key });
-  const set = rules && ruleSet(change.rules, rules.groups);
-  const after = set?.ok ? set.value : rules;
+  const rebuiltSet = rules && ruleSet(change.rules, rules.groups);
+  const newRules = rebuiltSet?.ok ? rebuiltSet.value : rules;
   const config = { ...view.config, replication };
-  const seen = { ...view, config, rules: after === undefined ? view.rules : ruleView(after.list) };
-  return { ok: true, result: { ...cluster, view: seen, rules: after, levels: replication.locationLabels } };
+  const newView = { ...view, config, rules: newRules === undefined ? view.rules : ruleView(newRules.list) };
+  return {
+    ok: true,
+    result: { ...cluster, view: newView, rules: newRules, levels: replication.locationLabels },
+  };
 }

@@ -1,9 +1,16 @@
-/** Lists the changes between versions of PD that affect whether copies are repaired, or how fast. */
-import { broughtBy } from '../../base/facts/versions';
+/**
+ * Lists the changes between versions of PD that affect whether copies are repaired, or how fast. A surplus peer is
+ * one that no placement rule needs. PD calls it an orphan.
+ */
+import { introducingRelease } from '../../base/facts/versions';
 
 interface PdChange {
-  /** The first releases with the change, in the form that `broughtBy` reads. */
+  /**
+   * The first releases with the change, ascending. The last applies to all later versions. The others are backports,
+   * which apply only within their minor release.
+   */
   readonly since: readonly [string, ...string[]];
+  /** What the change does, as documentation. */
   readonly effect: string;
   /** The location in the repository tikv/pd, checked at the release tags from v4.0.0 to v8.5.7. */
   readonly source: string;
@@ -53,7 +60,7 @@ export const pdChanges = {
 /** Returns true if a version of PD has the change. A text that is not a version, such as `nightly`, counts as the newest. */
 export function pdHas(change: keyof typeof pdChanges, version: string): boolean {
   const { since }: PdChange = pdChanges[change];
-  return broughtBy(version, since) !== undefined;
+  return introducingRelease(version, since) !== undefined;
 }
 
 /** Returns true if PD obeys `schedule.halt-scheduling`. An older PD ignores the key and keeps repairing. */
@@ -61,7 +68,7 @@ export function knowsHaltScheduling(version: string): boolean {
   return pdHas('haltScheduling', version);
 }
 
-/** Returns true if PD handles surplus peers as the engine does, which follows the newest patch releases. */
+/** Returns true if this version of PD handles surplus peers like the newest patch releases, which Regionwise models. */
 export function repairsSurplusAsNow(version: string): boolean {
   return (['removesDeadSurplus', 'promotesSurplus', 'keepsNeededSurplus'] as const).every((change) =>
     pdHas(change, version),

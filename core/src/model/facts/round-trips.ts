@@ -1,6 +1,7 @@
 /**
- * The round trips in ms if the plan gives none. They are assumptions, within what TiDB's documentation asks of a
- * deployment: below 1.5 ms between the zones of a city, and about 30 ms between regions (dr-solution-introduction).
+ * The network round trips in ms between hosts, between zones and between cloud regions, if the plan gives none. They
+ * are assumptions, within what TiDB's documentation asks of a deployment: below 1.5 ms between the zones of a city,
+ * and about 30 ms between regions (dr-solution-introduction).
  */
 export const usualRoundTripMs = {
   host: { low: 0.1, mid: 0.2, high: 0.4 },

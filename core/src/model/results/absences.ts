@@ -1,12 +1,18 @@
-/** Defines the absences of nodes in a simulation. The drawing and the annotations in a file both read them here. */
+/** Defines the absences of nodes in a simulation. The diagram of the cluster and the editor's annotations both use them. */
 
-/**
- * A period in which a node is not a healthy member. With `slowDisk`, `fullDisk`, `clock`, `cut` and `leaving` it
- * still runs.
- */
+/** A period in which a node is not a healthy member of the cluster. */
 export interface Absence {
   /** The id of a node, or `s3` for TiFlash's bucket. */
   readonly id: string;
+  /**
+   * The cause. These values need an explanation:
+   * - `power`: the node has lost power.
+   * - `hang`: its raftstore is stuck.
+   * - `pause`: its process stands still.
+   * - `clock`: its clock is wrong.
+   * - `partition`: it is cut off from the network.
+   * - `cut`: only some of its links are cut.
+   */
   readonly why:
     | 'crash'
     | 'power'
@@ -22,6 +28,7 @@ export interface Absence {
     | 'cut'
     | 'leaving';
   readonly fromMs: number;
+  /** Null if the absence does not end. */
   readonly toMs: number | null;
 }
 
@@ -31,7 +38,7 @@ export interface Absence {
  */
 export type AbsenceKind = 'failed' | 'impaired' | 'outside';
 
-export const conditions: Readonly<Record<Absence['why'], AbsenceKind>> = {
+export const absenceKinds: Readonly<Record<Absence['why'], AbsenceKind>> = {
   crash: 'failed',
   power: 'failed',
   hang: 'failed',
@@ -47,11 +54,10 @@ export const conditions: Readonly<Record<Absence['why'], AbsenceKind>> = {
   removed: 'outside',
 };
 
-/** Returns the ids of the nodes that are in a condition at `tMs`, in ms from the first event. */
-export function idsIn(absences: readonly Absence[], condition: AbsenceKind, tMs: number): Set<string> {
-  const now = absences.filter(
-    ({ why, fromMs, toMs }) =>
-      conditions[why] === condition && fromMs <= tMs && (toMs === null || tMs < toMs),
+/** Returns the ids of the nodes that have an absence of this kind at `tMs`, in ms from the first event. */
+export function idsIn(absences: readonly Absence[], kind: AbsenceKind, tMs: number): Set<string> {
+  const current = absences.filter(
+    ({ why, fromMs, toMs }) => absenceKinds[why] === kind && fromMs <= tMs && (toMs === null || tMs < toMs),
   );
-  return new Set(now.map(({ id }) => id));
+  return new Set(current.map(({ id }) => id));
 }

@@ -1,7 +1,15 @@
 import type { Words } from '../../base/messages/rendered';
 import type { OutcomeStatus } from './outcome';
 
-/** The effect of a loss that breaks a condition. */
+/**
+ * The way in which a loss breaks a condition. These values need explaining:
+ * - `unwritable`: a full disk blocks writes.
+ * - `no-majority`: PD has lost its quorum.
+ * - `unknown-cores`: an overload is possible, but the hardware is unknown.
+ * - `repair-off`: a setting stops the repair.
+ * - `no-room`: the rebuilt copies do not fit.
+ * - `fills-disk`: the rebuilt copies fill a disk to PD's limit.
+ */
 export type Cause =
   | 'data-lost'
   | 'offline'
@@ -17,11 +25,12 @@ export type Cause =
   | 'no-room'
   | 'fills-disk';
 
-/** A condition that does not hold after one failure, with the mark that every command gives it. */
+/** A condition that does not hold after one failure. `status` is its mark, which is the same in every command. */
 export interface BreachResult {
+  /** The id of the condition, such as `quorums` or `repair`. */
   readonly what: string;
   readonly status: Exclude<OutcomeStatus, 'ok'>;
   readonly cause: Cause;
-  /** A clause without a full stop. */
+  /** The explanation in the user's language, as a clause without a full stop. */
   readonly reason: Words;
 }

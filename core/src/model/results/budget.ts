@@ -1,4 +1,7 @@
-/** Defines the key `budgets` of `size`: what fills the memory of a machine, a disk or a bucket. */
+/**
+ * Defines the key `budgets` in the JSON of the `size` command: what fills the memory of a machine, a disk or an S3
+ * bucket.
+ */
 
 import type { Role } from '../../base/facts/roles';
 import type { Words } from '../../base/messages/rendered';
@@ -16,6 +19,7 @@ export type MemoryPartName =
   | 'caches'
   | 'system';
 
+/** `repair` is the room for the copies of a failed store, and `reserve` the space that must stay free. */
 export type DiskPartName =
   | 'data'
   | 'old-versions'
@@ -29,7 +33,7 @@ export type DiskPartName =
 
 export interface BudgetPart {
   readonly name: MemoryPartName | DiskPartName;
-  /** The address of the instance that needs this part. Absent for the machine's own part. */
+  /** The address of the instance that needs this part. Absent for a part of the whole machine or disk, such as `system`. */
   readonly of?: string;
   readonly bytes: Interval;
 }
@@ -38,15 +42,15 @@ export interface Budget {
   readonly resource: 'memory' | 'disk' | 's3';
   /** A machine's host, a Pod's name, the address of the first instance on a disk, or a bucket. */
   readonly scope: string;
-  /** The number of machines or disks with these figures. `scope` is the first of them in the file. */
+  /** The number of machines or disks with these same figures. `scope` names the first of them in the file. */
   readonly count: number;
   /** The components that use the resource, each once. Prometheus, Grafana and Alertmanager are `monitoring`. */
   readonly components: readonly Component[];
   /** The size of the resource. Null if no file gives it. */
   readonly totalBytes: number | null;
-  /** The sum of the processes' own limits. Null if they have no limit. */
+  /** The sum of the limits that the processes' own settings put on their use. Null if they have no limit. */
   readonly limitBytes: number | null;
-  /** `mid` is the sum of the parts' `mid`. */
+  /** The total need, as a low, middle and high estimate. Its `mid` is the sum of the parts' `mid`. */
   readonly neededBytes: Interval;
   /** For a disk: the smallest sufficient size, including its reserve. 0 if the need is unknown. */
   readonly leastBytes?: number;
@@ -62,14 +66,14 @@ export interface MemoryUse {
   readonly role: Role;
   readonly observedBytes: number;
   readonly expectedBytes: Interval;
-  /** The process's own limit. Null if it has none. */
+  /** The limit that the process's settings put on its memory. Null if it has none. */
   readonly limitBytes: number | null;
   /**
-   * The position of `observedBytes` relative to `expectedBytes`. `unknown` if that depends on the machine's unknown
-   * memory.
+   * Whether `observedBytes` is below, within or above `expectedBytes`. `unknown` if the expectation needs the size of
+   * the machine's memory, and no file gives it.
    */
   readonly standing: 'below' | 'within' | 'above' | 'unknown';
-  /** The setting that lowers the largest part. */
+  /** The setting that lowers the largest part of the memory. Null if there is none. */
   readonly setting: string | null;
   readonly sentence: Words;
   /** Sentences on the largest part, and on the peaks that a restore, an import or a changefeed adds. */
@@ -80,11 +84,11 @@ export interface MemoryUse {
 export const storeComponents: readonly Component[] = ['tikv', 'tiflash', 'tiflash-write', 'tiflash-compute'];
 
 /**
- * Returns the mark of a budget. A full disk without tables is only a warning: logs, sort space and metrics are
- * estimates, and stop no query.
+ * Returns the mark to show for a budget. A full disk that holds no tables is only a warning. The sizes of its logs,
+ * sort space and metrics are estimates, and filling such a disk stops no query.
  */
 export function budgetMark(budget: Pick<Budget, 'resource' | 'status' | 'components'>): OutcomeStatus {
   const { resource, status, components } = budget;
-  const isSpared = resource === 'disk' && !components.some((one) => storeComponents.includes(one));
-  return status === 'failed' && isSpared ? 'warning' : status;
+  const isDiskWithoutTables = resource === 'disk' && !components.some((one) => storeComponents.includes(one));
+  return status === 'failed' && isDiskWithoutTables ? 'warning' : status;
 }

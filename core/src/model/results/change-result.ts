@@ -1,4 +1,8 @@
-/** Defines the JSON of `change`. Within a schema version, keys may be added but never renamed. */
+/**
+ * Defines the JSON of the `change` command, which plans the steps from one topology to another. Within a schema
+ * version, keys may be added but never renamed. `Words` is text in the user's language, and `Warned` has the fields
+ * that all answers share.
+ */
 import type { Unrendered, Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
 import type { Warned } from './results';
@@ -17,12 +21,16 @@ export interface ChangeResult extends Warned {
   readonly minutes: Interval | null;
   /** The lines to run before any step: the variables and shell functions that the commands need. */
   readonly setup: readonly Words[];
-  /** The commands that undo step `n` before the next step has begun, last step first. */
+  /** For each step `n`, the commands that undo it before the next step has begun. The last step is listed first. */
   readonly rollback: readonly { readonly n: number; readonly commands: readonly Words[] }[];
-  /** The steps after which no rollback restores the old cluster, last first. The rollback of later steps stops there. */
+  /**
+   * The steps that cannot be rolled back, last first. A rollback from a later step can go back only as far as such a
+   * step.
+   */
   readonly noRollback: readonly { readonly n: number; readonly reason: Words }[];
   /** The steps in order. Empty if anything is refused. */
   readonly steps: readonly ChangeStep[];
+  /** The differences for which no safe steps exist. */
   readonly refused: readonly RefusedChange[];
   /** The risks that do not prevent the change, but should be known beforehand. */
   readonly risks: readonly Words[];
@@ -39,7 +47,7 @@ export interface DiffLine {
   readonly to?: string | null;
 }
 
-/** A line in the wanted files, counted from 0. */
+/** A line in the files of the wanted topology, counted from 0. */
 export interface ChangedLine {
   readonly path: string;
   readonly line: number;
@@ -53,25 +61,32 @@ export interface ChangeStep {
   readonly commands: readonly Words[];
   /** The preconditions of the step. */
   readonly before: readonly Words[];
+  /** What to wait for before the next step. */
   readonly waitFor: Words;
   readonly minutes: Interval;
+  /** What limits the speed of the step. */
   readonly bottleneck: Words;
   readonly effect: StepEffect;
+  /** What happens if the step is left out. */
   readonly ifSkipped: Words;
   readonly undo: Words;
   /** The things that no rollback restores. */
   readonly destroys: readonly Words[];
   /** True if `destroys` includes data on a disk. */
   readonly deletesData: boolean;
-  /** True if the step cannot be undone, even with the old values. */
+  /** True if the step cannot be undone, not even by setting the old values again. */
   readonly isFinal: boolean;
+  /** The lines whose change makes this step necessary. */
   readonly lines: readonly ChangedLine[];
 }
 
-/** The effect of a step. The first three fields are fractions of the Regions, from 0 to 1; the first two are peaks. */
+/** The effect of a step on the running cluster. Fractions are from 0 to 1. */
 export interface StepEffect {
+  /** The highest fraction of the Regions that is offline during the step. */
   readonly unavailable: number;
+  /** The highest fraction of the Regions that lacks a copy during the step. */
   readonly degraded: number;
+  /** The fraction of the Regions whose leader moves. */
   readonly leadersMoved: number;
   readonly bytesMoved: number;
   /** The fill of the fullest TiKV disk afterwards. Null if the step moves nothing, or the amount of data is unknown. */
@@ -83,7 +98,9 @@ export interface StepEffect {
 
 export interface RefusedChange {
   readonly reason: Words;
+  /** What was to change, as in `DiffLine`. */
   readonly subject: Words;
+  /** What to do instead. */
   readonly instead: Words;
   readonly lines: readonly ChangedLine[];
 }

@@ -1,16 +1,21 @@
-/** The JSON of `collect`. Within a schema version, keys may be added but never renamed. */
+/**
+ * The JSON of the `collect` command, which lists the shell commands that save a cluster's dumps. Within a schema
+ * version, keys may be added but never renamed.
+ */
 export interface CollectResult {
   readonly schema: 'regionwise/collect/1';
-  /** Absent if no file was given. */
+  /** The cluster's name and the path of its file. Both are absent if the command was given no file. */
   readonly cluster?: string;
   readonly path?: string;
+  /** The folder for the dumps. */
   readonly folder: string;
   readonly dumps: readonly {
     readonly file: string;
-    /** A shell command. `${NAME}` is a placeholder for a value that no file gives. */
+    /** The shell command that fetches the dump. `${NAME}` is a placeholder for a value that no file gives. */
     readonly command: string;
     /** A command that fails if the file holds an error instead of the dump. */
     readonly check: string;
+    /** What the dump is for. */
     readonly about: string;
   }[];
 }

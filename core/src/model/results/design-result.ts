@@ -1,4 +1,8 @@
-/** Defines the JSON of `design`. Within a schema version, keys may be added but never renamed. */
+/**
+ * Defines the JSON of the `design` command, which proposes the machines and node counts for a workload. Within a
+ * schema version, keys may be added but never renamed. `Warned` has the fields that all answers share, such as
+ * `outcome`.
+ */
 
 import { type Printed, printShare } from '../../base/units/print';
 import type { Resource } from './resource';
@@ -15,14 +19,18 @@ export interface DesignResult extends Warned {
   readonly summary: string;
   /** The number of months for which the designs are enough. */
   readonly horizon: number;
-  /** The designs, cheapest first. `least-regret` is left out if the cheapest is recommended. */
+  /** The designs, cheapest first. The one named `least-regret` is left out if the cheapest is recommended. */
   readonly designs: readonly Design[];
   /** The name of the design to order, which `outcome`, `summary` and `notes` describe. Null without a design. */
   readonly recommended: 'cheapest' | 'least-regret' | null;
   /** The cost that each objective of the plan adds to the cheapest design. */
   readonly objectiveCosts: readonly ObjectiveCost[];
-  /** The sources of a built-in catalogue's prices. Empty for relative costs and for the user's own prices. */
+  /**
+   * The sources of the prices in a built-in catalogue of machines. Empty for relative costs and for the user's own
+   * prices.
+   */
   readonly priceSources: readonly PriceSource[];
+  /** The alternatives that were ruled out, each with the reason. */
   readonly rejected: readonly { readonly what: string; readonly reason: string }[];
   /** Changes to the plan that make a design possible, or that remove the `risks` of the recommended design. */
   readonly instead: readonly string[];
@@ -31,17 +39,20 @@ export interface DesignResult extends Warned {
   /** Caveats on the answer: unused keys of the plan, and unknown facts. */
   readonly notes: readonly string[];
   /**
-   * The values that the recommended design assumes if the plan gives only a range or nothing. Those whose measurement
-   * saves most come first, then those that cost most if they are wrong.
+   * The values that the recommended design assumes because the plan gives only a range or nothing. They are sorted by
+   * what measuring them would save, and then by what they cost if they are wrong.
    */
   readonly guesses: readonly Guess[];
   readonly assumptions: readonly string[];
 }
 
 export interface Guess {
-  /** The key of the plan that settles the guess. */
+  /** The key in the plan under which the user can give the real value. */
   readonly key: string;
-  /** The cost of the extra nodes and traffic at the guess's high end, in the `costUnit` of the designs. */
+  /**
+   * The cost of the extra nodes and traffic if the value is at the high end of its range, in the `costUnit` of the
+   * designs.
+   */
   readonly costPerMonth: number;
   /** The saving once a measurement confirms the middle value. Absent if the saving is small. */
   readonly savesPerMonth?: number;
@@ -49,27 +60,33 @@ export interface Guess {
 }
 
 export interface Design {
-  /** `least-regret` is the design with more spare capacity, shown as “Recommended”. Programs rely on this name. */
+  /**
+   * `least-regret` has more spare capacity than `cheapest`, and is shown as “Recommended”. `safer` survives the next
+   * wider level of failure, or else has five replicas.
+   */
   readonly name: 'cheapest' | 'least-regret' | 'safer';
   readonly replicas: number;
   /** The sum of the middle values of `bill`. */
   readonly costPerMonth: number;
-  /** The bill for the last month of the horizon. Traffic, S3 and backups have a line only if they have a price. */
+  /** The bill for the last month of the horizon. Traffic, S3 and backups are listed only if they have a price. */
   readonly bill: readonly BillLine[];
-  /** `relative` means points, which only compare designs and are not money. */
+  /** `relative` means that costs are points, which only compare designs and are not money. */
   readonly costUnit: 'USD' | 'relative';
   /** The part of `costPerMonth` for TiFlash's data in S3 at the horizon. Absent without S3. */
   readonly s3CostPerMonth?: number;
   readonly nodes: readonly DesignNodes[];
   /** What to buy now and later. The last purchase brings the cluster to `nodes`; without growth it is the only one. */
   readonly purchases: readonly Purchase[];
-  /** The share of one TiFlash replica in S3, and of its hot data, that the Compute Nodes can cache at the horizon. */
+  /**
+   * How much of TiFlash's data in S3 the Compute Nodes can cache at the horizon: `share` is the fraction of one
+   * replica that fits, and `hotShare` the fraction of its often-read part.
+   */
   readonly computeCache?: { readonly share: number; readonly hotShare: number | null };
-  /** The level of which any one domain may fail, or `none`. */
+  /** The level, such as `zone`, on which the design survives the loss of any one domain, or `none`. */
   readonly survives: string;
   /** The fraction of sampled futures in which the nodes are enough until the horizon, from 0 to 1. */
   readonly holds: number;
-  /** The resources that run short in the other futures, most frequent first. */
+  /** The resources that run short in the futures in which the nodes are not enough, most frequent first. */
   readonly shortages: readonly {
     readonly component: Component;
     readonly resource: Resource;
@@ -93,11 +110,11 @@ export interface Design {
     readonly failure: string | null;
   } | null;
   readonly durations: readonly Duration[];
-  /** The resource that reaches its limit first, as `size` reports it. */
+  /** The resource that reaches its limit first with all nodes up, as the `size` command reports it. */
   readonly limit: Bottleneck | null;
   /**
-   * The zone in which the files keep the leaders, and the middle p99 in ms with and without that. A p99 is null
-   * without a QPS.
+   * Set if the design keeps all leaders in one zone. `p99Ms` is the estimated latency then, and `spreadP99Ms` the
+   * latency with the leaders spread over all zones. Both are null if the plan gives no QPS.
    */
   readonly leaders?: {
     readonly zone: string;
@@ -109,16 +126,20 @@ export interface Design {
     readonly failure: string;
     /** The high estimate of the downtime, which `objectives.rto` limits. */
     readonly downtimeMs: number;
+    /** The middle estimate of the downtime. */
     readonly usualMs: number;
   } | null;
 }
 
-/** A purchase of nodes on the design's machines. `size` and `check` accept the resulting cluster until the next purchase. */
+/**
+ * A purchase of nodes. The resulting cluster passes the `size` and `check` commands until `untilMonth`, the month of
+ * the next purchase or the horizon.
+ */
 export interface Purchase {
   /** The number of months from now by which the nodes must be running. */
   readonly month: number;
   readonly untilMonth: number;
-  /** `count` is the total after the purchase. */
+  /** For each component, `added` is the number of nodes to buy, and `count` the total after the purchase. */
   readonly nodes: readonly Pick<DesignNodes, 'component' | 'count' | 'added'>[];
   /** The cost of all machines after the purchase, in the `costUnit` of the design. */
   readonly machineCostPerMonth: number;
@@ -126,7 +147,9 @@ export interface Purchase {
   readonly holds: number;
 }
 
-/** The difference between the cheapest design and the cheapest design without one objective. */
+/**
+ * The difference between the cheapest design and the cheapest design for the same plan without one of its objectives.
+ */
 export interface ObjectiveCost {
   /** The objective's key in `objectives`. */
   readonly objective: 'survive' | 'p99' | 'rto' | 'restore';
@@ -160,18 +183,21 @@ export interface DesignNodes {
   readonly node?: NodeMachine;
   readonly count: number;
   /**
-   * The number of machines to buy, if it differs from `count`: 0 for PD on TiDB's machines, and fewer for stores that
-   * share. `each` then describes a machine.
+   * The number of machines to buy, if it differs from `count`. It is 0 if PD runs on TiDB's machines, and less than
+   * `count` if several stores share a machine. `each` then describes a machine instead of a node.
    */
   readonly machines?: number;
-  /** The part of `count` that the topology of `--from` does not have. */
+  /** The part of `count` that is new, compared with the existing topology that `--from` names. */
   readonly added: number;
   /** The number of nodes in each zone. Nodes whose zone is unknown are left out. */
   readonly byZone: Readonly<Record<string, number>>;
   readonly costPerMonth: number;
 }
 
-/** Prints `holds` rounded down, so that 79.7 % does not look like enough. */
+/**
+ * Prints the fraction of futures in which a design is enough. It is rounded down, so that 79.7 % does not look like
+ * the required 80 %.
+ */
 export function printLikelihood(holds: number): Printed {
   return printShare(Math.floor(100 * holds) / 100);
 }

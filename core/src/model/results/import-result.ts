@@ -1,4 +1,7 @@
-/** Defines the JSON of `import`. Within a schema version, keys may be added but never renamed. Unknown values are absent. */
+/**
+ * Defines the JSON of the `import` command, which writes a topology and a plan from the output of other tools. Within
+ * a schema version, keys may be added but never renamed. Unknown values are absent.
+ */
 
 import type { Role } from '../../base/facts/roles';
 import type { ImportedTable } from '../../input/import/inventory';
@@ -15,13 +18,19 @@ export interface ImportResult extends Warned {
     /** `HOST:PORT`, or the name of a Pod. */
     readonly address: string;
     readonly labels?: Readonly<Record<string, string>>;
-    /** The state as its source spells it. A Tombstone is not in the topology. */
+    /**
+     * The state as the imported output spells it. A node in the state Tombstone is listed here, but is not written to
+     * the topology.
+     */
     readonly state?: string;
   }[];
   readonly tables: readonly Omit<ImportedTable, 'countedBy'>[];
   /** The measured values, with their keys in the plan. */
   readonly measured: readonly { readonly key: string; readonly value: string; readonly source: string }[];
-  /** The missing facts. `command` is a line for a shell or a SQL client that shows the fact. */
+  /**
+   * The facts that the input lacks. `what` names a fact, and `how` says how to supply it. `command` is a line for a
+   * shell or a SQL client that shows the fact.
+   */
   readonly missing: readonly { readonly what: string; readonly how: string; readonly command: string }[];
   readonly warnings: readonly string[];
 }

@@ -1,6 +1,9 @@
-import { spellOut } from '../../base/messages/sanitize';
+import { escapeHiddenCharacters } from '../../base/messages/sanitize';
 
-/** Serialises a result as JSON for programs. Names stay exact, and the text is safe to print. */
+/**
+ * Serialises a result as JSON for programs. Invisible and control characters become `\uXXXX` escapes, so the text is
+ * safe to print while its values stay exact.
+ */
 export function toJson(result: unknown): string {
-  return `${spellOut(JSON.stringify(result, undefined, 2))}\n`;
+  return `${escapeHiddenCharacters(JSON.stringify(result, undefined, 2))}\n`;
 }

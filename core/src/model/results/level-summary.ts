@@ -1,3 +1,5 @@
+/** Summarises the failures of one level in the result of the `survive` command. */
+
 import type { FailureResult, LevelResult } from './results';
 import { type FailureState, failureState, failureStates } from './state';
 
@@ -6,12 +8,14 @@ export interface WorstFailure {
   readonly state: FailureState;
   /** One of the failures with the worst state. */
   readonly example: FailureResult;
-  /** `count` is the number of failures, and `bad` the number that overload or interrupt the service. */
+  /** The number of failures that were compared. */
   readonly count: number;
+  /** The number of these that overload or interrupt the service. */
   readonly bad: number;
 }
 
 export interface LevelSummary extends Pick<LevelResult, 'level' | 'ofPods'> {
+  /** The number of domains on the level. */
   readonly count: number;
   /** The worst loss of one domain, and of two. Undefined if the level has no such failure. */
   readonly one: WorstFailure | undefined;
@@ -22,31 +26,32 @@ export interface LevelSummary extends Pick<LevelResult, 'level' | 'ofPods'> {
 export function levelSummary({ failures, ...level }: LevelResult): LevelSummary {
   return {
     ...level,
-    one: worst(failures.filter(({ domains }) => domains.length === 1)),
-    two: worst(failures.filter(({ domains }) => domains.length === 2)),
+    one: worstOf(failures.filter(({ domains }) => domains.length === 1)),
+    two: worstOf(failures.filter(({ domains }) => domains.length === 2)),
   };
 }
 
-function worst(failures: readonly FailureResult[]): WorstFailure | undefined {
-  let found: FailureResult | undefined;
+function worstOf(failures: readonly FailureResult[]): WorstFailure | undefined {
+  let worstSoFar: FailureResult | undefined;
   let count = 0;
-  let bad = 0;
+  let badCount = 0;
   for (const failure of failures) {
     count += failure.count;
-    if (rank(failure) > rankOf('unknown')) bad += failure.count;
-    if (found === undefined || compare(failure, found) > 0) found = failure;
+    if (rankOfFailure(failure) > rankOfState('unknown')) badCount += failure.count;
+    if (worstSoFar === undefined || compareSeverity(failure, worstSoFar) > 0) worstSoFar = failure;
   }
-  return found && { state: failureState(found), example: found, count, bad };
+  return worstSoFar && { state: failureState(worstSoFar), example: worstSoFar, count, bad: badCount };
 }
 
-function compare(a: FailureResult, b: FailureResult): number {
-  return rank(a) - rank(b) || a.lost - b.lost || a.unavailable - b.unavailable;
+function compareSeverity(a: FailureResult, b: FailureResult): number {
+  return rankOfFailure(a) - rankOfFailure(b) || a.lost - b.lost || a.unavailable - b.unavailable;
 }
 
-function rank(failure: FailureResult): number {
-  return rankOf(failureState(failure));
+function rankOfFailure(failure: FailureResult): number {
+  return rankOfState(failureState(failure));
 }
 
-function rankOf(state: FailureState): number {
+/** Returns a number that is higher for a worse state. */
+function rankOfState(state: FailureState): number {
   return failureStates.indexOf(state);
 }

@@ -1,4 +1,7 @@
-/** Names levels and failure domains for people. */
+/**
+ * Gives levels and failure domains readable names. A domain is given as a path of steps, such as `zone=z1/host=h1`.
+ * The functions call a domain a part, because it is a part of the cluster that can fail.
+ */
 
 import { bucketPath, hasBucket } from './bucket';
 
@@ -12,10 +15,13 @@ export function levelName(level: string): string {
   return levelWord(level).replace(/^hostname$/, 'host');
 }
 
-/** Matches the slash between two steps of a path. Skips the slash in a Kubernetes key, which follows a prefix with a dot. */
+/**
+ * Matches the slash between two steps of a path. It skips the slash inside a Kubernetes key such as
+ * `topology.kubernetes.io/zone`, which it recognises by the dot before it.
+ */
 const betweenSteps = /(?<!(?:^|\/)[^/=]*\.[^/=]*)\/(?=(?:[^/=]*\.[^/=]*\/)?[^/=]+=)/;
 
-/** The location of a node, by level in lower case. */
+/** A node with its location: label values by level, in lower case. `tiflashMode` tells whether it uses S3. */
 interface Located {
   readonly domains: ReadonlyMap<string, string>;
   readonly tiflashMode?: string;
@@ -24,7 +30,7 @@ interface Located {
 export interface Naming {
   /** True to put the level before a name that does not begin with it: `zone z1`, but `zone-a`. */
   readonly withLevel?: boolean;
-  /** The nodes of the cluster. If given, the enclosing places are named only if the part's name is ambiguous. */
+  /** The nodes of the cluster. If given, the enclosing domains are named only if the part's own name is ambiguous. */
   readonly among?: readonly Located[];
 }
 
@@ -37,8 +43,12 @@ export function partName(path: string, { withLevel = false, among }: Naming = {}
   const [finest, ...coarser] = stepsOf(path).reverse();
   if (finest === undefined) return path;
   const name = stepName(finest, withLevel);
-  const around = coarser.filter((step) => among === undefined || hasNamesake(finest, step.level, among));
-  return around.length === 0 ? name : `${name} (${around.map((step) => stepName(step, false)).join(', ')})`;
+  const enclosingSteps = coarser.filter(
+    (step) => among === undefined || hasNamesake(finest, step.level, among),
+  );
+  return enclosingSteps.length === 0
+    ? name
+    : `${name} (${enclosingSteps.map((step) => stepName(step, false)).join(', ')})`;
 }
 
 /** Returns the finest level of a failure domain: `host` for `zone=z1/host=h1`. */
@@ -60,20 +70,26 @@ interface Step {
 function stepsOf(path: string): Step[] {
   if (!path.includes('=')) return [];
   return path.split(betweenSteps).map((step) => {
-    const at = step.indexOf('=');
-    return { level: step.slice(0, Math.max(0, at)).trim(), value: step.slice(at + 1).trim() };
+    const equalsIndex = step.indexOf('=');
+    return {
+      level: step.slice(0, Math.max(0, equalsIndex)).trim(),
+      value: step.slice(equalsIndex + 1).trim(),
+    };
   });
 }
 
 function stepName({ level, value }: Step, withLevel: boolean): string {
   const word = levelName(level);
-  const hasLevel = value.toLowerCase().startsWith(word.toLowerCase());
-  return /^\d+$/.test(value) || (withLevel && !hasLevel) ? `${word} ${value}` : value;
+  const startsWithLevel = value.toLowerCase().startsWith(word.toLowerCase());
+  return /^\d+$/.test(value) || (withLevel && !startsWithLevel) ? `${word} ${value}` : value;
 }
 
-/** Returns true if the name is used in several domains of a coarser level. */
-function hasNamesake({ level, value }: Step, coarser: string, nodes: readonly Located[]): boolean {
-  const at = ({ domains }: Located, key: string) => domains.get(key.toLowerCase())?.toLowerCase();
-  const named = nodes.filter((node) => at(node, level) === value.toLowerCase());
-  return new Set(named.flatMap((node) => at(node, coarser) ?? [])).size > 1;
+/**
+ * Returns true if the step's value occurs in several domains of the level `coarserLevel`, as a rack `r1` may in each
+ * zone.
+ */
+function hasNamesake({ level, value }: Step, coarserLevel: string, nodes: readonly Located[]): boolean {
+  const labelValueOf = ({ domains }: Located, key: string) => domains.get(key.toLowerCase())?.toLowerCase();
+  const nodesWithValue = nodes.filter((node) => labelValueOf(node, level) === value.toLowerCase());
+  return new Set(nodesWithValue.flatMap((node) => labelValueOf(node, coarserLevel) ?? [])).size > 1;
 }

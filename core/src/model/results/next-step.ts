@@ -1,16 +1,19 @@
 import type { Words } from '../../base/messages/rendered';
 
-/** A recommended next action for the current state. Lists of steps are in the order of execution. */
+/**
+ * A step that an answer recommends to the user. Lists of steps are in the order of execution. `Words` is text in the
+ * user's language.
+ */
 export interface NextStep {
   readonly title: Words;
   /** Shell commands. `${NAME}` is a placeholder for a value that no file gives. */
   readonly commands: readonly string[];
-  /** Lines to run before the commands: the variables and shell functions that no earlier step has needed. */
+  /** Lines to run before the commands. They define the variables and shell functions that no earlier step has defined. */
   readonly setup?: readonly Words[];
-  /** When not to take the step, or what not to do meanwhile. */
+  /** A caution: when not to take the step, or what to avoid while it runs. */
   readonly unless?: Words;
   /** The keys of the plan that the step asks the user to fill in. */
   readonly keys?: readonly string[];
-  /** True if the step is only for a zone or a rack that never comes back. A short answer leaves it out. */
+  /** True if the step is needed only if a lost zone or rack never comes back. The short form of an answer leaves it out. */
   readonly isFallback?: true;
 }

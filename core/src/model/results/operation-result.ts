@@ -1,18 +1,22 @@
 import type { Words } from '../../base/messages/rendered';
-import type { Action } from '../../input/formats/scenario/scenario';
+import type { ScenarioOperation } from '../../input/formats/scenario/scenario';
 
-/** One `do` event of a scenario in the JSON of `simulate`. */
+/** The result of one operation of a scenario, which is an event with the key `do`, in the JSON of the `simulate` command. */
 export interface OperationResult {
-  readonly what: Action;
+  readonly what: ScenarioOperation;
+  /** What the operation acts on, such as a store. */
   readonly subject: string;
-  /** `startsMs` is null if the operation is refused, and `endsMs` if it does not end within the horizon. */
+  /** Null if the operation is refused. */
   readonly startsMs: number | null;
+  /** Null if the operation does not end within the simulated time. */
   readonly endsMs: number | null;
-  /** The number of copies that the operation moved, their size, and the number of leaders that it moved. */
+  /** The number of copies of Regions that the operation moved. `bytes` is their size. */
   readonly regions: number;
   readonly bytes: number;
+  /** The number of leaders that the operation moved. */
   readonly leaders: number;
-  /** What limits the operation's speed, and why it does not start or end. */
+  /** What limits the operation's speed. */
   readonly bottleneck: Words | null;
+  /** Why the operation does not start or end. */
   readonly blockedBy: Words | null;
 }

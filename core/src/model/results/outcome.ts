@@ -1,4 +1,7 @@
-/** Defines the outcome of an answer: its mark, its headline and its conditions. */
+/**
+ * Defines the outcome of an answer: its mark, its headline and its conditions. `Words` is text in the user's
+ * language, and `Unrendered` is a result whose texts are still messages.
+ */
 
 import { localized, type Message, render } from '../../base/messages/message';
 import type { Unrendered, Words } from '../../base/messages/rendered';
@@ -27,13 +30,13 @@ export interface Condition {
   /** An id that is the same in every language, such as `quorums`, `pd` or `objectives.rto`. */
   readonly what: string;
   readonly status: OutcomeStatus;
-  /** The assumed facts that could change the status, named by their key in the plan or by the dump that gives them. */
+  /** The assumed facts that the status rests on. Each is named by its key in the plan, or by the dump that gives it. */
   readonly rests: readonly string[];
   /** The reason why the status is not `ok`. */
   readonly reason?: Words;
 }
 
-/** The `what` of the condition that nothing is offline now. The condition is listed only if it does not hold. */
+/** The id of the condition that nothing is offline now. That condition is listed only if it does not hold. */
 export const nowCondition = 'now';
 
 /** The verdict of an answer, built by `verdict.ts`. Its status is that of the worst condition. */
@@ -43,11 +46,17 @@ export interface AnswerOutcome extends Headline {
   readonly assumes?: Words;
 }
 
-/** An outage that the dumps or other output show: Regions without a quorum, or PD without a majority. */
+/** An outage that exists now, as the dumps or pasted output show: Regions without a quorum, or PD without a majority. */
 export interface OutageNowResult {
   /** The fraction of the Regions without a quorum, from 0 to 1. */
   readonly unavailable: number;
-  /** `counted` in a dump of all Regions, `expected` from the placement, or `possible` unless unseen labels prevent it. */
+  /**
+   * How `unavailable` was found:
+   *
+   * - `counted`: in a dump of all Regions.
+   * - `expected`: computed from the placement rules.
+   * - `possible`: computed from the placement rules too, but labels that are unknown may have prevented the outage.
+   */
   readonly basis: 'counted' | 'expected' | 'possible';
   readonly isPdLost: boolean;
   /** The ids of the nodes whose return ends the outage. */
@@ -67,42 +76,46 @@ export function markOf(
   { outcome }: { readonly outcome: AnswerOutcome },
   what: string,
 ): OutcomeStatus | undefined {
-  return outcome.conditions.find((one) => one.what === what && one.status !== 'ok')?.status;
+  return outcome.conditions.find((condition) => condition.what === what && condition.status !== 'ok')?.status;
 }
 
-const headlineMost = 80;
-
-/** The widest headline in a terminal of 100 columns: the mark takes two. A Chinese character is two columns wide. */
-const columnsMost = 98;
+const maxHeadlineLength = 80;
 
 /**
- * Builds a headline from the first message that is short enough, or else from the last one, truncated. The last
- * message gives the short form.
+ * The widest headline that fits a terminal of 100 columns, after the two columns for the mark. This limit matters for
+ * Chinese, whose characters are two columns wide.
+ */
+const maxHeadlineColumns = 98;
+
+/**
+ * Builds a headline from the first of `choices` that is short enough. If none is, the last choice is truncated. If the
+ * template of the last choice has a short variant, that variant becomes the short form.
  */
 export function headlineOf(status: OutcomeStatus, ...choices: readonly Message[]): Unrendered<Headline> {
   const headline = localized((language) => {
     const texts = choices.map((choice) => render(choice, language));
     return (
-      texts.find((text) => text.length <= headlineMost && width(text) <= columnsMost) ??
-      shortened(texts.at(-1) ?? '', headlineMost)
+      texts.find((text) => text.length <= maxHeadlineLength && width(text) <= maxHeadlineColumns) ??
+      shortened(texts.at(-1) ?? '', maxHeadlineLength)
     );
   });
   const last = choices.at(-1);
   if (last?.template.short === undefined) return { status, headline };
   const short = localized((language) => {
     const text = render(shortMessage(last), language);
-    // An English short form may begin with the name of a level.
+    // An English short form may begin with a level's name in lower case, such as `zone`, so it is capitalised.
     return language === 'en' ? text.replace(/^./, (first) => first.toUpperCase()) : text;
   });
   return { status, headline, short };
 }
 
+/** Returns the message with the short variants of its template and of all nested messages. */
 function shortMessage({ template, args }: Message): Message {
-  const inner = Object.entries(args).map(([hole, value]) => [
-    hole,
+  const shortArgs = Object.entries(args).map(([placeholder, value]) => [
+    placeholder,
     typeof value === 'object' ? shortMessage(value) : value,
   ]);
-  return { template: template.short ?? template, args: Object.fromEntries(inner) };
+  return { template: template.short ?? template, args: Object.fromEntries(shortArgs) };
 }
 
 /** Formats a headline with its mark: `✓ Survives the loss of any one zone`. */

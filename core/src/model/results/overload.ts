@@ -1,10 +1,11 @@
-/** Defines when a resource counts as busy or overloaded, and words that state. */
+/** Defines when a resource counts as busy or overloaded, and builds the message for it. */
 
 import { roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { type Resource, resourceNames } from './resource';
 
+/** The use of a resource after a failure. It is busy from `busyShare` on, and overloaded above 1. */
 export interface Overload {
   /** A component, or the node, machine or domain that is busier than the rest of the component. */
   readonly scope: string;
@@ -16,9 +17,12 @@ export interface Overload {
 /** The use above which requests queue, for any resource. */
 export const busyShare = 0.8;
 
-const needs = tr('{scope} needs {at} of its {resource}');
+const overloadTemplate = tr('{scope} needs {at} of its {resource}');
 
-/** Returns the resource that is furthest beyond its capacity, or undefined if the remaining nodes carry the load. */
+/**
+ * Returns the resource that is furthest beyond its capacity, or undefined if the remaining nodes carry the load.
+ * `overloaded` must be sorted with the busiest first.
+ */
 export function overloadOf({
   overloaded,
 }: {
@@ -29,7 +33,7 @@ export function overloadOf({
 
 /** Returns a message such as `TiDB needs 112.5 % of its CPU`. */
 export function overloadMessage({ scope, resource, at }: Overload): Message {
-  return message(needs, {
+  return message(overloadTemplate, {
     scope: roleName(scope),
     resource: message(resourceNames[resource]),
     at: printShare(at),

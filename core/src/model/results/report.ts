@@ -1,4 +1,7 @@
-/** Defines the contents of a report as plain data, so that showing it needs no engine. */
+/**
+ * Defines the contents of a report as plain data, so that it can be displayed without computing anything. A template
+ * is a file whose placeholders are not filled in yet.
+ */
 
 import type { Language } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
@@ -24,7 +27,7 @@ export interface MadeBy {
   readonly command?: string;
 }
 
-/** What dumps and pasted output show of a node. */
+/** What dumps and pasted command output show of a node. */
 export interface SeenNode {
   readonly id: string;
   /** Absent if the node is up, or its state is unknown. */
@@ -37,12 +40,13 @@ export interface SeenNode {
 
 /** The worst verdict on a cluster. */
 export interface OverallVerdict extends Headline {
-  /** The answer that has the details. */
+  /** The section of the report that has the details. */
   readonly topic: 'failures' | 'capacity' | 'findings';
 }
 
 /** The verdict on one objective of the plan, under today's load. */
 export interface ObjectiveVerdict extends OverallVerdict, AnswerOutcome {
+  /** The objective's key in the plan. */
   readonly key: string;
   /** The full text of the headline, without a limit on its length. */
   readonly sentence: Words;
@@ -61,7 +65,7 @@ export interface ClusterReport {
   readonly topology: TopologyNode;
   /** The nodes that are known not to be up, and the stores whose fill was measured. */
   readonly seen?: readonly SeenNode[];
-  /** For a template that is not filled in: why its survival cannot be judged. */
+  /** Set for a template: a sentence on why its survival cannot be judged. */
   readonly unfilled?: string;
   /** Undefined for a template or a fragment, whose survival cannot be judged. */
   readonly survive: SurviveResult | undefined;
@@ -73,9 +77,9 @@ export interface ClusterReport {
   readonly objectives?: readonly ObjectiveVerdict[];
   /** The assumptions that the plan could settle. Absent for a template or a fragment. */
   readonly chips?: readonly Chip[];
-  /** A sentence that says that no spare store exists to rebuild a lost one. */
+  /** Set if no spare store exists on which to rebuild the copies of a lost store: a sentence that says so. */
   readonly noSpare?: string;
-  /** The fix that adds the nodes that `size` orders. */
+  /** The edit to the topology that adds the nodes that the `size` command says to buy. */
   readonly order?: FixResult;
   /** The file that was checked: the cluster's own, or the scenario for which the cluster was read. */
   readonly file: CheckedFile;
@@ -83,7 +87,7 @@ export interface ClusterReport {
   readonly otherFiles: readonly CheckedFile[];
   /** The paths and flags that select this cluster on the command line. */
   readonly input: readonly string[];
-  /** The drawing with the nodes that a scenario adds, by the path of the scenario. */
+  /** For each scenario that adds nodes, by its path: the topology with these nodes. */
   readonly scaledOut?: Readonly<Record<string, TopologyNode>>;
   /** Another run, which is shown side by side with the first of `simulations`. */
   readonly compared?: SimulateResult;
@@ -91,7 +95,7 @@ export interface ClusterReport {
   readonly simulations?: readonly SimulateResult[];
 }
 
-/** The answers that a fact affects. `writes` is a simulation with writes. */
+/** The kinds of answer that an assumption can affect. `writes` is a simulation with writes. */
 export type ChipTopic = 'failures' | 'capacity' | 'writes';
 
 /** An assumption that a key of the plan can settle. */
@@ -101,10 +105,16 @@ export interface Chip {
   /** The assumed value in a few words, such as `80 % reads`. */
   readonly label: string;
   readonly question: string;
-  /** The `rests` of conditions, and the measurements, that answering the question settles. */
+  /**
+   * What an answer to the question settles: assumed facts that conditions rest on (`Condition.rests`), and the keys
+   * of suggested measurements.
+   */
   readonly settles: readonly string[];
-  /** The answers that show the chip even if no condition rests on it. */
+  /** The answers that show the chip even if none of their conditions depends on it. */
   readonly topics: readonly ChipTopic[];
-  /** True for the chip of the zones guessed by subnet. A click confirms them without a question. */
+  /**
+   * True for the chip that offers the zones guessed from the machines' subnets. A click confirms them without a
+   * question.
+   */
   readonly isGuess?: boolean;
 }

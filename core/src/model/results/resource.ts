@@ -1,12 +1,18 @@
-/** Lists the resources that a cluster can run out of, for `size`, `survive` and `simulate`. */
+/** Lists the resources that a cluster can run out of, for the `size`, `survive` and `simulate` commands. */
 
 import type { SizedRole } from '../../base/facts/hardware';
 import { type Template, tr, trAs } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
 
-/** A kind of node that uses resources and is counted. */
+/** A kind of node whose count the sizing determines. */
 export type Component = SizedRole | 'tiflash-write' | 'tiflash-compute';
 
+/**
+ * A resource that can run out. Three of them are not hardware:
+ * - `regions`: the number of Regions that a store can manage.
+ * - `restore`: the speed at which a backup is restored.
+ * - `timestamps`: the rate at which PD can issue timestamps.
+ */
 export type Resource =
   | 'cpu'
   | 'memory'
@@ -39,11 +45,11 @@ export interface DecidingLimit {
   readonly resource: Resource;
   /** The failure that raises the use most, in the syntax of `--fail`. Null if no failure raises it. */
   readonly failure: string | null;
-  /** The fraction that may be used. */
+  /** The fraction of the resource that may be used. */
   readonly limit: number;
   /**
-   * The first month in which the use exceeds the limit, even past the horizon. 0 is today, and null is not within 8
-   * years.
+   * The first month in which the use exceeds the limit, even past the horizon. 0 is today. Null if that does not
+   * happen within 8 years.
    */
   readonly month: number | null;
   /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */

@@ -1,4 +1,8 @@
-/** Defines the JSON of `check`, `survive` and `simulate`. Within a schema version, keys may be added but never renamed. */
+/**
+ * Defines the JSON of the `check`, `survive` and `simulate` commands. Within a schema version, keys may be added but
+ * never renamed. `Words` is text in the user's language. A baseline is a file of findings that a project has
+ * accepted.
+ */
 
 import type { Severity } from '../../base/findings/finding';
 import type { Words } from '../../base/messages/rendered';
@@ -25,7 +29,7 @@ export interface CheckResult {
   readonly schema: 'regionwise/check/1';
   readonly files: readonly CheckedFile[];
   readonly summary: CheckSummary;
-  /** The facts that pasted output lacks. Absent if there are none. */
+  /** The facts that pasted command output lacks. Absent if there are none. */
   readonly warnings?: readonly string[];
   /** The files on the command line that are of no known kind. They were not checked. */
   readonly notUnderstood?: readonly string[];
@@ -35,7 +39,7 @@ export interface CheckResult {
   readonly baseline?: { readonly known: number; readonly stale: readonly BaselineEntry[] };
 }
 
-/** A finding that a project has accepted in its baseline. */
+/** An accepted finding. `fingerprint` and `anchor` are those of `FindingResult`. */
 export interface BaselineEntry {
   /** The path relative to the baseline's folder, with `/` as the separator. */
   readonly path: string;
@@ -86,6 +90,7 @@ export interface FindingResult {
   readonly fingerprint: string;
   /** In `check`: a hash of the text that the finding points at, independent of its message. */
   readonly anchor?: string;
+  /** The path of the value as TiDB Operator or the Kubernetes API server spells it. */
   readonly upstreamPath?: string;
   readonly topic?: string;
   readonly tags?: readonly ('deprecated' | 'unnecessary')[];
@@ -108,7 +113,10 @@ export interface FailureResult {
   readonly domains: readonly string[];
   /** The number of equivalent failures, including this one. */
   readonly count: number;
-  /** The expected fractions of the Regions, from 0 to 1. `lost` is part of `unavailable`. */
+  /**
+   * Expected fractions of the Regions: `unavailable` have no quorum, `lost` have no copy left and also count as
+   * unavailable, and `degraded` lack a copy.
+   */
   readonly unavailable: number;
   readonly lost: number;
   readonly degraded: number;
@@ -125,11 +133,15 @@ export interface FailureResult {
   readonly overloaded: readonly Overload[];
   /** The conditions that do not hold after this failure, the worst first. */
   readonly breaches: readonly BreachResult[];
-  /** If the zones guessed by subnet decide an unknown breach: the worst breach under that guess, or none. */
+  /**
+   * The worst breach on the guess that each unlabelled machine is in the zone of its subnet. Empty if there is then
+   * no breach. Set only if the guess decides a breach whose mark is unknown.
+   */
   readonly likely?: readonly BreachResult[];
 }
 
 export interface Healing {
+  /** `same-machine`: two copies may share a machine. `isolation-lowered`: copies end up closer together than before. */
   readonly outcome:
     | 'not-needed'
     | 'full'
@@ -161,12 +173,13 @@ export interface LevelResult {
   readonly failures: readonly FailureResult[];
 }
 
-/** The effect of losing one place or one process alone. */
+/** The effect of losing only one failure domain or one process. */
 export interface LoneResult extends FailureResult {
   /** The ids of the stores, PD members and TiDB servers that fail, or `s3`. */
   readonly members: readonly string[];
 }
 
+/** A cut: a minimal set of one or two domains whose failure breaks a quorum or stops the service. */
 export interface CutResult {
   /** An example of one or two domains, possibly of different levels. */
   readonly domains: readonly string[];
@@ -196,22 +209,22 @@ export interface SurviveResult extends Warned {
   readonly path: string;
   readonly replicas: number;
   readonly stores: number;
-  /** The ids of the nodes that a file shows as down. Every failure is in addition to theirs. Absent if there are none. */
+  /** The ids of the nodes that a file shows as down. They count as down in every failure. Absent if there are none. */
   readonly down?: readonly string[];
   /** `outcome` as whole sentences, and the placement rules that PD does not follow. */
   readonly verdict: Words;
   readonly levels: readonly LevelResult[];
   readonly cuts: readonly CutResult[];
-  /** The failure of each single place and process, for a drawing. Present only on request. */
+  /** The effect of each single domain and process, for the diagram. Present only on request. */
   readonly alone?: readonly LoneResult[];
   /** The results for data under its own policies or placement rules. Absent if there is no such data. */
   readonly classes?: readonly DataClassResult[];
-  /** The facts to give Regionwise if the answer is unknown. */
+  /** The steps that supply the missing facts, if the answer is unknown. */
   readonly next: readonly NextStep[];
   readonly assumptions: readonly Words[];
 }
 
-/** What data under its own placement rules survives, computed as if all data were under those rules. */
+/** The failures that one data class survives, computed as if all data were under that class's placement rules. */
 export interface DataClassResult {
   /** The names of the policies or rule groups. */
   readonly names: readonly string[];
@@ -234,7 +247,7 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly seed: number;
   /** The failure as given. Empty if nothing failed. */
   readonly failure: string;
-  /** The readable names of the failed parts, such as `z2` or `h7`. */
+  /** The readable names of the failed domains, such as `z2` or `h7`. */
   readonly failedNames: readonly string[];
   /** The time at which the last failure ends. Absent if a failure is permanent. */
   readonly healsMs?: number;
@@ -246,7 +259,7 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly unplaced: readonly string[];
   /** The fraction of the Regions without any copy left. */
   readonly lost: number;
-  /** The worst lasting outage. Absent if no outage lasts. */
+  /** The worst outage of at least a minute. Absent if there is none. */
   readonly outage?: OutageResult;
   readonly verdict: SimulateVerdict;
   /** One result for each expectation of the scenario, and one for each of its `do` events. */
@@ -257,7 +270,7 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
    * its leader.
    */
   readonly rtoMs: { readonly p50: number; readonly p99: number; readonly max: number } | null;
-  /** The fraction of the Regions without a quorum or a leader. `client` says whether applications are served. */
+  /** The fraction of the Regions without a quorum or a leader, over time. `client` says whether applications are served. */
   readonly unavailable: readonly { readonly tMs: number; readonly share: number }[];
   readonly client: ClientResult;
   readonly load: readonly LoadResult[];
@@ -271,7 +284,10 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly tiflash?: TiflashResult;
   /** The effects on TiCDC and monitoring. Absent if there are none. */
   readonly companions?: readonly CompanionLoss[];
-  /** After `do: recover`: the fractions of the Regions that may lack confirmed writes, and that were recreated empty. */
+  /**
+   * After an unsafe recovery: the fractions of the Regions that may lack confirmed writes, and that were recreated
+   * empty.
+   */
   readonly recovery?: { readonly forced: number; readonly emptied: number };
   /** The fill and the missing copies over time, for the curves of the report. */
   readonly curve: readonly CurvePoint[];
@@ -292,14 +308,14 @@ export interface ExpectationResult {
   readonly text: string;
   /** The expectation for people, such as `time without a leader < 30 s`. */
   readonly title: Words;
-  /** The worst value, for people. */
+  /** The worst value that occurred, for people. */
   readonly got: Words;
   readonly ok: boolean;
   /** The line in the scenario file, counted from 0. */
   readonly line: number;
 }
 
-/** The load on a component, as fractions of the total capacity of its serving nodes. */
+/** The use of a resource, as fractions of the serving nodes' capacity: `before` the failure, and at its `peak` at `atMs`. */
 export interface LoadResult {
   readonly scope: string;
   readonly resource: Resource;
@@ -313,7 +329,7 @@ export interface ClientResult {
   /** The time at which requests succeed again as before. Null if they never do. */
   readonly recoveredMs: TimeRange | null;
   /**
-   * The high estimate of the longest single interruption, which `objectives.rto` limits. After one failure it is
+   * The high estimate of the longest interruption, which `objectives.rto` limits. With only one failure, it equals
    * `recoveredMs.high`.
    */
   readonly longestMs: number | null;
@@ -336,7 +352,7 @@ export interface TimeRange {
 }
 
 export interface SimulateVerdict {
-  /** The part of `sentence` that names a restart as the cause of an outage, if it is one. */
+  /** The part of `sentence` that names a restart as the cause of an outage. Absent if no restart causes an outage. */
   readonly cause?: Words;
   /** True if service returns and carries the load, every operation ends, and all objectives and expectations are met. */
   readonly ok: boolean;
@@ -354,7 +370,7 @@ export interface SimulateVerdict {
 export interface RepairResult {
   /** Null if PD never starts the repair. */
   readonly startsMs: number | null;
-  /** Null if the repair does not end within the horizon. */
+  /** Null if the repair does not end within `horizonMs`, the simulated time. */
   readonly endsMs: number | null;
   readonly bytes: number;
   readonly regions: number;
@@ -367,7 +383,7 @@ export interface RepairResult {
   }[];
   /** The share of the Regions that the repair leaves with two copies on one machine. */
   readonly together: number;
-  /** The possible range of the result, if the amount of data is assumed or deciding labels are unknown. */
+  /** The possible range of the result, if the amount of data is assumed or labels that affect it are unknown. */
   readonly range?: {
     readonly endsMs: { readonly low: number | null; readonly high: number | null };
     readonly bytes: { readonly low: number; readonly high: number };

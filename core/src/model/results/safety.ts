@@ -1,13 +1,17 @@
 import type { Words } from '../../base/messages/rendered';
 
-/** The answer of `survive` to "is it safe now?": whether any one more domain of a level may fail, for all data. */
+/**
+ * The answer of the `survive` command to "is it safe now?". The cluster is safe if all data survives the failure of
+ * one more domain on `level`, whichever domain that is.
+ */
 export interface Safety {
   readonly answer: 'safe' | 'unsafe' | 'unknown';
   readonly sentence: Words;
   readonly level: string;
-  /** The domains that were given as already down. */
+  /** The domains that the user named as already down. */
   readonly down: readonly string[];
-  /** The domains that must not fail, and those for which that is unknown. */
+  /** The domains that must not fail. */
   readonly unsafe: readonly string[];
+  /** The domains for which it is unknown whether they may fail. */
   readonly unknown: readonly string[];
 }

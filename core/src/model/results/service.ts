@@ -1,8 +1,11 @@
-/** Describes what a failure leaves of the components that every query needs. */
+/** Describes which of PD, TiDB, TiProxy and TiFlash still serve after a failure. */
 
 export interface Service {
   readonly pd: 'quorum' | 'lost' | 'unknown';
-  /** The fraction of the TiDB servers that certainly survive. 1 if the cluster lists none; `assumptions` then says so. */
+  /**
+   * The fraction of the TiDB servers that certainly survive. If the cluster lists no TiDB, the fraction is 1, and the
+   * answer lists that as an assumption.
+   */
   readonly tidb: number;
   /** The fraction of the TiDB servers that may or may not be in a failed domain. Absent if there are none. */
   readonly tidbUnknown?: number;

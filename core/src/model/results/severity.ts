@@ -13,8 +13,8 @@ export function atLeast(severity: Severity, threshold: Severity): boolean {
 export function countBySeverity(
   files: readonly CheckedFile[],
 ): Pick<CheckSummary, 'errors' | 'warnings' | 'information' | 'hints'> {
-  const all = files.flatMap(({ findings }) => findings);
-  const count = (severity: Severity) => all.filter((finding) => finding.severity === severity).length;
+  const allFindings = files.flatMap(({ findings }) => findings);
+  const count = (severity: Severity) => allFindings.filter((finding) => finding.severity === severity).length;
   return {
     errors: count('error'),
     warnings: count('warning'),

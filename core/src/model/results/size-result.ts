@@ -1,4 +1,7 @@
-/** Defines the JSON of `size`. Within a schema version, keys may be added but never renamed. */
+/**
+ * Defines the JSON of the `size` command. Within a schema version, keys may be added but never renamed. `Words` is
+ * text in the user's language. An `Interval` is a low, middle and high estimate. Months count from today, which is 0.
+ */
 
 import type { Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
@@ -12,6 +15,10 @@ export interface SizeResult extends Warned {
   readonly schema: 'regionwise/size/1';
   readonly cluster: string;
   readonly path: string;
+  /**
+   * The set of formulas: `textbook` follows TiDB's guide to capacity planning, and `physical` models the storage
+   * engines.
+   */
   readonly profile: Profile;
   /** What to order, in a sentence. */
   readonly answer: Words;
@@ -22,7 +29,7 @@ export interface SizeResult extends Warned {
    * are unknown.
    */
   readonly lasts: number | null;
-  /** The cost of the listed nodes in the last month of the horizon. Empty if a machine has no price. */
+  /** The cost of the nodes in the files, in the last month of the horizon. Empty if a machine has no price. */
   readonly bill: readonly BillLine[];
   /** The code of the currency of all costs. Absent for USD. */
   readonly currency?: string;
@@ -47,22 +54,27 @@ export interface SizeResult extends Warned {
   readonly memoryUse: readonly MemoryUse[];
   /** The durations of backup, restore and import on the present nodes. Empty if the amount of data is unknown. */
   readonly durations: readonly Duration[];
+  /** The computed values, each with its derivation. */
   readonly figures: readonly Figure[];
+  /** When the growing data reaches each of its limits. */
   readonly growth: readonly GrowthLimit[];
   /** The amount of data in the coming months, for a curve. Empty if the plan gives no growth. */
   readonly forecast: readonly ForecastPoint[];
-  /** The limit that decides when nodes must be added. Null if the load or the hardware is unknown. */
+  /**
+   * The limit that decides when nodes must be added, with its use over time. Null if the load or the hardware is
+   * unknown.
+   */
   readonly curve: LimitCurve | null;
   /** Things to check before buying nodes. Absent if there are none. */
   readonly notes?: readonly Words[];
   readonly assumptions: readonly Words[];
 }
 
-/** The part of a `SizeResult` that the bars and the curve show. `figures` may have only those of storage and hot data. */
+/** The part of a `SizeResult` that the report's charts need. `figures` may have only those of storage and hot data. */
 export interface QuickSizeResult
   extends Warned,
     Pick<SizeResult, 'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
-  /** The needs. `byMonth` includes at least the month of the horizon. */
+  /** The nodes that are needed, by component. `byMonth` includes at least the month of the horizon. */
   readonly needs: readonly (Pick<Need, 'component' | 'present' | 'byMonth' | 'short' | 'outOfService'> & {
     readonly count: Pick<Interval, 'mid'> & Partial<Interval>;
     readonly safeCount?: number | undefined;
@@ -77,7 +89,7 @@ export interface Headroom {
   readonly qps: HeadroomLimit | null;
 }
 
-/** A maximum, which may be less than today's value, with the resource that sets it. */
+/** The maximum (`most`) that the nodes can carry, with the resource that sets it. It may be less than today's value. */
 export interface HeadroomLimit {
   readonly most: Interval;
   /** Today's value. Null if the plan does not give it. */
@@ -92,16 +104,25 @@ export interface Duration {
   readonly ms: Interval;
 }
 
-/** A line of the monthly bill, in `size` and in `design`. */
+/** One item of the monthly bill, in the `size` and `design` commands. */
 export interface BillLine {
-  /** `traffic`: between zones. `s3`: TiFlash's data. `other`: machines that run nothing that is sized, such as Grafana. */
+  /**
+   * A component, or one of these:
+   * - `traffic`: the traffic between zones.
+   * - `s3`: TiFlash's data in S3.
+   * - `backups`: the backups.
+   * - `other`: the machines that run no sized component, such as a machine for Grafana.
+   */
   readonly what: Component | 'other' | 'traffic' | 's3' | 'backups';
   /** The cost in the `currency` of the result, or in the `costUnit` of a design. */
   readonly costPerMonth: Interval;
 }
 
 export interface Figure {
-  /** A name such as `storage.perStore`. Figures of the other profile end in `@textbook` or `@physical`. */
+  /**
+   * A name such as `storage.perStore`. If the figure comes from the profile that is not in use, its name ends in
+   * `@textbook` or `@physical`.
+   */
   readonly name: string;
   /** `cluster`, a component, a domain such as `zone=z1` or `machine=10.0.1.5`, or a node such as `10.0.1.5:20160`. */
   readonly scope: string;
@@ -113,7 +134,7 @@ export interface Figure {
   readonly high: number;
   /** The value for people, such as `2.7 TB` or `11,940 (11,000–13,000)`. */
   readonly text: string;
-  /** `binary` if `text` and the derivation are in GiB. Absent for GB. */
+  /** The family of byte units: `binary` if `text` and the derivation are in GiB. Absent for GB. */
   readonly family?: 'binary';
   readonly derivation: Derivation;
 }
@@ -127,9 +148,12 @@ export interface NodeMachine {
   readonly diskBytes: number;
 }
 
-/** Nodes to add in one place. */
+/** Nodes to add in one location. */
 export interface NewNodes {
-  /** The labels of the place and the tier. Each new machine also needs its own host label. */
+  /**
+   * The labels that the new nodes share: their location and any storage tier. Each new machine also needs its own
+   * host label.
+   */
   readonly labels: Readonly<Record<string, string>>;
   readonly count: number;
   /** The number of machines. Less than `count` if a machine runs several nodes. */
@@ -147,22 +171,26 @@ export interface Need {
   readonly count: Interval;
   /** The total that is enough in 80 % of the futures, for this component alone. At least `count.mid`. */
   readonly safeCount: number;
+  /** The hardware of each node. */
   readonly each: NodeMachine;
-  /** The missing nodes, by place. */
+  /** The missing nodes, by location. */
   readonly add: readonly NewNodes[];
   /**
-   * What decides the count. `failures`: fewer nodes would not survive a failure. Null: the load is unknown, so the
-   * present nodes are counted.
+   * The resource that decides the count, or `failures` if fewer nodes would not survive a failure. Null if the load
+   * is unknown, in which case the present nodes are counted.
    */
   readonly because: Resource | 'failures' | null;
   /**
-   * The month from which the present nodes are too few, and whether that is so even with all nodes up. Null if they
-   * are enough.
+   * The month from which the present nodes are too few. `allUp` is true if they are too few even without a failure.
+   * Null if they are enough.
    */
   readonly short: {
     readonly month: number;
     readonly allUp: boolean;
-    /** The loss whose copies have no room, if it is more than a store: `machine`, or a level such as `zone`. */
+    /**
+     * The level whose loss leaves no room for the copies: `machine`, or a label such as `zone`. Set only if that loss
+     * is larger than one store.
+     */
     readonly lost?: string;
   } | null;
   /**
@@ -184,6 +212,7 @@ export interface Addition {
   readonly month: number;
   /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
   readonly date: string | null;
+  /** The number of nodes to add. */
   readonly more: number;
   /** The total afterwards. */
   readonly count: number;
@@ -196,7 +225,7 @@ export interface Measurement {
   /** The key in the plan, such as `observed.tikvCpu`. */
   readonly key: string;
   readonly component: Component;
-  /** The component's count now, and after a measurement that confirms the middle value. */
+  /** The range of the component's node count now, and after a measurement that confirms the middle value. */
   readonly before: Interval;
   readonly after: Interval;
   readonly sentence: Words;
@@ -212,7 +241,7 @@ export interface Use {
   readonly use: number;
   /** The fraction that may be used. */
   readonly limit: number;
-  /** The month in which the use exceeds its limit. 0 is today, and null is not within the horizon. */
+  /** The month in which the use exceeds its limit. 0 is today. Null if that does not happen within the horizon. */
   readonly month: number | null;
 }
 
@@ -228,18 +257,24 @@ export interface Bottleneck extends Use {
 
 export interface LimitCurve extends DecidingLimit {
   /**
-   * The first month in which the nodes are too few. It is later than `month` if a repair first fills a disk and then
-   * continues elsewhere.
+   * The first month in which the nodes are too few. It is later than `month` if a repair that fills one disk can
+   * still put the remaining copies on other disks.
    */
   readonly orderMonth: number | null;
-  /** The use from today on, or only today's if nothing grows. `ordered` is `use.mid` with the nodes that `needs` adds. */
+  /**
+   * The use from today on, or only today's if nothing grows. `ordered` is what `use.mid` would be with the nodes that
+   * `needs` adds.
+   */
   readonly points: readonly {
     readonly month: number;
     readonly date: string | null;
     readonly use: Interval;
     readonly ordered?: number;
   }[];
-  /** The middle use after the last point, up to the end of the longest curve. Only the "before" side of a what-if has it. */
+  /**
+   * Continues the middle use after the last point, so that a longer curve can be compared with this one. Set only on
+   * the unchanged cluster's curve in *What if*.
+   */
   readonly sequel?: readonly { readonly month: number; readonly use: number }[];
 }
 
@@ -254,8 +289,10 @@ export interface ForecastPoint {
 
 export interface GrowthLimit {
   /**
-   * `lowSpace`: PD places no more data. `headroom`: the plan's headroom is used up. `regions`: a store has too many
-   * Regions.
+   * The limit that the data reaches:
+   * - `lowSpace`: PD places no more data.
+   * - `headroom`: the plan's headroom is used up.
+   * - `regions`: a store has too many Regions.
    */
   readonly limit: 'lowSpace' | 'headroom' | 'regions';
   /** The first month in which the limit is exceeded. 0 if it already is. */
@@ -264,10 +301,11 @@ export interface GrowthLimit {
   readonly reached: boolean;
   /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
   readonly date: string | null;
+  /** `month` in the least favourable case. */
   readonly low: number;
-  /** Null if the most favourable case never reaches the limit. */
+  /** `month` in the most favourable case. Null if that case never reaches the limit. */
   readonly high: number | null;
-  /** The amount of data at which the limit is reached. */
+  /** The amount of data at which the limit is reached, followed by its low and high estimates. */
   readonly bytes: number;
   readonly lowBytes: number;
   readonly highBytes: number;

@@ -1,21 +1,29 @@
+/**
+ * Condenses the result of one failure to two values for display: the state of the service, and the recovery of the
+ * copies.
+ */
+
 import type { Unrendered } from '../../base/messages/rendered';
 import type { BreachResult } from './breach-result';
 import type { FailureResult } from './results';
 import { stopsService } from './service';
 
-/** Returns the worst breach of the service. A breach of the repair is skipped, because it has its own mark. */
-export function serviceBreach<One extends Unrendered<BreachResult>>({
+/**
+ * Returns the worst breach that affects the service. `breaches` are sorted worst first. A breach of the repair is
+ * skipped, because it is shown separately.
+ */
+export function serviceBreach<AnyBreach extends Unrendered<BreachResult>>({
   breaches,
 }: {
-  readonly breaches: readonly One[];
-}): One | undefined {
+  readonly breaches: readonly AnyBreach[];
+}): AnyBreach | undefined {
   return breaches.find(({ what }) => what !== 'repair');
 }
 
 /**
- * The states of the service after a failure, from best to worst. The mark `failed` is divided by harm:
- * `overload`: the remaining nodes cannot carry the load. `partial`: some requests fail.
- * `outage`: all requests fail. `loss`: some Regions have no copy left.
+ * The states of the service after a failure, from best to worst. The first three are marks. The last four refine the
+ * mark `failed`. `overload`: the remaining nodes cannot carry the load. `partial`: some requests fail. `outage`: all
+ * requests fail. `loss`: some Regions have no copy left.
  */
 export const failureStates = ['ok', 'warning', 'unknown', 'overload', 'partial', 'outage', 'loss'] as const;
 

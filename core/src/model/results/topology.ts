@@ -1,4 +1,4 @@
-/** Builds a cluster's tree of nested failure domains, for the drawing. */
+/** Builds a cluster's tree of nested failure domains, for the diagram in the report. */
 
 import type { Role } from '../../base/facts/roles';
 import type { LineIndex, Position } from '../../base/text/tree/lines';
@@ -20,11 +20,12 @@ export type TopologyKind =
   | 'label'
   /** One machine, identified by its address. */
   | 'machine'
-  /** The nodes that no label, store or plan locates. */
+  /** The instances whose location no label or plan gives. */
   | 'unplaced'
   /** Pods, whose machines Kubernetes chooses later. */
   | 'unscheduled';
 
+/** One box of the diagram: a node of the tree, not a process. The processes are its `instances`. */
 export interface TopologyNode {
   readonly kind: TopologyKind;
   /** The label's key, for the kind `label`. */
@@ -53,110 +54,135 @@ export interface TopologyInstance {
 }
 
 /** The roles that are drawn: those that take part in serving data, which monitoring does not. */
-const drawn: readonly Role[] = ['pd', 'tso', 'scheduling', 'tidb', 'tiproxy', 'tikv', 'tiflash', 'ticdc'];
+const drawnRoles: readonly Role[] = [
+  'pd',
+  'tso',
+  'scheduling',
+  'tidb',
+  'tiproxy',
+  'tikv',
+  'tiflash',
+  'ticdc',
+];
 
-interface Building {
+/** A `TopologyNode` while the tree is being built. */
+interface DraftNode {
   readonly kind: TopologyKind;
   readonly level: string;
   readonly name: string;
   readonly domains: string[];
-  readonly children: Map<string, Building>;
+  readonly children: Map<string, DraftNode>;
   readonly instances: TopologyInstance[];
 }
 
 /**
  * Returns the cluster's tree: location labels from coarse to fine, then machines. A machine without labels is placed
- * in the zone of its subnet. `linesOf` has the line index of each file, by path.
+ * in the zone of the other machines in its subnet. `lineIndexes` has the line index of each file, by path.
  */
-export function topologyOf(cluster: Cluster, linesOf: ReadonlyMap<string, LineIndex>): TopologyNode {
-  const root = building('cluster', '', cluster.name);
+export function topologyOf(cluster: Cluster, lineIndexes: ReadonlyMap<string, LineIndex>): TopologyNode {
+  const root = newDraft('cluster', '', cluster.name);
   const levels = cluster.replication.locationLabels.value;
-  const where = instanceLocations(cluster);
+  const locations = instanceLocations(cluster);
   for (const instance of cluster.instances) {
-    if (!drawn.includes(instance.role)) continue;
-    const [stated, guess] = [where.get(instance), locationsBySubnet(cluster).get(instance.host?.value ?? '')];
-    const location = levels.map((level) => statedValue(instance, stated, level) ?? guess?.get(level));
-    const home = homeOf(root, instance, stated && instance.host ? { ...stated, location } : stated, levels);
+    if (!drawnRoles.includes(instance.role)) continue;
+    const [statedLocation, guessedLabels] = [
+      locations.get(instance),
+      locationsBySubnet(cluster).get(instance.host?.value ?? ''),
+    ];
+    const location = levels.map(
+      (level) => statedValue(instance, statedLocation, level) ?? guessedLabels?.get(level),
+    );
+    const parent = containerOf(
+      root,
+      instance,
+      statedLocation && instance.host ? { ...statedLocation, location } : statedLocation,
+      levels,
+    );
+    // `head` is the place where the instance begins in its file.
     const { path } = instance.head.block;
     const { tiflashMode } = instance;
-    home.instances.push({
+    parent.instances.push({
       role: instance.role,
       id: instance.id,
       ...((tiflashMode === 'write' || tiflashMode === 'compute') && { tiflashMode }),
       domains: domainsOf(instance),
-      at: linesOf.get(path)?.position(absolute(instance.head).from) ?? { line: 0, character: 0 },
+      at: lineIndexes.get(path)?.position(absolute(instance.head).from) ?? { line: 0, character: 0 },
       path,
     });
   }
-  return finished(root, levels.at(-1));
+  return toTopologyNode(root, levels.at(-1));
 }
 
 function domainsOf({ role, id, name, host }: Instance): string[] {
-  const own = processDomain(role, id, name?.value);
-  return host === undefined ? [own, `machine=${id}`] : [own];
+  const processPath = processDomain(role, id, name?.value);
+  return host === undefined ? [processPath, `machine=${id}`] : [processPath];
 }
 
 /**
- * Returns the tree node of an instance's machine, below its known domains, and creates the node on first use. If the
- * labels name only machines, a machine without a label is still its own place.
+ * Returns the tree node that holds an instance, and creates it and its ancestors if they are missing. It is the tree
+ * node of the instance's machine, below the domains that the machine is known to be in. A machine without any label
+ * goes under `unplaced`, unless the location labels name only machines.
  */
-function homeOf(
-  root: Building,
+function containerOf(
+  root: DraftNode,
   instance: Instance,
-  standing: InstanceLocation | undefined,
+  located: InstanceLocation | undefined,
   levels: readonly string[],
-): Building {
-  const location = standing?.location ?? [];
-  const unknown = location.indexOf(undefined);
-  const depth = unknown < 0 ? location.length : unknown;
-  let home = root;
-  for (let level = 0; level < depth; level++) {
-    const path = domainPath(levels, standing, level);
-    home = child(home, 'label', levels[level] ?? '', location[level] ?? '', path);
+): DraftNode {
+  const location = located?.location ?? [];
+  const firstUnknownIndex = location.indexOf(undefined);
+  const depth = firstUnknownIndex < 0 ? location.length : firstUnknownIndex;
+  let parent = root;
+  for (let levelIndex = 0; levelIndex < depth; levelIndex++) {
+    const path = domainPath(levels, located, levelIndex);
+    parent = getOrAddChild(parent, 'label', levels[levelIndex] ?? '', location[levelIndex] ?? '', path);
   }
-  if (instance.host === undefined) return depth > 0 ? home : child(home, 'unscheduled', '', '', undefined);
+  if (instance.host === undefined)
+    return depth > 0 ? parent : getOrAddChild(parent, 'unscheduled', '', '', undefined);
   if (depth === 0 && levels.some((level) => !isMachineLevel(level))) {
-    home = child(home, 'unplaced', '', '', undefined);
+    parent = getOrAddChild(parent, 'unplaced', '', '', undefined);
   }
   const address = instance.host.value;
-  return child(home, 'machine', '', address, `machine=${address}`);
+  return getOrAddChild(parent, 'machine', '', address, `machine=${address}`);
 }
 
 /** Returns a child, and creates it on first use. As in PD, names are case-insensitive: `Z1` and `z1` are one domain. */
-function child(
-  parent: Building,
+function getOrAddChild(
+  parent: DraftNode,
   kind: TopologyKind,
   level: string,
   name: string,
   domain: string | undefined,
 ) {
   const key = `${kind} ${name.toLowerCase()}`;
-  const known = parent.children.get(key);
-  if (known !== undefined) return known;
-  const made = building(kind, level, name);
-  if (domain !== undefined) made.domains.push(domain);
-  parent.children.set(key, made);
-  return made;
+  const existing = parent.children.get(key);
+  if (existing !== undefined) return existing;
+  const created = newDraft(kind, level, name);
+  if (domain !== undefined) created.domains.push(domain);
+  parent.children.set(key, created);
+  return created;
 }
 
-function building(kind: TopologyKind, level: string, name: string): Building {
+function newDraft(kind: TopologyKind, level: string, name: string): DraftNode {
   return { kind, level, name, domains: [], children: new Map(), instances: [] };
 }
 
-function finished(node: Building, finest: string | undefined): TopologyNode {
+function toTopologyNode(node: DraftNode, finestLevel: string | undefined): TopologyNode {
   const { kind, level, name, domains, instances } = node;
-  const children = [...node.children.values()].map((below) => finished(below, finest)).sort(placedFirst);
-  const [only] = children;
-  // A domain of the finest label that is one machine is drawn as one box, with both names.
-  const isMachine = level === finest && children.length === 1 && only?.kind === 'machine';
+  const children = [...node.children.values()]
+    .map((childDraft) => toTopologyNode(childDraft, finestLevel))
+    .sort(placedFirst);
+  const [onlyChild] = children;
+  // If a domain of the finest label has only one machine, the domain and the machine are drawn as one box.
+  const isMachine = level === finestLevel && children.length === 1 && onlyChild?.kind === 'machine';
   if (isMachine && instances.length === 0) {
-    return { ...only, kind, level, name, domains: [...domains, ...only.domains] };
+    return { ...onlyChild, kind, level, name, domains: [...domains, ...onlyChild.domains] };
   }
   return { kind, level, name, domains, children, instances };
 }
 
-/** Sorts the nodes without a location last, and otherwise keeps the file's order. */
+/** Sorts the tree nodes without a location last, and otherwise keeps the file's order. */
 function placedFirst(a: TopologyNode, b: TopologyNode): number {
-  const last = (node: TopologyNode) => (node.kind === 'unplaced' || node.kind === 'unscheduled' ? 1 : 0);
-  return last(a) - last(b);
+  const sortKey = (node: TopologyNode) => (node.kind === 'unplaced' || node.kind === 'unscheduled' ? 1 : 0);
+  return sortKey(a) - sortKey(b);
 }

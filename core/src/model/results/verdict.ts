@@ -1,4 +1,7 @@
-/** Builds the verdict of every answer from its conditions. */
+/**
+ * Builds the verdict of every answer from its conditions. `Unrendered` is a result whose texts are still messages,
+ * not yet in the user's language.
+ */
 
 import { localized, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
 import { joined, paragraph, punctuation } from '../../base/messages/punctuation';
@@ -16,17 +19,26 @@ export interface Assumption {
 /** The reason why a condition is not `ok`. */
 export interface Trouble {
   readonly status: Exclude<OutcomeStatus, 'ok'>;
-  /** The wordings, longest first. */
+  /** Alternative wordings of the headline, longest first. */
   readonly headlines: readonly Message[];
   /** Among troubles of one status, the highest weight gives the headline, and the first wins a tie. Default: 0. */
   readonly weight?: number;
-  /** The needed fraction of a limit, if the trouble is about a limit. It ranks two troubles of the same status. */
+  /**
+   * How far a limit is exceeded, as the needed amount divided by the limit. It is set only for such a trouble.
+   * Callers use it to compare two troubles of the same status.
+   */
   readonly amount?: number;
-  /** For an unknown trouble that the zones guessed by subnet decide: true if the condition holds under that guess. */
+  /**
+   * Set if the status is `unknown` only because zones are guessed from subnets. True if the condition holds under
+   * that guess.
+   */
   readonly likelyHolds?: boolean;
 }
 
-/** A condition with all its wordings. It holds if it has no trouble. */
+/**
+ * A condition before it is put into a verdict. It holds if it has no trouble. `what` is its id, and `rests` are the
+ * assumptions that it rests on.
+ */
 export interface Check {
   readonly what: string;
   readonly trouble?: Trouble | undefined;
@@ -36,10 +48,10 @@ export interface Check {
 /** The statuses from best to worst. */
 const statuses: readonly OutcomeStatus[] = ['ok', 'warning', 'unknown', 'failed'];
 
-/** The most assumptions that a verdict shows. Readers skip longer lists. */
-const shownMost = 3;
+/** The most assumptions that a verdict shows. People skip longer lists. */
+const maxShownAssumptions = 3;
 
-const assumes = tr('Assumes that {clauses}.');
+const assumesTemplate = tr('Assumes that {clauses}.');
 
 export function trouble(status: Trouble['status'], ...headlines: Message[]): Trouble {
   return { status, headlines };
@@ -50,38 +62,45 @@ export function isWorse(status: OutcomeStatus, than: OutcomeStatus): boolean {
 }
 
 /**
- * Returns the verdict. The worst trouble gives the mark and the headline, and `good` is the headline if all
- * conditions hold.
+ * Returns the verdict. The worst trouble gives the mark and the headline. `okHeadlines` are the wordings of the
+ * headline if all conditions hold. A failed verdict shows no assumptions.
  */
-export function verdictOf(checks: readonly Check[], good: readonly Message[]): Unrendered<AnswerOutcome> {
+export function verdictOf(
+  checks: readonly Check[],
+  okHeadlines: readonly Message[],
+): Unrendered<AnswerOutcome> {
   const rank = ({ status }: Trouble) => statuses.indexOf(status);
   const [worst] = checks
     .flatMap((check) => check.trouble ?? [])
     .sort((a, b) => rank(b) - rank(a) || (b.weight ?? 0) - (a.weight ?? 0));
   const clauses = checks.flatMap(({ rests = [] }) => rests).flatMap(({ clause }) => clause ?? []);
-  const shown = worst?.status === 'failed' ? [] : withoutRepeats(clauses).slice(0, shownMost);
+  const shownClauses =
+    worst?.status === 'failed' ? [] : withoutRepeats(clauses).slice(0, maxShownAssumptions);
   return {
-    ...headlineOf(worst?.status ?? 'ok', ...(worst?.headlines ?? good)),
+    ...headlineOf(worst?.status ?? 'ok', ...(worst?.headlines ?? okHeadlines)),
     conditions: checks.map(conditionOf),
-    ...(shown.length > 0 && { assumes: message(assumes, { clauses: joined(shown, 'semicolon') }) }),
+    ...(shownClauses.length > 0 && {
+      assumes: message(assumesTemplate, { clauses: joined(shownClauses, 'semicolon') }),
+    }),
   };
 }
 
 /**
- * Adds a condition to a verdict. The condition gives the headline if it is worse than all others or, with `leads`,
- * equally bad.
+ * Adds a condition to a verdict. The new condition gives the headline if its status is worse than the verdict's. With
+ * `winsTies`, an equally bad status is enough.
  */
 export function withCheck(
   outcome: Unrendered<AnswerOutcome>,
   check: Check,
-  leads = false,
+  winsTies = false,
 ): Unrendered<AnswerOutcome> {
   const conditions = [...outcome.conditions, conditionOf(check)];
   const { status = 'ok', headlines = [] } = check.trouble ?? {};
-  const takesOver = leads ? !isWorse(outcome.status, status) : isWorse(status, outcome.status);
-  if (!takesOver || status === 'ok') return { ...outcome, conditions };
-  const kept = status !== 'failed' && outcome.assumes !== undefined && { assumes: outcome.assumes };
-  return { ...headlineOf(status, ...headlines), conditions, ...kept };
+  const givesHeadline = winsTies ? !isWorse(outcome.status, status) : isWorse(status, outcome.status);
+  if (!givesHeadline || status === 'ok') return { ...outcome, conditions };
+  const keptAssumptions = status !== 'failed' &&
+    outcome.assumes !== undefined && { assumes: outcome.assumes };
+  return { ...headlineOf(status, ...headlines), conditions, ...keptAssumptions };
 }
 
 /** Returns a verdict as whole sentences: the reason of each failed condition, or the headline if none has failed. */

@@ -1,4 +1,12 @@
-/** Defines the JSON of `why`. Within a schema version, keys may be added but never renamed. */
+/**
+ * Defines the JSON of the `why` command, which explains what PD does or cannot do. Within a schema version, keys may
+ * be added but never renamed. `Words` is text in the user's language.
+ *
+ * The file uses PD's terms:
+ * - An operator is a planned change to one Region.
+ * - A checker repairs Regions, and a scheduler balances them.
+ * - A filter rejects stores for a move.
+ */
 
 import type { Words } from '../../base/messages/rendered';
 import type { Figures } from '../../engines/placement/trace';
@@ -11,7 +19,7 @@ export interface WhyResult extends Warned {
   readonly path: string;
   /** What was asked, in words. */
   readonly question: Words;
-  /** The failure domains that are treated as lost, as given. */
+  /** The failure domains that the user asked to treat as lost. */
   readonly failed: readonly string[];
   /** `ok` is true if nothing prevents PD from doing its work. */
   readonly verdict: { readonly ok: boolean; readonly sentence: Words };
@@ -29,6 +37,7 @@ export interface RefusalResult {
   readonly code: string;
   readonly filter: string;
   readonly sentence: Words;
+  /** The values that the filter compared, by name. */
   readonly figures: Figures;
 }
 
@@ -38,7 +47,7 @@ export interface StoreName {
   readonly address: string;
 }
 
-/** The reasons why PD creates operators, or creates none. */
+/** The answer for the whole cluster: why PD creates operators, or creates none. */
 export interface OverallWhy {
   readonly regions: RegionCounts;
   /** The reasons that keep Regions from meeting their rules, most frequent first. */
@@ -58,12 +67,16 @@ export interface RegionCounts {
   readonly count: number;
   /** The number of Regions that satisfy their rules. */
   readonly well: number;
-  /** The number of Regions for which PD creates an operator. After a failure, those whose lost copies are rebuilt. */
+  /**
+   * The number of Regions for which PD creates an operator. After a failure, it is the number of Regions whose lost
+   * copies are rebuilt.
+   */
   readonly helped: number;
   /** The number of Regions that need a change that PD cannot make. */
   readonly stuck: number;
 }
 
+/** One reason that keeps Regions from meeting their rules. `regions` is their number. */
 export interface BlockedBy {
   readonly reason: string;
   readonly regions: number;
@@ -73,7 +86,7 @@ export interface BlockedBy {
   /** The store that would receive the peer without this cause. */
   readonly store?: StoreName;
   readonly sentence: Words;
-  /** One affected Region: its id in the dump, or its stores with a star on the leader's. */
+  /** One affected Region: its id in the dump, or the stores of its peers, where `*` marks the leader's store. */
   readonly example: string;
 }
 
@@ -110,15 +123,19 @@ export interface StoreWhy extends StoreName {
   readonly availableBytes: number;
   readonly leaders: number;
   readonly peers: number;
+  /**
+   * This and the next three lists hold the reasons why the store cannot receive or give away peers or leaders. An
+   * empty list means that it can.
+   */
   readonly takesPeers: readonly RefusalResult[];
   readonly takesLeaders: readonly RefusalResult[];
   readonly givesPeers: readonly RefusalResult[];
   readonly givesLeaders: readonly RefusalResult[];
   readonly rules: readonly RuleOfStore[];
-  /** The peers a minute from `pd-ctl store limit`. Null if there is no limit. */
+  /** How many peers a minute PD may add and remove, as `pd-ctl store limit` sets it. Null if there is no limit. */
   readonly limits: { readonly addPeer: number | null; readonly removePeer: number | null };
   readonly schedulers: readonly SchedulerWhy[];
-  /** Every store that holds Regions, including this one, sorted by Region score. */
+  /** Every store that holds Regions, including this one, sorted by the score by which PD balances Regions. */
   readonly scores: readonly StoreScores[];
 }
 
@@ -127,6 +144,7 @@ export interface RuleOfStore {
   readonly rule: string;
   readonly role: string;
   readonly count: number;
+  /** True if the store's labels meet the rule's constraints. */
   readonly matches: boolean;
   readonly sentence: Words;
 }
@@ -154,6 +172,7 @@ export interface RegionWhy {
   readonly orphans: readonly string[];
   /** Equally valid operators, of which PD creates one. */
   readonly operators: readonly OperatorWhy[];
+  /** Why PD cannot repair the Region: the obstacle is `temporary`, or no store is suitable. Null if it is not waiting. */
   readonly waiting: 'temporary' | 'no-store' | null;
   /** What the checkers tried and why it failed, as a tree. */
   readonly tried: readonly TriedStep[];
@@ -172,7 +191,9 @@ export interface RuleWhy {
   readonly role: string;
   readonly count: number;
   readonly peers: readonly string[];
+  /** The rule's peers whose role differs from the role that the rule requires. */
   readonly wrongRole: readonly string[];
+  /** PD's score for how far apart the rule's peers are. Higher is better. */
   readonly isolationScore: number;
   readonly sentence: Words;
   /** Every store, judged as a target for one more copy. */
@@ -181,11 +202,13 @@ export interface RuleWhy {
 
 export interface TargetWhy extends StoreName {
   readonly refusals: readonly RefusalResult[];
+  /** PD's score for how far the store is from the other copies. Higher is better. */
   readonly distinctScore: number;
   readonly regionScore: number;
 }
 
 export interface TriedStep {
+  /** The part of PD that made the attempt, such as a checker. */
   readonly scope: string;
   readonly sentence: Words;
   readonly steps: readonly TriedStep[];

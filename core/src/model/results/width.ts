@@ -1,21 +1,26 @@
+/** Measures, pads, wraps and truncates text by its width in a terminal, where a Chinese character takes two columns. */
+
 import type stringWidth from 'string-width';
 
-/** The bundler resolves this call. Unlike an import, it runs the module only on first use. */
+/**
+ * The bundler resolves this call. Unlike an import, it runs the module only on first use. That matters because
+ * `string-width` takes tens of milliseconds to set up.
+ */
 declare const require: (name: 'string-width') => { readonly default: typeof stringWidth };
 
-// `string-width` takes tens of milliseconds to set up its segmenter and emoji tables. The characters of our own
-// messages do not need them.
-const chinese = /[、-】一-鿿！-～]/g;
-const narrow = /^[ -~\u00a0-¬®-ÿ‐-‧←-⋿─-◯✓✕✖✗Δμ]*$/;
+// The characters of Regionwise's own messages, which are measured without `string-width`: those that take two
+// columns, and those that take one.
+const wideCharacters = /[、-】一-鿿！-～]/g;
+const onlyNarrowCharacters = /^[ -~\u00a0-¬®-ÿ‐-‧←-⋿─-◯✓✕✖✗Δμ]*$/;
 
 /** Returns the number of columns that a text takes in a terminal. Colour codes take none. */
 export function width(text: string): number {
-  const simple = plain(text).replace(chinese, '  ');
-  return narrow.test(simple) ? simple.length : require('string-width').default(text);
+  const widened = withoutColours(text).replace(wideCharacters, '  ');
+  return onlyNarrowCharacters.test(widened) ? widened.length : require('string-width').default(text);
 }
 
 /** Removes the colour codes from a text. */
-function plain(text: string): string {
+function withoutColours(text: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape character is what colours start with
   return text.replace(/\u001b\[\d*m/g, '');
 }
@@ -30,15 +35,17 @@ export function padStart(text: string, columns: number): string {
 
 /** Wraps a text into lines of at most `columns` columns, breaking at spaces and between Chinese characters. */
 export function wrapped(text: string, columns: number): string[] {
-  const pieces =
+  // A word is a run of other characters, or one Chinese character with the punctuation after it. It includes leading
+  // spaces.
+  const words =
     text.match(/ *(?:[\u3041-\u9fff][，。；：、）”！？]*| [\u3041-\u9fff]|[^ \u3041-\u9fff]+)/gu) ?? [];
   const lines: string[] = [];
   let line = '';
-  for (const piece of pieces) {
-    if (line !== '' && width(line + piece) > columns) {
+  for (const word of words) {
+    if (line !== '' && width(line + word) > columns) {
       lines.push(line);
-      line = piece.trimStart();
-    } else line += piece;
+      line = word.trimStart();
+    } else line += word;
   }
   return line === '' && lines.length > 0 ? lines : [...lines, line];
 }
@@ -46,10 +53,10 @@ export function wrapped(text: string, columns: number): string[] {
 /** Truncates a text to at most `columns` columns. A truncated text ends with an ellipsis. */
 export function shortened(text: string, columns: number): string {
   if (width(text) <= columns) return text;
-  let kept = '';
+  let prefix = '';
   for (const character of text) {
-    if (width(kept + character) >= columns) break;
-    kept += character;
+    if (width(prefix + character) >= columns) break;
+    prefix += character;
   }
-  return `${kept.trimEnd()}…`;
+  return `${prefix.trimEnd()}…`;
 }

@@ -1,6 +1,6 @@
 /**
- * Defines the extra JSON of `simulate` for a simulation with writes. Bytes count one copy before compression, unless
- * they are on a disk.
+ * Defines the extra JSON of the `simulate` command for a simulation with writes. Bytes on a disk are counted as
+ * stored. All other bytes count one copy before compression.
  */
 
 import type { Words } from '../../base/messages/rendered';
@@ -18,9 +18,10 @@ export type WriteLimit =
 
 /** The extra keys. Either all are present, or none. */
 export interface WrittenResult {
-  /** At most 500 points, including one at 0, at every event and at the end. */
+  /** The course of the simulation in at most 500 points, including one at 0, at every event and at the end. */
   readonly series: readonly SeriesPoint[];
   readonly writes: WritesResult;
+  /** The numbers of Region splits and merges. */
   readonly splits: number;
   readonly merges: number;
 }
@@ -36,7 +37,7 @@ export interface SeriesPoint {
   readonly written: number;
   /** The share of `written` whose leader is on the busiest store; 0 without writes. */
   readonly hottest: number;
-  /** The fraction of `written` that each store leads, in the order of `stores`. */
+  /** The fraction of `written` that each store leads, in the order of the result's `stores`. */
   readonly leads: readonly number[];
   /** The most bytes that wait for compaction on one store. */
   readonly backlogBytes: number;
@@ -49,21 +50,28 @@ export interface WritesResult {
   readonly limit: WriteLimit | null;
   /** Present only if the limit is the CPU of TiDB, and not of TiKV. */
   readonly component?: 'tidb';
-  /** The times at which PD first sees a store as low on space, and at which the first write is refused for lack of space. */
+  /** The time at which PD first sees a store as low on space. Null if it never does. */
   readonly lowSpaceMs: number | null;
+  /** The time at which the first write is refused for lack of space. Null if none is. */
   readonly fullMs: number | null;
   /**
-   * The table whose Region received more than one store's share of all writes for the longest time, and that Region's
-   * last leader.
+   * The hot Region: the one that for the longest time received more writes than an average store. `table` is its
+   * table, and `store` its last leader. Null if there is none.
    */
   readonly hot: { readonly table: string; readonly store: string } | null;
   /** Sentences that explain these figures. Absent if there are none. */
   readonly notes?: readonly Words[];
-  /** The limit that `size` finds first. Present only if the plan's growth is the only event. */
+  /**
+   * The first limit that the `size` command finds. Present only if nothing happens in the simulation but the plan's
+   * growth.
+   */
   readonly growth?: DecidingLimit;
 }
 
-/** The numbers of Regions whose writes a store missed, by how it caught up when it returned. */
+/**
+ * How a store caught up when it returned: the numbers of Regions that received the missed writes from the Raft log,
+ * and as a snapshot. `endsMs` is when it was done.
+ */
 export interface CatchUp {
   readonly byLog: number;
   readonly bySnapshot: number;

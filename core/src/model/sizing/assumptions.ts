@@ -1,7 +1,7 @@
-/** Words the assumptions of sizing, and the sources of its values. */
+/** Holds the texts of sizing: first the assumptions that an answer lists, then the names of the sources of its values. */
 import { tr } from '../../base/messages/message';
 
-export const assumed = {
+export const assumptionTexts = {
   noPlan: tr(
     'There is no plan next to the topology. The needs of the workload are not known, and the counts are those of the topology.',
   ),
@@ -19,7 +19,7 @@ export const assumed = {
   ),
   measuredUse: tr('Space on disk follows observed.storeUsed, not the modelled compression.'),
   indexesIncluded: tr('workload.data counts the indexes too: one copy, before compression.'),
-  mix: tr('The share of reads is not given: 80 % is assumed, between 50 % and 95 %.'),
+  readShare: tr('The share of reads is not given: 80 % is assumed, between 50 % and 95 %.'),
   hotRegion: tr(
     'All inserts into {table} go to its last Region, because its keys increase. More stores do not help, but AUTO_RANDOM spreads them.',
   ),
@@ -27,14 +27,14 @@ export const assumed = {
   headroom: tr('Headroom of 20 % is assumed.'),
   tikvAlone: tr('The cluster has no TiDB, so its clients are assumed to use TiKV directly.'),
   noStores: tr('The topology has no TiKV: {count} stores are assumed.'),
-  shape: tr('{role} nodes are assumed to have {machine} each.'),
+  assumedHardware: tr('{role} nodes are assumed to have {machine} each.'),
   diskClass: tr(
     'No disk is given for TiKV: no count follows from its size. The totals take the next larger class.',
   ),
   someDisks: tr(
     'The disks of {unknown} of {all} TiKV stores are not given: they are assumed to hold as much as the others.',
   ),
-  survive: tr(
+  unknownSurviveLevel: tr(
     'objectives.survive: {level} is not a location label of the topology with two values or more. The counts allow for the loss of one machine.',
   ),
   tiflashTables: tr(
@@ -46,7 +46,7 @@ export const assumed = {
   disaggregated: tr(
     'TiFlash is disaggregated: its data is in S3. Write and Compute Nodes whose load is unknown are counted as in the topology.',
   ),
-  statements: tr(
+  cpuFromBenchmarks: tr(
     'The CPU time of a query is estimated from benchmarks. observed.qps, tidbCpu and tikvCpu replace the estimate.',
   ),
   costPerQuery: tr(
@@ -66,15 +66,15 @@ export const assumed = {
     'The p99 is that of one statement on the nodes present, with no lock conflicts and no waiting for disks. PD’s leader is taken to be in the application’s zone: give that member the highest leader_priority.',
   ),
   noLatency: tr('The textbook profile has no latency: compare objectives.p99 with latency.p99@physical.'),
-  slip: tr(
+  textbookMistake: tr(
     'The capacity-planning text itself adds its example up to 66 cores and 312 GB. That is a mistake: three TiDB of 16 cores and 32 GB, three TiKV of 16 cores and 64 GB and three PD of 4 cores and 16 GB are 108 cores and 336 GB.',
   ),
   regionSize: tr('The size of Regions is assumed to be {size}, the default of {version}.'),
-  beyond: tr(
+  extrapolatedRegions: tr(
     'No published cluster has {count} Regions, so the figures are extrapolated. Use larger Regions, fewer small tables, or several clusters.',
   ),
   tooFewMachines: tr('There are fewer machines with TiKV ({machines}) than replicas ({replicas}).'),
-  unplaced: tr(
+  unknownLocations: tr(
     'The {level} of {count} nodes is unknown. They are assumed to be spread evenly over {domains} of them.',
   ),
   sharedCores: tr(
@@ -88,7 +88,7 @@ export const assumed = {
   ),
 };
 
-/** The sources of a value, as a derivation names them. */
+/** The names of the sources. The `why` command prints one beside each value in a derivation. */
 export const sources = {
   plan: tr('plan'),
   converted: tr('plan, with an assumed factor'),
@@ -97,8 +97,8 @@ export const sources = {
   measured: tr('measured (plan: observed)'),
   formulas: tr('plan: formulas'),
   assumption: tr('assumption of Regionwise'),
-  fewest: tr('the fewest that carry it as it grows, with one failure'),
-  grown: tr('at the horizon'),
+  fewestNodes: tr('the fewest that carry it as it grows, with one failure'),
+  atHorizon: tr('at the horizon'),
   machines: tr('machines that are needed, shared ones once'),
   rules: tr('placement rules and policies'),
   pd: tr('PD: replication settings'),

@@ -6,8 +6,8 @@
 import type { GivenValue } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
 import type { Demand } from './demand';
-import { grown } from './growing';
-import { lazily } from './intervals';
+import { amountAfterGrowth } from './growing';
+import { lazyInterval } from './intervals';
 import { isDisaggregated } from './subject';
 
 /** Returns the inputs for the bill `month` months from now. */
@@ -15,14 +15,20 @@ export function billedMonthInputs(
   { subject, sheet, growing }: Demand,
   month: number,
 ): [string, GivenValue][] {
-  const source = month === 0 ? sources.plan : sources.grown;
-  const objects = isDisaggregated(subject.cluster) ? sheet.value('tiflash_storage') : undefined;
-  // Growth in percent adds more bytes each month, and growth in bytes a day does not.
+  const source = month === 0 ? sources.plan : sources.atHorizon;
+  // Only disaggregated TiFlash keeps its data in S3, where it is billed as `object_bytes`.
+  const s3BytesToday = isDisaggregated(subject.cluster) ? sheet.value('tiflash_storage') : undefined;
+  // Only growth in percent adds more bytes each month, so `growth_factor` stays 1 for growth in bytes a day.
   const isCompounded = subject.plan?.workload.growth?.value.dimension === 'growth';
-  const objectBytes = lazily((end) => (objects === undefined ? 0 : grown(objects, growing.data, month, end)));
+  const s3Bytes = lazyInterval((end) =>
+    s3BytesToday === undefined ? 0 : amountAfterGrowth(s3BytesToday, growing.data, month, end),
+  );
   return [
-    ['object_bytes', { value: objectBytes, source, from: ['tiflash_storage'] }],
-    ['load_factor', { value: lazily((end) => growing.queries(month, end)), source }],
-    ['growth_factor', { value: lazily((end) => (isCompounded ? growing.data(month, end) : 1)), source }],
+    ['object_bytes', { value: s3Bytes, source, from: ['tiflash_storage'] }],
+    ['load_factor', { value: lazyInterval((end) => growing.queries(month, end)), source }],
+    [
+      'growth_factor',
+      { value: lazyInterval((end) => (isCompounded ? growing.data(month, end) : 1)), source },
+    ],
   ];
 }

@@ -16,25 +16,32 @@ export function askedCompanions(plan: Plan | undefined): ('tiproxy' | 'ticdc')[]
 }
 
 /**
- * Returns true if the workload puts load on a companion. All queries pass through a TiProxy, but only the plan says
- * what TiCDC reads.
+ * Returns true if the workload puts load on a companion. Any listed TiProxy carries all of the plan's queries,
+ * whereas TiCDC has a load only if the plan gives one.
  */
-export function isLoaded({ plan, shapes }: Subject, role: CompanionRole): boolean {
-  const isThere = role === 'tiproxy' && plan !== undefined && shapes.tiproxy.count > 0;
-  return isThere || askedCompanions(plan).some((asked) => asked === role);
+export function carriesLoad({ plan, shapes }: Subject, role: CompanionRole): boolean {
+  const hasListedProxy = role === 'tiproxy' && plan !== undefined && shapes.tiproxy.count > 0;
+  return hasListedProxy || askedCompanions(plan).some((asked) => asked === role);
 }
 
-/** Returns the overrides for TiCDC. By default, the formulas treat all writes as changes, and assume TiCDC v6.5 or later. */
+/**
+ * Returns the expressions that replace TiCDC's default formulas. The defaults treat all writes as changes, and assume
+ * TiCDC v6.5 or later.
+ */
 export function changefeedOverrides({ cluster, plan }: Subject): Override[] {
-  const rows = plan?.workload.cdc?.value;
-  if (rows === undefined) return [];
-  // Source: TiDB documentation, release-6.5.0.
-  const old = { name: 'ticdc_node_rows', expression: '4000/1 s', source: sources.topology };
-  const ofVersion = atLeast(cluster.version.value, 'v6.5.0') ? [] : [old];
-  if (rows === 'all') return ofVersion;
-  const expression = { low: `${rows.low}/1 s`, mid: `${rows.mid}/1 s`, high: `${rows.high}/1 s` };
+  const changedRows = plan?.workload.cdc?.value;
+  if (changedRows === undefined) return [];
+  // Before v6.5, a TiCDC node handles fewer rows a second. Source: TiDB documentation, release-6.5.0.
+  const oldThroughput = { name: 'ticdc_node_rows', expression: '4000/1 s', source: sources.topology };
+  const versionOverrides = atLeast(cluster.version.value, 'v6.5.0') ? [] : [oldThroughput];
+  if (changedRows === 'all') return versionOverrides;
+  const expression = {
+    low: `${changedRows.low}/1 s`,
+    mid: `${changedRows.mid}/1 s`,
+    high: `${changedRows.high}/1 s`,
+  };
   return [
-    ...ofVersion,
+    ...versionOverrides,
     { name: 'changed_rows', expression, source: sources.plan },
     { name: 'changefeed_traffic', expression: 'changed_rows * row_bytes', source: sources.plan },
   ];

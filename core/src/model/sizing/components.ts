@@ -19,12 +19,13 @@ export const componentNames: Readonly<Record<Component, string>> = {
   monitoring: 'Prometheus',
 };
 
-/** Returns the display name of a figure's scope: a component or a failure domain. */
+/** Returns the display name of what a figure is about. `scope` is a component or a failure domain. */
 export function scopeName(scope: string): string {
   const names: Readonly<Record<string, string>> = componentNames;
   return names[scope] ?? partName(scope);
 }
 
+/** Returns the component of an instance, or undefined for a role that is not sized, such as Grafana. */
 export function componentOf({
   role,
   tiflashMode,
@@ -32,14 +33,14 @@ export function componentOf({
   if (role === 'tiflash') {
     return tiflashMode === 'write' || tiflashMode === 'compute' ? `tiflash-${tiflashMode}` : 'tiflash';
   }
-  return sizedRoles.find((one) => one === role);
+  return sizedRoles.find((sizedRole) => sizedRole === role);
 }
 
 /**
- * Returns a node's component for the capacity judge. Monitoring has none: it carries no workload, and only its
- * budgets judge it.
+ * Returns the component whose workload a node carries. Returns undefined for monitoring, which carries no workload
+ * and is checked only against its budgets.
  */
-export function loadedComponentOf(node: Pick<Instance, 'role' | 'tiflashMode'>): Component | undefined {
+export function workloadComponentOf(node: Pick<Instance, 'role' | 'tiflashMode'>): Component | undefined {
   return node.role === 'monitoring' ? undefined : componentOf(node);
 }
 
@@ -47,10 +48,10 @@ export function roleOf(component: Component): SizedRole {
   return component === 'tiflash-write' || component === 'tiflash-compute' ? 'tiflash' : component;
 }
 
-const byComponent = remembered((instances: readonly Instance[]) => groupBy(instances, componentOf));
+const instancesByComponent = remembered((instances: readonly Instance[]) => groupBy(instances, componentOf));
 
 export function instancesOf({ instances }: Cluster, component: Component): readonly Instance[] {
-  return byComponent(instances).get(component) ?? [];
+  return instancesByComponent(instances).get(component) ?? [];
 }
 
 /** Returns the name of an instance's machine. A Pod counts as a machine of its own. */

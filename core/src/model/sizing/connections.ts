@@ -5,8 +5,9 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { instanceSettings } from '../../input/config/instance-settings';
 
 /**
- * Returns a function that gives a TiDB server's limit, or undefined for no limit, which is the default. Source: TiDB
- * documentation, tidb-configuration-file: `max-server-connections`, since v6.2.0 `instance.max_connections`.
+ * Returns a function that gives a TiDB server's connection limit. The function returns undefined if the limit is
+ * unset or 0, which both mean unlimited. Source: TiDB documentation, tidb-configuration-file:
+ * `max-server-connections`, since v6.2.0 `instance.max_connections`.
  */
 export function connectionLimits(cluster: Cluster): (server: Instance) => number | undefined {
   const settingsOf = instanceSettings(cluster, 'tidb');

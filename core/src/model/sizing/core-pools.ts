@@ -8,7 +8,7 @@ import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { machineOf } from './components';
 
-/** Cores that all processes of a machine with the same key share. */
+/** A set of cores that limits a process. The processes of one machine share a pool if its key is the same. */
 export interface CorePool {
   /** Undefined for a quota, which applies to one process only. */
   readonly key: string | undefined;
@@ -16,36 +16,42 @@ export interface CorePool {
 }
 
 /**
- * Returns all pools that limit a process: the machine's cores, those that `numa_node` or `numa_cores` pin it to, and
- * its own quota. Empty if no file gives any.
+ * Returns all pools that limit a process: the machine's cores, the cores to which `numa_node` or `numa_cores` pins
+ * it, and its own quota. The list is empty if no file gives any of them.
  */
 export const corePools = remembered((instance: Instance): readonly CorePool[] => {
   const { cpuCores, machineCores } = instance.resources;
   const pinned = pinnedCores(instance);
   const pools: CorePool[] = pinned === undefined ? [] : [pinned];
   if (machineCores !== undefined) pools.push({ key: 'machine', cores: machineCores.value });
+  // `cpuCores` is a quota, unless it comes from the plan, where it describes the whole machine.
   if (cpuCores !== undefined && cpuCores.origin !== 'plan')
     pools.push({ key: undefined, cores: cpuCores.value });
   return pools.filter(({ cores }) => cores > 0);
 });
 
-/** Servers with NUMA mostly have two sockets. */
-const usualNumaNodes = 2;
+/** The number of NUMA nodes that is assumed if no file gives it. Servers with NUMA mostly have two sockets. */
+const defaultNumaNodes = 2;
 
+/** Returns the values of `numa_node` and `numa_cores` in an instance's YAML node, or '' for one that is unset. */
 const pinningOf = remembered((node: YamlNode) =>
   ['numa_node', 'numa_cores'].map(
     (key) => asScalar(find(asMap(node), key)?.value)?.text.replaceAll(' ', '') ?? '',
   ),
 );
 
-function pinnedCores({ node, resources: { machineCores, numaNodes } }: Instance): CorePool | undefined {
-  if (machineCores === undefined || node === undefined) return undefined;
-  const [nodes = '', cores = ''] = pinningOf(node);
-  if (nodes === '') return undefined;
+/** Returns the cores to which TiUP pins a process, or undefined if it is not pinned or its machine's cores are unknown. */
+function pinnedCores({
+  node: yamlNode,
+  resources: { machineCores, numaNodes },
+}: Instance): CorePool | undefined {
+  if (machineCores === undefined || yamlNode === undefined) return undefined;
+  const [numaNodeList = '', coreList = ''] = pinningOf(yamlNode);
+  if (numaNodeList === '') return undefined;
 
-  if (cores !== '') return { key: `cores ${cores}`, cores: listLength(cores) };
-  const share = Math.min(1, listLength(nodes) / (numaNodes?.value ?? usualNumaNodes));
-  return { key: `numa ${nodes}`, cores: machineCores.value * share };
+  if (coreList !== '') return { key: `cores ${coreList}`, cores: listLength(coreList) };
+  const share = Math.min(1, listLength(numaNodeList) / (numaNodes?.value ?? defaultNumaNodes));
+  return { key: `numa ${numaNodeList}`, cores: machineCores.value * share };
 }
 
 /** Counts the entries in a numactl list, such as `0-3,8`. Returns NaN for other text. */
@@ -60,12 +66,14 @@ function listLength(list: string): number {
 
 /** Returns the cores of each of these nodes. Cores that several of them share are divided among them. */
 export function coresOf(nodes: readonly Instance[]): (number | undefined)[] {
-  const onMachine = groupBy(nodes, machineOf);
+  const nodesByMachine = groupBy(nodes, machineOf);
   return nodes.map((node) => {
-    const sameMachine = onMachine.get(machineOf(node)) ?? [node];
-    const users = (key: string) =>
-      sameMachine.filter((one) => corePools(one).some((pool) => pool.key === key)).length;
-    const parts = corePools(node).map(({ key, cores }) => (key === undefined ? cores : cores / users(key)));
-    return parts.length === 0 ? undefined : Math.min(...parts);
+    const sameMachine = nodesByMachine.get(machineOf(node)) ?? [node];
+    const sharerCount = (key: string) =>
+      sameMachine.filter((other) => corePools(other).some((pool) => pool.key === key)).length;
+    const coresByPool = corePools(node).map(({ key, cores }) =>
+      key === undefined ? cores : cores / sharerCount(key),
+    );
+    return coresByPool.length === 0 ? undefined : Math.min(...coresByPool);
   });
 }

@@ -1,6 +1,7 @@
 /**
- * Computes the demand: what a workload needs from each component in total, by the formulas of a profile.
- * `model/capacity` divides it among the nodes.
+ * Computes the demand: what a workload needs from each component in total. `model/capacity` divides it among the
+ * nodes. The formulas come from a profile: `physical` models the hardware, and `textbook` follows a capacity-planning
+ * guide. Strings such as 'stored_copies' are names of formulas.
  */
 
 import { cached } from '../../base/collections/maps';
@@ -9,64 +10,76 @@ import type { CompanionRole, DiskSpeed, SizedRole } from '../../base/facts/hardw
 import { exactly } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { calibration } from '../../engines/formula/generated/calibration';
-import { drawn, type Sampling, usualSampling } from '../../engines/formula/sampling';
+import { defaultSampling, drawSamples, type Sampling } from '../../engines/formula/sampling';
 import type { Sheet, Values } from '../../engines/formula/sheet';
 import type { Planned } from '../../input/formats/plan/plan';
 import { busyShare } from '../results/overload';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
-import { isLoaded } from './companions';
+import { carriesLoad } from './companions';
 import type { Growth } from './growing';
-import { type Growing, growingOf } from './growing';
-import { lazily } from './intervals';
+import { type GrowthFactors, growthFactorsOf } from './growing';
+import { lazyInterval } from './intervals';
 import { memoryLoadsByComponent } from './memory/loads';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';
 import type { Subject } from './subject';
 import { tiflashWorks } from './tiflash/works';
-import { diskSpace, type Source, type Work, work, workOfParts } from './work';
+import { diskSpaceOptions, type Work, type WorkOptions, type WorkSource, work, workOfParts } from './work';
 
 export interface Demand extends FilledSheet {
   readonly subject: Subject;
-  readonly growing: Growing;
+  /** The growth factors of the data and the queries, by month. */
+  readonly growing: GrowthFactors;
   /** The works whose load is known. A work is the demand of one component for one resource. */
   readonly works: readonly Work[];
 }
 
-/** Returns the demand by the formulas of `profile`. Ranges are sampled only when they are read. */
+/** Returns the demand by the formulas of `profile`. The low and high ends of a value are sampled only when they are read. */
 export function demandOf(
   subject: Subject,
   profile = subject.profile,
-  sampling: Sampling = usualSampling,
+  sampling: Sampling = defaultSampling,
 ): Demand {
   const { plan } = subject;
   const { sheet, assumptions } = fillSheet(subject, profile, sampling);
-  const growing = growingOf(plan?.workload ?? {}, sheet);
+  const growing = growthFactorsOf(plan?.workload ?? {}, sheet);
   const cpuSheet = measuredSheet(subject, profile, sampling) ?? sheet;
-  const works = worksOf({ subject, sheet, whole: sheet, growing }, cpuSheet);
+  const works = worksOf({ subject, sheet, fullSheet: sheet, growing }, cpuSheet);
   return { subject, sheet, assumptions, growing, works };
 }
 
-/** Returns the demand in each of `count` seeded samples of all ranges, including the growth. Only the works differ. */
+/**
+ * Returns `count` futures. Each draws every uncertain value, including the growth, and differs from `demand` only in
+ * its works.
+ */
 export function futuresOf(demand: Demand, count: number): Demand[] {
-  const { subject, sheet: whole } = demand;
+  const { subject, sheet: fullSheet } = demand;
   const { plan } = subject;
-  const ofCpu = measuredSheet(subject, subject.profile, usualSampling)?.samples(count);
-  const [growth, qpsGrowth] = (['growth', 'qpsGrowth'] as const).map((name) => {
+  const cpuSamples = measuredSheet(subject, subject.profile, defaultSampling)?.samples(count);
+  const [dataGrowths, qpsGrowths] = (['growth', 'qpsGrowth'] as const).map((name) => {
     const rate = plan?.workload[name];
     if (rate === undefined) return [];
-    const samples = drawn({ ...rate.value, name, unit: undefined }, { ...usualSampling, samples: count - 1 });
-    return [...samples].map((own) => ({ ...rate, value: { ...rate.value, ...exactly(own) } }) as Growth);
+    const samples = drawSamples(
+      { ...rate.value, name, unit: undefined },
+      { ...defaultSampling, samples: count - 1 },
+    );
+    return [...samples].map(
+      (sampledRate) => ({ ...rate, value: { ...rate.value, ...exactly(sampledRate) } }) as Growth,
+    );
   });
-  return whole.samples(count).map((sheet, at) => {
-    const growing = growingOf({ growth: growth?.[at], qpsGrowth: qpsGrowth?.[at] }, sheet);
-    return { ...demand, works: worksOf({ subject, sheet, whole, growing }, ofCpu?.[at] ?? sheet) };
+  return fullSheet.samples(count).map((sheet, index) => {
+    const growing = growthFactorsOf({ growth: dataGrowths?.[index], qpsGrowth: qpsGrowths?.[index] }, sheet);
+    return {
+      ...demand,
+      works: worksOf({ subject, sheet, fullSheet, growing }, cpuSamples?.[index] ?? sheet),
+    };
   });
 }
 
 /**
- * Returns the physical sheet for a textbook plan with measured CPUs. The textbook has no formulas for measurements,
- * which take priority.
+ * Returns the sheet of the physical profile if the plan uses the textbook profile but has measured CPU use.
+ * Measurements take priority, and only the physical formulas can use them.
  */
 function measuredSheet(subject: Subject, profile: Profile, sampling: Sampling): Sheet | undefined {
   const { plan } = subject;
@@ -76,7 +89,8 @@ function measuredSheet(subject: Subject, profile: Profile, sampling: Sampling): 
     : undefined;
 }
 
-function worksOf(source: Source, cpuSheet: Values): Work[] {
+/** Returns all works. Those for the CPU of TiDB, TiKV and PD take their values from `cpuSheet`. */
+function worksOf(source: WorkSource, cpuSheet: Values): Work[] {
   const { subject } = source;
   return [
     ...(subject.workload.knowsData ? dataWorks(source) : []),
@@ -93,126 +107,155 @@ function worksOf(source: Source, cpuSheet: Values): Work[] {
   ].filter(({ component }) => component !== 'tidb' || !subject.isTikvAlone);
 }
 
-function dataWorks(source: Source): Work[] {
+/** Returns TiKV's works for disk space and for the number of Regions. */
+function dataWorks(source: WorkSource): Work[] {
   const {
     sheet,
     subject: { stores, replicas, copies, measured },
   } = source;
-  // Measurements cover the copies that exist, but the formulas count all copies that the rules ask for.
-  const peers = {
+  // The number of copies that an amount covers depends on its origin. A measured amount covers the copies that exist
+  // (`copies`), and a computed amount covers all copies that the rules ask for (`replicas`).
+  const peerOptions: WorkOptions = {
     grows: 'data',
-    copied: 1,
+    shareByCopies: 1,
     limit: 1,
     factor: stores,
     copies: measured.peers === undefined ? replicas : copies,
-  } as const;
+  };
   return [
     ...work(source, 'tikv', 'disk-space', sheet.value('stored_copies'), {
       perNode: sheet.value('raft_log') ?? exactly(0),
       copies: measured.usedBytes === undefined ? replicas : copies,
-      ...diskSpace(source, 'store_disk'),
+      ...diskSpaceOptions(source, 'store_disk'),
     }),
     ...work(source, 'tikv', 'regions', sheet.value('peers_per_store'), {
-      usual: sheet.value('peers_most')?.mid,
-      ...peers,
+      typicalCapacity: sheet.value('peers_most')?.mid,
+      ...peerOptions,
     }),
   ];
 }
 
 /** Returns how fast the stores must write to meet `objectives.restore`. A restore writes every copy. */
-function restoreWorks(source: Source): Work[] {
+function restoreWorks(source: WorkSource): Work[] {
   const { sheet, subject } = source;
   const goalMs = subject.plan?.objectives.restore?.value.mid;
   if (goalMs === undefined) return [];
-  const snapshot = sheet.value('snapshot_today');
+  const snapshotBytes = sheet.value('snapshot_today');
   const seconds = goalMs / 1000 - (sheet.value('restore_start')?.mid ?? 0);
-  const most = sheet.value('restore_speed_most')?.mid ?? 0;
-  // No number of stores restores faster than `most`. If even that speed misses the goal today, no store is worth
-  // ordering.
-  if (snapshot === undefined || snapshot.mid >= most * seconds) return [];
-  const rate = lazily((end) => snapshot[end] / seconds);
-  const usual = sheet.value('restore_speed')?.mid;
-  return work(source, 'tikv', 'restore', rate, { grows: 'data', copied: 1, limit: 1, usual }).map((one) => ({
-    ...one,
-    amount: (outlook, stores) => Math.min(most, one.amount(outlook, stores)),
+  const maxSpeed = sheet.value('restore_speed_most')?.mid ?? 0;
+  // No number of stores restores faster than `maxSpeed`. If even that speed misses the goal today, more stores cannot
+  // help, so there is no work.
+  if (snapshotBytes === undefined || snapshotBytes.mid >= maxSpeed * seconds) return [];
+  const rate = lazyInterval((end) => snapshotBytes[end] / seconds);
+  const storeSpeed = sheet.value('restore_speed')?.mid;
+  return work(source, 'tikv', 'restore', rate, {
+    grows: 'data',
+    shareByCopies: 1,
+    limit: 1,
+    typicalCapacity: storeSpeed,
+  }).map((restoreWork) => ({
+    ...restoreWork,
+    amount: (outlook, stores) => Math.min(maxSpeed, restoreWork.amount(outlook, stores)),
   }));
 }
 
-function cpuWorks(source: Source): Work[] {
+function cpuWorks(source: WorkSource): Work[] {
   const {
     sheet,
     subject: { plan, copies, observedOn },
   } = source;
   const mid = (name: string) => sheet.value(name)?.mid ?? 0;
-  // The physical formulas include the CPU reserve. The textbook's QPS for a server uses the whole CPU.
-  const busy = sheet.value('cpu_limit')?.mid;
-  const cpu = (role: SizedRole, measured?: Planned<'share'>) => ({
-    factor: busy ?? 1,
-    limit: busy ?? busyShare,
-    usual: mid(`${role}_node_cores`),
-    isUsualAssumed: measured === undefined,
-    costOn:
-      busy === undefined || measured !== undefined
+  // The physical formulas divide the cores by `cpu_limit` to leave a reserve. `factor` undoes that division, because
+  // a work has its own `limit`. The textbook profile has no `cpu_limit`: its QPS for a server uses the whole CPU.
+  const cpuLimit = sheet.value('cpu_limit')?.mid;
+  const cpuOptions = (role: SizedRole, measured?: Planned<'share'>): WorkOptions => ({
+    factor: cpuLimit ?? 1,
+    limit: cpuLimit ?? busyShare,
+    typicalCapacity: mid(`${role}_node_cores`),
+    isCapacityAssumed: measured === undefined,
+    costFactorOn:
+      cpuLimit === undefined || measured !== undefined
         ? undefined
         : costByCores(plan, role, mid(`${role}_node_cores`)),
   });
-  const tidb = cpu('tidb', plan?.observed.tidbCpu);
-  const writes = mid('write_share') * mid('tikv_write_cost');
-  const reads = (mid('point_share') + mid('range_share') + mid('read_share')) * mid('tikv_read_cost');
+  const tidbOptions = cpuOptions('tidb', plan?.observed.tidbCpu);
+  const writeCost = mid('write_share') * mid('tikv_write_cost');
+  const readCost = (mid('point_share') + mid('range_share') + mid('read_share')) * mid('tikv_read_cost');
   return [
     ...work(source, 'tidb', 'cpu', sheet.value('tidb_servers_for_load'), {
-      ...tidb,
-      factor: tidb.factor * tidb.usual,
+      ...tidbOptions,
+      factor: (cpuLimit ?? 1) * mid('tidb_node_cores'),
     }),
     ...work(source, 'tikv', 'cpu', sheet.value('tikv_cores_needed'), {
-      copied: writes / (writes + reads || 1),
+      shareByCopies: writeCost / (writeCost + readCost || 1),
+      // After a change, a measured CPU use still covers the copies of the cluster on which it was measured.
       copies: (plan?.observed.tikvCpu && observedOn?.copies) ?? copies,
-      ...cpu('tikv', plan?.observed.tikvCpu),
+      ...cpuOptions('tikv', plan?.observed.tikvCpu),
     }),
-    ...work(source, 'pd', 'cpu', sheet.value('pd_cores_needed'), { ...cpu('pd'), usual: undefined }),
-    ...work(source, 'pd', 'timestamps', sheet.value('pd_tso_use'), { limit: 1, usual: 1 }),
+    ...work(source, 'pd', 'cpu', sheet.value('pd_cores_needed'), {
+      ...cpuOptions('pd'),
+      typicalCapacity: undefined,
+    }),
+    ...work(source, 'pd', 'timestamps', sheet.value('pd_tso_use'), { limit: 1, typicalCapacity: 1 }),
   ];
 }
 
 /**
- * Returns the factor on a query's cost by a node's cores. The formulas use the median node, and small nodes do less
- * with each core. Each node has its own factor, so new machines do not change the cost on the others. Returns
- * undefined if the plan overrides a cost formula.
+ * Returns a function from a node's cores to the factor on a query's cost on that node. The formulas assume a node
+ * with `medianCores`, but a smaller node does less with each core. Each node has its own factor, so new machines do
+ * not change the cost on the existing ones. Returns undefined for PD, or if the plan overrides a cost formula.
  */
-function costByCores(plan: Subject['plan'], role: SizedRole, usual: number): Work['costOn'] {
-  const replaced = ['cost', 'cores_modelled', 'cores_needed', 'servers_for_load'].map(
+function costByCores(plan: Subject['plan'], role: SizedRole, medianCores: number): Work['costFactorOn'] {
+  const costFormulas = ['cost', 'cores_modelled', 'cores_needed', 'servers_for_load'].map(
     (name) => `${role}_${name}`,
   );
-  if (role === 'pd' || plan?.formulas.some(({ name }) => replaced.includes(name))) return undefined;
+  if (role === 'pd' || plan?.formulas.some(({ name }) => costFormulas.includes(name))) return undefined;
   const { idleCores } = calibration.coefficients;
-  return (cores) => (1 + idleCores / cores) / (1 + idleCores / usual);
+  return (cores) => (1 + idleCores / cores) / (1 + idleCores / medianCores);
 }
 
-function trafficWorks(source: Source): Work[] {
+/**
+ * Returns the works for the network, the connections and the speed of disks. A resource has no work if a node's
+ * capacity for it is unknown.
+ */
+function trafficWorks(source: WorkSource): Work[] {
   const { sheet } = source;
-  const limited = (component: Component, resource: Resource, total: string, ofNode: string) => {
-    const usual = sheet.value(ofNode)?.mid;
-    return usual === undefined ? [] : work(source, component, resource, sheet.value(total), { usual });
+  const workIfLimited = (
+    component: Component,
+    resource: Resource,
+    totalFormula: string,
+    capacityFormula: string,
+  ) => {
+    const nodeCapacity = sheet.value(capacityFormula)?.mid;
+    return nodeCapacity === undefined
+      ? []
+      : work(source, component, resource, sheet.value(totalFormula), { typicalCapacity: nodeCapacity });
   };
   return [
-    ...limited('tidb', 'network', 'tidb_traffic', 'machine_bandwidth'),
-    ...limited('tidb', 'connections', 'connections', 'tidb_connection_limit'),
-    ...limited('tikv', 'network', 'tikv_traffic', 'machine_bandwidth'),
+    ...workIfLimited('tidb', 'network', 'tidb_traffic', 'machine_bandwidth'),
+    ...workIfLimited('tidb', 'connections', 'connections', 'tidb_connection_limit'),
+    ...workIfLimited('tikv', 'network', 'tikv_traffic', 'machine_bandwidth'),
     ...speedWorks(source, sheet.value('tikv_disk_iops')?.mid, sheet.value('tikv_disk_bandwidth')?.mid),
   ];
 }
 
 /** Returns the works that the load would put on disks with this speed. */
 export function diskSpeedWorks(demand: Demand, { iops, bandwidth }: DiskSpeed): Work[] {
-  return speedWorks({ ...demand, whole: demand.sheet }, iops, bandwidth).reverse();
+  return speedWorks({ ...demand, fullSheet: demand.sheet }, iops, bandwidth).reverse();
 }
 
-function speedWorks(source: Source, iops: number | undefined, bandwidth: number | undefined): Work[] {
-  const onDisks = (resource: Resource, total: string, usual: number | undefined, perRead: number) =>
-    usual === undefined
+/** Returns the works for the IOPS and the bandwidth of TiKV's disks. An unknown speed has no work. */
+function speedWorks(source: WorkSource, iops: number | undefined, bandwidth: number | undefined): Work[] {
+  const onDisks = (
+    resource: Resource,
+    formula: string,
+    diskCapacity: number | undefined,
+    costPerRead: number,
+  ) =>
+    diskCapacity === undefined
       ? []
-      : work(source, 'tikv', resource, source.sheet.value(total), { usual }).map((one) =>
-          diskWork(source, one, total, perRead),
+      : work(source, 'tikv', resource, source.sheet.value(formula), { typicalCapacity: diskCapacity }).map(
+          (diskWork) => scaledByStoreCount(source, diskWork, formula, costPerRead),
         );
   return [
     ...onDisks('iops', 'disk_operations', iops, 1),
@@ -220,69 +263,95 @@ function speedWorks(source: Source, iops: number | undefined, bandwidth: number 
   ];
 }
 
+/** The bytes that RocksDB reads from the disk for one block. */
 const blockBytes = 32 * 1024;
 
-/** A cache of factors by formula and number of stores. All samples of a sheet share the factors of its middle estimate. */
-const diskFactorsOf = remembered((_: Sheet) => new Map<string, Map<number, number>>());
+/**
+ * Caches the factors of `scaledByStoreCount`, by formula and number of stores. All samples of a sheet share the
+ * factors of its middle estimate.
+ */
+const diskFactorCache = remembered((_: Sheet) => new Map<string, Map<number, number>>());
 
-/** Makes a disk work depend on the number of stores, because more stores have more block cache and fewer LSM levels each. */
-function diskWork({ subject, sheet, whole }: Source, today: Work, formula: string, perRead: number): Work {
+/**
+ * Makes a disk work depend on the number of stores, because more stores have more block cache and fewer LSM levels
+ * each. `costPerRead` is what one disk read adds to `formula`: one operation, or the bytes of a block.
+ */
+function scaledByStoreCount(
+  { subject, sheet, fullSheet }: WorkSource,
+  baseWork: Work,
+  formula: string,
+  costPerRead: number,
+): Work {
   const total = sheet.value(formula)?.mid ?? 1;
-  const factors = cached(diskFactorsOf(whole), formula, () => new Map([[subject.stores, 1]]));
+  const factors = cached(diskFactorCache(fullSheet), formula, () => new Map([[subject.stores, 1]]));
   const factorFor = (stores: number) => {
-    const middle = whole.value(formula)?.mid ?? 1;
+    const middle = fullSheet.value(formula)?.mid ?? 1;
     const blockCacheBytes = (subject.blockCacheBytes * stores) / subject.stores;
     const { given } = storageInputs({ ...subject, stores, blockCacheBytes });
-    return (whole.with(given).value(formula)?.mid ?? middle) / middle;
+    return (fullSheet.with(given).value(formula)?.mid ?? middle) / middle;
   };
   return {
-    ...today,
+    ...baseWork,
     amount: (outlook, stores) =>
-      today.amount(outlook, stores) * cached(factors, Math.max(1, stores), factorFor),
-    copied: Math.max(0, 1 - ((sheet.value('disk_reads')?.mid ?? 0) * perRead) / total),
+      baseWork.amount(outlook, stores) * cached(factors, Math.max(1, stores), factorFor),
+    // The reads are divided among the stores by their queries, and all other disk load by their copies.
+    shareByCopies: Math.max(0, 1 - ((sheet.value('disk_reads')?.mid ?? 0) * costPerRead) / total),
     copies: subject.replicas,
   };
 }
 
-function companionWorks(source: Source): Work[] {
+function companionWorks(source: WorkSource): Work[] {
   const { sheet, subject } = source;
-  const cpu = (role: CompanionRole, cores: string, factor: number) => {
-    const usual = sheet.value(`${role}_node_cores`)?.mid;
-    return work(source, role, 'cpu', sheet.value(cores), { factor, usual, isUsualAssumed: true });
+  const cpu = (role: CompanionRole, coresFormula: string, factor: number) => {
+    const nodeCores = sheet.value(`${role}_node_cores`)?.mid;
+    return work(source, role, 'cpu', sheet.value(coresFormula), {
+      factor,
+      typicalCapacity: nodeCores,
+      isCapacityAssumed: true,
+    });
   };
-  const line = sheet.value('machine_bandwidth')?.mid;
-  const network = (role: CompanionRole, traffic: string) =>
-    line === undefined ? [] : work(source, role, 'network', sheet.value(traffic), { usual: line });
+  const bandwidth = sheet.value('machine_bandwidth')?.mid;
+  const network = (role: CompanionRole, trafficFormula: string) =>
+    bandwidth === undefined
+      ? []
+      : work(source, role, 'network', sheet.value(trafficFormula), { typicalCapacity: bandwidth });
   return [
-    ...(isLoaded(subject, 'tiproxy')
+    ...(carriesLoad(subject, 'tiproxy')
       ? [...cpu('tiproxy', 'tiproxy_cores_busy', 1), ...network('tiproxy', 'tidb_traffic')]
       : []),
-    ...(isLoaded(subject, 'ticdc')
+    ...(carriesLoad(subject, 'ticdc')
       ? [...cpu('ticdc', 'ticdc_cores_needed', busyShare), ...network('ticdc', 'changefeed_traffic')]
       : []),
   ];
 }
 
 /**
- * Returns a memory work for every component, because caches use memory under any load. The machine's pool accounts
- * for the caches.
+ * Returns a memory work for every component, even without load, because caches always use memory. The amount leaves
+ * the caches out, because the capacity model counts them for each machine.
  */
-function memoryWorks(source: Source): Work[] {
+function memoryWorks(source: WorkSource): Work[] {
   const { sheet, subject } = source;
   return [...memoryLoadsByComponent(subject)].map(([component, loads]): Work => {
-    const parts = loads.flatMap(({ memory, factor, grows, copies }) => {
-      const today = memory === undefined ? undefined : sheet.value(memory);
-      const copied = copies === undefined ? 0 : 1;
+    const parts = loads.flatMap(({ memoryFormula, factor, grows, copies }) => {
+      const today = memoryFormula === undefined ? undefined : sheet.value(memoryFormula);
+      const shareByCopies = copies === undefined ? 0 : 1;
       return work(source, component, 'memory', today, {
         limit: 1,
-        copied,
+        shareByCopies,
         copies: copies ?? 1,
         factor,
         grows,
       });
     });
-    const idle = { component, amount: () => 0, limit: 1, copied: 0, copies: 1, usual: undefined };
-    return workOfParts(parts, subject)[0] ?? { resource: 'memory', ...idle };
+    const zeroLoad: Omit<Work, 'resource'> = {
+      component,
+      amount: () => 0,
+      limit: 1,
+      shareByCopies: 0,
+      copies: 1,
+      typicalCapacity: undefined,
+    };
+    return workOfParts(parts, subject)[0] ?? { resource: 'memory', ...zeroLoad };
   });
 }
 

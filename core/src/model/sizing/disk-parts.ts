@@ -1,26 +1,27 @@
-/** Computes each store's part of its disk, so that a disk that several stores share counts once. */
+/** Divides a disk that several stores share among them, so that it counts only once. */
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { disksOf } from '../../input/cluster/shared-disks';
+import { diskIndexesOf } from '../../input/cluster/shared-disks';
 
 /**
- * Returns a function that gives a store's bytes, or undefined for an unknown disk. A plan's disks are already
- * divided, but each store reports the whole disk to PD.
+ * Returns a function that gives the bytes of disk that belong to a store, or undefined if the disk is unknown. Only
+ * the sizes from a dump need dividing, because each store reports the whole disk to PD. The sizes from a plan are
+ * already divided.
  */
-export function diskParts({
+export function diskBytesReader({
   instances,
   running,
 }: Pick<Cluster, 'instances' | 'running'>): (store: Instance) => number | undefined {
-  const stated = ({ resources }: Instance) => resources.diskBytes?.value;
-  if (running === undefined) return stated;
+  const statedBytes = ({ resources }: Instance) => resources.diskBytes?.value;
+  if (running === undefined) return statedBytes;
   const stores = instances.filter(({ role }) => role === 'tikv' || role === 'tiflash');
-  const disks = disksOf(stores, (store) => running.storeOf.get(store));
-  const sharing = new Map<number, number>();
-  for (const disk of disks) sharing.set(disk, (sharing.get(disk) ?? 0) + 1);
-  const parts = new Map<Instance, number>();
-  stores.forEach((store, at) => {
-    const count = sharing.get(disks[at] ?? at) ?? 1;
-    const whole = running.storeOf.get(store)?.capacityBytes?.value;
-    if (count > 1 && whole !== undefined) parts.set(store, whole / count);
+  const diskIds = diskIndexesOf(stores, (store) => running.storeOf.get(store));
+  const storeCountByDisk = new Map<number, number>();
+  for (const disk of diskIds) storeCountByDisk.set(disk, (storeCountByDisk.get(disk) ?? 0) + 1);
+  const dividedBytes = new Map<Instance, number>();
+  stores.forEach((store, index) => {
+    const count = storeCountByDisk.get(diskIds[index] ?? index) ?? 1;
+    const capacityBytes = running.storeOf.get(store)?.capacityBytes?.value;
+    if (count > 1 && capacityBytes !== undefined) dividedBytes.set(store, capacityBytes / count);
   });
-  return (store) => parts.get(store) ?? stated(store);
+  return (store) => dividedBytes.get(store) ?? statedBytes(store);
 }

@@ -19,43 +19,47 @@ export interface Domains {
 }
 
 /**
- * Groups the stores by `level`, or by the widest location label above the machine. Falls back to machines if a store
- * lacks that label, because PD then cannot reliably keep copies apart by it.
+ * Groups the stores by `level`, which defaults to the widest location label above the machine. If a store lacks that
+ * label, PD cannot reliably keep copies apart by it, so the stores are grouped by machine instead.
  */
 export function domainsOf(cluster: Cluster, level?: string): Domains {
   const levels = cluster.replication.locationLabels.value;
-  const wanted = level ?? levels.find((name) => !isMachineLevel(name));
-  const index = levels.findIndex((name) => name.toLowerCase() === wanted?.toLowerCase());
-  const where = instanceLocations(cluster);
+  const levelName = level ?? levels.find((name) => !isMachineLevel(name));
+  const levelIndex = levels.findIndex((name) => name.toLowerCase() === levelName?.toLowerCase());
+  const locations = instanceLocations(cluster);
 
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
-  const domainValue = (store: Instance) => where.get(store)?.location[index];
-  const labelled = index >= 0 && stores.every((store) => domainValue(store) !== undefined);
-  const machineOf = (store: Instance) => where.get(store)?.machine ?? store.id;
+  const domainValue = (store: Instance) => locations.get(store)?.location[levelIndex];
+  const areAllLabelled = levelIndex >= 0 && stores.every((store) => domainValue(store) !== undefined);
+  const machineOf = (store: Instance) => locations.get(store)?.machine ?? store.id;
   const byDomain = groupBy(stores, (store) =>
-    labelled ? `${levels[index]}=${domainValue(store)}` : `machine=${machineOf(store)}`,
+    areAllLabelled ? `${levels[levelIndex]}=${domainValue(store)}` : `machine=${machineOf(store)}`,
   );
   return {
-    level: labelled ? levels[index] : undefined,
-    domains: [...byDomain].map(([path, own]) => ({ path, machines: [...groupBy(own, machineOf).values()] })),
+    level: areAllLabelled ? levels[levelIndex] : undefined,
+    domains: [...byDomain].map(([path, domainStores]) => ({
+      path,
+      machines: [...groupBy(domainStores, machineOf).values()],
+    })),
   };
 }
 
-/** The domains that count for failures, and whether a whole one of them may fail. */
+/** The failure domains against which sizing plans for failures. */
 export interface WantedDomains {
   readonly domains: Domains;
-  readonly survives: boolean;
+  /** True if the cluster must survive the loss of a whole domain, and not only of a machine. */
+  readonly mustSurviveDomain: boolean;
 }
 
 /**
- * Returns the domains of `objectives.survive` if it names a level above the machine with at least two domains, or
- * else `widest`.
+ * Returns the domains of the level that `objectives.survive` names, if that level is above the machine and has at
+ * least two domains. Otherwise it returns the `widest` domains, with `mustSurviveDomain` set to false.
  */
 export function wantedDomains(cluster: Cluster, plan: Plan | undefined, widest: Domains): WantedDomains {
   const objective = plan?.objectives.survive;
-  if (objective?.unit !== 'domain') return { domains: widest, survives: false };
+  if (objective?.unit !== 'domain') return { domains: widest, mustSurviveDomain: false };
   const level = objective.value;
   const domains = domainsOf(cluster, level);
-  const isLevel = domains.level?.toLowerCase() === level.toLowerCase() && domains.domains.length >= 2;
-  return isLevel ? { domains, survives: true } : { domains: widest, survives: false };
+  const isUsableLevel = domains.level?.toLowerCase() === level.toLowerCase() && domains.domains.length >= 2;
+  return isUsableLevel ? { domains, mustSurviveDomain: true } : { domains: widest, mustSurviveDomain: false };
 }

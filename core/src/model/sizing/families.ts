@@ -1,4 +1,7 @@
-/** Decides whether sizes are printed in GB or GiB, following the units that the user writes. */
+/**
+ * Decides whether sizes are printed in decimal units (GB) or binary units (GiB), following what the user writes. Each
+ * of the two is called a family.
+ */
 
 import type { ByteFamily } from '../../base/units/unit';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -13,20 +16,20 @@ export interface Families {
 }
 
 /**
- * Returns the units of the plan's data, or else of its disks and memory. Sizes in a topology (`16G` in systemd,
- * `500Gi` in Kubernetes) count as binary.
+ * Returns the families in which the plan writes its sizes. If only the topology gives a size (`16G` in systemd,
+ * `500Gi` in Kubernetes), the family is binary. The data falls back to the family of the disks.
  */
 export function familiesOf(cluster: Cluster, plan: Plan | undefined): Families {
   const machines = plan === undefined ? [] : [...plan.hosts.values(), ...plan.hardware.values()];
-  const stated = (what: 'diskBytes' | 'memoryBytes') =>
+  const isInTopology = (resource: 'diskBytes' | 'memoryBytes') =>
     cluster.instances.some(({ resources }) => {
-      const origin = resources[what]?.origin;
+      const origin = resources[resource]?.origin;
       return origin !== undefined && origin !== 'plan';
     });
-  const [disk = stated('diskBytes') ? 'binary' : 'decimal'] = machines.flatMap(({ disks }) =>
+  const [disk = isInTopology('diskBytes') ? 'binary' : 'decimal'] = machines.flatMap(({ disks }) =>
     disks.flatMap(({ size }) => size?.value.family ?? []),
   );
-  const [memory = stated('memoryBytes') ? 'binary' : 'decimal'] = machines.flatMap(
+  const [memory = isInTopology('memoryBytes') ? 'binary' : 'decimal'] = machines.flatMap(
     (machine) => machine.memory?.value.family ?? [],
   );
   return { data: plan?.workload.data?.value.family ?? disk, disk, memory };

@@ -1,4 +1,4 @@
-/** Wraps the values that the formulas take from the files. */
+/** Wraps the given values: the inputs that the formulas take from the files, each with its source. */
 
 import type { Message, Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -7,12 +7,13 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { sources } from './assumptions';
 
 export interface Inputs {
+  /** The values, each with its name in the formulas. */
   readonly given: readonly (readonly [string, GivenValue])[];
   readonly assumptions: readonly Message[];
 }
 
 /** Returns a number or a range in base units, together with its source. */
-export function value(number: number | Interval, source: Template): GivenValue {
+export function givenValue(number: number | Interval, source: Template): GivenValue {
   return { value: typeof number === 'number' ? exactly(number) : number, source };
 }
 

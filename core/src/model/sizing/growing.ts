@@ -4,13 +4,14 @@ import type { Interval } from '../../base/units/quantity';
 import type { Values } from '../../engines/formula/sheet';
 import type { Planned } from '../../input/formats/plan/plan';
 
+/** One of the three estimates of an uncertain value: `low`, `mid` or `high`. */
 export type End = keyof Interval;
 
 /** The quantities that grow independently: the data and the queries. */
-export type Grower = 'data' | 'queries';
+export type GrowingQuantity = 'data' | 'queries';
 
 /** The growth factor of each quantity, by month and by end of the range. Today's factor is 1. */
-export type Growing = Readonly<Record<Grower, (month: number, end: End) => number>>;
+export type GrowthFactors = Readonly<Record<GrowingQuantity, (month: number, end: End) => number>>;
 
 interface Rates {
   readonly growth?: Growth | undefined;
@@ -18,12 +19,14 @@ interface Rates {
 }
 
 /** Returns the growth factors for the plan's `workload.growth` and `workload.qpsGrowth`. */
-export function growingOf({ growth, qpsGrowth }: Rates, sheet: Values): Growing {
+export function growthFactorsOf({ growth, qpsGrowth }: Rates, sheet: Values): GrowthFactors {
   const data = sheet.value('data');
   return {
     data: (month, end) => {
-      const now = data?.[end] ?? 0;
-      return growth === undefined || now <= 0 ? 1 : dataAfter(now, month, growth, end) / now;
+      const dataToday = data?.[end] ?? 0;
+      return growth === undefined || dataToday <= 0
+        ? 1
+        : dataAfter(dataToday, month, growth, end) / dataToday;
     },
     queries: (month, end) => (qpsGrowth === undefined ? 1 : dataAfter(1, month, qpsGrowth, end)),
   };
@@ -33,22 +36,32 @@ export function growingOf({ growth, qpsGrowth }: Rates, sheet: Values): Growing 
  * Returns one end of an amount's range after some months. The amount and its growth are independently uncertain, so
  * their errors add in quadrature: both at their 90th percentile would be far rarer than one case in ten.
  */
-export function grown(amount: Interval, growth: Growing[Grower], month: number, end: End): number {
+export function amountAfterGrowth(
+  amount: Interval,
+  growth: GrowthFactors[GrowingQuantity],
+  month: number,
+  end: End,
+): number {
   const factor = growth(month, 'mid');
   if (end === 'mid') return amount.mid * factor;
-  const [ofAmount, ofGrowth] = [Math.log(amount[end] / amount.mid), Math.log(growth(month, end) / factor)];
-  if (!(ofAmount * ofGrowth > 0)) return amount[end] * growth(month, end);
-  return amount.mid * factor * Math.exp(Math.sign(ofAmount) * Math.hypot(ofAmount, ofGrowth));
+  const [amountError, growthError] = [
+    Math.log(amount[end] / amount.mid),
+    Math.log(growth(month, end) / factor),
+  ];
+  // If an error is 0 or not a number, or the two have opposite signs, the plain product applies.
+  if (!(amountError * growthError > 0)) return amount[end] * growth(month, end);
+  return amount.mid * factor * Math.exp(Math.sign(amountError) * Math.hypot(amountError, growthError));
 }
 
 const monthsOfYear = 12;
 const secondsOfMonth = (365 * 86_400) / monthsOfYear;
 
+/** A growth as the plan gives it: a fraction a year, or bytes a second. */
 export type Growth = Planned<'growth'> | Planned<'byteRate'>;
 
 /**
- * Returns the months until `data` reaches `limit`: infinity if it never does, and 0 if it already has. A yearly rate
- * is compounded, and bytes a second are added.
+ * Returns the months until `data` reaches `limit`: infinity if it never does, and 0 if it already has. Growth in
+ * percent a year is exponential, and growth in bytes a second is linear.
  */
 export function monthsUntil(data: number, limit: number, growth: Growth, end: End): number {
   if (data >= limit) return 0;

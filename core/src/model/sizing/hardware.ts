@@ -1,4 +1,4 @@
-/** Summarises the machines of each role, as far as the plan and the topology give them. */
+/** Summarises the hardware of each role, as far as the plan and the topology give it. Such a summary is called a shape. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -7,22 +7,29 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { machineOf } from './components';
 import { coresOf } from './core-pools';
-import { diskParts } from './disk-parts';
+import { diskBytesReader } from './disk-parts';
 
 /** The hardware of a typical node of a role, in bytes and cores. A value is undefined if no file gives it. */
 export interface StatedShape {
+  /** The number of nodes of the role. */
   readonly count: number;
-  /** The total cores of the role, as a number of nodes with `cpuCores` each. */
-  readonly usualNodes: number;
+  /**
+   * The number of typical nodes that have as many cores as all nodes of the role: the total cores divided by
+   * `cpuCores`. It equals `count` if all nodes are equal.
+   */
+  readonly equivalentNodes: number;
   readonly cpuCores: number | undefined;
   readonly memoryBytes: number | undefined;
-  /** A Pod's requests, or 0 without a request. A machine that is assumed for the Pod is at least this large. */
+  /**
+   * The median resource requests of the role's Pods, or 0 without a request. If a Pod's hardware must be assumed, it
+   * is at least this large.
+   */
   readonly requested: { readonly cpuCores: number; readonly memoryBytes: number };
   readonly diskBytes: number | undefined;
   readonly diskIops: number | undefined;
   readonly diskBytesPerSecond: number | undefined;
   /** True if any of these values comes from the plan, and not from the topology. */
-  readonly planned: boolean;
+  readonly isFromPlan: boolean;
 }
 
 /** Returns the number of nodes and the median hardware of each role. */
@@ -30,29 +37,32 @@ export function statedShapes(
   cluster: Cluster,
   plan: Plan | undefined,
 ): Readonly<Record<SizedRole, StatedShape>> {
-  const diskOf = diskParts(cluster);
+  const diskOf = diskBytesReader(cluster);
   const shapeOf = (role: SizedRole): StatedShape => {
     const nodes = cluster.instances.filter((instance) => instance.role === role);
-    const planned =
+    // A role without nodes takes its hardware from the plan.
+    const plannedHardware =
       nodes.length > 0 ? undefined : (plan?.hardware.get(role) ?? plan?.hardware.get('default'));
     const cores = coresOf(nodes);
-    const cpuCores = median(cores) ?? planned?.cpu?.value.mid;
+    const cpuCores = median(cores) ?? plannedHardware?.cpu?.value.mid;
 
     return {
       count: nodes.length,
-      usualNodes: cpuCores ? sum(cores.map((own = cpuCores) => own / cpuCores)) : nodes.length,
+      equivalentNodes: cpuCores
+        ? sum(cores.map((nodeCores = cpuCores) => nodeCores / cpuCores))
+        : nodes.length,
       requested: {
         cpuCores: median(nodes.map(({ resources }) => resources.requestedCores?.value)) ?? 0,
         memoryBytes: median(nodes.map(({ resources }) => resources.requestedMemoryBytes?.value)) ?? 0,
       },
-      planned:
-        planned !== undefined ||
+      isFromPlan:
+        plannedHardware !== undefined ||
         nodes.some(({ resources: { cpuCores, memoryBytes, diskBytes } }) =>
           [cpuCores, memoryBytes, diskBytes].some((stated) => stated?.origin === 'plan'),
         ),
       cpuCores,
-      memoryBytes: median(memoryOf(nodes)) ?? planned?.memory?.value.mid,
-      diskBytes: median(nodes.map(diskOf)) ?? planned?.disks[0]?.size?.value.mid,
+      memoryBytes: median(memoryOf(nodes)) ?? plannedHardware?.memory?.value.mid,
+      diskBytes: median(nodes.map(diskOf)) ?? plannedHardware?.disks[0]?.size?.value.mid,
       diskIops: median(nodes.map(({ resources }) => resources.diskIops?.value)),
       diskBytesPerSecond: median(nodes.map(({ resources }) => resources.diskBytesPerSecond?.value)),
     };
@@ -69,20 +79,20 @@ export function statedShapes(
 }
 
 /**
- * Returns the memory of each node in bytes. A machine's memory is divided among the nodes on it, and a limit applies
- * to one node.
+ * Returns the memory of each node in bytes. Memory from the plan is that of the machine, so it is divided among the
+ * nodes on it. Any other value is a limit on one node.
  */
 export function memoryOf(nodes: readonly Instance[]): (number | undefined)[] {
-  const onMachine = groupBy(nodes, machineOf);
+  const nodesByMachine = groupBy(nodes, machineOf);
   return nodes.map((node) => {
     const memory = node.resources.memoryBytes;
-    const users = memory?.origin === 'plan' ? onMachine.get(machineOf(node))?.length : 1;
-    return memory && memory.value / (users ?? 1);
+    const sharerCount = memory?.origin === 'plan' ? nodesByMachine.get(machineOf(node))?.length : 1;
+    return memory && memory.value / (sharerCount ?? 1);
   });
 }
 
 /** Returns the lower median of the known values. */
 export function median(values: readonly (number | undefined)[]): number | undefined {
-  const known = values.filter((value) => value !== undefined).sort((a, b) => a - b);
-  return known[(known.length - 1) >> 1];
+  const sorted = values.filter((value) => value !== undefined).sort((a, b) => a - b);
+  return sorted[(sorted.length - 1) >> 1];
 }

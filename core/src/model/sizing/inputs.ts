@@ -1,4 +1,7 @@
-/** Collects the inputs of the formulas from the topology and the plan. */
+/**
+ * Collects the inputs of the formulas from the topology and the plan. Each input has the name that the formulas use,
+ * a value, and the source that a derivation shows for it.
+ */
 
 import { advisedShapes, isCompanion, shapeSource, sizedRoles } from '../../base/facts/hardware';
 import { roleName } from '../../base/facts/roles';
@@ -10,13 +13,13 @@ import { printFigure } from '../../engines/formula/derivation';
 import type { GivenValue } from '../../engines/formula/sheet';
 import { isWithinZone, rankOf } from '../../input/cluster/level-names';
 import { instanceLocations } from '../../input/cluster/location';
-import { assumed, sources } from './assumptions';
+import { assumptionTexts, sources } from './assumptions';
 import { backupInputs } from './backups/inputs';
-import { isLoaded } from './companions';
+import { carriesLoad } from './companions';
 import { meanConnectionLimit } from './connections';
-import { type Inputs, value } from './given';
+import { givenValue, type Inputs } from './given';
 import type { StatedShape } from './hardware';
-import { add, scaled } from './intervals';
+import { scaled, sumIntervals } from './intervals';
 import { roundTripInputs } from './round-trips';
 import { storageInputs } from './storage-inputs';
 import type { Subject } from './subject';
@@ -24,7 +27,7 @@ import type { Subject } from './subject';
 export function inputsOf(subject: Subject, profile: Profile): Inputs {
   const nodes = nodeInputs(subject, profile);
   const storage = storageInputs(subject);
-  const line = subject.plan?.network.bandwidth?.value;
+  const bandwidth = subject.plan?.network.bandwidth?.value;
 
   return {
     given: [
@@ -33,7 +36,9 @@ export function inputsOf(subject: Subject, profile: Profile): Inputs {
       ...nodes.given,
       ...survivalInputs(subject),
       ...storage.given,
-      ...(line === undefined ? [] : [['machine_bandwidth', value(line, sources.plan)] as const]),
+      ...(bandwidth === undefined
+        ? []
+        : [['machine_bandwidth', givenValue(bandwidth, sources.plan)] as const]),
       ...connectionInputs(subject),
       ...roundTripInputs(subject),
       ...priceInputs(subject),
@@ -48,120 +53,150 @@ function clusterInputs(subject: Subject): [string, GivenValue][] {
   const { cluster, plan, stores, replicas, regionBytes, shapes } = subject;
   const { replication } = cluster;
   const headroom = plan?.objectives.headroom?.value;
-  const written = replication.maxReplicas.origin === 'default' ? sources.pd : sources.topology;
+  const maxReplicasSource = replication.maxReplicas.origin === 'default' ? sources.pd : sources.topology;
   const { major = 0 } = parseVersion(cluster.version.value) ?? parseVersion(newestLts) ?? {};
   return [
-    ['major_version', value(major, sources.topology)],
-    ['replicas', value(replicas, replicas === replication.maxReplicas.value ? written : sources.rules)],
-    ['cpu_skew', value(1, sources.assumption)],
-    ['stores', value(stores, shapes.tikv.count > 0 ? sources.topology : sources.assumption)],
-    ['tidb_servers', value(Math.max(1, shapes.tidb.count), sources.topology)],
-    ['region_size', value(regionBytes, tr('TiKV, {version}', { version: cluster.version.value }))],
-    ['low_space_ratio', value(replication.lowSpaceRatio.value, sources.pd)],
-    ['headroom', value(headroom?.mid ?? 0.2, headroom === undefined ? sources.assumption : sources.plan)],
+    ['major_version', givenValue(major, sources.topology)],
+    [
+      'replicas',
+      givenValue(replicas, replicas === replication.maxReplicas.value ? maxReplicasSource : sources.rules),
+    ],
+    ['cpu_skew', givenValue(1, sources.assumption)],
+    ['stores', givenValue(stores, shapes.tikv.count > 0 ? sources.topology : sources.assumption)],
+    ['tidb_servers', givenValue(Math.max(1, shapes.tidb.count), sources.topology)],
+    ['region_size', givenValue(regionBytes, tr('TiKV, {version}', { version: cluster.version.value }))],
+    ['low_space_ratio', givenValue(replication.lowSpaceRatio.value, sources.pd)],
+    [
+      'headroom',
+      givenValue(headroom?.mid ?? 0.2, headroom === undefined ? sources.assumption : sources.plan),
+    ],
   ];
 }
 
 function connectionInputs({ cluster, plan }: Subject): [string, GivenValue][] {
-  const open = plan?.workload.connections?.value;
-  if (open === undefined) return [];
-  const given: [string, GivenValue][] = [['connections', value(open, sources.plan)]];
+  const connections = plan?.workload.connections?.value;
+  if (connections === undefined) return [];
+  const given: [string, GivenValue][] = [['connections', givenValue(connections, sources.plan)]];
   const limit = meanConnectionLimit(cluster);
-  return limit === undefined ? given : [...given, ['tidb_connection_limit', value(limit, sources.topology)]];
+  return limit === undefined
+    ? given
+    : [...given, ['tidb_connection_limit', givenValue(limit, sources.topology)]];
 }
 
-/** Returns the inputs for the machines: as stated, or else as the profile's source advises. */
+/**
+ * Returns the inputs for the cores, memory and disk of each role. A value that no file gives is the one that the
+ * profile (the set of formulas) recommends, and is listed as an assumption.
+ */
 function nodeInputs(subject: Subject, profile: Profile): Inputs {
   const { shapes } = subject;
   const given: [string, GivenValue][] = [];
   const assumptions: Message[] = [];
   for (const role of sizedRoles) {
     const stated = shapes[role];
-    const usual = advisedShapes[profile][role];
-    const advised = {
-      ...usual,
-      cpuCores: Math.max(usual.cpuCores, stated.requested.cpuCores),
-      memoryBytes: Math.max(usual.memoryBytes, stated.requested.memoryBytes),
+    const recommended = advisedShapes[profile][role];
+    // Assumed hardware is at least as large as the resource requests of the role's Pods.
+    const fallback = {
+      ...recommended,
+      cpuCores: Math.max(recommended.cpuCores, stated.requested.cpuCores),
+      memoryBytes: Math.max(recommended.memoryBytes, stated.requested.memoryBytes),
     };
-    const add = (what: 'cpuCores' | 'memoryBytes' | 'diskBytes', name: string, unit: string): string[] => {
-      const known = stated[what];
-      const source = known === undefined ? shapeSource[profile] : statedBy(stated);
-      given.push([`${role}_node_${name}`, value(known ?? advised[what], source)]);
-      return known === undefined && advised[what] > 0 ? [printFigure(advised[what], unit)] : [];
+    // Adds one input. Returns its printed value if it had to be guessed, and otherwise nothing.
+    const addInput = (
+      field: 'cpuCores' | 'memoryBytes' | 'diskBytes',
+      name: string,
+      unit: string,
+    ): string[] => {
+      const statedValue = stated[field];
+      const source = statedValue === undefined ? shapeSource[profile] : statedBy(stated);
+      given.push([`${role}_node_${name}`, givenValue(statedValue ?? fallback[field], source)]);
+      return statedValue === undefined && fallback[field] > 0 ? [printFigure(fallback[field], unit)] : [];
     };
-    const guessed = [
-      ...add('cpuCores', 'cores', 'cores'),
-      ...add('memoryBytes', 'memory', 'B'),
-      // TiKV's disk is a formula, which is overridden if the disk is stated.
-      ...(role === 'tikv' ? [] : add('diskBytes', 'disk', 'B')),
+    const guessedValues = [
+      ...addInput('cpuCores', 'cores', 'cores'),
+      ...addInput('memoryBytes', 'memory', 'B'),
+      // TiKV's disk is not an input: it is the formula `store_disk`, which `sheet.ts` overrides with a stated size.
+      ...(role === 'tikv' ? [] : addInput('diskBytes', 'disk', 'B')),
     ];
-    const isUsed = isCompanion(role) ? isLoaded(subject, role) : stated.count > 0;
-    if (guessed.length === 0 || !isUsed) continue;
-    assumptions.push(message(assumed.shape, { role: roleName(role), machine: guessed.join(', ') }));
+    const isUsed = isCompanion(role) ? carriesLoad(subject, role) : stated.count > 0;
+    if (guessedValues.length === 0 || !isUsed) continue;
+    assumptions.push(
+      message(assumptionTexts.assumedHardware, { role: roleName(role), machine: guessedValues.join(', ') }),
+    );
   }
   return { given, assumptions };
 }
 
-export function statedBy({ planned }: StatedShape): Template {
-  return planned ? sources.plan : sources.topology;
+/** Returns the name of the file that a role's hardware comes from. */
+export function statedBy({ isFromPlan }: StatedShape): Template {
+  return isFromPlan ? sources.plan : sources.topology;
 }
 
 /** Returns how many failure domains there are, and whether a whole one may fail. */
-function survivalInputs({ plan, wanted }: Subject): [string, GivenValue][] {
-  const { domains, survives } = wanted;
+function survivalInputs({ plan, survivalDomains }: Subject): [string, GivenValue][] {
+  const { domains, mustSurviveDomain } = survivalDomains;
   const count = domains.level === undefined ? 1 : domains.domains.length;
   const source = plan?.objectives.survive === undefined ? sources.assumption : sources.plan;
   return [
-    ['zones', value(Math.max(1, count), sources.topology)],
-    ['survive_zone', value(survives ? 1 : 0, source)],
+    ['zones', givenValue(Math.max(1, count), sources.topology)],
+    ['survive_zone', givenValue(mustSurviveDomain ? 1 : 0, source)],
   ];
 }
 
 /**
- * Returns the inputs for prices. A service without a price costs nothing, and without the price of a node there is no
- * total.
+ * Returns the inputs for prices. S3 and traffic cost nothing if they have no price. A role without a price gets no
+ * input, so the total cost is unknown.
  */
-function priceInputs({ plan, wanted, application }: Subject): [string, GivenValue][] {
+function priceInputs({ plan, survivalDomains, application }: Subject): [string, GivenValue][] {
   const { prices, workload } = plan ?? {};
-  const { level, domains } = wanted.domains;
-  // Clouds charge for what leaves a zone, not for what leaves a rack.
+  const { level, domains } = survivalDomains.domains;
+  // Count the domains only if they are zones or larger. Clouds charge for traffic between zones, not between racks.
   const zones = level !== undefined && !isWithinZone(level) ? domains.length : 1;
+  // The leaders are near if the placement rules keep all of them in the application's zone.
   const areLeadersNear = application?.areLeadersNear === true;
-  const isLocal = workload?.replicaRead?.value.startsWith('closest') === true || areLeadersNear;
+  const areReadsLocal = workload?.replicaRead?.value.startsWith('closest') === true || areLeadersNear;
   const priced = (price: Interval | undefined) =>
-    value(price ?? 0, price === undefined ? sources.assumption : sources.plan);
+    givenValue(price ?? 0, price === undefined ? sources.assumption : sources.plan);
   return [
     ...sizedRoles.flatMap((role): [string, GivenValue][] => {
       const price = prices?.nodes.get(role) ?? prices?.nodes.get('node');
-      return price === undefined ? [] : [[`${role}_price`, value(price.value, sources.plan)]];
+      return price === undefined ? [] : [[`${role}_price`, givenValue(price.value, sources.plan)]];
     }),
     ['s3_price', priced(prices?.s3?.value)],
     ['traffic_price', priced(prices?.traffic?.value)],
-    ['crossing_share', value((zones - 1) / Math.max(1, zones), sources.topology)],
-    ['crossing_writes', value(isLocal && !areLeadersNear ? 1 : 0, sources.plan)],
-    ['crossing_reads', value(isLocal ? 0 : 1, isLocal ? sources.plan : sources.assumption)],
+    // The `crossing_` inputs determine the traffic between zones. `crossing_share` is the share of the copies and
+    // leaders that are in another zone. `crossing_reads` is 1 if reads go to leaders in any zone, and
+    // `crossing_writes` is 1 if only writes do.
+    ['crossing_share', givenValue((zones - 1) / Math.max(1, zones), sources.topology)],
+    ['crossing_writes', givenValue(areReadsLocal && !areLeadersNear ? 1 : 0, sources.plan)],
+    ['crossing_reads', givenValue(areReadsLocal ? 0 : 1, areReadsLocal ? sources.plan : sources.assumption)],
   ];
 }
 
-/** Returns the cluster's failure rate, from the plan's rates for one domain or disk. Empty if no rate applies. */
+/**
+ * Returns the inputs for the failure rate of the whole cluster: the plan's rate for one domain or disk, times their
+ * number. The list is empty if no rate applies.
+ */
 function failureInputs({ cluster, plan }: Subject): [string, GivenValue][] {
   const { levels, repair } = plan?.failures ?? {};
-  const all = add([...(levels ?? [])].map(([level, rate]) => scaled(rate.value, countOf(cluster, level))));
-  if (all.high <= 0) return [];
-  const given: [string, GivenValue][] = [['failures_of_all', value(all, sources.plan)]];
+  const totalRate = sumIntervals(
+    [...(levels ?? [])].map(([level, rate]) => scaled(rate.value, domainCount(cluster, level))),
+  );
+  if (totalRate.high <= 0) return [];
+  const given: [string, GivenValue][] = [['failures_of_all', givenValue(totalRate, sources.plan)]];
   return repair === undefined
     ? given
-    : [...given, ['repair_time', value(scaled(repair.value, hoursPerMs), sources.plan)]];
+    : [...given, ['repair_time', givenValue(scaled(repair.value, hoursPerMs), sources.plan)]];
 }
 
 const hoursPerMs = 1 / 3_600_000;
 
-function countOf(cluster: Subject['cluster'], level: string): number {
+/** Returns the number of failure domains on a level. The level `disk` counts the disks of all stores. */
+function domainCount(cluster: Subject['cluster'], level: string): number {
   const { instances, replication } = cluster;
   if (level === 'disk') return instances.filter(({ role }) => role === 'tikv' || role === 'tiflash').length;
-  const where = [...instanceLocations(cluster).values()];
-  if (level === 'host') return new Set(where.map(({ machine }) => machine)).size;
+  const locations = [...instanceLocations(cluster).values()];
+  if (level === 'host') return new Set(locations.map(({ machine }) => machine)).size;
   const label = replication.locationLabels.value.find((name) => rankOf(name) === rankOf(level));
   if (label === undefined) return 0;
-  return new Set(where.flatMap(({ value }) => value(label) ?? [])).size;
+  return new Set(locations.flatMap(({ value: labelValue }) => labelValue(label) ?? [])).size;
 }

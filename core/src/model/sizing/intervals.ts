@@ -1,4 +1,4 @@
-/** Adds and multiplies intervals, end by end. */
+/** Adds and multiplies intervals. An interval has three ends (`low`, `mid` and `high`), and each is computed separately. */
 
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
@@ -11,33 +11,33 @@ export function scaled({ low, mid, high }: Interval, factor: number): Interval {
   return { low: low * factor, mid: mid * factor, high: high * factor };
 }
 
-/** Returns the interval that has these ends. */
-export function atEachEnd(at: (end: keyof Interval) => number): Interval {
-  return { low: at('low'), mid: at('mid'), high: at('high') };
+/** Returns the interval whose ends are the values of `valueAt`. */
+export function atEachEnd(valueAt: (end: keyof Interval) => number): Interval {
+  return { low: valueAt('low'), mid: valueAt('mid'), high: valueAt('high') };
 }
 
-/** Returns an interval of whole numbers, such as bytes or milliseconds. */
-export function byEnd(at: (end: keyof Interval) => number): Interval {
-  return atEachEnd((end) => Math.round(at(end)));
+/** Returns the same interval as `atEachEnd`, rounded to whole numbers such as bytes or milliseconds. */
+export function roundedAtEachEnd(valueAt: (end: keyof Interval) => number): Interval {
+  return atEachEnd((end) => Math.round(valueAt(end)));
 }
 
-export function add(all: readonly Interval[]): Interval {
-  return atEachEnd((end) => sum(all.map((one) => one[end])));
+export function sumIntervals(intervals: readonly Interval[]): Interval {
+  return atEachEnd((end) => sum(intervals.map((one) => one[end])));
 }
 
-/** Returns an interval whose ends are computed on first use, because they need samples of the formulas. */
-export function lazily(at: (end: keyof Interval) => number): Interval {
-  const mid = at('mid');
+/** Returns an interval whose low and high ends are computed on first use, because sampling the formulas is slow. */
+export function lazyInterval(valueAt: (end: keyof Interval) => number): Interval {
+  const mid = valueAt('mid');
   let low: number | undefined;
   let high: number | undefined;
   return {
     get low() {
-      low ??= Math.min(mid, at('low'));
+      low ??= Math.min(mid, valueAt('low'));
       return low;
     },
     mid,
     get high() {
-      high ??= Math.max(mid, at('high'));
+      high ??= Math.max(mid, valueAt('high'));
       return high;
     },
   };

@@ -1,6 +1,6 @@
 /**
- * Collects the measurements of the data, for every command. PD's counts in dumps take priority over the plan's
- * observations.
+ * Collects the measurements of the data. What PD counts in a dump takes priority over the `observed` section of the
+ * plan.
  */
 
 import { remembered } from '../../base/collections/remembered';
@@ -14,7 +14,7 @@ import { scaled } from './intervals';
 
 export interface Measurement {
   readonly value: Interval;
-  /** True if PD has counted the value. Otherwise the plan has observed it. */
+  /** True if the value comes from a dump of PD. False if it comes from the `observed` section of the plan. */
   readonly isCounted: boolean;
 }
 
@@ -43,16 +43,19 @@ export function measuredOf(
   stores: number,
   copies: number,
 ): Measured {
-  const counted = countedOf(cluster, copies);
+  const fromDump = countedByPd(cluster, copies);
   const { regions, storeUsed } = plan?.observed ?? {};
   return {
     ...(regions === undefined ? {} : { regions: observed(regions.value, 1) }),
     ...(storeUsed === undefined ? {} : { usedBytes: observed(storeUsed.value, stores) }),
-    ...counted,
+    ...fromDump,
   };
 }
 
-/** Returns what TiFlash's stores hold. Write Nodes are left out: they report their own disks, and not their data in S3. */
+/**
+ * Returns the bytes that TiFlash's stores hold. Write Nodes are left out: they report their own disks, and not their
+ * data in S3.
+ */
 export function measuredTiflash({ instances, running }: Cluster): Measured {
   const tiflashBytes = sum(
     instances.map((instance) => {
@@ -75,12 +78,13 @@ export function withMoreCopies(measured: Measured, factor: number, tiflashFactor
   };
 }
 
+/** Returns an observation of the plan, multiplied by `factor`. */
 function observed(value: Interval, factor: number): Measurement {
   return { value: scaled(value, factor), isCounted: false };
 }
 
 /** Returns PD's counts, or an empty object if PD has counted no Regions or no used space. */
-function countedOf({ instances, running }: Cluster, copies: number): Measured {
+function countedByPd({ instances, running }: Cluster, copies: number): Measured {
   if (running === undefined) return {};
   const stores = instances.flatMap((instance) =>
     instance.role === 'tikv' ? (running.storeOf.get(instance) ?? []) : [],
@@ -88,12 +92,13 @@ function countedOf({ instances, running }: Cluster, copies: number): Measured {
   const peers = sum(stores.map((store) => store.regions ?? 0));
   const usedBytes = sum(stores.map((store) => store.usedBytes?.value ?? 0));
   if (peers === 0 || usedBytes === 0) return {};
-  const { regions, stores: all = [] } = running.state;
-  const isListed = regions !== undefined && regions.count > 0 && isWholeDump(regions, all);
-  const count = isListed ? regions.count : Math.max(1, Math.round(peers / Math.max(1, copies)));
-  const dataBytes = (sum(stores.map(({ status }) => status.regionSizeMib ?? 0)) * mib * count) / peers;
+  const { regions, stores: allStores = [] } = running.state;
+  const listsAllRegions = regions !== undefined && regions.count > 0 && isWholeDump(regions, allStores);
+  const regionCount = listsAllRegions ? regions.count : Math.max(1, Math.round(peers / Math.max(1, copies)));
+  // The stores report the size of all their copies. Divide it by the mean number of copies, `peers / regionCount`.
+  const dataBytes = (sum(stores.map(({ status }) => status.regionSizeMib ?? 0)) * mib * regionCount) / peers;
   return {
-    regions: { value: exactly(count), isCounted: true },
+    regions: { value: exactly(regionCount), isCounted: true },
     peers,
     usedBytes: { value: exactly(usedBytes), isCounted: true },
     ...(dataBytes > 0 ? { dataBytes } : {}),
@@ -101,14 +106,17 @@ function countedOf({ instances, running }: Cluster, copies: number): Measured {
 }
 
 /** The fraction of the stores' copies that a dump of Regions must list to count as complete. */
-const wholeShare = 0.9;
+const minListedShare = 0.9;
 
-/** Returns the number of copies that a dump of Regions lists. It is cached, because there may be millions. */
+/**
+ * Returns the number of copies that a dump of Regions lists. `roles` has one entry for each copy. The result is
+ * cached, because there may be millions of copies.
+ */
 const listedCopies = remembered(({ roles }: RunningRegions) =>
   roles.reduce((count, role) => count + (peerRoles[role] === undefined ? 0 : 1), 0),
 );
 
 /** Returns true if a dump lists all Regions. `pd-ctl region topsize 10`, for example, lists only the largest. */
 export function isWholeDump(regions: RunningRegions, stores: readonly RunningStore[]): boolean {
-  return listedCopies(regions) >= sum(stores.map((store) => store.regions ?? 0)) * wholeShare;
+  return listedCopies(regions) >= sum(stores.map((store) => store.regions ?? 0)) * minListedShare;
 }

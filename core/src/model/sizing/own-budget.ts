@@ -1,4 +1,7 @@
-/** Defines the budget of one machine, Pod, disk or bucket, before equal budgets are merged. */
+/**
+ * Defines the budget of one machine, Pod, disk or S3 bucket. An answer later merges equal budgets into one `Budget`
+ * with a `count`.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
@@ -8,10 +11,13 @@ import type { Instance } from '../../input/cluster/cluster';
 import type { Budget, BudgetPart } from '../results/budget';
 import type { Component } from '../results/resource';
 import { componentOf } from './components';
-import { lazily } from './intervals';
+import { lazyInterval } from './intervals';
 
-/** One budget. Ranges are sampled when `low` or `high` is read, so time-critical code should read only `mid`. */
-export interface OwnBudget extends Omit<Budget, 'count'> {
+/**
+ * The budget of a single resource. The `low` and `high` ends of its sizes are sampled when they are read, so
+ * time-critical code should read only `mid`.
+ */
+export interface SingleBudget extends Omit<Budget, 'count'> {
   /** The instances that use the resource, in file order. */
   readonly instances: readonly Instance[];
 }
@@ -21,19 +27,22 @@ export function componentsOf(instances: readonly Instance[]): Component[] {
   return [...new Set(instances.flatMap((instance) => budgetComponentOf(instance) ?? []))];
 }
 
+/** Returns the component under which a budget lists an instance. Grafana and Alertmanager count as monitoring. */
 function budgetComponentOf(instance: Instance): Component | undefined {
   const { role } = instance;
   return role === 'grafana' || role === 'alertmanager' ? 'monitoring' : componentOf(instance);
 }
 
 /**
- * Sums the parts. The errors of parts with the same name are correlated. Errors of different names are independent,
- * and add in quadrature.
+ * Returns the bytes that the parts need together. Parts with the same name err in the same direction, so their errors
+ * are summed. The errors of different names are independent, and add in quadrature.
  */
 export function neededOf(parts: readonly Pick<BudgetPart, 'name' | 'bytes'>[]): Interval {
   const mid = sum(parts.map(({ bytes }) => bytes.mid));
   const byName = once(() => [...groupBy(parts, ({ name }) => name).values()]);
   const error = (end: 'low' | 'high') =>
-    Math.hypot(...byName().map((same) => sum(same.map(({ bytes }) => bytes[end] - bytes.mid))));
-  return lazily((end) => (end === 'mid' ? mid : end === 'low' ? mid - error(end) : mid + error(end)));
+    Math.hypot(
+      ...byName().map((sameNameParts) => sum(sameNameParts.map(({ bytes }) => bytes[end] - bytes.mid))),
+    );
+  return lazyInterval((end) => (end === 'mid' ? mid : end === 'low' ? mid - error(end) : mid + error(end)));
 }

@@ -10,45 +10,53 @@ import { type Subject, withWorkload } from './subject';
 /** Returns the subject with `bytes` of data, counted as one copy before compression. */
 export function withData(subject: Subject, bytes: number): Subject {
   const { plan, measured, workload } = subject;
-  const sized = (value: Interval) =>
+  const planWithData = (value: Interval) =>
     plan && { ...plan, workload: { ...plan.workload, data: planned('bytes', value) } };
-  const today = workload.given.get('data')?.value;
-  // Without data there is nothing to scale, so the formulas alone decide what the disks hold.
-  if (!today?.mid) {
-    const { usedBytes: _, regions: __, ...others } = measured;
-    return withWorkload(subject, sized(exactly(bytes)), others);
+  const dataToday = workload.given.get('data')?.value;
+  // Without data there is no factor by which to scale the measurements. The measured disk use and Region count are
+  // dropped, so the formulas alone decide what the disks hold.
+  if (!dataToday?.mid) {
+    const { usedBytes: _, regions: __, ...otherMeasurements } = measured;
+    return withWorkload(subject, planWithData(exactly(bytes)), otherMeasurements);
   }
-  const factor = bytes / today.mid;
+  const factor = bytes / dataToday.mid;
   const { dataBytes, peers, regions, usedBytes } = measured;
-  const more = (one: Measurement) => ({ ...one, value: times(one.value, exactly(factor)) });
+  const scale = (measurement: Measurement) => ({
+    ...measurement,
+    value: times(measurement.value, exactly(factor)),
+  });
   const scaled: Measured = {
     ...measured,
     ...(dataBytes !== undefined && { dataBytes: dataBytes * factor }),
     ...(peers !== undefined && { peers: peers * factor }),
-    ...(regions && { regions: more(regions) }),
-    ...(usedBytes && { usedBytes: more(usedBytes) }),
+    ...(regions && { regions: scale(regions) }),
+    ...(usedBytes && { usedBytes: scale(usedBytes) }),
   };
-  return withWorkload(subject, sized(times(today, exactly(factor))), scaled);
+  return withWorkload(subject, planWithData(times(dataToday, exactly(factor))), scaled);
 }
 
-/** Returns the subject with `qps` queries a second. A measured CPU use still refers to today's QPS. */
+/**
+ * Returns the subject with `qps` queries a second. Unless the plan has `observed.qps`, today's QPS is recorded there,
+ * so that a measured CPU use still refers to the load at which it was measured.
+ */
 export function withQps(subject: Subject, plan: Plan, qps: number): Subject {
   const { workload, observed } = plan;
-  const today = workload.qps ?? observed.qps;
-  const factor = qps / (today?.value.mid || qps);
+  const qpsToday = workload.qps ?? observed.qps;
+  const factor = qps / (qpsToday?.value.mid || qps);
   const { ingest } = observed;
-  const scaled: Plan = {
+  const scaledPlan: Plan = {
     ...plan,
     workload: { ...workload, qps: planned('rate', exactly(qps)) },
     observed: {
-      ...(today && { qps: today }),
+      ...(qpsToday && { qps: qpsToday }),
       ...observed,
       ...(ingest && { ingest: planned('byteRate', times(ingest.value, exactly(factor))) }),
     },
   };
-  return withWorkload(subject, scaled, subject.measured);
+  return withWorkload(subject, scaledPlan, subject.measured);
 }
 
+/** Wraps an interval as a value that the plan states. */
 function planned<D extends DimensionName>(dimension: D, value: Interval): Planned<D> {
   return { value: { ...value, dimension } as Quantity<D>, origin: 'plan' };
 }

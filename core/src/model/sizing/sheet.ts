@@ -1,11 +1,14 @@
-/** Builds a sheet: the formulas of a profile, filled with the values of one cluster and its plan. */
+/**
+ * Builds a sheet: the formulas of a profile (`physical` or `textbook`), filled with the values of one cluster and its
+ * plan. An override is an expression that replaces the formula of its name.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { type CostPerQuery, queryFactors } from '../../base/facts/query-costs';
 import type { Message } from '../../base/messages/message';
-import { allInputs, formulasOf, type Profile } from '../../engines/formula/catalogue';
-import { constant } from '../../engines/formula/formula';
-import { type Sampling, usualSampling } from '../../engines/formula/sampling';
+import { allInputs, formulasByProfile, type Profile } from '../../engines/formula/catalogue';
+import { constantExpression } from '../../engines/formula/formula';
+import { defaultSampling, type Sampling } from '../../engines/formula/sampling';
 import { type Override, Sheet } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
 import { keepsBackups } from './backups/inputs';
@@ -26,12 +29,12 @@ export function fillSheet(
   subject: Subject,
   profile: Profile,
 
-  sampling: Sampling = usualSampling,
+  sampling: Sampling = defaultSampling,
 ): FilledSheet {
   const { given, assumptions } = inputsOf(subject, profile);
   const values = new Map(given);
   return {
-    sheet: new Sheet(formulasOf[profile], allInputs, values, overridesOf(subject, profile), sampling),
+    sheet: new Sheet(formulasByProfile[profile], allInputs, values, overridesOf(subject, profile), sampling),
     assumptions,
   };
 }
@@ -43,27 +46,28 @@ export function fillSheet(
 function overridesOf(subject: Subject, profile: Profile): Override[] {
   const { plan, shapes } = subject;
 
-  const disk = shapes.tikv.diskBytes;
-  const stated =
-    disk === undefined
+  const diskBytes = shapes.tikv.diskBytes;
+  const diskOverrides =
+    diskBytes === undefined
       ? measuredDisk(subject)
-      : [{ name: 'store_disk', expression: `${disk} B`, source: statedBy(shapes.tikv) }];
-  const all = [
+      : [{ name: 'store_disk', expression: `${diskBytes} B`, source: statedBy(shapes.tikv) }];
+  const overrides = [
     ...planOverrides(plan),
     ...measuredFormulas(subject, profile),
     ...(profile === 'physical' ? measuredCores(subject) : []),
-    ...stated,
+    ...diskOverrides,
     ...statedQueries(subject),
     ...changefeedOverrides(subject),
     ...analyticOverrides(plan),
-    ...unknown(subject),
+    ...fallbackOverrides(subject),
   ];
-  return [...groupBy(all, ({ name }) => name).values()].map(([first]) => first);
+  return [...groupBy(overrides, ({ name }) => name).values()].map(([first]) => first);
 }
 
 /**
- * The memory inputs by kind of query. Sysbench prepares about ten statements. A statement that is planned each time
- * caches no plan, and takes three times as long.
+ * The overrides for TiDB's memory, by the plan's `costPerQuery`. A `simple` workload is like sysbench, which prepares
+ * about ten statements. In a `heavy` one, statements are planned each time, so they cache no plan and take three
+ * times as long.
  */
 const queryMemory: Readonly<Record<CostPerQuery, Readonly<Record<string, Override['expression']>>>> = {
   simple: { plans_per_session: { low: '0', mid: '10', high: '20' } },
@@ -78,30 +82,35 @@ const queryMemory: Readonly<Record<CostPerQuery, Readonly<Record<string, Overrid
 function statedQueries({ plan }: Subject): Override[] {
   const { costPerQuery, autocommit } = plan?.workload ?? {};
   const factors = costPerQuery && queryFactors[costPerQuery.value];
-  const planning = Object.entries(costPerQuery ? queryMemory[costPerQuery.value] : {}).map(
+  const memoryOverrides = Object.entries(costPerQuery ? queryMemory[costPerQuery.value] : {}).map(
     ([name, expression]) => ({ name, expression, source: sources.plan }),
   );
-  const costs = Object.entries({
+  const costOverrides = Object.entries({
     tidb_query_factor: factors?.tidb,
     tikv_query_factor: factors?.tikv,
     autocommit_share: autocommit?.value,
-  }).flatMap(([name, range]) => (range ? { name, expression: constant(range), source: sources.plan } : []));
-  return [...costs, ...planning];
+  }).flatMap(([name, range]) =>
+    range ? { name, expression: constantExpression(range), source: sources.plan } : [],
+  );
+  return [...costOverrides, ...memoryOverrides];
 }
 
-/** Returns the fallbacks: unknown load uses no cores and writes nothing, and PD keeps its present count without a plan. */
-function unknown({ plan, shapes, workload }: Subject): Override[] {
+/**
+ * Returns the overrides for what the plan leaves open. For example, an unknown load uses no cores and writes only the
+ * new data, and PD keeps its present count if no failure must be survived.
+ */
+function fallbackOverrides({ plan, shapes, workload }: Subject): Override[] {
   const overrides: Override[] = [];
   if (!workload.knowsQueries) {
-    const none = { tikv_cores_needed: '0 cores', tidb_traffic: '0 B/s', disk_reads: '0 / 1 s' };
-    for (const [name, expression] of Object.entries(none)) {
+    const zeroLoad = { tikv_cores_needed: '0 cores', tidb_traffic: '0 B/s', disk_reads: '0 / 1 s' };
+    for (const [name, expression] of Object.entries(zeroLoad)) {
       overrides.push({ name, expression, source: sources.assumption });
     }
     if (plan?.observed.ingest === undefined) {
       overrides.push({ name: 'write_rate', expression: 'new_data', source: sources.assumption });
     }
   }
-  // Only a growth or a measured ingest suggests that some writes overwrite rows.
+  // Without a growth or a measured ingest, nothing suggests that some writes overwrite rows, so all count as inserts.
   if ((plan?.workload.growth ?? plan?.observed.ingest) === undefined)
     overrides.push({ name: 'insert_share', expression: '100 %', source: sources.assumption });
   if (!workload.knowsData || !keepsBackups(plan))

@@ -8,7 +8,7 @@ import { sources } from './assumptions';
 import { instancesOf } from './components';
 import { computeCacheBytes } from './compute-cache';
 import { engineOf } from './engine';
-import { type Inputs, value } from './given';
+import { givenValue, type Inputs } from './given';
 import type { Subject } from './subject';
 
 const messages = {
@@ -21,10 +21,12 @@ const messages = {
 
 export function storageInputs(subject: Subject): Inputs {
   const { diskIops, diskBytesPerSecond } = subject.shapes.tikv;
+  // The engine is the model of how much RocksDB and Raft Engine write and store for each byte of data.
   const engine = engineOf(subject);
   const { cluster } = subject;
   const countOf = (roles: readonly SizedRole[]) => sum(roles.map((role) => subject.shapes[role].count));
-  const rows: readonly (readonly [string, number | undefined, Template])[] = [
+  // Each entry is the name of an input, its value if that is known, and the source of the value.
+  const candidates: readonly (readonly [string, number | undefined, Template])[] = [
     ['block_caches', subject.blockCacheBytes, sources.topology],
     ['tikv_disk_iops', diskIops, sources.plan],
     ['tikv_disk_bandwidth', diskBytesPerSecond, sources.plan],
@@ -43,8 +45,8 @@ export function storageInputs(subject: Subject): Inputs {
     ['disk_write_speed', writeSpeed(diskBytesPerSecond, diskIops), sources.plan],
   ];
   return {
-    given: rows.flatMap(([name, known, source]) =>
-      known === undefined ? [] : [[name, value(known, source)] as const],
+    given: candidates.flatMap(([name, amount, source]) =>
+      amount === undefined ? [] : [[name, givenValue(amount, source)] as const],
     ),
     assumptions:
       engine.titanShare > 0 ? [message(messages.titan, { share: printShare(engine.titanShare) })] : [],
@@ -52,8 +54,9 @@ export function storageInputs(subject: Subject): Inputs {
 }
 
 /**
- * Returns a disk's write speed, limited by its IOPS: clouds count each 256 KiB of a long write as one operation.
- * Returns undefined without a bandwidth, because IOPS alone would overestimate the speed.
+ * Returns a disk's write speed in bytes a second. Its IOPS also limit the speed, because clouds count each 256 KiB of
+ * a long write as one operation. Returns undefined without a bandwidth, because IOPS alone would overestimate the
+ * speed.
  */
 export function writeSpeed(
   bytesPerSecond: number | undefined,
@@ -62,11 +65,14 @@ export function writeSpeed(
   return bytesPerSecond === undefined ? undefined : Math.min(bytesPerSecond, iops * 256 * 1024);
 }
 
-/** Returns the total cache of all Compute Nodes in the busiest hour, in bytes. */
+/**
+ * Returns the total cache of all Compute Nodes in bytes. If the plan schedules their number, the largest scheduled
+ * number counts.
+ */
 function computeCaches({ cluster, plan }: Subject): number | undefined {
   const nodes = instancesOf(cluster, 'tiflash-compute');
   if (nodes.length === 0) return undefined;
   const caches = nodes.map((node) => computeCacheBytes(cluster, node));
-  const scheduled = plan?.computeNodes.map(({ replicas }) => replicas) ?? [];
-  return sum(caches) * (scheduled.length === 0 ? 1 : Math.max(...scheduled) / nodes.length);
+  const scheduledCounts = plan?.computeNodes.map(({ replicas }) => replicas) ?? [];
+  return sum(caches) * (scheduledCounts.length === 0 ? 1 : Math.max(...scheduledCounts) / nodes.length);
 }

@@ -13,7 +13,7 @@ import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './do
 import { type StatedShape, statedShapes } from './hardware';
 import { type Measured, measuredOf, measuredTiflash, withMoreCopies } from './measured';
 import { idleNeeds } from './memory/process-needs';
-import { usualStoreSettings } from './usual-settings';
+import { typicalStoreSettings } from './typical-settings';
 import { type RegionSizes, type WorkloadInputs, workloadInputs } from './workload';
 
 export interface Subject {
@@ -21,24 +21,30 @@ export interface Subject {
   readonly plan: Plan | undefined;
   /** The set of formulas that the plan chooses. */
   readonly profile: Profile;
+  /** The number of nodes and the median hardware of each role. */
   readonly shapes: Readonly<Record<SizedRole, StatedShape>>;
   /** The failure domains of the widest level above the machine. */
   readonly domains: Domains;
   /** The failure domains of the level that must be survived. */
-  readonly wanted: WantedDomains;
+  readonly survivalDomains: WantedDomains;
+  /** The number of TiKV stores. If the topology has none, one store is assumed for each replica. */
   readonly stores: number;
   /** The mean number of copies of a Region that the rules ask for. */
   readonly replicas: number;
   /** The mean number of copies of a Region that exist. Less than `replicas` if there are too few stores. */
   readonly copies: number;
-  /** The mean number of copies of a Region that `tiflash_storage` covers. A measurement covers only existing copies. */
+  /**
+   * The mean number of TiFlash copies of a Region that the formula `tiflash_storage` covers. These are the existing
+   * copies if the bytes are measured, and otherwise the copies that the rules ask for.
+   */
   readonly tiflashCopies: number;
   readonly measured: Measured;
   /**
-   * The earlier state of the cluster on which the plan's observations were made. Absent if they were made on these
-   * nodes.
+   * The subject before a change, if this subject is the result of one. The plan's observations were made on that
+   * earlier cluster.
    */
   readonly observedOn?: Subject | undefined;
+  /** The size at which a Region splits. */
   readonly regionBytes: number;
   /** The total block cache of all TiKV stores. */
   readonly blockCacheBytes: number;
@@ -53,7 +59,7 @@ export interface Subject {
 /** An application that uses the TiDB servers of its own zone. */
 export interface Application {
   /** The labels of the application's zone and of the levels above. Keys are in lower case. */
-  readonly place: ReadonlyMap<string, string>;
+  readonly location: ReadonlyMap<string, string>;
   /** True if the rules keep all of TiKV's leaders in the application's zone, and PD has a member there. */
   readonly areLeadersNear: boolean;
 }
@@ -68,6 +74,10 @@ export interface Copies {
   readonly tiflashHeld: number;
 }
 
+/**
+ * Returns the subject of a cluster. `observedOn` is the subject before a change. If it is given, its measurements are
+ * reused, scaled to the new number of copies.
+ */
 export function subjectOf(
   cluster: Cluster,
   plan: Plan | undefined,
@@ -79,17 +89,18 @@ export function subjectOf(
   const replicas = Math.max(1, copies.wanted);
   const stores = shapes.tikv.count || Math.ceil(replicas);
   const regionBytes = regionSplitBytes(cluster);
-  const held = copies.held || replicas;
-  // Without the number of TiFlash's replicas, its measured bytes do not show how much the loss of a node moves.
+  const heldCopies = copies.held || replicas;
+  // TiFlash's measured bytes are used only if its number of replicas is known. Without that number, the bytes do not
+  // show how much data the loss of a node moves.
   const knowsReplicas = copies.tiflash > 0 || hasTiFlashTables(plan);
   const measured = observedOn
     ? withMoreCopies(
         observedOn.measured,
-        held / observedOn.copies,
+        heldCopies / observedOn.copies,
         copies.tiflashHeld / observedOn.tiflashCopies,
       )
     : {
-        ...measuredOf(cluster, plan, stores, held),
+        ...measuredOf(cluster, plan, stores, heldCopies),
         ...(knowsReplicas && measuredTiflash(cluster)),
       };
   const domains = domainsOf(cluster);
@@ -101,21 +112,24 @@ export function subjectOf(
     isTikvAlone: isTikvAlone(cluster, plan),
     shapes,
     domains,
-    wanted: wantedDomains(cluster, plan, domains),
+    survivalDomains: wantedDomains(cluster, plan, domains),
     stores,
     replicas,
-    copies: held,
+    copies: heldCopies,
     tiflashCopies: measured.tiflashBytes === undefined ? copies.tiflash : copies.tiflashHeld,
     measured,
     observedOn,
     regionBytes,
     blockCacheBytes: sum([...idleNeeds(cluster, plan).values()].map(({ cacheBytes }) => cacheBytes ?? 0)),
     statesRegionSize: statedSplitBytes(cluster) !== undefined,
-    workload: workloadInputs(plan, measured, regionSizes(cluster, regionBytes, held)),
+    workload: workloadInputs(plan, measured, regionSizes(cluster, regionBytes, heldCopies)),
   };
 }
 
-/** Returns the same nodes with the workload of another plan and other measurements. The hardware of `plan` must be the same. */
+/**
+ * Returns the subject with the workload of another plan and other measurements. The hardware in `plan` must be
+ * unchanged.
+ */
 export function withWorkload(subject: Subject, plan: Plan | undefined, measured: Measured): Subject {
   const { cluster, regionBytes, copies } = subject;
   return {
@@ -136,29 +150,29 @@ function regionSizes(cluster: Cluster, regionBytes: number, copies: number): Reg
 }
 
 /**
- * Returns true if the files list PD and TiKV, and show no sign of SQL. An import that did not see the TiDB servers
- * does not count.
+ * Returns true if the files list PD and TiKV, and show no sign of SQL. Returns false if the files were imported from
+ * a source that could not see TiDB servers.
  */
-function isTikvAlone({ instances, shown }: Cluster, plan: Plan | undefined): boolean {
-  const has = (wanted: Role) => instances.some(({ role }) => role === wanted);
+function isTikvAlone({ instances, shown: importCoverage }: Cluster, plan: Plan | undefined): boolean {
+  const has = (wantedRole: Role) => instances.some(({ role }) => role === wantedRole);
   const { proxy, workload, observed, hardware } = plan ?? {};
   const hasSql =
     (['tidb', 'tiflash', 'tiproxy'] as const).some(has) ||
     (proxy ?? workload?.tables[0] ?? workload?.connections ?? observed?.tidbCpu ?? hardware?.get('tidb')) !==
       undefined;
-  return has('pd') && has('tikv') && !hasSql && shown?.unseen.has('tidb') !== true;
+  return has('pd') && has('tikv') && !hasSql && importCoverage?.unseen.has('tidb') !== true;
 }
 
 /** Returns the number of keys at which a Region splits. TiKV's default is 10,000 keys for each MiB of the Region size. */
 function regionKeys(cluster: Cluster, regionBytes: number): number {
-  const { stated } = usualStoreSettings(cluster);
+  const { stated } = typicalStoreSettings(cluster);
   const keys = Number(stated('coprocessor.region-split-keys'));
   return keys >= 1 ? keys : (regionBytes / 2 ** 20) * 10_000;
 }
 
 /**
- * Returns true if a plan or a dump says what the cluster must carry. Only then are its nodes counted, with room for a
- * failure.
+ * Returns true if a plan or a dump says what the cluster must carry. Only then does sizing count the nodes that the
+ * cluster needs, with room for a failure.
  */
 export function hasWorkload({ plan, workload }: Subject): boolean {
   return plan !== undefined || workload.knowsData;

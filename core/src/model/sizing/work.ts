@@ -5,7 +5,7 @@ import type { Interval } from '../../base/units/quantity';
 import type { Sheet, Values } from '../../engines/formula/sheet';
 import { busyShare } from '../results/overload';
 import type { Component, Resource } from '../results/resource';
-import { type End, type Grower, type Growing, grown } from './growing';
+import { amountAfterGrowth, type End, type GrowingQuantity, type GrowthFactors } from './growing';
 import type { Subject } from './subject';
 
 /** A month from now, and which end of the ranges to take. */
@@ -22,84 +22,108 @@ export interface Work {
   readonly amount: (outlook: Outlook, stores: number) => number;
   /** The extra amount that each node needs, such as its Raft log. */
   readonly perNode?: Interval | undefined;
-  /** The fraction of the amount that follows the copies. The rest follows the queries. */
-  readonly copied: number;
+  /**
+   * The fraction of the amount that is divided among the nodes by their copies of Regions. The rest is divided by
+   * their queries.
+   */
+  readonly shareByCopies: number;
   /** The number of copies of a Region that the amount covers. */
   readonly copies: number;
   /** The share of a node's capacity that may be used. */
   readonly limit: number;
   /** The fallback capacity for a node whose own is unknown. If undefined, such a node has no limit. */
-  readonly usual: number | undefined;
-  /** If set, only the nodes in this place receive queries, while at least one of them serves. */
-  readonly place?: ReadonlyMap<string, string> | undefined;
-  /** Returns the factor on a node's part, by its capacity. The amount itself applies to nodes of the `usual` size. */
-  readonly costOn?: ((capacity: number) => number) | undefined;
-  /** The growth factor of the queries, which also applies to the `growing` part of a pool. */
-  readonly growth?: Growing[Grower] | undefined;
+  readonly typicalCapacity: number | undefined;
+  /**
+   * The label values of the application's zone. If set, only the nodes with these values receive queries, as long as
+   * one of them is up.
+   */
+  readonly clientLocation?: ReadonlyMap<string, string> | undefined;
+  /**
+   * Returns the factor by which a node of this capacity needs more than a node of the typical capacity for the same
+   * load.
+   */
+  readonly costFactorOn?: ((capacity: number) => number) | undefined;
+  /** The growth factor of the queries. It scales the other files on the same disk that grow with the queries. */
+  readonly growth?: GrowthFactors[GrowingQuantity] | undefined;
   /** True if the amount is needed only briefly, to finish queries in time. It then does not add to the node's other load. */
   readonly isDeadline?: boolean | undefined;
-  /** True if `usual` is a guess about hardware, and the use depends on it. */
-  readonly isUsualAssumed?: boolean | undefined;
+  /** True if the typical capacity is only a guess about the hardware, and the computed use depends on that guess. */
+  readonly isCapacityAssumed?: boolean | undefined;
 }
 
+/** The fields that a caller sets on a new work, with the quantity that it grows with and a factor on its amount. */
+export type WorkOptions = Partial<Work> & { readonly grows?: GrowingQuantity; readonly factor?: number };
+
 /** The inputs from which works are built. */
-export interface Source {
+export interface WorkSource {
   readonly subject: Subject;
-  readonly growing: Growing;
+  readonly growing: GrowthFactors;
   readonly sheet: Values;
-  /** The full sheet. `sheet` is its middle estimate or one of its samples. */
-  readonly whole: Sheet;
+  /** The sheet with its ranges. The field `sheet` holds either the same sheet or one sample of it. */
+  readonly fullSheet: Sheet;
 }
 
 /**
- * Returns the work, or an empty list if the load is 0 or unknown. By default it grows with the queries, and has a
- * limit of 80 %.
+ * Returns a list with one work, or an empty list if the load is 0 or unknown. The amount is `today` times
+ * `options.factor`. By default it grows with the queries, and may use 80 % of a node.
  */
 export function work(
-  { growing, subject }: Source,
+  { growing, subject }: WorkSource,
   component: Component,
   resource: Resource,
   today: Interval | undefined,
-  own: Partial<Work> & { readonly grows?: Grower; readonly factor?: number },
+  options: WorkOptions,
 ): Work[] {
-  const { grows = 'queries', factor = 1 } = own;
+  const { grows = 'queries', factor = 1 } = options;
   if (today === undefined || !(today.mid * factor > 0)) return [];
-  // Each field is named, so that all works have one hidden class. The judge reads them for every future.
+  // Each field is named, so that all works have the same hidden class in V8. This keeps the judge fast, which reads
+  // them for every future.
   return [
     {
       component,
       resource,
-      amount: own.amount ?? (({ month, end }) => factor * grown(today, growing[grows], month, end)),
-      perNode: own.perNode,
-      copied: own.copied ?? 0,
-      copies: own.copies ?? 1,
-      limit: own.limit ?? busyShare,
-      usual: own.usual,
-      place: component === 'tidb' ? subject.application?.place : undefined,
-      costOn: own.costOn,
-      growth: own.growth,
-      isDeadline: own.isDeadline,
-      isUsualAssumed: own.isUsualAssumed,
+      amount:
+        options.amount ?? (({ month, end }) => factor * amountAfterGrowth(today, growing[grows], month, end)),
+      perNode: options.perNode,
+      shareByCopies: options.shareByCopies ?? 0,
+      copies: options.copies ?? 1,
+      limit: options.limit ?? busyShare,
+      typicalCapacity: options.typicalCapacity,
+      clientLocation: component === 'tidb' ? subject.application?.location : undefined,
+      costFactorOn: options.costFactorOn,
+      growth: options.growth,
+      isDeadline: options.isDeadline,
+      isCapacityAssumed: options.isCapacityAssumed,
     },
   ];
 }
 
-export function diskSpace({ sheet, growing }: Source, disk: string) {
+/** Returns the options of a work for disk space. `diskFormula` names the formula for the size of one node's disk. */
+export function diskSpaceOptions({ sheet, growing }: WorkSource, diskFormula: string): WorkOptions {
   const limit = sheet.value('usable_share')?.mid ?? busyShare;
-  const usual = sheet.value(disk)?.mid;
-  return { grows: 'data', copied: 1, limit, usual, isUsualAssumed: true, growth: growing.queries } as const;
+  const usual = sheet.value(diskFormula)?.mid;
+  return {
+    grows: 'data',
+    shareByCopies: 1,
+    limit,
+    typicalCapacity: usual,
+    isCapacityAssumed: true,
+    growth: growing.queries,
+  };
 }
 
 /** Merges several works of one component and resource, each with its own growth. The first work gives all other fields. */
 export function workOfParts(parts: readonly Work[], { stores }: Subject): Work[] {
   const [first] = parts;
   if (first === undefined || parts.length === 1) return [...parts];
-  const today = ({ amount }: Work) => amount({ month: 0, end: 'mid' }, stores);
+  const amountToday = ({ amount }: Work) => amount({ month: 0, end: 'mid' }, stores);
   return [
     {
       ...first,
-      amount: (outlook, count) => parts.reduce((total, { amount }) => total + amount(outlook, count), 0),
-      copied: sum(parts.map((part) => part.copied * today(part))) / sum(parts.map(today)),
+      amount: (outlook, storeCount) =>
+        parts.reduce((total, { amount }) => total + amount(outlook, storeCount), 0),
+      shareByCopies:
+        sum(parts.map((part) => part.shareByCopies * amountToday(part))) / sum(parts.map(amountToday)),
     },
   ];
 }

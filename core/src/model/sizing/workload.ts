@@ -5,15 +5,16 @@ import { exactly, type Interval } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import { dataPerDiskByte, otherSizes } from '../../input/formats/plan/other-sizes';
 import type { Plan, Planned } from '../../input/formats/plan/plan';
-import { assumed, sources } from './assumptions';
+import { assumptionTexts, sources } from './assumptions';
 import { growthRate } from './growing';
-import { add, atEachEnd, times } from './intervals';
+import { atEachEnd, sumIntervals, times } from './intervals';
 import type { Measured, Measurement } from './measured';
 import { tableBytes } from './tables/bytes';
 import { tableInputs } from './tables/inputs';
 import { type RegionLimits, type SizedTable, sizedTables } from './tables/regions';
 
 export interface WorkloadInputs {
+  /** The values by their names in the formulas, each with its source. */
   readonly given: ReadonlyMap<string, GivenValue>;
   readonly assumptions: readonly Message[];
   readonly tables: readonly SizedTable[];
@@ -35,28 +36,30 @@ export function workloadInputs(
   const { regionBytes, copies } = sizes;
   const given = new Map<string, GivenValue>();
   const assumptions: Message[] = [];
-  const give = (name: string, value: Interval, source: Template) =>
+  const setInput = (name: string, value: Interval, source: Template) =>
     given.set(name, { value: plain(value), source });
   const data = logicalData(plan, measured, regionBytes, copies);
   if (data !== undefined) {
-    give('data', data.value, data.source);
+    setInput('data', data.value, data.source);
     assumptions.push(message(data.template));
   }
-  give('new_data', newData(plan, data?.value.mid ?? 0), sources.plan);
+  setInput('new_data', newData(plan, data?.value.mid ?? 0), sources.plan);
   const tables = sizedTables(plan?.workload.tables ?? [], data?.value.mid, sizes);
   const qps = plan?.workload.qps ?? plan?.observed.qps;
-  const ofTables = tableInputs(tables, regionBytes);
-  for (const [name, one] of ofTables.given) given.set(name, one);
-  assumptions.push(...ofTables.assumptions);
-  if (qps !== undefined) give('qps', qps.value, sources.plan);
-  assumptions.push(...giveMix(plan, give, qps !== undefined));
+  const fromTables = tableInputs(tables, regionBytes);
+  for (const [name, input] of fromTables.given) given.set(name, input);
+  assumptions.push(...fromTables.assumptions);
+  if (qps !== undefined) setInput('qps', qps.value, sources.plan);
+  assumptions.push(...setQueryMix(plan, setInput, qps !== undefined));
   const reads = given.get('read_share');
+  // `restOf` ties the two uncertain shares together: in every sample, `read_share` is 1 minus `write_share`.
   if (reads !== undefined && reads.value.high > 0)
     given.set('read_share', { ...reads, restOf: 'write_share' });
-  const writes = (qps?.value.mid ?? 0) * (given.get('write_share')?.value.mid ?? 0);
+  const writesPerSecond = (qps?.value.mid ?? 0) * (given.get('write_share')?.value.mid ?? 0);
   const ingest = plan?.observed.ingest?.value;
-  if (ingest !== undefined && writes > 0)
-    give('indexed_row_bytes', times(ingest, exactly(1 / writes)), sources.measured);
+  // The measured bytes written per second, divided by the writes per second, give the size of a row with its indexes.
+  if (ingest !== undefined && writesPerSecond > 0)
+    setInput('indexed_row_bytes', times(ingest, exactly(1 / writesPerSecond)), sources.measured);
   return {
     tables,
     given,
@@ -72,74 +75,85 @@ function newData(plan: Plan | undefined, data: number): Interval {
   return growth === undefined ? exactly(0) : atEachEnd((end) => growthRate(data, growth, end));
 }
 
-interface Data {
+/** An estimate of the amount of data. `template` is the text of the assumption that says how it was made. */
+interface DataEstimate {
   readonly value: Interval;
   readonly source: Template;
   readonly template: Template;
 }
 
 /**
- * Returns the size of one copy of all data before compression: from PD's count, the plan, its tables, or other
- * measurements.
+ * Returns the size of one copy of all data before compression. It takes the first of these that is available: PD's
+ * count, the plan's `workload.data`, the plan's tables, the number of Regions, and the used disk space.
  */
 export function logicalData(
   plan: Plan | undefined,
   { dataBytes, regions, usedBytes }: Measured,
   regionBytes: number,
   copies: number,
-): Data | undefined {
+): DataEstimate | undefined {
   if (dataBytes !== undefined) {
-    return { value: exactly(dataBytes), source: sources.counted, template: assumed.dataCounted };
+    return { value: exactly(dataBytes), source: sources.counted, template: assumptionTexts.dataCounted };
   }
   if (plan?.workload.data !== undefined) {
     const { data, dataFrom } = plan.workload;
     return dataFrom === undefined
-      ? { value: data.value, source: sources.plan, template: assumed.indexesIncluded }
+      ? { value: data.value, source: sources.plan, template: assumptionTexts.indexesIncluded }
       : { value: data.value, source: sources.converted, template: otherSizes[dataFrom].assumption };
   }
   const sizes = plan?.workload.tables.map(tableBytes) ?? [];
-  const listed = sizes.length > 0 && sizes.every((size) => size !== undefined) ? add(sizes) : undefined;
-  // If the stores hold more than the uncompressed tables would, the tables are only a part of the data.
-  if (listed !== undefined && (usedBytes?.value.low ?? 0) <= listed.high * copies) {
-    return { value: listed, source: sources.plan, template: assumed.dataFromTables };
+  const tablesBytes =
+    sizes.length > 0 && sizes.every((size) => size !== undefined) ? sumIntervals(sizes) : undefined;
+  // Use the sum of the tables, unless the stores hold more than all copies of the uncompressed tables. In that case the
+  // tables are only a part of the data.
+  if (tablesBytes !== undefined && (usedBytes?.value.low ?? 0) <= tablesBytes.high * copies) {
+    return { value: tablesBytes, source: sources.plan, template: assumptionTexts.dataFromTables };
   }
-  if (regions !== undefined && listed === undefined) {
+  if (regions !== undefined && tablesBytes === undefined) {
     const value = times(regions.value, exactly(regionBytes));
-    return { value, source: sourceOf(regions), template: assumed.dataFromRegions };
+    return { value, source: sourceOf(regions), template: assumptionTexts.dataFromRegions };
   }
   if (usedBytes === undefined) return undefined;
   const value = times(times(usedBytes.value, exactly(1 / copies)), dataPerDiskByte);
-  return { value, source: sourceOf(usedBytes), template: assumed.dataFromUse };
+  return { value, source: sourceOf(usedBytes), template: assumptionTexts.dataFromUse };
 }
 
 export function sourceOf({ isCounted }: Measurement): Template {
   return isCounted ? sources.counted : sources.measured;
 }
 
-function giveMix(
+/**
+ * Sets the shares of reads and writes through `setInput`. Returns an assumption if the shares are guessed and there
+ * are queries.
+ */
+function setQueryMix(
   plan: Plan | undefined,
-  give: (name: string, value: Interval, source: Template) => void,
-  matters: boolean,
+  setInput: (name: string, value: Interval, source: Template) => void,
+  hasQueries: boolean,
 ): Message[] {
   const { statements, reads } = plan?.workload ?? {};
   const share = (planned: Planned<'share'> | undefined) => planned?.value ?? exactly(0);
   if (statements !== undefined) {
-    give('point_share', share(statements.pointGet), sources.plan);
-    give('range_share', share(statements.rangeScan), sources.plan);
-    give('read_share', exactly(0), sources.plan);
-    give('write_share', share(statements.write), sources.plan);
+    setInput('point_share', share(statements.pointGet), sources.plan);
+    setInput('range_share', share(statements.rangeScan), sources.plan);
+    setInput('read_share', exactly(0), sources.plan);
+    setInput('write_share', share(statements.write), sources.plan);
     return [];
   }
-  const known = reads?.value ?? { low: 0.5, mid: 0.8, high: 0.95 };
+  const readShare = reads?.value ?? { low: 0.5, mid: 0.8, high: 0.95 };
   const source = reads === undefined ? sources.assumption : sources.plan;
-  give('point_share', exactly(0), source);
-  give('range_share', exactly(0), source);
-  give('read_share', known, source);
-  give('write_share', { low: 1 - known.high, mid: 1 - known.mid, high: 1 - known.low }, source);
-  return reads === undefined && matters ? [message(assumed.mix)] : [];
+  setInput('point_share', exactly(0), source);
+  setInput('range_share', exactly(0), source);
+  setInput('read_share', readShare, source);
+  setInput(
+    'write_share',
+    { low: 1 - readShare.high, mid: 1 - readShare.mid, high: 1 - readShare.low },
+    source,
+  );
+  return reads === undefined && hasQueries ? [message(assumptionTexts.readShare)] : [];
 }
 
-/** Returns a quantity as a plain interval, without its tags. */
+/** Returns only the three ends of a quantity, without its other fields such as the dimension. */
 function plain({ low, mid, high }: Interval): Interval {
   return { low, mid, high };
 }

@@ -1,4 +1,4 @@
-/** Provides the phrases with which `survive` and `simulate` say that PD does not rebuild missing copies. */
+/** Provides the phrases with which the `survive` and `simulate` commands say that PD does not rebuild missing copies. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -13,27 +13,31 @@ const messages = {
   tiflash: tr('TiFlash {repair}'),
 };
 
-/** Matches the failure selectors that name a process instead of a level of the cluster. */
-const ofProcess = /^(?:|pd|tidb|tiproxy|tiflash)$/;
+/** Matches a `level` that is empty or names a role. The phrase then speaks of nodes, not of a level such as a zone. */
+const notALevelPattern = /^(?:|pd|tidb|tiproxy|tiflash)$/;
 
 /**
  * The reason why a repair is blocked. `impossible`: Regions or PD have no majority. `waits`: the placement rules
  * allow no other store, so the repair waits for the failed nodes.
  */
-export type Block = 'impossible' | 'no-room' | 'repair-off' | 'waits';
+export type RepairObstacle = 'impossible' | 'no-room' | 'repair-off' | 'waits';
 
-/** Returns the phrase for a blocked repair. `failed` has the paths of the domains that are down. */
+/**
+ * Returns the phrase for a blocked repair. `failedDomains` has the paths of the domains that are down, such as
+ * `zone=z1`.
+ */
 export function blockedRepair(
-  block: Block,
-  failed: readonly string[],
+  obstacle: RepairObstacle,
+  failedDomains: readonly string[],
   language: Language,
-  isOfTiflash = false,
+  isTiFlashRepair = false,
 ): string {
   const format = formatIn(language);
-  if (block !== 'waits') return format(messages[block]);
-  const level = (failed.length === 1 && partLevel(failed[0] ?? '')) || '';
-  const repair = ofProcess.test(level)
+  if (obstacle !== 'waits') return format(messages[obstacle]);
+  // The level, such as `zone`, is named only if exactly one domain is down.
+  const level = (failedDomains.length === 1 && partLevel(failedDomains[0] ?? '')) || '';
+  const repair = notALevelPattern.test(level)
     ? format(messages.nodes)
     : format(messages.waits, { level: isMachineLevel(level) ? 'machine' : levelName(level) });
-  return isOfTiflash ? format(messages.tiflash, { repair }) : repair;
+  return isTiFlashRepair ? format(messages.tiflash, { repair }) : repair;
 }

@@ -1,4 +1,7 @@
-/** Builds the summary of `change`: the differences, and one row for each step. The full steps are printed separately. */
+/**
+ * Builds the summary of the `change` command: the differences, and one row for each step. The full steps are printed
+ * separately.
+ */
 
 import { formatIn, type Language, render, tr, trAs, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -10,7 +13,7 @@ import {
   interrupts,
 } from '../../model/results/change-result';
 import type { Summary, Value } from '../summary';
-import { left, marked, right } from './parts';
+import { leftColumn, markedValue, rightColumn } from './parts';
 
 const messages = {
   step: tr('Step'),
@@ -18,24 +21,29 @@ const messages = {
   impact: tr('Impact'),
   downtime: tr('downtime'),
   deletes: tr('deletes data'),
-  final: tr('no rollback'),
+  noRollback: tr('no rollback'),
   unset: tr('(not set)'),
   more: tr('{sign} {count} more'),
 };
 
-/** The most diff lines that are shown for each sign. The JSON has all of them. */
-const linesMost = 10;
+/** The maximum number of diff lines that are shown for each sign. The JSON has all of them. */
+const maxLinesPerSign = 10;
 
-const statuses = { '+': 'ok', '-': 'failed', '~': 'warning' } as const;
+/** The status whose colour each sign of the diff gets. */
+const colourBySign = { '+': 'ok', '-': 'failed', '~': 'warning' } as const;
 
 export function changeSummary(result: ChangeResult, language: Language): Summary {
   const format = formatIn(language);
-  const { outcome, from, to, diff, steps, now } = result;
+  const { outcome, from, to, diff, steps, now: currentOutage } = result;
   const lines = (['+', '-', '~'] as const).flatMap((sign) => {
-    const own = diff.filter((line) => line.sign === sign).map((line) => lineText(line, language));
-    const count = own.length - linesMost + 1;
-    const shown = count > 1 ? [...own.slice(0, linesMost - 1), format(messages.more, { sign, count })] : own;
-    return shown.map((text): Value => ({ text, status: statuses[sign] }));
+    const linesOfSign = diff.filter((line) => line.sign === sign).map((line) => lineText(line, language));
+    // If there are too many lines, the last one that fits is replaced by a count of the omitted lines.
+    const omittedCount = linesOfSign.length - maxLinesPerSign + 1;
+    const shownLines =
+      omittedCount > 1
+        ? [...linesOfSign.slice(0, maxLinesPerSign - 1), format(messages.more, { sign, count: omittedCount })]
+        : linesOfSign;
+    return shownLines.map((text): Value => ({ text, status: colourBySign[sign] }));
   });
   const isReversible = outcome.conditions.some(({ what, status }) => what === 'rollback' && status === 'ok');
   const rows = steps.map((step) => [
@@ -43,37 +51,45 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
     render(printDuration(step.minutes.mid * 60_000), language),
     impactOf(step, isReversible, language),
   ]);
-  const columns = [left(format(messages.step)), right(format(messages.time)), left(format(messages.impact))];
-  const width = rows.some((row) => row[2] !== '') ? 3 : 2;
+  const columns = [
+    leftColumn(format(messages.step)),
+    rightColumn(format(messages.time)),
+    leftColumn(format(messages.impact)),
+  ];
+  // The third column, the impact, is left out if no step has one.
+  const columnCount = rows.some((row) => row[2] !== '') ? 3 : 2;
   return {
     outcome,
     subject: [`${from} → ${to}`],
     diff: lines,
     figures: [],
     ...(rows.length > 0 && {
-      table: { columns: columns.slice(0, width), rows: rows.map((row) => row.slice(0, width)) },
+      table: { columns: columns.slice(0, columnCount), rows: rows.map((row) => row.slice(0, columnCount)) },
     }),
-    // A refused change already names a current outage, and leaves the rest of the recovery to `why`.
+    // A refused change names a current outage in its verdict already, so only an accepted change gets a note on it.
     notes: [
-      ...(now === undefined || !result.ok ? [] : [{ text: now.sentence }]),
+      ...(currentOutage === undefined || !result.ok ? [] : [{ text: currentOutage.sentence }]),
       ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }]),
     ],
-    next: now?.next.slice(0, 1) ?? [],
+    next: currentOutage?.next.slice(0, 1) ?? [],
     sections: [],
   };
 }
 
 function lineText({ sign, subject, from, to }: DiffLine, language: Language): string {
-  const value = (text: string | null) => text ?? translate(messages.unset, language);
+  const valueText = (text: string | null) => text ?? translate(messages.unset, language);
   if (to === undefined) return `${sign} ${subject}`;
-  return `${sign} ${subject}  ${from === undefined ? '' : `${value(from)} `}→ ${value(to)}`;
+  return `${sign} ${subject}  ${from === undefined ? '' : `${valueText(from)} `}→ ${valueText(to)}`;
 }
 
-/** Returns a step's impact. If the change `isReversible`, a step without a rollback only cleans up and is not flagged. */
+/**
+ * Returns a step's impact. If the change as a whole `isReversible`, a step without a rollback (`isFinal`) only cleans
+ * up, so it is not flagged.
+ */
 function impactOf(step: ChangeStep, isReversible: boolean, language: Language): Value | '' {
   const words = [
     ...(interrupts(step) ? [messages.downtime] : []),
-    ...(step.deletesData ? [messages.deletes] : step.isFinal && !isReversible ? [messages.final] : []),
+    ...(step.deletesData ? [messages.deletes] : step.isFinal && !isReversible ? [messages.noRollback] : []),
   ].map((word) => translate(word, language));
-  return words.length === 0 ? '' : marked('warning', words.join(punctuation(language).comma));
+  return words.length === 0 ? '' : markedValue('warning', words.join(punctuation(language).comma));
 }

@@ -1,4 +1,7 @@
-/** Builds the table that compares the designs of `design`. */
+/**
+ * Builds the table that compares the clusters that the `design` command proposes. A design's `survives` is the level
+ * whose failure it tolerates, and `holds` is the chance that it lasts until the horizon.
+ */
 
 import { type Format, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
@@ -12,7 +15,7 @@ import {
 import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import type { SummaryFigure, Table } from '../summary';
-import { left } from './parts';
+import { leftColumn } from './parts';
 
 /** The title of each kind of design. */
 export const designNames: Readonly<Record<Design['name'], Template>> = {
@@ -23,7 +26,7 @@ export const designNames: Readonly<Record<Design['name'], Template>> = {
 
 const messages = {
   design: tr('Design'),
-  both: tr('Recommended, cheapest'),
+  recommendedAndCheapest: tr('Recommended, cheapest'),
   replicas: tr('{replicas} replicas'),
   zone: tr('Across zones'),
   region: tr('Across regions'),
@@ -31,7 +34,7 @@ const messages = {
   relative: tr('Relative cost'),
   survives: tr('Survives'),
   level: tr('a {level}'),
-  five: tr('a {level}, 5 replicas'),
+  levelWithFiveReplicas: tr('a {level}, 5 replicas'),
   none: tr('no failure'),
   limit: tr('First limit'),
   later: tr('{name} {resource}, month {month}'),
@@ -41,7 +44,7 @@ const messages = {
   likely: tr('{share} likely'),
   risk: tr('Main risk'),
   shortage: tr('{name} {resource}'),
-  unfit: tr('not for production'),
+  notForProduction: tr('not for production'),
   differs: tr('Differs in'),
   nodes: tr('{count} {name}'),
   nodesOf: tr('{count} {name} of {size}'),
@@ -54,7 +57,9 @@ const messages = {
 export function designTitle(design: Design, { designs, recommended }: DesignResult, format: Format): string {
   const { name, survives, replicas } = design;
   if (name !== 'safer')
-    return format(name === 'cheapest' && name === recommended ? messages.both : designNames[name]);
+    return format(
+      name === 'cheapest' && name === recommended ? messages.recommendedAndCheapest : designNames[name],
+    );
   if (survives === designs[0]?.survives) return format(messages.replicas, { replicas });
   return format(survives === 'region' ? messages.region : messages.zone);
 }
@@ -64,16 +69,18 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
   const designs = shownDesigns(result);
   const [first] = designs;
   const costOf = (design: Design) => {
-    const more = Math.round(100 * (design.costPerMonth / (first?.costPerMonth ?? 0) - 1) || 0) / 100;
+    // The extra cost over the first design, rounded to whole percent. It is 0 if both costs are 0.
+    const extraCostShare =
+      Math.round(100 * (design.costPerMonth / (first?.costPerMonth ?? 0) - 1) || 0) / 100;
     const cost = printNumber(design.costPerMonth);
-    const args = { cost, sign: more < 0 ? '−' : '+', share: printShare(Math.abs(more)) };
-    return more === 0 ? cost : format(verbatim('{cost} ({sign}{share})'), args);
+    const args = { cost, sign: extraCostShare < 0 ? '−' : '+', share: printShare(Math.abs(extraCostShare)) };
+    return extraCostShare === 0 ? cost : format(verbatim('{cost} ({sign}{share})'), args);
   };
   const titles = [messages.design, messages[first?.costUnit ?? 'relative'], messages.holds, messages.risk];
   const { horizon } = result;
   const columns = [...titles, ...(designs.length > 1 ? [messages.differs] : [])];
   return {
-    columns: columns.map((title) => left(format(title, { horizon }))),
+    columns: columns.map((title) => leftColumn(format(title, { horizon }))),
     rows: designs.map((design) =>
       [
         designTitle(design, result, format),
@@ -81,48 +88,51 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
         format(messages.likely, { share: printLikelihood(design.holds) }),
         riskText(design, format),
         design.nodes
-          .flatMap((one) => differenceOf(one, first ?? design, format))
+          .flatMap((nodes) => differenceOf(nodes, first ?? design, format))
           .join(format(messages.comma)),
       ].slice(0, columns.length),
     ),
   };
 }
 
-function riskText({ isForProduction, shortages: [first] }: Design, format: Format): string {
-  if (!isForProduction) return format(messages.unfit);
-  if (first === undefined) return '';
-  const { component, resource } = first;
+function riskText({ isForProduction, shortages: [mainShortage] }: Design, format: Format): string {
+  if (!isForProduction) return format(messages.notForProduction);
+  if (mainShortage === undefined) return '';
+  const { component, resource } = mainShortage;
   return format(messages.shortage, {
     name: componentNames[component],
     resource: format(resourceNames[resource]),
   });
 }
 
-/** Describes how a component differs from the `other` design, such as `9 TiKV of 3 TB`. Empty if it is the same. */
+/** Describes how a component differs from `otherDesign`, such as `9 TiKV of 3 TB`. Empty if it is the same. */
 function differenceOf(
-  { component, count, machine, each }: DesignNodes,
-  other: Design,
+  { component, count, machine, each: nodeSize }: DesignNodes,
+  otherDesign: Design,
   format: Format,
 ): string[] {
-  const theirs = other.nodes.find((one) => one.component === component);
+  const otherNodes = otherDesign.nodes.find((nodes) => nodes.component === component);
   const args = { count, name: componentNames[component], machine };
-  if (theirs === undefined || theirs.machine === machine)
-    return theirs?.count === count ? [] : [format(messages.nodes, args)];
-  const size = [
-    ...(each.cores === theirs.each.cores ? [] : [format(messages.cores, { cores: each.cores })]),
-    ...(each.diskBytes === theirs.each.diskBytes ? [] : [printBytes(each.diskBytes, 'decimal')]),
+  if (otherNodes === undefined || otherNodes.machine === machine)
+    return otherNodes?.count === count ? [] : [format(messages.nodes, args)];
+  const sizeDifferences = [
+    ...(nodeSize.cores === otherNodes.each.cores ? [] : [format(messages.cores, { cores: nodeSize.cores })]),
+    ...(nodeSize.diskBytes === otherNodes.each.diskBytes ? [] : [printBytes(nodeSize.diskBytes, 'decimal')]),
   ].join('/');
-  return [format(size === '' ? messages.nodesOn : messages.nodesOf, { ...args, size })];
+  return [
+    format(sizeDifferences === '' ? messages.nodesOn : messages.nodesOf, { ...args, size: sizeDifferences }),
+  ];
 }
 
 /** Returns the figures by which designs are compared, apart from their cost. `horizon` is in months. */
-export function factsOf(
+export function designComparisonFigures(
   design: Design,
   format: Format,
   horizon: number,
 ): Record<'survives' | 'limit' | 'holds', SummaryFigure> {
   const { survives: level, replicas, holds } = design;
-  const survives = level === 'none' ? messages.none : replicas === 5 ? messages.five : messages.level;
+  const survives =
+    level === 'none' ? messages.none : replicas === 5 ? messages.levelWithFiveReplicas : messages.level;
   return {
     survives: { label: format(messages.survives), text: format(survives, { level }) },
     limit: { label: format(messages.limit), text: limitText(design, format) },
@@ -133,12 +143,14 @@ export function factsOf(
   };
 }
 
+/** Names the resource that runs out first, and the month in which it does. */
 function limitText({ runsOut, limit }: Design, format: Format): string {
-  // Use the earlier of the two. `limit` also covers a hot Region, which more nodes do not relieve.
-  const isSooner = runsOut !== null && runsOut.month <= (limit?.month ?? runsOut.month);
-  const first = isSooner ? runsOut : limit;
-  if (first === null) return '';
-  const { component, resource, month } = first;
+  // `runsOut` is when the nodes become too few. `limit` also covers a hot Region, which more nodes do not relieve.
+  // The earlier one is shown.
+  const isRunOutFirst = runsOut !== null && runsOut.month <= (limit?.month ?? runsOut.month);
+  const firstLimit = isRunOutFirst ? runsOut : limit;
+  if (firstLimit === null) return '';
+  const { component, resource, month } = firstLimit;
   return format(month === null ? messages.never : month === 0 ? messages.now : messages.later, {
     name: componentNames[component],
     resource: format(resourceNames[resource]),

@@ -1,4 +1,7 @@
-/** Builds the summary of `design`: what to buy, where to place it and what it costs. */
+/**
+ * Builds the summary of the `design` command: what to buy, where to place it and what it costs. The recommended
+ * design is shown in full, and the others in folded sections.
+ */
 
 import { shellWord } from '../../answers/actions/shell';
 import { sum } from '../../base/collections/sum';
@@ -16,11 +19,11 @@ import type { NextStep } from '../../model/results/next-step';
 import { componentNames } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
-import { comparisonOf, designTitle, factsOf } from './design-comparison';
+import { comparisonOf, designComparisonFigures, designTitle } from './design-comparison';
 import { durationRemark } from './durations';
-import { left, right, type SummaryOptions, summaryOf } from './parts';
+import { leftColumn, rightColumn, type SummaryOptions, summaryOf } from './parts';
 
-/** The one-line template for a `PriceSource`. */
+/** The sentence that says where the prices come from. */
 export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
 
 const messages = {
@@ -56,101 +59,106 @@ const messages = {
   relax: tr('Change the plan as one of the lines above says.'),
 };
 
-/** The number of guesses that are shown as notes, the largest first. The others go into a folded section. */
-const guessesShown = 3;
+/** The number of guessed inputs that are shown as notes, the largest first. The others go into a folded section. */
+const maxGuessNotes = 3;
 
 export interface DesignSummaryOptions extends SummaryOptions {
   /** The command-line arguments that repeat this design request. */
   readonly input: readonly string[];
-  /** The folder that the files were written to. */
+  /** The folder that the files were written to. Undefined if none were written. */
   readonly output?: string | undefined;
-  /** The design that was written. Default: the cheapest. */
+  /** The design whose files were written. Default: the cheapest. */
   readonly chosen?: Design['name'] | undefined;
-  /** The path of today's topology. */
+  /** The path of the existing topology that the design extends, as given with `--from`. */
   readonly from?: string | undefined;
 }
 
 export function designSummary(result: DesignResult, options: DesignSummaryOptions): Summary {
   const { language, output, chosen = 'cheapest' } = options;
   const format = formatIn(language);
-  const [first, ...others] = shownDesigns(result);
-  const written = output === undefined ? undefined : others.find(({ name }) => name === chosen);
-  const rejected: Section = {
+  const [recommended, ...otherDesigns] = shownDesigns(result);
+  const otherWrittenDesign =
+    output === undefined ? undefined : otherDesigns.find(({ name }) => name === chosen);
+  const rejectedSection: Section = {
     id: 'rejected',
     title: format(messages.rejected),
     contents: format(messages.rejectedContents),
-    items: result.rejected.map((one) => format(messages.reason, one)),
+    items: result.rejected.map((rejection) => format(messages.reason, rejection)),
   };
   const guesses = result.guesses.map(({ sentence }) => sentence);
-  const horizon = format(messages.horizon, { horizon: result.horizon });
-  const costs = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
+  const horizonText = format(messages.horizon, { horizon: result.horizon });
+  const objectiveCosts = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
+  // If no design is possible, the summary gives the first reason, and `instead` lists changes to the plan that help.
   const parts =
-    first === undefined
+    recommended === undefined
       ? {
           subject: [],
           notes: [
-            ...(rejected.items ?? [])
+            ...(rejectedSection.items ?? [])
               .slice(0, 1)
               .map((text) => ({ text: String(text), status: 'failed' as const })),
             ...result.instead.map((text) => ({ text })),
           ],
           next: result.instead.length === 0 ? [] : [{ title: format(messages.relax), commands: [] }],
-          sections: [rejected],
+          sections: [rejectedSection],
         }
       : {
           subject: [
             options.from ?? format(messages.recommended),
-            format(messages.replicas, { replicas: first.replicas }),
+            format(messages.replicas, { replicas: recommended.replicas }),
           ],
-          table: tableOf(first, format),
+          table: tableOf(recommended, format),
           comparison: comparisonOf(result, format),
           notes: [
-            ...(written
+            ...(otherWrittenDesign
               ? [
                   format(messages.written, {
                     folder: output ?? '',
-                    name: designTitle(written, result, format),
+                    name: designTitle(otherWrittenDesign, result, format),
                   }),
                 ]
               : []),
+            // The doubts are the notes that explain why the verdict is not a tick, so they come early.
             ...result.doubts,
             ...result.instead,
-            ...guesses.slice(0, guessesShown).map((sentence) => format(messages.guess, { sentence })),
-            ...billNotes(first, language),
+            ...guesses.slice(0, maxGuessNotes).map((sentence) => format(messages.guess, { sentence })),
+            ...billNotes(recommended, language),
             ...result.notes.filter((note) => !result.doubts.includes(note)),
-            ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
-            ...simulatedRemark(first, language),
-            ...durationRemark(first.durations, language),
-            ...(costs.length === 0 ? [] : [costs.join(punctuation(language).sentence)]),
-            ...limitRemark(first, result, format),
+            ...result.priceSources.map((source) => format(priceSourceText, { ...source })),
+            ...simulatedRemark(recommended, language),
+            ...durationRemark(recommended.durations, language),
+            ...(objectiveCosts.length === 0 ? [] : [objectiveCosts.join(punctuation(language).sentence)]),
+            ...limitRemark(recommended, result, format),
           ].map((text) => ({ text })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [nextStep(result, options, format)]
             : [],
           sections: [
-            ...others.map((one) => otherSection(one, result, language)),
+            ...otherDesigns.map((design) => otherDesignSection(design, result, language)),
             {
               id: 'guesses',
               title: format(messages.guesses),
               contents: format(messages.guessesContents),
-              items: guesses.slice(guessesShown),
+              items: guesses.slice(maxGuessNotes),
             },
-            rejected,
+            rejectedSection,
           ],
         };
-  // `summaryOf` ends the subject with `path`. A design has no path, so the horizon is shown there.
-  return summaryOf({ ...result, path: horizon }, options, parts);
+  // `summaryOf` shows `path` at the end of the line that names the cluster. A design has no path, so the horizon is
+  // shown there.
+  return summaryOf({ ...result, path: horizonText }, options, parts);
 }
 
-/** Returns a remark on the design's first limit, or none if no limit is reached. */
+/** Returns a remark on the resource that runs out first, or none if no resource does. */
 function limitRemark(design: Design, { horizon }: DesignResult, format: Format): string[] {
-  const { label, text } = factsOf(design, format, horizon).limit;
+  const { label, text } = designComparisonFigures(design, format, horizon).limit;
+  // `runsOut` is the first shortage after a failure, and `limit` the first shortage with all nodes up.
   return (design.runsOut ?? design.limit?.month ?? null) === null
     ? []
     : [format(messages.limit, { label, text })];
 }
 
-function otherSection(design: Design, result: DesignResult, language: Language): Section {
+function otherDesignSection(design: Design, result: DesignResult, language: Language): Section {
   const format = formatIn(language);
   return {
     id: design.name,
@@ -170,34 +178,41 @@ function otherSection(design: Design, result: DesignResult, language: Language):
 
 function tableOf(design: Design, format: Format): Table {
   const { nodes, costPerMonth, costUnit } = design;
-  const isShared = nodes.some(({ machines }) => machines !== undefined);
+  // `machines` is set only if nodes share machines. It is 0 for PD on the machines of TiDB.
+  const sharesMachines = nodes.some(({ machines }) => machines !== undefined);
   const zones = [...new Set(nodes.flatMap(({ byZone }) => Object.keys(byZone)))];
-  const counts = (own: readonly DesignNodes[]) => {
-    const [count, added] = [sum(own.map((one) => one.count)), sum(own.map((one) => one.added))];
-    const byZone = zones.map((zone) => sum(own.map((one) => one.byZone[zone] ?? 0)));
+  // Returns two cells: the count, such as `6 (+2)` if two of six nodes are new, and the counts by zone, such as `2 +
+  // 2 + 2`.
+  const countCells = (nodeGroups: readonly DesignNodes[]) => {
+    const [count, added] = [
+      sum(nodeGroups.map((group) => group.count)),
+      sum(nodeGroups.map((group) => group.added)),
+    ];
+    const byZone = zones.map((zone) => sum(nodeGroups.map((group) => group.byZone[zone] ?? 0)));
     return [added === count || added === 0 ? `${count}` : `${count} (+${added})`, byZone.join(' + ')];
   };
-  const names = zones.join(' + ');
+  const zoneNames = zones.join(' + ');
   return {
     columns: [
-      left(format(messages.role)),
-      right(format(messages.count)),
-      left(names.length > 0 && names.length <= 26 ? names : format(messages.zones)),
-      left(format(messages.machine)),
-      right(format(messages[costUnit])),
+      leftColumn(format(messages.role)),
+      rightColumn(format(messages.count)),
+      // The heading names the zones if that keeps the column narrow.
+      leftColumn(zoneNames.length > 0 && zoneNames.length <= 26 ? zoneNames : format(messages.zones)),
+      leftColumn(format(messages.machine)),
+      rightColumn(format(messages[costUnit])),
     ],
     rows: [
-      ...nodes.map((one) => [
-        componentNames[one.component],
-        ...counts([one]),
-        machineText(one, format),
-        printNumber(one.costPerMonth),
+      ...nodes.map((group) => [
+        componentNames[group.component],
+        ...countCells([group]),
+        machineText(group, format),
+        printNumber(group.costPerMonth),
       ]),
       ...serviceCosts(design, format).map(({ name, range, cost }) => [name, '', '', range, cost]),
       [
         format(messages.total),
-        ...counts(nodes),
-        isShared ? format(messages.machines, { machines: machineCount(design) }) : '',
+        ...countCells(nodes),
+        sharesMachines ? format(messages.machines, { machines: machineCount(design) }) : '',
         printNumber(costPerMonth),
       ],
     ],
@@ -215,15 +230,21 @@ function machineText(nodes: DesignNodes, format: Format): string {
   return machines === 0 ? size : `${machines === undefined ? '' : `${machines} × `}${machine}: ${size}`;
 }
 
-/** Formats the size of a machine, such as `16 cores, 64 GiB, 2 TB`. */
-export function machineSize({ machines, each, node = each }: DesignNodes, format: Format): string {
-  const { cores, memoryBytes, diskBytes } = node;
+/**
+ * Formats the size of a machine, such as `16 cores, 64 GiB, 2 TB`. For a Pod, the machine is the Kubernetes Node to
+ * buy (`node`). Otherwise it is the hardware of one node (`each`).
+ */
+export function machineSize(
+  { machines, each: nodeSize, node: machine = nodeSize }: DesignNodes,
+  format: Format,
+): string {
+  const { cores, memoryBytes, diskBytes } = machine;
   if (machines === 0) return format(messages.besideTidb);
-  const size = (bytes: number) => printBytes(bytes, bytes % 1024 ** 3 === 0 ? 'binary' : 'decimal');
+  const printSize = (bytes: number) => printBytes(bytes, bytes % 1024 ** 3 === 0 ? 'binary' : 'decimal');
   const parts = [
     format(messages.cores, { cores }),
-    size(memoryBytes),
-    ...(diskBytes > 0 ? [size(diskBytes)] : []),
+    printSize(memoryBytes),
+    ...(diskBytes > 0 ? [printSize(diskBytes)] : []),
   ];
   return parts.join(', ');
 }
@@ -231,29 +252,37 @@ export function machineSize({ machines, each, node = each }: DesignNodes, format
 function simulatedRemark({ simulated }: Design, language: Language): string[] {
   if (simulated === null) return [];
   const { failure, usualMs, downtimeMs } = simulated;
-  const [usual, time] = [printDuration(usualMs), printDuration(downtimeMs)];
+  const [typicalTime, longestTime] = [printDuration(usualMs), printDuration(downtimeMs)];
   return [
-    formatIn(language)(messages.simulated, { failure: partName(failure, { withLevel: true }), usual, time }),
+    formatIn(language)(messages.simulated, {
+      failure: partName(failure, { withLevel: true }),
+      usual: typicalTime,
+      time: longestTime,
+    }),
   ];
 }
 
+/**
+ * Returns the command to run next. If no files were written, it is `design` with `--output`. Otherwise it is `check`
+ * for a new cluster, and `change` for an extended one.
+ */
 function nextStep(
   { designs, recommended }: DesignResult,
-  { input, output: folder, from }: DesignSummaryOptions,
+  { input: designArguments, output: folder, from }: DesignSummaryOptions,
   format: Format,
 ): NextStep {
-  const step = (title: Template, ...words: readonly string[]) => ({
+  const step = (title: Template, ...commandArguments: readonly string[]) => ({
     title: format(title, {
       folder: folder ?? '',
       names: designs.flatMap(({ name }) => (name === recommended ? [] : name)).join('|'),
     }),
-    commands: [['regionwise', ...words].map(shellWord).join(' ')],
+    commands: [['regionwise', ...commandArguments].map(shellWord).join(' ')],
   });
   if (folder === undefined)
     return step(
       designs.length > 1 ? messages.choose : messages.write,
       'design',
-      ...input,
+      ...designArguments,
       ...(designs.length > 1 ? ['--choose', 'recommended'] : []),
       '--output',
       'cluster',

@@ -1,4 +1,4 @@
-/** Describes how long the first import, a backup and a restore take, for `size` and `design`. */
+/** Describes how long the first import, a backup and a restore take, for the `size` and `design` commands. */
 
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
@@ -9,18 +9,22 @@ const messages = {
   range: tr('{mid} ({low}–{high})'),
 };
 
-/** Returns one sentence with the three durations, or none if the amount of data is unknown. */
+/** Returns one sentence with the three durations. Returns none if any is missing, as when the amount of data is unknown. */
 export function durationRemark(durations: readonly Duration[], language: Language): string[] {
   if (durations.length < 3) return [];
   const format = formatIn(language);
-  const times = durations.map(({ what, ms }) => {
+  const textsByOperation = durations.map(({ what, ms }) => {
     const [low = '', mid = '', high = ''] = [ms.low, ms.mid, ms.high].map((end) =>
       render(printDuration(end), language),
     );
-    // Omit the unit from both ends of the range if it equals the unit of the middle value.
+    // If both ends of the range have the unit of the middle value, they omit it: `3 h (2–5)`.
     const unit = mid.slice(mid.indexOf(' '));
-    const bare = (end: string) => (low.endsWith(unit) && high.endsWith(unit) ? end.replace(unit, '') : end);
-    return [what, low === high ? mid : format(messages.range, { low: bare(low), mid, high: bare(high) })];
+    const withoutUnit = (end: string) =>
+      low.endsWith(unit) && high.endsWith(unit) ? end.replace(unit, '') : end;
+    return [
+      what,
+      low === high ? mid : format(messages.range, { low: withoutUnit(low), mid, high: withoutUnit(high) }),
+    ];
   });
-  return [format(messages.all, Object.fromEntries(times))];
+  return [format(messages.all, Object.fromEntries(textsByOperation))];
 }

@@ -1,4 +1,8 @@
-/** Builds the table cells for a failure's effect on service and repair. Their marks come from the failure's breaches. */
+/**
+ * Builds the table cells that show what a failure does to the service and how it is repaired. A cell has the mark of
+ * the condition that the failure breaks. A failure's `healing` describes the repair of TiKV's copies, and
+ * `healing.tiflash` describes the repair of TiFlash's replicas.
+ */
 
 import { formatIn, type Language, message, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -10,8 +14,8 @@ import { stoppedPart } from '../../model/results/service';
 import { recoveryOf, serviceBreach } from '../../model/results/state';
 import { scopeName } from '../../model/sizing/components';
 import type { Value } from '../summary';
-import { type Block, blockedRepair } from './blocked-repair';
-import { marked } from './parts';
+import { blockedRepair, type RepairObstacle } from './blocked-repair';
+import { markedValue } from './parts';
 
 const messages = {
   up: tr('stays up'),
@@ -35,66 +39,83 @@ const messages = {
   tiflashUnknown: tr('unknown for TiFlash'),
 };
 
-const outages = {
+const outageTexts = {
   pd: tr('outage: PD loses its majority'),
   tidb: tr('outage: no TiDB is left'),
   tiproxy: tr('outage: no TiProxy is left'),
 };
 
-const roles: Readonly<Record<string, string>> = { pd: 'PD', tidb: 'TiDB', tiproxy: 'TiProxy' };
+const roleNames: Readonly<Record<string, string>> = { pd: 'PD', tidb: 'TiDB', tiproxy: 'TiProxy' };
 
-/** Returns a cell such as `✓ stays up` or `✕ 11 % of data down`. `under` names the data's own policies or rules, if any. */
+/**
+ * Returns a cell such as `✓ stays up` or `✕ 11 % of data down`. If the failure concerns data with its own placement
+ * policies or rules, `policyNames` names them.
+ */
 export function serviceCell(
   failure: FailureResult,
   language: Language,
-  under: readonly string[] = [],
+  policyNames: readonly string[] = [],
 ): Value {
   const format = formatIn(language);
-  const { lost, unavailable, range, service } = failure;
+  const { lost, unavailable, range: unavailableRange, service } = failure;
   const breach = serviceBreach(failure);
-  if (breach === undefined) return marked('ok', format(messages.up));
+  if (breach === undefined) return markedValue('ok', format(messages.up));
   const { what, status, cause, reason } = breach;
-  const share = (value: number) => ({ share: printShare(value), names: under.join(', ') });
-  if (status === 'warning') return marked(status, reason);
+  const shareArguments = (value: number) => ({ share: printShare(value), names: policyNames.join(', ') });
+  if (status === 'warning') return markedValue(status, reason);
   if (status === 'unknown') {
-    const [likely] = failure.likely ?? [];
+    // `failure.likely` is set if the zones can be guessed from subnets. It holds the worst breach under that guess.
+    const [likelyBreach] = failure.likely ?? [];
     if (failure.likely !== undefined)
-      return marked(
+      return markedValue(
         status,
-        format(likely?.status === 'failed' ? messages.likelyDown : messages.likelyUp),
-        likely?.reason,
+        format(likelyBreach?.status === 'failed' ? messages.likelyDown : messages.likelyUp),
+        likelyBreach?.reason,
       );
-    const role = roles[what];
-    if (role !== undefined) return marked(status, format(messages.dependsOn, { role }));
-    return marked(status, range.high > 0 ? format(messages.perhapsDown, share(range.high)) : reason);
+    const role = roleNames[what];
+    if (role !== undefined) return markedValue(status, format(messages.dependsOn, { role }));
+    return markedValue(
+      status,
+      unavailableRange.high > 0
+        ? format(messages.perhapsDown, shareArguments(unavailableRange.high))
+        : reason,
+    );
   }
-  const [gone, down] =
-    under.length === 0 ? [messages.lost, messages.down] : [messages.lostUnder, messages.downUnder];
-  const [stopped, overload] = [stoppedPart(service), overloadOf(failure)];
-  if (cause === 'data-lost' && lost > 0) return marked(status, format(gone, share(lost)));
-  if (stopped !== undefined) return marked(status, format(outages[stopped]));
-  if (cause === 'offline' && unavailable > 0) return marked(status, format(down, share(unavailable)));
-  if (cause === 'unwritable') return marked(status, format(messages.unwritable));
-  if (cause !== 'overload' || overload === undefined) return marked(status, reason);
-  const load = { ...share(overload.at), resource: message(resourceNames[overload.resource]) };
-  return marked(
+  const [lostTemplate, downTemplate] =
+    policyNames.length === 0 ? [messages.lost, messages.down] : [messages.lostUnder, messages.downUnder];
+  const [stoppedRole, overload] = [stoppedPart(service), overloadOf(failure)];
+  if (cause === 'data-lost' && lost > 0)
+    return markedValue(status, format(lostTemplate, shareArguments(lost)));
+  if (stoppedRole !== undefined) return markedValue(status, format(outageTexts[stoppedRole]));
+  if (cause === 'offline' && unavailable > 0)
+    return markedValue(status, format(downTemplate, shareArguments(unavailable)));
+  if (cause === 'unwritable') return markedValue(status, format(messages.unwritable));
+  if (cause !== 'overload' || overload === undefined) return markedValue(status, reason);
+  const loadArguments = {
+    ...shareArguments(overload.at),
+    resource: message(resourceNames[overload.resource]),
+  };
+  return markedValue(
     status,
     format(messages.overloaded, { scope: scopeName(overload.scope) }),
-    format(messages.load, load),
+    format(messages.load, loadArguments),
   );
 }
 
-/** Returns why copies of TiKV and TiFlash stay or may stay missing. With `isPlain`, TiKV's reason is omitted. */
+/**
+ * Returns why copies on TiKV and TiFlash stay or may stay missing. The reason for TiKV is omitted if its repair is
+ * routine.
+ */
 export function repairNote(
   { healing }: FailureResult,
-  isPlain: boolean,
+  isTikvRepairRoutine: boolean,
   language: Language,
 ): string | undefined {
   const { reason, tiflash } = healing;
-  const ofTikv = isPlain ? '' : reason;
-  const ofTiflash = tiflash === undefined || tiflash.outcome === 'full' ? '' : tiflash.reason;
+  const tikvReason = isTikvRepairRoutine ? '' : reason;
+  const tiflashReason = tiflash === undefined || tiflash.outcome === 'full' ? '' : tiflash.reason;
   return (
-    [ofTikv, ofTikv.includes(ofTiflash) ? '' : ofTiflash]
+    [tikvReason, tikvReason.includes(tiflashReason) ? '' : tiflashReason]
       .filter((text) => text !== '')
       .join(punctuation(language).sentence) || undefined
   );
@@ -103,28 +124,37 @@ export function repairNote(
 /** Returns a cell such as `✓ automatic` or `– waits for the zone`. It names TiFlash if only its replicas stay missing. */
 export function repairCell(failure: FailureResult, language: Language): Value {
   const format = formatIn(language);
-  const { domains, service, healing, heals, breaches } = failure;
-  const blocked = (block: Block, isOfTiflash?: boolean) =>
+  const { domains, service, healing, heals: restoresEveryCopy, breaches } = failure;
+  const blockedText = (block: RepairObstacle, isOfTiflash?: boolean) =>
     blockedRepair(block, domains, language, isOfTiflash);
-  const plain = (text: string) => ({ text: `– ${text}` });
+  const unmarked = (text: string) => ({ text: `– ${text}` });
   if (service.pd === 'lost' || healing.outcome === 'no-quorum') {
     const status = serviceBreach(failure)?.status;
-    return status === 'failed' ? marked(status, blocked('impossible')) : plain(format(messages.unknown));
+    return status === 'failed'
+      ? markedValue(status, blockedText('impossible'))
+      : unmarked(format(messages.unknown));
   }
   const { status, cause } = breaches.find(({ what }) => what === 'repair') ?? {};
   if (status !== undefined)
-    return marked(
+    return markedValue(
       status,
-      cause === 'no-room' || cause === 'repair-off' ? blocked(cause) : format(messages.fills),
+      cause === 'no-room' || cause === 'repair-off' ? blockedText(cause) : format(messages.fills),
     );
+  // TiKV's copies come `back`, stay `missing`, or are rebuilt but may end up `together` on one machine.
   const recovery = recoveryOf(failure);
-  const tiflash = healing.tiflash?.outcome;
-  if (recovery === 'missing') return plain(blocked(healing.lacking === undefined ? 'waits' : 'no-room'));
+  const tiflashOutcome = healing.tiflash?.outcome;
+  // `lacking` is set only if full disks block the repair.
+  if (recovery === 'missing')
+    return unmarked(blockedText(healing.lacking === undefined ? 'waits' : 'no-room'));
+  // An empty `likely` means that nothing is breached if the zones guessed from subnets are right.
   if (recovery === 'unknown' && healing.outcome === 'full' && failure.likely?.length === 0)
-    return plain(format(messages.likelyRepair));
-  if (recovery === 'together' || recovery === 'unknown') return plain(format(messages[recovery]));
-  if (tiflash === 'blocked') return plain(blocked('waits', true));
-  if (!heals) return plain(format(tiflash === 'unknown' ? messages.tiflashUnknown : messages.unknown));
-  const isNeeded = recovery === 'back' || tiflash !== undefined;
-  return isNeeded ? marked('ok', format(messages.automatic)) : plain(format(messages.notNeeded));
+    return unmarked(format(messages.likelyRepair));
+  if (recovery === 'together' || recovery === 'unknown') return unmarked(format(messages[recovery]));
+  if (tiflashOutcome === 'blocked') return unmarked(blockedText('waits', true));
+  if (!restoresEveryCopy)
+    return unmarked(format(tiflashOutcome === 'unknown' ? messages.tiflashUnknown : messages.unknown));
+  const isRepairNeeded = recovery === 'back' || tiflashOutcome !== undefined;
+  return isRepairNeeded
+    ? markedValue('ok', format(messages.automatic))
+    : unmarked(format(messages.notNeeded));
 }

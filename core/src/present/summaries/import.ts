@@ -1,4 +1,7 @@
-/** Builds the summary of `import`: what was found, what is missing, and the next command. */
+/**
+ * Builds the summary of the `import` command: what was found, what is missing, and the next command. An import finds
+ * either the nodes of a cluster, or the tables of a database.
+ */
 
 import { shellWord } from '../../answers/actions/shell';
 import { groupBy } from '../../base/collections/maps';
@@ -7,7 +10,7 @@ import { formatIn, type Language, tr } from '../../base/messages/message';
 import { printBytes, printNumber } from '../../base/units/print';
 import type { ImportResult } from '../../model/results/import-result';
 import type { Summary } from '../summary';
-import { left, right } from './parts';
+import { leftColumn, rightColumn } from './parts';
 
 const messages = {
   component: tr('Component'),
@@ -31,41 +34,45 @@ const messages = {
   write: tr('Nothing was written. Add --output DIR for the files.'),
 };
 
-/** The number of tables that are shown unfolded, the largest first. */
-const tablesMost = 5;
+/** The number of database tables that are shown outside the folded section, the largest first. */
+const maxTablesShown = 5;
 
 /** Returns the summary of an import. `isWritten` is true if the result's files were written to disk. */
 export function importSummary(result: ImportResult, language: Language, isWritten: boolean): Summary {
   const { outcome, nodes, measured, missing, files, version } = result;
   const format = formatIn(language);
-  const tables = result.tables.toSorted((a, b) => (b.dataBytes ?? 0) - (a.dataBytes ?? 0));
-  const tableOf = (shown: typeof tables) => ({
+  const databaseTables = result.tables.toSorted((a, b) => (b.dataBytes ?? 0) - (a.dataBytes ?? 0));
+  const overviewOf = (listedTables: typeof databaseTables) => ({
     columns: [
-      left(format(messages.table)),
-      right(format(messages.rows)),
-      right(format(messages.size)),
-      left(format(messages.key)),
+      leftColumn(format(messages.table)),
+      rightColumn(format(messages.rows)),
+      rightColumn(format(messages.size)),
+      leftColumn(format(messages.key)),
     ],
-    rows: shown.map(({ name, rows, dataBytes, primary = '' }) => [
+    rows: listedTables.map(({ name, rows, dataBytes, primary = '' }) => [
       name,
       rows === undefined ? '' : printNumber(rows),
       dataBytes === undefined ? '' : printBytes(dataBytes),
       primary,
     ]),
   });
-  const components = {
-    columns: [left(format(messages.component)), right(format(messages.count)), left(format(messages.state))],
-    rows: [...groupBy(nodes, ({ component }) => component)].map(([component, own]) => [
+  const componentTable = {
+    columns: [
+      leftColumn(format(messages.component)),
+      rightColumn(format(messages.count)),
+      leftColumn(format(messages.state)),
+    ],
+    rows: [...groupBy(nodes, ({ component }) => component)].map(([component, componentNodes]) => [
       roleName(component),
-      `${own.length}`,
-      [...groupBy(own, ({ state = '' }) => state)]
+      `${componentNodes.length}`,
+      [...groupBy(componentNodes, ({ state = '' }) => state)]
         .flatMap(([state, { length }]) => (state ? `${length} ${state}` : []))
         .join(', '),
     ]),
   };
-  const all = {
+  const nodeTable = {
     columns: [messages.component, messages.address, messages.state, messages.labels].map((title) =>
-      left(format(title)),
+      leftColumn(format(title)),
     ),
     rows: nodes.map(({ component, address, state = '', labels = {} }) => [
       roleName(component),
@@ -76,26 +83,31 @@ export function importSummary(result: ImportResult, language: Language, isWritte
         .join(' '),
     ]),
   };
-  const [first = ''] = files;
-  const hasTopology = !first.endsWith('.plan.yaml');
-  // If no table size is known, `design` needs the total size as a flag.
+  const [mainFile = ''] = files;
+  // The first file is the topology. An import of tables yields only a plan.
+  const hasTopology = !mainFile.endsWith('.plan.yaml');
+  // If no table size is known, the `design` command needs the total size as a flag.
   const hasSize =
-    measured.length > 0 || tables.some(({ rows, dataBytes }) => (rows ?? dataBytes) !== undefined);
-  const size = hasTopology || hasSize ? '' : ' --innodb-size SIZE';
-  // The dump of the Regions is read only with `--state`.
-  const folder = files.find((path) => /state[\\/]region\.json$/.test(path))?.replace(/.region\.json$/, '');
-  const state = hasTopology && folder !== undefined ? ` --state ${shellWord(folder)}` : '';
+    measured.length > 0 || databaseTables.some(({ rows, dataBytes }) => (rows ?? dataBytes) !== undefined);
+  const sizeFlag = hasTopology || hasSize ? '' : ' --innodb-size SIZE';
+  // The dump of the Regions is read only with `--state`, so the next command gets that flag if there is such a dump.
+  const stateFolder = files
+    .find((path) => /state[\\/]region\.json$/.test(path))
+    ?.replace(/.region\.json$/, '');
+  const stateFlag = hasTopology && stateFolder !== undefined ? ` --state ${shellWord(stateFolder)}` : '';
   const next = {
     title: format(hasTopology ? messages.survive : messages.design),
-    commands: [`regionwise ${hasTopology ? 'survive' : 'design'} ${shellWord(first)}${size}${state}`],
+    commands: [
+      `regionwise ${hasTopology ? 'survive' : 'design'} ${shellWord(mainFile)}${sizeFlag}${stateFlag}`,
+    ],
   };
   return {
     outcome,
-    subject: [...(version === undefined ? [] : [version]), ...(isWritten ? [first] : [])],
+    subject: [...(version === undefined ? [] : [version]), ...(isWritten ? [mainFile] : [])],
     figures: [],
     ...(nodes.length > 0
-      ? { table: components }
-      : tables.length > 0 && { table: tableOf(tables.slice(0, tablesMost)) }),
+      ? { table: componentTable }
+      : databaseTables.length > 0 && { table: overviewOf(databaseTables.slice(0, maxTablesShown)) }),
     notes: [
       ...missing.map(({ what, how }) => ({
         text: format(messages.missing, { what: what.replace(/^The /, 'the '), how }),
@@ -104,12 +116,12 @@ export function importSummary(result: ImportResult, language: Language, isWritte
     ],
     next: isWritten ? [next] : [],
     sections: [
-      { id: 'nodes', title: format(messages.nodes), contents: format(messages.allNodes), table: all },
+      { id: 'nodes', title: format(messages.nodes), contents: format(messages.allNodes), table: nodeTable },
       {
         id: 'tables',
         title: format(messages.tables),
         contents: format(messages.allTables),
-        table: tableOf(tables),
+        table: overviewOf(databaseTables),
       },
       {
         id: 'measured',

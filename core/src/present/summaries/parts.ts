@@ -23,28 +23,30 @@ export interface SummaryOptions {
 }
 
 /** Returns a `regionwise` command line for the same cluster. */
-export function ownCommand(
+export function commandForSameCluster(
   { path }: { readonly path: string },
   { input = [path] }: SummaryOptions,
   command: string,
   ...flags: readonly string[]
 ): string {
-  // `check` has no `--cluster` flag, because it reads all clusters.
+  // The `check` command reads all clusters, so `--cluster` and the value after it are dropped.
   const words =
-    command === 'check' ? input.filter((word, at) => ![word, input[at - 1]].includes('--cluster')) : input;
+    command === 'check'
+      ? input.filter((word, index) => ![word, input[index - 1]].includes('--cluster'))
+      : input;
   return ['regionwise', command, ...words, ...flags].map(shellWord).join(' ');
 }
 
 /** Returns a value whose text starts with the mark of its status, such as `✓ stays up`. */
-export function marked(status: OutcomeStatus, text: string, note?: string): Value {
+export function markedValue(status: OutcomeStatus, text: string, note?: string): Value {
   return { text: `${statusMarks[status]} ${text}`, status, note };
 }
 
-export function left(title: string): Column {
+export function leftColumn(title: string): Column {
   return { title, align: 'left' };
 }
 
-export function right(title: string): Column {
+export function rightColumn(title: string): Column {
   return { title, align: 'right' };
 }
 
@@ -53,11 +55,16 @@ export function detailSection(text: string, format: Format): Section {
   return { id: 'details', title: format(messages.details), text };
 }
 
+/** What the result of every command has. `errors` counts the errors in the files, and `now` describes a current outage. */
 type Answer = Warned & { readonly path: string; readonly assumptions: readonly string[] };
 
 /**
- * Completes a summary: adds the assumptions and drops empty sections. Errors in the files become the next step,
- * unless `isUrgent` says that the given steps repair a running cluster. A current outage takes precedence over both.
+ * Completes a summary: adds the assumptions, drops empty sections, and chooses the next steps. The next steps are the
+ * first of these that applies:
+ * - the steps that end a current outage,
+ * - the given steps, if `isUrgent` says that they repair a running cluster,
+ * - the step of fixing the errors, if the files have errors,
+ * - the given steps.
  */
 export function summaryOf(
   result: Answer,
@@ -67,36 +74,41 @@ export function summaryOf(
     ...parts
   }: Partial<Summary> & Pick<Summary, 'subject'> & { readonly isUrgent?: boolean },
 ): Summary {
-  const { assumptions, errors, outcome, now } = result;
+  const { assumptions, errors, outcome, now: currentOutage } = result;
   const { notes = [], next = [], sections = [] } = parts;
   const format = formatIn(options.language);
   const count = assumptions.length;
-  const assumed: Section = {
+  const assumptionSection: Section = {
     id: 'assumptions',
     title: format(messages.assumptions),
     contents: format(count === 1 ? messages.oneAssumption : messages.someAssumptions, { count }),
     items: assumptions,
   };
-  const fix: NextStep = {
+  const fixErrorsStep: NextStep = {
     title: format(messages.fixErrors),
-    commands: [ownCommand(result, options, 'check')],
+    commands: [commandForSameCluster(result, options, 'check')],
   };
-  const keepsSteps = errors === undefined || now !== undefined || (isUrgent && next.length > 0);
-  const warning: Value[] =
-    errors !== undefined && keepsSteps ? [{ text: format(messages.errors), status: 'warning' }] : [];
-  const outage: Value[] =
-    now === undefined || notes[0]?.text.startsWith(now.sentence) ? [] : [{ text: now.sentence }];
+  const skipsFixStep = errors === undefined || currentOutage !== undefined || (isUrgent && next.length > 0);
+  const errorWarning: Value[] =
+    errors !== undefined && skipsFixStep ? [{ text: format(messages.errors), status: 'warning' }] : [];
+  // Mention a current outage, unless the first note already does.
+  const outageNote: Value[] =
+    currentOutage === undefined || notes[0]?.text.startsWith(currentOutage.sentence)
+      ? []
+      : [{ text: currentOutage.sentence }];
   return {
     outcome,
     figures: [],
     ...parts,
     subject: [...parts.subject, result.path],
     notes: [
-      ...(now === undefined ? [...warning, ...notes] : [...outage, ...notes, ...warning]),
+      ...(currentOutage === undefined
+        ? [...errorWarning, ...notes]
+        : [...outageNote, ...notes, ...errorWarning]),
       ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes, isCaveat: true }]),
     ],
-    next: now?.next ?? (keepsSteps ? next : [fix]),
-    sections: [...sections, assumed].filter(
+    next: currentOutage?.next ?? (skipsFixStep ? next : [fixErrorsStep]),
+    sections: [...sections, assumptionSection].filter(
       ({ text, items, table }) => Boolean(text) || Boolean(items?.length) || Boolean(table?.rows.length),
     ),
   };

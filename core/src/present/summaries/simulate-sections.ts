@@ -1,4 +1,7 @@
-/** Builds the folded sections of `simulate`: events, stores, load and expectations. */
+/**
+ * Builds the folded sections of the `simulate` command: expectations, events, operations, stores, load and the range
+ * of the repair.
+ */
 
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -11,7 +14,7 @@ import type { SimulatedEvent } from '../../model/results/simulation/event';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { scopeName } from '../../model/sizing/components';
 import type { Cell, Section, Value } from '../summary';
-import { detailSection, left, marked, right } from './parts';
+import { detailSection, leftColumn, markedValue, rightColumn } from './parts';
 
 const messages = {
   expectations: tr('Expectations and objectives'),
@@ -27,8 +30,8 @@ const messages = {
   takes: tr('Takes'),
   moves: tr('Moves'),
   limit: tr('Limited by'),
-  refused: tr('does not start'),
-  open: tr('does not end'),
+  neverStarts: tr('does not start'),
+  neverEnds: tr('does not end'),
   someLeaders: tr('{count} leaders'),
   stores: tr('Stores'),
   oneStore: tr('1 store'),
@@ -50,14 +53,14 @@ const messages = {
   seed: tr('Times count from the first event. The seed is {seed}, and the same seed gives the same result.'),
 };
 
-/** The time from which simulations with writes show days instead of a clock time. */
-const clockMostMs = 72 * 3_600_000;
+/** In a simulation with writes, times of 72 hours or more are shown as durations in days, not as clock times. */
+const maxClockMs = 72 * 3_600_000;
 
 /** Returns a value such as `✓ downtime < 1 min: got 39 s` for each expectation, in the order of the scenario. */
 export function expectationValues({ expect, scenario }: SimulateResult, language: Language): Value[] {
   const format = formatIn(language);
   return expect.map(({ title, got, ok, line }) => ({
-    ...marked(ok ? 'ok' : 'failed', format(messages.got, { text: title, got })),
+    ...markedValue(ok ? 'ok' : 'failed', format(messages.got, { text: title, got })),
     source: sourceOf(scenario, line),
   }));
 }
@@ -66,7 +69,7 @@ function sourceOf(path: string | undefined, line: number | undefined): Value['so
   return path === undefined || line === undefined ? undefined : { path, line };
 }
 
-/** Joins an event's subject and verb, such as `z2 fails`. No space follows a Chinese character. */
+/** Joins who an event is about and what happens, such as `z2 fails`. No space follows a Chinese character. */
 export function eventSentence({ name, what }: Pick<SimulatedEvent, 'name' | 'what'>): string {
   return /\p{Script=Han}$/u.test(name) ? name + what : `${name} ${what}`;
 }
@@ -75,13 +78,13 @@ export function simulateSections(result: SimulateResult, language: Language): Se
   const format = formatIn(language);
   const { verdict, events, stores, load, scenario, seed } = result;
   const objectives = verdict.objectives.map(({ ok, ...args }) =>
-    marked(ok ? 'ok' : 'failed', format(messages.objective, args)),
+    markedValue(ok ? 'ok' : 'failed', format(messages.objective, args)),
   );
-  const time = (ms: number) =>
-    scenario === undefined || (result.writes !== undefined && ms >= clockMostMs)
+  const printEventTime = (ms: number) =>
+    scenario === undefined || (result.writes !== undefined && ms >= maxClockMs)
       ? printDuration(ms)
       : clockTime(ms);
-  const storeHeads = [messages.leaders, messages.peers, messages.used, messages.fill, messages.low];
+  const storeHeadings = [messages.leaders, messages.peers, messages.used, messages.fill, messages.low];
   return [
     detailSection(
       verdict.sentence + punctuation(language).sentence + format(messages.seed, { seed }),
@@ -99,9 +102,9 @@ export function simulateSections(result: SimulateResult, language: Language): Se
         count: events.length,
       }),
       table: {
-        columns: [right(format(messages.time)), left(format(messages.event))],
+        columns: [rightColumn(format(messages.time)), leftColumn(format(messages.event))],
         rows: events.map(({ tMs, name, what, line }) => [
-          time(tMs),
+          printEventTime(tMs),
           { text: eventSentence({ name, what }), source: sourceOf(scenario, line) },
         ]),
       },
@@ -115,9 +118,9 @@ export function simulateSections(result: SimulateResult, language: Language): Se
       }),
       table: {
         columns: [
-          left(format(messages.store)),
-          left(format(messages.state)),
-          ...storeHeads.map((head) => right(format(head))),
+          leftColumn(format(messages.store)),
+          leftColumn(format(messages.state)),
+          ...storeHeadings.map((heading) => rightColumn(format(heading))),
         ],
         rows: stores.map((store) => storeRow(store, language)),
       },
@@ -127,9 +130,9 @@ export function simulateSections(result: SimulateResult, language: Language): Se
       title: format(messages.load),
       table: {
         columns: [
-          left(format(messages.resource)),
-          right(format(messages.before)),
-          right(format(messages.peak)),
+          leftColumn(format(messages.resource)),
+          rightColumn(format(messages.before)),
+          rightColumn(format(messages.peak)),
         ],
         rows: load.map(({ scope, resource, before, peak }) => [
           `${scopeName(scope)} ${translate(resourceNames[resource], language)}`,
@@ -138,22 +141,22 @@ export function simulateSections(result: SimulateResult, language: Language): Se
         ]),
       },
     },
-    { id: 'range', title: format(messages.range), items: repairRange(result, language) },
+    { id: 'range', title: format(messages.range), items: repairRangeSentences(result, language) },
   ];
 }
 
 function operationSection({ operations }: SimulateResult, language: Language): Section {
   const format = formatIn(language);
-  const heads = [messages.operation, messages.takes, messages.moves, messages.limit];
+  const headings = [messages.operation, messages.takes, messages.moves, messages.limit];
   return {
     id: 'operations',
     title: format(messages.operations),
     table: {
-      columns: heads.map((head) => left(format(head))),
+      columns: headings.map((heading) => leftColumn(format(heading))),
       rows: operations.map(({ what, subject, startsMs, endsMs, bytes, leaders, blockedBy, bottleneck }) => [
         `${what} ${subject}`,
         startsMs === null || endsMs === null
-          ? { text: format(startsMs === null ? messages.refused : messages.open), status: 'failed' }
+          ? { text: format(startsMs === null ? messages.neverStarts : messages.neverEnds), status: 'failed' }
           : render(printDuration(endsMs - startsMs), language),
         bytes > 0
           ? printBytes(bytes)
@@ -174,26 +177,27 @@ function clockTime(ms: number): string {
 }
 
 function storeRow(store: SimulatedStore, language: Language): Cell[] {
-  const change = (print: (moment: 'before' | 'after') => string) =>
+  const beforeAndAfter = (print: (moment: 'before' | 'after') => string) =>
     [...new Set([print('before'), print('after')])].join(' → ');
   return [
     store.address,
     { text: store.after.state, status: store.after.state === 'Up' ? undefined : 'failed' },
-    change((moment) => String(Math.round(store[moment].leaders))),
-    change((moment) => String(Math.round(store[moment].peers))),
-    change((moment) => printBytes(store[moment].usedBytes)),
+    beforeAndAfter((moment) => String(Math.round(store[moment].leaders))),
+    beforeAndAfter((moment) => String(Math.round(store[moment].peers))),
+    beforeAndAfter((moment) => printBytes(store[moment].usedBytes)),
     isInS3(store)
       ? 'S3'
       : store.isCapacityAssumed
         ? '?'
-        : change((moment) => render(printShare(diskFill(store, moment)), language)),
+        : beforeAndAfter((moment) => render(printShare(diskFill(store, moment)), language)),
     store.fullAtMs === null
       ? ''
       : { text: render(printDuration(store.fullAtMs), language), status: 'warning' },
   ];
 }
 
-function repairRange({ repair }: SimulateResult, language: Language): string[] {
+/** Returns a sentence on the repair for the low and for the high estimate of the amount of data. */
+function repairRangeSentences({ repair }: SimulateResult, language: Language): string[] {
   if (repair?.range === undefined || repair.startsMs === null) return [];
   const { bytes, endsMs } = repair.range;
   return (['low', 'high'] as const).map((end) =>

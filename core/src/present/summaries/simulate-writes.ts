@@ -18,9 +18,9 @@ import type { SummaryFigure, Value } from '../summary';
 
 const messages = {
   accepted: tr('Writes accepted'),
-  all: tr('{offered}, at up to {rate}/s'),
+  allAccepted: tr('{offered}, at up to {rate}/s'),
   rate: tr('at up to {rate}/s'),
-  part: tr('{accepted} of {offered}'),
+  partlyAccepted: tr('{accepted} of {offered}'),
   hottest: tr('Hottest store'),
   leads: tr('{share} of the writes'),
   hotTable: tr('table {table}, last on {store}'),
@@ -39,7 +39,7 @@ const messages = {
   caughtUp: tr('Regions by Raft log: {byLog}, by snapshot: {bySnapshot}'),
 };
 
-const limits: Readonly<Record<WriteLimit, Template>> = {
+const limitTexts: Readonly<Record<WriteLimit, Template>> = {
   'hot-region': tr('limited by a hot Region'),
   'disk-bandwidth': tr('limited by disk bandwidth'),
   cpu: tr('limited by CPU'),
@@ -49,20 +49,20 @@ const limits: Readonly<Record<WriteLimit, Template>> = {
   unavailable: tr('the rest came during downtime'),
 };
 
-type Name = 'accepted' | 'hottest' | 'disk' | 'regions' | 'catchUp';
+type FigureName = 'accepted' | 'hottest' | 'disk' | 'regions' | 'catchUp';
 
 /** Returns the figures about writes. A figure with nothing to report is undefined. */
 export function writeFigures(
   result: SimulateResult,
   writes: WritesResult,
   language: Language,
-): Record<Name, SummaryFigure | undefined> {
-  const figure = (name: Name, value: Value | undefined) =>
+): Record<FigureName, SummaryFigure | undefined> {
+  const figure = (name: FigureName, value: Value | undefined) =>
     value && { label: translate(messages[name], language), ...value };
-  const isWritten = writes.offeredBytes > 0;
+  const hasWrites = writes.offeredBytes > 0;
   return {
-    accepted: figure('accepted', isWritten ? acceptedValue(result, writes, language) : undefined),
-    hottest: figure('hottest', isWritten ? hottestValue(result, writes, language) : undefined),
+    accepted: figure('accepted', hasWrites ? acceptedValue(result, writes, language) : undefined),
+    hottest: figure('hottest', hasWrites ? hottestValue(result, writes, language) : undefined),
     disk: figure('disk', diskValue(result, writes, language)),
     regions: figure('regions', regionsValue(result, language)),
     catchUp: figure('catchUp', catchUpValue(result, language)),
@@ -74,39 +74,49 @@ function acceptedValue({ series = [] }: SimulateResult, writes: WritesResult, la
   const { offeredBytes, acceptedBytes, limit } = writes;
   const bytes = { offered: printBytes(offeredBytes), accepted: printBytes(acceptedBytes) };
   if (limit === null) {
+    // Nothing limited the writes. `written` is the rate in bytes per second at one point in time.
     const rate = printBytes(Math.max(0, ...series.map(({ written }) => written)));
-    // Omit the total in a growth simulation. Most writes replace rows, so readers would mistake it for a huge growth.
-    const note = format(writes.growth ? messages.rate : messages.all, { ...bytes, rate });
+    // `writes.growth` is set if only the plan's growth is simulated. The note then omits the total of the written
+    // bytes. Most of the writes replace rows, so the total would be mistaken for a huge growth.
+    const note = format(writes.growth ? messages.rate : messages.allAccepted, { ...bytes, rate });
     return { text: render(printShare(1), language), note };
   }
   return {
     text: render(printShare(acceptedBytes / offeredBytes), language),
     // Downtime is not marked here, because it has its own figure and its own goal.
     status: limit === 'unavailable' ? undefined : limit === 'disk-space' ? 'failed' : 'warning',
-    note: format(messages.part, bytes) + punctuation(language).semicolon + format(limits[limit]),
+    note:
+      format(messages.partlyAccepted, bytes) + punctuation(language).semicolon + format(limitTexts[limit]),
   };
 }
 
-/** Returns the hottest store's share of writes, weighted by bytes so that a short hot spell does not dominate. */
+/**
+ * Returns the share of the writes whose leader is on the busiest store. The share is averaged over time and weighted
+ * by bytes, so that a short peak does not dominate.
+ */
 function hottestValue(
   { series = [], stores }: SimulateResult,
   { hot }: WritesResult,
   language: Language,
 ): Value | undefined {
   const format = formatIn(language);
-  let [led, all] = [0, 0];
-  for (const [at, { tMs, written, hottest }] of series.entries()) {
-    const amount = written * ((series[at + 1]?.tMs ?? tMs) - tMs);
-    led += amount * hottest;
-    all += amount;
+  let [hottestStoreBytes, totalBytes] = [0, 0];
+  for (const [index, { tMs, written, hottest: hottestShare }] of series.entries()) {
+    const intervalBytes = written * ((series[index + 1]?.tMs ?? tMs) - tMs);
+    hottestStoreBytes += intervalBytes * hottestShare;
+    totalBytes += intervalBytes;
   }
-  if (all === 0) return undefined;
-  const text = format(messages.leads, { share: printShare(led / all) });
+  if (totalBytes === 0) return undefined;
+  const text = format(messages.leads, { share: printShare(hottestStoreBytes / totalBytes) });
   if (hot !== null) return { text, status: 'warning', note: format(messages.hotTable, hot) };
-  const count = stores.filter(({ role, after }) => role === 'tikv' && after.state === 'Up').length;
-  return { text, note: count === 0 ? undefined : format(messages.even, { share: printShare(1 / count) }) };
+  const liveStoreCount = stores.filter(({ role, after }) => role === 'tikv' && after.state === 'Up').length;
+  return {
+    text,
+    note: liveStoreCount === 0 ? undefined : format(messages.even, { share: printShare(1 / liveStoreCount) }),
+  };
 }
 
+/** Returns the figure of the fullest disk: when it is full or low on space, or else how its fill changes. */
 function diskValue(
   result: SimulateResult,
   { lowSpaceMs, fullMs, growth }: WritesResult,
@@ -114,39 +124,43 @@ function diskValue(
 ): Value {
   const format = formatIn(language);
   if (!hasKnownDisks(result)) return { text: format(messages.unknown), note: format(messages.noDisks) };
-  const time = (ms: number) => ({ time: printDuration(ms) });
-  const fill = change(result, ({ fullest }) => render(printShare(fullest), language));
-  const low =
+  const timeArgument = (ms: number) => ({ time: printDuration(ms) });
+  const fillChange = printFirstAndLast(result, ({ fullest }) => render(printShare(fullest), language));
+  const lowSpaceText =
     lowSpaceMs === null
       ? undefined
-      : format(lowSpaceMs === 0 ? messages.lowNow : messages.low, time(lowSpaceMs));
-  if (fullMs !== null) return { text: format(messages.full, time(fullMs)), status: 'failed', note: low };
-  if (low !== undefined && growth) return { text: fill, status: 'warning', note: low };
-  if (low !== undefined) return { text: low, status: 'warning', note: fill };
-  const used = change(result, ({ usedBytes }) => printBytes(usedBytes));
-  return { text: fill, note: format(messages.used, { change: used }) };
+      : format(lowSpaceMs === 0 ? messages.lowNow : messages.low, timeArgument(lowSpaceMs));
+  if (fullMs !== null)
+    return { text: format(messages.full, timeArgument(fullMs)), status: 'failed', note: lowSpaceText };
+  if (lowSpaceText !== undefined && growth)
+    return { text: fillChange, status: 'warning', note: lowSpaceText };
+  if (lowSpaceText !== undefined) return { text: lowSpaceText, status: 'warning', note: fillChange };
+  const usedChange = printFirstAndLast(result, ({ usedBytes }) => printBytes(usedBytes));
+  return { text: fillChange, note: format(messages.used, { change: usedChange }) };
 }
 
 function regionsValue(result: SimulateResult, language: Language): Value | undefined {
   const [splits, merges] = [Math.round(result.splits ?? 0), Math.round(result.merges ?? 0)];
   if (splits + merges === 0) return undefined;
   return {
-    text: change(result, ({ regions }) => printNumber(Math.round(regions))),
+    text: printFirstAndLast(result, ({ regions }) => printNumber(Math.round(regions))),
     note: formatIn(language)(messages.changes, { splits: printNumber(splits), merges: printNumber(merges) }),
   };
 }
 
+/** Returns how the stores that came back caught up on the writes that they had missed. */
 function catchUpValue({ stores }: SimulateResult, language: Language): Value | undefined {
   const format = formatIn(language);
-  const all = stores.flatMap(({ catchUp }) => catchUp ?? []);
-  const sum = (key: 'byLog' | 'bySnapshot') => Math.round(all.reduce((total, one) => total + one[key], 0));
+  const catchUps = stores.flatMap(({ catchUp }) => catchUp ?? []);
+  const sum = (key: 'byLog' | 'bySnapshot') =>
+    Math.round(catchUps.reduce((total, catchUp) => total + catchUp[key], 0));
   const counts = { byLog: sum('byLog'), bySnapshot: sum('bySnapshot') };
   if (counts.byLog + counts.bySnapshot === 0) return undefined;
-  const time = printDuration(Math.max(...all.map(({ endsMs }) => endsMs)));
+  const time = printDuration(Math.max(...catchUps.map(({ endsMs }) => endsMs)));
   return { text: format(messages.doneAfter, { time }), note: format(messages.caughtUp, counts) };
 }
 
 /** Formats the series' first and last point as `a → b`, or as one value if both print the same. */
-function change({ series = [] }: SimulateResult, print: (point: SeriesPoint) => string): string {
+function printFirstAndLast({ series = [] }: SimulateResult, print: (point: SeriesPoint) => string): string {
   return [...new Set([...series.slice(0, 1), ...series.slice(-1)].map(print))].join(' → ');
 }

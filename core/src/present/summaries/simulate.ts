@@ -1,4 +1,7 @@
-/** Builds the summary of `simulate`: downtime, data lost, repair, and TiFlash or the peak load. */
+/**
+ * Builds the summary of the `simulate` command: downtime, data lost, repair, and TiFlash or the peak load. In the
+ * result, `failure` is empty if nothing fails, and `healsMs` is the time at which a temporary failure ends.
+ */
 
 import { formatIn, type Language, render, type Template, tr, translate } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
@@ -14,7 +17,7 @@ import { scopeName } from '../../model/sizing/components';
 import type { Summary, SummaryFigure, Value } from '../summary';
 import { blockedRepair } from './blocked-repair';
 import { type SummaryOptions, summaryOf } from './parts';
-import { repairBlock, withoutQuorum } from './simulate/block-reason';
+import { repairBlock, shareWithoutQuorumAtEnd } from './simulate/block-reason';
 import { tiflashValue } from './simulate/tiflash';
 import { expectationValues, simulateSections } from './simulate-sections';
 import { writeFigures } from './simulate-writes';
@@ -71,14 +74,14 @@ const messages = {
   met: tr('{met} of {count} expectations are met.'),
 };
 
-/** The most lines about expectations that are shown unfolded. */
-const expectationsMost = 4;
-const figuresMost = 4;
+/** The maximum number of notes on expectations. A collapsed section lists all expectations. */
+const maxExpectationNotes = 4;
+const maxFigures = 4;
 
 /** The smallest growth of a disk's fill, as a fraction, that is reported. */
-const leastGrowth = 0.005;
+const minReportedGrowth = 0.005;
 
-/** The operations that the write figures already cover. */
+/** The operations that the figures about writes cover already. */
 const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
 
 /** Returns the summary of a simulation, with up to four figures. All times count from the first event. */
@@ -90,18 +93,18 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   const repair = repairValue(result, language);
   const showsOperations = result.operations.length > 0 && (repair === undefined || failure === '');
   const time = printDuration(healsMs ?? 0);
-  const [lasting, ending] =
+  const [permanentTemplate, temporaryTemplate] =
     result.failedNames.length > 1 ? [messages.fail, messages.failFor] : [messages.fails, messages.failsFor];
   const title =
     writes !== undefined && failure === ''
       ? format(messages.writesFor, { time: printDuration(horizonMs) })
-      : format(healsMs === undefined ? lasting : ending, {
+      : format(healsMs === undefined ? permanentTemplate : temporaryTemplate, {
           failure: joinList(result.failedNames, language),
           time,
         });
   const tiflash = failure === '' ? undefined : tiflashValue(result, language);
   const load = loadValue(result, language);
-  const all =
+  const allFigures =
     writes !== undefined
       ? figuresWithWrites(result, writes, language)
       : [
@@ -109,31 +112,32 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
           figure(messages.dataLost, lossValue(result, language)),
           showsOperations
             ? figure(messages.operations, operationsValue(result, language))
-            : figure(messages.repair, repair ?? unplayedRepair(result, language)),
+            : figure(messages.repair, repair ?? valueWithoutRepair(result, language)),
           ...(tiflash ? [figure(messages.tiflash, tiflash)] : []),
           ...(!tiflash || load.status ? [figure(messages.load, load)] : []),
         ];
-  // Figures beyond the fourth become notes. Those with a status have priority.
-  const rest = [...all.filter(({ status }) => status), ...all.filter(({ status }) => !status)].slice(
-    figuresMost,
-  );
+  // Only four figures are shown, and the others become notes. Figures with a status are the first to be kept.
+  const overflowFigures = [
+    ...allFigures.filter(({ status }) => status),
+    ...allFigures.filter(({ status }) => !status),
+  ].slice(maxFigures);
   const { colon } = punctuation(language);
   const { conditions, headline } = result.outcome;
-  const isHeadline =
+  const isOutageInHeadline =
     conditions.some(({ what, reason }) => what === outage?.what && reason === headline) &&
     result.outcome.status === 'failed';
   return summaryOf(result, options, {
     subject: [cluster, scenario ?? title],
-    figures: all.filter((one) => !rest.includes(one)),
+    figures: allFigures.filter((candidate) => !overflowFigures.includes(candidate)),
     notes: [
       ...(writes?.growth ? [{ text: writes.growth.sentence }] : []),
       ...(writes?.notes ?? []).map((text) => ({ text })),
       ...(result.tiflash?.notes ?? []).map((text) => ({ text })),
       ...(result.companions ?? []).map(({ sentence }) => ({ text: sentence })),
       ...notesOf(result, language),
-      ...rest.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
+      ...overflowFigures.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],
-    explanation: isHeadline ? outage?.sentence : undefined,
+    explanation: isOutageInHeadline ? outage?.sentence : undefined,
     next: verdict.next,
     isUrgent: true,
     sections: simulateSections(result, language),
@@ -153,11 +157,13 @@ function figuresWithWrites(
   const hasFailure = result.failure !== '';
   const loss = lossValue(result, language);
   // TiKV's disk space has a figure of its own, so it is left out of the load.
-  const ofTikv = new Set([
+  const tikvScopes = new Set([
     'tikv',
     ...result.stores.flatMap(({ role, address }) => (role === 'tikv' ? address : [])),
   ]);
-  const loads = result.load.filter(({ scope, resource }) => resource !== 'disk-space' || !ofTikv.has(scope));
+  const loads = result.load.filter(
+    ({ scope, resource }) => resource !== 'disk-space' || !tikvScopes.has(scope),
+  );
   const load = loads.length === 0 ? undefined : loadValue({ ...result, load: loads }, language);
   const isDisturbed = hasFailure || operations.length > 0;
   // Full disks refuse only writes, possibly on and off. That counts against accepted writes, not as downtime.
@@ -177,51 +183,57 @@ function figuresWithWrites(
     hottest,
     writes.growth ? undefined : disk,
     regions,
-  ].filter((one) => one !== undefined);
+  ].filter((candidate) => candidate !== undefined);
 }
 
 /** Returns the downtime as the application sees it, which is what `objectives.rto` limits. */
 function downtimeValue(result: SimulateResult, language: Language): Value {
-  const { client, verdict, unplaced, outage } = result;
+  const { client, verdict, unplaced: unlocatedRoles, outage } = result;
   const format = formatIn(language);
   const { recoveredMs, longestMs, errors } = client;
   const time = (ms: number) => ({ time: printDuration(ms) });
-  const requests = (template: Template, share: number) => format(template, { share: printShare(share) });
+  const formatShare = (template: Template, share: number) => format(template, { share: printShare(share) });
   if (recoveredMs === null || longestMs === null)
     return {
       text: format(messages.endless),
       status: 'failed',
-      note: requests(messages.failing, errors.at(-1)?.share ?? 1),
+      note: formatShare(messages.failing, errors.at(-1)?.share ?? 1),
     };
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
-  const isOne = usualDowntimeMs(result) !== undefined;
-  const usual = printDuration(recoveredMs.mid);
-  // Show the usual time, as the curve does, unless the goal is missed. The headline then names the longest time.
-  const isUsual = isOne && goal?.ok !== false;
+  const isSingleInterruption = usualDowntimeMs(result) !== undefined;
+  const typicalTime = printDuration(recoveredMs.mid);
+  // Show the typical downtime of a single interruption, as the report's chart does. If the goal is missed, show the
+  // longest downtime, as the headline does.
+  const showsTypicalTime = isSingleInterruption && goal?.ok !== false;
   const text =
     longestMs === 0
       ? format(messages.none)
-      : isUsual
-        ? render(usual, language)
+      : showsTypicalTime
+        ? render(typicalTime, language)
         : format(messages.upTo, time(longestMs));
-  if (unplaced.length > 0) {
-    const roles = joinList(unplaced, language);
+  if (unlocatedRoles.length > 0) {
+    const roles = joinList(unlocatedRoles, language);
     return {
       text: format(messages.unknown),
       status: 'unknown',
       note: format(messages.ifUp, { time: text, roles }),
     };
   }
-  const lasting = lastingErrors(errors);
-  const peak = lasting?.share ?? errors.reduce((most, { share }) => Math.max(most, share), 0);
+  const lastingDisturbance = lastingErrors(errors);
+  const peak = lastingDisturbance?.share ?? errors.reduce((most, { share }) => Math.max(most, share), 0);
+  // `isPdLeaderAssumed` means that PD members fail, and that the unknown PD leader is assumed to be among them.
   const [waiting, disturbed] =
-    client.isPdLeaderAssumed && lasting === undefined
+    client.isPdLeaderAssumed && lastingDisturbance === undefined
       ? [messages.allWaiting, messages.allDisturbed]
       : [messages.waiting, messages.disturbed];
   const notes = [
-    ...(longestMs > 0 ? [requests(client.isWaiting ? waiting : disturbed, peak)] : []),
-    ...(isOne && usual.text !== printDuration(longestMs).text && longestMs > 0
-      ? [isUsual ? format(messages.atMost, time(longestMs)) : format(messages.usually, { time: usual })]
+    ...(longestMs > 0 ? [formatShare(client.isWaiting ? waiting : disturbed, peak)] : []),
+    ...(isSingleInterruption && typicalTime.text !== printDuration(longestMs).text && longestMs > 0
+      ? [
+          showsTypicalTime
+            ? format(messages.atMost, time(longestMs))
+            : format(messages.usually, { time: typicalTime }),
+        ]
       : []),
     ...(goal === undefined ? [] : [format(messages.goal, { time: goal.wanted })]),
   ];
@@ -238,23 +250,26 @@ function lossValue(result: SimulateResult, language: Language): Value {
       status: 'failed',
       note: format(messages.noCopy),
     };
-  const atRisk = withoutQuorum(result);
-  const forced = result.recovery?.forced ?? 0;
-  if (atRisk + forced > 0 && result.drAutoSync?.primaryLost?.mayLoseWrites === false)
+  const shareWithoutQuorum = shareWithoutQuorumAtEnd(result);
+  const forciblyRecoveredShare = result.recovery?.forced ?? 0;
+  if (
+    shareWithoutQuorum + forciblyRecoveredShare > 0 &&
+    result.drAutoSync?.primaryLost?.mayLoseWrites === false
+  )
     return { text: format(messages.noneExpected), status: 'warning', note: format(messages.inSync) };
-  if (forced > 0)
+  if (forciblyRecoveredShare > 0)
     return {
       text: format(messages.possible),
       status: 'warning',
-      note: format(messages.forced, share(forced)),
+      note: format(messages.forced, share(forciblyRecoveredShare)),
     };
-  return atRisk > 0
+  return shareWithoutQuorum > 0
     ? { text: format(messages.none), note: format(messages.noQuorum) }
     : { text: format(messages.none) };
 }
 
 /** Returns the repair figure if the failure needs no repair. A store that was already down or leaving may need one. */
-function unplayedRepair(result: SimulateResult, language: Language): Value {
+function valueWithoutRepair(result: SimulateResult, language: Language): Value {
   const status = markOf(result, 'repair');
   return { text: formatIn(language)(status === undefined ? messages.notNeeded : messages.earlier), status };
 }
@@ -265,9 +280,9 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
   const { repair, healsMs, horizonMs, curve } = result;
   const time = (ms: number) => ({ time: printDuration(ms) });
   const status = markOf(result, 'repair');
-  const found = repairBlock(result);
-  if (found !== undefined) {
-    const { block, why, isOfTiflash } = found;
+  const blockage = repairBlock(result);
+  if (blockage !== undefined) {
+    const { block, why, isOfTiflash } = blockage;
     const text = blockedRepair(block, result.failure.split(','), language, isOfTiflash);
     return {
       text,
@@ -276,16 +291,16 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
     };
   }
   if (repair === null) return undefined;
-  const open = (text: Template): Value => ({
+  const unfinished = (text: Template): Value => ({
     text: format(text),
     status,
     note: format(messages.within, time(horizonMs)),
   });
   if (repair.startsMs === null)
     return (curve.at(-1)?.underReplicated ?? 0) > 0 && healsMs === undefined
-      ? open(messages.notStarted)
+      ? unfinished(messages.notStarted)
       : undefined;
-  if (repair.endsMs === null) return open(messages.running);
+  if (repair.endsMs === null) return unfinished(messages.running);
   return {
     text: format(messages.doneAfter, time(repair.endsMs)),
     status,
@@ -295,11 +310,14 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
 
 function operationsValue({ operations }: SimulateResult, language: Language): Value {
   const format = formatIn(language);
-  const open = operations.find(({ endsMs }) => endsMs === null);
-  if (open !== undefined)
-    return { text: format(open.startsMs === null ? messages.refused : messages.running), status: 'failed' };
-  const endsMs = operations.reduce((last, one) => Math.max(last, one.endsMs ?? 0), 0);
-  const bytes = operations.reduce((sum, one) => sum + one.bytes, 0);
+  const unfinished = operations.find(({ endsMs }) => endsMs === null);
+  if (unfinished !== undefined)
+    return {
+      text: format(unfinished.startsMs === null ? messages.refused : messages.running),
+      status: 'failed',
+    };
+  const endsMs = operations.reduce((last, operation) => Math.max(last, operation.endsMs ?? 0), 0);
+  const bytes = operations.reduce((sum, operation) => sum + operation.bytes, 0);
   return {
     text: format(messages.doneAfter, { time: printDuration(endsMs) }),
     note: bytes > 0 ? format(messages.moved, { bytes: printBytes(bytes) }) : undefined,
@@ -307,7 +325,7 @@ function operationsValue({ operations }: SimulateResult, language: Language): Va
 }
 
 function busiestOf(load: readonly LoadResult[]): LoadResult | undefined {
-  return load.reduce((most, one) => (most && most.peak >= one.peak ? most : one), load[0]);
+  return load.reduce((most, next) => (most && most.peak >= next.peak ? most : next), load[0]);
 }
 
 /** Returns the busiest resource. A disk counts only if it is nearly full or gets fuller. */
@@ -315,12 +333,12 @@ function peakLoad({ load }: SimulateResult): LoadResult | undefined {
   return busiestOf(
     load.filter(
       ({ resource, before, peak }) =>
-        resource !== 'disk-space' || peak > Math.min(busyShare, before + leastGrowth),
+        resource !== 'disk-space' || peak > Math.min(busyShare, before + minReportedGrowth),
     ),
   );
 }
 
-/** Returns a note on the fullest disk if it is nearly full or operations moved data, unless the load figure shows it. */
+/** Returns a note on the fullest disk if it is nearly full or operations moved data, unless a figure shows it. */
 function fullestDiskNote(result: SimulateResult, language: Language): Value[] {
   const { load, stores, operations, writes } = result;
   const addresses = new Set(stores.map(({ address }) => address));
@@ -352,13 +370,14 @@ function loadValue(result: SimulateResult, language: Language): Value {
 
 function notesOf(result: SimulateResult, language: Language): Value[] {
   const format = formatIn(language);
-  const { unplaced, operations, expect, repair, lowSpaceRatio, verdict } = result;
-  const roles = joinList(unplaced, language);
+  const { unplaced: unlocatedRoles, operations, expect, repair, lowSpaceRatio, verdict } = result;
+  const roles = joinList(unlocatedRoles, language);
   const expectations = expectationValues(result, language);
   const unmet = expectations.filter(({ status }) => status === 'failed');
   const counts = { met: expect.length - unmet.length, count: expect.length };
   const movesData = Boolean(repair?.bytes) || operations.some(({ bytes }) => bytes > 0);
-  const isAssumed = movesData && lowSpaceRatio === undefined && repair?.range !== undefined;
+  // A result has no `lowSpaceRatio` if the amount of data is assumed.
+  const isDataSizeAssumed = movesData && lowSpaceRatio === undefined && repair?.range !== undefined;
   return [
     ...(roles === ''
       ? []
@@ -370,10 +389,10 @@ function notesOf(result: SimulateResult, language: Language): Value[] {
       )
       .slice(0, 1)
       .map((text) => ({ text })),
-    ...(expect.length <= expectationsMost
+    ...(expect.length <= maxExpectationNotes
       ? expectations
-      : [{ text: format(messages.met, counts) }, ...unmet.slice(0, expectationsMost - 1)]),
+      : [{ text: format(messages.met, counts) }, ...unmet.slice(0, maxExpectationNotes - 1)]),
     ...fullestDiskNote(result, language),
-    ...(isAssumed ? [{ text: format(messages.assumedData), isCaveat: true }] : []),
+    ...(isDataSizeAssumed ? [{ text: format(messages.assumedData), isCaveat: true }] : []),
   ];
 }

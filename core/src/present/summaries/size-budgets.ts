@@ -3,7 +3,13 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
-import { printBytes, printInterval, printUse, roundedUp, roundFamily } from '../../base/units/print';
+import {
+  naturalByteFamily,
+  printBytes,
+  printInterval,
+  printUse,
+  roundUpToPrintedBytes,
+} from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import { partNames } from '../../model/budgets/part-names';
 import { type Budget, type BudgetPart, budgetMark } from '../../model/results/budget';
@@ -13,7 +19,7 @@ import type { QuickSizeResult, SizeResult } from '../../model/results/size-resul
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section } from '../summary';
-import { left, right } from './parts';
+import { leftColumn, rightColumn } from './parts';
 
 type PartName = BudgetPart['name'];
 
@@ -43,61 +49,78 @@ export interface NamedPart {
 }
 
 /** Returns false if the budget's largest part is unknown: the data on a store's disk, or TiKV's block cache. */
-export function isSized({ resource, components, parts, neededBytes }: Budget): boolean {
-  const has = (name: PartName) => parts.some((part) => part.name === name && part.bytes.mid > 0);
-  if (resource === 'memory') return has('block-cache') || !components.includes('tikv');
+export function isMainPartKnown({ resource, components, parts, neededBytes }: Budget): boolean {
+  const hasPart = (name: PartName) => parts.some((part) => part.name === name && part.bytes.mid > 0);
+  if (resource === 'memory') return hasPart('block-cache') || !components.includes('tikv');
   // A store's disk has a `reserve` part only if the amount of its data is known.
-  const isStores = resource === 'disk' && components.some((one) => one === 'tikv' || one === 'tiflash');
-  return isStores ? has('reserve') : neededBytes.mid > 0;
+  const isStoreDisk =
+    resource === 'disk' && components.some((component) => component === 'tikv' || component === 'tiflash');
+  return isStoreDisk ? hasPart('reserve') : neededBytes.mid > 0;
 }
 
 /** Returns the budget of a component that has the least room. */
-export function tightest(
+export function tightestBudgetOf(
   budgets: readonly Budget[],
   resource: Budget['resource'],
   component: Component,
 ): Budget | undefined {
-  return tightestOf(budgets.filter((one) => one.resource === resource && one.components.includes(component)));
+  return tightestBudget(
+    budgets.filter((budget) => budget.resource === resource && budget.components.includes(component)),
+  );
 }
 
 /** Returns the budget with the worst status. The fullest wins a tie. */
-export function tightestOf<One extends Omit<Budget, 'count'>>(budgets: readonly One[]): One | undefined {
-  const share = ({ neededBytes, totalBytes }: One) => neededBytes.mid / (totalBytes ?? 1);
-  const isTighter = (one: One, than: One) =>
-    one.status === than.status ? share(one) > share(than) : isWorse(one.status, than.status);
-  return budgets.reduce((found, one) => (found && !isTighter(one, found) ? found : one), budgets[0]);
+export function tightestBudget<AnyBudget extends Omit<Budget, 'count'>>(
+  budgets: readonly AnyBudget[],
+): AnyBudget | undefined {
+  const usedShare = ({ neededBytes, totalBytes }: AnyBudget) => neededBytes.mid / (totalBytes ?? 1);
+  const isTighter = (budget: AnyBudget, other: AnyBudget) =>
+    budget.status === other.status
+      ? usedShare(budget) > usedShare(other)
+      : isWorse(budget.status, other.status);
+  return budgets.reduce(
+    (tightestSoFar, budget) => (tightestSoFar && !isTighter(budget, tightestSoFar) ? tightestSoFar : budget),
+    budgets[0],
+  );
 }
 
 /** Returns the budget's parts summed by name, without the empty ones. */
 export function namedParts(budget: Budget, language: Language): NamedPart[] {
-  const order = Object.keys(partNames);
+  const partOrder = Object.keys(partNames);
   return [...groupBy(budget.parts, ({ name }) => name)]
-    .sort(([a], [b]) => order.indexOf(a) - order.indexOf(b))
-    .flatMap(([name, own]) => {
-      const bytes = sum(own.map((part) => part.bytes.mid));
+    .sort(([a], [b]) => partOrder.indexOf(a) - partOrder.indexOf(b))
+    .flatMap(([name, sameNamedParts]) => {
+      const bytes = sum(sameNamedParts.map((part) => part.bytes.mid));
       return bytes > 0
-        ? [{ name, label: translate(partNames[name], language), bytes, text: bytesOf(budget, bytes) }]
+        ? [
+            {
+              name,
+              label: translate(partNames[name], language),
+              bytes,
+              text: printBudgetBytes(budget, bytes),
+            },
+          ]
         : [];
     });
 }
 
 /** Formats bytes in the units, binary or decimal, in which the budget's total is round: 64 GiB, but 4 TB. */
-export function bytesOf(budget: Budget, bytes: number): string {
-  return printBytes(bytes, familyOf(budget));
+export function printBudgetBytes(budget: Budget, bytes: number): string {
+  return printBytes(bytes, unitFamilyOf(budget));
 }
 
-/** Formats bytes like `bytesOf`, with two significant digits. */
-export function roughBytesOf(budget: Budget, bytes: number): string {
-  return printBytes(bytes, familyOf(budget), 'rough');
+/** Formats bytes like `printBudgetBytes`, with two significant digits. */
+export function printBudgetBytesRoughly(budget: Budget, bytes: number): string {
+  return printBytes(bytes, unitFamilyOf(budget), 'rough');
 }
 
-/** Formats the least size for a machine or disk of unknown size. A disk is rounded up, as in the headline. */
-function leastOf(budget: Budget, bytes: number): string {
-  return bytesOf(budget, budget.resource === 'disk' ? roundedUp(bytes) : bytes);
+/** Formats the size to buy for a machine or disk of unknown size. A disk is rounded up, as in the headline. */
+function printSizeToBuy(budget: Budget, bytes: number): string {
+  return printBudgetBytes(budget, budget.resource === 'disk' ? roundUpToPrintedBytes(bytes) : bytes);
 }
 
-function familyOf({ resource, totalBytes }: Budget): ByteFamily {
-  if (totalBytes !== null) return roundFamily(totalBytes);
+function unitFamilyOf({ resource, totalBytes }: Budget): ByteFamily {
+  if (totalBytes !== null) return naturalByteFamily(totalBytes);
   return resource === 'memory' ? 'binary' : 'decimal';
 }
 
@@ -107,32 +130,35 @@ export function usedBytesOf({ parts }: Pick<Budget, 'parts'>): number {
 }
 
 /** Returns a cell such as `73 % of 64 GiB`. If the total is unknown, it shows the size to buy for the horizon. */
-export function useCell(
+export function budgetUseCell(
   result: QuickSizeResult,
   resource: Budget['resource'],
   component: Component,
   language: Language,
 ): Cell {
-  const budget = tightest(result.budgetsToday, resource, component);
+  const budget = tightestBudgetOf(result.budgetsToday, resource, component);
   if (budget === undefined) return '';
   const status = budgetMark(budget);
   const bytes =
-    budget.totalBytes === null ? (atHorizon(result, budget) ?? budget).neededBytes.mid : usedBytesOf(budget);
+    budget.totalBytes === null
+      ? (budgetAtHorizon(result, budget) ?? budget).neededBytes.mid
+      : usedBytesOf(budget);
   const { totalBytes } = budget;
   const text =
-    totalBytes && isSized(budget)
+    totalBytes && isMainPartKnown(budget)
       ? render(printUse(bytes, totalBytes), language)
-      : amountOf(budget, bytes, language);
+      : printUsedOfTotal(budget, bytes, language);
   return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };
 }
 
 /** Formats bytes as "used of total", or as the size needed if the total is unknown. */
-function amountOf(budget: Budget, bytes: number, language: Language): string {
+function printUsedOfTotal(budget: Budget, bytes: number, language: Language): string {
   const format = formatIn(language);
-  const used = isSized(budget) ? bytesOf(budget, bytes) : '?';
+  const used = isMainPartKnown(budget) ? printBudgetBytes(budget, bytes) : '?';
   if (budget.resource === 's3' || (used === '?' && budget.totalBytes === null)) return used;
-  if (budget.totalBytes === null) return format(messages.needs, { bytes: leastOf(budget, bytes) });
-  const total = bytesOf(budget, budget.totalBytes);
+  if (budget.totalBytes === null) return format(messages.needs, { bytes: printSizeToBuy(budget, bytes) });
+  const total = printBudgetBytes(budget, budget.totalBytes);
+  // If both sizes have the same unit, only the total names it.
   const [number = used, unit] = used.split(' ');
   return format(messages.of, { used: total.endsWith(` ${unit}`) ? number : used, total });
 }
@@ -148,46 +174,54 @@ export function budgetTitle({ resource, components }: Budget, language: Language
   return formatIn(language)(messages[resource], { names });
 }
 
-/** Returns the machines or disks that a budget covers, such as `10.0.1.1 and 8 more`. */
+/** Names the machines or disks that have this same budget, such as `10.0.1.1 and 8 more`. */
 export function budgetScope({ scope, count }: Budget, language: Language): string {
   return count === 1 ? scope : formatIn(language)(messages.alike, { scope, count: count - 1 });
 }
 
-/** Returns the budget for the same resource and scope in the last month of the horizon. */
-export function atHorizon(
+/** Returns the budget for the same resource and the same machine or disk in the last month of the horizon. */
+export function budgetAtHorizon(
   { budgets }: Pick<SizeResult, 'budgets'>,
   { resource, scope }: Budget,
 ): Budget | undefined {
-  return budgets.find((one) => one.resource === resource && one.scope === scope);
+  return budgets.find((budget) => budget.resource === resource && budget.scope === scope);
 }
 
 /** Returns a table of all budgets with the ranges of their parts: today and, if anything grows, in `month`. */
 export function budgetSection(result: SizeResult, month: number, language: Language): Section {
   const format = formatIn(language);
   const grows = result.budgetsToday.some(
-    (one) => atHorizon(result, one)?.neededBytes.mid !== one.neededBytes.mid,
+    (budget) => budgetAtHorizon(result, budget)?.neededBytes.mid !== budget.neededBytes.mid,
   );
   const rows = result.budgetsToday.flatMap((budget): Cell[][] => {
-    const times = grows ? [budget, atHorizon(result, budget)] : [budget];
-    const range = ({ name, of }: BudgetPart) =>
-      times.map((one) => {
-        const bytes = one?.parts.find((part) => part.name === name && part.of === of)?.bytes;
-        return bytes === undefined ? '' : printInterval(bytes, 'bytes', familyOf(budget));
+    const budgetsByTime = grows ? [budget, budgetAtHorizon(result, budget)] : [budget];
+    const rangeCells = ({ name, of: owner }: BudgetPart) =>
+      budgetsByTime.map((budgetAtTime) => {
+        const bytes = budgetAtTime?.parts.find((part) => part.name === name && part.of === owner)?.bytes;
+        return bytes === undefined ? '' : printInterval(bytes, 'bytes', unitFamilyOf(budget));
       });
     return [
       [
         budgetTitle(budget, language),
         budgetScope(budget, language),
-        ...times.map((one) => (one ? amountOf(one, one.neededBytes.mid, language) : '')),
+        ...budgetsByTime.map((budgetAtTime) =>
+          budgetAtTime ? printUsedOfTotal(budgetAtTime, budgetAtTime.neededBytes.mid, language) : '',
+        ),
       ],
       ...budget.parts.map((part) => [
         `· ${translate(partNames[part.name], language)}`,
         part.of ?? '',
-        ...range(part),
+        ...rangeCells(part),
       ]),
       ...(budget.limitBytes === null
         ? []
-        : [[`· ${format(messages.limit)}`, '', ...times.map(() => bytesOf(budget, budget.limitBytes ?? 0))]]),
+        : [
+            [
+              `· ${format(messages.limit)}`,
+              '',
+              ...budgetsByTime.map(() => printBudgetBytes(budget, budget.limitBytes ?? 0)),
+            ],
+          ]),
     ];
   });
   return {
@@ -196,10 +230,10 @@ export function budgetSection(result: SizeResult, month: number, language: Langu
     contents: format(messages.contents),
     table: {
       columns: [
-        left(format(messages.part)),
-        left(format(messages.owner)),
-        right(format(messages.today)),
-        ...(grows ? [right(format(messages.later, { month }))] : []),
+        leftColumn(format(messages.part)),
+        leftColumn(format(messages.owner)),
+        rightColumn(format(messages.today)),
+        ...(grows ? [rightColumn(format(messages.later, { month }))] : []),
       ],
       rows,
     },

@@ -1,4 +1,4 @@
-/** Builds the sentence on the most data and QPS that a cluster can take, for the terminal and the report. */
+/** Builds the sentence on the maximum data and QPS that a cluster can take, for the terminal and the report. */
 
 import { formatIn, type Language, message, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
@@ -15,20 +15,30 @@ const messages = {
   about: tr('about {value}'),
 };
 
-/** Returns a note with the most data and QPS, each with its limiting resource. Empty if neither is known. */
+/** Returns a note with the maximum data and QPS, each with its limiting resource. Empty if neither is known. */
 export function headroomNotes({ data, qps }: Headroom, language: Language): Value[] {
   const format = formatIn(language);
-  const part = (limit: HeadroomLimit | null, template: Template, print: (value: number) => string) => {
+  const describeLimit = (
+    limit: HeadroomLimit | null,
+    template: Template,
+    print: (value: number) => string,
+  ) => {
     if (limit === null) return [];
-    const { most, component, resource } = limit;
-    const value = print(Number(most.mid.toPrecision(2)));
-    const shown = most.high > 1.2 * most.low ? message(messages.about, { value }) : value;
+    const { most: maximum, component, resource } = limit;
+    const value = print(Number(maximum.mid.toPrecision(2)));
+    // A maximum whose high estimate exceeds the low one by more than 20 % is marked as approximate.
+    const maximumText = maximum.high > 1.2 * maximum.low ? message(messages.about, { value }) : value;
     return format(template, {
-      most: shown,
+      most: maximumText,
       name: componentNames[component],
       resource: message(resourceNames[resource]),
     });
   };
-  const parts = [part(data, messages.data, printBytes), part(qps, messages.qps, printNumber)].flat();
-  return parts.length === 0 ? [] : [{ text: format(messages.takes, { limits: joinList(parts, language) }) }];
+  const limitTexts = [
+    describeLimit(data, messages.data, printBytes),
+    describeLimit(qps, messages.qps, printNumber),
+  ].flat();
+  return limitTexts.length === 0
+    ? []
+    : [{ text: format(messages.takes, { limits: joinList(limitTexts, language) }) }];
 }

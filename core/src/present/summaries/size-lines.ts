@@ -1,6 +1,7 @@
 /**
- * Builds the lines below the table of `size`: storage, memory, S3 and hot data. The first two are compared with the
- * usual rule of thumb.
+ * Builds the lines below the table of the `size` command: storage, memory, S3 and hot data. The first two are
+ * compared with the usual rule of thumb. A profile is a set of formulas: `textbook` follows that rule, and `physical`
+ * models the hardware. A figure whose name ends in `@profile` has its value under the profile that was not chosen.
  */
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
@@ -9,7 +10,13 @@ import { printNumber, printShare } from '../../base/units/print';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { Figure, QuickSizeResult } from '../../model/results/size-result';
 import type { SummaryFigure } from '../summary';
-import { atHorizon, bytesOf, isSized, namedParts, tightest } from './size-budgets';
+import {
+  budgetAtHorizon,
+  isMainPartKnown,
+  namedParts,
+  printBudgetBytes,
+  tightestBudgetOf,
+} from './size-budgets';
 
 const messages = {
   storage: tr('Storage'),
@@ -32,7 +39,7 @@ const messages = {
 };
 
 /** The default block cache as a fraction of the machine's memory. Source: TiKV, `storage.block-cache.capacity`. */
-const usualCacheShare = 0.45;
+const defaultCacheShare = 0.45;
 
 /** Returns the lines. A line with nothing to report is undefined. A line's `note` compares it with the rule of thumb. */
 export function sizeLines(
@@ -43,100 +50,118 @@ export function sizeLines(
     storage: storageLine(result, language),
     memory: memoryLine(result, language),
     s3: s3Line(result, language),
-    hot: hotLine(result, language),
+    hot: hotDataLine(result, language),
   };
 }
 
 /** Returns the last month that the result covers. */
-export function horizonOf({ needs }: QuickSizeResult): number {
+export function horizonMonthsOf({ needs }: QuickSizeResult): number {
   return needs[0]?.byMonth.at(-1)?.month ?? 0;
 }
 
 function storageLine(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
-  const isUsual = result.profile === 'textbook';
-  const [data, copies, own, other] = [
+  const isTextbook = result.profile === 'textbook';
+  const [data, replicated, provisioned, provisionedByOtherProfile] = [
     'logical',
     'replicated',
     'provisioned',
-    isUsual ? 'provisioned@physical' : 'provisioned@textbook',
+    isTextbook ? 'provisioned@physical' : 'provisioned@textbook',
   ].map((name) => figureNamed(result, `storage.${name}`));
-  if (!data?.value || !copies || !own || !other) return undefined;
-  const factorOf = ({ value }: Figure) => printNumber(value / copies.value);
-  const compression = find((isUsual ? other : own).derivation, 'compression_ratio');
-  const usual = { factor: factorOf(other), bytes: middleOf(other), share: printShare(compression?.mid ?? 1) };
-  const [estimated, given] = isUsual ? [messages.compressed] : [messages.usualFactor, messages.measured];
-  // If both profiles agree, both use PD's own count, so there is no usual factor to compare with.
-  const template = compression ? estimated : other.value === own.value ? messages.counted : given;
+  if (!data?.value || !replicated || !provisioned || !provisionedByOtherProfile) return undefined;
+  const factorOf = ({ value }: Figure) => printNumber(value / replicated.value);
+  const compression = findInDerivation(
+    (isTextbook ? provisionedByOtherProfile : provisioned).derivation,
+    'compression_ratio',
+  );
+  const comparison = {
+    factor: factorOf(provisionedByOtherProfile),
+    bytes: textWithoutRange(provisionedByOtherProfile),
+    share: printShare(compression?.mid ?? 1),
+  };
+  const [ifEstimated, ifGiven] = isTextbook
+    ? [messages.compressed]
+    : [messages.usualFactor, messages.measured];
+  // The size is estimated if its formula has a compression ratio. Otherwise it is given. If both profiles then agree,
+  // both use PD's own count, so there is no usual factor to compare with.
+  const template = compression
+    ? ifEstimated
+    : provisionedByOtherProfile.value === provisioned.value
+      ? messages.counted
+      : ifGiven;
   return {
     label: format(messages.storage),
     text: format(messages.product, {
-      data: middleOf(data),
-      replicas: printNumber(copies.value / data.value),
-      factor: factorOf(own),
-      stored: middleOf(own),
+      data: textWithoutRange(data),
+      replicas: printNumber(replicated.value / data.value),
+      factor: factorOf(provisioned),
+      stored: textWithoutRange(provisioned),
     }),
-    note: template && format(template, usual),
+    note: template && format(template, comparison),
   };
 }
 
 function memoryLine({ budgetsToday }: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
-  const budget = tightest(budgetsToday, 'memory', 'tikv');
-  if (budget === undefined || !isSized(budget)) return undefined;
+  const budget = tightestBudgetOf(budgetsToday, 'memory', 'tikv');
+  if (budget === undefined || !isMainPartKnown(budget)) return undefined;
   // Omit parts below a thousandth of the total, such as the queries of an idle store, to keep the line short.
   const parts = namedParts(budget, language).filter(({ bytes }) => bytes > budget.neededBytes.mid / 1000);
   // Print all parts in the unit of the first part, and name the unit only once.
   const [first] = parts;
-  const unit = first ? first.bytes / Number.parseFloat(first.text.replaceAll(',', '')) : 1;
+  const bytesPerUnit = first ? first.bytes / Number.parseFloat(first.text.replaceAll(',', '')) : 1;
   const texts = parts.map(
-    ({ label, text, bytes }, at) =>
-      `${label} ${at === 0 ? text : printNumber(Number((bytes / unit).toPrecision(2)))}`,
+    ({ label, text, bytes }, index) =>
+      `${label} ${index === 0 ? text : printNumber(Number((bytes / bytesPerUnit).toPrecision(2)))}`,
   );
   const cache = parts.find(({ name }) => name === 'block-cache');
   const total = budget.totalBytes;
   const share = cache && total ? printShare(cache.bytes / total) : undefined;
-  const all = texts.join(punctuation(language).comma);
-  const usual = printShare(usualCacheShare);
-  const bytes = bytesOf(budget, (total ?? 0) * usualCacheShare);
+  const partsText = texts.join(punctuation(language).comma);
+  const defaultShareText = printShare(defaultCacheShare);
+  const defaultCacheSize = printBudgetBytes(budget, (total ?? 0) * defaultCacheShare);
   return {
     label: format(messages.memory),
     text:
       budget.limitBytes === null
-        ? all
-        : format(messages.limited, { parts: all, limit: bytesOf(budget, budget.limitBytes) }),
+        ? partsText
+        : format(messages.limited, { parts: partsText, limit: printBudgetBytes(budget, budget.limitBytes) }),
     note:
       share &&
-      format(share?.text === usual.text ? messages.sameCache : messages.usualCache, { usual, bytes, share }),
+      format(share?.text === defaultShareText.text ? messages.sameCache : messages.usualCache, {
+        usual: defaultShareText,
+        bytes: defaultCacheSize,
+        share,
+      }),
   };
 }
 
 function s3Line(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const budget = result.budgetsToday.find(({ resource }) => resource === 's3');
-  if (budget === undefined || !isSized(budget)) return undefined;
-  const [bytes, later] = [budget, atHorizon(result, budget) ?? budget].map((one) =>
-    bytesOf(one, one.neededBytes.mid),
+  if (budget === undefined || !isMainPartKnown(budget)) return undefined;
+  const [bytes, bytesAtHorizon] = [budget, budgetAtHorizon(result, budget) ?? budget].map((one) =>
+    printBudgetBytes(one, one.neededBytes.mid),
   );
   return {
     label: 'S3',
     text: format(messages.bucket, { bytes: bytes ?? '', bucket: budget.scope }),
     note:
-      later === bytes
+      bytesAtHorizon === bytes
         ? undefined
-        : format(messages.bucketLater, { bytes: later ?? '', month: horizonOf(result) }),
+        : format(messages.bucketLater, { bytes: bytesAtHorizon ?? '', month: horizonMonthsOf(result) }),
   };
 }
 
-function hotLine(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
+function hotDataLine(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
-  const held = (name: string, template: Template) => {
+  const cachedShareText = (name: string, template: Template) => {
     const figure = figureNamed(result, name);
     return figure === undefined ? [] : [format(template, { share: printShare(figure.value) })];
   };
   const texts = [
-    ...held('memory.cacheShare', messages.blockCaches),
-    ...held('tiflash.hotCacheShare', messages.computeCaches),
+    ...cachedShareText('memory.cacheShare', messages.blockCaches),
+    ...cachedShareText('tiflash.hotCacheShare', messages.computeCaches),
   ];
   const text = texts.join(punctuation(language).semicolon);
   return text === '' ? undefined : { label: format(messages.hot), text };
@@ -147,12 +172,13 @@ function figureNamed({ figures }: QuickSizeResult, name: string): Figure | undef
 }
 
 /** Returns a figure's text without its range, in the units that the plan uses. */
-function middleOf({ text }: Figure): string {
+function textWithoutRange({ text }: Figure): string {
   return text.replace(/ \(.*/, '');
 }
 
-function find(derivation: Derivation, name: string): Derivation | undefined {
+/** Returns the step with this name in the tree of a figure's calculation. */
+function findInDerivation(derivation: Derivation, name: string): Derivation | undefined {
   return derivation.name === name
     ? derivation
-    : derivation.children.flatMap((child) => find(child, name) ?? [])[0];
+    : derivation.children.flatMap((child) => findInDerivation(child, name) ?? [])[0];
 }

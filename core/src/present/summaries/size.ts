@@ -1,9 +1,13 @@
-/** Builds the summary of `size`, with one row for each component. */
+/**
+ * Builds the summary of the `size` command, with one row for each component. A component's `Need` has the `present`
+ * and the needed `count` of nodes. Its `because` names what sets that count, and `short` is null if the nodes are
+ * enough.
+ */
 
 import { costIn, priceAfterOrder } from '../../answers/size/bill';
 import { monthName } from '../../answers/size/dates';
-import { isEnough, newDomains } from '../../answers/size/order';
-import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
+import { isEnough, newLocationsText } from '../../answers/size/order';
+import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import {
@@ -27,10 +31,10 @@ import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
 import { serviceCosts } from './design/bill';
 import { durationRemark } from './durations';
-import { detailSection, left, right, type SummaryOptions, summaryOf } from './parts';
-import { budgetSection, componentName, useCell } from './size-budgets';
+import { detailSection, leftColumn, rightColumn, type SummaryOptions, summaryOf } from './parts';
+import { budgetSection, budgetUseCell, componentName } from './size-budgets';
 import { headroomNotes } from './size-headroom';
-import { horizonOf, sizeLines } from './size-lines';
+import { horizonMonthsOf, sizeLines } from './size-lines';
 
 const messages = {
   outOfService: tr('+{count} out'),
@@ -81,8 +85,12 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const { language } = options;
   const format = formatIn(language);
   const { cluster, profile, outcome, latency } = result;
-  const months = horizonOf(result);
-  const list = (id: string, title: Template, rows: readonly { readonly sentence: string }[]): Section => ({
+  const months = horizonMonthsOf(result);
+  const sentenceSection = (
+    id: string,
+    title: Template,
+    rows: readonly { readonly sentence: string }[],
+  ): Section => ({
     id,
     title: format(title),
     items: rows.map(({ sentence }) => sentence),
@@ -109,64 +117,80 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
         : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
-    explanation: laterOrder(result, language),
+    explanation: secondAdditionSentence(result, language),
     table: needsTable(result, language),
     figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
     notes,
     next: nextSteps(result, language),
     sections: [
       detailSection(result.answer, format),
-      { ...list('additions', messages.additions, result.additions), contents: format(messages.schedule) },
+      {
+        ...sentenceSection('additions', messages.additions, result.additions),
+        contents: format(messages.schedule),
+      },
       nodeSection(result.needs, language),
       budgetSection(result, months, language),
-      list('growth', messages.growth, result.growth),
-      list('measure', messages.measure, result.measureNext),
+      sentenceSection('growth', messages.growth, result.growth),
+      sentenceSection('measure', messages.measure, result.measureNext),
       figureSection(result.figures, language),
     ],
   });
 }
 
-/** Returns how likely the nodes are to last, if that is below what `design` recommends and the headline omits it. */
+/** Returns a note if the nodes are enough but their chance to last is too low, unless the headline says so. */
 function lastingNotes(result: SizeResult, format: Format): string[] {
-  const { lasts, outcome } = result;
-  if (lasts === null || lasts >= recommendedShare || isEnough(result.needs) === false) return [];
-  const isSaid = outcome.conditions.some(
+  const { lasts: chanceToLast, outcome } = result;
+  if (chanceToLast === null || chanceToLast >= recommendedShare || isEnough(result.needs) === false)
+    return [];
+  const isInHeadline = outcome.conditions.some(
     ({ what, reason }) => what === 'lasts' && reason === outcome.headline,
   );
-  return isSaid ? [] : [format(messages.lasts, { share: printLikelihood(lasts), months: horizonOf(result) })];
+  return isInHeadline
+    ? []
+    : [format(messages.lasts, { share: printLikelihood(chanceToLast), months: horizonMonthsOf(result) })];
 }
 
 /** Returns true if the verdict is not a tick and its headline is about the number of nodes. */
-export function leadsWithOrder({ status, headline, conditions }: AnswerOutcome): boolean {
-  const leading =
+export function isHeadlineAboutNodeCount({ status, headline, conditions }: AnswerOutcome): boolean {
+  const headlineCondition =
     conditions.find(({ reason }) => reason === headline) ?? conditions.find((one) => one.status === status);
-  return status !== 'ok' && leading?.what === 'nodes';
+  return status !== 'ok' && headlineCondition?.what === 'nodes';
 }
 
-/** Returns a sentence on the second date of an order, if the headline names the first. */
-function laterOrder({ additions, outcome }: SizeResult, language: Language): string | undefined {
-  const [, due, more] = groupBy(additions, ({ month }) => month).values();
-  if (due === undefined || !leadsWithOrder(outcome)) return undefined;
+/** Returns a sentence on the second month in which nodes must be added, if the headline names the first. */
+function secondAdditionSentence({ additions, outcome }: SizeResult, language: Language): string | undefined {
+  const [, secondBatch, thirdBatch] = groupBy(additions, ({ month }) => month).values();
+  if (secondBatch === undefined || !isHeadlineAboutNodeCount(outcome)) return undefined;
   const nodes = listOf(
-    due.map(({ component, more }) => message(messages.some, { more, name: componentNames[component] })),
+    secondBatch.map(({ component, more }) =>
+      message(messages.some, { more, name: componentNames[component] }),
+    ),
   );
-  return formatIn(language)(more ? messages.latest : messages.later, { nodes, when: monthName(due[0]) });
+  return formatIn(language)(thirdBatch ? messages.latest : messages.later, {
+    nodes,
+    when: monthName(secondBatch[0]),
+  });
 }
 
 /** Returns notes on the month that a growing bill refers to, and on the bill with the new nodes. */
 function billNotes(result: SizeResult, format: Format): string[] {
   const grows =
     result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
-  const ordered = priceAfterOrder(result);
+  const costWithNewNodes = priceAfterOrder(result);
   return [
-    ...(grows ? [format(messages.billed, { month: horizonOf(result) })] : []),
-    ...(ordered === undefined
+    ...(grows ? [format(messages.billed, { month: horizonMonthsOf(result) })] : []),
+    ...(costWithNewNodes === undefined
       ? []
-      : [format(messages.ordered, { cost: printNumber(ordered), currency: result.currency ?? 'USD' })]),
+      : [
+          format(messages.ordered, {
+            cost: printNumber(costWithNewNodes),
+            currency: result.currency ?? 'USD',
+          }),
+        ]),
   ];
 }
 
-/** Returns true if the plan is about backups or restores. Otherwise their durations appear only among the figures. */
+/** Returns true if the plan is about backups or restores. Only then do their durations get a note. */
 function asksForBackups({ figures, uses, outcome }: SizeResult): boolean {
   return (
     figures.some(({ name }) => name === 'backup.storage') ||
@@ -175,7 +199,11 @@ function asksForBackups({ figures, uses, outcome }: SizeResult): boolean {
   );
 }
 
-/** Returns the limits to mention, the earliest first. If both are about one resource, only the earlier is kept. */
+/**
+ * Returns the limits to mention, the earliest first. `bottleneck` is the resource that reaches its limit first, and
+ * `curve` is the limit that decides when nodes must be added. If both are about one resource, only the earlier is
+ * kept.
+ */
 function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: string }[] {
   // The headline and the table already show a machine whose memory is short today.
   if (bottleneck?.resource === 'memory' && bottleneck.month === 0) return curve?.month === 0 ? [curve] : [];
@@ -201,17 +229,20 @@ export function roleTable(result: QuickSizeResult, language: Language): Table & 
       ...(need === undefined ? ['', ''] : countCells(need, language)),
       cpu === undefined
         ? ''
-        : { text: render(printShare(cpu.use), language), status: cpu.month === 0 ? 'failed' : undefined },
-      useCell(result, 'memory', component, language),
-      useCell(result, 'disk', component, language),
+        : {
+            text: render(printShare(cpu.use, 'rough'), language),
+            status: cpu.month === 0 ? 'failed' : undefined,
+          },
+      budgetUseCell(result, 'memory', component, language),
+      budgetUseCell(result, 'disk', component, language),
     ];
   };
   const columns = [
-    left(format(messages.role)),
-    right(format(messages.has)),
-    left(format(messages.needs)),
-    right('CPU'),
-    ...[messages.memory, messages.disk].map((head) => left(format(head))),
+    leftColumn(format(messages.role)),
+    rightColumn(format(messages.has)),
+    leftColumn(format(messages.needs)),
+    rightColumn('CPU'),
+    ...[messages.memory, messages.disk].map((heading) => leftColumn(format(heading))),
   ];
   return { columns, rows: components.map(row), components };
 }
@@ -221,31 +252,32 @@ function needsTable(result: SizeResult, language: Language): Table {
   const { needs, costPerMonth: total, currency = 'USD' } = result;
   const { columns, rows, components } = roleTable(result, language);
   const format = formatIn(language);
-  const money = (text: string): Cell[] => (total === null ? [] : [text]);
-  const costOf = (component: Component) => money(printNumber(Math.round(costIn(result, component))));
-  const counts = (of: (need: Need) => number) => printNumber(sum(needs.map(of)));
+  const costCell = (text: string): Cell[] => (total === null ? [] : [text]);
+  const costOf = (component: Component) => costCell(printNumber(Math.round(costIn(result, component))));
+  const printTotal = (countOf: (need: Need) => number) => printNumber(sum(needs.map(countOf)));
   return {
-    columns: [...columns, ...(total === null ? [] : [right(format(messages.cost, { currency }))])],
+    columns: [...columns, ...(total === null ? [] : [rightColumn(format(messages.cost, { currency }))])],
     rows: [
-      ...components.map((component, at) => [...(rows[at] ?? []), ...costOf(component)]),
+      ...components.map((component, index) => [...(rows[index] ?? []), ...costOf(component)]),
       ...serviceCosts(result, format).map(({ name, cost }) => [name, '', '', '', '', '', cost]),
       ...(total === null
         ? []
         : [
             [
               format(messages.total),
-              counts(({ present, outOfService }) => present - (outOfService?.count ?? 0)),
-              counts(({ count }) => count.mid),
+              printTotal(({ present, outOfService }) => present - (outOfService?.count ?? 0)),
+              printTotal(({ count }) => count.mid),
               '',
               '',
               '',
-              ...money(printNumber(total)),
+              ...costCell(printNumber(total)),
             ],
           ]),
     ],
   };
 }
 
+/** Returns the cells of the columns *Has* and *Needs*. *Has* counts only the nodes that are in service. */
 function countCells(need: QuickSizeResult['needs'][number], language: Language): Cell[] {
   const { present, outOfService, count, safeCount = 0, short } = need;
   const { low = count.mid, high = count.mid } = count;
@@ -276,14 +308,19 @@ function nodeSection(needs: readonly Need[], language: Language): Section {
         : because === 'failures'
           ? messages.redundancy
           : resourceNames[because];
-    return [componentName(component, language), nodeWords(each, language), format(reason)];
+    return [componentName(component, language), printNodeHardware(each, language), format(reason)];
   });
-  const columns = [messages.role, messages.machine, messages.limit].map((head) => left(format(head)));
+  const columns = [messages.role, messages.machine, messages.limit].map((heading) =>
+    leftColumn(format(heading)),
+  );
   return { id: 'nodes', title: format(messages.nodes), table: { columns, rows } };
 }
 
 /** Formats the hardware of a node, such as `16 cores · 64 GiB · 2 TB`. */
-export function nodeWords({ cores, memoryBytes, diskBytes }: NodeMachine, language: Language): string {
+export function printNodeHardware(
+  { cores, memoryBytes, diskBytes }: NodeMachine,
+  language: Language,
+): string {
   return [
     formatIn(language)(messages.cores, { cores: printNumber(cores) }),
     ...[memoryBytes, diskBytes].filter((bytes) => bytes > 0).map(printAsBought),
@@ -295,7 +332,7 @@ function printAsBought(bytes: number): string {
   return printBytes(bytes, bytes % 2 ** 29 === 0 ? 'binary' : 'decimal');
 }
 
-/** Returns the next steps. The counts and locations of new nodes have already been checked by `size`. */
+/** Returns the most urgent next step. The sizing has already checked the counts and locations of new nodes. */
 function nextSteps(
   { needs, additions, measureNext, outcome, answer }: SizeResult,
   language: Language,
@@ -304,20 +341,24 @@ function nextSteps(
   const orders = needs
     .filter(({ short }) => short !== null)
     .map((need) => {
-      const places = newDomains(need);
-      const isStaged = additions.filter(({ component }) => component === need.component).length > 1;
-      const own = componentNames[need.component];
-      const name = isStaged ? format(messages.inAll, { name: own }) : own;
-      const args = { count: need.count.mid - need.present, name, places };
-      // The count assumes that the nodes that are out of service return.
-      const out = need.outOfService?.count;
-      if (out !== undefined) return format(messages.orMore, { ...args, all: args.count + out });
-      return format(places === '' ? messages.add : messages.addAt, args);
+      const domains = newLocationsText(need);
+      const isAddedInSteps = additions.filter(({ component }) => component === need.component).length > 1;
+      const plainName = componentNames[need.component];
+      const name = isAddedInSteps ? format(messages.inAll, { name: plainName }) : plainName;
+      const args = { count: need.count.mid - need.present, name, places: domains };
+      // `args.count` assumes that the nodes out of service return, and `all` assumes that they do not.
+      const outOfServiceCount = need.outOfService?.count;
+      if (outOfServiceCount !== undefined)
+        return format(messages.orMore, { ...args, all: args.count + outOfServiceCount });
+      return format(domains === '' ? messages.add : messages.addAt, args);
     });
   const lacksLoad =
     outcome.status === 'unknown' && needs.every(({ because }) => because === null || because === 'failures');
-  const due = replacement(needs.filter(({ short }) => short === null))?.sentence;
-  const titles = [...orders, ...(due ? [format(messages.sentence, { due })] : [])];
+  const replacementSentence = dueReplacement(needs.filter(({ short }) => short === null))?.sentence;
+  const titles = [
+    ...orders,
+    ...(replacementSentence ? [format(messages.sentence, { due: replacementSentence })] : []),
+  ];
   const memory = outcome.conditions.find(({ what }) => what === 'memory');
   if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))
     return [{ title: format(messages.memoryFirst), commands: [] }];
@@ -327,30 +368,30 @@ function nextSteps(
   return measureNext.slice(0, 1).map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));
 }
 
-/** Returns the table of all figures, each next to its value under the other profile. */
+/** Returns the table of all figures, each beside `name@profile`: its value under the other set of formulas. */
 function figureSection(figures: readonly Figure[], language: Language): Section {
   const format = formatIn(language);
-  const own = figures.filter(({ name }) => !name.includes('@'));
-  const profile = figures.find(({ name }) => name.includes('@'))?.name.split('@')[1] ?? '';
+  const chosenProfileFigures = figures.filter(({ name }) => !name.includes('@'));
+  const otherProfile = figures.find(({ name }) => name.includes('@'))?.name.split('@')[1] ?? '';
   const texts = new Map(figures.map(({ name, scope, text }) => [`${name} ${scope}`, text]));
   return {
     id: 'figures',
     title: format(messages.figures),
-    contents: format(messages.someFigures, { count: own.length }),
+    contents: format(messages.someFigures, { count: chosenProfileFigures.length }),
     text: format(messages.explain),
     table: {
       columns: [
-        left(format(messages.figure)),
-        left(format(messages.scope)),
-        right(format(messages.value)),
-        right(format(messages.byProfile, { profile })),
-        left(format(messages.meaning)),
+        leftColumn(format(messages.figure)),
+        leftColumn(format(messages.scope)),
+        rightColumn(format(messages.value)),
+        rightColumn(format(messages.byProfile, { profile: otherProfile })),
+        leftColumn(format(messages.meaning)),
       ],
-      rows: own.map(({ name, scope, text, title }) => [
+      rows: chosenProfileFigures.map(({ name, scope, text, title }) => [
         name,
         scope,
         text,
-        texts.get(`${name}@${profile} ${scope}`) ?? '',
+        texts.get(`${name}@${otherProfile} ${scope}`) ?? '',
         title,
       ]),
     },

@@ -1,4 +1,7 @@
-/** Builds the folded sections of `survive`: all failures of each level, and the smallest sets that stop the service. */
+/**
+ * Builds the folded sections of the `survive` command: all failures of each level, and the cuts. A cut is a smallest
+ * set of failures that stops the service.
+ */
 
 import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
@@ -9,7 +12,7 @@ import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../..
 import { recoveryOf } from '../../model/results/state';
 import type { Cell, Section } from '../summary';
 import { repairCell, repairNote, serviceCell } from './failure-cells';
-import { left, right } from './parts';
+import { leftColumn, rightColumn } from './parts';
 
 const messages = {
   level: tr('Failures by {level} ({count})'),
@@ -39,24 +42,35 @@ const pdStates = { quorum: messages.quorum, lost: messages.noQuorum, unknown: me
 /** Returns the sections for the default placement, and then for each class of data that has its own rules. */
 export function surviveSections(result: SurviveResult, language: Language): Section[] {
   const format = formatIn(language);
-  const tables = ({ levels, cuts }: Pick<SurviveResult, 'levels' | 'cuts'>, owner?: string): Section[] =>
+  const failureSections = (
+    { levels, cuts }: Pick<SurviveResult, 'levels' | 'cuts'>,
+    dataClassName?: string,
+  ): Section[] =>
     [...levels.map((level) => levelSection(level, language)), cutSection(cuts, language)].map((section) =>
-      owner === undefined
+      dataClassName === undefined
         ? section
-        : { ...section, title: owner + punctuation(language).colon + section.title },
+        : { ...section, title: dataClassName + punctuation(language).colon + section.title },
     );
-  const classes = (result.classes ?? []).flatMap((data): Section[] => {
-    const names = joinList(data.names, language);
-    const own = data.assumptions.filter((one) => !result.assumptions.includes(one));
-    const title = format(messages.data, { names, count: data.replicas });
+  const dataClassSections = (result.classes ?? []).flatMap((dataClass): Section[] => {
+    const names = joinList(dataClass.names, language);
+    const extraAssumptions = dataClass.assumptions.filter(
+      (assumption) => !result.assumptions.includes(assumption),
+    );
+    const title = format(messages.data, { names, count: dataClass.replicas });
     const contents = format(messages.policies);
     return [
-      { id: 'data', title, contents, text: data.verdict, items: [...data.rules, ...own] },
-      ...tables(data, names),
+      {
+        id: 'data',
+        title,
+        contents,
+        text: dataClass.verdict,
+        items: [...dataClass.rules, ...extraAssumptions],
+      },
+      ...failureSections(dataClass, names),
     ];
   });
   const terms = { id: 'terms', title: format(messages.terms), text: format(messages.meanings) };
-  return [...tables(result), ...classes, ...(result.levels.length > 0 ? [terms] : [])];
+  return [...failureSections(result), ...dataClassSections, ...(result.levels.length > 0 ? [terms] : [])];
 }
 
 function levelSection({ level, count, failures }: LevelResult, language: Language): Section {
@@ -67,13 +81,13 @@ function levelSection({ level, count, failures }: LevelResult, language: Languag
     contents: format(messages.failures),
     table: {
       columns: [
-        left(format(messages.fails)),
-        right(format(messages.count)),
-        left(format(messages.service)),
-        right(format(messages.unavailable)),
-        right(format(messages.degraded)),
-        right('TiDB'),
-        left(format(messages.repair)),
+        leftColumn(format(messages.fails)),
+        rightColumn(format(messages.count)),
+        leftColumn(format(messages.service)),
+        rightColumn(format(messages.unavailable)),
+        rightColumn(format(messages.degraded)),
+        rightColumn('TiDB'),
+        leftColumn(format(messages.repair)),
       ],
       rows: failures.map((failure) => failureRow(failure, language)),
     },
@@ -81,35 +95,39 @@ function levelSection({ level, count, failures }: LevelResult, language: Languag
 }
 
 function failureRow(failure: FailureResult, language: Language): Cell[] {
-  const { domains, count, unavailable, degraded, range, overloaded, healing } = failure;
+  const { domains, count, unavailable, degraded, range: unavailableRange, overloaded, healing } = failure;
   const share = printShare(unavailable);
-  const bounds = shareRange(range.low, range.high);
+  const bounds = shareRange(unavailableRange.low, unavailableRange.high);
   const service = serviceCell(failure, language);
-  const load = overloaded
-    .map((one) => render(overloadMessage(one), language))
+  const overloadTexts = overloaded
+    .map((overload) => render(overloadMessage(overload), language))
     .filter((text) => !service.text.endsWith(text));
-  // Show the load only if the service stays up or fails from overload.
-  const showsLoad = load.length > 0 && (service.status !== 'failed' || service.note !== undefined);
-  const isPlain =
+  // Show the overloads only if the service stays up, or if an overload makes it fail. If the service fails, its cell
+  // has a `note` only when an overload is the cause.
+  const showsLoad = overloadTexts.length > 0 && (service.status !== 'failed' || service.note !== undefined);
+  // The repair is routine if none is needed, or if PD rebuilds every copy on a machine of its own.
+  const isRepairRoutine =
     healing.outcome === 'not-needed' || (healing.outcome === 'full' && recoveryOf(failure) === 'back');
   return [
-    together(domains),
+    joinDomainNames(domains),
     String(count),
-    { ...service, note: showsLoad ? load.join(punctuation(language).comma) : undefined },
-    render(printShare(range.low), language) === render(printShare(range.high), language)
+    { ...service, note: showsLoad ? overloadTexts.join(punctuation(language).comma) : undefined },
+    render(printShare(unavailableRange.low), language) === render(printShare(unavailableRange.high), language)
       ? render(share, language)
       : formatIn(language)(messages.range, { share, range: bounds }),
     render(printShare(degraded), language),
     tidbLeft(failure, language),
-    { ...repairCell(failure, language), note: repairNote(failure, isPlain, language) },
+    { ...repairCell(failure, language), note: repairNote(failure, isRepairRoutine, language) },
   ];
 }
 
-function together(domains: readonly string[]): string {
+function joinDomainNames(domains: readonly string[]): string {
   return domains.map((path) => partName(path)).join(' + ');
 }
 
-/** Formats the share of TiDB servers left. It is a range if the location of some servers is unknown. */
+/**
+ * Formats the share of the TiDB servers that are still up. It is a range if the location of some servers is unknown.
+ */
 function tidbLeft({ service: { tidb, tidbUnknown = 0 } }: CutResult, language: Language): string {
   return render(shareRange(tidb, tidb + tidbUnknown), language);
 }
@@ -128,13 +146,15 @@ function cutSection(cuts: readonly CutResult[], language: Language): Section {
     title: format(messages.cuts),
     table: {
       columns: [
-        left(format(messages.fails)),
-        ...[messages.count, messages.unavailable, messages.lost].map((head) => right(format(head))),
-        left('PD'),
-        right('TiDB'),
+        leftColumn(format(messages.fails)),
+        ...[messages.count, messages.unavailable, messages.lost].map((heading) =>
+          rightColumn(format(heading)),
+        ),
+        leftColumn('PD'),
+        rightColumn('TiDB'),
       ],
       rows: cuts.map((cut) => [
-        together(cut.domains),
+        joinDomainNames(cut.domains),
         String(cut.count),
         render(printShare(cut.unavailable), language),
         render(printShare(cut.lost), language),

@@ -1,6 +1,12 @@
-/** Builds the summary of `survive`, with one row for each kind of failure. */
+/**
+ * Builds the summary of the `survive` command, with one row for each kind of failure. A `WorstFailure` sums up one
+ * kind:
+ * - `example` is a failure with the worst effect.
+ * - `count` is the number of all failures of the kind.
+ * - `bad` is the number of those that overload or interrupt the service.
+ */
 
-import { listed } from '../../answers/conditions/name-lists';
+import { abbreviatedList } from '../../answers/conditions/name-lists';
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -11,7 +17,7 @@ import type { FailureResult, SurviveResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import type { Cell, Summary, Value } from '../summary';
 import { repairCell, serviceCell } from './failure-cells';
-import { left, ownCommand, type SummaryOptions, summaryOf } from './parts';
+import { commandForSameCluster, leftColumn, type SummaryOptions, summaryOf } from './parts';
 import { surviveSections } from './survive-sections';
 
 const messages = {
@@ -33,7 +39,7 @@ const messages = {
   why: tr('Find out why PD cannot repair the loss of {domain}.'),
 };
 
-/** The failures of one level across all classes of data, with the worst single failure and the worst pair. */
+/** The failures of one level across all data classes. `one` is the worst loss of one domain, and `two` that of two. */
 interface Level {
   readonly name: string;
   readonly failures: readonly FailureResult[];
@@ -41,10 +47,11 @@ interface Level {
   readonly two: WorstFailure | undefined;
 }
 
+/** The mark for each answer to the question that `--down` or `--require` asks: whether taking nodes down is safe. */
 const safetyStatus = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as const;
 
-/** The most rows in the table. If there are more levels, the finest ones and the coarsest are kept. */
-const rowsMost = 8;
+/** The maximum number of rows in the table. If there are more levels, those just below the coarsest are left out. */
+const maxRows = 8;
 
 /** Returns the effect of the worst failure of each level, from the finest level to the coarsest. */
 export function surviveSummary(result: SurviveResult, options: SummaryOptions): Summary {
@@ -53,22 +60,24 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
   const { cluster, stores, replicas, safety, down } = result;
   const levels = levelsOf(result);
   const rows = rowsOf(levels, result, language);
+  // The fourth column, the example, is left out if it is empty.
   const hasExamples = rows.some((row) => row[3] !== '');
-  const heads = [
+  // `result.now` is set if some data is offline already.
+  const headings = [
     result.now ? messages.failsToo : messages.fails,
     messages.service,
     messages.repair,
     messages.example,
   ];
-  const columns = heads.slice(0, hasExamples ? 4 : 3).map((head) => left(format(head)));
+  const columns = headings.slice(0, hasExamples ? 4 : 3).map((heading) => leftColumn(format(heading)));
   const notes: Value[] = [
     ...(safety === undefined ? [] : [{ text: safety.sentence, status: safetyStatus[safety.answer] }]),
     ...(down === undefined || safety !== undefined || result.now !== undefined
       ? []
-      : [{ text: format(messages.down, { names: listed(down) }), status: 'warning' as const }]),
+      : [{ text: format(messages.down, { names: abbreviatedList(down) }), status: 'warning' as const }]),
     ...(rows.length === 0 ? [{ text: result.verdict }] : []),
     ...(result.classes ?? [])
-      .filter((data) => data.levels.length === 0)
+      .filter((dataClass) => dataClass.levels.length === 0)
       .map(({ verdict }) => ({ text: verdict })),
   ];
   return summaryOf(result, options, {
@@ -84,25 +93,39 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
   });
 }
 
-/** Returns the levels, finest first. Hosts and machines are merged, and the store level is dropped if it adds nothing. */
+/**
+ * Returns the levels, finest first. A label such as `host` is merged with the level of the machines. The level of
+ * single stores is dropped if it adds nothing.
+ */
 function levelsOf({ levels, classes = [], stores }: SurviveResult): Level[] {
-  const kinds = groupBy([...levels].reverse(), ({ level }) => (isMachineLevel(level) ? 'machine' : level));
-  const all = [...kinds.values()].map((alike): Level => {
-    const [own] = alike;
+  const levelsByKind = groupBy([...levels].reverse(), ({ level }) =>
+    isMachineLevel(level) ? 'machine' : level,
+  );
+  const allLevels = [...levelsByKind.values()].map((mergedLevels): Level => {
+    const [firstLevel] = mergedLevels;
     const failures = [{ levels }, ...classes]
-      .flatMap((data) => data.levels)
-      .filter(({ level }) => alike.some((one) => one.level === level))
+      .flatMap((dataClass) => dataClass.levels)
+      .filter(({ level }) => mergedLevels.some((merged) => merged.level === level))
       .flatMap((level) => level.failures);
-    const name = own.ofPods ? 'Pod' : alike.length > 1 ? 'machine' : levelName(own.level);
-    return { name, failures, ...levelSummary({ ...own, failures }) };
+    const name = firstLevel.ofPods
+      ? 'Pod'
+      : mergedLevels.length > 1
+        ? 'machine'
+        : levelName(firstLevel.level);
+    return { name, failures, ...levelSummary({ ...firstLevel, failures }) };
   });
-  const [finest, ...others] = all;
-  // Keep the store level if its harm differs, because the headline names the smallest harmful failure.
+  const [finest, ...coarser] = allLevels;
+  // Keep the store level only if the loss of a machine is harmful, and the loss of a store has a different effect. The
+  // headline names the smallest harmful failure.
   const harmOf = (level?: Level) => `${level?.one?.state} ${level?.one?.example.unavailable.toFixed(3)}`;
-  const tellsMore = harmOf(others[0]) !== harmOf(finest);
-  const isStore = finest?.name === 'store';
-  const survivesMachine = others[0]?.one?.bad === 0;
-  return stores === 0 ? [] : isStore && (!tellsMore || survivesMachine) ? others : all;
+  const differsFromNextLevel = harmOf(coarser[0]) !== harmOf(finest);
+  const isFinestStoreLevel = finest?.name === 'store';
+  const survivesMachine = coarser[0]?.one?.bad === 0;
+  return stores === 0
+    ? []
+    : isFinestStoreLevel && (!differsFromNextLevel || survivesMachine)
+      ? coarser
+      : allLevels;
 }
 
 function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, language: Language): Cell[][] {
@@ -110,47 +133,69 @@ function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, langu
   const row = (template: Template, { name, failures }: Level, worst: WorstFailure | undefined): Cell[][] => {
     if (worst === undefined) return [];
     const { example } = worst;
-    const data = classes.find((one) => one.levels.some((level) => level.failures.includes(example)));
-    const service = serviceCell(example, language, data?.names);
-    const alike = failures.filter(({ domains }) => domains.length === example.domains.length);
-    const repair = example.unavailable > 0 || stopsService(example.service) ? example : worstRepair(alike);
-    const isNamed = service.status === 'failed' && (worst.bad < worst.count || example.count < worst.count);
-    const names = isNamed ? example.domains.map((path) => partName(path)).join(' + ') : '';
-    return [[format(template, { level: name }), service, repairCell(repair ?? example, language), names]];
+    const dataClass = classes.find((candidate) =>
+      candidate.levels.some((level) => level.failures.includes(example)),
+    );
+    const service = serviceCell(example, language, dataClass?.names);
+    const failuresOfSameSize = failures.filter(({ domains }) => domains.length === example.domains.length);
+    // If the example interrupts the service, show its repair. Otherwise show the worst repair of the row's failures.
+    const failureForRepair =
+      example.unavailable > 0 || stopsService(example.service) ? example : worstRepair(failuresOfSameSize);
+    // An example is named only if the failures of this row differ in their effect.
+    const namesExample =
+      service.status === 'failed' && (worst.bad < worst.count || example.count < worst.count);
+    const names = namesExample ? example.domains.map((path) => partName(path)).join(' + ') : '';
+    return [
+      [format(template, { level: name }), service, repairCell(failureForRepair ?? example, language), names],
+    ];
   };
-  const singles = levels.flatMap((level) => row(messages.one, level, level.one));
-  // Show pairs only for levels that survive one failure: the finest such level, and those that survive two.
-  const survived = levels.filter(
+  const singleFailureRows = levels.flatMap((level) => row(messages.one, level, level.one));
+  // Failures of two domains are shown only for levels that survive the loss of one domain. The finest of these levels
+  // always gets a row. A coarser level gets a row only if it also survives the loss of two domains.
+  const survivedLevels = levels.filter(
     ({ one, name }) => one?.bad === 0 && (name !== 'store' || levels.length === 1),
   );
-  const pairs = survived
-    .filter(({ two }, at) => at === 0 || two?.bad === 0)
+  const pairRows = survivedLevels
+    .filter(({ two }, index) => index === 0 || two?.bad === 0)
     .flatMap((level) => [
       ...row(messages.two, level, level.two),
-      ...row(messages.twoTikv, level, worstOfStores(level)),
+      ...row(messages.twoTikv, level, worstDataOnlyPair(level)),
     ]);
-  const shown =
-    singles.length > rowsMost ? [...singles.slice(0, rowsMost - 1), ...singles.slice(-1)] : singles;
-  return [...shown, ...pairs].slice(0, rowsMost);
+  const keptSingleRows =
+    singleFailureRows.length > maxRows
+      ? [...singleFailureRows.slice(0, maxRows - 1), ...singleFailureRows.slice(-1)]
+      : singleFailureRows;
+  return [...keptSingleRows, ...pairRows].slice(0, maxRows);
 }
 
-/** Returns the worst pair that only takes data offline, if the overall worst pair hides it by stopping PD or TiDB. */
-function worstOfStores({ name, failures, two }: Level): WorstFailure | undefined {
+/**
+ * Returns the worst pair of failed domains that takes data offline but leaves PD and TiDB running. That pair needs its
+ * own row if the level's worst pair stops PD or TiDB, and so would hide it. Returns undefined otherwise.
+ */
+function worstDataOnlyPair({ name, failures, two }: Level): WorstFailure | undefined {
   if (two === undefined || two.example.lost > 0 || !stopsService(two.example.service)) return undefined;
-  const ofData = failures.filter(({ unavailable, service }) => unavailable > 0 && !stopsService(service));
-  return levelSummary({ level: name, count: 0, failures: ofData }).two;
+  const dataOnlyFailures = failures.filter(
+    ({ unavailable, service }) => unavailable > 0 && !stopsService(service),
+  );
+  return levelSummary({ level: name, count: 0, failures: dataOnlyFailures }).two;
 }
 
-/** Returns the failure with the worst repair. A repair that waits has no mark, but ranks as worse than one that ends. */
+/**
+ * Returns the failure with the worst repair. A repair that waits has no mark, but ranks as worse than a repair that
+ * finishes.
+ */
 function worstRepair(failures: readonly FailureResult[]): FailureResult | undefined {
   const rank = (failure: FailureResult) => {
     const { status = failure.heals ? 'not-needed' : 'waits' } = repairCell(failure, 'en');
     return ['not-needed', 'ok', 'waits', 'warning', 'failed'].indexOf(status);
   };
-  return failures.reduce((worst, one) => (worst && rank(worst) >= rank(one) ? worst : one), failures[0]);
+  return failures.reduce(
+    (worst, failure) => (worst && rank(worst) >= rank(failure) ? worst : failure),
+    failures[0],
+  );
 }
 
-/** Returns the next steps. The commands built here only ask further questions, so they need no trial. */
+/** Returns the next steps. The commands built here change nothing, so they need not be tried on the model first. */
 function nextSteps(
   result: SurviveResult,
   levels: readonly Level[],
@@ -159,11 +204,11 @@ function nextSteps(
   const format = formatIn(options.language);
   const { outcome, safety, next } = result;
   const step = (template: Template, command: string, domain?: string): NextStep[] => {
-    const fail = domain === undefined ? [] : ['--fail', [...(safety?.down ?? []), domain].join(',')];
+    const failFlag = domain === undefined ? [] : ['--fail', [...(safety?.down ?? []), domain].join(',')];
     return [
       {
         title: format(template, { domain: partName(domain ?? '') }),
-        commands: [ownCommand(result, options, command, ...fail)],
+        commands: [commandForSameCluster(result, options, command, ...failFlag)],
       },
     ];
   };
@@ -175,11 +220,13 @@ function nextSteps(
       ? step(messages.size, 'size')
       : step(messages.simulate, 'simulate', domain);
   }
-  const blocked = levels[0]?.failures.find(
+  const unrepairable = levels[0]?.failures.find(
     ({ domains, healing, breaches }) =>
       domains.length === 1 && healing.outcome === 'blocked' && breaches.some(({ what }) => what === 'repair'),
   );
-  if (blocked !== undefined) return step(messages.why, 'why', blocked.domains[0]);
-  const largest = levels.at(-1)?.one?.example.domains[0];
-  return next.length > 0 || largest === undefined ? next : step(messages.simulate, 'simulate', largest);
+  if (unrepairable !== undefined) return step(messages.why, 'why', unrepairable.domains[0]);
+  const coarsestDomain = levels.at(-1)?.one?.example.domains[0];
+  return next.length > 0 || coarsestDomain === undefined
+    ? next
+    : step(messages.simulate, 'simulate', coarsestDomain);
 }

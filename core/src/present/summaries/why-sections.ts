@@ -1,4 +1,4 @@
-/** Builds the folded sections of `why`: obstacles, rules, schedulers, and what PD tried. */
+/** Builds the folded sections of the `why` command: obstacles, placement rules, schedulers, and what PD tried. */
 
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -14,7 +14,7 @@ import type {
   WhyResult,
 } from '../../model/results/why-result';
 import type { ListItem, Section } from '../summary';
-import { left, right } from './parts';
+import { leftColumn, rightColumn } from './parts';
 
 const messages = {
   blocked: tr('Why Regions are stuck'),
@@ -47,7 +47,10 @@ const messages = {
   targets: tr('Where a peer of {rule} could go'),
 };
 
-/** Formats a number of Regions. Without a dump of the Regions their total may be assumed, so a share is shown. */
+/**
+ * Formats a number of Regions. If the Regions are generated (`made`) instead of read from a dump, it shows a share,
+ * because their total may be only assumed.
+ */
 export function regionAmount({ source, count }: RegionCounts, regions: number, language: Language): string {
   return source === 'made' ? render(printShare(regions / Math.max(1, count)), language) : String(regions);
 }
@@ -65,8 +68,12 @@ function overallSections(
   language: Language,
 ): Section[] {
   const format = formatIn(language);
-  const reasons = blockedBy.map(({ regions: some, sentence, example }) =>
-    format(messages.reason, { amount: regionAmount(regions, some, language), reason: sentence, example }),
+  const reasons = blockedBy.map(({ regions: regionCount, sentence, example }) =>
+    format(messages.reason, {
+      amount: regionAmount(regions, regionCount, language),
+      reason: sentence,
+      example,
+    }),
   );
   const contents = format(messages.reasons);
   return [
@@ -93,25 +100,27 @@ function schedulerSection(schedulers: readonly SchedulerWhy[], language: Languag
 function ruleSection(
   rules: readonly Omit<RuleOfStore, 'matches'>[],
   language: Language,
-  ...more: string[]
+  ...extraItems: string[]
 ): Section {
-  const { remark, colon } = punctuation(language);
+  const { remark: inParentheses, colon } = punctuation(language);
   return {
     id: 'rules',
     title: translate(messages.rules, language),
     contents: translate(messages.theRules, language),
     items: [
-      ...rules.map(({ rule, count, role, sentence }) => rule + remark(`${count} ${role}`) + colon + sentence),
-      ...more,
+      ...rules.map(
+        ({ rule, count, role, sentence }) => rule + inParentheses(`${count} ${role}`) + colon + sentence,
+      ),
+      ...extraItems,
     ],
   };
 }
 
 function storeSections(store: StoreWhy, language: Language): Section[] {
   const format = formatIn(language);
-  const rate = (limit: number | null) => limit ?? format(messages.unlimited);
-  const limits = { add: rate(store.limits.addPeer), remove: rate(store.limits.removePeer) };
-  const numbers = [
+  const printLimit = (limit: number | null) => limit ?? format(messages.unlimited);
+  const limits = { add: printLimit(store.limits.addPeer), remove: printLimit(store.limits.removePeer) };
+  const numberHeadings = [
     messages.regionScore,
     messages.leaderScore,
     messages.peers,
@@ -129,9 +138,9 @@ function storeSections(store: StoreWhy, language: Language): Section[] {
       contents: format(messages.theScores),
       table: {
         columns: [
-          left(format(messages.store)),
-          ...numbers.map((head) => right(format(head))),
-          left(format(messages.refused)),
+          leftColumn(format(messages.store)),
+          ...numberHeadings.map((heading) => rightColumn(format(heading))),
+          leftColumn(format(messages.refused)),
         ],
         rows: store.scores.map((row) => [
           `${row.id === store.id ? '→' : ' '} ${row.address}`,
@@ -149,32 +158,37 @@ function storeSections(store: StoreWhy, language: Language): Section[] {
 
 function regionSections({ rules, orphans, operators, tried }: RegionWhy, language: Language): Section[] {
   const format = formatIn(language);
-  const { remark, semicolon } = punctuation(language);
-  const tree = ({ sentence, steps }: TriedStep): ListItem => ({ text: sentence, items: steps.map(tree) });
-  const spare = orphans.length === 0 ? [] : [format(messages.orphans, { peers: orphans.join(', ') })];
+  const { remark: inParentheses, semicolon } = punctuation(language);
+  const toListItem = ({ sentence, steps }: TriedStep): ListItem => ({
+    text: sentence,
+    items: steps.map(toListItem),
+  });
+  // An orphan is a peer that no placement rule needs.
+  const orphanNotes = orphans.length === 0 ? [] : [format(messages.orphans, { peers: orphans.join(', ') })];
   return [
-    ruleSection(rules, language, ...spare),
+    ruleSection(rules, language, ...orphanNotes),
+    // Show only the first of the operators that PD could create, because all of them are equally good.
     ...operators.slice(0, 1).map(({ description, priority, steps }) => ({
       id: 'operators',
       title: format(messages.operators),
       text: operators.length > 1 ? format(messages.oneOf, { count: operators.length }) : '',
-      items: [description + remark(priority), ...steps],
+      items: [description + inParentheses(priority), ...steps],
     })),
     {
       id: 'tried',
       title: format(messages.tried),
       contents: format(messages.attempts),
-      items: tried.map(tree),
+      items: tried.map(toListItem),
     },
     ...rules.map(({ rule, stores }) => ({
       id: 'targets',
       title: format(messages.targets, { rule }),
       table: {
         columns: [
-          left(format(messages.store)),
-          right(format(messages.placeScore)),
-          right(format(messages.regionScore)),
-          left(format(messages.refused)),
+          leftColumn(format(messages.store)),
+          rightColumn(format(messages.placeScore)),
+          rightColumn(format(messages.regionScore)),
+          leftColumn(format(messages.refused)),
         ],
         rows: stores.map(({ address, distinctScore, regionScore, refusals }) => [
           address,

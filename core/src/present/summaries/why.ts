@@ -1,4 +1,7 @@
-/** Builds the summary of `why`, for a cluster, a store or a Region. */
+/**
+ * Builds the summary of the `why` command, which explains PD's scheduling. The result has one of `overall` (the whole
+ * cluster), `store` and `region`, depending on the question.
+ */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
@@ -6,7 +9,7 @@ import { printBytes } from '../../base/units/print';
 import { partName } from '../../model/results/names';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
 import type { Summary, SummaryFigure, Table } from '../summary';
-import { left, marked, type SummaryOptions, summaryOf } from './parts';
+import { leftColumn, markedValue, type SummaryOptions, summaryOf } from './parts';
 import { regionAmount, whySections } from './why-sections';
 
 const messages = {
@@ -30,17 +33,17 @@ const messages = {
 /** Returns the figures for the cluster, store or Region in question, and the verdict with its reason. */
 export function whySummary(result: WhyResult, options: SummaryOptions): Summary {
   const { language } = options;
-  const { cluster, failed, question, verdict, next, overall, store, region } = result;
-  const without = formatIn(language)(messages.without, {
+  const { cluster, failed: failedDomains, question, verdict, next, overall, store, region } = result;
+  const failedDomainsText = formatIn(language)(messages.without, {
     failed: joinList(
-      failed.map((path) => partName(path)),
+      failedDomains.map((path) => partName(path)),
       language,
     ),
   });
   return summaryOf(result, options, {
     subject: [
       cluster,
-      ...(failed.length > 0 ? [without] : []),
+      ...(failedDomains.length > 0 ? [failedDomainsText] : []),
       ...(store ? storeFacts(store) : overall ? [] : [question]),
     ],
     figures: overall ? regionFigures(overall, language) : store ? storeFigures(store, language) : [],
@@ -52,8 +55,13 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
   });
 }
 
+/**
+ * Returns how many Regions satisfy their rules (`well`), are being repaired (`helped`), and cannot be repaired
+ * (`stuck`).
+ */
 function regionFigures({ regions }: OverallWhy, language: Language): SummaryFigure[] {
   const format = formatIn(language);
+  // The source `made` means that the Regions are generated and not from a dump, so their count is not shown.
   const note = format(regions.source === 'made' ? messages.ofRegions : messages.ofCount, {
     count: regions.count,
   });
@@ -70,12 +78,18 @@ function storeFacts({ address, id, state, capacityBytes, availableBytes }: Store
   return [address, `id ${id}`, state, ...(capacityBytes === 0 ? [] : [disk])];
 }
 
+/**
+ * Returns whether PD may move peers and leaders to and from a store. A member such as `store.takesPeers` lists the
+ * reasons against that move, so an empty list means yes.
+ */
 function storeFigures(store: StoreWhy, language: Language): SummaryFigure[] {
   const format = formatIn(language);
   return (['takesPeers', 'takesLeaders', 'givesPeers', 'givesLeaders'] as const).map((name) => {
     const reasons = store[name].map(({ sentence }) => sentence).join(punctuation(language).semicolon);
     const value =
-      reasons === '' ? marked('ok', format(messages.yes)) : marked('failed', format(messages.no), reasons);
+      reasons === ''
+        ? markedValue('ok', format(messages.yes))
+        : markedValue('failed', format(messages.no), reasons);
     return { label: format(messages[name]), ...value };
   });
 }
@@ -83,7 +97,7 @@ function storeFigures(store: StoreWhy, language: Language): SummaryFigure[] {
 function peerTable({ peers }: RegionWhy, language: Language): Table {
   const format = formatIn(language);
   return {
-    columns: [messages.store, messages.peer, messages.state].map((head) => left(format(head))),
+    columns: [messages.store, messages.peer, messages.state].map((heading) => leftColumn(format(heading))),
     rows: peers.map(({ address, role, isLeader, isDown, isPending, storeState }) => [
       address,
       {

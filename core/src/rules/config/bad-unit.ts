@@ -3,9 +3,10 @@ import type { ConfigMap } from '../../input/config/maps';
 import type { Setting } from '../../input/config/setting';
 import { faultOf, isRust } from '../../input/config/value';
 import type { Rule, Violation } from '../rule';
-import { eachValue, programName } from './judge';
+import { eachValue, programName } from './setting-checks';
 import { changeFixes, unitFixes } from './value-fixes';
 
+/** Reports a size or a duration with an unreadable unit, and a TiKV size that probably lacks its unit. */
 export const badUnit: Rule = {
   code: 'config/bad-unit',
   severity: 'error',
@@ -14,7 +15,7 @@ export const badUnit: Rule = {
   check: eachValue((setting, config) => {
     const { entry, key } = setting;
     if (entry.value?.kind !== 'scalar') return undefined;
-    if (faultOf(entry, key, config) !== 'unit') return fewBytes(setting, config);
+    if (faultOf(entry, key, config) !== 'unit') return sizeWithoutUnit(setting, config);
     return {
       at: entry.value,
       template:
@@ -35,13 +36,15 @@ export const badUnit: Rule = {
 };
 
 /** The size keys for which a small number without a unit is almost certainly a mistake. */
-const large = /(?:capacity|reserve-space|write-buffer-size|raft-entry-max-size|bytes-per-sec)$/;
+const keysWithLargeSizes = /(?:capacity|reserve-space|write-buffer-size|raft-entry-max-size|bytes-per-sec)$/;
 
-function fewBytes({ entry, key }: Setting, config: ConfigMap): Violation | undefined {
+/** Warns about a small number without a unit. TiKV reads it as bytes, which the user hardly meant. */
+function sizeWithoutUnit({ entry, key }: Setting, config: ConfigMap): Violation | undefined {
   const { value } = entry;
   if (config.component !== 'tikv' || key.type !== 'size' || value?.kind !== 'scalar') return undefined;
-  const few = entry.key.endsWith('block-cache.capacity') ? /^[1-9]\d{0,5}$/ : /^[1-9]\d{0,3}$/;
-  if (!few.test(value.text) || !large.test(entry.key)) return undefined;
+  // A number is small with up to four digits, or with up to six for the block cache.
+  const smallNumber = entry.key.endsWith('block-cache.capacity') ? /^[1-9]\d{0,5}$/ : /^[1-9]\d{0,3}$/;
+  if (!smallNumber.test(value.text) || !keysWithLargeSizes.test(entry.key)) return undefined;
   const units = /capacity$|space$/.test(entry.key) ? ['GiB', 'MiB'] : ['MiB'];
   return {
     at: value,

@@ -1,10 +1,10 @@
 import { message, tr } from '../../base/messages/message';
 import { hasRelease } from '../../input/config/setting';
-import { tomlHostOf } from '../../input/formats/operator/config/config';
+import { tomlSourceScalarOf } from '../../input/formats/operator/config/config';
 import { catalogueText } from '../../input/schemas/config/chinese';
 import type { Rule } from '../rule';
-import { eachSetting } from './judge';
-import { isReplaced, renameFixes } from './renamed';
+import { renameFixes, setsReplacement } from './renamed';
+import { eachSetting } from './setting-checks';
 import { removalFixes } from './value-fixes';
 
 export const deprecated: Rule = {
@@ -14,8 +14,9 @@ export const deprecated: Rule = {
   title: tr('A deprecated configuration key'),
   check: eachSetting((setting, config) => {
     if (!hasRelease(config)) return undefined;
-    // If a manifest's configuration is a map and not TOML, TiDB Operator keeps the old keys and drops the new ones.
-    if (config.deployer === 'operator' && tomlHostOf(config.map) === undefined) return undefined;
+    // Skip a manifest whose configuration is a YAML map and not TOML. TiDB Operator passes on only the old keys of
+    // such a map, so the user cannot switch to the new key.
+    if (config.deployer === 'operator' && tomlSourceScalarOf(config.map) === undefined) return undefined;
     const { entry, key } = setting;
     const since = key.deprecated(config.version);
     if (since === undefined || entry.value?.kind === 'map' || key.presence(config.version) !== 'present')
@@ -28,7 +29,7 @@ export const deprecated: Rule = {
           : tr('{key} is deprecated since {since}: use {instead}.'),
       args: { key: entry.key, since, instead: message(catalogueText(key.replacedBy ?? '')) },
       tags: ['deprecated'],
-      fixes: isReplaced(setting, config) ? removalFixes(setting, config) : renameFixes(setting, config),
+      fixes: setsReplacement(setting, config) ? removalFixes(setting, config) : renameFixes(setting, config),
     };
   }),
 };

@@ -4,12 +4,13 @@ import { replaceScalar } from '../../base/text/edit/edit';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar, asSequence } from '../../base/text/tree/walk';
 import { pdReactionToWord } from '../../input/config/pd-words';
-import { faultOf, isPlaceholder, isRust, resolved } from '../../input/config/value';
+import { decodeConfigScalar, faultOf, isPlaceholder, isRust } from '../../input/config/value';
 import { allowedWords } from '../../input/schemas/config/catalogue';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { byVersion, eachValue, programName } from './judge';
+import { eachValue, loweredIfVersionGuessed, programName } from './setting-checks';
 
+/** Reports a value that is not among the words that its key allows, and suggests the nearest allowed word. */
 export const notInEnum: Rule = {
   code: 'config/not-in-enum',
   severity: 'error',
@@ -18,26 +19,32 @@ export const notInEnum: Rule = {
   check: eachValue(({ entry, key }, config) => {
     const words = allowedWords(key, config.version);
     const isWrong = (item: ScalarNode | undefined) =>
-      item !== undefined && !isOneOf(item.text, key.key, words ?? [], config);
+      item !== undefined && !isAllowedWord(item.text, key.key, words ?? [], config);
+    // The items of a list are checked only for the Rust programs: TiKV and TiFlash's learner.
     const items = isRust(config) ? asSequence(entry.value)?.items : undefined;
     const value = key.type.endsWith('[]') ? items?.map(asScalar).find(isWrong) : entry.value;
     if (words === undefined || value?.kind !== 'scalar' || isPlaceholder(value)) return undefined;
     const isPd = config.component === 'pd';
-    if (isPd && (faultOf(entry, key, config) !== undefined || resolved(value, config).type === 'null'))
+    // Other rules report a PD value of the wrong type, and null leaves the key unset.
+    if (
+      isPd &&
+      (faultOf(entry, key, config) !== undefined || decodeConfigScalar(value, config).type === 'null')
+    )
       return undefined;
-    const inPd = isPd ? pdReactionToWord(key.key, value.text, words, config.version) : undefined;
+    // PD is stricter about some keys: it refuses to start, or crashes later. Undefined if PD accepts the value.
+    const pdReaction = isPd ? pdReactionToWord(key.key, value.text, words, config.version) : undefined;
     const isAllowed = value.text === '' || !isWrong(value);
-    if (isAllowed && inPd === undefined) return undefined;
-    const allowed = words.filter((each) => each !== '');
+    if (isAllowed && pdReaction === undefined) return undefined;
+    const allowed = words.filter((word) => word !== '');
     const meant = allowed.find((word) => word === synonyms.get(value.text)) ?? nearest(value.text, allowed);
-    const since = key.wordSince(value.text);
-    const severity = isRust(config) || inPd !== undefined ? 'error' : 'warning';
+    const firstVersionWithValue = key.wordSince(value.text);
+    const severity = isRust(config) || pdReaction !== undefined ? 'error' : 'warning';
     return {
       at: value,
       template:
-        inPd !== undefined && since === undefined
-          ? consequences[inPd]
-          : since === undefined
+        pdReaction !== undefined && firstVersionWithValue === undefined
+          ? messagesByPdReaction[pdReaction]
+          : firstVersionWithValue === undefined
             ? tr('{program} accepts only {allowed} for {key}.')
             : tr('{program} {version} accepts only {allowed} for {key}: {value} came with {since}.'),
       args: {
@@ -46,9 +53,9 @@ export const notInEnum: Rule = {
         allowed: allowed.join(', '),
         version: config.version,
         value: value.text,
-        since: since ?? '',
+        since: firstVersionWithValue ?? '',
       },
-      severity: since === undefined ? severity : byVersion(config, severity),
+      severity: firstVersionWithValue === undefined ? severity : loweredIfVersionGuessed(config, severity),
       fixes:
         meant === undefined
           ? []
@@ -57,33 +64,37 @@ export const notInEnum: Rule = {
   }),
 };
 
+/** The allowed word for each common mistake whose spelling is too different for `nearest`. */
 const synonyms = new Map([
   ['none', 'no'],
   ['warning', 'warn'],
 ]);
 
-const consequences = {
+const messagesByPdReaction = {
   refuses: tr('{program} accepts only {allowed} for {key}, and refuses to start with “{value}”.'),
   crashes: tr(
     '{program} accepts only {allowed} for {key}. {version} starts with “{value}”, and crashes when it uses it.',
   ),
 };
 
-/** The keys whose values TiKV reads in any case (`to_lowercase` in components/engine_rocks/src/config.rs, log_wrappers). */
-const anyCase =
+/**
+ * The keys whose values TiKV reads without regard to case. Source: TiKV, `to_lowercase` in
+ * components/engine_rocks/src/config.rs and in log_wrappers.
+ */
+const caseInsensitiveKeys =
   /\.(?:compression-per-level|bottommost-level-compression|data-encryption-method|checksum|prepopulate-block-cache|redact-info-log)$/;
 
-/** Further names of log levels that are accepted for every component, in any case. */
-const levels = ['trace', 'warning', 'critical', 'fatal', 'panic', 'dpanic', 'off', 'notice'];
+/** Further names of log levels that this rule accepts for every component, without regard to case. */
+const extraLogLevels = ['trace', 'warning', 'critical', 'fatal', 'panic', 'dpanic', 'off', 'notice'];
 
-function isOneOf(
+function isAllowedWord(
   text: string,
   key: string,
   allowed: readonly string[],
   config: Parameters<typeof isRust>[0],
 ): boolean {
-  const isLevel = /level$/.test(key);
-  if (isLevel && levels.includes(text.toLowerCase())) return true;
-  if (isRust(config) && !isLevel && !anyCase.test(key)) return allowed.includes(text);
+  const isLogLevelKey = /level$/.test(key);
+  if (isLogLevelKey && extraLogLevels.includes(text.toLowerCase())) return true;
+  if (isRust(config) && !isLogLevelKey && !caseInsensitiveKeys.test(key)) return allowed.includes(text);
   return allowed.some((each) => each.toLowerCase() === text.toLowerCase());
 }

@@ -2,23 +2,25 @@ import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import { hasRelease } from '../../input/config/setting';
 import type { Rule } from '../rule';
-import { byVersion, eachSetting, programName, unknownSeverity } from './judge';
+import { eachSetting, loweredIfVersionGuessed, programName, unknownKeySeverity } from './setting-checks';
 import { removalFixes } from './value-fixes';
 
 /** The keys of disaggregated TiFlash. `tiflash/s3-version` reports the version for that feature as a whole. */
-const ofDisaggregation = /^(?:disaggregated-tiflash|storage\.remote\..+|use-autoscaler|autoscaler-.+)$/;
+const disaggregationKeys = /^(?:disaggregated-tiflash|storage\.remote\..+|use-autoscaler|autoscaler-.+)$/;
 
 const messages = {
   unknown: tr('{program} {version} does not have {key} yet.'),
   later: tr('{program} {version} does not have {key} yet: it came with {since}.'),
-  patch: tr(
+  backported: tr(
     '{program} {version} does not have {key}: {since} brought it to an older line, and a later release to the newer ones.',
   ),
 } as const;
 
-function originOf(since: string | undefined, version: string): keyof typeof messages {
+/** Chooses the message. `since` is the first release with the key, or `master` if no release has it yet. */
+function messageKeyFor(since: string | undefined, version: string): keyof typeof messages {
   if (since === undefined || since === 'master') return 'unknown';
-  return atLeast(version, since) ? 'patch' : 'later';
+  // If a version after `since` lacks the key, then `since` is a backport to an older release line.
+  return atLeast(version, since) ? 'backported' : 'later';
 }
 
 export const notYet: Rule = {
@@ -27,18 +29,19 @@ export const notYet: Rule = {
   onFragments: true,
   title: tr('A configuration key that this version does not have yet'),
   check: eachSetting(({ entry, key }, config) => {
+    // Skip a version that is not a release number, such as `nightly`.
     if (!hasRelease(config)) return undefined;
-    if (key.presence(config.version) !== 'not-yet' || ofDisaggregation.test(entry.key)) return undefined;
+    if (key.presence(config.version) !== 'not-yet' || disaggregationKeys.test(entry.key)) return undefined;
     return {
       at: entry.pair.key,
-      template: messages[originOf(key.since, config.version)],
+      template: messages[messageKeyFor(key.since, config.version)],
       args: {
         program: programName(config.component),
         version: config.version,
         key: entry.key,
         since: key.since ?? '',
       },
-      severity: byVersion(config, unknownSeverity(config, entry.key)),
+      severity: loweredIfVersionGuessed(config, unknownKeySeverity(config, entry.key)),
       fixes: removalFixes({ entry }, config),
     };
   }),

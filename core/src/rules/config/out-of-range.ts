@@ -1,10 +1,10 @@
 import { message, tr } from '../../base/messages/message';
-import { boundsText, isWithin } from '../../input/config/bounds';
+import { boundsText, isWithinKeyBounds } from '../../input/config/bounds';
 import { amountOf, isRust } from '../../input/config/value';
-import { isRangeValidated, isUnsigned, refusesRange } from '../../input/schemas/config/reactions';
+import { hasSeparateRangeCheck, isUnsigned, refusesRange } from '../../input/schemas/config/reactions';
 import type { Rule } from '../rule';
-import { eachValue, programName } from './judge';
 import { refusalsOf } from './refusals';
+import { eachValue, programName } from './setting-checks';
 import { boundFixes } from './value-fixes';
 
 export const outOfRange: Rule = {
@@ -13,21 +13,23 @@ export const outOfRange: Rule = {
   onFragments: true,
   title: tr('A configuration value out of its bounds'),
   check: (cluster, context) => [
-    ...ofCatalogue(cluster, context),
+    ...checkCatalogueBounds(cluster, context),
     ...refusalsOf('config/out-of-range', cluster, context),
   ],
 };
 
-const ofCatalogue = eachValue((setting, config) => {
+/** Checks each value against the bounds in the catalogue of keys, and against 0 if its type is unsigned. */
+const checkCatalogueBounds = eachValue((setting, config) => {
   const { entry, key } = setting;
-  const isBounded =
-    (key.min !== undefined || key.max !== undefined) && !isRangeValidated(config.component, key.key);
-  if (entry.value === undefined || !(isBounded || isUnsigned(key))) return undefined;
+  // Skip the bounds of a key whose range the start-up validation checks, because `refusalsOf` reports that key.
+  const hasBounds =
+    (key.min !== undefined || key.max !== undefined) && !hasSeparateRangeCheck(config.component, key.key);
+  if (entry.value === undefined || !(hasBounds || isUnsigned(key))) return undefined;
   const amount = amountOf(entry, key, config);
-  // The Go programs treat zero as "not set".
+  // Skip a zero for the programs that are written in Go, such as PD and TiDB, because they treat it as "not set".
   if (amount === undefined || (amount === 0 && !isRust(config))) return undefined;
   const isNegative = amount < 0 && isUnsigned(key);
-  const isOutside = isBounded && !isWithin(amount, key, config);
+  const isOutside = hasBounds && !isWithinKeyBounds(amount, key, config);
   if (!isNegative && !isOutside) return undefined;
   const isRefused = isNegative || refusesRange(config.component, key.key, config.version);
   const bounds = boundsText(isOutside ? key : { min: 0 });

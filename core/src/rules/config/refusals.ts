@@ -1,4 +1,9 @@
-/** Runs TiKV's and PD's start-up validation on all instances of a cluster, once for each distinct configuration. */
+/**
+ * Runs our copy of TiKV's and PD's start-up validation on all instances of a cluster, and turns each refusal (a
+ * reason why the server would not start) into a violation. An instance has the shared settings of its component,
+ * overridden by its own. The validation runs once for each distinct configuration, because this code runs on every
+ * keystroke.
+ */
 
 import { once, remembered } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
@@ -19,7 +24,7 @@ import {
   validate,
   validationOf,
 } from '../../input/config/validation/validate';
-import { resolved } from '../../input/config/value';
+import { decodeConfigScalar } from '../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { configKey } from '../../input/schemas/config/catalogue';
 import { hasTls } from '../../model/description/describe';
@@ -27,57 +32,66 @@ import type { RuleContext } from '../context';
 import { podSetsOf } from '../k8s/pod-sets';
 import { related } from '../messages';
 import type { Violation } from '../rule';
-import { programName } from './judge';
+import { programName } from './setting-checks';
 import { changeFixes } from './value-fixes';
 
-/** Returns the validation failures that the rule with this code reports. */
+/** Returns the refusals that the rule with this code reports. */
 export function refusalsOf(code: string, cluster: Cluster, context: RuleContext): Violation[] {
-  const all = byContext.get(context) ?? servers.flatMap((server) => judgeAll(server, cluster, context));
-  byContext.set(context, all);
-  return all.filter((found) => found.code === code).map(({ violation }) => violation);
+  const reports =
+    reportCache.get(context) ?? servers.flatMap((server) => validateMembers(server, cluster, context));
+  reportCache.set(context, reports);
+  return reports.filter((report) => report.code === code).map(({ violation }) => violation);
 }
 
-/** The cached failures for each context. A context belongs to one run over one cluster. */
-const byContext = new WeakMap<RuleContext, readonly Found[]>();
+/** The refusals of all codes, for each context. A context belongs to one run over one cluster. */
+const reportCache = new WeakMap<RuleContext, readonly Report[]>();
 
-interface Found {
+/** A refusal as a violation, with the code of the rule that reports it and the entry at which it is reported. */
+interface Report {
   readonly code: string;
   readonly entry: ConfigEntry;
   readonly violation: Violation;
 }
 
+/** A program whose start-up validation is known. */
 interface Server {
   readonly component: 'tikv' | 'pd';
   readonly validation: () => Validation;
-  readonly linesOf: (map: MapNode) => Lines;
+  readonly relevantEntriesOf: (map: MapNode) => RelevantEntries;
 }
 
-/** The entries of a map that the validation reads. Maps with the same `text` give the same result. */
-interface Lines {
+/** The entries (keys with their values) of one configuration map that the validation reads. */
+interface RelevantEntries {
   readonly map: MapNode;
   readonly entries: readonly ConfigEntry[];
+  /** The entries as one string, which is empty if there are none. Maps with the same text have the same refusals. */
   readonly text: string;
-  /** The cached result for these entries, which is reused across keystrokes. `given` is the cache key. */
-  last?: { readonly given: string; readonly refused: readonly Refused[]; placed?: Placed };
+  /**
+   * The last result for these entries, which is reused across keystrokes. `inputsKey` identifies the validation's
+   * other inputs, such as the version and the hardware.
+   */
+  cache?: { readonly inputsKey: string; readonly refused: readonly Refused[]; placed?: PlacedReports };
 }
 
-/** Findings with their positions. They stay valid while `nodes`, the shared settings and hardware values, are unchanged. */
-interface Placed {
-  readonly nodes: readonly unknown[];
-  readonly found: readonly Found[];
+/** The reports for cached refusals. They point into the files, so they can go stale while the refusals stay valid. */
+interface PlacedReports {
+  /** The shared entries, and the places of the cores and the memory. If one of them changes, the reports are stale. */
+  readonly dependencies: readonly unknown[];
+  readonly reports: readonly Report[];
 }
 
 function serverOf(component: Server['component'], checks: Validation['checks']): Server {
   const validation = once(() => validationOf(checks));
-  const linesOf = remembered((map: MapNode): Lines => {
+  const relevantEntriesOf = remembered((map: MapNode): RelevantEntries => {
     const entries = configEntries(map).filter(
-      ({ key, value }) => value?.kind !== 'map' && validation().readersOf(key).length > 0,
+      ({ key, value }) => value?.kind !== 'map' && validation().checksReading(key).length > 0,
     );
     return { map, entries, text: entries.map(({ key, value }) => `${key}=${textOf(value)}\n`).join('') };
   });
-  return { component, validation, linesOf };
+  return { component, validation, relevantEntriesOf };
 }
 
+/** Returns a scalar or a list of scalars as a string for cache keys. */
 function textOf(node: YamlNode | undefined): string {
   const value = resolve(node);
   if (value?.kind === 'scalar') return `${value.style}:${JSON.stringify(value.text)}`;
@@ -87,7 +101,7 @@ function textOf(node: YamlNode | undefined): string {
 
 const servers: readonly Server[] = [serverOf('tikv', tikvChecks), serverOf('pd', pdChecks)];
 
-/** An instance, or the Pods of one set. */
+/** The unit of validation: an instance, or on Kubernetes a set of identical Pods. */
 interface Member {
   readonly config?: YamlNode | undefined;
   readonly resources: Resources;
@@ -102,6 +116,7 @@ function membersOf({ component }: Server, cluster: Cluster, context: RuleContext
   }));
 }
 
+/** Returns the hardware that the member's process sees. An unknown value is NaN. */
 function machineOf({ resources }: Member): Machine {
   const memoryBytes = resources.memoryBytes?.value || Number.NaN;
   return {
@@ -111,69 +126,87 @@ function machineOf({ resources }: Member): Machine {
   };
 }
 
-function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found[] {
+/** Validates all members that run this server. Returns at most one report for each entry. */
+function validateMembers(server: Server, cluster: Cluster, context: RuleContext): Report[] {
   const { component } = server;
-  const linesIn = (map: MapNode | undefined) => {
-    const lines = map === undefined ? undefined : server.linesOf(map);
-    return lines?.text === '' ? undefined : lines;
+  const nonEmptyEntriesOf = (map: MapNode | undefined) => {
+    const relevant = map === undefined ? undefined : server.relevantEntriesOf(map);
+    return relevant?.text === '' ? undefined : relevant;
   };
-  const shared = linesIn(sharedConfig(cluster, component));
-  const judge = configContextOf(cluster, component);
-  if (isBeforeCatalogue({ component, ...judge })) return [];
-  // A fragment or a TiDB Operator 2 group does not show whether the cluster has TLS.
+  const shared = nonEmptyEntriesOf(sharedConfig(cluster, component));
+  const configContext = configContextOf(cluster, component);
+  // Skip a version that is older than the catalogue of settings, because its keys and values may differ.
+  if (isBeforeCatalogue({ component, ...configContext })) return [];
+  // A fragment or a TiDB Operator 2 group does not show whether the cluster has TLS, so assume that it may.
   const mayHaveTls = cluster.fragment || cluster.kind === 'operator-v2' || hasTls(cluster);
-  const ofShared = new Map<string, readonly Refused[]>();
-  const judged = new Map<string, readonly Refused[]>();
-  const found = new Map<ConfigEntry, Found>();
-  let machine: Member | undefined;
-  let given = '';
-  let before: Lines | undefined;
+  const sharedRefusalsCache = new Map<string, readonly Refused[]>();
+  const refusalsCache = new Map<string, readonly Refused[]>();
+  const reportByEntry = new Map<ConfigEntry, Report>();
+  let previousMember: Member | undefined;
+  let inputsKey = '';
+  let previousEntries: RelevantEntries | undefined;
   for (const member of membersOf(server, cluster, context)) {
-    const own = linesIn(asMap(member.config));
-    const lines = own ?? shared;
-    if (lines === undefined) continue;
-    if (machine === undefined || !isSameMachine(machine, member)) {
-      machine = member;
-      given = `${judge.version} ${judge.guessed} ${judge.deployer} ${mayHaveTls} ${Object.values(machineOf(member))}\n${shared?.text ?? ''}\n`;
-    } else if (lines === before) continue;
-    before = lines;
-    const valuesOf = (ownEntries = own?.entries ?? []) => {
-      // With TLS, the deployer sets the three certificate paths. Without TLS, TiUP removes them from an instance's
-      // own map.
-      const isReplaced = ({ key, map }: ConfigEntry) =>
-        tlsKeys.includes(key) && (mayHaveTls || (judge.deployer === 'tiup' && map === own?.map));
-      const entries = [...(shared?.entries ?? []), ...ownEntries].filter((entry) => !isReplaced(entry));
-      return inForce({ ...judge, component, map: lines.map }, machineOf(member), entries);
+    const own = nonEmptyEntriesOf(asMap(member.config));
+    const relevant = own ?? shared;
+    if (relevant === undefined) continue;
+    // Rebuild `inputsKey` only if the hardware changes. Skip a member that has the same hardware and the same entries
+    // as the previous member.
+    if (previousMember === undefined || !isSameMachine(previousMember, member)) {
+      previousMember = member;
+      inputsKey = `${configContext.version} ${configContext.guessed} ${configContext.deployer} ${mayHaveTls} ${Object.values(machineOf(member))}\n${shared?.text ?? ''}\n`;
+    } else if (relevant === previousEntries) continue;
+    previousEntries = relevant;
+    const effectiveConfigOf = (ownEntries = own?.entries ?? []) => {
+      // The files' certificate paths do not count if the deployer overrides them. With TLS, the deployer sets all of
+      // `tlsKeys`. Without TLS, TiUP removes them from an instance's own map.
+      const isOverriddenByDeployer = ({ key, map }: ConfigEntry) =>
+        tlsKeys.includes(key) && (mayHaveTls || (configContext.deployer === 'tiup' && map === own?.map));
+      const entries = [...(shared?.entries ?? []), ...ownEntries].filter(
+        (entry) => !isOverriddenByDeployer(entry),
+      );
+      return effectiveConfig({ ...configContext, component, map: relevant.map }, machineOf(member), entries);
     };
-    if (lines.last?.given !== given) {
-      const below = ofShared.get(given) ?? refusals(server.validation(), valuesOf([]));
-      ofShared.set(given, below);
-      const text = given + (own?.text ?? '');
+    if (relevant.cache?.inputsKey !== inputsKey) {
+      // The shared settings are validated alone first. After that, only the checks that read the member's own keys
+      // run.
+      const sharedRefusals =
+        sharedRefusalsCache.get(inputsKey) ?? refusals(server.validation(), effectiveConfigOf([]));
+      sharedRefusalsCache.set(inputsKey, sharedRefusals);
+      const cacheKey = inputsKey + (own?.text ?? '');
       const refused =
-        judged.get(text) ??
-        validate(server.validation(), valuesOf(), { keys: own?.entries.map(({ key }) => key) ?? [], below });
-      judged.set(text, refused);
-      lines.last = { given, refused };
+        refusalsCache.get(cacheKey) ??
+        validate(server.validation(), effectiveConfigOf(), {
+          keys: own?.entries.map(({ key }) => key) ?? [],
+          sharedFailures: sharedRefusals,
+        });
+      refusalsCache.set(cacheKey, refused);
+      relevant.cache = { inputsKey, refused };
     }
-    const { last } = lines;
-    if (last.refused.length === 0) continue;
-    const nodes = [shared, member.resources.cpuCores?.at, member.resources.memoryBytes?.at];
-    if (last.placed === undefined || last.placed.nodes.some((node, at) => node !== nodes[at])) {
-      const values = valuesOf();
+    const { cache } = relevant;
+    if (cache.refused.length === 0) continue;
+    // Turn the refusals into reports, unless the cached reports still point at the right places.
+    const dependencies = [shared, member.resources.cpuCores?.at, member.resources.memoryBytes?.at];
+    if (
+      cache.placed === undefined ||
+      cache.placed.dependencies.some((old, index) => old !== dependencies[index])
+    ) {
+      const values = effectiveConfigOf();
       const mapOf = (entry: ConfigEntry) => ({
         ...values.config,
-        map: own?.entries.includes(entry) ? own.map : (shared ?? lines).map,
+        map: own?.entries.includes(entry) ? own.map : (shared ?? relevant).map,
       });
-      const all = last.refused.flatMap((refused) => {
-        const entries = refused.keys.flatMap((key) => values.set.get(key) ?? []);
-        const at = entries.find((entry) => own?.entries.includes(entry)) ?? entries[0];
-        return at === undefined ? [] : placed(refused, at, { values, member, mapOf });
+      const reports = cache.refused.flatMap((refused) => {
+        // Report at one of the refusal's keys that a file sets, preferably in the member's own map.
+        const entries = refused.keys.flatMap((key) => values.stated.get(key) ?? []);
+        const reportedEntry = entries.find((entry) => own?.entries.includes(entry)) ?? entries[0];
+        return reportedEntry === undefined ? [] : toReport(refused, reportedEntry, { values, member, mapOf });
       });
-      last.placed = { nodes, found: all };
+      cache.placed = { dependencies, reports };
     }
-    for (const one of last.placed.found) if (!found.has(one.entry)) found.set(one.entry, one);
+    for (const report of cache.placed.reports)
+      if (!reportByEntry.has(report.entry)) reportByEntry.set(report.entry, report);
   }
-  return [...found.values()];
+  return [...reportByEntry.values()];
 }
 
 function isSameMachine(a: Member, b: Member): boolean {
@@ -185,49 +218,62 @@ function isSameMachine(a: Member, b: Member): boolean {
 }
 
 /** Returns the effective settings. Later entries win. Empty values and keys that the version lacks are skipped. */
-function inForce(config: ConfigMap, machine: Machine, entries: readonly ConfigEntry[]): EffectiveConfig {
-  const set = new Map<string, ConfigEntry>();
+function effectiveConfig(
+  config: ConfigMap,
+  machine: Machine,
+  entries: readonly ConfigEntry[],
+): EffectiveConfig {
+  const entryByKey = new Map<string, ConfigEntry>();
   for (const entry of entries) {
     const { key, value } = entry;
-    if (value === undefined || (value.kind === 'scalar' && resolved(value, config).type === 'null')) continue;
+    if (value === undefined || (value.kind === 'scalar' && decodeConfigScalar(value, config).type === 'null'))
+      continue;
     if ((configKey(config.component, key)?.presence(config.version) ?? 'present') === 'present')
-      set.set(key, entry);
+      entryByKey.set(key, entry);
   }
-  return { config, machine, set };
+  return { config, machine, stated: entryByKey };
 }
 
-interface Judged {
+interface ValidatedMember {
   readonly values: EffectiveConfig;
   readonly member: Member;
+  /** Returns the map that holds an entry: the member's own, or the shared one. */
   readonly mapOf: (entry: ConfigEntry) => ConfigMap;
 }
 
-const places = {
+const relatedMessages = {
   compared: tr('Compared with this.'),
   cores: tr('The cores that {program} sees.'),
   memory: tr('The memory that {program} sees.'),
 };
 
-function placed(refused: Refused, at: ConfigEntry, { values, member, mapOf }: Judged): Found {
-  const { check, machine, severity } = refused;
+/** Turns a refusal into a report at the entry `at`. Other entries and hardware that it involves become related places. */
+function toReport(refused: Refused, at: ConfigEntry, { values, member, mapOf }: ValidatedMember): Report {
+  const { check, machine: hardwareKind, severity } = refused;
   const program = programName(values.config.component);
-  const others = refused.keys.flatMap((key) => (key === at.key ? [] : (values.set.get(key) ?? [])));
-  const source = machine && member.resources[machine === 'cores' ? 'cpuCores' : 'memoryBytes']?.at;
-  const isValue = check.code !== undefined && at.value?.kind === 'scalar' && at.value.to > at.value.from;
+  const others = refused.keys.flatMap((key) => (key === at.key ? [] : (values.stated.get(key) ?? [])));
+  const hardwarePlace =
+    hardwareKind && member.resources[hardwareKind === 'cores' ? 'cpuCores' : 'memoryBytes']?.at;
+  // A check with its own code is about one value, so underline the value unless it is empty. Otherwise underline the
+  // key.
+  const underlinesValue =
+    check.code !== undefined && at.value?.kind === 'scalar' && at.value.to > at.value.from;
   return {
     code: check.code ?? 'config/contradiction',
     entry: at,
     violation: {
-      at: isValue ? at.value : at.pair.key,
+      at: underlinesValue ? at.value : at.pair.key,
       template: refused.template,
       args: { ...refused.args, program },
       ...(severity === undefined ? {} : { severity }),
       related: [
-        ...others.map(({ pair }) => related(pair.key, places.compared)),
-        ...(machine && source ? [related(source, places[machine], { program })] : []),
+        ...others.map(({ pair }) => related(pair.key, relatedMessages.compared)),
+        ...(hardwareKind && hardwarePlace
+          ? [related(hardwarePlace, relatedMessages[hardwareKind], { program })]
+          : []),
       ],
       fixes: (refused.changes ?? []).flatMap((change) => {
-        const entry = values.set.get(change.key);
+        const entry = values.stated.get(change.key);
         // Changing a shared setting affects all instances, so offer that only if the finding is on a shared setting.
         if (entry !== undefined && mapOf(entry).map !== mapOf(at).map) return [];
         return changeFixes(change, entry, mapOf(at));

@@ -4,8 +4,8 @@ import type { ConfigMap } from '../../input/config/maps';
 import { hasRelease, type Setting } from '../../input/config/setting';
 import { catalogueText } from '../../input/schemas/config/chinese';
 import type { Rule } from '../rule';
-import { byVersion, eachSetting, programName, unknownSeverity } from './judge';
 import { renameFixes } from './renamed';
+import { eachSetting, loweredIfVersionGuessed, programName, unknownKeySeverity } from './setting-checks';
 import { removalFixes } from './value-fixes';
 
 export const removed: Rule = {
@@ -18,7 +18,7 @@ export const removed: Rule = {
     const { entry, key } = setting;
     if (key.presence(config.version) !== 'removed') return undefined;
     const severity =
-      config.component === 'tidb' ? severityInTiDB(setting, config) : unknownSeverity(config, entry.key);
+      config.component === 'tidb' ? severityInTiDB(setting, config) : unknownKeySeverity(config, entry.key);
     return {
       at: entry.pair.key,
       template:
@@ -31,15 +31,19 @@ export const removed: Rule = {
         key: entry.key,
         instead: message(catalogueText(key.replacedBy ?? '')),
       },
-      severity: byVersion(config, severity),
+      severity: loweredIfVersionGuessed(config, severity),
       tags: ['deprecated'],
       fixes: [...renameFixes(setting, config), ...removalFixes(setting, config)],
     };
   }),
 };
 
-/** Returns information if the value equals the key's former default, because nothing changes, and else a warning. */
+/**
+ * Returns the severity of a removed TiDB key. If its value is the former default, the removal changes nothing for the
+ * user, so the severity is only `information`.
+ */
 function severityInTiDB({ entry, key }: Setting, { version }: ConfigMap): Severity {
-  const isDefault = entry.value?.kind === 'scalar' && entry.value.text === String(key.fallback(version));
-  return isDefault ? 'information' : 'warning';
+  const isFormerDefault =
+    entry.value?.kind === 'scalar' && entry.value.text === String(key.fallback(version));
+  return isFormerDefault ? 'information' : 'warning';
 }

@@ -10,7 +10,7 @@ import type { ConfigMap } from '../../input/config/maps';
 import type { Setting } from '../../input/config/setting';
 import { sizeBytes } from '../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../input/formats/keys';
-import { tomlHostOf } from '../../input/formats/operator/config/config';
+import { tomlSourceScalarOf } from '../../input/formats/operator/config/config';
 import { type ConfigKey, configKey } from '../../input/schemas/config/catalogue';
 import { isKeptInMap } from '../../input/schemas/operator/config-fields';
 import { choiceFix, safeFix } from '../messages';
@@ -22,7 +22,7 @@ const titles = {
 };
 
 /** Returns true if the map also sets the key's replacement. */
-export function isReplaced({ key }: Setting, config: ConfigMap): boolean {
+export function setsReplacement({ key }: Setting, config: ConfigMap): boolean {
   return configEntries(config.map).some((other) => other.key === key.replacedBy);
 }
 
@@ -33,48 +33,58 @@ export function isReplaced({ key }: Setting, config: ConfigMap): boolean {
 export function renameFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
   const { entry, key } = setting;
   const to = key.replacedBy;
-  const next = to === undefined ? undefined : configKey(config.component, to);
-  if (to === undefined || next?.presence(config.version) !== 'present' || isReplaced(setting, config))
+  const newKey = to === undefined ? undefined : configKey(config.component, to);
+  if (to === undefined || newKey?.presence(config.version) !== 'present' || setsReplacement(setting, config))
     return [];
-  if (keepsValue(key, next)) {
+  if (keepsValue(key, newKey)) {
     const renamed = renameEdits(entry, to, config);
     const edits = renamed.length > 0 ? renamed : moveEdits(entry, to, undefined, config);
     return safeFix(titles.rename, { key: entry.key, to }, edits);
   }
-  const value = convertedValue(setting, next, config);
+  const value = convertedValue(setting, newKey, config);
   if (value === undefined) return [];
   const edits = moveEdits(entry, to, value, config);
   return choiceFix(titles.replace, { key: entry.key, to, value: `${value}` }, edits);
 }
 
-function isTurnedRound(old: ConfigKey, next: ConfigKey): boolean {
+/** Returns true if exactly one of the two keys is a `disable-…` switch, so that their values are opposite. */
+function isInverted(oldKey: ConfigKey, newKey: ConfigKey): boolean {
   const disables = ({ key }: ConfigKey) => /(?:^|[.-])disable-/.test(key);
-  return disables(old) !== disables(next);
+  return disables(oldKey) !== disables(newKey);
 }
 
-function keepsValue(old: ConfigKey, next: ConfigKey): boolean {
-  const isSameType = next.type === old.type || (old.type === 'string' && next.type === 'enum');
-  // `log.slow-threshold` is also in milliseconds, but the catalogue has that unit only for its replacement.
-  const isSameUnit = next.unit === old.unit || (old.unit === undefined && next.unit === 'ms');
-  // A limit on one part that was replaced by a limit on the whole cannot keep its value.
-  return isSameType && isSameUnit && !isTurnedRound(old, next) && !/block-cache|_size_limit/.test(old.key);
+/** Returns true if the old key's value can be used for the new key as it is. */
+function keepsValue(oldKey: ConfigKey, newKey: ConfigKey): boolean {
+  const isSameType = newKey.type === oldKey.type || (oldKey.type === 'string' && newKey.type === 'enum');
+  // A missing unit matches `ms` because of `log.slow-threshold`: it is in milliseconds like its replacement, but the
+  // catalogue of keys does not say so.
+  const isSameUnit = newKey.unit === oldKey.unit || (oldKey.unit === undefined && newKey.unit === 'ms');
+  // Old keys with `block-cache` or `_size_limit` in their names are excluded. Each limits one part, and its
+  // replacement limits the whole, so the value does not carry over.
+  return (
+    isSameType && isSameUnit && !isInverted(oldKey, newKey) && !/block-cache|_size_limit/.test(oldKey.key)
+  );
 }
 
 /** Returns the value for the new key: the negation of an inverted switch, or a size as a number of MiB. */
 function convertedValue(
   { entry, key }: Setting,
-  next: ConfigKey,
+  newKey: ConfigKey,
   config: ConfigMap,
 ): boolean | number | undefined {
   const text = asScalar(entry.value)?.text ?? '';
-  const isSet = booleanOf(text);
-  if (next.type === 'bool' && isTurnedRound(key, next)) return isSet === undefined ? undefined : !isSet;
-  if (key.type !== 'size' || next.unit !== 'MB') return undefined;
+  const switchValue = booleanOf(text);
+  if (newKey.type === 'bool' && isInverted(key, newKey))
+    return switchValue === undefined ? undefined : !switchValue;
+  if (key.type !== 'size' || newKey.unit !== 'MB') return undefined;
   const mib = (sizeBytes(text, config) ?? Number.NaN) / 2 ** 20;
   return Number.isInteger(mib) ? mib : undefined;
 }
 
-/** Returns edits that move a setting out of its section to the dotted key `to`. Without `value`, the old one is kept. */
+/**
+ * Returns edits that replace a setting by the dotted key `to` with `value`, or with the old value if that is
+ * undefined. The key is renamed in place if possible, and otherwise moves to the top level of the configuration.
+ */
 function moveEdits(
   entry: ConfigEntry,
   to: string,
@@ -82,41 +92,61 @@ function moveEdits(
   config: ConfigMap,
 ): readonly Edit[] {
   const { pair, map } = entry;
-  const old = pair.value;
-  const host = tomlHostOf(config.map);
-  if (old?.kind !== 'scalar' || old.template) return [];
-  const renamed = renameEdits(entry, to, config);
-  if (renamed.length > 0 && value !== undefined) {
-    const changed =
-      host === undefined ? replaceScalar(old, value) : setTomlValue(host, entry.key.split('.'), value);
-    const clash = changed.some((one) => renamed.some((other) => editsOverlap(one, other)));
-    return changed.length === 0 || clash ? [] : [...renamed, ...changed];
+  const oldValue = pair.value;
+  // A manifest may hold the configuration as TOML in a YAML scalar. This is that scalar, or undefined for plain YAML.
+  const tomlHost = tomlSourceScalarOf(config.map);
+  if (oldValue?.kind !== 'scalar' || oldValue.template) return [];
+  const keyEdits = renameEdits(entry, to, config);
+  if (keyEdits.length > 0 && value !== undefined) {
+    const valueEdits =
+      tomlHost === undefined
+        ? replaceScalar(oldValue, value)
+        : setTomlValue(tomlHost, entry.key.split('.'), value);
+    const hasOverlap = valueEdits.some((edit) => keyEdits.some((keyEdit) => editsOverlap(edit, keyEdit)));
+    return valueEdits.length === 0 || hasOverlap ? [] : [...keyEdits, ...valueEdits];
   }
-  const top = config.map.pairs.find(
+  // Moving is supported only in TiUP files, for a one-line value that is directly inside a top-level section.
+  const topLevelPair = config.map.pairs.find(
     ({ block, from, to }) => block === pair.block && from <= pair.from && pair.to <= to,
   );
-  const written = value ?? old.block.text.slice(old.from, old.to);
-  if (config.deployer !== 'tiup' || top === undefined || top.value !== map || `${written}`.includes('\n'))
+  const newValue = value ?? oldValue.block.text.slice(oldValue.from, oldValue.to);
+  if (
+    config.deployer !== 'tiup' ||
+    topLevelPair === undefined ||
+    topLevelPair.value !== map ||
+    `${newValue}`.includes('\n')
+  )
     return [];
-  const line = `${to}: ${written}`;
+  const line = `${to}: ${newValue}`;
+  // The setting is the only one in its section, so the new line replaces the whole section.
   if (map.pairs.length === 1)
-    return [{ at: { block: top.block, from: top.from, to: map.flow ? top.to : old.to }, newText: line }];
+    return [
+      {
+        at: {
+          block: topLevelPair.block,
+          from: topLevelPair.from,
+          to: map.flow ? topLevelPair.to : oldValue.to,
+        },
+        newText: line,
+      },
+    ];
   const [removed, added] = [removePair(map, pair), appendYaml(config.map, [[line]])];
   return removed.length === 0 || added.length === 0 ? [] : [...removed, ...added];
 }
 
 /** Returns edits that rename a setting in place, or none if its map cannot hold the new key. */
 export function renameEdits(
-  { key, above, pair }: ConfigEntry,
+  { key, parentPath, pair }: ConfigEntry,
   to: string,
   config: ConfigMap,
 ): readonly Edit[] {
-  const prefix = above === '' ? '' : `${above}.`;
-  const host = tomlHostOf(config.map);
-  if (host !== undefined) return renameTomlKey(host, key.split('.'), to.split('.'));
+  const prefix = parentPath === '' ? '' : `${parentPath}.`;
+  const tomlHost = tomlSourceScalarOf(config.map);
+  if (tomlHost !== undefined) return renameTomlKey(tomlHost, key.split('.'), to.split('.'));
   const name = to.slice(prefix.length);
   // In a manifest's map, a dot does not separate sections, and TiDB Operator drops keys that it does not know.
-  const isLost = config.deployer === 'operator' && (name.includes('.') || !isKeptInMap(config.component, to));
-  if (!to.startsWith(prefix) || isLost) return [];
+  const isDroppedByOperator =
+    config.deployer === 'operator' && (name.includes('.') || !isKeptInMap(config.component, to));
+  if (!to.startsWith(prefix) || isDroppedByOperator) return [];
   return [{ at: pair.key, newText: name }];
 }

@@ -4,7 +4,7 @@ import { configEntries } from '../../input/formats/keys';
 import { fieldBehindFlag } from '../../input/schemas/config/reactions';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { eachMap, programName } from './judge';
+import { eachConfigMap, programName } from './setting-checks';
 
 const messages = {
   ofField: tr(
@@ -18,9 +18,11 @@ export const setByDeployer: Rule = {
   severity: 'warning',
   onFragments: true,
   title: tr('A configuration key that TiUP overrides'),
-  check: eachMap(function* (config) {
+  check: eachConfigMap(function* (config) {
     if (config.deployer !== 'tiup') return;
     for (const entry of configEntries(config.map)) {
+      // The instance's field from which TiUP sets the key. It is empty if TiUP derives the value from the whole
+      // topology.
       const field = fieldBehindFlag(config.component, entry.key);
       if (entry.value?.kind !== 'scalar' || field === undefined) continue;
       yield {

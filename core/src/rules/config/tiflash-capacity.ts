@@ -1,6 +1,7 @@
 /**
- * Builds the fix for a single size under a misspelt TiFlash capacity key. TiFlash expects a list of bytes, and does
- * not start without a list of directories of the same length. Source: TiFlash, StorageConfigParser.cpp.
+ * Builds the fix for a misspelt capacity key of TiFlash whose value is a single size. Renaming the key is not enough:
+ * TiFlash expects a list of byte counts, and starts only if the list of directories beside it has the same length.
+ * Source: TiFlash, StorageConfigParser.cpp.
  */
 
 import { tr } from '../../base/messages/message';
@@ -10,40 +11,44 @@ import { asScalar } from '../../base/text/tree/walk';
 import type { ConfigMap } from '../../input/config/maps';
 import { sizeBytes } from '../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../input/formats/keys';
-import { tomlHostOf } from '../../input/formats/operator/config/config';
+import { tomlSourceScalarOf } from '../../input/formats/operator/config/config';
 import { choiceFix } from '../messages';
 import type { Fix } from '../rule';
 import { renameEdits } from './renamed';
 
 const title = tr('Replace {key} with {to}: [{bytes}]');
 
-/** Returns the key of the directories that `to` limits, if `to` is a list of capacities and the entry has a single value. */
+/**
+ * Returns the key of the directories that belong to a capacity key, such as `storage.main.dir`. Returns undefined
+ * unless `capacityKey` is such a key of TiFlash and the misspelt entry has a single value.
+ */
 export function dirsOfCapacity(
-  to: string,
+  capacityKey: string,
   { value }: ConfigEntry,
   { component }: ConfigMap,
 ): string | undefined {
-  const isList = component === 'tiflash' && /^storage\.(?:main|latest)\.capacity$/.test(to);
-  return isList && value?.kind === 'scalar' ? to.replace(/capacity$/, 'dir') : undefined;
+  const isCapacityKey = component === 'tiflash' && /^storage\.(?:main|latest)\.capacity$/.test(capacityKey);
+  return isCapacityKey && value?.kind === 'scalar' ? capacityKey.replace(/capacity$/, 'dir') : undefined;
 }
 
 /** Returns the fix that renames the key and writes a list. There is none unless the map has exactly one directory. */
 export function capacityFixes(
   entry: ConfigEntry,
-  to: string,
+  capacityKey: string,
   dirsKey: string,
   config: ConfigMap,
 ): readonly Fix[] {
   const dirs = configEntries(config.map).find(({ key }) => key === dirsKey)?.value;
   const bytes = sizeBytes(asScalar(entry.value)?.text ?? '', config);
-  const renamed = renameEdits(entry, to, config);
+  const keyEdits = renameEdits(entry, capacityKey, config);
   if (dirs?.kind !== 'sequence' || dirs.items.length !== 1 || bytes === undefined) return [];
-  const host = tomlHostOf(config.map);
-  const listed =
-    host === undefined
+  // A manifest may hold the configuration as TOML in a YAML scalar. `tomlScalar` is undefined for plain YAML.
+  const tomlScalar = tomlSourceScalarOf(config.map);
+  const valueEdits =
+    tomlScalar === undefined
       ? setValue(entry.map, entry.pair, [bytes])
-      : setTomlValue(host, entry.key.split('.'), [bytes]);
-  const clash = listed.some((one) => renamed.some((other) => editsOverlap(one, other)));
-  if (renamed.length === 0 || listed.length === 0 || clash) return [];
-  return choiceFix(title, { key: entry.key, to, bytes }, [...renamed, ...listed]);
+      : setTomlValue(tomlScalar, entry.key.split('.'), [bytes]);
+  const hasOverlap = valueEdits.some((one) => keyEdits.some((other) => editsOverlap(one, other)));
+  if (keyEdits.length === 0 || valueEdits.length === 0 || hasOverlap) return [];
+  return choiceFix(title, { key: entry.key, to: capacityKey, bytes }, [...keyEdits, ...valueEdits]);
 }

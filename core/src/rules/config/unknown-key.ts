@@ -4,7 +4,7 @@ import { isNearMatch, nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
 import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue } from '../../input/config/pd-decoding';
-import { isBeforeCatalogue, isFree } from '../../input/config/setting';
+import { isBeforeCatalogue, isInFreeFormMap } from '../../input/config/setting';
 import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import {
   type ConfigComponent,
@@ -12,45 +12,51 @@ import {
   configKey,
   configKeys,
 } from '../../input/schemas/config/catalogue';
-import { isComplete, refusesUnknown } from '../../input/schemas/config/reactions';
+import { isCatalogueComplete, refusesUnknown } from '../../input/schemas/config/reactions';
 import { choiceFix, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { eachMap, programName, unknownSeverity } from './judge';
 import { renameEdits } from './renamed';
+import { eachConfigMap, programName, unknownKeySeverity } from './setting-checks';
 import { capacityFixes, dirsOfCapacity } from './tiflash-capacity';
 import { removalFixes } from './value-fixes';
 
+/** Reports keys that are missing from the catalogue, our list of the configuration keys of all supported versions. */
 export const unknownKey: Rule = {
   code: 'config/unknown-key',
   severity: 'error',
   onFragments: true,
   title: tr('A configuration key that no version of the component has'),
-  check: eachMap(function* (config) {
-    let section = '';
+  check: eachConfigMap(function* (config) {
+    let unknownSection = '';
     for (const entry of configEntries(config.map)) {
       // Keys below an unknown section are covered by the finding on that section.
-      if (section !== '' && entry.key.startsWith(`${section}.`)) continue;
-      if (isKnown(config.component, entry) || isFree(config, entry.key)) continue;
+      if (unknownSection !== '' && entry.key.startsWith(`${unknownSection}.`)) continue;
+      // Some maps, such as the labels, are free-form: they accept any key.
+      if (isKnown(config.component, entry) || isInFreeFormMap(config, entry.key)) continue;
+      // `pd/unreadable-table` reports a section of PD that has a value instead of keys.
       if (isPdSectionWithValue(entry, config)) continue;
-      if (entry.value?.kind === 'map') section = entry.key;
+      if (entry.value?.kind === 'map') unknownSection = entry.key;
       const found = violation(config, entry);
       if (found !== undefined) yield found;
     }
   }),
 };
 
-/** Returns true for a known key or section. A map in place of a plain value counts: `config/wrong-type` reports it. */
-function isKnown(component: ConfigComponent, { key, value, above }: ConfigEntry): boolean {
+/**
+ * Returns true for a known key or section. A key directly below a known key also counts, because `config/wrong-type`
+ * reports a map in place of a plain value.
+ */
+function isKnown(component: ConfigComponent, { key, value, parentPath: parentKey }: ConfigEntry): boolean {
   if (configKey(component, key) !== undefined) return true;
-  if (above !== '' && configKey(component, above) !== undefined) return true;
+  if (parentKey !== '' && configKey(component, parentKey) !== undefined) return true;
   const isSection = value === undefined || value.kind === 'map' || value.kind === 'sequence';
   return isSection && sectionsOf(component).has(key);
 }
 
-const sections = new Map<ConfigComponent, ReadonlySet<string>>();
+const sectionsCache = new Map<ConfigComponent, ReadonlySet<string>>();
 
 function sectionsOf(component: ConfigComponent): ReadonlySet<string> {
-  return cached(sections, component, () => new Set(namesOf(component).flatMap(sectionsAbove)));
+  return cached(sectionsCache, component, () => new Set(keysOf(component).flatMap(sectionsAbove)));
 }
 
 /** Returns `a` and `a.b` for `a.b.c`. */
@@ -58,41 +64,48 @@ function sectionsAbove(key: string): string[] {
   return [...key.matchAll(/\./g)].map(({ index }) => key.slice(0, index));
 }
 
-function namesOf(component: ConfigComponent): string[] {
-  const own = [...configKeys(component).keys()];
-  return component === 'tiflash-learner' ? [...own, ...configKeys('tikv').keys()] : own;
+/** Returns all keys of a component. TiFlash's learner is a TiKV, so it also has TiKV's keys. */
+function keysOf(component: ConfigComponent): string[] {
+  const componentKeys = [...configKeys(component).keys()];
+  return component === 'tiflash-learner' ? [...componentKeys, ...configKeys('tikv').keys()] : componentKeys;
 }
 
 const messages = {
   refused: tr('{program} has no key {key}, so TiUP’s config check fails.'),
   profile: tr('TiFlash has no setting {key}: it does not start with an unknown one in its default profile.'),
   ignored: tr('{program} has no key {key}: it has no effect.'),
-  notLater: tr(
+  beforeCatalogue: tr(
     '{program} has no key {key} from {oldest} on, and the keys of {version} are not known. Did you mean {meant}?',
   ),
   meant: tr(' Did you mean {meant}?'),
   meantCapacity: tr(
     ' Did you mean {meant}? It takes a list of bytes, one for each entry of the `dir` beside it, which must be set too.',
   ),
-  elsewhere: tr(' {other} has it.'),
+  inOtherComponent: tr(' {other} has it.'),
   rename: tr('Rename {key} to {meant}'),
 };
 
-/** Returns the only candidate that is `key` plus a section, such as `replication.max-replicas` for `max-replicas`. */
-function inSection(key: string, candidates: readonly string[]): string | undefined {
+/**
+ * Returns the candidate that is `key` with a section before it, such as `replication.max-replicas` for
+ * `max-replicas`. Returns undefined if there are several.
+ */
+function keyWithSection(key: string, candidates: readonly string[]): string | undefined {
   const [only, ...others] = candidates.filter((candidate) => candidate.endsWith(`.${key}`));
   return others.length === 0 ? only : undefined;
 }
 
-/** Reports a key only if it is one letter away from a known key. Versions before the catalogue may have had other keys. */
+/**
+ * Checks a key of a version that is older than the catalogue. Such a version may have had other keys, so the key is
+ * reported only if it is one letter away from `meant`, the nearest known key.
+ */
 function likelyTypo(config: ConfigMap, entry: ConfigEntry, meant: string | undefined): Violation | undefined {
   const { key, pair } = entry;
   if (meant === undefined || !isNearMatch(key, meant)) return undefined;
-  const isThere = configEntries(config.map).some((each) => each.key === meant);
-  const edits = isThere ? [] : renameEdits(entry, meant, config);
+  const isMeantKeySet = configEntries(config.map).some((other) => other.key === meant);
+  const edits = isMeantKeySet ? [] : renameEdits(entry, meant, config);
   return {
     at: pair.key,
-    template: messages.notLater,
+    template: messages.beforeCatalogue,
     args: {
       program: programName(config.component),
       key,
@@ -105,42 +118,54 @@ function likelyTypo(config: ConfigMap, entry: ConfigEntry, meant: string | undef
   };
 }
 
+/**
+ * Returns the violation for an unknown key, or undefined if the key may exist after all. `meant` is the known key
+ * that the user probably meant. The fix renames the key to `meant`, or else removes it.
+ */
 function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined {
   const { component } = config;
   const { key, pair } = entry;
-  const candidates = entry.value?.kind === 'map' ? [...sectionsOf(component)] : namesOf(component);
-  const sectioned = inSection(key, candidates);
-  const meant = sectioned ?? nearest(key, candidates);
+  const candidates = entry.value?.kind === 'map' ? [...sectionsOf(component)] : keysOf(component);
+  const meantWithSection = keyWithSection(key, candidates);
+  const meant = meantWithSection ?? nearest(key, candidates);
   if (isBeforeCatalogue(config)) return likelyTypo(config, entry, meant);
-  if (meant === undefined && !isComplete(component, key)) return undefined;
-  const other =
+  // Where the catalogue is incomplete, a key that resembles no known key may well exist.
+  if (meant === undefined && !isCatalogueComplete(component, key)) return undefined;
+  // Another component that has this key. It is not mentioned if the key only lacks its section.
+  const otherComponent =
     meant?.endsWith(`.${key}`) === true
       ? undefined
-      : configComponents.find((each) => each !== component && configKeys(each).has(key));
-  const refused = refusesUnknown(config, key);
-  const stated = refused ? (component === 'tiflash' ? messages.profile : messages.refused) : messages.ignored;
-  const capacityDirs = meant === undefined ? undefined : dirsOfCapacity(meant, entry, config);
-  const question = capacityDirs === undefined ? messages.meant : messages.meantCapacity;
-  const more = other !== undefined ? messages.elsewhere : meant !== undefined ? question : '';
-  const isThere = configEntries(config.map).some((each) => each.key === meant);
-  const make =
-    sectioned !== undefined || (meant !== undefined && isNearMatch(key, meant)) ? safeFix : choiceFix;
+      : configComponents.find((other) => other !== component && configKeys(other).has(key));
+  const isRefused = refusesUnknown(config, key);
+  const problem = isRefused
+    ? component === 'tiflash'
+      ? messages.profile
+      : messages.refused
+    : messages.ignored;
+  // If the meant key is one of TiFlash's capacity lists, this is the key of the directories that it limits.
+  const dirsKey = meant === undefined ? undefined : dirsOfCapacity(meant, entry, config);
+  const question = dirsKey === undefined ? messages.meant : messages.meantCapacity;
+  const hint = otherComponent !== undefined ? messages.inOtherComponent : meant !== undefined ? question : '';
+  const isMeantKeySet = configEntries(config.map).some((other) => other.key === meant);
+  // The rename is safe if the key only lacks its section or is one letter off. Otherwise the user must choose it.
+  const makeFix =
+    meantWithSection !== undefined || (meant !== undefined && isNearMatch(key, meant)) ? safeFix : choiceFix;
   const renameFixes = (): readonly Fix[] => {
-    if (meant === undefined || other !== undefined || isThere) return [];
-    if (capacityDirs !== undefined) return capacityFixes(entry, meant, capacityDirs, config);
-    return make(messages.rename, { key, meant }, renameEdits(entry, meant, config));
+    if (meant === undefined || otherComponent !== undefined || isMeantKeySet) return [];
+    if (dirsKey !== undefined) return capacityFixes(entry, meant, dirsKey, config);
+    return makeFix(messages.rename, { key, meant }, renameEdits(entry, meant, config));
   };
   const fixes = renameFixes();
   return {
     at: pair.key,
-    template: tr('{stated}{more}', { stated, more }),
+    template: tr('{stated}{more}', { stated: problem, more: hint }),
     args: {
       program: programName(component),
       key,
       meant: meant ?? '',
-      other: other === undefined ? '' : programName(other),
+      other: otherComponent === undefined ? '' : programName(otherComponent),
     },
-    severity: unknownSeverity(config, key),
-    fixes: fixes.length > 0 || other !== undefined ? fixes : removalFixes({ entry }, config),
+    severity: unknownKeySeverity(config, key),
+    fixes: fixes.length > 0 || otherComponent !== undefined ? fixes : removalFixes({ entry }, config),
   };
 }

@@ -6,9 +6,13 @@ import type { Setting } from '../../input/config/setting';
 import { faultOf, isPlaceholder, isRust } from '../../input/config/value';
 import type { ConfigType } from '../../input/schemas/config/catalogue';
 import type { Rule, Violation } from '../rule';
-import { eachValue, programName } from './judge';
+import { eachValue, programName } from './setting-checks';
 import { typeFixes } from './value-fixes';
 
+/**
+ * Reports values of the wrong type. The Rust programs, TiKV and TiFlash's learner, also need some lists in a fixed
+ * shape.
+ */
 export const wrongType: Rule = {
   code: 'config/wrong-type',
   severity: 'error',
@@ -18,7 +22,9 @@ export const wrongType: Rule = {
     const { entry, key } = setting;
     if (faultOf(entry, key, config) !== 'type')
       return isRust(config) ? wrongList(setting, config) : undefined;
-    const wanted = needsDecimalPoint(key, config) ? withDecimalPoint : wantedOf(key.type, isRust(config));
+    const wanted = needsDecimalPoint(key, config)
+      ? decimalNumberText
+      : describeType(key.type, isRust(config));
     return {
       at: entry.value?.kind === 'scalar' && entry.value.to > entry.value.from ? entry.value : entry.pair.key,
       template: tr('{program} wants {wanted} for {key} and does not start with this value.', { wanted }),
@@ -28,7 +34,7 @@ export const wrongType: Rule = {
   }),
 };
 
-const withDecimalPoint = tr('a number with a decimal point and without quotes');
+const decimalNumberText = tr('a number with a decimal point and without quotes');
 
 /** Checks the lists that have a fixed shape. Source: TiKV, compression_type_level_serde and ReadableOffsetTime. */
 function wrongList({ entry }: Setting, config: ConfigMap): Violation | undefined {
@@ -37,20 +43,21 @@ function wrongList({ entry }: Setting, config: ConfigMap): Violation | undefined
     return undefined;
   const args = { program: programName(config.component), key: entry.key, count: items.length };
   if (entry.key.endsWith('.compression-per-level') && items.length !== 7)
-    return { at: entry.pair.key, template: lists.levels, args };
+    return { at: entry.pair.key, template: listMessages.levels, args };
   if (entry.key !== 'raftstore.periodic-full-compact-start-times') return undefined;
-  const at = items.find((item) => !/^(?:[01]?\d|2[0-3]):[0-5]?\d(?: .+)?$/.test(item?.text ?? ''));
-  return at === undefined ? undefined : { at, template: lists.times, args };
+  const invalidTime = items.find((item) => !/^(?:[01]?\d|2[0-3]):[0-5]?\d(?: .+)?$/.test(item?.text ?? ''));
+  return invalidTime === undefined ? undefined : { at: invalidTime, template: listMessages.times, args };
 }
 
-const lists = {
+const listMessages = {
   levels: tr('{program} wants 7 items for {key}, one for each level, and does not start with {count}.'),
   times: tr(
     '{program} wants times such as "03:00" or "03:00 +0800" for {key} and does not start with this value.',
   ),
 };
 
-function wantedOf(type: ConfigType, isTiKV: boolean): Template {
+/** Returns the words for a type in the message. */
+function describeType(type: ConfigType, isRustProgram: boolean): Template {
   switch (type) {
     case 'string':
     case 'enum':
@@ -65,7 +72,7 @@ function wantedOf(type: ConfigType, isTiKV: boolean): Template {
     case 'size':
       return tr('a size such as 64MiB');
     case 'duration':
-      return isTiKV ? tr('a duration such as 10s') : tr('a duration such as 30m');
+      return isRustProgram ? tr('a duration such as 10s') : tr('a duration such as 30m');
     case 'enum[]':
     case 'string[]':
     case 'int[]':

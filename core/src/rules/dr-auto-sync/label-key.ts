@@ -1,10 +1,14 @@
 import { tr } from '../../base/messages/message';
 import { labelOf } from '../locations';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 import { drAutoSyncOf } from './mode';
 
+/**
+ * Reports a `label-key` that is unset or that stores lack. DR auto-sync uses this label to assign each store to one
+ * of its two sites: the primary one, or the one for disaster recovery (DR).
+ */
 export const labelKey: Rule = {
   code: 'dr-auto-sync/label-key',
   severity: 'error',
@@ -17,18 +21,18 @@ export const labelKey: Rule = {
       yield { at: mode.at, template: messages.unset };
       return;
     }
-    const without = context.tikv.filter((store) => labelOf(store, key.text) === undefined);
-    if (without.length === 0) return;
-    const none = without.length === context.tikv.length;
+    const unlabelledStores = context.tikv.filter((store) => labelOf(store, key.text) === undefined);
+    if (unlabelledStores.length === 0) return;
+    const areAllUnlabelled = unlabelledStores.length === context.tikv.length;
     yield {
       at: key.at,
-      severity: none ? 'error' : 'warning',
-      template: none ? messages.none : messages.some,
-      args: { key: key.text, count: without.length, first: without[0]?.id ?? '' },
-      related: none
+      severity: areAllUnlabelled ? 'error' : 'warning',
+      template: areAllUnlabelled ? messages.noStoreHasLabel : messages.someLackLabel,
+      args: { key: key.text, count: unlabelledStores.length, first: unlabelledStores[0]?.id ?? '' },
+      related: areAllUnlabelled
         ? [related(mode.at, messages.mode)]
-        : relatedAll(without, ({ head, id }) =>
-            related(head, messages.without, { store: id, key: key.text }),
+        : relatedForFirstFew(unlabelledStores, ({ head, id }) =>
+            related(head, messages.storeLacksLabel, { store: id, key: key.text }),
           ),
     };
   },
@@ -38,12 +42,12 @@ const messages = {
   unset: tr(
     'dr-auto-sync has no label-key: PD cannot tell the primary site from the DR site, and never leaves sync. Set `label-key`, `primary` and `dr`.',
   ),
-  none: tr(
+  noStoreHasLabel: tr(
     'No TiKV has the label {key}: PD finds neither a primary nor a DR site, and never leaves sync. Name a label that the stores have.',
   ),
-  some: tr(
+  someLackLabel: tr(
     '{count} TiKV have no label {key} ({first} is the first): they count for neither site when PD decides on sync and async.',
   ),
-  without: tr('{store} has no {key}.'),
+  storeLacksLabel: tr('{store} has no {key}.'),
   mode: tr('The mode.'),
 };

@@ -1,4 +1,7 @@
-/** Reads PD's settings for DR auto-sync, for the rules that compare them with the stores. */
+/**
+ * Reads PD's settings for DR auto-sync, for the rules that compare them with the stores. This replication mode keeps
+ * copies in two data centres, here called sites: the primary site and the disaster recovery (DR) site.
+ */
 
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
@@ -8,7 +11,7 @@ import { labelOf } from '../locations';
 import { findSetting } from '../settings';
 
 /** A setting of `replication-mode.dr-auto-sync` as it is written. */
-export interface Setting {
+export interface DrSetting {
   readonly text: string;
   readonly at: ScalarNode;
 }
@@ -16,27 +19,30 @@ export interface Setting {
 export interface DrAutoSync {
   /** The value of `replication-mode.replication-mode`. */
   readonly at: ScalarNode;
-  readonly labelKey: Setting | undefined;
-  readonly primary: Setting | undefined;
-  readonly dr: Setting | undefined;
-  readonly primaryReplicas: Count | undefined;
-  readonly drReplicas: Count | undefined;
+  /** The key of the store label whose value names a store's site. */
+  readonly labelKey: DrSetting | undefined;
+  /** The label value of the primary site. */
+  readonly primary: DrSetting | undefined;
+  /** The label value of the DR site. */
+  readonly dr: DrSetting | undefined;
+  readonly primaryReplicas: ReplicaCount | undefined;
+  readonly drReplicas: ReplicaCount | undefined;
 }
 
-export interface Count {
+export interface ReplicaCount {
   readonly value: number;
   readonly at: ScalarNode;
 }
 
 /** Returns the settings if the mode is on. Returns undefined if it is off, or if a setting is a template placeholder. */
 export function drAutoSyncOf(cluster: Cluster, context: RuleContext): DrAutoSync | undefined {
-  const scalar = (path: string) =>
+  const scalarOf = (path: string) =>
     asScalar(findSetting(cluster, context, 'pd', `replication-mode.${path}`)[0]?.value);
-  const mode = scalar('replication-mode');
+  const mode = scalarOf('replication-mode');
   if (mode === undefined || mode.text !== 'dr-auto-sync') return undefined;
-  const nodes = settings.map((name) => scalar(`dr-auto-sync.${name}`));
-  if (nodes.some((node) => node?.template === true)) return undefined;
-  const [labelKey, primary, dr, primaryReplicas, drReplicas] = nodes;
+  const scalars = settingNames.map((name) => scalarOf(`dr-auto-sync.${name}`));
+  if (scalars.some((node) => node?.template === true)) return undefined;
+  const [labelKey, primary, dr, primaryReplicas, drReplicas] = scalars;
   return {
     at: mode,
     labelKey: settingOf(labelKey),
@@ -47,23 +53,23 @@ export function drAutoSyncOf(cluster: Cluster, context: RuleContext): DrAutoSync
   };
 }
 
-const settings = ['label-key', 'primary', 'dr', 'primary-replicas', 'dr-replicas'] as const;
+const settingNames = ['label-key', 'primary', 'dr', 'primary-replicas', 'dr-replicas'] as const;
 
 /** Returns the stores of a site. As in PD, the label's value is case-sensitive and its key is not. */
-export function storesOf(stores: readonly Instance[], key: string, site: string): Instance[] {
+export function storesOfSite(stores: readonly Instance[], key: string, site: string): Instance[] {
   return stores.filter((store) => labelOf(store, key)?.value === site);
 }
 
-function settingOf(at: ScalarNode | undefined): Setting | undefined {
+function settingOf(at: ScalarNode | undefined): DrSetting | undefined {
   return at === undefined || at.text === '' ? undefined : { text: at.text, at };
 }
 
-function countOf(at: ScalarNode | undefined): Count | undefined {
+function countOf(at: ScalarNode | undefined): ReplicaCount | undefined {
   return at === undefined || !/^\d+$/.test(at.text) ? undefined : { value: Number(at.text), at };
 }
 
 /** Returns the sites that have both a name and a number of replicas. */
-export function sitesOf({ primary, primaryReplicas, dr, drReplicas }: DrAutoSync) {
+export function drSitesOf({ primary, primaryReplicas, dr, drReplicas }: DrAutoSync) {
   return [
     ...(primary && primaryReplicas ? [{ site: primary, replicas: primaryReplicas }] : []),
     ...(dr && drReplicas ? [{ site: dr, replicas: drReplicas }] : []),

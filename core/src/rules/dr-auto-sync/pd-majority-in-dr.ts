@@ -1,6 +1,6 @@
 import { losesQuorum } from '../../answers/judge/by-counts';
 import { tr } from '../../base/messages/message';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 import { drAutoSyncOf } from './mode';
@@ -14,16 +14,18 @@ export const pdMajorityInDr: Rule = {
     const { labelKey, dr } = mode ?? {};
     if (labelKey === undefined || dr === undefined || !isTiUP(cluster)) return;
     const members = context.ofRole('pd');
-    const there = members.filter((member) => context.standing(member).value(labelKey.text) === dr.text);
-    const [first, ...others] = there;
-    if (first === undefined || members.length < 2 || !losesQuorum(there.length, members.length)) return;
+    const membersInDr = members.filter(
+      (member) => context.locationOf(member).value(labelKey.text) === dr.text,
+    );
+    const [first, ...others] = membersInDr;
+    if (first === undefined || members.length < 2 || !losesQuorum(membersInDr.length, members.length)) return;
     yield {
       at: first.head,
       template: tr(
         '{count} of {members} PD members are in the DR site {site}. When it fails, PD has no majority, and the primary site stops too. Put a majority of PD into the primary site.',
       ),
-      args: { count: there.length, members: members.length, site: dr.text },
-      related: relatedAll(others, ({ head, id }) =>
+      args: { count: membersInDr.length, members: members.length, site: dr.text },
+      related: relatedForFirstFew(others, ({ head, id }) =>
         related(head, tr('{member} in {site}, too.'), { member: id, site: dr.text }),
       ),
     };

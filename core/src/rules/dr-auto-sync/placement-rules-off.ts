@@ -9,15 +9,15 @@ export const placementRulesOff: Rule = {
   title: tr('DR auto-sync without placement rules'),
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
-    const { enablePlacementRules: rules } = cluster.replication;
-    if (mode === undefined || rules.value || rules.at === undefined) return;
+    const { enablePlacementRules: rulesEnabled } = cluster.replication;
+    if (mode === undefined || rulesEnabled.value || rulesEnabled.at === undefined) return;
     yield {
-      at: rules.at,
+      at: rulesEnabled.at,
       template: tr(
         'DR auto-sync needs placement rules to put voters into both sites, and they are off. Set it to true.',
       ),
       related: [related(mode.at, tr('The mode.'))],
-      fixes: safeFix(tr('Set it to true'), {}, [{ at: rules.at, newText: 'true' }]),
+      fixes: safeFix(tr('Set it to true'), {}, [{ at: rulesEnabled.at, newText: 'true' }]),
     };
   },
 };

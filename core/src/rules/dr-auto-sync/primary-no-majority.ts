@@ -9,15 +9,20 @@ export const primaryNoMajority: Rule = {
   title: tr('The primary site alone has no majority of the copies'),
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
-    const { primaryReplicas: primary, drReplicas: dr } = mode ?? {};
-    if (primary === undefined || dr === undefined || primary.value > dr.value) return;
+    const { primaryReplicas, drReplicas } = mode ?? {};
+    if (primaryReplicas === undefined || drReplicas === undefined || primaryReplicas.value > drReplicas.value)
+      return;
     yield {
-      at: primary.at,
+      at: primaryReplicas.at,
       template: tr(
         '{primary} voters in the primary site and {dr} in the DR site: when the DR site fails, the remaining {primary} are not a majority of {all}, and the cluster stops. Give the primary site more.',
       ),
-      args: { primary: primary.value, dr: dr.value, all: primary.value + dr.value },
-      related: [related(dr.at, tr('The DR site.'))],
+      args: {
+        primary: primaryReplicas.value,
+        dr: drReplicas.value,
+        all: primaryReplicas.value + drReplicas.value,
+      },
+      related: [related(drReplicas.at, tr('The DR site.'))],
     };
   },
 };

@@ -4,9 +4,10 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { drAutoSyncOf } from './mode';
 
-/** The limits for the link between the two sites. Source: TiDB's documentation. */
-const roundTripMaxMs = 1.5;
-const bandwidthMinBytes = 10e9 / 8;
+/** The longest round trip between the two sites that DR auto-sync is made for. Source: TiDB's documentation. */
+const maxRoundTripMs = 1.5;
+/** The least bandwidth, 10 Gbit/s, from the same source. */
+const minBytesPerSecond = 10e9 / 8;
 
 export const slowLink: Rule = {
   code: 'dr-auto-sync/slow-link',
@@ -15,15 +16,15 @@ export const slowLink: Rule = {
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     if (mode === undefined || context.plan === undefined) return;
-    const { zone, bandwidth } = context.plan.network;
-    const here = [related(mode.at, tr('DR auto-sync is on here.'))];
-    if (zone?.at !== undefined && zone.value.mid > roundTripMaxMs) {
-      const args = { value: printQuantity(zone.value) };
-      yield { at: zone.at, template: messages.roundTrip, args, related: here };
+    const { zone: zoneRoundTrip, bandwidth } = context.plan.network;
+    const relatedToMode = [related(mode.at, tr('DR auto-sync is on here.'))];
+    if (zoneRoundTrip?.at !== undefined && zoneRoundTrip.value.mid > maxRoundTripMs) {
+      const args = { value: printQuantity(zoneRoundTrip.value) };
+      yield { at: zoneRoundTrip.at, template: messages.roundTrip, args, related: relatedToMode };
     }
-    if (bandwidth?.at !== undefined && bandwidth.value.mid < bandwidthMinBytes) {
+    if (bandwidth?.at !== undefined && bandwidth.value.mid < minBytesPerSecond) {
       const args = { value: printQuantity(bandwidth.value) };
-      yield { at: bandwidth.at, template: messages.bandwidth, args, related: here };
+      yield { at: bandwidth.at, template: messages.bandwidth, args, related: relatedToMode };
     }
   },
 };

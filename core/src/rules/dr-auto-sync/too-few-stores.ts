@@ -1,8 +1,8 @@
 import { tr } from '../../base/messages/message';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { drAutoSyncOf, sitesOf, storesOf } from './mode';
+import { drAutoSyncOf, drSitesOf, storesOfSite } from './mode';
 
 export const tooFewStores: Rule = {
   code: 'dr-auto-sync/too-few-stores',
@@ -12,8 +12,8 @@ export const tooFewStores: Rule = {
     const mode = drAutoSyncOf(cluster, context);
     const key = mode?.labelKey?.text;
     if (mode === undefined || key === undefined || !isTiUP(cluster)) return;
-    for (const { site, replicas } of sitesOf(mode)) {
-      const stores = storesOf(context.tikv, key, site.text);
+    for (const { site, replicas } of drSitesOf(mode)) {
+      const stores = storesOfSite(context.tikv, key, site.text);
       if (stores.length === 0 || stores.length >= replicas.value) continue;
       yield {
         at: replicas.at,
@@ -21,7 +21,9 @@ export const tooFewStores: Rule = {
           '{replicas} replicas in {key}={site}, which has {stores} TiKV: the copies that are missing cannot be placed. Add stores.',
         ),
         args: { replicas: replicas.value, key, site: site.text, stores: stores.length },
-        related: relatedAll(stores, ({ head, id }) => related(head, tr('{store} is there.'), { store: id })),
+        related: relatedForFirstFew(stores, ({ head, id }) =>
+          related(head, tr('{store} is there.'), { store: id }),
+        ),
       };
     }
   },

@@ -5,8 +5,12 @@ import { labelOf } from '../locations';
 import { listed, related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
-import { drAutoSyncOf, type Setting, storesOf } from './mode';
+import { type DrSetting, drAutoSyncOf, storesOfSite } from './mode';
 
+/**
+ * Checks the settings `primary` and `dr` of DR auto-sync. Each names a site (a data centre) by a value of the label
+ * `label-key`. Both must be set, must differ, and must match a store.
+ */
 export const unknownSite: Rule = {
   code: 'dr-auto-sync/unknown-site',
   severity: 'error',
@@ -15,12 +19,13 @@ export const unknownSite: Rule = {
     const mode = drAutoSyncOf(cluster, context);
     const key = mode?.labelKey;
     if (mode === undefined || key === undefined || !isTiUP(cluster)) return;
-    const labelled = context.tikv.filter((store) => labelOf(store, key.text) !== undefined);
-    if (labelled.length === 0) return;
+    const labelledStores = context.tikv.filter((store) => labelOf(store, key.text) !== undefined);
+    if (labelledStores.length === 0) return;
     for (const name of ['primary', 'dr'] as const) {
       const site = mode[name];
       if (site === undefined) yield { at: mode.at, template: messages.unset, args: { name, key: key.text } };
-      else if (storesOf(labelled, key.text, site.text).length === 0) yield nobody(name, site, key, labelled);
+      else if (storesOfSite(labelledStores, key.text, site.text).length === 0)
+        yield siteWithoutStores(name, site, key, labelledStores);
     }
     if (mode.primary !== undefined && mode.primary.text === mode.dr?.text) {
       const args = { site: mode.dr.text };
@@ -36,7 +41,7 @@ export const unknownSite: Rule = {
 
 const messages = {
   unset: tr('dr-auto-sync does not say which {key} is `{name}`: that site has no store for PD. Set it.'),
-  nobody: tr(
+  noStores: tr(
     '{name} is {site}, but no TiKV has {key}={site}; there are {values}. PD compares them with case.',
   ),
   same: tr('primary and dr are both {site}: there is no other site to keep in sync.'),
@@ -45,15 +50,20 @@ const messages = {
   rename: tr('Write {value}'),
 };
 
-function nobody(name: string, site: Setting, key: Setting, stores: readonly Instance[]): Violation {
+function siteWithoutStores(
+  name: string,
+  site: DrSetting,
+  key: DrSetting,
+  stores: readonly Instance[],
+): Violation {
   const labels = stores.flatMap((store) => labelOf(store, key.text) ?? []);
   const values = [...new Set(labels.map(({ value }) => value))];
-  const alike = values.filter((value) => value.toLowerCase() === site.text.toLowerCase());
-  const [meant] = alike.length === 1 ? alike : [];
+  const sameExceptCase = values.filter((value) => value.toLowerCase() === site.text.toLowerCase());
+  const [meant] = sameExceptCase.length === 1 ? sameExceptCase : [];
   const example = labels.find(({ value }) => value === (meant ?? values[0]));
   return {
     at: site.at,
-    template: messages.nobody,
+    template: messages.noStores,
     args: { name, site: site.text, key: key.text, values: listed(values) },
     related:
       example === undefined ? [] : [related(example.valueAt, messages.value, { value: example.value })],

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { cachesInLimits } from '../resources/memory/caches-in-limits';
+import { oversizedCaches } from '../resources/memory/caches-in-limits';
 import type { Rule } from '../rule';
 
 export const blockCache: Rule = {
@@ -9,18 +9,19 @@ export const blockCache: Rule = {
   onFragments: true,
   check: function* (cluster, context) {
     if (cluster.kubernetes === undefined) return;
-    for (const { share, violation } of cachesInLimits(cluster, context)) {
-      const template = share < 1 ? messages.much : messages.all;
+    // Only caches that are too large are listed. `share` is the cache's size divided by the Pod's memory limit.
+    for (const { share, violation } of oversizedCaches(cluster, context)) {
+      const template = share < 1 ? messages.nearLimit : messages.exceedsLimit;
       yield { ...violation, template };
     }
   },
 };
 
 const messages = {
-  all: tr(
+  exceedsLimit: tr(
     'The block cache of {cache} does not fit into the {limit} that the Pod may use: TiKV is killed once it has filled up. {wanted} ({usual} %) is the usual size.',
   ),
-  much: tr(
+  nearLimit: tr(
     'The block cache takes {share} % of the {limit} that the Pod may use, and TiKV needs the rest and more under load. {wanted} ({usual} %) is the usual size.',
   ),
 };

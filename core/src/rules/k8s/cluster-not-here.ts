@@ -10,19 +10,21 @@ export const clusterNotHere: Rule = {
   onFragments: true,
   check: function* (cluster) {
     const { joins, namespace } = cluster.kubernetes ?? {};
-    // `joins` remains only if the joined cluster was not found. `k8s/self-reference` reports a cluster that joins
-    // itself.
-    const isSelf = joins?.name.value === cluster.name && joins.namespace === namespace;
-    if (joins?.name.at !== undefined && !isSelf) {
-      yield { at: joins.name.at, template: messages, args: { name: joins.name.value } };
+    // `joins` names the TidbCluster that this one joins, and is set only if no file has that cluster. A cluster that
+    // joins itself is left to `k8s/self-reference`.
+    const joinsItself = joins?.name.value === cluster.name && joins.namespace === namespace;
+    if (joins?.name.at !== undefined && !joinsItself) {
+      yield { at: joins.name.at, template: missingClusterMessage, args: { name: joins.name.value } };
     }
+    // With TiDB Operator v2, each group object, such as a TiKVGroup, names its Cluster resource. `root` is undefined
+    // if no file has that resource.
     if (cluster.kind !== 'operator-v2' || cluster.root !== undefined) return;
-    const [first] = podSetsOf(cluster);
-    const at = scalarAt(mapAt(first?.spec, 'cluster'), 'name');
-    if (at !== undefined) yield { at, template: messages, args: { name: cluster.name } };
+    const [firstSet] = podSetsOf(cluster);
+    const at = scalarAt(mapAt(firstSet?.spec, 'cluster'), 'name');
+    if (at !== undefined) yield { at, template: missingClusterMessage, args: { name: cluster.name } };
   },
 };
 
-const messages = tr(
+const missingClusterMessage = tr(
   'No file here has the cluster “{name}”, so references to it are not checked. Add its file.',
 );

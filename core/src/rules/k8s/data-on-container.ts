@@ -12,11 +12,11 @@ export const dataOnContainer: Rule = {
   onFragments: true,
   check: function* (cluster) {
     if (cluster.kind !== 'operator-v2') return;
-    for (const { pods, name, instances } of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
-      const volumes = itemsOf(pods, 'volumes');
-      if (volumes.length === 0 || instances.length === 0 || dataVolume(pods) !== undefined) continue;
-      const data = volumes.find(({ map }) => textOf(map, 'name') === 'data');
-      const at = find(data?.map, 'mounts')?.key ?? find(data?.map, 'name')?.value;
+    for (const { pods: podSpec, name, instances } of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
+      const volumes = itemsOf(podSpec, 'volumes');
+      if (volumes.length === 0 || instances.length === 0 || dataVolume(podSpec) !== undefined) continue;
+      const volumeNamedData = volumes.find(({ map }) => textOf(map, 'name') === 'data');
+      const at = find(volumeNamedData?.map, 'mounts')?.key ?? find(volumeNamedData?.map, 'name')?.value;
       // Without a volume named `data`, the API server already rejects the group.
       if (at === undefined) continue;
       yield {

@@ -8,8 +8,12 @@ import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
 /** The default of `maxFailoverCount`. Source: pkg/apis/pingcap/v1alpha1/defaulting/tidbcluster.go. */
-const failoverByDefault = 3;
+const defaultMaxFailoverCount = 3;
 
+/**
+ * Reports that TiDB Operator's replacements for the Pods of a failed zone would stay Pending, because the spread over
+ * zones forbids more Pods in the other zones.
+ */
 export const failoverCannotSchedule: Rule = {
   code: 'k8s/failover-cannot-schedule',
   severity: 'information',
@@ -17,28 +21,32 @@ export const failoverCannotSchedule: Rule = {
   check: function* (cluster) {
     if (cluster.kind !== 'tidbcluster') return;
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tidb', 'tiflash')) {
-      const zone = set.scheduling.spread.find(isZoneSpread);
-      const written = scalarAt(set.pods, 'maxFailoverCount');
+      const zoneSpread = set.scheduling.spread.find(isZoneSpread);
+      // `set.pods` is the YAML map that describes the Pods, such as `spec.tikv`.
+      const writtenCount = scalarAt(set.pods, 'maxFailoverCount');
       // If `maxFailoverCount` is not set, report only TiKV: one finding for the cluster is enough.
-      if (zone === undefined || (written === undefined && set.role !== 'tikv')) continue;
-      const read = written === undefined ? undefined : readInteger(written, 'kubernetes');
-      const count = read === undefined ? failoverByDefault : read.ok ? read.value : 0;
-      if (count <= 0 || hasRoom(set, zone.maxSkew)) continue;
+      if (zoneSpread === undefined || (writtenCount === undefined && set.role !== 'tikv')) continue;
+      const parsed = writtenCount === undefined ? undefined : readInteger(writtenCount, 'kubernetes');
+      const count = parsed === undefined ? defaultMaxFailoverCount : parsed.ok ? parsed.value : 0;
+      if (count <= 0 || allowsReplacement(set, zoneSpread.maxSkew)) continue;
       yield {
-        at: written ?? set.countAt,
+        at: writtenCount ?? set.countAt,
         template: tr(
           'When a zone is down, up to {count} replacements are made for {name}, and the spread over {key} leaves them Pending. Set maxFailoverCount: 0, or a larger maxSkew.',
         ),
-        args: { count, name: set.name, key: zone.topologyKey },
+        args: { count, name: set.name, key: zoneSpread.topologyKey },
         fixes: settingFix(set.pods, ['maxFailoverCount'], 0),
-        related: [related(zone.at, tr('The constraint.'))],
+        related: [related(zoneSpread.at, tr('The constraint.'))],
         topic: 'k8s/failover-cannot-schedule',
       };
     }
   },
 };
 
-/** Returns true if `maxSkew` lets a zone take one more Pod while another zone has none. Assumes three zones. */
-function hasRoom({ instances }: PodSet, maxSkew: number): boolean {
+/**
+ * Returns true if `maxSkew`, the largest allowed difference between two zones, lets a zone take one more Pod while a
+ * failed zone has none. It assumes three zones.
+ */
+function allowsReplacement({ instances }: PodSet, maxSkew: number): boolean {
   return maxSkew > Math.ceil(instances.length / 3);
 }

@@ -7,24 +7,31 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { podSetsOf, podSetting } from './pod-sets';
 
+/**
+ * Reports Pods that use the host network if the same component of another cluster does so too, because their ports
+ * collide.
+ */
 export const hostNetwork: Rule = {
   code: 'k8s/host-network',
   severity: 'information',
   title: tr('Two clusters on the network of the Nodes'),
   onFragments: true,
-  check: function* (own, context) {
-    const stated = new Set<ScalarNode>();
-    for (const set of podSetsOf(own)) {
+  check: function* (thisCluster, context) {
+    const reportedValues = new Set<ScalarNode>();
+    for (const set of podSetsOf(thisCluster)) {
       const at = hostNetworkOf(set);
-      if (at === undefined || stated.has(at)) continue;
+      if (at === undefined || reportedValues.has(at)) continue;
       const [other] = context.clusters
-        .filter((cluster) => !isSame(own, cluster))
+        .filter((cluster) => !isSameCluster(thisCluster, cluster))
         .flatMap((cluster) =>
-          podSetsOf(cluster, set.role).map((theirs) => ({ name: cluster.name, at: hostNetworkOf(theirs) })),
+          podSetsOf(cluster, set.role).map((otherSet) => ({
+            name: cluster.name,
+            at: hostNetworkOf(otherSet),
+          })),
         )
         .filter((one) => one.at !== undefined);
       if (other === undefined) continue;
-      stated.add(at);
+      reportedValues.add(at);
       yield {
         at,
         template: tr(
@@ -43,6 +50,6 @@ function hostNetworkOf(set: PodSet): ScalarNode | undefined {
   return set.instances.length > 0 && booleanOf(scalar?.text, 'kubernetes') === true ? scalar : undefined;
 }
 
-function isSame(own: Cluster, other: Cluster): boolean {
-  return own.name === other.name && own.kubernetes?.namespace === other.kubernetes?.namespace;
+function isSameCluster(thisCluster: Cluster, other: Cluster): boolean {
+  return thisCluster.name === other.name && thisCluster.kubernetes?.namespace === other.kubernetes?.namespace;
 }

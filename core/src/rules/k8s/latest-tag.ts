@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import type { Rule } from '../rule';
-import { settingPlaces } from './pod-sets';
+import { podSettingValues } from './pod-sets';
 
 export const latestTag: Rule = {
   code: 'k8s/latest-tag',
@@ -9,12 +9,12 @@ export const latestTag: Rule = {
   title: tr('A version that moves'),
   onFragments: true,
   check: function* (cluster) {
-    const images = ['image', 'baseImage'].flatMap((key) => settingPlaces(cluster, key));
-    const found: (readonly [ScalarNode, string])[] = [
-      ...settingPlaces(cluster, 'version').map((at) => [at, at.text] as const),
+    const images = ['image', 'baseImage'].flatMap((key) => podSettingValues(cluster, key));
+    const tagsWithPlaces: (readonly [ScalarNode, string])[] = [
+      ...podSettingValues(cluster, 'version').map((at) => [at, at.text] as const),
       ...images.map((at) => [at, /:([^:/]+)$/.exec(at.text)?.[1] ?? ''] as const),
     ];
-    for (const [at, tag] of found) {
+    for (const [at, tag] of tagsWithPlaces) {
       if (!/^(?:latest|nightly|master)(?:-|$)/.test(tag)) continue;
       yield {
         at,

@@ -15,7 +15,8 @@ export const localVolume: Rule = {
   perPlace: ['name'],
   check: function* (cluster) {
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
-      const at = classesOf(set).find(({ text, template }) => !template && isLocalClass(text));
+      // The first storage class that looks local. A class with a template placeholder is unknown, and is skipped.
+      const at = storageClassesOf(set).find(({ text, template }) => !template && isLocalClass(text));
       if (at === undefined) continue;
       yield {
         at,
@@ -29,7 +30,7 @@ export const localVolume: Rule = {
 };
 
 /** Returns the storage classes that are set on the component, on its claims and on its volumes. */
-function classesOf({ pods }: PodSet): ScalarNode[] {
+function storageClassesOf({ pods }: PodSet): ScalarNode[] {
   const maps = [
     pods,
     ...['storageClaims', 'volumes'].flatMap((list) => itemsOf(pods, list).map(({ map }) => map)),

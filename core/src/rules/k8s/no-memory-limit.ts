@@ -2,10 +2,11 @@ import { tr } from '../../base/messages/message';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
-import { usualCacheShare } from '../resources/memory/settings';
+import { defaultCacheShareOf } from '../resources/memory/settings';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
+/** Reports Pods without a memory limit, whose processes then size themselves by the memory of the whole Kubernetes Node. */
 export const noMemoryLimit: Rule = {
   code: 'k8s/no-memory-limit',
   severity: 'information',
@@ -14,18 +15,18 @@ export const noMemoryLimit: Rule = {
   facts: ['podSpec'],
   check: function* (cluster) {
     for (const set of podSetsOf(cluster, 'tikv')) {
-      if (set.instances.length === 0 || isSized(set)) continue;
+      if (set.instances.length === 0 || hasLimitOrCacheSize(set)) continue;
       yield {
         at: set.head,
         template: tr(
           '{name} has no memory limit: each TiKV uses {usual} % of its Node’s memory for its block cache, whatever else runs there. Set a limit, or storage.block-cache.capacity.',
         ),
-        args: { name: set.name, usual: Math.round(usualCacheShare(cluster, set) * 100) },
+        args: { name: set.name, usual: Math.round(defaultCacheShareOf(cluster, set) * 100) },
       };
     }
     for (const set of podSetsOf(cluster, 'tidb', 'tiflash')) {
       const request = set.container.requests.memory;
-      if (request === undefined || set.instances.length === 0 || isBounded(set)) continue;
+      if (request === undefined || set.instances.length === 0 || isMemoryBounded(set)) continue;
       yield {
         at: request,
         template: tr(
@@ -37,28 +38,36 @@ export const noMemoryLimit: Rule = {
   },
 };
 
-/** Returns true if a memory limit or a cache size is set. `memory-usage-limit` does not make the cache smaller. */
-function isSized(set: PodSet): boolean {
+/**
+ * Returns true if a memory limit or the size of the block cache is set. TiKV's `memory-usage-limit` does not count,
+ * because it does not make the cache smaller.
+ */
+function hasLimitOrCacheSize(set: PodSet): boolean {
   return (
     set.container.limits.memory !== undefined ||
     findPath(set.config, 'storage.block-cache.capacity') !== undefined
   );
 }
 
-const ownLimits = [
+/** The configuration keys with which TiDB and TiFlash limit their own memory. */
+const memoryLimitKeys = [
   'instance.tidb_server_memory_limit',
   'performance.server-memory-quota',
   'profiles.default.max_memory_usage_for_all_queries',
 ];
 
-/** Returns true if the Pods have a memory limit, a limit in bytes in their configuration, or selected Nodes. */
-function isBounded(set: PodSet): boolean {
-  // A fraction or percentage would refer to the Node's memory again, and 0 means no limit.
+/**
+ * Returns true if the Pods have a memory limit, or a limit in bytes in their configuration. Pods that select their
+ * Nodes also count, because those Nodes may be reserved for them.
+ */
+function isMemoryBounded(set: PodSet): boolean {
+  // Only a size counts as a limit. A fraction or percentage would refer to the Node's memory again, and 0 means no
+  // limit.
   const isBytes = (key: string) =>
     /^[1-9][^%]+$/.test(asScalar(findPath(set.config, key)?.value)?.text ?? '');
   return (
     set.container.limits.memory !== undefined ||
-    ownLimits.some(isBytes) ||
+    memoryLimitKeys.some(isBytes) ||
     ['nodeSelector', 'tolerations'].some((key) => find(set.pods, key) !== undefined)
   );
 }

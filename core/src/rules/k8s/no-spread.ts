@@ -8,6 +8,10 @@ import { choiceFix, listed, related } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { podSetsOf } from './pod-sets';
 
+/**
+ * Reports sets of PD or TiKV Pods that may all run on one Kubernetes Node, because neither a spread constraint nor an
+ * anti-affinity keeps them apart.
+ */
 export const noSpread: Rule = {
   code: 'k8s/no-spread',
   severity: 'warning',
@@ -15,17 +19,24 @@ export const noSpread: Rule = {
   needs: ['pd'],
   facts: ['podSpec'],
   check: function* (cluster) {
-    const severalTiKV = podSetsOf(cluster, 'tikv').length > 1;
+    const hasSeveralTiKVSets = podSetsOf(cluster, 'tikv').length > 1;
     for (const set of podSetsOf(cluster, 'pd', 'tikv')) {
-      const { spread, apart, zones, stray, wish } = set.scheduling;
-      if (spread.length > 0 || isPlaced(zones, severalTiKV)) continue;
-      if (wish !== undefined && set.instances.length > 1) yield onlyWished(set, wish);
-      if (apart) continue;
-      if (stray !== undefined && set.instances.length > 1) {
-        yield strayed(set, stray);
+      const {
+        spread,
+        apart: isKeptApart,
+        zones,
+        ineffectiveAntiAffinity: unmatchedAntiAffinity,
+        preferredAntiAffinity,
+      } = set.scheduling;
+      if (spread.length > 0 || isPlacedByZones(zones, hasSeveralTiKVSets)) continue;
+      if (preferredAntiAffinity !== undefined && set.instances.length > 1)
+        yield onlyPreferredViolation(set, preferredAntiAffinity);
+      if (isKeptApart) continue;
+      if (unmatchedAntiAffinity !== undefined && set.instances.length > 1) {
+        yield unmatchedSelectorViolation(set, unmatchedAntiAffinity);
         continue;
       }
-      const found = set.role === 'pd' ? membersTogether(set) : storesTogether(cluster, set);
+      const found = set.role === 'pd' ? pdViolation(set) : tikvViolation(cluster, set);
       if (found !== undefined) yield { ...found, fixes: spreadFix(cluster) };
     }
   },
@@ -34,13 +45,16 @@ export const noSpread: Rule = {
 /** Returns a fix that spreads PD and TiKV over Nodes, and over zones if `location-labels` has a zone key. */
 function spreadFix(cluster: Cluster): Fix[] {
   if (cluster.kind !== 'tidbcluster') return [];
-  const zone = cluster.replication.locationLabels.value.find(isZoneKey);
-  // TiDB Operator maps the short name `zone` to the well-known Node label.
-  const zoneKeys = zone === undefined ? [] : [zone === 'zone' ? 'topology.kubernetes.io/zone' : zone];
+  const zoneLevel = cluster.replication.locationLabels.value.find(isZoneKey);
+  // A constraint needs the real Node label. TiDB Operator translates the short name `zoneLevel` only in PD's location
+  // labels.
+  const zoneKeys =
+    zoneLevel === undefined ? [] : [zoneLevel === 'zone' ? 'topology.kubernetes.io/zone' : zoneLevel];
   const keys = [...zoneKeys, 'kubernetes.io/hostname'];
-  const hasParts = podSetsOf(cluster, 'tikv').length > 1;
+  const hasSeveralTiKVSets = podSetsOf(cluster, 'tikv').length > 1;
   const sets = podSetsOf(cluster, 'pd', 'tikv').filter(
-    ({ scheduling: { spread, apart, zones } }) => spread.length === 0 && !apart && !isPlaced(zones, hasParts),
+    ({ scheduling: { spread, apart: isKeptApart, zones } }) =>
+      spread.length === 0 && !isKeptApart && !isPlacedByZones(zones, hasSeveralTiKVSets),
   );
   const constraints = keys.map((topologyKey) => ({ topologyKey }));
   const edits = sets.flatMap(({ pods }) => setPath(pods, ['topologySpreadConstraints'], constraints));
@@ -48,12 +62,15 @@ function spreadFix(cluster: Cluster): Fix[] {
   return choiceFix(tr('Spread {name} by {keys}'), { name, keys: listed(keys) }, edits);
 }
 
-/** Returns true if the Pods are spread over named zones, or pinned to one zone as one of several TiKV sets. */
-function isPlaced(zones: Zones | undefined, isPart: boolean): boolean {
-  return zones?.even === true && (isPart || zones.values.length > 1);
+/**
+ * Returns true if the Pods are spread evenly over named zones. With several TiKV sets, one named zone is enough,
+ * because each set may have its own.
+ */
+function isPlacedByZones(zones: Zones | undefined, hasSeveralTiKVSets: boolean): boolean {
+  return zones?.even === true && (hasSeveralTiKVSets || zones.values.length > 1);
 }
 
-function onlyWished({ name }: PodSet, at: Place): Violation {
+function onlyPreferredViolation({ name }: PodSet, at: Place): Violation {
   return {
     at,
     severity: 'information',
@@ -65,7 +82,7 @@ function onlyWished({ name }: PodSet, at: Place): Violation {
   };
 }
 
-function strayed({ name, countAt }: PodSet, at: Place): Violation {
+function unmatchedSelectorViolation({ name, countAt }: PodSet, at: Place): Violation {
   const component = name.replace(/^spec\./, '');
   return {
     at,
@@ -78,7 +95,7 @@ function strayed({ name, countAt }: PodSet, at: Place): Violation {
   };
 }
 
-function membersTogether(set: PodSet): Violation | undefined {
+function pdViolation(set: PodSet): Violation | undefined {
   const count = set.instances.length;
   if (count < 3) return undefined;
   return {
@@ -91,22 +108,22 @@ function membersTogether(set: PodSet): Violation | undefined {
   };
 }
 
-function storesTogether(cluster: Cluster, set: PodSet): Violation | undefined {
+function tikvViolation(cluster: Cluster, set: PodSet): Violation | undefined {
   const levels = cluster.replication.locationLabels.value;
   const count = set.instances.length;
   if (count < 2) return undefined;
   return {
     at: set.countAt,
-    template: levels.length === 0 ? unlabelled : labelled,
+    template: levels.length === 0 ? messageWithoutLevels : messageWithLevels,
     args: { levels: listed(levels), count },
     topic: 'k8s/no-spread',
   };
 }
 
-const labelled = tr(
+const messageWithLevels = tr(
   'PD has to isolate copies by {levels}, but nothing keeps the {count} stores apart: all of them, and all copies, may run in one place. Add topologySpreadConstraints for the same keys, or anti-affinity.',
 );
 
-const unlabelled = tr(
+const messageWithoutLevels = tr(
   'Nothing keeps the {count} TiKV apart: several may run on one Node, whose loss takes the quorum of Regions. Add topologySpreadConstraints or anti-affinity.',
 );

@@ -5,7 +5,7 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { listed } from '../messages';
 import type { Rule, Violation } from '../rule';
 
-const nodeKey = 'kubernetes.io/hostname';
+const hostnameLabel = 'kubernetes.io/hostname';
 
 export const oneNode: Rule = {
   code: 'k8s/one-node',
@@ -13,17 +13,18 @@ export const oneNode: Rule = {
   title: tr('One Node runs a majority of PD or of the copies'),
   check: function* (cluster, context) {
     if (cluster.kubernetes === undefined) return;
-    yield* membersTogether(context.ofRole('pd'));
-    yield* storesTogether(cluster, context.tikv);
+    yield* checkPdMembers(context.ofRole('pd'));
+    yield* checkStores(cluster, context.tikv);
   },
 };
 
+/** Returns the Kubernetes Node that a Pod runs on, from the plan or else from the Pod's labels. */
 function nodeOf({ plannedDomains, labels }: Instance): string | undefined {
-  const isNode = ({ key }: Instance['labels'][number]) => key === nodeKey;
-  return (plannedDomains?.find(isNode) ?? labels.find(isNode))?.value;
+  const isHostname = ({ key }: Instance['labels'][number]) => key === hostnameLabel;
+  return (plannedDomains?.find(isHostname) ?? labels.find(isHostname))?.value;
 }
 
-function* membersTogether(members: readonly Instance[]): Iterable<Violation> {
+function* checkPdMembers(members: readonly Instance[]): Iterable<Violation> {
   const group = majorityGroup(members, nodeOf);
   if (group === undefined) return;
   yield {
@@ -31,12 +32,12 @@ function* membersTogether(members: readonly Instance[]): Iterable<Violation> {
     template: tr(
       '{count} of {all} PD run on the Node {node}: {pods}. If it fails, PD has no majority and the whole cluster stops. Spread them with topologySpreadConstraints or anti-affinity.',
     ),
-    args: argumentsOf(group, members),
+    args: messageArguments(group, members),
   };
 }
 
 /** Reports each Node whose loss leaves too few stores for a majority of a Region's copies. */
-function* storesTogether({ replication }: Cluster, stores: readonly Instance[]): Iterable<Violation> {
+function* checkStores({ replication }: Cluster, stores: readonly Instance[]): Iterable<Violation> {
   for (const [node, group] of groupBy(stores, nodeOf)) {
     if (node === undefined || group.length < 2) continue;
     if (!leavesNoQuorum(group.length, stores.length, replication.maxReplicas.value)) continue;
@@ -45,12 +46,12 @@ function* storesTogether({ replication }: Cluster, stores: readonly Instance[]):
       template: tr(
         '{count} of {all} TiKV run on the Node {node}: {pods}. If it fails, no Region has a quorum. Spread them with topologySpreadConstraints or anti-affinity.',
       ),
-      args: argumentsOf(group, stores),
+      args: messageArguments(group, stores),
     };
   }
 }
 
-function argumentsOf(group: readonly [Instance, ...Instance[]], all: readonly Instance[]) {
+function messageArguments(group: readonly [Instance, ...Instance[]], allInstances: readonly Instance[]) {
   const pods = listed(group.map(({ id }) => id));
-  return { count: group.length, all: all.length, node: nodeOf(group[0]) ?? '', pods };
+  return { count: group.length, all: allInstances.length, node: nodeOf(group[0]) ?? '', pods };
 }

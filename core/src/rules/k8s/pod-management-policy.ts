@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
-import { settingPlaces } from './pod-sets';
+import { podSettingValues } from './pod-sets';
 
 export const podManagementPolicy: Rule = {
   code: 'k8s/pod-management-policy',
@@ -8,7 +8,7 @@ export const podManagementPolicy: Rule = {
   title: tr('Pods that start one after the other'),
   onFragments: true,
   check: function* (cluster) {
-    for (const at of settingPlaces(cluster, 'podManagementPolicy')) {
+    for (const at of podSettingValues(cluster, 'podManagementPolicy')) {
       if (at.text !== 'OrderedReady') continue;
       yield {
         at,

@@ -1,4 +1,7 @@
-/** Finds the sets of Pods of a cluster, and the places of their settings. */
+/**
+ * Finds the sets of Pods of a cluster, and the places of their settings. A set is a component of a TidbCluster, or a
+ * group of TiDB Operator 2. Its `pods` is the YAML map that describes the Pods, and its `spec` is the enclosing map.
+ */
 
 import type { MapNode, Place, ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find, resolve } from '../../base/text/tree/walk';
@@ -6,25 +9,30 @@ import type { Cluster, Role } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { configTree } from '../../input/formats/operator/config/config';
 
+/** Returns the sets with one of these roles, or all sets if no role is given. */
 export function podSetsOf(cluster: Cluster, ...roles: readonly Role[]): readonly PodSet[] {
   const sets = cluster.kubernetes?.podSets ?? [];
   return roles.length === 0 ? sets : sets.filter(({ role }) => roles.includes(role));
 }
 
-/** Returns a short place to report a missing setting at: the start of `config`, or else the number of Pods. */
+/**
+ * Returns a short place at which to report a missing setting: the first key of `config`, or `config`'s value if that
+ * is on one line, or else the place that states the number of Pods.
+ */
 export function configPlace({ pods, countAt }: PodSet): Place {
-  const value = resolve(find(pods, 'config')?.value);
-  if (value === undefined) return countAt;
-  const first = value.kind === 'scalar' ? configTree(value)?.pairs[0] : asMap(value)?.pairs[0];
-  return first?.key ?? (value.to > value.from && !/\n/.test(textAt(value)) ? value : countAt);
+  const config = resolve(find(pods, 'config')?.value);
+  if (config === undefined) return countAt;
+  // A scalar holds the configuration as TOML, which `configTree` parses.
+  const firstPair = config.kind === 'scalar' ? configTree(config)?.pairs[0] : asMap(config)?.pairs[0];
+  return firstPair?.key ?? (config.to > config.from && !/\n/.test(sourceTextAt(config)) ? config : countAt);
 }
 
-function textAt({ block, from, to }: Place): string {
+function sourceTextAt({ block, from, to }: Place): string {
   return block.text.slice(from, to);
 }
 
-/** Returns every value of a setting, on the components and on their `spec`. Template placeholders are skipped. */
-export function settingPlaces(cluster: Cluster, key: string): readonly ScalarNode[] {
+/** Returns every value that a setting has in the `pods` or the `spec` of any set. Template placeholders are skipped. */
+export function podSettingValues(cluster: Cluster, key: string): readonly ScalarNode[] {
   const maps = new Set<MapNode>(podSetsOf(cluster).flatMap(({ pods, spec }) => [spec, pods]));
   return [...maps].flatMap((map) => {
     const scalar = asScalar(find(map, key)?.value);

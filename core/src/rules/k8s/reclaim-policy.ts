@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { settingPlaces } from './pod-sets';
+import { podSettingValues } from './pod-sets';
 
 export const reclaimPolicy: Rule = {
   code: 'k8s/reclaim-policy',
@@ -10,7 +10,7 @@ export const reclaimPolicy: Rule = {
   title: tr('Volumes that go with their claims'),
   onFragments: true,
   check: function* (cluster) {
-    for (const at of settingPlaces(cluster, 'pvReclaimPolicy')) {
+    for (const at of podSettingValues(cluster, 'pvReclaimPolicy')) {
       if (at.text !== 'Delete') continue;
       yield {
         at,

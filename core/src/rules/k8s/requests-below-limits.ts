@@ -13,8 +13,8 @@ export const requestsBelowLimits: Rule = {
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
       const [request, limit] = [set.container.requests.memory, set.container.limits.memory];
       if (limit === undefined || request === undefined) continue;
-      const [wanted, most] = [request, limit].map(({ text }) => parseKubernetesQuantity(text));
-      if (wanted === undefined || most === undefined || wanted >= most) continue;
+      const [requestBytes, limitBytes] = [request, limit].map(({ text }) => parseKubernetesQuantity(text));
+      if (requestBytes === undefined || limitBytes === undefined || requestBytes >= limitBytes) continue;
       yield {
         at: request,
         template: tr(

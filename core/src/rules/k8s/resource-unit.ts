@@ -2,13 +2,13 @@ import { tr } from '../../base/messages/message';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { choiceFix, valueFix } from '../messages';
-import { memoryLeast } from '../resources/memory/settings';
+import { minServerMemoryBytes } from '../resources/memory/settings';
 import type { Rule, Violation } from '../rule';
 import { podSetsOf } from './pod-sets';
-import { hasTokenRequests, tokenRequests } from './token-requests';
+import { hasTinyRequests, tinyRequestViolations } from './tiny-requests';
 
-/** The number of cores from which an amount is taken to be millicores with a missing `m`. */
-const coresMost = 1000;
+/** No Node has this many cores, so an amount at or above it must be millicores that lack their `m`. */
+const implausibleCores = 1000;
 
 export const resourceUnit: Rule = {
   code: 'k8s/resource-unit',
@@ -16,11 +16,13 @@ export const resourceUnit: Rule = {
   title: tr('Memory or CPU in the wrong unit'),
   onFragments: true,
   check: function* (cluster, { plan }) {
-    const tokens = podSetsOf(cluster).filter(hasTokenRequests);
-    yield* tokenRequests(cluster, plan, tokens);
+    // Some sets of Pods request almost nothing on purpose. They get a finding of their own, and their memory is not
+    // checked for a wrong unit.
+    const setsWithTinyRequests = podSetsOf(cluster).filter(hasTinyRequests);
+    yield* tinyRequestViolations(cluster, plan, setsWithTinyRequests);
     for (const set of podSetsOf(cluster)) {
-      if (!tokens.includes(set)) yield* slipsOf(set, 'memory');
-      yield* slipsOf(set, 'cpu');
+      if (!setsWithTinyRequests.includes(set)) yield* wrongUnitsOf(set, 'memory');
+      yield* wrongUnitsOf(set, 'cpu');
     }
   },
 };
@@ -36,37 +38,44 @@ const messages = {
 
 type Resource = 'memory' | 'cpu';
 
-/** Reports wrong units. Kubernetes rejects a request above its limit, so one fix corrects both. */
-function* slipsOf(set: PodSet, resource: Resource): Iterable<Violation> {
+/**
+ * Reports a request or a limit with a wrong unit. One fix corrects both amounts, because Kubernetes rejects a request
+ * above its limit.
+ */
+function* wrongUnitsOf(set: PodSet, resource: Resource): Iterable<Violation> {
   const { requests, limits } = set.container;
   const limit = limits[resource];
-  // A TiDB Operator 2 group has one amount for both the request and the limit.
+  // A TiDB Operator v2 group has one amount for both the request and the limit. It is checked once, as the limit.
   const request = requests[resource] === limit ? undefined : requests[resource];
-  const [meantRequest, meantLimit] = [request, limit].map((at) => at && corrected(at.text, resource));
-  const [wanted, most] = [meantRequest ?? request?.text, meantLimit ?? limit?.text];
-  const isAbove =
-    (parseKubernetesQuantity(wanted ?? '') ?? 0) > (parseKubernetesQuantity(most ?? '') ?? Infinity);
-  const newRequest = isAbove ? most : meantRequest;
+  const [correctedRequest, correctedLimit] = [request, limit].map(
+    (at) => at && withLikelyUnit(at.text, resource),
+  );
+  const [intendedRequest, intendedLimit] = [correctedRequest ?? request?.text, correctedLimit ?? limit?.text];
+  const exceedsLimit =
+    (parseKubernetesQuantity(intendedRequest ?? '') ?? 0) >
+    (parseKubernetesQuantity(intendedLimit ?? '') ?? Infinity);
+  const newRequest = exceedsLimit ? intendedLimit : correctedRequest;
   const requestEdits = request && newRequest ? [{ at: request, newText: newRequest }] : [];
-  const limitEdits = limit && meantLimit ? [{ at: limit, newText: meantLimit }] : [];
+  const limitEdits = limit && correctedLimit ? [{ at: limit, newText: correctedLimit }] : [];
   const edits = [...requestEdits, ...limitEdits];
   const fixes =
     edits.length === 2
-      ? choiceFix(messages.both, { request: newRequest ?? '', limit: meantLimit ?? '' }, edits)
+      ? choiceFix(messages.both, { request: newRequest ?? '', limit: correctedLimit ?? '' }, edits)
       : edits.flatMap(({ at, newText }) => valueFix(at, newText));
-  for (const { at, newText: meant } of meantRequest === undefined ? limitEdits : edits) {
+  // A request that is only lowered to fit the limit has no wrong unit, so it is not reported.
+  for (const { at, newText: meant } of correctedRequest === undefined ? limitEdits : edits) {
     const template = resource === 'memory' && at === request ? messages.request : messages[resource];
     yield { at, template, args: { text: at.text, meant }, fixes };
   }
 }
 
-/** Returns the same number with the usual unit, or undefined if the amount is plausible as it is. */
-function corrected(text: string, resource: Resource): string | undefined {
+/** Returns the same number with the unit that was probably meant, or undefined if the amount is plausible as it is. */
+function withLikelyUnit(text: string, resource: Resource): string | undefined {
   const amount = parseKubernetesQuantity(text);
   const number = Number.parseFloat(text);
   if (amount === undefined || !(number > 0)) return undefined;
-  if (resource === 'cpu') return amount < coresMost ? undefined : `${amount}m`;
-  if (amount >= memoryLeast) return undefined;
+  if (resource === 'cpu') return amount < implausibleCores ? undefined : `${amount}m`;
+  if (amount >= minServerMemoryBytes) return undefined;
   // No Pod has a thousand GiB, so a large number must mean MiB.
   return `${number}${number < 1000 ? 'Gi' : 'Mi'}`;
 }

@@ -5,7 +5,7 @@ import { removalFix } from '../messages';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
-/** The shortest accepted timeout, which is TiUP's default. TiDB Operator's default is about a day. */
+/** The shortest timeout that this rule accepts, which is TiUP's default. TiDB Operator's default is about a day. */
 const timeoutMinMs = 10 * 60_000;
 
 export const shortEvictTimeout: Rule = {

@@ -1,10 +1,14 @@
 import { tr } from '../../base/messages/message';
 import type { Role } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
+/**
+ * Reports a component whose Pods come from several TidbClusters that form one cluster. Kubernetes spreads the Pods of
+ * each TidbCluster on their own.
+ */
 export const spreadAcrossParts: Rule = {
   code: 'k8s/spread-across-parts',
   severity: 'information',
@@ -21,7 +25,7 @@ export const spreadAcrossParts: Rule = {
           'These {count} Pods and those of the other TidbClusters with the same PD are spread separately: together they may be uneven, or share Nodes. Make each number a multiple of the zones.',
         ),
         args: { count: second.instances.length },
-        related: relatedAll([first, ...others.slice(1)], ({ countAt }) =>
+        related: relatedForFirstFew([first, ...others.slice(1)], ({ countAt }) =>
           related(countAt, tr('The others.')),
         ),
       };
@@ -29,7 +33,8 @@ export const spreadAcrossParts: Rule = {
   },
 };
 
+/** Returns true if a spread constraint or an anti-affinity keeps the Pods apart, and they are not pinned to one zone. */
 function isSpreadWidely({ instances, scheduling }: PodSet): boolean {
-  const { spread: constraints, apart, zones } = scheduling;
-  return instances.length > 0 && (constraints.length > 0 || apart) && zones?.values.length !== 1;
+  const { spread: constraints, apart: isKeptApart, zones } = scheduling;
+  return instances.length > 0 && (constraints.length > 0 || isKeptApart) && zones?.values.length !== 1;
 }

@@ -2,12 +2,15 @@ import { groupBy } from '../../base/collections/maps';
 import { nearest } from '../../base/findings/nearest';
 import { type Template, tr } from '../../base/messages/message';
 import type { TopologyKey } from '../../input/cluster/pod-set';
-import { choiceFix, related, relatedAll } from '../messages';
+import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { podSetsOf } from './pod-sets';
 
-/** The Node label for each short name. TiDB Operator translates short names only in PD's location labels. */
-const meantBy: Readonly<Record<string, string>> = {
+/**
+ * The real Node label for each short name. A short name in a spread constraint or an anti-affinity is a mistake,
+ * because TiDB Operator translates short names only in PD's location labels.
+ */
+const nodeLabelByShortName: Readonly<Record<string, string>> = {
   host: 'kubernetes.io/hostname',
   hostname: 'kubernetes.io/hostname',
   node: 'kubernetes.io/hostname',
@@ -17,7 +20,7 @@ const meantBy: Readonly<Record<string, string>> = {
 };
 
 /** The standard location labels of Nodes. Source: kubernetes.io/docs/reference/labels-annotations-taints. */
-const places = [
+const standardLabels = [
   'kubernetes.io/hostname',
   'topology.kubernetes.io/zone',
   'topology.kubernetes.io/region',
@@ -31,42 +34,45 @@ export const spreadKey: Rule = {
   title: tr('A spread over a label that no Node has'),
   onFragments: true,
   check: function* (cluster) {
-    const all = podSetsOf(cluster).map(({ scheduling }) => scheduling);
-    const spreadBy = all.flatMap(({ spread }) => spread);
-    const avoidedBy = all.flatMap(({ avoided }) => avoided ?? []);
-    yield* strangeKeys(spreadBy, messages.pending);
-    yield* strangeKeys(avoidedBy, messages.together);
+    const schedulings = podSetsOf(cluster).map(({ scheduling }) => scheduling);
+    const spreadKeys = schedulings.flatMap(({ spread }) => spread);
+    const antiAffinityKeys = schedulings.flatMap(({ avoided }) => avoided ?? []);
+    yield* checkTopologyKeys(spreadKeys, messages.inSpread);
+    yield* checkTopologyKeys(antiAffinityKeys, messages.inAntiAffinity);
   },
 };
 
 const messages = {
-  pending: tr(
+  inSpread: tr(
     'Nodes do not have the label {key} unless you set it, and without it all these Pods stay Pending. Use {meant}.',
   ),
-  together: tr(
+  inAntiAffinity: tr(
     'Nodes do not have the label {key} unless you set it, and without it this anti-affinity has no effect. Use {meant}.',
   ),
 };
 
-function* strangeKeys(keys: readonly TopologyKey[], template: Template): Generator<Violation> {
+/** Reports each topology key that is a short name or a misspelt standard label. */
+function* checkTopologyKeys(keys: readonly TopologyKey[], template: Template): Generator<Violation> {
   // A cluster-wide constraint appears once for each component, so remove the duplicates.
-  const written = [...new Map(keys.map((key) => [key.at, key])).values()];
-  for (const [key, [first, ...others]] of groupBy(written, ({ topologyKey }) => topologyKey)) {
-    const meant = Object.hasOwn(meantBy, key) ? meantBy[key] : misspelt(key);
+  const distinctKeys = [...new Map(keys.map((key) => [key.at, key])).values()];
+  for (const [key, [first, ...others]] of groupBy(distinctKeys, ({ topologyKey }) => topologyKey)) {
+    const meant = Object.hasOwn(nodeLabelByShortName, key)
+      ? nodeLabelByShortName[key]
+      : nearestStandardLabel(key);
     if (meant === undefined) continue;
     const edits = [first, ...others].map(({ at }) => ({ at, newText: meant }));
     yield {
       at: first.at,
       template,
       args: { key, meant },
-      related: relatedAll(others, ({ at }) => related(at, tr('Here too.'))),
+      related: relatedForFirstFew(others, ({ at }) => related(at, tr('Here too.'))),
       fixes: choiceFix(tr('Change it to {meant}'), { meant }, edits),
     };
   }
 }
 
 /** Returns the standard label nearest to an unknown key under `kubernetes.io/`. Other keys may be custom labels. */
-function misspelt(key: string): string | undefined {
-  if (places.includes(key) || !/^(?:[\w.-]+\.)?kubernetes\.io\//.test(key)) return undefined;
-  return nearest(key, places);
+function nearestStandardLabel(key: string): string | undefined {
+  if (standardLabels.includes(key) || !/^(?:[\w.-]+\.)?kubernetes\.io\//.test(key)) return undefined;
+  return nearest(key, standardLabels);
 }

@@ -7,6 +7,7 @@ import { related, valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { podSetsOf, podSetting } from './pod-sets';
 
+/** Compares `limits.storage`, which TiKV reports to PD as its capacity, with `requests.storage`, the size of its volume. */
 export const storageLimit: Rule = {
   code: 'k8s/storage-limit',
   severity: 'warning',
@@ -18,19 +19,19 @@ export const storageLimit: Rule = {
       const [limit, request] = [storageIn(set, 'limits'), storageIn(set, 'requests')];
       if (request === undefined) continue;
       if (limit === undefined) {
-        const sharing = sharedClass(set);
-        if (sharing !== undefined) yield sharesDisk(request, sharing);
+        const sharedDiskClass = sharedDiskClassOf(set);
+        if (sharedDiskClass !== undefined) yield sharedDiskViolation(request, sharedDiskClass);
         continue;
       }
-      const [stated, claimed] = [limit, request].map(({ text }) => parseKubernetesQuantity(text));
-      if (stated === undefined || claimed === undefined || stated === claimed) continue;
-      // A higher limit is harmless: TiKV reports at most the size of its file system, and a local volume may exceed
-      // its claim.
-      if (stated > claimed) continue;
+      const [limitBytes, requestBytes] = [limit, request].map(({ text }) => parseKubernetesQuantity(text));
+      if (limitBytes === undefined || requestBytes === undefined || limitBytes === requestBytes) continue;
+      // A higher limit is harmless: TiKV reports at most the size of its file system, and a local volume may be larger
+      // than the requested size.
+      if (limitBytes > requestBytes) continue;
       yield {
         at: limit,
-        severity: stated * 2 < claimed ? 'warning' : 'information',
-        template: messages.less,
+        severity: limitBytes * 2 < requestBytes ? 'warning' : 'information',
+        template: messages.limitBelowRequest,
         args: { limit: limit.text, request: request.text },
         fixes: valueFix(limit, request.text),
         related: [related(request, tr('The volume.'))],
@@ -40,26 +41,28 @@ export const storageLimit: Rule = {
 };
 
 /** Returns the storage class if its name suggests that volumes are folders on a shared disk of the Node. */
-function sharedClass(set: PodSet): ScalarNode | undefined {
-  const named = podSetting(set, 'storageClassName');
-  return named !== undefined && /(?:^|-)(?:local-path|hostpath)(?:-|$)/i.test(named.text) ? named : undefined;
+function sharedDiskClassOf(set: PodSet): ScalarNode | undefined {
+  const storageClass = podSetting(set, 'storageClassName');
+  return storageClass !== undefined && /(?:^|-)(?:local-path|hostpath)(?:-|$)/i.test(storageClass.text)
+    ? storageClass
+    : undefined;
 }
 
-function sharesDisk(request: ScalarNode, storageClass: ScalarNode): Violation {
+function sharedDiskViolation(request: ScalarNode, storageClass: ScalarNode): Violation {
   return {
     at: request,
     severity: 'information',
-    template: messages.shared,
+    template: messages.sharedDisk,
     args: { request: request.text, class: storageClass.text },
     related: [related(storageClass, tr('The class.'))],
   };
 }
 
 const messages = {
-  shared: tr(
+  sharedDisk: tr(
     'Volumes of {class} are folders on a disk of the Node, and their size counts for nothing: TiKV tells PD that it has all of that disk. Set limits.storage to the part of the disk that this store may fill.',
   ),
-  less: tr(
+  limitBelowRequest: tr(
     'TiKV tells PD that it has {limit}, and its volume has {request}: the rest is never used. Make both the same, unless this is intended.',
   ),
 };

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { zonesInTurn } from '../../input/formats/operator/domains';
+import { assignZonesRoundRobin } from '../../input/formats/operator/domains';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { listed } from '../messages';
 import type { Rule } from '../rule';
@@ -10,19 +10,25 @@ export const unevenZones: Rule = {
   severity: 'information',
   title: tr('Stores that do not divide among the zones'),
   check: function* (cluster, { tikv }) {
-    const [set, ...others] = podSetsOf(cluster, 'tikv').filter(({ instances }) => instances.length > 0);
+    // The rule applies only to a single set of TiKV Pods that must be spread over its zones (`even`), with equal
+    // weights.
+    const [set, ...otherSets] = podSetsOf(cluster, 'tikv').filter(({ instances }) => instances.length > 0);
     const zones = set?.scheduling.zones;
-    if (set === undefined || zones === undefined || others.length > 0 || !zones.even) return;
+    if (set === undefined || zones === undefined || otherSets.length > 0 || !zones.even) return;
     const count = set.instances.length;
     const isWeighted = new Set(zones.values.map(({ weight }) => weight)).size > 1;
     if (isWeighted || count < zones.values.length || count % zones.values.length === 0) return;
+    // Report nothing if there are fewer copies than zones, because PD can then give the smaller zones less data.
     if (cluster.replication.maxReplicas.value < zones.values.length) return;
-    const stated = tikv.map(({ labels }) => labels.find(({ key }) => isZoneKey(key))?.value);
-    const placed = zonesInTurn(stated, zones).map((zone, index) => zone?.name ?? stated[index]);
-    const counts = zones.values.map(
-      ({ name }) => `${name}: ${placed.filter((zone) => zone === name).length}`,
+    const labelledZones = tikv.map(({ labels }) => labels.find(({ key }) => isZoneKey(key))?.value);
+    // Stores without a zone label are assigned to the zones in turn, as happens when their Pods are scheduled.
+    const zoneOfEachStore = assignZonesRoundRobin(labelledZones, zones).map(
+      (zone, index) => zone?.name ?? labelledZones[index],
     );
-    const fewer = count - (count % zones.values.length);
+    const counts = zones.values.map(
+      ({ name }) => `${name}: ${zoneOfEachStore.filter((zone) => zone === name).length}`,
+    );
+    const lowerMultiple = count - (count % zones.values.length);
     yield {
       at: set.countAt,
       template: tr(
@@ -30,7 +36,7 @@ export const unevenZones: Rule = {
       ),
       args: {
         ...{ count, zones: zones.values.length, counts: listed(counts) },
-        ...{ fewer, more: fewer + zones.values.length },
+        ...{ fewer: lowerMultiple, more: lowerMultiple + zones.values.length },
       },
     };
   },

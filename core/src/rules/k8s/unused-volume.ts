@@ -13,18 +13,19 @@ export const unusedVolume: Rule = {
   onFragments: true,
   check: function* (cluster) {
     if (cluster.kind !== 'operator-v2') return;
-    for (const { pods, name } of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
-      const used = dataVolume(pods);
-      const usedName = find(used, 'name')?.value;
-      for (const { map, head } of itemsOf(pods, 'volumes')) {
-        const isData = itemsOf(map, 'mounts').some((mount) => textOf(mount.map, 'type') === 'data');
-        if (map === used || !isData) continue;
+    for (const { pods: podSpec, name } of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
+      // TiDB Operator 2 uses only the last volume that has a mount of type `data`.
+      const usedVolume = dataVolume(podSpec);
+      const usedName = find(usedVolume, 'name')?.value;
+      for (const { map, head } of itemsOf(podSpec, 'volumes')) {
+        const hasDataMount = itemsOf(map, 'mounts').some((mount) => textOf(mount.map, 'type') === 'data');
+        if (map === usedVolume || !hasDataMount) continue;
         yield {
           at: find(map, 'name')?.value ?? head,
           template: tr(
             '{name} has one data folder, on the volume “{used}”: nothing is written to “{volume}”. Remove it, and let the other one grow.',
           ),
-          args: { name, used: textOf(used, 'name') ?? '', volume: textOf(map, 'name') ?? '' },
+          args: { name, used: textOf(usedVolume, 'name') ?? '', volume: textOf(map, 'name') ?? '' },
           related: [related(usedName, tr('The volume in use.'))],
         };
       }

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
-import { settingPlaces } from './pod-sets';
+import { podSettingValues } from './pod-sets';
 
 export const updateStrategy: Rule = {
   code: 'k8s/update-strategy',
@@ -8,7 +8,7 @@ export const updateStrategy: Rule = {
   title: tr('Pods that are only renewed by hand'),
   onFragments: true,
   check: function* (cluster) {
-    for (const at of settingPlaces(cluster, 'statefulSetUpdateStrategy')) {
+    for (const at of podSettingValues(cluster, 'statefulSetUpdateStrategy')) {
       if (at.text !== 'OnDelete') continue;
       yield {
         at,

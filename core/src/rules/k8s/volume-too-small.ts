@@ -20,10 +20,11 @@ export const volumeTooSmall: Rule = {
       const store = context.tikv.find(({ id }) => set.instances.includes(id));
       const disk = store?.resources.diskBytes;
       const reserved = reservedSpace(set, cluster.version.value);
-      const isSmall = disk !== undefined && disk.value <= (parseReadableSize(reserved) ?? 0);
-      if (disk?.at === undefined || disk.origin !== 'file' || !isSmall) continue;
-      if (ignoresSize(set, store)) continue;
+      const isWithinReserve = disk !== undefined && disk.value <= (parseReadableSize(reserved) ?? 0);
+      if (disk?.at === undefined || disk.origin !== 'file' || !isWithinReserve) continue;
+      if (isSizeIrrelevant(set, store)) continue;
       const text = disk.at.block.text.slice(disk.at.from, disk.at.to);
+      // The likely mistake is `M` or `Mi` in place of `G` or `Gi`.
       const meant = text.replace(/M(i?)/, 'G$1');
       yield {
         at: disk.at,
@@ -40,19 +41,22 @@ export const volumeTooSmall: Rule = {
   },
 };
 
+/** Returns the space that TiKV keeps free, as a size such as `5GiB`: the configured value, or else the version's default. */
 function reservedSpace({ config }: PodSet, version: string): string {
   const written = asScalar(findPath(config, 'storage.reserve-space')?.value)?.text;
-  const fallback = configKey('tikv', 'storage.reserve-space')?.fallback(version);
-  return written ?? String(fallback ?? '');
+  const defaultValue = configKey('tikv', 'storage.reserve-space')?.fallback(version);
+  return written ?? String(defaultValue ?? '');
 }
 
 /**
- * Returns true if this rule does not apply. A local volume gets a whole disk or folder whatever it requests, so only
- * its limit counts. For other volumes only the request counts, because `k8s/storage-limit` reports a lower limit.
+ * Returns true if the store's disk size comes from a field that this rule ignores. The size comes from either
+ * `limits.storage` or `requests.storage`:
+ * - For a local volume only the limit counts, because the volume gets a whole disk or folder whatever it requests.
+ * - For any other volume only the request counts, because the rule `k8s/storage-limit` reports a lower limit.
  */
-function ignoresSize(set: PodSet, store: Instance | undefined): boolean {
+function isSizeIrrelevant(set: PodSet, store: Instance | undefined): boolean {
   const storageClass = podSetting(set, 'storageClassName');
   const limit = find(mapAt(set.pods, 'limits'), 'storage')?.value;
-  const isLimit = store?.resources.diskBytes?.at === asScalar(limit);
-  return isLocalClass(storageClass?.text ?? '') !== isLimit;
+  const isSizeFromLimit = store?.resources.diskBytes?.at === asScalar(limit);
+  return isLocalClass(storageClass?.text ?? '') !== isSizeFromLimit;
 }

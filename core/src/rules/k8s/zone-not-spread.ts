@@ -12,21 +12,25 @@ export const zoneNotSpread: Rule = {
   facts: ['podSpec'],
   check: function* (cluster) {
     const { locationLabels } = cluster.replication;
-    const level = locationLabels.value.find(isZoneKey);
+    const zoneLevel = locationLabels.value.find(isZoneKey);
     const [set, ...others] = podSetsOf(cluster, 'tikv');
-    // Several sets may each be pinned to a zone in ways that the manifest does not show.
-    if (level === undefined || set === undefined || others.length > 0 || set.instances.length < 2) return;
-    const { spread, apart, zones } = set.scheduling;
-    const [first] = spread;
-    if (zones !== undefined || (first === undefined && !apart)) return;
+    // Check only a cluster with a single set of TiKV Pods. Several sets may each be pinned to a zone in ways that the
+    // manifest does not show.
+    if (zoneLevel === undefined || set === undefined || others.length > 0 || set.instances.length < 2) return;
+    // `spread` lists the topology spread constraints. `apart` is true if anti-affinity or tidb-scheduler separates
+    // the Pods.
+    const { spread, apart: isKeptApart, zones } = set.scheduling;
+    const [firstConstraint] = spread;
+    // Skip Pods whose zones are named. Pods that nothing keeps apart at all are left to `k8s/no-spread`.
+    if (zones !== undefined || (firstConstraint === undefined && !isKeptApart)) return;
     if (spread.some(({ topologyKey }) => isZoneKey(topologyKey))) return;
     yield {
       at: set.countAt,
       template: tr(
         'PD has to keep copies in different zones ({level}), but nothing spreads the {count} stores over zones: all may run in one. Spread them over the same key.',
       ),
-      args: { level, count: set.instances.length },
-      related: [related(first?.at, tr('The constraint.'))],
+      args: { level: zoneLevel, count: set.instances.length },
+      related: [related(firstConstraint?.at, tr('The constraint.'))],
     };
   },
 };

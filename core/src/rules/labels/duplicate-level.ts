@@ -12,12 +12,12 @@ export const duplicateLevel: Rule = {
   title: tr('A location label is listed twice'),
   check: function* (cluster, context) {
     for (const { pair } of findSetting(cluster, context, 'pd', 'replication.location-labels')) {
-      const seen = new Map<string, (typeof items)[number]>();
+      const firstItemByName = new Map<string, (typeof items)[number]>();
       const items = asSequence(pair.value)?.items ?? [];
       for (const [index, item] of items.entries()) {
         if (item.kind !== 'scalar') continue;
-        const first = seen.get(item.text.toLowerCase());
-        if (first === undefined) seen.set(item.text.toLowerCase(), item);
+        const first = firstItemByName.get(item.text.toLowerCase());
+        if (first === undefined) firstItemByName.set(item.text.toLowerCase(), item);
         else {
           yield {
             at: item,
@@ -25,7 +25,7 @@ export const duplicateLevel: Rule = {
               '{level} is in location-labels already, and has no effect again. Remove it, or write the level that you meant.',
             ),
             args: { level: item.text },
-            fixes: withoutItem(items, index),
+            fixes: removeItemFix(items, index),
             related: [related(first, trAs('occurrence', 'The first one.'))],
           };
         }
@@ -34,11 +34,14 @@ export const duplicateLevel: Rule = {
   },
 };
 
-/** Returns a fix that removes a list item with its comma or line. There is none if that would remove a comment. */
-function withoutItem(items: readonly YamlNode[], index: number): Fix[] {
-  const [before, item] = [items[index - 1], items[index]];
-  if (before === undefined || item === undefined || before.block !== item.block) return [];
-  const at = { block: item.block, from: before.to, to: item.to };
+/**
+ * Returns a fix that removes a list item with its comma or line. No fix is returned if the removed text has a comment
+ * or a backslash escape.
+ */
+function removeItemFix(items: readonly YamlNode[], index: number): Fix[] {
+  const [previousItem, item] = [items[index - 1], items[index]];
+  if (previousItem === undefined || item === undefined || previousItem.block !== item.block) return [];
+  const at = { block: item.block, from: previousItem.to, to: item.to };
   if (/[#\\]/.test(at.block.text.slice(at.from, at.to))) return [];
   return safeFix(tr('Remove the repetition'), {}, [{ at, newText: '' }]);
 }

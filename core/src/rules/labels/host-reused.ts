@@ -1,10 +1,14 @@
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { byMachine, domainsOf, type Level, type Located } from '../locations';
-import { listed, related, relatedAll } from '../messages';
+import { byMachine, domainsOf, type Level, type LocatedStore } from '../locations';
+import { listed, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 
+/**
+ * Reports different machines that have the same labels on all levels, if the finest level names machines, as `host`
+ * does.
+ */
 export const hostReused: Rule = {
   code: 'labels/host-reused',
   severity: 'warning',
@@ -15,29 +19,38 @@ export const hostReused: Rule = {
     const finest = levels.at(-1);
     if (finest === undefined || !isMachineLevel(finest.name)) return;
     for (const role of ['tikv', 'tiflash'] as const) {
-      for (const machines of samePath(context.located(role), levels.length - 1))
-        yield* violation(finest, machines);
+      for (const machines of machinesWithSameLabels(context.locatedStores(role), levels.length - 1))
+        yield* violationFor(finest, machines);
     }
   },
 };
 
-interface Labelled {
+interface StoreLabel {
   readonly store: Instance;
   readonly label: Label;
 }
 
 /** Returns groups of different machines that have the same labels down to `level`, with one store for each machine. */
-function samePath(stores: readonly Located[], level: number): readonly (readonly Labelled[])[] {
-  const shared = domainsOf(stores, level).filter(({ stores: here }) => here.length > 1);
-  if (shared.length === 0) return [];
-  const firsts = new Set(byMachine(stores.map(({ instance }) => instance)).map(([first]) => first));
-  return shared
-    .map((domain) => domain.stores.filter(({ instance }) => firsts.has(instance)))
-    .map((here) => here.flatMap(({ instance: store, labels }) => labelled(store, labels[level])))
+function machinesWithSameLabels(
+  stores: readonly LocatedStore[],
+  level: number,
+): readonly (readonly StoreLabel[])[] {
+  const domainsWithSeveralStores = domainsOf(stores, level).filter(
+    ({ stores: domainStores }) => domainStores.length > 1,
+  );
+  if (domainsWithSeveralStores.length === 0) return [];
+  const firstStoresOfMachines = new Set(
+    byMachine(stores.map(({ instance }) => instance)).map(([first]) => first),
+  );
+  return domainsWithSeveralStores
+    .map((domain) => domain.stores.filter(({ instance }) => firstStoresOfMachines.has(instance)))
+    .map((domainStores) =>
+      domainStores.flatMap(({ instance: store, labels }) => storeLabelIfAny(store, labels[level])),
+    )
     .filter((group) => group.length > 1);
 }
 
-function labelled(store: Instance, label: Label | undefined): readonly Labelled[] {
+function storeLabelIfAny(store: Instance, label: Label | undefined): readonly StoreLabel[] {
   return label === undefined ? [] : [{ store, label }];
 }
 
@@ -48,13 +61,13 @@ const messages = {
   other: tr('{machine} has it too.'),
 };
 
-function* violation(finest: Level, machines: readonly Labelled[]): Generator<Violation> {
+function* violationFor(finest: Level, machines: readonly StoreLabel[]): Generator<Violation> {
   const [first, second, ...rest] = machines;
   if (first === undefined || second === undefined) return;
-  const address = ({ store }: Labelled) => store.host?.value ?? store.id;
+  const address = ({ store }: StoreLabel) => store.host?.value ?? store.id;
   // The label may be one shared entry in `server_configs`. Do not list that place again as a related place.
   const at = second.label.valueAt;
-  const elsewhere = [first, ...rest].filter(({ label }) => label.valueAt !== at);
+  const otherPlaces = [first, ...rest].filter(({ label }) => label.valueAt !== at);
   yield {
     at,
     template: messages.reused,
@@ -64,7 +77,7 @@ function* violation(finest: Level, machines: readonly Labelled[]): Generator<Vio
       key: finest.name,
       value: second.label.value,
     },
-    related: relatedAll(elsewhere, (each) =>
+    related: relatedForFirstFew(otherPlaces, (each) =>
       related(each.label.valueAt, messages.other, { machine: address(each) }),
     ),
   };

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { domainName, domainPlace } from '../locations';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { isolationIndex, placedByLabels } from './levels';
 
@@ -9,15 +9,15 @@ export const isolationDomains: Rule = {
   severity: 'error',
   title: tr('Fewer failure domains at the isolation level than replicas'),
   check: function* (cluster, context) {
-    const level = isolationIndex(cluster, context);
-    if (level === undefined || !placedByLabels(cluster, context)) return;
+    const levelIndex = isolationIndex(cluster, context);
+    if (levelIndex === undefined || !placedByLabels(cluster, context)) return;
     const { isolationLevel, maxReplicas } = cluster.replication;
-    const domains = context.locations.domains(level);
+    const domains = context.locations.domains(levelIndex);
     const replicas = maxReplicas.value;
     if (domains.length >= replicas || isolationLevel.at === undefined) return;
     yield {
       at: isolationLevel.at,
-      template: messages.few,
+      template: messages.tooFewDomains,
       args: {
         level: isolationLevel.value,
         count: domains.length,
@@ -26,7 +26,7 @@ export const isolationDomains: Rule = {
       },
       related: [
         related(maxReplicas.at, messages.replicas, { replicas }),
-        ...relatedAll(domains, (domain) =>
+        ...relatedForFirstFew(domains, (domain) =>
           related(domainPlace(domain), messages.domain, { domain: domainName(context.locations, domain) }),
         ),
       ],
@@ -35,7 +35,7 @@ export const isolationDomains: Rule = {
 };
 
 const messages = {
-  few: tr(
+  tooFewDomains: tr(
     'isolation-level allows one copy in each {level}, and there are only {count} for {replicas} replicas. Every Region will always lack {missing} of its copies. Add {level}s, or choose a finer level.',
   ),
   replicas: tr('{replicas} replicas.'),

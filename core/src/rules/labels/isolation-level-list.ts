@@ -14,17 +14,17 @@ export const isolationLevelList: Rule = {
   check: function* (cluster) {
     const node = resolve(cluster.replication.isolationLevelNode);
     if (node === undefined || node.kind === 'scalar') return;
-    const only = node.kind === 'sequence' ? onlyItem(node) : undefined;
+    const onlyLevel = node.kind === 'sequence' ? onlyItem(node) : undefined;
     yield {
       at: node,
       template: tr(
         'isolation-level must be the name of one location label, not a list or a map: PD does not start.',
       ),
       fixes:
-        only === undefined || !isTiUP(cluster)
+        onlyLevel === undefined || !isTiUP(cluster)
           ? []
-          : safeFix(tr('Write {level} without the list'), { level: only }, [
-              { at: node, newText: stringText(only) },
+          : safeFix(tr('Write {level} without the list'), { level: onlyLevel }, [
+              { at: node, newText: stringText(onlyLevel) },
             ]),
     };
   },

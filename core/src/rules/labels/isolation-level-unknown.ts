@@ -16,10 +16,10 @@ export const isolationLevelUnknown: Rule = {
     if (scalar === undefined || level === '' || locationLabels.value.includes(level)) return;
     const meant = nearest(level, locationLabels.value);
     const args = { level, levels: listed(locationLabels.value), meant: meant ?? '' };
-    const none = locationLabels.value.length === 0;
+    const hasNoLevels = locationLabels.value.length === 0;
     yield {
       at: scalar,
-      template: none ? messages.none : meant === undefined ? messages.unknown : messages.misspelt,
+      template: hasNoLevels ? messages.noLevels : meant === undefined ? messages.unknown : messages.misspelt,
       args,
       related: [related(locationLabels.at, messages.levels)],
       fixes: meant === undefined ? [] : safeFix(messages.rename, args, [replaceWord(scalar, level, meant)]),
@@ -28,7 +28,7 @@ export const isolationLevelUnknown: Rule = {
 };
 
 const messages = {
-  none: tr(
+  noLevels: tr(
     'isolation-level is {level}, but location-labels is not set: PD does not start. List the levels, coarse to fine, or remove isolation-level.',
   ),
   unknown: tr(

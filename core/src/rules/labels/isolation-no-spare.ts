@@ -2,6 +2,7 @@ import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
 import { isolationIndex, placedByLabels } from './levels';
 
+/** Reports an isolation level that has exactly as many failure domains as there are replicas. */
 export const isolationNoSpare: Rule = {
   code: 'labels/isolation-no-spare',
   severity: 'information',

@@ -11,10 +11,10 @@ const messages = {
   spread: tr(
     'TiKV Pods are spread over {keys}, but PD has no `replication.location-labels`: TiDB Operator labels no store, and PD may put two copies of a Region into one of these places.',
   ),
-  several: tr(
+  moreStoresThanReplicas: tr(
     'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD may put two copies of a Region on one Node or in one zone.',
   ),
-  few: tr(
+  fewStores: tr(
     'PD has no `replication.location-labels`. With {count} stores for {replicas} replicas each store holds a copy anyway. Set them now if the cluster will grow, because PD reads them from the file only at its first start.',
   ),
   constraint: tr('The spread constraint.'),
@@ -23,31 +23,33 @@ const messages = {
 
 /** Returns the violation for a TidbCluster without location labels, or undefined. */
 export function missingOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
-  const count = context.tikv.length;
-  if (cluster.replication.locationLabels.value.length > 0 || count < 2) return undefined;
+  const storeCount = context.tikv.length;
+  if (cluster.replication.locationLabels.value.length > 0 || storeCount < 2) return undefined;
+  // A setting that is present but empty is not reported as missing.
   if (findSetting(cluster, context, 'pd', 'replication.location-labels').length > 0) return undefined;
   const replicas = cluster.replication.maxReplicas.value;
   const [pd] = podSetsOf(cluster, 'pd');
   const at = pd === undefined ? sectionKey(cluster, 'pd') : configPlace(pd);
   const topic = 'labels/missing-location-labels';
   const spread = podSetsOf(cluster, 'tikv').flatMap(({ scheduling }) => scheduling.spread);
-  const [first] = spread;
-  // With no more stores than replicas, each store holds a copy, so labels do not affect placement.
-  if (first !== undefined && count > replicas) {
+  const [firstConstraint] = spread;
+  // Warn only if there are more stores than replicas. Otherwise each store holds a copy, and labels do not affect
+  // placement.
+  if (firstConstraint !== undefined && storeCount > replicas) {
     return {
       at,
       severity: 'warning',
       template: messages.spread,
       args: { keys: [...new Set(spread.map(({ topologyKey }) => topologyKey))].join(', ') },
-      related: [related(first.at, messages.constraint)],
+      related: [related(firstConstraint.at, messages.constraint)],
       topic,
     };
   }
   return {
     at,
-    severity: count > replicas ? 'warning' : 'information',
-    template: count > replicas ? messages.several : messages.few,
-    args: { count, replicas },
+    severity: storeCount > replicas ? 'warning' : 'information',
+    template: storeCount > replicas ? messages.moreStoresThanReplicas : messages.fewStores,
+    args: { count: storeCount, replicas },
     related: [related(countPlace(cluster, 'tikv'), messages.stores)],
     topic,
   };

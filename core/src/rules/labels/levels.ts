@@ -1,9 +1,9 @@
 /** Provides the queries on location levels that several rules share. */
 
-import { survivesOne } from '../../answers/judge/by-counts';
+import { survivesAnyOneDomain } from '../../answers/judge/by-counts';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { type TopLevel, topLevel } from '../locations';
+import { firstSplittingLevel, type LevelWithDomains } from '../locations';
 import { findSetting, isTiUP } from '../settings';
 
 /** Returns the index of the isolation level among the levels, or undefined if it is unset or not one of them. */
@@ -14,28 +14,31 @@ export function isolationIndex(cluster: Cluster, context: RuleContext): number |
 }
 
 /**
- * Returns true if the file determines where copies go: all stores have all levels, and DR auto-sync is off. Returns
- * false on Kubernetes, where label values come from the Nodes and are not in the manifest.
+ * Returns true if the labels in the file determine where copies go: all stores have all levels, and DR auto-sync is
+ * off. Returns false on Kubernetes, where label values come from the Nodes and are not in the manifest.
  */
 export function placedByLabels(cluster: Cluster, context: RuleContext): boolean {
   const { locations, tikv } = context;
   if (!isTiUP(cluster) || tikv.length === 0) return false;
-  return locations.levels.length > 0 && locations.complete && !hasReplicationMode(cluster, context);
+  return locations.levels.length > 0 && locations.complete && !usesDrAutoSync(cluster, context);
 }
 
-/** Returns the first level that splits the stores, if `placedByLabels` is true. */
-export function placingLevel(cluster: Cluster, context: RuleContext): TopLevel | undefined {
-  return placedByLabels(cluster, context) ? topLevel(context.locations) : undefined;
+/** Returns the coarsest level that has several failure domains. Returns undefined unless `placedByLabels` is true. */
+export function topPlacementLevel(cluster: Cluster, context: RuleContext): LevelWithDomains | undefined {
+  return placedByLabels(cluster, context) ? firstSplittingLevel(context.locations) : undefined;
 }
 
-/** Returns the `placingLevel` if every Region keeps its quorum after the loss of any one of its domains. */
-export function survivedLevel(cluster: Cluster, context: RuleContext): TopLevel | undefined {
-  const top = placingLevel(cluster, context);
-  return top && survivesOne(top.domains, cluster.replication.maxReplicas.value) ? top : undefined;
+/** Returns the `topPlacementLevel` if every Region keeps its quorum after the loss of any one of that level's domains. */
+export function survivedLevel(cluster: Cluster, context: RuleContext): LevelWithDomains | undefined {
+  const top = topPlacementLevel(cluster, context);
+  return top && survivesAnyOneDomain(top.domains, cluster.replication.maxReplicas.value) ? top : undefined;
 }
 
-/** Returns true if DR auto-sync is on. It has its own placement rules, which override `max-replicas`. */
-export function hasReplicationMode(cluster: Cluster, context: RuleContext): boolean {
+/**
+ * Returns true if DR auto-sync, the only replication mode besides `majority`, is on. It has its own placement rules,
+ * which override `max-replicas`.
+ */
+export function usesDrAutoSync(cluster: Cluster, context: RuleContext): boolean {
   return findSetting(cluster, context, 'pd', 'replication-mode.replication-mode').some(
     ({ value }) => value?.kind === 'scalar' && value.text !== 'majority',
   );

@@ -9,43 +9,51 @@ import { choiceFix } from '../messages';
 import type { Fix } from '../rule';
 
 /** The most choices that are offered. With more candidates, no fix is offered. */
-const choicesMost = 5;
+const maxChoices = 5;
 
 const title = tr('Add the labels {labels}');
 
 /**
- * Returns a fix for each existing location that agrees with the store's labels. If some of these are in the store's
- * IPv4 /24 subnet, only those are offered. A machine-level label is set to the store's address.
+ * Returns fixes that copy the missing labels from other stores, one fix for each distinct set of labels. The labels are
+ * copied only from stores that agree with this store's existing labels. If some of those stores are in this store's
+ * IPv4 /24 subnet, only they are used. A label that names the machine, such as `host`, is set to this store's address.
  */
 export function likelyLabelFixes(
   store: Instance,
-  missing: readonly Level[],
+  missingLevels: readonly Level[],
   stores: readonly Instance[],
 ): Fix[] {
   const host = store.host?.value ?? '';
-  const names = missing.map(({ name }) => name);
+  const missingKeys = missingLevels.map(({ name }) => name);
   const others = stores.filter((other) => other !== store);
-  // An empty value or a misnamed key must be corrected, instead of adding another label.
-  const isOdd = store.labels.some(
+  // No fix is offered if the store has a label with an empty value, or with a key that no other store has. That label
+  // is probably the missing one, and must be corrected instead.
+  const hasSuspectLabel = store.labels.some(
     ({ key, value }) => value === '' || others.every((other) => !labelOf(other, key)),
   );
-  if (isOdd || !/^\w[\w.-]*$/.test(host) || others.some((other) => other.host?.value === host)) return [];
-  const agreeing = others.filter((other) =>
+  const isHostValidAsLabel = /^\w[\w.-]*$/.test(host);
+  if (hasSuspectLabel || !isHostValidAsLabel || others.some((other) => other.host?.value === host)) return [];
+  const agreeingStores = others.filter((other) =>
     store.labels.every(({ key, value }) => isMachineLevel(key) || labelOf(other, key)?.value === value),
   );
   const subnet = subnetOf(store);
-  const near = agreeing.filter((other) => subnet !== undefined && subnetOf(other) === subnet);
-  const choices = new Map<string, Record<string, string>>();
-  for (const other of near.length > 0 ? near : agreeing) {
-    const labels = names.map(
+  const agreeingInSubnet = agreeingStores.filter(
+    (other) => subnet !== undefined && subnetOf(other) === subnet,
+  );
+  const labelsByText = new Map<string, Record<string, string>>();
+  for (const other of agreeingInSubnet.length > 0 ? agreeingInSubnet : agreeingStores) {
+    const labels = missingKeys.map(
       (name) => [name, isMachineLevel(name) ? host : labelOf(other, name)?.value] as const,
     );
-    const known = labels.flatMap(([name, value]) => (value ? [[name, value] as const] : []));
-    if (known.length === names.length)
-      choices.set(known.map((label) => label.join(': ')).join(', '), Object.fromEntries(known));
-    if (choices.size > choicesMost) return [];
+    const labelsWithValue = labels.flatMap(([name, value]) => (value ? [[name, value] as const] : []));
+    if (labelsWithValue.length === missingKeys.length)
+      labelsByText.set(
+        labelsWithValue.map((label) => label.join(': ')).join(', '),
+        Object.fromEntries(labelsWithValue),
+      );
+    if (labelsByText.size > maxChoices) return [];
   }
-  return [...choices].flatMap(([text, labels]) =>
+  return [...labelsByText].flatMap(([text, labels]) =>
     choiceFix(title, { labels: text }, addLabels(store, labels)),
   );
 }

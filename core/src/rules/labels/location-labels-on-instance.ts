@@ -25,15 +25,18 @@ export const locationLabelsOnInstance: Rule = {
           template: tr(
             'TiUP refuses location-labels in the config of a single PD. Move them to `server_configs.pd`.',
           ),
-          fixes: moved(cluster, context, pd, pair),
+          fixes: moveToSharedFix(cluster, context, pd, pair),
         };
       }
     }
   },
 };
 
-/** Returns a fix that moves the setting to `server_configs.pd`, if it is set only once and is a top-level key. */
-function moved(cluster: Cluster, context: RuleContext, pd: Instance, pair: Pair): Fix[] {
+/**
+ * Returns a fix that moves the setting to `server_configs.pd`. There is none if the setting occurs several times, or
+ * if it is nested and not one dotted key of the instance's `config`.
+ */
+function moveToSharedFix(cluster: Cluster, context: RuleContext, pd: Instance, pair: Pair): Fix[] {
   const config = pd.config;
   const levels = cluster.replication.locationLabels.value;
   if (config?.kind !== 'map' || !config.pairs.includes(pair) || levels.length === 0) return [];

@@ -26,42 +26,48 @@ export const locationLabelsShape: Rule = {
 };
 
 const messages = {
-  list: tr(
+  notAList: tr(
     'location-labels must be a list, coarse to fine: TiUP crashes on this, and PD does not start with it.',
   ),
-  item: tr('A location label must be a string, and {value} is none: TiUP refuses it. Put it in quotes.'),
-  itemShape: tr('A location label must be a name, not a list or a map: TiUP refuses it.'),
+  itemNotString: tr(
+    'A location label must be a string, and {value} is none: TiUP refuses it. Put it in quotes.',
+  ),
+  itemNotScalar: tr('A location label must be a name, not a list or a map: TiUP refuses it.'),
   write: tr('Write it as a list: {levels}'),
   quote: tr('Put {value} in quotes'),
 };
 
 function notAList(cluster: Cluster, node: YamlNode, tikv: readonly Instance[]): Violation {
   const scalar = asScalar(node);
-  const block = scalar?.style === 'literal' || scalar?.style === 'folded';
-  if (scalar === undefined || block || !isTiUP(cluster)) return { at: node, template: messages.list };
-  const names = namesIn(scalar.text, tikv);
-  if (!names.every(isLabelKey)) return { at: node, template: messages.list };
+  const isBlockScalar = scalar?.style === 'literal' || scalar?.style === 'folded';
+  if (scalar === undefined || isBlockScalar || !isTiUP(cluster))
+    return { at: node, template: messages.notAList };
+  const names = levelNamesIn(scalar.text, tikv);
+  if (!names.every(isLabelKey)) return { at: node, template: messages.notAList };
   const levels = `[${names.map(stringText).join(', ')}]`;
   return {
     at: scalar,
-    template: messages.list,
+    template: messages.notAList,
     fixes: safeFix(messages.write, { levels }, [{ at: scalar, newText: levels }]),
   };
 }
 
-/** Splits a string into level names, and corrects invalid ones to the stores' keys. Spaces split only without commas. */
-function namesIn(text: string, tikv: readonly Instance[]): readonly string[] {
+/**
+ * Splits a string into level names: at commas or semicolons, or at spaces if it has neither. An invalid name is
+ * replaced by the nearest label key of the stores.
+ */
+function levelNamesIn(text: string, tikv: readonly Instance[]): readonly string[] {
   const names = text.split(/[,，、;]/.test(text) ? /[,，、;]/ : /\s+/).map((name) => name.trim());
-  const carried = new Set(tikv.flatMap((store) => store.labels.map(({ key }) => key)));
+  const storeLabelKeys = new Set(tikv.flatMap((store) => store.labels.map(({ key }) => key)));
   return names
     .filter((name) => name !== '')
-    .map((name) => (isLabelKey(name) ? name : (nearest(name, [...carried]) ?? name)));
+    .map((name) => (isLabelKey(name) ? name : (nearest(name, [...storeLabelKeys]) ?? name)));
 }
 
 function* checkItems(cluster: Cluster, items: readonly YamlNode[]): Generator<Violation> {
   for (const item of items) {
     const scalar = asScalar(item);
-    if (scalar === undefined) yield { at: item, template: messages.itemShape };
+    if (scalar === undefined) yield { at: item, template: messages.itemNotScalar };
     else if (isTiUP(cluster) && !isString(scalar)) yield notAString(scalar);
   }
 }
@@ -69,5 +75,5 @@ function* checkItems(cluster: Cluster, items: readonly YamlNode[]): Generator<Vi
 function notAString(scalar: ScalarNode): Violation {
   const value = scalar.block.text.slice(scalar.from, scalar.to);
   const fix = safeFix(messages.quote, { value }, [{ at: scalar, newText: JSON.stringify(value) }]);
-  return { at: scalar, template: messages.item, args: { value }, fixes: value === '' ? [] : fix };
+  return { at: scalar, template: messages.itemNotString, args: { value }, fixes: value === '' ? [] : fix };
 }

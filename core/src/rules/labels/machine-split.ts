@@ -1,12 +1,16 @@
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
-import { setValue } from '../label-edits';
+import { setLabelValue } from '../label-edits';
 import { byMachine, type Level, labelOf } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { coarserByMachines } from './nesting';
 
+/**
+ * Reports stores on one machine whose location labels differ, so that PD takes them for different machines. The
+ * severity is lower for TiFlash, and for a trial cluster, which has all its stores on one machine.
+ */
 export const machineSplit: Rule = {
   code: 'labels/machine-split',
   severity: 'error',
@@ -15,22 +19,26 @@ export const machineSplit: Rule = {
   perPlace: ['store', 'value', 'other', 'expected', 'machine'],
   check: function* (cluster, context) {
     const tiflash = context.ofRole('tiflash');
-    const trial = !cluster.fragment && onOneMachine([...context.tikv, ...tiflash]);
+    const isTrialCluster = !cluster.fragment && onOneMachine([...context.tikv, ...tiflash]);
     for (const stores of [context.tikv, tiflash]) {
-      const lower = trial ? 'information' : stores === tiflash ? 'warning' : undefined;
-      for (const listed of byMachine(stores)) {
-        if (listed.length < 2) continue;
-        // An entry that is listed twice has a wrong address, not wrong labels. `tiup/port-conflict` reports it.
-        const group = listed.filter((store) => listed.find(({ id }) => id === store.id) === store);
-        const levels = levelsToCompare(group, context.locations.levels);
+      const lowerSeverity = isTrialCluster ? 'information' : stores === tiflash ? 'warning' : undefined;
+      for (const listedStores of byMachine(stores)) {
+        if (listedStores.length < 2) continue;
+        // Drop a store that is listed twice. It has a wrong address and not wrong labels, and `tiup/port-conflict`
+        // reports it.
+        const machineStores = listedStores.filter(
+          (store) => listedStores.find(({ id }) => id === store.id) === store,
+        );
+        const levels = levelsToCompare(machineStores, context.locations.levels);
         for (const found of checkMachine(
-          group,
+          machineStores,
           stores,
-          levels.filter((level) => !isPart(level, levels, stores)),
+          levels.filter((level) => !isWithinMachine(level, levels, stores)),
         )) {
-          // A trial cluster imitates several machines on one by different labels, so making them equal is no fix.
-          const fixes = trial ? [] : (found.fixes ?? []);
-          yield lower === undefined ? found : { ...found, severity: lower, fixes };
+          // A trial cluster imitates several machines by giving its stores different labels, so do not offer to make
+          // them equal.
+          const fixes = isTrialCluster ? [] : (found.fixes ?? []);
+          yield lowerSeverity === undefined ? found : { ...found, severity: lowerSeverity, fixes };
         }
       }
     }
@@ -38,19 +46,25 @@ export const machineSplit: Rule = {
 };
 
 function onOneMachine(stores: readonly Instance[]): boolean {
-  const placed = stores.filter(({ host }) => host !== undefined);
-  return placed.length > 0 && placed.every(({ host }) => host?.value === placed[0]?.host?.value);
+  const storesWithHost = stores.filter(({ host }) => host !== undefined);
+  return (
+    storesWithHost.length > 0 &&
+    storesWithHost.every(({ host }) => host?.value === storesWithHost[0]?.host?.value)
+  );
 }
 
-/** Returns the levels to compare. A scale-out file without its base has none, so keys named like locations are used. */
-function levelsToCompare(group: readonly Instance[], levels: readonly Level[]): readonly string[] {
+/**
+ * Returns the levels to compare. A scale-out file that is checked without its cluster's topology has no levels. The
+ * label keys with well-known location names, such as `zone`, are then used.
+ */
+function levelsToCompare(machineStores: readonly Instance[], levels: readonly Level[]): readonly string[] {
   if (levels.length > 0) return levels.map(({ name }) => name);
-  const keys = new Set(group.flatMap((store) => store.labels.map(({ key }) => key)));
+  const keys = new Set(machineStores.flatMap((store) => store.labels.map(({ key }) => key)));
   return [...keys].filter((key) => rankOf(key) !== undefined);
 }
 
 /** Returns true if the level names parts of a machine, such as NUMA nodes. `labels/order` checks its position. */
-function isPart(level: string, levels: readonly string[], stores: readonly Instance[]): boolean {
+function isWithinMachine(level: string, levels: readonly string[], stores: readonly Instance[]): boolean {
   return levels.some((other) => other !== level && coarserByMachines(other, level, stores));
 }
 
@@ -62,77 +76,92 @@ const messages = {
   set: tr('Set {labels}, as {other} has it'),
 };
 
-/** A label that differs from that of the other stores of its machine. */
-interface Split {
+/** A store's label whose value differs from the prevailing value on its machine. */
+interface Mismatch {
   readonly store: Instance;
   readonly label: Label;
+  /** A store on the same machine that has the prevailing value, in its label `expected`. */
   readonly other: Instance;
-  readonly usual: Label;
+  readonly expected: Label;
 }
 
 function checkMachine(
-  group: readonly Instance[],
+  machineStores: readonly Instance[],
   stores: readonly Instance[],
   levels: readonly string[],
 ): Violation[] {
-  const splits = levels.flatMap((key) => splitBy(group, key, stores));
-  return splits.map((split) =>
+  const mismatches = levels.flatMap((key) => mismatchesOf(machineStores, key, stores));
+  return mismatches.map((mismatch) =>
     violation(
-      split,
-      splits.filter(({ store }) => store === split.store),
+      mismatch,
+      mismatches.filter(({ store }) => store === mismatch.store),
     ),
   );
 }
 
-function splitBy(group: readonly Instance[], key: string, stores: readonly Instance[]): Split[] {
-  const labelled = group.flatMap((store) => {
+function mismatchesOf(
+  machineStores: readonly Instance[],
+  key: string,
+  stores: readonly Instance[],
+): Mismatch[] {
+  const labelled = machineStores.flatMap((store) => {
     const label = labelOf(store, key);
     return label === undefined ? [] : [{ store, label }];
   });
   if (new Set(labelled.map(({ label }) => label.value.toLowerCase())).size < 2) return [];
-  const others = stores.filter((store) => !group.includes(store));
-  const usual = usualOf(
+  const storesElsewhere = stores.filter((store) => !machineStores.includes(store));
+  const expected = prevailingLabel(
     labelled.map(({ label }) => label),
-    others.flatMap((store) => labelOf(store, key) ?? []),
+    storesElsewhere.flatMap((store) => labelOf(store, key) ?? []),
   );
-  const example = labelled.find(({ label }) => label === usual);
-  if (usual === undefined || example === undefined) return [];
+  const example = labelled.find(({ label }) => label === expected);
+  if (expected === undefined || example === undefined) return [];
   return labelled
-    .filter(({ label }) => label.value.toLowerCase() !== usual.value.toLowerCase())
-    .map((each) => ({ ...each, other: example.store, usual }));
+    .filter(({ label }) => label.value.toLowerCase() !== expected.value.toLowerCase())
+    .map((each) => ({ ...each, other: example.store, expected }));
 }
 
-/** Returns the violation. Its fix sets all differing labels, because a partial fix would leave the machine split. */
-function violation({ store, label, other, usual }: Split, all: readonly Split[]): Violation {
+/**
+ * Returns the violation for one label. Its fix sets all differing labels of the store, because PD would otherwise
+ * still see two machines.
+ */
+function violation(
+  { store, label, other, expected }: Mismatch,
+  mismatchesOfStore: readonly Mismatch[],
+): Violation {
   const args = {
     store: store.id,
     key: label.key,
     value: label.value,
     other: other.id,
-    expected: usual.value,
+    expected: expected.value,
     machine: store.host?.value ?? '',
   };
   return {
     at: label.valueAt,
     template: messages.split,
     args,
-    related: [related(usual.valueAt, messages.other, args)],
+    related: [related(expected.valueAt, messages.other, args)],
     fixes: choiceFix(
       messages.set,
-      { labels: all.map((each) => `${each.label.key}: ${each.usual.value}`).join(', '), other: other.id },
-      all.map((each) => setValue(each.label, each.usual.value)),
+      {
+        labels: mismatchesOfStore.map((each) => `${each.label.key}: ${each.expected.value}`).join(', '),
+        other: other.id,
+      },
+      mismatchesOfStore.map((each) => setLabelValue(each.label, each.expected.value)),
     ),
   };
 }
 
 /**
- * Returns a label with the machine's most common value. On a tie, it prefers the value that is rarest on other
- * machines, because the other value was probably copied from them, and then the first label.
+ * Returns a label with the machine's most common value. On a tie, the value that is rarest on other machines wins,
+ * because a common one was probably copied from there by mistake. If that ties too, the first label wins.
  */
-function usualOf(labels: readonly Label[], others: readonly Label[]): Label | undefined {
+function prevailingLabel(labels: readonly Label[], labelsElsewhere: readonly Label[]): Label | undefined {
   const count = (list: readonly Label[], value: string) =>
     list.filter((label) => label.value.toLowerCase() === value.toLowerCase()).length;
-  const weight = ({ value }: Label) => count(labels, value) - count(others, value) / (others.length + 1);
-  const most = Math.max(...labels.map(weight));
-  return labels.find((label) => weight(label) === most);
+  const weight = ({ value }: Label) =>
+    count(labels, value) - count(labelsElsewhere, value) / (labelsElsewhere.length + 1);
+  const maxWeight = Math.max(...labels.map(weight));
+  return labels.find((label) => weight(label) === maxWeight);
 }

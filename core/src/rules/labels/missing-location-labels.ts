@@ -4,7 +4,7 @@ import { rankOf } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
 import { keyPlace, setLocationLabels } from '../label-edits';
 import { labelOf } from '../locations';
-import { choiceFix, listed, related, relatedAll } from '../messages';
+import { choiceFix, listed, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP, onKubernetes, sectionKey } from '../settings';
 import { missingOnKubernetes } from './kubernetes-levels';
@@ -16,32 +16,34 @@ export const missingLocationLabels: Rule = {
   title: tr('Stores have labels, but PD has no location-labels'),
   facts: ['locationLabels'],
   check: function* (cluster, context) {
-    const found = onKubernetes(cluster) ? missingOnKubernetes(cluster, context) : undefined;
-    if (found !== undefined) yield found;
+    const kubernetesViolation = onKubernetes(cluster) ? missingOnKubernetes(cluster, context) : undefined;
+    if (kubernetesViolation !== undefined) yield kubernetesViolation;
     if (!isTiUP(cluster) || cluster.replication.locationLabels.value.length > 0) return;
     if (findSetting(cluster, context, 'pd', 'replication.location-labels').length > 0) return;
-    const labels = context.tikv.flatMap((store) => store.labels.slice(0, 1));
-    const [first, ...others] = labels;
+    const firstLabelOfEachStore = context.tikv.flatMap((store) => store.labels.slice(0, 1));
+    const [first, ...others] = firstLabelOfEachStore;
     if (first !== undefined) yield violation(cluster, context, first, others);
   },
 };
 
-const ignored = tr(
+const labelsIgnored = tr(
   'PD ignores the labels ({keys}) of {count} TiKV: `replication.location-labels` is not set.',
 );
 
 const messages = {
   suggest: tr('{ignored} Copies of a Region may stand together in one of these places. Set it to {levels}.', {
-    ignored,
+    ignored: labelsIgnored,
   }),
-  few: tr('{ignored} TiUP refuses labels that it does not list. Set it to {levels}.', { ignored }),
-  unnamed: tr(
+  suggestForFewStores: tr('{ignored} TiUP refuses labels that it does not list. Set it to {levels}.', {
+    ignored: labelsIgnored,
+  }),
+  noSuggestion: tr(
     '{ignored} TiUP refuses labels that it does not list. List those that name places, coarse to fine.',
-    { ignored },
+    { ignored: labelsIgnored },
   ),
   set: tr('Set replication.location-labels: {levels}'),
   pd: tr('No location-labels for PD.'),
-  more: tr('Ignored too.'),
+  alsoIgnored: tr('Ignored too.'),
 };
 
 function violation(
@@ -53,15 +55,15 @@ function violation(
   const keys = [...new Set(context.tikv.flatMap((store) => store.labels.map((label) => label.key)))];
   const levels = suggestedLevels(keys, context.tikv);
   // With no more stores than replicas, each store holds a copy, so labels do not affect placement.
-  const isChosen = context.tikv.length > cluster.replication.maxReplicas.value;
-  const suggestion = isChosen ? messages.suggest : messages.few;
+  const labelsAffectPlacement = context.tikv.length > cluster.replication.maxReplicas.value;
+  const suggestion = labelsAffectPlacement ? messages.suggest : messages.suggestForFewStores;
   return {
     at: keyPlace(first),
-    template: levels.length > 0 ? suggestion : messages.unnamed,
+    template: levels.length > 0 ? suggestion : messages.noSuggestion,
     args: { keys: listed(keys), count: others.length + 1, levels: `[${levels.join(', ')}]` },
     related: [
       related(sectionKey(cluster, 'pd'), messages.pd),
-      ...relatedAll(others, (label) => related(keyPlace(label), messages.more)),
+      ...relatedForFirstFew(others, (label) => related(keyPlace(label), messages.alsoIgnored)),
     ],
     fixes:
       levels.length > 0
@@ -71,14 +73,14 @@ function violation(
 }
 
 /**
- * Returns the keys that are named like locations and that more than half of the stores have, from coarse to fine.
- * Other keys, such as `disk`, are for placement rules and are not levels.
+ * Returns the keys that have a well-known location name, such as `zone`, and that more than half of the stores have,
+ * from coarse to fine. Other keys, such as `disk`, are for placement rules and are not levels.
  */
 function suggestedLevels(keys: readonly string[], stores: readonly Instance[]): string[] {
-  const places = keys.filter(
+  const locationKeys = keys.filter(
     (key) =>
       rankOf(key) !== undefined &&
       stores.filter((store) => labelOf(store, key) !== undefined).length > stores.length / 2,
   );
-  return coarseToFine(places, stores);
+  return coarseToFine(locationKeys, stores);
 }

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { keyPlace, renameKey } from '../label-edits';
+import { keyPlace, renameLabelKey } from '../label-edits';
 import type { Level } from '../locations';
 import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
@@ -14,23 +14,24 @@ export const misspeltLabel: Rule = {
   perPlace: ['instance'],
   check: function* (_, context) {
     const { levels } = context.locations;
-    // TiDB uses only the label `zone`.
-    const zone = levels.filter(({ name }) => name === 'zone');
-    for (const [role, wanted] of [
+    // TiDB uses only the label `zoneLevels`.
+    const zoneLevels = levels.filter(({ name }) => name === 'zone');
+    for (const [role, expectedLevels] of [
       ['tiflash', levels],
-      ['tidb', zone],
+      ['tidb', zoneLevels],
     ] as const) {
       for (const instance of context.ofRole(role)) {
-        for (const level of wanted) {
+        for (const level of expectedLevels) {
           const label = misspeltKey(instance, level.name, levels);
-          if (label !== undefined && label.where !== 'plan') yield misspelt(instance, label, level);
+          // Only labels in the cluster's own file are reported, and not those that the plan adds.
+          if (label !== undefined && label.where !== 'plan') yield violation(instance, label, level);
         }
       }
     }
   },
 };
 
-function misspelt(instance: Instance, label: Label, level: Level): Violation {
+function violation(instance: Instance, label: Label, level: Level): Violation {
   const args = { key: label.key, meant: level.name, instance: instance.id };
   return {
     at: keyPlace(label),
@@ -39,6 +40,6 @@ function misspelt(instance: Instance, label: Label, level: Level): Violation {
     ),
     args,
     related: [related(level.at, tr('The level.'))],
-    fixes: safeFix(tr('Rename {key} to {meant}'), args, [renameKey(label, level.name)]),
+    fixes: safeFix(tr('Rename {key} to {meant}'), args, [renameLabelKey(label, level.name)]),
   };
 }

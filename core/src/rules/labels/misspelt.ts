@@ -11,10 +11,13 @@ import { isLabelKey } from './key-pattern';
 export function misspeltKey(store: Instance, level: string, levels: readonly Level[]): Label | undefined {
   // A level name that TiKV rejects cannot be the intended spelling.
   if (!isLabelKey(level) || store.labels.some((label) => label.key === level)) return undefined;
-  const used = new Set(levels.map(({ name }) => name));
-  // With the key `zone` and the level `zoe`, the level is the typo, because only the key is a known location name.
-  const isSlip = (key: string) => rankOf(key) === undefined || rankOf(level) !== undefined;
-  return store.labels.find(({ key }) => !used.has(key) && isSlip(key) && nearest(key, [level]) !== undefined);
+  const levelNames = new Set(levels.map(({ name }) => name));
+  // A well-known location name (one that has a rank) is not a typo for an unknown one. With the key `zone` and the
+  // level `zoe`, the level is the typo.
+  const mayBeTypo = (key: string) => rankOf(key) === undefined || rankOf(level) !== undefined;
+  return store.labels.find(
+    ({ key }) => !levelNames.has(key) && mayBeTypo(key) && nearest(key, [level]) !== undefined,
+  );
 }
 
 /** Returns the levels that no store has, not even misspelt. */
@@ -31,19 +34,19 @@ export function unusedLevels({ levels, stores }: Locations): Level[] {
 
 /**
  * Returns the key that the stores use in place of a level, such as `az` for `dc`. There must be exactly one level
- * that no store has, and exactly one unlisted key that all stores have. Otherwise returns undefined.
+ * that no store has, and exactly one key that all stores have and that is not a level. Otherwise returns undefined.
  */
-export function replacementLevel(locations: Locations): string | undefined {
+export function keyInPlaceOfLevel(locations: Locations): string | undefined {
   const unused = unusedLevels(locations);
   if (unused.length !== 1) return undefined;
   const tikv = locations.stores.map(({ instance }) => instance);
   const names = new Set(locations.levels.map(({ name }) => name.toLowerCase()));
   const keys = new Set(tikv.flatMap((store) => store.labels.map(({ key }) => key)));
-  const spare = [...keys].filter(
+  const unlistedKeys = [...keys].filter(
     (key) =>
       !isTemplate(key) &&
       !names.has(key.toLowerCase()) &&
       tikv.every((store) => labelOf(store, key) !== undefined),
   );
-  return spare.length === 1 ? spare[0] : undefined;
+  return unlistedKeys.length === 1 ? unlistedKeys[0] : undefined;
 }

@@ -1,4 +1,7 @@
-/** Decides which of two label keys is coarser, from their names or from their values on the stores. */
+/**
+ * Decides which of two label keys is coarser, from their names or from their values on the stores. The parameters
+ * `coarse` and `fine` are the two keys in the order that is being tested.
+ */
 import type { Instance } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import { byMachine, labelOf } from '../locations';
@@ -12,23 +15,27 @@ export function coarserByName(coarse: string, fine: string): boolean {
 /** The relation between the values of two labels, on the stores that have both. */
 interface Nesting {
   /** True if each value of `fine` occurs with only one value of `coarse`, and `coarse` has several values. */
-  readonly inside: boolean;
+  readonly isNested: boolean;
   /** For each value of `coarse`, the number of values of `fine` that occur with it. */
-  readonly held: readonly number[];
+  readonly fineCounts: readonly number[];
 }
 
 function nestingOf(coarse: string, fine: string, stores: readonly Instance[]): Nesting {
-  const coarseOf = new Map<string, string>();
-  const finesOf = new Map<string, Set<string>>();
+  const coarseByFine = new Map<string, string>();
+  const finesByCoarse = new Map<string, Set<string>>();
   for (const store of stores) {
-    const outer = labelOf(store, coarse)?.value.toLowerCase();
-    const inner = labelOf(store, fine)?.value.toLowerCase();
-    if (outer === undefined || inner === undefined) continue;
-    if ((coarseOf.get(inner) ?? outer) !== outer) return { inside: false, held: [] };
-    coarseOf.set(inner, outer);
-    finesOf.set(outer, (finesOf.get(outer) ?? new Set()).add(inner));
+    const coarseValue = labelOf(store, coarse)?.value.toLowerCase();
+    const fineValue = labelOf(store, fine)?.value.toLowerCase();
+    if (coarseValue === undefined || fineValue === undefined) continue;
+    if ((coarseByFine.get(fineValue) ?? coarseValue) !== coarseValue)
+      return { isNested: false, fineCounts: [] };
+    coarseByFine.set(fineValue, coarseValue);
+    finesByCoarse.set(coarseValue, (finesByCoarse.get(coarseValue) ?? new Set()).add(fineValue));
   }
-  return { inside: finesOf.size > 1, held: [...finesOf.values()].map(({ size }) => size) };
+  return {
+    isNested: finesByCoarse.size > 1,
+    fineCounts: [...finesByCoarse.values()].map(({ size }) => size),
+  };
 }
 
 /**
@@ -36,8 +43,8 @@ function nestingOf(coarse: string, fine: string, stores: readonly Instance[]): N
  * or more values of `fine`. A one-to-one mapping proves nothing.
  */
 function coarserByStores(coarse: string, fine: string, stores: readonly Instance[]): boolean {
-  const { inside, held } = nestingOf(coarse, fine, stores);
-  return inside && held.every((count) => count > 1);
+  const { isNested, fineCounts } = nestingOf(coarse, fine, stores);
+  return isNested && fineCounts.every((count) => count > 1);
 }
 
 /**
@@ -45,10 +52,10 @@ function coarserByStores(coarse: string, fine: string, stores: readonly Instance
  * `coarse`. At least two machines must show this, because the labels of one may be a typo.
  */
 export function coarserByMachines(coarse: string, fine: string, stores: readonly Instance[]): boolean {
-  const shared = byMachine(stores).filter((group) => group.length > 1);
+  const sharedMachines = byMachine(stores).filter((group) => group.length > 1);
   return (
-    shared.length > 1 &&
-    shared.every((group) => valuesOf(group, coarse).size === 1 && valuesOf(group, fine).size > 1)
+    sharedMachines.length > 1 &&
+    sharedMachines.every((group) => valuesOf(group, coarse).size === 1 && valuesOf(group, fine).size > 1)
   );
 }
 
@@ -57,53 +64,58 @@ function valuesOf(stores: readonly Instance[], key: string): ReadonlySet<string 
 }
 
 /**
- * Returns true if `coarse` should be listed before `fine`. Shared machines decide first, and then names and values.
- * If names and values disagree, it returns false for both orders: racks may have the same names in several zones.
+ * Returns true if `coarse` should be listed before `fine`. The labels on machines with several stores decide first.
+ * After that, the names and the values decide. If those two disagree, neither key belongs before the other, because
+ * the values can mislead: racks may have the same names in several zones.
  */
 export function belongsBefore(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   if (coarserByMachines(coarse, fine, stores)) return true;
   if (coarserByMachines(fine, coarse, stores)) return false;
   if (coarserByName(coarse, fine)) {
-    return !isWithin(coarse, fine, stores) && !isCrossedByMore(coarse, fine, stores);
+    // Trust the names unless the values show the opposite, such as `coarse` inside `fine`.
+    return !isWithin(coarse, fine, stores) && !cutsAcross(coarse, fine, stores);
   }
   return !coarserByName(fine, coarse) && coarserByStores(coarse, fine, stores);
 }
 
 /** The usual number of copies of a Region. */
-const copies = 3;
+const typicalCopies = 3;
 
 /**
  * Returns true if `coarse` has two values and both occur in each of three or more values of `fine`, like two power
  * feeds in every rack. Whatever the names suggest, copies are then further apart with `fine` first.
  */
-function isCrossedByMore(coarse: string, fine: string, stores: readonly Instance[]): boolean {
-  const held = new Map<string, Set<string>>();
+function cutsAcross(coarse: string, fine: string, stores: readonly Instance[]): boolean {
+  const coarsesByFine = new Map<string, Set<string>>();
   for (const store of stores) {
-    const [outer, inner] = [coarse, fine].map((key) => labelOf(store, key)?.value.toLowerCase());
-    if (outer === undefined || inner === undefined) return false;
-    held.set(inner, (held.get(inner) ?? new Set()).add(outer));
+    const [coarseValue, fineValue] = [coarse, fine].map((key) => labelOf(store, key)?.value.toLowerCase());
+    if (coarseValue === undefined || fineValue === undefined) return false;
+    coarsesByFine.set(fineValue, (coarsesByFine.get(fineValue) ?? new Set()).add(coarseValue));
   }
   const count = valuesOf(stores, coarse).size;
   return (
     count > 1 &&
-    count < copies &&
-    held.size >= copies &&
-    [...held.values()].every(({ size }) => size === count)
+    count < typicalCopies &&
+    coarsesByFine.size >= typicalCopies &&
+    [...coarsesByFine.values()].every(({ size }) => size === count)
   );
 }
 
-/** Returns true if each value of `fine` has one value of `coarse`, and some value of `coarse` has several of `fine`. */
-function isWithin(fine: string, coarse: string, stores: readonly Instance[]): boolean {
-  const { inside, held } = nestingOf(coarse, fine, stores);
-  return inside && held.some((count) => count > 1);
+/**
+ * Returns true if each value of `inner` occurs with one value of `outer`, and some value of `outer` has several of
+ * `inner`.
+ */
+function isWithin(inner: string, outer: string, stores: readonly Instance[]): boolean {
+  const { isNested, fineCounts } = nestingOf(outer, inner, stores);
+  return isNested && fineCounts.some((count) => count > 1);
 }
 
 /** Sorts the keys from coarse to fine. Keys without a known order keep their positions. */
 export function coarseToFine(keys: readonly string[], stores: readonly Instance[]): string[] {
   const ordered: string[] = [];
   for (const key of keys) {
-    const before = ordered.findIndex((placed) => belongsBefore(key, placed, stores));
-    ordered.splice(before < 0 ? ordered.length : before, 0, key);
+    const insertIndex = ordered.findIndex((placed) => belongsBefore(key, placed, stores));
+    ordered.splice(insertIndex < 0 ? ordered.length : insertIndex, 0, key);
   }
   return ordered;
 }

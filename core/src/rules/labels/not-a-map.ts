@@ -7,11 +7,12 @@ import { resolve } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/formats/keys';
 import { textLabels } from '../../input/formats/tiup/text-labels';
-import { related, relatedAll, safeFix } from '../messages';
+import { related, relatedForFirstFew, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { configMaps, isTiUP } from '../settings';
 
-const settings: readonly (readonly [Role, string])[] = [
+/** The key that holds the labels of each role. */
+const labelKeysByRole: readonly (readonly [Role, string])[] = [
   ['tikv', 'server.labels'],
   ['tidb', 'labels'],
 ];
@@ -23,34 +24,37 @@ export const labelsNotAMap: Rule = {
   title: tr('Labels written as one text'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    for (const [role, key] of settings) {
-      const texts = concat(eachMap(configMaps(cluster, context, role), key, (map) => textsIn(map, key)));
-      const [first, ...others] = texts;
+    for (const [role, key] of labelKeysByRole) {
+      const nonMapValues = concat(
+        cachedForEachMap(configMaps(cluster, context, role), key, (map) => nonMapValuesIn(map, key)),
+      );
+      const [first, ...others] = nonMapValues;
       if (first === undefined) continue;
-      const edits = texts.flatMap((at) => {
-        const newText = mapOf(at);
+      const edits = nonMapValues.flatMap((at) => {
+        const newText = asYamlMap(at);
         return newText === undefined ? [] : { at, newText };
       });
-      const [meant] = edits;
+      const [firstEdit] = edits;
       yield {
         at: first,
-        template: meant === undefined ? messages.text : messages.meant,
+        template: firstEdit === undefined ? messages.withoutSuggestion : messages.withSuggestion,
         args: {
           key,
-          meant: meant?.newText ?? '',
-          kind: message(first.kind === 'sequence' ? messages.list : messages.plain),
+          meant: firstEdit?.newText ?? '',
+          kind: message(first.kind === 'sequence' ? messages.kindList : messages.kindText),
         },
-        related: relatedAll(others, (at) => related(at, messages.more)),
-        fixes: edits.length < texts.length ? [] : safeFix(messages.write, { count: edits.length }, edits),
+        related: relatedForFirstFew(others, (at) => related(at, messages.more)),
+        fixes:
+          edits.length < nonMapValues.length ? [] : safeFix(messages.write, { count: edits.length }, edits),
       };
     }
   },
 };
 
-const eachMap = rememberedEach<MapNode, readonly YamlNode[]>();
+const cachedForEachMap = rememberedEach<MapNode, readonly YamlNode[]>();
 
 /** Returns the values of a key that are a string or a list instead of a map. */
-function textsIn(map: MapNode, path: string): YamlNode[] {
+function nonMapValuesIn(map: MapNode, path: string): YamlNode[] {
   return configEntries(map).flatMap(({ key, pair }): YamlNode[] => {
     const found = key === path ? resolve(pair.value) : undefined;
     if (found?.kind === 'sequence') return [found];
@@ -59,17 +63,21 @@ function textsIn(map: MapNode, path: string): YamlNode[] {
 }
 
 /** Converts `zone=z1,host=h1` to `{ zone: z1, host: h1 }`. Returns undefined for a text of another form. */
-function mapOf(text: YamlNode): string | undefined {
+function asYamlMap(text: YamlNode): string | undefined {
   const labels = textLabels(text);
   if (labels === undefined) return undefined;
   return flowText(Object.fromEntries(labels.map(({ key, value }) => [key, value])));
 }
 
 const messages = {
-  text: tr('{key} must be a map of keys and values, and this is {kind}: the server does not start with it.'),
-  meant: tr('{key} must be a map, and this is {kind}: the server does not start with it. Write {meant}.'),
-  plain: tr('text'),
-  list: tr('a list'),
+  withoutSuggestion: tr(
+    '{key} must be a map of keys and values, and this is {kind}: the server does not start with it.',
+  ),
+  withSuggestion: tr(
+    '{key} must be a map, and this is {kind}: the server does not start with it. Write {meant}.',
+  ),
+  kindText: tr('text'),
+  kindList: tr('a list'),
   more: tr('No map either.'),
   write: tr('Write the labels as maps ({count})'),
 };

@@ -5,6 +5,7 @@ import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { belongsBefore, coarserByMachines, coarserByName, coarseToFine, isOrdered } from './nesting';
 
+/** Reports the first location label that is listed before a coarser one, such as `host` before `zone`. */
 export const order: Rule = {
   code: 'labels/order',
   severity: 'warning',
@@ -37,26 +38,30 @@ const messages = {
 
 function violation(cluster: Cluster, tikv: readonly Instance[], fine: Level, coarse: Level): Violation {
   const { locationLabels, locationLabelPlaces } = cluster.replication;
-  const wanted = coarseToFine(locationLabels.value, tikv);
-  const args = { fine: fine.name, coarse: coarse.name, levels: `[${wanted.join(', ')}]` };
-  const edits = wanted.flatMap((name, index) => {
+  const sortedLevels = coarseToFine(locationLabels.value, tikv);
+  const args = { fine: fine.name, coarse: coarse.name, levels: `[${sortedLevels.join(', ')}]` };
+  // Each position in the list gets the source text of the level that belongs there.
+  const edits = sortedLevels.flatMap((name, index) => {
     const at = locationLabelPlaces[index];
     const source = locationLabelPlaces[locationLabels.value.indexOf(name)];
     if (at === undefined || source === undefined || at === source) return [];
     return [{ at, newText: source.block.text.slice(source.from, source.to) }];
   });
-  const fixable = isOrdered(wanted, tikv) && new Set(locationLabelPlaces).size === wanted.length;
+  // The fix needs an order without contradictions, and a separate place in the file for each level.
+  const isFixable =
+    isOrdered(sortedLevels, tikv) && new Set(locationLabelPlaces).size === sortedLevels.length;
   return {
     at: fine.at,
-    template: wordsFor(coarse.name, fine.name, tikv),
+    template: messageFor(coarse.name, fine.name, tikv),
     args,
     related: [related(coarse.at, messages.coarse, args)],
-    fixes: fixable ? choiceFix(messages.reorder, args, edits) : [],
+    fixes: isFixable ? choiceFix(messages.reorder, args, edits) : [],
     topic: 'labels/order',
   };
 }
 
-function wordsFor(coarse: string, fine: string, tikv: readonly Instance[]) {
+/** Returns the message that names the evidence for the order: shared machines, well-known names, or the stores' values. */
+function messageFor(coarse: string, fine: string, tikv: readonly Instance[]) {
   if (coarserByMachines(coarse, fine, tikv)) return messages.machines;
   return coarserByName(coarse, fine) ? messages.names : messages.stores;
 }

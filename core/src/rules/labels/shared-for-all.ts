@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { keyPlace } from '../label-edits';
-import type { Located } from '../locations';
+import type { LocatedStore } from '../locations';
 import { listed, related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
@@ -15,7 +15,7 @@ export const sharedForAll: Rule = {
     const { levels, stores } = context.locations;
     const finest = levels.at(-1);
     // If the finest level names machines, `labels/host-reused` reports the shared value.
-    if (finest === undefined || isMachineLevel(finest.name) || machines(stores) < 2) return;
+    if (finest === undefined || isMachineLevel(finest.name) || machineCount(stores) < 2) return;
     const labels = stores.flatMap((located) => located.labels.filter((label) => label !== undefined));
     const [first] = labels;
     if (first === undefined || labels.some(({ where }) => where !== 'server-configs')) return;
@@ -33,6 +33,6 @@ export const sharedForAll: Rule = {
   },
 };
 
-function machines(stores: readonly Located[]): number {
+function machineCount(stores: readonly LocatedStore[]): number {
   return new Set(stores.map(({ instance }) => instance.host?.value)).size;
 }

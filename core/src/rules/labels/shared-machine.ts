@@ -5,10 +5,11 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
 import { addLabels, appendLevel, setLocationLabels } from '../label-edits';
 import { byMachine, type Domain, labelOf } from '../locations';
-import { choiceFix, related, relatedAll } from '../messages';
+import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP } from '../settings';
 
+/** Reports stores that share a machine without a label that tells PD so. PD may then put two copies of a Region there. */
 export const sharedMachine: Rule = {
   code: 'labels/shared-machine',
   severity: 'error',
@@ -17,9 +18,13 @@ export const sharedMachine: Rule = {
   facts: ['locationLabels', 'storeLabels'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    const labelled = context.tikv.some((tikv) => tikv.labels.length > 0);
-    const judge = cluster.fragment ? inFragment : labelled ? withoutMachineLevel : withoutLabels;
-    const found = judge(cluster, context);
+    const hasLabels = context.tikv.some((tikv) => tikv.labels.length > 0);
+    const checkCluster = cluster.fragment
+      ? checkFragment
+      : hasLabels
+        ? checkWithoutMachineLevel
+        : checkWithoutLabels;
+    const found = checkCluster(cluster, context);
     if (found !== undefined) yield found;
   },
 };
@@ -27,64 +32,79 @@ export const sharedMachine: Rule = {
 const newLevel = 'host';
 
 const messages = {
-  label: tr('Label every TiKV with its address as host, and tell PD'),
-  none: tr(
+  addHostLabels: tr('Label every TiKV with its address as host, and tell PD'),
+  noLabels: tr(
     '{count} TiKV share a machine with another one, and no label says so: PD may put two copies of a Region on one machine. Add `host` labels and `replication.location-labels`.',
   ),
-  coarse: tr(
+  tooFewDomains: tr(
     '{count} TiKV share a machine with another one, and the location labels end at {level}: with {replicas} copies and {domains} of these PD may put two copies on one machine. Add a `host` level.',
   ),
-  later: tr(
+  afterDomainLoss: tr(
     '{count} TiKV share a machine with another one, and the location labels end at {level}: once a {level} is lost, PD may rebuild two copies of a Region on one machine. Add a `host` level.',
   ),
   other: tr('{store} on the same machine.'),
   shared: tr('{store} shares a machine too.'),
 };
 
-/** Checks a scale-out file without its base: reports stores that share a machine if one of them has no labels. */
-function inFragment(cluster: Cluster, context: RuleContext): Violation | undefined {
+/**
+ * Checks a scale-out file without its cluster's topology: reports stores that share a machine if one of them has no
+ * labels.
+ */
+function checkFragment(cluster: Cluster, context: RuleContext): Violation | undefined {
   if (cluster.replication.locationLabels.value.length > 0) return undefined;
-  const groups = sharing(context.tikv).filter((group) => group.some(({ labels }) => labels.length === 0));
-  return violation(groups, messages.none, {});
+  const groups = storesOfSharedMachines(context.tikv).filter((group) =>
+    group.some(({ labels }) => labels.length === 0),
+  );
+  return violation(groups, messages.noLabels, {});
 }
 
-/** Checks a cluster without store labels. If `location-labels` is set, `labels/unlabelled-stores` reports it instead. */
-function withoutLabels(cluster: Cluster, context: RuleContext): Violation | undefined {
+/**
+ * Checks a cluster without store labels. If `location-labels` is set, it reports nothing, because the rule
+ * `labels/unlabelled-stores` covers that case.
+ */
+function checkWithoutLabels(cluster: Cluster, context: RuleContext): Violation | undefined {
   if (cluster.replication.locationLabels.value.length > 0) return undefined;
-  const found = violation(sharing(context.tikv), messages.none, {});
-  const edits = [...hostLabels(context.tikv), ...setLocationLabels(cluster, [newLevel])];
-  return found === undefined ? undefined : { ...found, fixes: choiceFix(messages.label, {}, edits) };
+  const found = violation(storesOfSharedMachines(context.tikv), messages.noLabels, {});
+  const edits = [...hostLabelEdits(context.tikv), ...setLocationLabels(cluster, [newLevel])];
+  return found === undefined ? undefined : { ...found, fixes: choiceFix(messages.addHostLabels, {}, edits) };
 }
 
 /** Checks a cluster without a machine level, in which PD cannot tell machines apart within the finest domain. */
-function withoutMachineLevel(cluster: Cluster, context: RuleContext): Violation | undefined {
+function checkWithoutMachineLevel(cluster: Cluster, context: RuleContext): Violation | undefined {
   const { levels, complete, domains } = context.locations;
   const finest = levels.at(-1);
   if (finest === undefined || !complete) return undefined;
-  // With a machine level, `labels/host-reused` reports machines that share a value.
+  // Skip a cluster that has a machine level. There, the rule `labels/host-reused` reports machines that share a
+  // value.
   if (levels.some(({ name }) => isMachineLevel(name))) return undefined;
-  const groups = domains(levels.length - 1);
+  const finestDomains = domains(levels.length - 1);
   const replicas = cluster.replication.maxReplicas.value;
-  const enough = groups.length >= replicas;
-  if (enough && cluster.replication.isolationLevel.value !== '') return undefined;
-  const shared = groups
-    .filter(isMixed)
-    .flatMap(({ stores }) => sharing(stores.map(({ instance }) => instance)));
-  const args = { level: finest.name, replicas, domains: groups.length };
-  const found = violation(shared, enough ? messages.later : messages.coarse, args);
+  const hasEnoughDomains = finestDomains.length >= replicas;
+  // With enough domains, PD puts two copies in one domain only after another domain is lost. An isolation level
+  // forbids even that, so there is nothing to report.
+  if (hasEnoughDomains && cluster.replication.isolationLevel.value !== '') return undefined;
+  const sharedMachines = finestDomains
+    .filter(mixesSharedAndOtherMachines)
+    .flatMap(({ stores }) => storesOfSharedMachines(stores.map(({ instance }) => instance)));
+  const args = { level: finest.name, replicas, domains: finestDomains.length };
+  const found = violation(
+    sharedMachines,
+    hasEnoughDomains ? messages.afterDomainLoss : messages.tooFewDomains,
+    args,
+  );
   if (found === undefined) return undefined;
-  const list = findSetting(cluster, context, 'pd', 'replication.location-labels');
-  const levelEdits = list.length === 1 ? appendLevel(list[0]?.value, newLevel) : [];
-  const edits = [...hostLabels(context.tikv), ...levelEdits];
-  const fixes = levelEdits.length === 0 ? [] : choiceFix(messages.label, {}, edits);
-  return enough ? { ...found, fixes, severity: 'warning' } : { ...found, fixes };
+  const levelSettings = findSetting(cluster, context, 'pd', 'replication.location-labels');
+  const levelEdits = levelSettings.length === 1 ? appendLevel(levelSettings[0]?.value, newLevel) : [];
+  const edits = [...hostLabelEdits(context.tikv), ...levelEdits];
+  const fixes = levelEdits.length === 0 ? [] : choiceFix(messages.addHostLabels, {}, edits);
+  return hasEnoughDomains ? { ...found, fixes, severity: 'warning' } : { ...found, fixes };
 }
 
 /**
  * Returns edits that add a `host` label to each store that lacks one. The value is the address, which is unique and
  * familiar. Characters that TiKV rejects, such as colons, are replaced.
  */
-function hostLabels(stores: readonly Instance[]): Edit[] {
+function hostLabelEdits(stores: readonly Instance[]): Edit[] {
   return stores.flatMap((store) => {
     if (labelOf(store, newLevel) !== undefined) return [];
     const value = (store.host?.value ?? '').replace(/[^-\w./]/g, '-');
@@ -93,17 +113,21 @@ function hostLabels(stores: readonly Instance[]): Edit[] {
 }
 
 /** Returns true if the domain has several machines, and one of them has several stores. */
-function isMixed({ stores }: Domain): boolean {
+function mixesSharedAndOtherMachines({ stores }: Domain): boolean {
   if (stores.length < 3) return false;
   const machines = new Set(stores.map(({ instance }) => instance.host?.value));
   return machines.size > 1 && machines.size < stores.length;
 }
 
 /** Returns the stores of each machine that has more than one. */
-function sharing(stores: readonly Instance[]): readonly (readonly Instance[])[] {
+function storesOfSharedMachines(stores: readonly Instance[]): readonly (readonly Instance[])[] {
   return byMachine(stores).filter((group) => group.length > 1);
 }
 
+/**
+ * Returns one violation for all stores in `groups`, placed at the second store. Undefined if there are fewer than
+ * two.
+ */
 function violation(
   groups: readonly (readonly Instance[])[],
   template: Violation['template'],
@@ -117,7 +141,7 @@ function violation(
     args: { ...args, count: rest.length + 2 },
     related: [
       related(first.head, messages.other, { store: first.id }),
-      ...relatedAll(rest, ({ head, id }) => related(head, messages.shared, { store: id })),
+      ...relatedForFirstFew(rest, ({ head, id }) => related(head, messages.shared, { store: id })),
     ],
   };
 }

@@ -9,7 +9,7 @@ const messages = {
   differ: tr(
     'PD refuses {store}: strictly-match-label is on, and its labels differ from location-labels in {keys}. Give it exactly the location labels.',
   ),
-  own: tr(
+  automaticLabels: tr(
     'PD refuses {store}: its labels differ from location-labels in {keys}, and this version also counts those that TiFlash gives itself. Switch strictly-match-label off.',
   ),
 };
@@ -26,13 +26,15 @@ export const strictMatch: Rule = {
     for (const instance of cluster.instances) {
       const { role, id, labels, head } = instance;
       if (role !== 'tikv' && role !== 'tiflash') continue;
-      const keys = refusedLabelKeys(instance, labels, locationLabels.value, cluster.version.value);
-      if (keys.length === 0) continue;
-      const isOwn = role === 'tiflash' && keys.some((key) => key === engineKey || key === engineRoleKey);
+      const refusedKeys = refusedLabelKeys(instance, labels, locationLabels.value, cluster.version.value);
+      if (refusedKeys.length === 0) continue;
+      // TiFlash gives itself the engine labels, so the user cannot remove them.
+      const hasAutomaticLabel =
+        role === 'tiflash' && refusedKeys.some((key) => key === engineKey || key === engineRoleKey);
       yield {
         at: head,
-        template: isOwn ? messages.own : messages.differ,
-        args: { store: id, keys: listed(keys) },
+        template: hasAutomaticLabel ? messages.automaticLabels : messages.differ,
+        args: { store: id, keys: listed(refusedKeys) },
         related: [related(strictlyMatchLabel.at, tr('It is switched on here.'))],
       };
     }

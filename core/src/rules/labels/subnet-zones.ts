@@ -1,4 +1,7 @@
-/** Writes the zones that the subnets suggest into the plan. The rule's fix and the report's chip share these edits. */
+/**
+ * Builds the edits that write guessed locations into the plan: a machine without labels is assumed to be where the
+ * stores of its subnet are. The fix of `labels/zone-unknown` and a chip in the report share these edits.
+ */
 
 import { rememberedGroups } from '../../base/collections/remembered-groups';
 import type { Edit } from '../../base/findings/finding';
@@ -16,36 +19,43 @@ import type { Fix } from '../rule';
 const title = tr('Take the zones from the stores in the same subnet');
 
 const tikvBySubnet = rememberedGroups(subnetOf);
-const neededBySubnet = rememberedGroups(subnetOf);
+const unlocatedBySubnet = rememberedGroups(subnetOf);
 
-/** Returns the fix if it gives one of the `needed` instances a value for `level`. The edits are computed on demand. */
+/**
+ * Returns the fix if the guess gives at least one of the `unlocated` instances a value for `level`. The edits are
+ * computed on demand.
+ */
 export function subnetFix(
   cluster: Cluster,
   context: RuleContext,
   level: string,
-  needed: readonly Instance[],
+  unlocated: readonly Instance[],
 ): Fix[] {
-  const stores = tikvBySubnet(context.tikv);
+  const storesBySubnet = tikvBySubnet(context.tikv);
   const levels = cluster.replication.locationLabels.value;
-  const isPlaced = neededBySubnet(needed).all.some(([one]) =>
-    sharedLocation(stores.get(subnetOf(one) ?? '') ?? [], context.tikv.length, levels, (store) =>
-      context.standing(store),
+  const locatesAnyInstance = unlocatedBySubnet(unlocated).all.some(([instance]) =>
+    sharedLocation(storesBySubnet.get(subnetOf(instance) ?? '') ?? [], context.tikv.length, levels, (store) =>
+      context.locationOf(store),
     ).has(level),
   );
-  return isPlaced ? [deferredFix(title, () => subnetEdits(cluster, context.plan))] : [];
+  return locatesAnyInstance ? [deferredFix(title, () => subnetEdits(cluster, context.plan))] : [];
 }
 
-/** Returns the plan's edits for the machines of all roles. The edits create the plan if there is none. */
+/**
+ * Returns edits that set the guessed labels under `hosts` in the plan, for all roles. They create the plan if there
+ * is none.
+ */
 export function subnetEdits(cluster: Cluster, plan: Plan | undefined): readonly Edit[] {
   const hosts = mapAt(plan?.root, 'hosts');
   const guesses = [...locationsBySubnet(cluster)].map(
     ([host, labels]) => [host, Object.fromEntries(labels)] as const,
   );
   if (hosts === undefined || hosts.pairs.length === 0) {
-    const all = Object.fromEntries(guesses.map(([host, labels]) => [host, { labels }]));
-    return setPlanKey(cluster.path, plan, 'hosts', all);
+    const newHosts = Object.fromEntries(guesses.map(([host, labels]) => [host, { labels }]));
+    return setPlanKey(cluster.path, plan, 'hosts', newHosts);
   }
-  // Edit existing hosts first, because the last host's new labels and the new hosts are inserted at the same offset.
+  // Put the hosts that the plan already has first. The new labels of the plan's last host are inserted at the same
+  // offset as the new hosts, and must come before them.
   guesses.sort(([a], [b]) => Number(!find(hosts, a)) - Number(!find(hosts, b)));
   return guesses.flatMap(([host, labels]) =>
     mapAt(hosts, host, 'labels')?.pairs.length

@@ -5,12 +5,12 @@ import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
-import { keyPlace, renameKey } from '../label-edits';
+import { keyPlace, renameLabelKey } from '../label-edits';
 import { type Level, type Locations, labelOf } from '../locations';
-import { choiceFix, listed, related, relatedAll, safeFix } from '../messages';
+import { choiceFix, listed, related, relatedForFirstFew, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isLabelKey } from './key-pattern';
-import { misspeltKey, replacementLevel } from './misspelt';
+import { keyInPlaceOfLevel, misspeltKey } from './misspelt';
 
 export const unknownKey: Rule = {
   code: 'labels/unknown-key',
@@ -21,33 +21,39 @@ export const unknownKey: Rule = {
     const { locations, tikv } = context;
     if (locations.levels.length === 0) return;
     for (const labels of unknownByKey(tikv, locations)) {
+      // A `tiup-meta` file is TiUP's record of a deployed cluster.
       yield violation(labels, locations.levels, cluster.kind === 'tiup-meta');
     }
   },
 };
 
-interface Owned {
+interface StoreLabel {
   readonly store: Instance;
   readonly label: Label;
 }
 
-/** Groups the labels that are not levels by key. Unlike PD, TiUP is case-sensitive, so a different case counts too. */
-function unknownByKey(stores: readonly Instance[], locations: Locations): readonly Group<Owned>[] {
-  const names = new Set(locations.levels.map((level) => level.name));
-  const byKey = new Map<string, [Owned, ...Owned[]]>();
-  const hasOther = ({ labels }: Instance) => labels.some(({ key }) => !names.has(key));
-  if (!eachStore(stores, JSON.stringify([...names]), hasOther).includes(true)) return [];
+/**
+ * Returns the labels whose key is not a level, grouped by key. A key that differs from a level only in case is
+ * included, because TiUP, unlike PD, is case-sensitive.
+ */
+function unknownByKey(stores: readonly Instance[], locations: Locations): readonly Group<StoreLabel>[] {
+  const levelNames = new Set(locations.levels.map((level) => level.name));
+  const byKey = new Map<string, [StoreLabel, ...StoreLabel[]]>();
+  const hasUnknownKey = ({ labels }: Instance) => labels.some(({ key }) => !levelNames.has(key));
+  // Return early in the common case that no store has such a label. The result for each store is cached.
+  if (!cachedForEachStore(stores, JSON.stringify([...levelNames]), hasUnknownKey).includes(true)) return [];
   for (const store of stores) {
     for (const label of store.labels) {
-      if (names.has(label.key) || label.where !== 'config' || !isLabelKey(label.key)) continue;
-      if (replacementLevel(locations) === label.key) continue;
+      if (levelNames.has(label.key) || label.where !== 'config' || !isLabelKey(label.key)) continue;
+      // Skip a key that all stores use in place of a level, because `labels/unused-level` reports it.
+      if (keyInPlaceOfLevel(locations) === label.key) continue;
       append(byKey, label.key, { store, label });
     }
   }
   return [...byKey.values()];
 }
 
-const eachStore = rememberedEach<Instance, boolean>();
+const cachedForEachStore = rememberedEach<Instance, boolean>();
 
 const messages = {
   unknown: tr(
@@ -56,16 +62,17 @@ const messages = {
   misspelt: tr(
     'Label {key} is not among the location-labels ({levels}), and {store} has no {meant}. Did you mean {meant}?',
   ),
-  more: tr('{store} has it too.'),
+  alsoOnStore: tr('{store} has it too.'),
   levels: tr('The location labels.'),
   rename: tr('Rename {key} to {meant}'),
 };
 
-function violation(owned: Group<Owned>, levels: readonly Level[], isDeployed: boolean): Violation {
-  const [first, ...others] = owned;
+function violation(storeLabels: Group<StoreLabel>, levels: readonly Level[], isDeployed: boolean): Violation {
+  const [first, ...others] = storeLabels;
   const { key } = first.label;
+  // `meant` is the level of which the key is a misspelling, on every store that has the key.
   const meant = levels.find(({ name }) =>
-    owned.every(({ store }) => misspeltKey(store, name, levels)?.key === key),
+    storeLabels.every(({ store }) => misspeltKey(store, name, levels)?.key === key),
   );
   return {
     at: keyPlace(first.label),
@@ -79,31 +86,33 @@ function violation(owned: Group<Owned>, levels: readonly Level[], isDeployed: bo
     },
     related: [
       related(levels[0]?.at, messages.levels),
-      ...relatedAll(others, ({ label, store }) =>
-        related(keyPlace(label), messages.more, { store: store.id }),
+      ...relatedForFirstFew(others, ({ label, store }) =>
+        related(keyPlace(label), messages.alsoOnStore, { store: store.id }),
       ),
     ],
-    fixes: meant === undefined ? synonymFixes(owned, levels) : renameKeys(owned, meant.name, safeFix),
+    fixes:
+      meant === undefined ? synonymFixes(storeLabels, levels) : renameKeys(storeLabels, meant.name, safeFix),
   };
 }
 
 /**
- * Returns fixes that rename a key to a missing level of the same rank, such as `az` to `zone`. They are not safe
- * fixes, because the values may mean something else.
+ * Returns fixes that rename a key to a level that means the same and that the stores lack, such as `az` to `zone`.
+ * Two names mean the same if they have the same `rankOf`. The fixes are not marked as safe, because the label's
+ * values may mean something else.
  */
-function synonymFixes(owned: readonly Owned[], levels: readonly Level[]): Fix[] {
-  // With a second unknown key, it is unclear which key corresponds to which level.
-  const isOnly = ({ store, label }: Owned) =>
+function synonymFixes(storeLabels: readonly StoreLabel[], levels: readonly Level[]): Fix[] {
+  // Offer no fix if a store has a second unknown key, because it is then unclear which key stands for which level.
+  const isOnlyUnknownKey = ({ store, label }: StoreLabel) =>
     store.labels.every(({ key }) => key === label.key || levels.some(({ name }) => name === key));
-  if (!owned.every(isOnly)) return [];
-  const fits = ({ store, label }: Owned, name: string) =>
+  if (!storeLabels.every(isOnlyUnknownKey)) return [];
+  const isMissingSynonym = ({ store, label }: StoreLabel, name: string) =>
     rankOf(name) !== undefined && rankOf(name) === rankOf(label.key) && labelOf(store, name) === undefined;
   return levels
-    .filter(({ name }) => owned.every((each) => fits(each, name)))
-    .flatMap(({ name }) => renameKeys(owned, name, choiceFix));
+    .filter(({ name }) => storeLabels.every((each) => isMissingSynonym(each, name)))
+    .flatMap(({ name }) => renameKeys(storeLabels, name, choiceFix));
 }
 
-function renameKeys(owned: readonly Owned[], meant: string, make: typeof safeFix): Fix[] {
-  const edits = owned.map(({ label }) => renameKey(label, meant));
-  return make(messages.rename, { key: owned[0]?.label.key ?? '', meant }, edits);
+function renameKeys(storeLabels: readonly StoreLabel[], meant: string, makeFix: typeof safeFix): Fix[] {
+  const edits = storeLabels.map(({ label }) => renameLabelKey(label, meant));
+  return makeFix(messages.rename, { key: storeLabels[0]?.label.key ?? '', meant }, edits);
 }

@@ -2,9 +2,7 @@ import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
 import { onKubernetes } from '../settings';
 
-/**
- * Labels that Kubernetes or the cloud puts on every Node, and the short names that TiDB Operator translates.
- */
+/** The labels that Kubernetes or the cloud puts on every Node, and the short names that TiDB Operator translates. */
 const knownNodeLabels = new Set([
   'region',
   'zone',

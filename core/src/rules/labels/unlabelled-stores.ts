@@ -16,30 +16,35 @@ export const unlabelledStores: Rule = {
     if (!isTiUP(cluster) || level === undefined || context.tikv.length === 0) return;
     if (context.tikv.some((store) => store.labels.length > 0)) return;
     // `labels/not-a-map` reports labels that are written as a string.
-    if (findSetting(cluster, context, 'tikv', 'server.labels').some(({ value }) => isText(value))) return;
-    const isolated = cluster.replication.isolationLevel.value !== '';
+    if (findSetting(cluster, context, 'tikv', 'server.labels').some(({ value }) => isNonEmptyScalar(value)))
+      return;
+    const hasIsolationLevel = cluster.replication.isolationLevel.value !== '';
     const machines = new Set(context.tikv.map((store) => store.host?.value));
-    const refused = isolated || machines.size < context.tikv.length;
+    // It is an error with an isolation level, because PD then adds no copy, and also if stores share a machine.
+    const isError = hasIsolationLevel || machines.size < context.tikv.length;
     yield {
-      severity: refused ? 'error' : 'warning',
+      severity: isError ? 'error' : 'warning',
       at: level.at,
       args: { count: context.tikv.length },
-      ...(isWritten(cluster)
-        ? { template: messages.notYet }
+      ...(hasLabelsInFile(cluster)
+        ? { template: messages.notReloaded }
         : {
-            template: isolated ? messages.isolated : messages.unlabelled,
+            template: hasIsolationLevel ? messages.withIsolationLevel : messages.unlabelled,
             related: [related(sectionKey(cluster, 'tikv'), messages.stores)],
           }),
     };
   },
 };
 
-/** Returns true if the file has store labels, although the dump shows none. */
-function isWritten({ running }: Cluster): boolean {
+/**
+ * Returns true if a dump is in use and the file itself gives TiKV labels. The dump shows none, so PD does not know
+ * them yet.
+ */
+function hasLabelsInFile({ running }: Cluster): boolean {
   return running?.written.instances.some(({ role, labels }) => role === 'tikv' && labels.length > 0) === true;
 }
 
-function isText(node: YamlNode | undefined): boolean {
+function isNonEmptyScalar(node: YamlNode | undefined): boolean {
   const scalar = asScalar(node);
   return scalar !== undefined && scalar.text !== '';
 }
@@ -48,10 +53,10 @@ const messages = {
   unlabelled: tr(
     'None of the {count} TiKV has a label, so location-labels isolates nothing. Set `server.labels` on each of them.',
   ),
-  isolated: tr(
+  withIsolationLevel: tr(
     'None of the {count} TiKV has a label: with the isolation-level all of them count as one place, and PD adds no copy anywhere. Set `server.labels` on each of them.',
   ),
-  notYet: tr(
+  notReloaded: tr(
     'PD does not know the labels that the {count} TiKV have in the file: until a restart tells it, location-labels isolates nothing. Run `tiup cluster reload` with `-R tikv`.',
   ),
   stores: tr('No TiKV here has labels.'),

@@ -6,7 +6,7 @@ import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
-import { replacementLevel, unusedLevels } from './misspelt';
+import { keyInPlaceOfLevel, unusedLevels } from './misspelt';
 
 export const unusedLevel: Rule = {
   code: 'labels/unused-level',
@@ -15,13 +15,17 @@ export const unusedLevel: Rule = {
   check: function* (cluster, context) {
     const { locations, tikv } = context;
     if (!isTiUP(cluster) || tikv.every((store) => store.labels.length === 0)) return;
-    const isolation = cluster.replication.isolationLevel.value;
+    const isolationLevel = cluster.replication.isolationLevel.value;
     for (const level of unusedLevels(locations)) {
-      // PD rejects the name itself, which `labels/key-pattern` reports.
+      // Skip an invalid name. PD rejects it, and the rule `labels/key-pattern` reports that.
       if (!isLabelKey(level.name)) continue;
       const found = violation(level, locations, tikv);
-      const works = found.fixes?.length === 0 && isolation.toLowerCase() !== level.name.toLowerCase();
-      yield works ? { ...found, severity: 'warning' } : found;
+      // An unused level is only a warning, because PD merely skips it. It stays an error in two cases: it is the
+      // isolation level, or the stores use another key in its place, which TiUP refuses. Only the second case has a
+      // fix.
+      const isOnlyIgnored =
+        found.fixes?.length === 0 && isolationLevel.toLowerCase() !== level.name.toLowerCase();
+      yield isOnlyIgnored ? { ...found, severity: 'warning' } : found;
     }
   },
 };
@@ -33,22 +37,24 @@ const messages = {
   renamed: tr(
     'No TiKV has the label {level}; all have {key} instead, which PD ignores and TiUP refuses. Did you mean {key}?',
   ),
-  key: tr('{store} has {key}.'),
+  storeHasKey: tr('{store} has {key}.'),
   rename: tr('Replace {level} by {key}'),
 };
 
 function violation(level: Level, locations: Locations, tikv: readonly Instance[]): Violation {
-  const key = replacementLevel(locations);
-  const owner = tikv.find((store) => store.labels.some((label) => label.key === key));
-  const label = owner?.labels.find((candidate) => candidate.key === key);
-  if (key === undefined || owner === undefined || label === undefined) {
+  const replacementKey = keyInPlaceOfLevel(locations);
+  const owner = tikv.find((store) => store.labels.some((label) => label.key === replacementKey));
+  const label = owner?.labels.find((candidate) => candidate.key === replacementKey);
+  if (replacementKey === undefined || owner === undefined || label === undefined) {
     return { at: level.at, template: messages.unused, args: { level: level.name }, fixes: [] };
   }
   return {
     at: level.at,
     template: messages.renamed,
-    args: { level: level.name, key },
-    related: [related(label.keyAt, messages.key, { store: owner.id, key })],
-    fixes: safeFix(messages.rename, { level: level.name, key }, [replaceWord(level.at, level.name, key)]),
+    args: { level: level.name, key: replacementKey },
+    related: [related(label.keyAt, messages.storeHasKey, { store: owner.id, key: replacementKey })],
+    fixes: safeFix(messages.rename, { level: level.name, key: replacementKey }, [
+      replaceWord(level.at, level.name, replacementKey),
+    ]),
   };
 }

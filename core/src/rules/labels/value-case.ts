@@ -3,9 +3,9 @@ import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { setValue } from '../label-edits';
+import { setLabelValue } from '../label-edits';
 import { labelOf } from '../locations';
-import { related, relatedAll, safeFix } from '../messages';
+import { related, relatedForFirstFew, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 
 export const valueCase: Rule = {
@@ -17,42 +17,52 @@ export const valueCase: Rule = {
   },
 };
 
-interface Owned {
+interface InstanceLabel {
+  /** A store or a TiDB server. */
   readonly store: Instance;
   readonly label: Label;
 }
 
-/** Groups the labels whose key, parent domain and value are equal if case is ignored. */
-function sameButForCase(context: RuleContext): readonly (readonly Owned[])[] {
-  const owners = [...context.tikv, ...context.ofRole('tiflash'), ...context.ofRole('tidb')];
-  // Two spellings require a capital letter in one of them. Most clusters have none, so return early.
-  const mixed = new Set<string>();
-  for (const values of capitals(owners, '', withCapitals)) for (const value of values) mixed.add(value);
-  if (mixed.size === 0) return [];
-  const all = owners.flatMap((store) => store.labels.map((label): Owned => ({ store, label })));
+/**
+ * Groups the labels that name the same failure domain if case is ignored. They have the same key, the same value, and
+ * the same values on all coarser levels.
+ */
+function sameButForCase(context: RuleContext): readonly (readonly InstanceLabel[])[] {
+  const instances = [...context.tikv, ...context.ofRole('tiflash'), ...context.ofRole('tidb')];
+  // If two values differ only in case, one of them has a capital letter. So return early if no value has a capital
+  // letter, as in most clusters.
+  const valuesWithCapitals = new Set<string>();
+  for (const values of cachedForEachInstance(instances, '', capitalizedValuesOf))
+    for (const value of values) valuesWithCapitals.add(value);
+  if (valuesWithCapitals.size === 0) return [];
+  const instanceLabels = instances.flatMap((store) =>
+    store.labels.map((label): InstanceLabel => ({ store, label })),
+  );
   const levels = context.locations.levels.map(({ name }) => name.toLowerCase());
-  const groups = new Map<string, Owned[]>();
-  for (const owned of all) {
-    const { store, label } = owned;
-    if (!mixed.has(label.value.toLowerCase())) continue;
-    const level = levels.indexOf(label.key.toLowerCase());
-    const parents = levels.slice(0, Math.max(0, level)).map((name) => labelOf(store, name)?.value ?? '');
-    const key = [label.key, ...parents, label.value].join('\n').toLowerCase();
-    append(groups, key, owned);
+  const groups = new Map<string, InstanceLabel[]>();
+  for (const instanceLabel of instanceLabels) {
+    const { store, label } = instanceLabel;
+    if (!valuesWithCapitals.has(label.value.toLowerCase())) continue;
+    const levelIndex = levels.indexOf(label.key.toLowerCase());
+    const parentValues = levels
+      .slice(0, Math.max(0, levelIndex))
+      .map((name) => labelOf(store, name)?.value ?? '');
+    const groupKey = [label.key, ...parentValues, label.value].join('\n').toLowerCase();
+    append(groups, groupKey, instanceLabel);
   }
   return [...groups.values()];
 }
 
 /** Returns an instance's label values that contain a capital letter, in lower case. */
-function withCapitals({ labels }: Instance): readonly string[] {
+function capitalizedValuesOf({ labels }: Instance): readonly string[] {
   const lower = labels.flatMap(({ value }) => (value === value.toLowerCase() ? [] : [value.toLowerCase()]));
-  return lower.length === 0 ? none : lower;
+  return lower.length === 0 ? noValues : lower;
 }
 
-const capitals = rememberedEach<Instance, readonly string[]>();
+const cachedForEachInstance = rememberedEach<Instance, readonly string[]>();
 
 /** An empty list that is shared to avoid an allocation for each instance. */
-const none: readonly string[] = [];
+const noValues: readonly string[] = [];
 
 const messages = {
   mixed: tr(
@@ -63,23 +73,27 @@ const messages = {
   rename: tr('Write {usual} for {value} ({count})'),
 };
 
-function* checkGroup(group: readonly Owned[]): Generator<Violation> {
+/** Reports each spelling in the group other than the most common one. */
+function* checkGroup(group: readonly InstanceLabel[]): Generator<Violation> {
   const spellings = groupBy(group, ({ label }) => label.value);
   if (spellings.size < 2) return;
-  const most = Math.max(...[...spellings.values()].map((owned) => owned.length));
-  const usual = [...spellings.values()].find((owned) => owned.length === most)?.[0];
-  for (const [value, owned] of spellings) {
-    const [first, ...others] = owned;
-    if (usual === undefined || first === undefined || value === usual.label.value) continue;
-    const args = { key: first.label.key, value, usual: usual.label.value, count: owned.length };
-    const edits = owned.map(({ label }) => setValue(label, usual.label.value));
+  const maxCount = Math.max(...[...spellings.values()].map((occurrences) => occurrences.length));
+  const prevailing = [...spellings.values()].find((occurrences) => occurrences.length === maxCount)?.[0];
+  for (const [value, occurrences] of spellings) {
+    const [first, ...others] = occurrences;
+    if (prevailing === undefined || first === undefined || value === prevailing.label.value) continue;
+    const args = { key: first.label.key, value, usual: prevailing.label.value, count: occurrences.length };
+    const edits = occurrences.map(({ label }) => setLabelValue(label, prevailing.label.value));
     yield {
       at: first.label.valueAt,
       template: messages.mixed,
       args,
       related: [
-        related(usual.label.valueAt, messages.usual, { usual: usual.label.value, store: usual.store.id }),
-        ...relatedAll(others, ({ label, store }) =>
+        related(prevailing.label.valueAt, messages.usual, {
+          usual: prevailing.label.value,
+          store: prevailing.store.id,
+        }),
+        ...relatedForFirstFew(others, ({ label, store }) =>
           related(label.valueAt, messages.more, { value, store: store.id }),
         ),
       ],

@@ -3,7 +3,7 @@ import { rememberedEach } from '../../base/collections/remembered';
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { related, relatedAll, safeFix } from '../messages';
+import { related, relatedForFirstFew, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
@@ -14,35 +14,39 @@ export const valueNotString: Rule = {
   title: tr('A label value that is not a string'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    const labels = concat(eachStore([...context.tikv, ...context.ofRole('tiflash')], '', notStrings));
+    // The cache's second argument identifies any other input of `nonStringLabels`. It is empty, because there is
+    // none.
+    const labels = concat(
+      cachedForEachStore([...context.tikv, ...context.ofRole('tiflash')], '', nonStringLabels),
+    );
     const [first, ...others] = labels;
     if (first === undefined) return;
     yield {
       at: first.valueAt,
-      template: messages.message,
+      template: messages.notString,
       args: { key: first.key, value: first.value, count: labels.length },
-      related: relatedAll(others, (label) => related(label.valueAt, messages.more)),
-      fixes: safeFix(messages.quote, { count: labels.length }, labels.map(quote)),
+      related: relatedForFirstFew(others, (label) => related(label.valueAt, messages.alsoNotString)),
+      fixes: safeFix(messages.quote, { count: labels.length }, labels.map(quoteEdit)),
     };
   },
 };
 
-const eachStore = rememberedEach<Instance, readonly Label[]>();
+const cachedForEachStore = rememberedEach<Instance, readonly Label[]>();
 
-function notStrings({ labels }: Instance): Label[] {
+function nonStringLabels({ labels }: Instance): Label[] {
   return labels.filter(({ notString, value }) => notString && value !== '');
 }
 
 const messages = {
-  message: tr(
+  notString: tr(
     'The value {value} of label {key} is not a string here, and TiUP refuses it. Put it in quotes: "{value}".',
   ),
-  more: tr('No string either.'),
+  alsoNotString: tr('No string either.'),
   quote: tr('Put label values in quotes ({count})'),
 };
 
 /** Returns an edit that quotes the source text, so that `01` does not become `"1"`. */
-function quote(label: Label): Edit {
+function quoteEdit(label: Label): Edit {
   const { block, from, to } = label.valueAt;
   return { at: label.valueAt, newText: JSON.stringify(block.text.slice(from, to)) };
 }

@@ -14,7 +14,7 @@ function invalidLabels({ labels }: Instance): readonly Label[] {
   return labels.filter(({ value }) => !isLabelValue(value) && !isTemplate(value));
 }
 
-const eachStore = rememberedEach<Instance, readonly Label[]>();
+const cachedForEachStore = rememberedEach<Instance, readonly Label[]>();
 
 export const valuePattern: Rule = {
   code: 'labels/value-pattern',
@@ -23,7 +23,7 @@ export const valuePattern: Rule = {
   title: tr('A label value that TiKV refuses'),
   check: function* (_, context) {
     const stores = [...context.tikv, ...context.ofRole('tiflash')];
-    for (const label of concat(eachStore(stores, '', invalidLabels))) {
+    for (const label of concat(cachedForEachStore(stores, '', invalidLabels))) {
       yield {
         at: label.valueAt,
         template: tr(

@@ -2,12 +2,16 @@ import { groupBy } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { setValue } from '../label-edits';
-import { type Domain, domainsOf, type Located } from '../locations';
+import { setLabelValue } from '../label-edits';
+import { type Domain, domainsOf, type LocatedStore } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isObviousTypo, isValueTypo, shapeOf } from './value-typo';
 
+/**
+ * Reports a label value that occurs in only one domain and is one character away from a common value, such as `rakc1`
+ * for `rack1`. A value's parent is its domain on the next coarser level.
+ */
 export const valueSlip: Rule = {
   code: 'labels/value-slip',
   severity: 'warning',
@@ -15,54 +19,63 @@ export const valueSlip: Rule = {
   check: function* (_, context) {
     const { levels } = context.locations;
     for (const role of ['tikv', 'tiflash'] as const) {
-      const stores = context.located(role);
-      const places = locationsOf(
+      const stores = context.locatedStores(role);
+      const locationKeys = cachedLocationKeys(
         stores,
         '',
         ({ instance, domainKeys }) => `${machineOf(instance)} ${domainKeys.at(-1)}`,
       );
-      if (withoutSlips.has(places)) continue;
-      const found = levels.flatMap((_, level) => [
+      if (typoFreeCache.has(locationKeys)) continue;
+      const violations = levels.flatMap((_, level) => [
         ...checkLevel(domainsOf(stores, level).map((domain) => valueIn(domain, level))),
       ]);
-      if (found.length === 0) withoutSlips.add(places);
-      yield* found;
+      if (violations.length === 0) typoFreeCache.add(locationKeys);
+      yield* violations;
     }
   },
 };
 
-/** Caches the lists of locations without typos. Most keystrokes change no address or label, and keep the same list. */
-const locationsOf = rememberedEach<Located, string>();
-const withoutSlips = new WeakSet<readonly string[]>();
+/**
+ * Returns one string for each store, with its machine and labels. While none of them changes, as after most
+ * keystrokes, it returns the same array.
+ */
+const cachedLocationKeys = rememberedEach<LocatedStore, string>();
+/** The arrays from `cachedLocationKeys` in which no typo was found. They need no second check. */
+const typoFreeCache = new WeakSet<readonly string[]>();
 
 /** A label value in lower case within its parent domain, with the stores that have it. */
-interface Value {
+interface DomainValue {
+  /** The key of the parent domain. It is empty on the coarsest level. */
   readonly parent: string;
   readonly name: string;
-  readonly stores: readonly [Located, ...Located[]];
+  readonly stores: readonly [LocatedStore, ...LocatedStore[]];
   readonly level: number;
 }
 
-function valueIn({ stores }: Domain, level: number): Value {
+function valueIn({ stores }: Domain, level: number): DomainValue {
   const [{ domainKeys }] = stores;
   const parent = domainKeys[level - 1] ?? '';
+  // A domain's key is its parent's key, one separator and its own value.
   const name = domainKeys[level]?.slice(level === 0 ? 0 : parent.length + 1) ?? '';
   return { parent, name, stores, level };
 }
 
-function* checkLevel(values: readonly Value[]): Generator<Violation> {
+function* checkLevel(values: readonly DomainValue[]): Generator<Violation> {
   const byName = groupBy(values, ({ name }) => name);
   const byParent = groupBy(values, ({ parent }) => parent);
-  const usual = [...byName.values()].filter(
-    (places) => places.length >= 2 && places.length * 2 > byParent.size - 1,
+  // A value is common if it occurs in at least two parents, and in more than half of all parents. The count of all
+  // parents leaves out one, the parent of the possible typo.
+  const commonValues = [...byName.values()].filter(
+    (occurrences) => occurrences.length >= 2 && occurrences.length * 2 > byParent.size - 1,
   );
-  const elsewhere = usual.flatMap((places) => places.slice(0, 1));
+  const commonExamples = commonValues.flatMap((occurrences) => occurrences.slice(0, 1));
   let byShape: ReadonlyMap<string, readonly string[]> | undefined;
   for (const value of values) {
     if (byName.get(value.name)?.length !== 1) continue;
-    const here = byParent.get(value.parent) ?? [];
-    const meant = fromElsewhere(value, here, elsewhere) ?? fromSiblings(value, here);
+    const siblings = byParent.get(value.parent) ?? [];
+    const meant = meantCommonValue(value, siblings, commonExamples) ?? meantSibling(value, siblings);
     if (meant === undefined) continue;
+    // Values with the same shape, such as `r1` and `r2`, form a series, and a member of a series is not a typo.
     byShape ??= groupBy([...byName.keys()], shapeOf);
     if (byShape.get(shapeOf(value.name))?.length !== 1) continue;
     const found = violation(value, meant);
@@ -70,24 +83,31 @@ function* checkLevel(values: readonly Value[]): Generator<Violation> {
   }
 }
 
-/** Returns the only value that most other parent domains have, that this one lacks, and that `value` is a typo for. */
-function fromElsewhere(value: Value, here: readonly Value[], elsewhere: readonly Value[]): Value | undefined {
-  if (elsewhere.length === 0) return undefined;
-  const mine = new Set(here.map(({ name }) => name));
-  const meant = elsewhere.filter(({ name }) => !mine.has(name) && isValueTypo(value.name, name));
+/**
+ * Returns the common value that `value` is a typo for. Only the common values that `value`'s parent lacks are
+ * candidates, and exactly one must match. `siblings` are all values in that parent.
+ */
+function meantCommonValue(
+  value: DomainValue,
+  siblings: readonly DomainValue[],
+  commonExamples: readonly DomainValue[],
+): DomainValue | undefined {
+  if (commonExamples.length === 0) return undefined;
+  const siblingNames = new Set(siblings.map(({ name }) => name));
+  const meant = commonExamples.filter(({ name }) => !siblingNames.has(name) && isValueTypo(value.name, name));
   return meant.length === 1 ? meant[0] : undefined;
 }
 
 /** Returns the only sibling that `value` is a typo for, if `value` is on one machine and each sibling is on several. */
-function fromSiblings(value: Value, here: readonly Value[]): Value | undefined {
-  if (isOnSeveral(value)) return undefined;
-  if (here.some((other) => other !== value && !isOnSeveral(other))) return undefined;
-  const others = here.filter((other) => other !== value);
+function meantSibling(value: DomainValue, siblings: readonly DomainValue[]): DomainValue | undefined {
+  if (isOnSeveralMachines(value)) return undefined;
+  if (siblings.some((other) => other !== value && !isOnSeveralMachines(other))) return undefined;
+  const others = siblings.filter((other) => other !== value);
   const meant = others.filter(({ name }) => isObviousTypo(value.name, name));
   return meant.length === 1 ? meant[0] : undefined;
 }
 
-function isOnSeveral({ stores }: Value): boolean {
+function isOnSeveralMachines({ stores }: DomainValue): boolean {
   return (
     stores.length > 1 && stores.some(({ instance }) => machineOf(instance) !== machineOf(stores[0].instance))
   );
@@ -98,28 +118,28 @@ function machineOf({ host, id }: Instance): string {
 }
 
 const messages = {
-  slip: tr(
+  typo: tr(
     'The {key} {value} occurs nowhere else, and is one letter off from {meant}. Did you mean {meant}?',
   ),
   meant: tr('The usual value, {meant}.'),
   rename: tr('Change {value} to {meant}'),
 };
 
-function labelsOf({ stores, level }: Value): readonly Label[] {
+function labelsOf({ stores, level }: DomainValue): readonly Label[] {
   return stores.flatMap(({ labels }) => labels[level] ?? []);
 }
 
-function violation(value: Value, meant: Value): Violation | undefined {
+function violation(value: DomainValue, meant: DomainValue): Violation | undefined {
   const [label] = labelsOf(value);
-  const [usual] = labelsOf(meant);
-  if (label === undefined || usual === undefined) return undefined;
-  const args = { key: label.key, value: label.value, meant: usual.value };
-  const edits = labelsOf(value).map((each) => setValue(each, usual.value));
+  const [meantLabel] = labelsOf(meant);
+  if (label === undefined || meantLabel === undefined) return undefined;
+  const args = { key: label.key, value: label.value, meant: meantLabel.value };
+  const edits = labelsOf(value).map((each) => setLabelValue(each, meantLabel.value));
   return {
     at: label.valueAt,
-    template: messages.slip,
+    template: messages.typo,
     args,
-    related: [related(usual.valueAt, messages.meant, args)],
+    related: [related(meantLabel.valueAt, messages.meant, args)],
     fixes: choiceFix(messages.rename, args, edits),
   };
 }

@@ -4,28 +4,35 @@
  */
 import { editDistance } from '../../base/collections/nearest-words';
 
-/** Returns true if `v` is `w` with one letter or separator inserted, omitted, swapped or mistyped, outside a series. */
-export function isValueTypo(v: string, w: string): boolean {
-  const [a, b] = [v.toLowerCase(), w.toLowerCase()];
+/**
+ * Returns true if `value` is `intended` with one letter or separator inserted, omitted, swapped or mistyped, and the
+ * two are not members of one series.
+ */
+export function isValueTypo(value: string, intended: string): boolean {
+  const [a, b] = [value.toLowerCase(), intended.toLowerCase()];
   if (a === b || Math.abs(a.length - b.length) > 1 || shapeOf(a) === shapeOf(b) || editDistance(a, b) !== 1)
     return false;
-  const at = firstDifference(a, b);
-  if (a.length !== b.length) return !/\d/.test((a.length > b.length ? a : b)[at] ?? '');
-  const [x, y] = [a[at] ?? '', b[at] ?? ''];
-  if (a[at + 1] === y && b[at + 1] === x) return true;
-  if (!/[a-z0-9]/.test(x) && !/[a-z0-9]/.test(y)) return true;
-  if (lookAlike.some((pair) => pair.includes(x) && pair.includes(y))) return true;
-  return /[a-z]/.test(x) && /[a-z]/.test(y) && inWord(a, at) && inWord(b, at);
+  const index = firstDifference(a, b);
+  // One character is inserted or omitted. A digit does not count, because it numbers a series.
+  if (a.length !== b.length) return !/\d/.test((a.length > b.length ? a : b)[index] ?? '');
+  const [charA, charB] = [a[index] ?? '', b[index] ?? ''];
+  // Two neighbouring characters are swapped.
+  if (a[index + 1] === charB && b[index + 1] === charA) return true;
+  // One separator stands for another.
+  if (!/[a-z0-9]/.test(charA) && !/[a-z0-9]/.test(charB)) return true;
+  if (lookAlikeGroups.some((group) => group.includes(charA) && group.includes(charB))) return true;
+  // One letter stands for another inside a word.
+  return /[a-z]/.test(charA) && /[a-z]/.test(charB) && isInsideWord(a, index) && isInsideWord(b, index);
 }
 
 /** Returns true for a typo that needs no further evidence: it is in a separator, or in a word of four or more letters. */
-export function isObviousTypo(v: string, w: string): boolean {
-  if (!isValueTypo(v, w)) return false;
-  const [a, b] = [v.toLowerCase(), w.toLowerCase()];
-  const at = firstDifference(a, b);
+export function isObviousTypo(value: string, intended: string): boolean {
+  if (!isValueTypo(value, intended)) return false;
+  const [a, b] = [value.toLowerCase(), intended.toLowerCase()];
+  const index = firstDifference(a, b);
   const longer = a.length >= b.length ? a : b;
-  const separator = a.length !== b.length && !/[a-z0-9]/.test(longer[at] ?? '');
-  return separator || inWord(longer, at);
+  const isSeparatorTypo = a.length !== b.length && !/[a-z0-9]/.test(longer[index] ?? '');
+  return isSeparatorTypo || isInsideWord(longer, index);
 }
 
 /** Masks the numbers and single letters in a value. Values with the same resulting shape form a series. */
@@ -36,19 +43,23 @@ export function shapeOf(value: string): string {
     .replace(/(?<![a-z])[a-z](?![a-z])/g, '@');
 }
 
-const lookAlike = ['0o', '1li'];
+/** Groups of characters that are easily mistaken for each other. */
+const lookAlikeGroups = ['0o', '1li'];
 
 function firstDifference(a: string, b: string): number {
-  let at = 0;
-  while (at < a.length && a[at] === b[at]) at++;
-  return at;
+  let index = 0;
+  while (index < a.length && a[index] === b[index]) index++;
+  return index;
 }
 
-/** Returns true if `at` is in a run of at least four letters. The last letter is excluded: it may number a series. */
-function inWord(text: string, at: number): boolean {
-  let from = at;
-  let to = at;
+/**
+ * Returns true if `index` is in a run of at least four letters. The run's last letter does not count, because it may
+ * number a series.
+ */
+function isInsideWord(text: string, index: number): boolean {
+  let from = index;
+  let to = index;
   while (from > 0 && /[a-z]/.test(text[from - 1] ?? '')) from--;
   while (to < text.length && /[a-z]/.test(text[to] ?? '')) to++;
-  return to - from >= 4 && at < to - 1;
+  return to - from >= 4 && index < to - 1;
 }

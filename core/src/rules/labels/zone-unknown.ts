@@ -7,46 +7,53 @@ import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { setPlanKey } from '../../input/formats/plan/edit';
 import type { Plan } from '../../input/formats/plan/plan';
 import { podSetsOf } from '../k8s/pod-sets';
-import { choiceFix, listed, related, relatedAll } from '../messages';
+import { choiceFix, listed, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
 import { survivedLevel } from './levels';
 import { subnetFix } from './subnet-zones';
 
+/**
+ * Reports PD and TiDB instances of unknown location, if that location decides whether the cluster survives the loss
+ * of a domain. It checks the level on which the stores survive such a loss.
+ */
 export const zoneUnknown: Rule = {
   code: 'labels/zone-unknown',
   severity: 'information',
   title: tr('It is not known where PD or TiDB is'),
   check: function* (cluster, context) {
-    yield* unnamedZones(cluster, context.plan);
+    yield* checkUnnamedZones(cluster, context.plan);
     const level = survivedLevel(cluster, context);
     // At a machine level, an instance's address already gives its location.
     if (level === undefined || isMachineLevel(level.name)) return;
-    const placeOf = (instance: Instance) => context.standing(instance).location[level.index]?.toLowerCase();
-    const unknown = [
-      ...undecided(context.ofRole('pd'), placeOf, (members) => majority(members) - 1),
-      ...undecided(context.ofRole('tidb'), placeOf, () => 0),
+    const domainOf = (instance: Instance) =>
+      context.locationOf(instance).location[level.index]?.toLowerCase();
+    const unlocated = [
+      ...unlocatedIfDecisive(context.ofRole('pd'), domainOf, (members) => majority(members) - 1),
+      ...unlocatedIfDecisive(context.ofRole('tidb'), domainOf, () => 0),
     ];
-    const [first] = unknown;
+    const [first] = unlocated;
     if (first === undefined) return;
     yield {
       at: sectionKey(cluster, first.role),
-      template: unknown.every(({ role }) => role === first.role)
+      template: unlocated.every(({ role }) => role === first.role)
         ? messages[first.role === 'pd' ? 'pd' : 'tidb']
         : messages.both,
       args: {
         level: level.name,
-        count: unknown.length,
-        instances: listed(unknown.map(({ id }) => id)),
+        count: unlocated.length,
+        instances: listed(unlocated.map(({ id }) => id)),
       },
-      fixes: subnetFix(cluster, context, level.name, unknown),
-      related: relatedAll(unknown, ({ head, id }) => related(head, messages.instance, { instance: id })),
+      fixes: subnetFix(cluster, context, level.name, unlocated),
+      related: relatedForFirstFew(unlocated, ({ head, id }) =>
+        related(head, messages.instance, { instance: id }),
+      ),
     };
   },
 };
 
 const messages = {
-  unnamed: tr(
+  unnamedZones: tr(
     'The plan asks to survive the loss of a zone, but no file names the zones. List them under `sites` in the plan.',
   ),
   listSites: tr('The Nodes are in three zones: list them in the plan'),
@@ -63,37 +70,41 @@ const messages = {
 };
 
 /**
- * Returns the instances of unknown location if that location matters: enough instances survive the loss of any known
- * domain, but not if the unknown ones are in it too. `tooFew` returns the most survivors that are not enough.
+ * Returns the instances of unknown location if their location is decisive, and otherwise none. Their location is
+ * decisive if both of these hold for the loss of the largest domain:
+ * - Enough instances survive if the unlocated instances are outside that domain.
+ * - Too few survive if the unlocated instances are inside it.
+ *
+ * `maxInsufficient` returns, for a number of instances, the largest number of survivors that is too small.
  */
-function undecided(
+function unlocatedIfDecisive(
   instances: readonly Instance[],
-  placeOf: (instance: Instance) => string | undefined,
-  tooFew: (instances: number) => number,
+  domainOf: (instance: Instance) => string | undefined,
+  maxInsufficient: (instances: number) => number,
 ): readonly Instance[] {
-  const unknown: Instance[] = [];
+  const unlocated: Instance[] = [];
   const counts = new Map<string, number>();
   for (const instance of instances) {
-    const place = placeOf(instance);
-    if (place === undefined) unknown.push(instance);
-    else counts.set(place, (counts.get(place) ?? 0) + 1);
+    const domain = domainOf(instance);
+    if (domain === undefined) unlocated.push(instance);
+    else counts.set(domain, (counts.get(domain) ?? 0) + 1);
   }
-  const most = Math.max(0, ...counts.values());
-  const left = instances.length - most;
-  const few = tooFew(instances.length);
-  return left > few && left - unknown.length <= few ? unknown : [];
+  const largestDomainSize = Math.max(0, ...counts.values());
+  const survivors = instances.length - largestDomainSize;
+  const insufficientCount = maxInsufficient(instances.length);
+  return survivors > insufficientCount && survivors - unlocated.length <= insufficientCount ? unlocated : [];
 }
 
 /** Reports a manifest that must survive the loss of a zone but names no zones. The fix adds `sites` to the plan. */
-function unnamedZones(cluster: Cluster, plan: Plan | undefined): Violation[] {
+function checkUnnamedZones(cluster: Cluster, plan: Plan | undefined): Violation[] {
   const levels = cluster.replication.locationLabels.value;
   if (!isZoneKey(cluster.survive?.value ?? '') || !levels.some(isZoneKey)) return [];
   const [spread] = podSetsOf(cluster, 'tikv').flatMap((set) => unnamedZoneSpread(set) ?? []);
-  const isPlaced = ({ role, labels }: Instance) =>
+  const hasZoneIfStore = ({ role, labels }: Instance) =>
     role !== 'tikv' || labels.some(({ key }) => isZoneKey(key));
-  if (spread === undefined || cluster.instances.every(isPlaced)) return [];
+  if (spread === undefined || cluster.instances.every(hasZoneIfStore)) return [];
   const region = levels.some(isRegionKey) ? { region: 'region-1' } : {};
   const sites = ['zone-a', 'zone-b', 'zone-c'].map((zone) => ({ zone, ...region }));
   const fixes = choiceFix(messages.listSites, {}, setPlanKey(cluster.path, plan, 'sites', sites));
-  return [{ at: spread.at, template: messages.unnamed, fixes }];
+  return [{ at: spread.at, template: messages.unnamedZones, fixes }];
 }

@@ -13,6 +13,7 @@ export const evenMembers: Rule = {
     const members = context.ofRole('pd');
     const count = members.length;
     const last = members.at(-1);
+    // Skip a cluster that spans several Kubernetes clusters, because it has members that this file does not show.
     if (last === undefined || count % 2 === 1 || spansKubernetesClusters(cluster)) return;
     yield {
       at: countPlace(cluster, 'pd'),

@@ -15,18 +15,18 @@ export const labelProperty: Rule = {
   severity: 'warning',
   title: tr('label-property has been deprecated since v5.2'),
   check: function* (cluster, context) {
-    const { value: version, at, origin } = cluster.version;
+    const { value: version, at, origin: versionOrigin } = cluster.version;
     if (!atLeast(version, 'v5.2.0')) return;
     for (const map of configMaps(cluster, context, 'pd')) {
-      for (const { pair, rest } of findBelow(map, 'label-property')) {
-        const unknown = unknownTarget(pair.value, cluster, context.tikv);
+      for (const { pair, rest: propertyName } of findBelow(map, 'label-property')) {
+        const unknownLabel = firstUnknownLabel(pair.value, cluster, context.tikv);
         yield {
           at: pair.key,
-          severity: origin === 'default' ? 'information' : 'warning',
-          template: unknown === undefined ? messages.deprecated : messages.nobody,
-          args: { property: rest, version, target: unknown?.name ?? '' },
-          related: [related(at, tr('The version.')), related(unknown?.at, messages.target)],
-          fixes: unknown === undefined ? insteadOfRejectLeader(cluster, map) : [],
+          severity: versionOrigin === 'default' ? 'information' : 'warning',
+          template: unknownLabel === undefined ? messages.deprecated : messages.noStoreHasLabel,
+          args: { property: propertyName, version, target: unknownLabel?.name ?? '' },
+          related: [related(at, tr('The version.')), related(unknownLabel?.at, messages.target)],
+          fixes: unknownLabel === undefined ? insteadOfRejectLeader(cluster, map) : [],
           tags: ['deprecated'],
         };
       }
@@ -38,20 +38,23 @@ const messages = {
   deprecated: tr(
     'label-property ({property}) has been deprecated since v5.2 ({version} here). Use a placement rule with the role follower for these stores.',
   ),
-  nobody: tr(
+  noStoreHasLabel: tr(
     'label-property ({property}) names {target}, which no store has, so it has no effect. It has also been deprecated since v5.2. Use a placement rule.',
   ),
   target: tr('No store has this.'),
 };
 
-/** Returns the first label of the property that no store has. Returns undefined if the stores' labels are unknown. */
-function unknownTarget(
-  value: YamlNode | undefined,
+/**
+ * Returns the first label that a property lists and that no store has. `labelList` is the property's value, a list of
+ * maps with a `key` and a `value`. Returns undefined if the stores' labels are unknown.
+ */
+function firstUnknownLabel(
+  labelList: YamlNode | undefined,
   cluster: Cluster,
   stores: readonly Instance[],
 ): { readonly name: string; readonly at: YamlNode } | undefined {
   if (onKubernetes(cluster) || stores.length === 0) return undefined;
-  for (const item of asSequence(value)?.items ?? []) {
+  for (const item of asSequence(labelList)?.items ?? []) {
     const map = asMap(item);
     const key = scalarAt(map, 'key');
     const wanted = scalarAt(map, 'value');

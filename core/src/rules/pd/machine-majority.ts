@@ -1,8 +1,8 @@
-import { majorityGroup, survivesOne } from '../../answers/judge/by-counts';
+import { majorityGroup, survivesAnyOneDomain } from '../../answers/judge/by-counts';
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { placedByLabels } from '../labels/levels';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
@@ -17,19 +17,23 @@ export const machineMajority: Rule = {
     if (group === undefined) return;
     const [first, second, ...rest] = group;
     const machine = first.host?.value ?? '';
+    // If all stores are on this machine too, spreading PD would not help.
     if (context.tikv.every((store) => store.host?.value === machine)) return;
     const { locations } = context;
-    const finest = locations.domains(locations.levels.length - 1);
-    const isolated =
-      placedByLabels(cluster, context) && survivesOne(finest, cluster.replication.maxReplicas.value);
+    const finestDomains = locations.domains(locations.levels.length - 1);
+    // The finding is an error only if the data would survive the loss of one domain, so that PD is the weak point.
+    // Otherwise it is a warning.
+    const dataSurvivesLoss =
+      placedByLabels(cluster, context) &&
+      survivesAnyOneDomain(finestDomains, cluster.replication.maxReplicas.value);
     yield {
       at: second.head,
-      severity: isolated ? 'error' : 'warning',
+      severity: dataSurvivesLoss ? 'error' : 'warning',
       template: tr(
         '{count} of {members} PD members are on {machine}. If it fails, PD has fewer than the {quorum} that it needs, and the whole cluster stops. Put each on its own machine.',
       ),
       args: { count: group.length, members: members.length, machine, quorum: majority(members.length) },
-      related: relatedAll([first, ...rest], ({ head, id }) =>
+      related: relatedForFirstFew([first, ...rest], ({ head, id }) =>
         related(head, tr('{member} on the same machine.'), { member: id }),
       ),
     };

@@ -6,9 +6,9 @@ import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 
 /** The settings that stop merging when set to 0, with their defaults. Source: tikv/pd pkg/schedule/config. */
-const switches = [
-  { key: 'schedule.merge-schedule-limit', usual: 8 },
-  { key: 'schedule.max-merge-region-size', usual: 54 },
+const mergeSettings = [
+  { key: 'schedule.merge-schedule-limit', defaultValue: 8 },
+  { key: 'schedule.max-merge-region-size', defaultValue: 54 },
 ] as const;
 
 export const mergeOff: Rule = {
@@ -16,7 +16,7 @@ export const mergeOff: Rule = {
   severity: 'warning',
   title: tr('Empty Regions are never merged'),
   check: function* (cluster, context) {
-    for (const { key, usual } of switches) {
+    for (const { key, defaultValue } of mergeSettings) {
       for (const { value } of findSetting(cluster, context, 'pd', key)) {
         const scalar = asScalar(value);
         if (scalar?.text.trim() !== '0') continue;
@@ -25,8 +25,10 @@ export const mergeOff: Rule = {
           template: tr(
             '{key} 0 turns merging off: Regions that DROP and TRUNCATE leave empty stay forever. {usual} is the default.',
           ),
-          args: { key, usual },
-          fixes: choiceFix(tr('Set it to {usual}'), { usual }, [{ at: scalar, newText: String(usual) }]),
+          args: { key, usual: defaultValue },
+          fixes: choiceFix(tr('Set it to {usual}'), { usual: defaultValue }, [
+            { at: scalar, newText: String(defaultValue) },
+          ]),
         };
       }
     }

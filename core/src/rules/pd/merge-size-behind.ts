@@ -9,7 +9,10 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, sectionKey } from '../settings';
 
-/** The default before v8.4.0, in MiB. The new default of 54 applies only to clusters created since that version. */
+/**
+ * The default of `max-merge-region-size` before v8.4.0, in MiB. That version made Regions larger and raised the
+ * default to 54, but a cluster that is upgraded keeps the old value.
+ */
 const oldDefaultMib = 20;
 
 export const mergeSizeBehind: Rule = {
@@ -23,20 +26,20 @@ export const mergeSizeBehind: Rule = {
     const key = 'schedule.max-merge-region-size';
     const written = asScalar(findSetting(cluster, context, 'pd', key).at(-1)?.value);
     const dumped = asScalar(findPath(running?.state.config, key)?.value);
-    const inForce = dumped ?? written;
-    if (inForce === undefined || !isOld(inForce)) return;
+    const effective = dumped ?? written;
+    if (effective === undefined || !isAtMostOldDefault(effective)) return;
     yield {
       at: written ?? sectionKey(cluster, 'pd'),
       template: tr(
         'max-merge-region-size is {size} MiB, as before v8.4, while Regions split at 256 MiB: small ones stay. Set it to 54 (`pd-ctl config set max-merge-region-size 54`) and max-merge-region-keys to 540000.',
       ),
-      args: { size: inForce.text },
+      args: { size: effective.text },
       related: [related(dumped, tr('What PD obeys.'))],
     };
   },
 };
 
-function isOld({ text }: ScalarNode): boolean {
+function isAtMostOldDefault({ text }: ScalarNode): boolean {
   const size = Number(text);
   return size > 0 && size <= oldDefaultMib;
 }

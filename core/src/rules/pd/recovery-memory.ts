@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { dataRelated, sizedOf } from '../resources/sized';
+import { clusterSizingOf, relatedPlannedData } from '../resources/sized';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
@@ -13,20 +13,25 @@ export const recoveryMemory: Rule = {
   title: tr('PD has too little memory to recover without a quorum'),
   check: function* (cluster, context) {
     const members = context.ofRole('pd');
-    const memories = members.flatMap(({ resources }) => resources.memoryBytes?.value ?? []);
-    const sized = sizedOf(cluster, context);
-    const peersPerStore = sized?.sheet.value('peers_per_store')?.mid;
-    if (sized === undefined || peersPerStore === undefined || memories.length < members.length) return;
+    const memberMemoryBytes = members.flatMap(({ resources }) => resources.memoryBytes?.value ?? []);
+    const sizing = clusterSizingOf(cluster, context);
+    const peersPerStore = sizing?.sheet.value('peers_per_store')?.mid;
+    if (sizing === undefined || peersPerStore === undefined || memberMemoryBytes.length < members.length)
+      return;
     const peers = Math.round(peersPerStore * context.tikv.length);
-    const [needed, memory] = [peers * bytesPerPeer, Math.min(...memories)];
-    if (members.length === 0 || needed <= memory) return;
+    const [neededBytes, smallestMemoryBytes] = [peers * bytesPerPeer, Math.min(...memberMemoryBytes)];
+    if (members.length === 0 || neededBytes <= smallestMemoryBytes) return;
     yield {
       at: sectionKey(cluster, 'pd'),
       template: tr(
         'To recover after a loss of quorum, PD’s leader would hold the reports of {peers} peers: {needed}, and it has {memory}. Give PD more memory, or make Regions larger.',
       ),
-      args: { peers, needed: printBytes(needed, 'binary'), memory: printBytes(memory, 'binary') },
-      related: [dataRelated(sized)],
+      args: {
+        peers,
+        needed: printBytes(neededBytes, 'binary'),
+        memory: printBytes(smallestMemoryBytes, 'binary'),
+      },
+      related: [relatedPlannedData(sizing)],
     };
   },
 };

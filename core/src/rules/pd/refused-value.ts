@@ -3,6 +3,7 @@ import { refusedValueCode } from '../../input/config/validation/pd';
 import { refusalsOf } from '../config/refusals';
 import type { Rule } from '../rule';
 
+/** Reports the failures of PD's start-up validation that have this rule's code. */
 export const refusedValue: Rule = {
   code: refusedValueCode,
   severity: 'error',

@@ -2,8 +2,11 @@ import { tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
 import type { Rule } from '../rule';
 
-/** The shortest `max-store-down-time` that is accepted. A restart, a kernel update or a failed switch can take this long. */
-const leastMs = 10 * 60_000;
+/**
+ * The shortest `max-store-down-time` that this rule accepts. A restart, a kernel update or a broken network switch
+ * can keep a store away for this long.
+ */
+const minDownTimeMs = 10 * 60_000;
 
 export const shortDownTime: Rule = {
   code: 'pd/short-down-time',
@@ -11,7 +14,7 @@ export const shortDownTime: Rule = {
   title: tr('A store counts as lost after a few minutes'),
   check: function* ({ replication }) {
     const { maxStoreDownTimeMs: time } = replication;
-    if (time.at === undefined || time.value >= leastMs) return;
+    if (time.at === undefined || time.value >= minDownTimeMs) return;
     yield {
       at: time.at,
       template: tr(

@@ -12,9 +12,11 @@ export const singleMember: Rule = {
     if (members.length !== 1 || spansKubernetesClusters(cluster)) return;
     const machines = new Set(context.tikv.map((store) => store.host?.value ?? store.id));
     const replicas = cluster.replication.maxReplicas.value;
+    // A cluster with fewer machines or copies is not built to survive a failure, so one PD is enough.
     if (machines.size < 3 || replicas < 3) return;
     yield {
       at: members[0]?.head ?? countPlace(cluster, 'pd'),
+      // It is an error if the labels let the data survive the loss of a domain.
       severity: survivedLevel(cluster, context) ? 'error' : 'warning',
       template: tr(
         'The only PD: when it fails, no transaction gets a timestamp and the whole cluster stops. Use 3 members on 3 machines.',

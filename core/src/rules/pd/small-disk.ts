@@ -8,13 +8,13 @@ export const smallDisk: Rule = {
   severity: 'information',
   title: tr('Little disk for PD'),
   check: function* (_, context) {
-    const small = context
+    const pdWithSmallDisk = context
       .ofRole('pd')
       .find(({ resources: { diskBytes } }) => diskBytes?.at && diskBytes.value < advisedPdBytes);
-    const disk = small?.resources.diskBytes;
-    // Skip trial clusters, in which everything is small.
+    const disk = pdWithSmallDisk?.resources.diskBytes;
+    // Skip a trial cluster, which has fewer than three PD or TiKV, because small disks are expected there.
     if (
-      small === undefined ||
+      pdWithSmallDisk === undefined ||
       disk?.at === undefined ||
       context.ofRole('pd').length < 3 ||
       context.tikv.length < 3
@@ -27,7 +27,7 @@ export const smallDisk: Rule = {
       ),
       args: {
         disk: printBytes(disk.value, disk.value % 2 ** 30 === 0 ? 'binary' : 'decimal'),
-        id: small.id,
+        id: pdWithSmallDisk.id,
       },
     };
   },

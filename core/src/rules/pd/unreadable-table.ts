@@ -5,35 +5,36 @@ import { asMap, asSequence, entries, resolve, scalarAt } from '../../base/text/t
 import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue, reachesPdAsWritten } from '../../input/config/pd-decoding';
 import { isBeforeCatalogue } from '../../input/config/setting';
-import { isPlaceholder, resolved } from '../../input/config/value';
+import { decodeConfigScalar, isPlaceholder } from '../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { configKey } from '../../input/schemas/config/catalogue';
-import { eachMap } from '../config/judge';
+import { eachConfigMap } from '../config/setting-checks';
 import type { Rule, Violation } from '../rule';
 
+/** Reports lists and maps in PD's configuration whose structure PD cannot decode, so that it does not start. */
 export const unreadableTable: Rule = {
   code: 'pd/unreadable-table',
   severity: 'error',
   onFragments: true,
   title: tr('A list or a map that PD cannot read'),
-  check: eachMap(function* (config) {
+  check: eachConfigMap(function* (config) {
     if (!reachesPdAsWritten(config) || isBeforeCatalogue(config)) return;
-    const all = configEntries(config.map);
-    for (const entry of all) {
-      const shape = shapeOf(entry, config);
-      if (shape !== undefined) yield* misfits(entry.value, shape, entry.key, config);
-      if (isFoldedLabel(entry, config))
-        yield { at: entry.pair.key, template: messages.folded, args: { key: entry.key } };
+    const allEntries = configEntries(config.map);
+    for (const entry of allEntries) {
+      const shape = expectedShapeOf(entry, config);
+      if (shape !== undefined) yield* shapeViolations(entry.value, shape, entry.key, config);
+      if (isDottedLabel(entry, config))
+        yield { at: entry.pair.key, template: messages.dottedLabel, args: { key: entry.key } };
     }
-    yield* unknownSchedulers(all, config);
-    const limit = all.find((entry) => isStoreLimit(entry, config));
-    if (limit !== undefined) yield { at: limit.pair.key, template: messages.storeLimit };
+    yield* unknownSchedulers(allEntries, config);
+    const storeLimit = allEntries.find((entry) => isStoreLimit(entry, config));
+    if (storeLimit !== undefined) yield { at: storeLimit.pair.key, template: messages.storeLimit };
   }),
 };
 
 const messages = {
-  misfit: tr('PD wants {wanted} here for {key} and does not start with this value.'),
-  folded: tr(
+  wrongShape: tr('PD wants {wanted} here for {key} and does not start with this value.'),
+  dottedLabel: tr(
     'TiUP turns the dots in {key} into nested maps, and PD does not start with those. Use a label key without a dot.',
   ),
   scheduler: tr(
@@ -52,10 +53,10 @@ interface Shape {
   readonly fields?: ReadonlyMap<string, Shape>;
 }
 
-const text: Shape = { type: 'string', wanted: tr('text (in quotes)') };
-const flag: Shape = { type: 'boolean', wanted: trAs('after a verb', 'true or false') };
-const section: Shape = { type: 'map', wanted: tr('a map of keys and values') };
-const texts: Shape = { type: 'sequence', wanted: tr('a list'), item: text };
+const stringShape: Shape = { type: 'string', wanted: tr('text (in quotes)') };
+const booleanShape: Shape = { type: 'boolean', wanted: trAs('after a verb', 'true or false') };
+const mapShape: Shape = { type: 'map', wanted: tr('a map of keys and values') };
+const stringListShape: Shape = { type: 'sequence', wanted: tr('a list'), item: stringShape };
 
 function listOfMaps(example: string, fields: Readonly<Record<string, Shape>>): Shape {
   const wanted = tr('a map with {example}', { example });
@@ -66,22 +67,31 @@ function listOfMaps(example: string, fields: Readonly<Record<string, Shape>>): S
   };
 }
 
-const schedulers = listOfMaps('`type`', { type: text, args: texts, disable: flag, 'args-payload': text });
-const storeLabels = listOfMaps('`key`, `value`', { key: text, value: text });
+const schedulersShape = listOfMaps('`type`', {
+  type: stringShape,
+  args: stringListShape,
+  disable: booleanShape,
+  'args-payload': stringShape,
+});
+const labelListShape = listOfMaps('`key`, `value`', { key: stringShape, value: stringShape });
 
-function shapeOf(entry: ConfigEntry, config: ConfigMap): Shape | undefined {
+/** Returns the shape that PD expects for an entry, or undefined if this rule does not check the entry. */
+function expectedShapeOf(entry: ConfigEntry, config: ConfigMap): Shape | undefined {
   const { key, value } = entry;
-  if (isPdSectionWithValue(entry, config)) return section;
-  if (key === 'schedule.schedulers') return schedulers;
-  if (/^label-property\.[^.]+$/.test(key)) return storeLabels;
-  if (/^labels\.[^.]+$/.test(key)) return text;
+  if (isPdSectionWithValue(entry, config)) return mapShape;
+  if (key === 'schedule.schedulers') return schedulersShape;
+  if (/^label-property\.[^.]+$/.test(key)) return labelListShape;
+  if (/^labels\.[^.]+$/.test(key)) return stringShape;
   // Other rules report a single value in place of a list, and all faults of `location-labels`.
   if (value?.kind !== 'sequence' || key === 'replication.location-labels') return undefined;
-  const known = configKey('pd', key);
-  return known?.type === 'string[]' && known.presence(config.version) === 'present' ? texts : undefined;
+  const catalogueKey = configKey('pd', key);
+  return catalogueKey?.type === 'string[]' && catalogueKey.presence(config.version) === 'present'
+    ? stringListShape
+    : undefined;
 }
 
-function* misfits(
+/** Reports each part of a value that does not have the expected shape. */
+function* shapeViolations(
   node: YamlNode | undefined,
   shape: Shape,
   key: string,
@@ -89,18 +99,18 @@ function* misfits(
 ): Iterable<Violation> {
   const value = resolve(node);
   if (value === undefined || (value.kind === 'scalar' && isPlaceholder(value))) return;
-  const type = value.kind === 'scalar' ? resolved(value, config).type : value.kind;
+  const type = value.kind === 'scalar' ? decodeConfigScalar(value, config).type : value.kind;
   if (type === 'null' || type === 'timestamp') return;
   if (type !== shape.type) {
-    // TiUP leaves an empty map or list out.
+    // TiUP does not pass an empty map or list on to PD, so an empty one is not reported.
     if (value.kind === 'scalar' || (value.kind === 'map' ? value.pairs : value.items).length > 0)
-      yield { at: value, template: messages.misfit, args: { key, wanted: message(shape.wanted) } };
+      yield { at: value, template: messages.wrongShape, args: { key, wanted: message(shape.wanted) } };
   } else if (value.kind === 'sequence' && shape.item !== undefined) {
-    for (const item of value.items) yield* misfits(item, shape.item, key, config);
+    for (const item of value.items) yield* shapeViolations(item, shape.item, key, config);
   } else if (value.kind === 'map') {
     for (const pair of entries(value)) {
       const field = shape.fields?.get(pair.key.text);
-      if (field !== undefined) yield* misfits(pair.value, field, key, config);
+      if (field !== undefined) yield* shapeViolations(pair.value, field, key, config);
     }
   }
 }
@@ -110,9 +120,9 @@ const schedulerTypes =
   /^(?:balance-(?:leader|region|witness)|evict-(?:leader|slow-store|slow-trend)|grant-(?:leader|hot-region)|hot-(?:read-|write-)?region|shuffle-(?:leader|region|hot-region)|label|random-merge|scatter-range|split-bucket|transfer-witness-leader|read|write)$/;
 
 /** Reports unknown scheduler types before v7.0.0. Later versions of PD start, and only log the failure. */
-function* unknownSchedulers(all: readonly ConfigEntry[], { version }: ConfigMap): Iterable<Violation> {
+function* unknownSchedulers(allEntries: readonly ConfigEntry[], { version }: ConfigMap): Iterable<Violation> {
   if (atLeast(version, 'v7.0.0')) return;
-  const list = all.find(({ key }) => key === 'schedule.schedulers')?.value;
+  const list = allEntries.find(({ key }) => key === 'schedule.schedulers')?.value;
   for (const item of asSequence(list)?.items ?? []) {
     const type = scalarAt(asMap(item), 'type');
     if (type !== undefined && !isPlaceholder(type) && !schedulerTypes.test(type.text))
@@ -120,17 +130,19 @@ function* unknownSchedulers(all: readonly ConfigEntry[], { version }: ConfigMap)
   }
 }
 
-function isFoldedLabel({ key, pair, above, value }: ConfigEntry, { deployer }: ConfigMap): boolean {
-  const isOwnLine = pair.key.text.includes('.') && (above === '' || above === 'labels');
-  return deployer === 'tiup' && isOwnLine && value?.kind === 'scalar' && /^labels\.[^.]+\./.test(key);
+/** Returns true for a label whose own key has a dot, as in `labels.a.b`. TiUP turns that key into nested maps. */
+function isDottedLabel({ key, pair, parentPath, value }: ConfigEntry, { deployer }: ConfigMap): boolean {
+  const isSplitByTiUP = pair.key.text.includes('.') && (parentPath === '' || parentPath === 'labels');
+  return deployer === 'tiup' && isSplitByTiUP && value?.kind === 'scalar' && /^labels\.[^.]+\./.test(key);
 }
 
 /**
- * Returns true for an entry of `schedule.store-limit` that reaches PD. Its keys are numbers in Go, which PD's decoder
- * cannot fill. TiUP drops a key that is a number in YAML (FlattenMap).
+ * Returns true for an entry of `schedule.store-limit` that reaches PD. PD cannot decode any such entry, because the
+ * map's keys are store ids, which are numbers in Go. An entry does not reach PD if its key is a YAML number, because
+ * TiUP drops it (FlattenMap).
  */
-function isStoreLimit({ key, above, pair }: ConfigEntry, config: ConfigMap): boolean {
+function isStoreLimit({ key, parentPath, pair }: ConfigEntry, config: ConfigMap): boolean {
   const limits = 'schedule.store-limit';
-  if (!key.startsWith(`${limits}.`) || above.length > limits.length) return false;
-  return config.deployer !== 'tiup' || resolved(pair.key, config).type === 'string';
+  if (!key.startsWith(`${limits}.`) || parentPath.length > limits.length) return false;
+  return config.deployer !== 'tiup' || decodeConfigScalar(pair.key, config).type === 'string';
 }

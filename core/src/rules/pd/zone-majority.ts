@@ -1,11 +1,11 @@
-import { majorityGroup, survivesOne } from '../../answers/judge/by-counts';
+import { majorityGroup, survivesAnyOneDomain } from '../../answers/judge/by-counts';
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { podSetsOf } from '../k8s/pod-sets';
 import { placedByLabels } from '../labels/levels';
-import { listed, related, relatedAll } from '../messages';
+import { listed, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onKubernetes } from '../settings';
 
@@ -16,8 +16,8 @@ export const zoneMajority: Rule = {
   needs: ['pd'],
   check: function* (cluster, context) {
     const found = onKubernetes(cluster)
-      ? pdZonesOnKubernetes(cluster, context)
-      : byLocation(cluster, context);
+      ? checkOnKubernetes(cluster, context)
+      : checkByLabels(cluster, context);
     if (found !== undefined) yield found;
   },
 };
@@ -31,20 +31,22 @@ const messages = {
 };
 
 /** Reports the coarsest level at which the data survives the loss of a domain but PD does not. */
-function byLocation(cluster: Cluster, context: RuleContext): Violation | undefined {
+function checkByLabels(cluster: Cluster, context: RuleContext): Violation | undefined {
   if (!placedByLabels(cluster, context)) return undefined;
   const members = context.ofRole('pd');
-  // `pd/machine-majority` reports a majority on one machine, and two members are too few in any location.
+  // Skip fewer than three members, which no placement can protect. Also skip a majority on one machine, which
+  // `pd/machine-majority` reports.
   if (members.length < 3 || majorityGroup(members, (member) => member.host?.value)) return undefined;
   const { levels, domains } = context.locations;
   for (const index of levels.keys()) {
-    const count = domains(index).length;
-    if (count < 2 || !survivesOne(domains(index), cluster.replication.maxReplicas.value)) continue;
-    const pathOf = (member: Instance) => {
-      const path = context.standing(member).location.slice(0, index + 1);
+    const domainCount = domains(index).length;
+    if (domainCount < 2 || !survivesAnyOneDomain(domains(index), cluster.replication.maxReplicas.value))
+      continue;
+    const domainKeyOf = (member: Instance) => {
+      const path = context.locationOf(member).location.slice(0, index + 1);
       return path.length > index && !path.includes(undefined) ? path.join('\n').toLowerCase() : undefined;
     };
-    const group = majorityGroup(members, pathOf);
+    const group = majorityGroup(members, domainKeyOf);
     if (group !== undefined) return violation(context, members, group, index);
   }
   return undefined;
@@ -54,17 +56,17 @@ function violation(
   context: RuleContext,
   members: readonly Instance[],
   group: readonly [Instance, Instance, ...Instance[]],
-  level: number,
+  levelIndex: number,
 ): Violation {
   const [first, second, ...rest] = group;
   const { levels, stores } = context.locations;
-  const location = context.standing(second).location;
+  const location = context.locationOf(second).location;
   const domain = location
-    .slice(0, level + 1)
+    .slice(0, levelIndex + 1)
     .map((value, index) => `${levels[index]?.name ?? ''}=${value ?? ''}`)
     .join('/');
-  const neighbour = stores.find(({ instance }) => instance.host?.value === second.host?.value);
-  const label = neighbour?.labels[level];
+  const storeOnSameMachine = stores.find(({ instance }) => instance.host?.value === second.host?.value);
+  const label = storeOnSameMachine?.labels[levelIndex];
   return {
     at: second.head,
     template: messages.majority,
@@ -75,7 +77,7 @@ function violation(
       quorum: majority(members.length),
     },
     related: [
-      ...relatedAll([first, ...rest], ({ head, id }) =>
+      ...relatedForFirstFew([first, ...rest], ({ head, id }) =>
         related(head, messages.member, { member: id, domain }),
       ),
       related(label?.valueAt, messages.label),
@@ -85,18 +87,18 @@ function violation(
 }
 
 /** Reports a manifest that allows PD's Pods only one or two zones, so that one zone has the majority. */
-function pdZonesOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
-  const members = context.ofRole('pd').length;
+function checkOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
+  const memberCount = context.ofRole('pd').length;
   const sets = podSetsOf(cluster, 'pd');
   const zones = sets.length === 1 ? sets[0]?.scheduling.zones : undefined;
-  if (members < 3 || zones === undefined || zones.values.length > 2) return undefined;
+  if (memberCount < 3 || zones === undefined || zones.values.length > 2) return undefined;
   return {
     at: zones.at,
     severity: 'warning',
     template: tr(
       'All {members} PD may run in {zones} only: losing one zone can take the majority, and then the whole cluster stops. Let them run in three zones.',
     ),
-    args: { members, zones: listed(zones.values.map(({ name }) => name)) },
+    args: { members: memberCount, zones: listed(zones.values.map(({ name }) => name)) },
     topic: 'pd/zone-majority',
   };
 }

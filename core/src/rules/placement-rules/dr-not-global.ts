@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
 import { related } from '../messages';
-import { writtenRules } from '../placement-sets';
+import { rulesOfRuleFiles } from '../placement-sets';
 import type { Rule } from '../rule';
 
 export const drNotGlobal: Rule = {
@@ -11,7 +11,7 @@ export const drNotGlobal: Rule = {
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     if (mode === undefined) return;
-    for (const { rule, at } of writtenRules(cluster)) {
+    for (const { rule, at } of rulesOfRuleFiles(cluster)) {
       if (rule.role === 'learner' || (rule.startKey === '' && rule.endKey === '')) continue;
       yield {
         at,

@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { related } from '../messages';
 import { lostLevel } from '../placement-isolation';
-import { writtenRules } from '../placement-sets';
+import { rulesOfRuleFiles } from '../placement-sets';
 import type { Rule } from '../rule';
 
 export const ruleIsolationLost: Rule = {
@@ -10,14 +10,16 @@ export const ruleIsolationLost: Rule = {
   title: tr('A rule that does not keep peers apart'),
   check: function* (cluster, context) {
     const { locationLabels } = cluster.replication;
-    for (const { rule, at, locationLabels: own } of writtenRules(cluster)) {
-      const lost = lostLevel(cluster, rule, context);
-      if (lost === undefined) continue;
+    for (const { rule, at, locationLabels: ruleLabelPlaces } of rulesOfRuleFiles(cluster)) {
+      // Find the coarsest of PD's location labels that the rule omits, although its stores are in several domains of
+      // that level. The result gives the messages their `level` and `places`, the number of those domains.
+      const omittedLevel = lostLevel(cluster, rule, context);
+      if (omittedLevel === undefined) continue;
       yield {
-        at: own[0] ?? at,
-        template: own.length === 0 ? messages.none : messages.other,
+        at: ruleLabelPlaces[0] ?? at,
+        template: ruleLabelPlaces.length === 0 ? messages.noLocationLabels : messages.levelOmitted,
         args: {
-          ...lost,
+          ...omittedLevel,
           count: rule.count,
           has: rule.locationLabels.join(', '),
           labels: locationLabels.value.map((label) => JSON.stringify(label)).join(', '),
@@ -29,10 +31,10 @@ export const ruleIsolationLost: Rule = {
 };
 
 const messages = {
-  none: tr(
+  noLocationLabels: tr(
     'This rule has no location_labels, and PD’s own apply only to its own rule: several of {count} peers may be in one {level}, although there are {places}. Add "location_labels": [{labels}].',
   ),
-  other: tr(
+  levelOmitted: tr(
     'The location_labels of this rule ({has}) do not include {level}: several of {count} peers may be in one {level}, although there are {places}. Write [{labels}].',
   ),
   labels: tr('The location labels of PD.'),

@@ -12,6 +12,7 @@ export const offWithTiFlash: Rule = {
     const { enablePlacementRules } = cluster.replication;
     if (enablePlacementRules.value || enablePlacementRules.at === undefined) return;
     if (context.ofRole('tiflash').length === 0) return;
+    // The origin `state` means that the value comes from a dump of the running PD, so there is no file to fix.
     if (enablePlacementRules.origin === 'state') {
       yield {
         at: enablePlacementRules.at,

@@ -1,19 +1,23 @@
 import { tr } from '../../base/messages/message';
 import { related } from '../messages';
-import { writtenRules } from '../placement-sets';
+import { rulesOfRuleFiles } from '../placement-sets';
 import type { Rule } from '../rule';
 
+/**
+ * Reports PD's default placement rule, `pd/default`, if it disagrees with `max-replicas` or `isolation-level`. PD
+ * then follows the placement rule, and the setting has no effect.
+ */
 export const ruleOutranksSettings: Rule = {
   code: 'placement-rules/outranks-settings',
   severity: 'warning',
   title: tr('A rule that outranks max-replicas or isolation-level'),
   check: function* (cluster) {
     const { maxReplicas, isolationLevel } = cluster.replication;
-    const written = writtenRules(cluster);
-    for (const { rule, at, countAt } of written) {
-      // Another rule of the group may place the rest of the replicas.
-      const others = written.filter((other) => other.rule.groupId === 'pd').length > 1;
-      if (rule.groupId !== 'pd' || rule.id !== 'default' || others) continue;
+    const rules = rulesOfRuleFiles(cluster);
+    for (const { rule, at, countAt } of rules) {
+      // Skip `pd/default` if its group has other rules, because these may place the remaining replicas.
+      const groupHasOtherRules = rules.filter((other) => other.rule.groupId === 'pd').length > 1;
+      if (rule.groupId !== 'pd' || rule.id !== 'default' || groupHasOtherRules) continue;
       if (maxReplicas.at !== undefined && maxReplicas.value !== rule.count) {
         yield {
           at: countAt,

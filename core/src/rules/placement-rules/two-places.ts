@@ -1,8 +1,8 @@
 import { tr } from '../../base/messages/message';
 import type { Rule as PdRule } from '../../engines/placement/model/rule';
-import { domainName, topLevel } from '../locations';
+import { domainName, firstSplittingLevel } from '../locations';
 import { listed } from '../messages';
-import { writtenRules } from '../placement-sets';
+import { rulesOfRuleFiles } from '../placement-sets';
 import type { Rule } from '../rule';
 
 export const ruleTwoPlaces: Rule = {
@@ -10,9 +10,10 @@ export const ruleTwoPlaces: Rule = {
   severity: 'warning',
   title: tr('Voters without constraints across two sites'),
   check: function* (cluster, { locations }) {
-    const top = topLevel(locations);
+    const top = firstSplittingLevel(locations);
+    // Continue only if the coarsest level that splits the stores has exactly two domains.
     if (top?.domains.length !== 2 || !locations.complete) return;
-    for (const { rule, at } of writtenRules(cluster)) {
+    for (const { rule, at } of rulesOfRuleFiles(cluster)) {
       if (!isUnconstrained(rule) || rule.count < 3) continue;
       yield {
         at,
@@ -29,6 +30,7 @@ export const ruleTwoPlaces: Rule = {
   },
 };
 
+/** Returns true for a rule of voters that may use any location. A constraint on `engine` only chooses TiKV or TiFlash. */
 function isUnconstrained({ role, labelConstraints }: PdRule): boolean {
   return role === 'voter' && labelConstraints.every(({ key }) => key === 'engine');
 }

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { dataRelated, sizedOf } from '../resources/sized';
+import { clusterSizingOf, relatedPlannedData } from '../resources/sized';
 import type { Rule } from '../rule';
 
 export const hotDataTooLarge: Rule = {
@@ -7,18 +7,19 @@ export const hotDataTooLarge: Rule = {
   severity: 'warning',
   title: tr('More hot data than data'),
   check: function* (cluster, context) {
-    const hot = context.plan?.workload.hotData;
-    if (hot?.at === undefined || hot.value.dimension !== 'bytes') return;
-    const sized = sizedOf(cluster, context);
-    const data = sized?.sheet.value('data');
-    if (sized === undefined || data === undefined || hot.value.mid <= data.high) return;
+    // Hot data is the part of the data that is read often. Only a size in bytes can exceed the total; a share cannot.
+    const hotData = context.plan?.workload.hotData;
+    if (hotData?.at === undefined || hotData.value.dimension !== 'bytes') return;
+    const sizing = clusterSizingOf(cluster, context);
+    const totalData = sizing?.sheet.value('data');
+    if (sizing === undefined || totalData === undefined || hotData.value.mid <= totalData.high) return;
     yield {
-      at: hot.at,
+      at: hotData.at,
       template: tr(
         'The hot data ({hot}) is more than all data ({data}). Give the size of one copy, or a share such as `10 %`.',
       ),
-      args: { hot: sized.print(hot.value.mid), data: sized.print(data.mid) },
-      related: [dataRelated(sized)],
+      args: { hot: sizing.print(hotData.value.mid), data: sizing.print(totalData.mid) },
+      related: [relatedPlannedData(sizing)],
     };
   },
 };

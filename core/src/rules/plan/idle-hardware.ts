@@ -5,35 +5,49 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
 import { type IdleKey, reasons } from './idle-reasons';
 
-/** Returns the idle keys of the topology's components. Under `hosts`, only disks without a size are reported. */
+/**
+ * Returns the keys under `hardware` and `hosts` that would be idle. The list may include keys that the plan does not
+ * have, which are not reported. Roles that the topology lacks are skipped.
+ */
 export function idleHardware({ instances }: Cluster, plan: Plan): IdleKey[] {
-  const ofRoles = [...plan.hardware].flatMap(([name, hardware]): IdleKey[] => {
-    const path = ['hardware', name];
-    if (name === 'default') return sizeless(path, hardware);
-    if (!instances.some(({ role }) => role === name)) return [];
-    if (name === 'tiproxy')
+  const roleKeys = [...plan.hardware].flatMap(([roleOrDefault, hardware]): IdleKey[] => {
+    const path = ['hardware', roleOrDefault];
+    if (roleOrDefault === 'default') return keysOfDisksWithoutSize(path, hardware);
+    if (!instances.some(({ role }) => role === roleOrDefault)) return [];
+    if (roleOrDefault === 'tiproxy')
       return ['numa', 'disk', 'disks'].map((key) => ({ path: [...path, key], reason: reasons.notSized }));
-    return name === 'tikv' ? sizeless(path, hardware) : ofOthers(path, hardware);
+    return roleOrDefault === 'tikv' ? keysOfDisksWithoutSize(path, hardware) : otherRoleKeys(path, hardware);
   });
-  return [...ofRoles, ...[...plan.hosts].flatMap(([host, hardware]) => sizeless(['hosts', host], hardware))];
+  return [
+    ...roleKeys,
+    ...[...plan.hosts].flatMap(([host, hardware]) => keysOfDisksWithoutSize(['hosts', host], hardware)),
+  ];
 }
 
-function ofOthers(path: readonly string[], hardware: Hardware): IdleKey[] {
-  const below = (reason: Template, ...rest: (string | number)[]) => ({ path: [...path, ...rest], reason });
-  const numa = below(reasons.onlyTiKV, 'numa');
-  const speeds = hardware.disks.flatMap((_, at) =>
-    ['iops', 'bandwidth'].map((key) => below(reasons.onlyTiKV, 'disks', at, key)),
+/** Returns the idle keys of a role other than TiKV and TiProxy. NUMA and disk speeds count only for TiKV. */
+function otherRoleKeys(path: readonly string[], hardware: Hardware): IdleKey[] {
+  const idleKeyAt = (reason: Template, ...subPath: (string | number)[]) => ({
+    path: [...path, ...subPath],
+    reason,
+  });
+  const numaKey = idleKeyAt(reasons.onlyTiKV, 'numa');
+  const speedKeys = hardware.disks.flatMap((_, index) =>
+    ['iops', 'bandwidth'].map((key) => idleKeyAt(reasons.onlyTiKV, 'disks', index, key)),
   );
-  return [numa, ...sizeless(path, hardware), ...speeds];
+  return [numaKey, ...keysOfDisksWithoutSize(path, hardware), ...speedKeys];
 }
 
-function sizeless(path: readonly string[], hardware: Hardware): IdleKey[] {
+/**
+ * Returns the keys of each entry of `disks` that are idle unless the entry also has a `size`. The first entry with
+ * neither a size nor a path is exempt: it states the speed of a disk whose size is given elsewhere.
+ */
+function keysOfDisksWithoutSize(path: readonly string[], hardware: Hardware): IdleKey[] {
   const { disks } = hardware;
-  const speed = speedAlone(hardware);
-  if (disks.every((disk) => disk.size !== undefined || disk === speed)) return [];
-  return disks.flatMap((disk, at) =>
-    (disk === speed ? [] : ['path', 'iops', 'bandwidth']).map((key) => ({
-      path: [...path, 'disks', at, key],
+  const speedOnlyDisk = speedAlone(hardware);
+  if (disks.every((disk) => disk.size !== undefined || disk === speedOnlyDisk)) return [];
+  return disks.flatMap((disk, index) =>
+    (disk === speedOnlyDisk ? [] : ['path', 'iops', 'bandwidth']).map((key) => ({
+      path: [...path, 'disks', index, key],
       reason: reasons.without,
       other: 'size',
       unless: 'size',

@@ -1,3 +1,5 @@
+/** Reports the keys of a plan that are idle, meaning that they change no answer. */
+
 import { type Template, tr } from '../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
@@ -24,29 +26,32 @@ export const idleKey: Rule = {
   check: function* (cluster, context) {
     if (context.plan === undefined) return;
     const facts = factsOf(cluster, context.plan, context);
-    const stated = new Set<Pair>();
-    const idle = [
-      ...idleKeys(facts),
+    const reportedPairs = new Set<Pair>();
+    // These keys would be idle. Only those that the plan has are reported, each with its first reason.
+    const candidates = [
+      ...keysWithoutTarget(facts),
       ...idleZone(cluster, context.plan),
       ...idlePairs(cluster, context.plan),
       ...idleHardware(cluster, context.plan),
     ];
-    for (const { path, reason, other = '', unless = '' } of idle) {
-      const map = mapBelow(context.plan.root, path.slice(0, -1));
+    for (const { path, reason, other = '', unless = '' } of candidates) {
+      const map = mapAtPath(context.plan.root, path.slice(0, -1));
       const key = String(path.at(-1));
       const pair = find(map, key);
-      if (map === undefined || pair === undefined || stated.has(pair) || find(map, unless) !== undefined)
-        continue;
-      stated.add(pair);
-      const isSurvive = reason === reasons.survive;
+      // `unless` names a sibling key whose presence gives this key an effect.
+      const hasEnablingKey = find(map, unless) !== undefined;
+      if (map === undefined || pair === undefined || reportedPairs.has(pair) || hasEnablingKey) continue;
+      reportedPairs.add(pair);
+      // An unknown level in `objectives.survive` is a warning, because the answers are then for another failure.
+      const isUnknownSurvivalLevel = reason === reasons.survive;
       yield {
-        at: isSurvive ? (asScalar(pair.value) ?? pair.key) : pair.key,
-        severity: isSurvive ? 'warning' : 'information',
+        at: isUnknownSurvivalLevel ? (asScalar(pair.value) ?? pair.key) : pair.key,
+        severity: isUnknownSurvivalLevel ? 'warning' : 'information',
         template: reason,
         args: {
           key: path.join('.'),
           other,
-          name: names[key.replace(/Memory$/, '')] ?? key,
+          name: roleNames[key.replace(/Memory$/, '')] ?? key,
           level: asScalar(pair.value)?.text ?? key,
         },
         fixes: removalFix(map, key),
@@ -55,7 +60,8 @@ export const idleKey: Rule = {
   },
 };
 
-const names: Readonly<Record<string, string>> = {
+/** The display name of each role. */
+const roleNames: Readonly<Record<string, string>> = {
   tidb: 'TiDB',
   tikv: 'TiKV',
   pd: 'PD',
@@ -65,9 +71,11 @@ const names: Readonly<Record<string, string>> = {
   monitoring: 'Prometheus',
 };
 
+/** What the plan and the cluster contain, as far as it decides whether a key is idle. */
 interface Facts {
   readonly plan: Plan;
-  readonly has: (role: string) => boolean;
+  /** Returns true if the topology has the role, or if the plan asks for it. */
+  readonly hasRole: (role: string) => boolean;
   /** True if TiFlash has separate Write and Compute Nodes, with its data in S3. */
   readonly hasS3: boolean;
   /** Returns true if the name means the machines, or one of the cluster's label keys. */
@@ -77,61 +85,71 @@ interface Facts {
 function factsOf(cluster: Cluster, plan: Plan, { ofRole }: RuleContext): Facts {
   const labels = [...new Set(cluster.instances.flatMap((instance) => instance.labels.map(({ key }) => key)))];
   const levels = [...labels, ...cluster.replication.locationLabels.value];
-  const asked: readonly string[] = [...askedCompanions(plan), ...(hasTiFlashTables(plan) ? ['tiflash'] : [])];
+  const rolesInPlan: readonly string[] = [
+    ...askedCompanions(plan),
+    ...(hasTiFlashTables(plan) ? ['tiflash'] : []),
+  ];
   return {
     plan,
-    has: (role) => cluster.instances.some((instance) => instance.role === role) || asked.includes(role),
+    hasRole: (role) =>
+      cluster.instances.some((instance) => instance.role === role) || rolesInPlan.includes(role),
     hasS3: ofRole('tiflash').some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute'),
     hasLevel: (name) => isMachineLevel(name) || levelNamed(levels, name) !== undefined,
   };
 }
 
+/** Returns `workload.zone`, the application's zone, if no TiDB server is known to be in that zone. */
 function idleZone(cluster: Cluster, plan: Plan): IdleKey[] {
   const isIdle =
     plan.workload.zone && describeCluster(cluster, plan).demand.subject.application === undefined;
   return isIdle ? [{ path: ['workload', 'zone'], reason: reasons.noServer }] : [];
 }
 
-function mapBelow(root: YamlNode | undefined, path: IdleKey['path']): MapNode | undefined {
+/** Returns the YAML map at the end of a path of keys and list indexes. */
+function mapAtPath(root: YamlNode | undefined, path: IdleKey['path']): MapNode | undefined {
   let node = root;
   for (const step of path)
     node = typeof step === 'number' ? asSequence(node)?.items[step] : find(asMap(node), step)?.value;
   return asMap(node);
 }
 
-function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
+/**
+ * Returns the keys that are idle because the cluster or the plan lacks what they refer to, or because only the
+ * `design` command reads them.
+ */
+function keysWithoutTarget({ plan, hasRole, hasS3, hasLevel }: Facts): IdleKey[] {
   const { workload, observed, objectives, failures } = plan;
   const idle: IdleKey[] = [];
-  const add = (isIdle: boolean, section: string, key: string, reason: Template) => {
+  const addIf = (isIdle: boolean, section: string, key: string, reason: Template) => {
     if (isIdle) idle.push({ path: [section, key], reason });
   };
-  for (const role of Object.keys(names)) {
-    for (const section of ['hardware', 'prices']) add(!has(role), section, role, reasons.role);
-    add(!has(role), 'observed', `${role}Memory`, reasons.role);
+  for (const role of Object.keys(roleNames)) {
+    for (const section of ['hardware', 'prices']) addIf(!hasRole(role), section, role, reasons.role);
+    addIf(!hasRole(role), 'observed', `${role}Memory`, reasons.role);
   }
   for (const key of ['catalogue', 'sharing', 'environment'])
     idle.push({ path: [key], reason: reasons.onlyDesign });
-  add(true, 'objectives', 'budget', reasons.onlyDesign);
-  add(!hasS3 && !keepsBackups(plan), 'prices', 's3', reasons.s3);
-  add(!hasS3, 'schedule', 'computeNodes', reasons.compute);
-  add(!hasLevel('zone') && !hasLevel('region'), 'prices', 'traffic', reasons.traffic);
+  addIf(true, 'objectives', 'budget', reasons.onlyDesign);
+  addIf(!hasS3 && !keepsBackups(plan), 'prices', 's3', reasons.s3);
+  addIf(!hasS3, 'schedule', 'computeNodes', reasons.compute);
+  addIf(!hasLevel('zone') && !hasLevel('region'), 'prices', 'traffic', reasons.traffic);
   const { survive } = objectives;
-  const namesLevel = survive?.unit === 'machine' || survive?.unit === 'domain';
-  add(namesLevel && !hasLevel(survive.value), 'objectives', 'survive', reasons.survive);
+  const survivesNamedLevel = survive?.unit === 'machine' || survive?.unit === 'domain';
+  addIf(survivesNamedLevel && !hasLevel(survive.value), 'objectives', 'survive', reasons.survive);
   for (const level of failures.levels.keys()) {
-    add(level !== 'disk' && !hasLevel(level), 'failures', level, reasons.level);
+    addIf(level !== 'disk' && !hasLevel(level), 'failures', level, reasons.level);
   }
-  for (const level of ['zone', 'region']) add(!hasLevel(level), 'network', level, reasons.level);
-  for (const [key] of tiflashMeasures) add(!has('tiflash'), 'observed', key, reasons.noTiflash);
-  add(!has('tiflash'), 'workload', 'analytics', reasons.noTiflash);
-  const isMeasured = hasTiflashQueries(plan);
-  add(
-    !isMeasured && workload.cdc === undefined && workload.qps === undefined && observed.qps === undefined,
+  for (const level of ['zone', 'region']) addIf(!hasLevel(level), 'network', level, reasons.level);
+  for (const [key] of tiflashMeasures) addIf(!hasRole('tiflash'), 'observed', key, reasons.noTiflash);
+  addIf(!hasRole('tiflash'), 'workload', 'analytics', reasons.noTiflash);
+  const hasTiflashLoad = hasTiflashQueries(plan);
+  addIf(
+    !hasTiflashLoad && workload.cdc === undefined && workload.qps === undefined && observed.qps === undefined,
     'workload',
     'qpsGrowth',
     reasons.noQps,
   );
-  const hasCpu = observed.tidbCpu !== undefined || observed.tikvCpu !== undefined;
-  add(!hasCpu && workload.qps !== undefined, 'observed', 'qps', reasons.noCpu);
+  const hasObservedCpu = observed.tidbCpu !== undefined || observed.tikvCpu !== undefined;
+  addIf(!hasObservedCpu && workload.qps !== undefined, 'observed', 'qps', reasons.noCpu);
   return idle;
 }

@@ -1,4 +1,4 @@
-/** Finds the keys of a plan that have no effect because another key is missing or overrides them. */
+/** Finds the keys of a plan that are idle (they change no answer) because another key is missing or overrides them. */
 
 import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardware';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -8,16 +8,21 @@ import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
+/**
+ * The dotted paths of keys that are idle if `isIdle` is true. `other` is the missing or overriding key, which the
+ * message names.
+ */
 type Row = readonly [isIdle: boolean, keys: readonly string[], other: string];
 
 export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
   const { workload, prices } = plan;
   const roles = databaseRoles.filter(
-    (role) => role !== 'tiflash' || cluster.instances.some((one) => one.role === role),
+    (role) => role !== 'tiflash' || cluster.instances.some((instance) => instance.role === role),
   );
-  const unpriced = roles.find((role) => !prices.nodes.has(role));
+  const unpricedRole = roles.find((role) => !prices.nodes.has(role));
+  // The plan can give the size of the data with several keys. `dataFrom` names the key that is used.
   const dataKey = workload.dataFrom ?? 'data';
-  const outranked: readonly Row[] = [
+  const overriddenRows: readonly Row[] = [
     [
       workload.data !== undefined,
       otherSizeKeys.filter((key) => key !== dataKey).map((key) => `workload.${key}`),
@@ -37,19 +42,23 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
       isIdle ? keys.map((key) => ({ path: key.split('.'), reason, other })) : [],
     );
   return [
-    ...keysOf(lacking(cluster, plan, unpriced), reasons.without),
-    ...keysOf(outranked, reasons.outranked),
-    ...workload.tables.flatMap(ofTable),
+    ...keysOf(missingKeyRows(cluster, plan, unpricedRole), reasons.without),
+    ...keysOf(overriddenRows, reasons.outranked),
+    ...workload.tables.flatMap(overriddenTableKeys),
   ];
 }
 
-function lacking(cluster: Cluster, plan: Plan, unpriced: string | undefined): Row[] {
+/**
+ * Returns the rows for keys that need another key. `unpricedRole` is a role without a price, if there is one. No cost
+ * can be computed in that case.
+ */
+function missingKeyRows(cluster: Cluster, plan: Plan, unpricedRole: string | undefined): Row[] {
   const { workload, observed, failures, prices } = plan;
   const hasQueries = (workload.qps ?? observed.qps) !== undefined;
   const hasData =
     (workload.data ?? workload.tables[0] ?? observed.regions ?? observed.storeUsed ?? cluster.running) !==
     undefined;
-  const allPrices = [...sizedRoles, ...(keepsBackups(plan) ? [] : ['s3']), 'traffic'].map(
+  const priceKeys = [...sizedRoles, ...(keepsBackups(plan) ? [] : ['s3']), 'traffic'].map(
     (key) => `prices.${key}`,
   );
   return [
@@ -62,15 +71,16 @@ function lacking(cluster: Cluster, plan: Plan, unpriced: string | undefined): Ro
     [!hasData, ['workload.growth', 'backups.snapshots', 'backups.log'], 'workload.data'],
     [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],
     [failures.levels.size === 0, ['failures.repair'], 'failures.host'],
-    [unpriced !== undefined && !prices.nodes.has('node'), allPrices, `prices.${unpriced}`],
+    [unpricedRole !== undefined && !prices.nodes.has('node'), priceKeys, `prices.${unpricedRole}`],
   ];
 }
 
-function ofTable(table: Table, at: number): IdleKey[] {
+/** Returns a table's `clustered` key if the kind of its primary key overrides it. */
+function overriddenTableKeys(table: Table, index: number): IdleKey[] {
   if (table.clustered === undefined || table.clustered.value === isClustered(table)) return [];
   return [
     {
-      path: ['workload', 'tables', at, 'clustered'],
+      path: ['workload', 'tables', index, 'clustered'],
       reason: reasons.outranked,
       other: `primary: ${table.primary?.value}`,
     },

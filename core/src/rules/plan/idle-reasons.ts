@@ -12,6 +12,7 @@ export interface IdleKey {
   readonly unless?: string;
 }
 
+/** The message for each reason why a key is idle. */
 export const reasons = {
   without: tr('{key} changes no answer without {other}.'),
   outranked: tr('{key} changes no answer: it is overridden by {other}.'),

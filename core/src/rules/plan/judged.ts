@@ -1,7 +1,7 @@
 /** Judges the objectives of a plan with the methods that are fast enough for every keystroke. */
 
-import { judgingObjectives, type ObjectiveJudgement } from '../../answers/objectives/objectives';
-import { usualHorizon } from '../../answers/size/count-nodes';
+import { judgingObjectives, type NamedObjectiveJudgement } from '../../answers/objectives/objectives';
+import { defaultHorizon } from '../../answers/size/count-nodes';
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
@@ -11,56 +11,67 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { judgedObjectives } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 
-export interface PlacedJudgement extends ObjectiveJudgement {
+/** A judgement with the place in the plan at which it is reported. */
+export interface PlacedJudgement extends NamedObjectiveJudgement {
   readonly at: Place;
 }
 
-/** The most stores for which a sample of Regions is placed. More would take too long. */
-const storesMost = 200;
+/** The most stores for which a sample of Regions is distributed. More would take too long. */
+const maxSampledStores = 200;
 
-const judged = remembered((cluster: Description): PlacedJudgement[] => {
+/** Returns the missed and unknown objectives, today and at the horizon, one for each place. A missed one is preferred. */
+const unmetJudgementsOf = remembered((cluster: Description): PlacedJudgement[] => {
   const { objectives = {}, workload } = cluster.demand.subject.plan ?? {};
   const only = ['survive', 'headroom', 'rto', 'p99', 'restore'] as const;
-  const quick = toEnd(judgingObjectives(cluster, 0, { only, depth: 'formulas' }));
-  // Only a sample of Regions gives the same share as the other commands.
+  const byFormulas = toEnd(judgingObjectives(cluster, 0, { only, depth: 'formulas' }));
+  // Formulas only estimate the share of Regions that a failure affects. The other commands use a sample, so use one
+  // too if `survive` is not met.
   const needsSample =
-    cluster.stores.length <= storesMost &&
-    quick.some(({ objective, status }) => objective === 'survive' && status !== 'met');
-  const today = needsSample ? toEnd(judgingObjectives(cluster, 0, { only, depth: 'sample' })) : quick;
-  const later =
+    cluster.stores.length <= maxSampledStores &&
+    byFormulas.some(({ objective, status }) => objective === 'survive' && status !== 'met');
+  const today = needsSample ? toEnd(judgingObjectives(cluster, 0, { only, depth: 'sample' })) : byFormulas;
+  const atHorizon =
     (workload?.growth ?? workload?.qpsGrowth)
       ? toEnd(
-          judgingObjectives(cluster, usualHorizon, {
+          judgingObjectives(cluster, defaultHorizon, {
             only: ['survive', 'headroom', 'restore'],
             depth: 'capacity',
           }),
         )
       : [];
-  const found = [...today, ...later].flatMap((one): PlacedJudgement[] => {
-    const own = objectives[one.objective]?.at;
-    // Surviving a failure needs the usual headroom, so report it on `survive` if the plan states no headroom.
+  const unmet = [...today, ...atHorizon].flatMap((judgement): PlacedJudgement[] => {
+    const statedAt = objectives[judgement.objective]?.at;
+    // `survive` implies a default headroom. If the plan states no headroom, a miss is reported at `survive`.
     const at =
-      own ?? (one.objective === 'headroom' && one.status === 'missed' ? objectives.survive?.at : undefined);
-    return at === undefined || one.status === 'met' ? [] : [{ ...one, at }];
+      statedAt ??
+      (judgement.objective === 'headroom' && judgement.status === 'missed'
+        ? objectives.survive?.at
+        : undefined);
+    return at === undefined || judgement.status === 'met' ? [] : [{ ...judgement, at }];
   });
-  return [...groupBy(found, ({ at }) => at).values()].map(
-    (own) => own.find(({ status }) => status === 'missed') ?? own[0],
+  return [...groupBy(unmet, ({ at }) => at).values()].map(
+    (atSamePlace) => atSamePlace.find(({ status }) => status === 'missed') ?? atSamePlace[0],
   );
 });
 
 /** Returns the objectives that are missed or unknown, at most one for each line of `objectives`. */
-export function openObjectives(cluster: Cluster, plan: Plan | undefined): PlacedJudgement[] {
+export function unmetObjectives(cluster: Cluster, plan: Plan | undefined): PlacedJudgement[] {
   return plan === undefined || judgedObjectives.every((name) => plan.objectives[name] === undefined)
     ? []
-    : judged(describeCluster(cluster, plan));
+    : unmetJudgementsOf(describeCluster(cluster, plan));
 }
 
-/** Returns the finding on the line of an objective that is met today. Such a finding is about headroom or growth. */
+/**
+ * Returns a missed judgement that is reported on the line of an objective that is met today. It comes from the
+ * default headroom, or from the growth until the horizon.
+ */
 export function missedOnSameLine(
   cluster: Description,
-  { objective, status }: ObjectiveJudgement,
+  { objective, status }: NamedObjectiveJudgement,
 ): PlacedJudgement | undefined {
   const line = cluster.demand.subject.plan?.objectives[objective]?.at;
   if (status !== 'met') return undefined;
-  return judged(cluster).find((open) => open.status === 'missed' && open.at === line);
+  return unmetJudgementsOf(cluster).find(
+    (judgement) => judgement.status === 'missed' && judgement.at === line,
+  );
 }

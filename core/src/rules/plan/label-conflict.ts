@@ -17,23 +17,25 @@ export const labelConflict: Rule = {
   severity: 'error',
   title: tr('The plan contradicts the labels of an instance'),
   check: function* ({ instances }, { plan }) {
-    const reported = new Set<unknown>();
+    const reportedPlaces = new Set<unknown>();
     for (const { id, host, labels, plannedDomains } of instances) {
-      const name = host?.value ?? id;
-      const stated = plan?.hosts.get(name)?.labels ?? [];
-      for (const { key, value, valueAt, where } of stated.length === 0 ? [] : labels) {
-        // The plan overrides labels that are only assumed for a Pod.
-        if (where === 'scheduling') continue;
-        const planned =
-          stated.find((label) => label.key.toLowerCase() === key.toLowerCase()) ??
+      const hostName = host?.value ?? id;
+      const labelsInPlan = plan?.hosts.get(hostName)?.labels ?? [];
+      for (const { key, value, valueAt, where: source } of labelsInPlan.length === 0 ? [] : labels) {
+        // A Pod's labels that are inferred from its scheduling rules are only assumed, so the plan may override them.
+        if (source === 'scheduling') continue;
+        // If the plan has no label with this key, try another spelling, such as `topology.kubernetes.io/zone` for
+        // `zone`.
+        const plannedLabel =
+          labelsInPlan.find((label) => label.key.toLowerCase() === key.toLowerCase()) ??
           statedLabels(plannedDomains, [key])[0];
-        if (planned === undefined || planned.value.toLowerCase() === value.toLowerCase()) continue;
-        if (reported.has(planned.valueAt)) continue;
-        reported.add(planned.valueAt);
+        if (plannedLabel === undefined || plannedLabel.value.toLowerCase() === value.toLowerCase()) continue;
+        if (reportedPlaces.has(plannedLabel.valueAt)) continue;
+        reportedPlaces.add(plannedLabel.valueAt);
         yield {
-          at: planned.valueAt,
+          at: plannedLabel.valueAt,
           template: messages.conflict,
-          args: { host: name, key, planned: planned.value, instance: id, own: value },
+          args: { host: hostName, key, planned: plannedLabel.value, instance: id, own: value },
           related: [related(valueAt, messages.own, { instance: id })],
         };
       }

@@ -1,4 +1,4 @@
-/** Builds the fix that adds the nodes that `size` asks for. */
+/** Builds the fix that adds the nodes that the `size` command asks for. */
 
 import { addNodes } from '../../answers/size/add-nodes';
 import type { Order } from '../../answers/size/order';
@@ -12,29 +12,42 @@ import { componentNames, roleOf } from '../../model/sizing/components';
 const title = tr('Add {nodes} to the topology');
 
 /** The most nodes that the fix adds. A larger number suggests a typo or calls for a new design. */
-const nodesMost = 100;
+const maxAddedNodes = 100;
 
+/**
+ * The part of an order that the fix reads. `count` is the number of nodes needed, and `present` is the number that
+ * exist. `short` says from which month they are too few, and is null if they are enough. `because` says what decides
+ * the count.
+ */
 type Needed = Pick<Order, 'component' | 'add' | 'short' | 'because' | 'count' | 'present'>;
 
 /**
  * Returns the fix, or undefined if no node is missing or the files cannot be edited. The new nodes have example
- * addresses that none of `clusters` uses. The fix is also offered on the sections of those nodes.
+ * addresses that none of `clusters` uses. The editor also offers the fix on the topology's sections that get new
+ * nodes, such as `tikv_servers`.
  */
 export function moreNodesFix(
   cluster: Description,
   needs: readonly Needed[],
   clusters: readonly Cluster[],
 ): Fix | undefined {
-  // Skip counts that a formula of the plan sets, because they have not been checked.
+  // `because` is null if a formula in the plan dictates the count. Such a count has not been checked, so skip it.
   const orders = needs.filter(({ short, because }) => short !== null && because !== null);
-  const more = ({ count, present }: Needed) => count.mid - present;
-  if (orders.length === 0 || sum(orders.map(more)) > nodesMost) return undefined;
-  const used = clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? []));
-  const edits = addNodes(cluster, orders, used);
+  const missingCount = ({ count, present }: Needed) => count.mid - present;
+  if (orders.length === 0 || sum(orders.map(missingCount)) > maxAddedNodes) return undefined;
+  const usedHosts = clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? []));
+  const edits = addNodes(cluster, orders, usedHosts);
   if (edits === undefined) return undefined;
-  const nodes = orders.map((order) => `${more(order)} ${componentNames[order.component]}`).join(', ');
+  const nodesText = orders
+    .map((order) => `${missingCount(order)} ${componentNames[order.component]}`)
+    .join(', ');
   const sections = cluster.demand.subject.cluster.sections.filter(({ role }) =>
     orders.some(({ component }) => roleOf(component) === role),
   );
-  return { title: message(title, { nodes }), safe: false, edits, alsoAt: sections.map(({ key }) => key) };
+  return {
+    title: message(title, { nodes: nodesText }),
+    safe: false,
+    edits,
+    alsoAt: sections.map(({ key }) => key),
+  };
 }

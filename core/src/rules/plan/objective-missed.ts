@@ -6,7 +6,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { RuleContext } from '../context';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { openObjectives } from './judged';
+import { unmetObjectives } from './judged';
 import { moreNodesFix } from './more-nodes';
 import { p99TooLow } from './p99-too-low';
 import { rpoNotKept } from './rpo-not-kept';
@@ -21,20 +21,27 @@ export const objectiveMissed: Rule = {
   severity: 'warning',
   title: tr('The cluster misses an objective of its plan'),
   check: function* (cluster, context) {
-    for (const { status, objective, cause, at, message: why } of openObjectives(cluster, context.plan)) {
-      // These rules report the same cause at the line of another objective, or in more detail.
-      const closer = objective === 'p99' ? p99TooLow : cause === 'quorum' ? rpoNotKept : undefined;
-      if (status !== 'missed' || [...(closer?.check(cluster, context) ?? [])].length > 0) continue;
+    for (const { status, objective, cause, at, message: why } of unmetObjectives(cluster, context.plan)) {
+      // Another rule may report the same cause in more detail, or at another objective. If that rule finds something,
+      // this rule skips the objective.
+      const specificRule = objective === 'p99' ? p99TooLow : cause === 'quorum' ? rpoNotKept : undefined;
+      if (status !== 'missed') continue;
+      const isReportedElsewhere = [...(specificRule?.check(cluster, context) ?? [])].length > 0;
+      if (isReportedElsewhere) continue;
       const remedy =
         cause === 'capacity' && objective !== 'p99'
-          ? moreNodes(describeCluster(cluster, context.plan), context)
+          ? moreNodesRemedy(describeCluster(cluster, context.plan), context)
           : {};
       yield { at, template: messages.missed, args: { why }, ...remedy };
     }
   },
 };
 
-function moreNodes(cluster: Description, { clusters }: RuleContext): Pick<Violation, 'fixes' | 'related'> {
+/** Returns the fix that adds the missing nodes, with the topology's sections that it extends as related places. */
+function moreNodesRemedy(
+  cluster: Description,
+  { clusters }: RuleContext,
+): Pick<Violation, 'fixes' | 'related'> {
   const fix = moreNodesFix(cluster, ordersOf(cluster), clusters);
   if (fix === undefined) return {};
   return { fixes: [fix], related: (fix.alsoAt ?? []).map((key) => related(key, messages.section)) };

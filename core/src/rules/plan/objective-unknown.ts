@@ -2,8 +2,9 @@
 
 import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
-import { openObjectives } from './judged';
+import { unmetObjectives } from './judged';
 
+/** The advice for each kind of missing input. `places` is for unknown locations of machines. */
 const messages = {
   places: tr('{why}.'),
   bySubnet: tr('{why}. Confirm the zones by subnet under `hosts`.'),
@@ -16,11 +17,12 @@ export const objectiveUnknown: Rule = {
   severity: 'information',
   title: tr('An objective of the plan cannot be checked'),
   check: function* (cluster, { plan }) {
-    for (const { status, objective, missing, likelyHolds, at, message: why } of openObjectives(
+    for (const { status, objective, missing, likelyHolds, at, message: why } of unmetObjectives(
       cluster,
       plan,
     )) {
-      // Skip measurements and time objectives, because no entry in a file would settle them.
+      // `missing` is the kind of input that is lacking. Skip the objectives that no entry in a file can settle:
+      // `p99`, `rto`, and any that lacks a measurement.
       if (
         status !== 'unknown' ||
         missing === undefined ||
@@ -29,7 +31,9 @@ export const objectiveUnknown: Rule = {
         objective === 'rto'
       )
         continue;
-      yield { at, template: messages[likelyHolds === undefined ? missing : 'bySubnet'], args: { why } };
+      // `likelyHolds` is set if the zones were guessed from the subnets of the addresses.
+      const advice = likelyHolds === undefined ? missing : 'bySubnet';
+      yield { at, template: messages[advice], args: { why } };
     }
   },
 };

@@ -1,3 +1,5 @@
+/** Reports a plan that gives a machine a single `disk`, although the paths of its stores suggest a disk for each. */
+
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
 import { replaceScalar, setValue } from '../../base/text/edit/edit';
@@ -19,29 +21,32 @@ export const oneDisk: Rule = {
   severity: 'warning',
   title: tr('One disk for stores in different folders'),
   check: function* (_, { plan, tikv }) {
-    const entry = (...path: string[]) => path.reduce((map, key) => mapAt(map, key), plan?.root);
+    const planMapAt = (...path: string[]) => path.reduce((map, key) => mapAt(map, key), plan?.root);
     const machines = [...byMachine(tikv)].flatMap((stores) => {
       const [{ host, resources }] = stores;
-      // The first entry that has a disk applies. A size from a dump overrides it.
+      // The first of these hardware sections that has a disk applies to the machine.
       const map = [
-        entry('hosts', host?.value ?? ''),
-        entry('hardware', 'tikv'),
-        entry('hardware', 'default'),
+        planMapAt('hosts', host?.value ?? ''),
+        planMapAt('hardware', 'tikv'),
+        planMapAt('hardware', 'default'),
       ].find((one) => find(one, 'disk') ?? find(one, 'disks'));
-      const isPlanned = resources.diskBytes?.at?.block.path === plan?.path;
-      return map && isPlanned && stores.length > 1 ? { map, mounts: likelyMounts(stores) } : [];
+      // Skip the machine if its disk size does not come from the plan, as when a dump overrides it.
+      const isSizeFromPlan = resources.diskBytes?.at?.block.path === plan?.path;
+      // The likely mounts are the parents of the stores' data directories. There are none if all have the same
+      // parent.
+      return map && isSizeFromPlan && stores.length > 1 ? { map, mounts: likelyMounts(stores) } : [];
     });
-    for (const [map, own] of groupBy(machines, (machine) => machine.map)) {
-      const mounts = [...new Set(own.flatMap((machine) => machine.mounts))];
-      const pair = find(map, 'disk');
-      const size = asScalar(pair?.value)?.text;
-      if (pair === undefined || size === undefined || mounts.length === 0 || find(map, 'disks')) continue;
+    for (const [map, machinesOfMap] of groupBy(machines, (machine) => machine.map)) {
+      const mounts = [...new Set(machinesOfMap.flatMap((machine) => machine.mounts))];
+      const diskPair = find(map, 'disk');
+      const size = asScalar(diskPair?.value)?.text;
+      if (diskPair === undefined || size === undefined || mounts.length === 0 || find(map, 'disks')) continue;
       const args = { paths: listed(mounts), size };
-      const sizes = mounts.map((path) => ({ path, size }));
-      const disks = setValue(map, pair, sizes);
-      const edits = disks.length === 0 ? [] : [...replaceScalar(pair.key, 'disks'), ...disks];
+      const diskEntries = mounts.map((path) => ({ path, size }));
+      const valueEdits = setValue(map, diskPair, diskEntries);
+      const edits = valueEdits.length === 0 ? [] : [...replaceScalar(diskPair.key, 'disks'), ...valueEdits];
       const fixes = choiceFix(messages.fix, args, edits);
-      yield { at: pair.key, template: messages.shared, args, fixes };
+      yield { at: diskPair.key, template: messages.shared, args, fixes };
     }
   },
 };

@@ -1,3 +1,5 @@
+/** Reports a p99 latency objective that is shorter than the network round trip that every write needs. */
+
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { printQuantity } from '../../base/units/print';
@@ -15,10 +17,11 @@ export const p99TooLow: Rule = {
   check: function* (cluster, { plan }) {
     const p99 = plan?.objectives.p99;
     if (plan === undefined || p99?.at === undefined) return;
-    const described = describeCluster(cluster, plan);
-    const least = described.requests.writeShare <= 0.01 ? undefined : roundTrip(described, plan);
-    if (least === undefined || p99.value.high >= least.time.value.low) return;
-    const { time, level } = least;
+    const description = describeCluster(cluster, plan);
+    // If at most 1 % of the queries are writes, they do not affect the 99th percentile.
+    const requiredTrip = description.requests.writeShare <= 0.01 ? undefined : roundTrip(description, plan);
+    if (requiredTrip === undefined || p99.value.high >= requiredTrip.time.value.low) return;
+    const { time, level } = requiredTrip;
     yield {
       at: p99.at,
       template: tr(
@@ -30,19 +33,20 @@ export const p99TooLow: Rule = {
   },
 };
 
+/** The plan's round-trip time between two failure domains of a level. */
 interface RoundTrip {
   readonly level: keyof Network;
   readonly time: Planned<'duration'>;
 }
 
-/** Returns the longest round trip that a majority of voters requires, for any class of data. */
-function roundTrip(described: Description, { network }: Plan): RoundTrip | undefined {
+/** Returns the round trip of the coarsest level on which some data class has no majority of voters within one domain. */
+function roundTrip(description: Description, { network }: Plan): RoundTrip | undefined {
   for (const level of ['region', 'zone', 'host'] as const) {
     const time = network[level];
-    const label = levelNamed(described.levels, level);
+    const label = levelNamed(description.levels, level);
     if (time === undefined || (label === undefined && level !== 'host')) continue;
-    const voters = votersBy(described, level === 'host' ? undefined : label);
-    if (voters.some(({ all, inOne }) => inOne < majority(all))) return { level, time };
+    const votersByClass = votersBy(description, level === 'host' ? undefined : label);
+    if (votersByClass.some(({ all, maxInOneDomain: inOne }) => inOne < majority(all))) return { level, time };
   }
   return undefined;
 }

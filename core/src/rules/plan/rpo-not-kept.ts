@@ -13,22 +13,24 @@ export const rpoNotKept: Rule = {
   check: function* (cluster, context) {
     const { rpo, survive } = context.plan?.objectives ?? {};
     if (context.plan === undefined || rpo?.at === undefined || rpo.value.mid > 0) return;
+    // DR auto-sync commits by its own rules, so the distribution of the voters does not decide the RPO.
     if (drAutoSyncOf(cluster, context) !== undefined) return;
-    const { value: wanted, unit } = survive ?? unstatedSurvival.machines;
-    const described = describeCluster(cluster, context.plan);
-    const level = levelNamed(described.levels, wanted);
-    const byMachine = unit === 'machine';
-    if (level === undefined && !byMachine) return;
-    const worst = votersBy(described, byMachine ? undefined : level).find(({ all, inOne }) =>
-      losesQuorum(inOne, all),
+    const { value: levelName, unit } = survive ?? unstatedSurvival.machines;
+    const description = describeCluster(cluster, context.plan);
+    const level = levelNamed(description.levels, levelName);
+    const isMachineLevel = unit === 'machine';
+    if (level === undefined && !isMachineLevel) return;
+    // Find a data class whose Regions can lose their quorum with one domain. `all` is a Region's number of voters.
+    const exposedVoters = votersBy(description, isMachineLevel ? undefined : level).find(
+      ({ all, maxInOneDomain }) => losesQuorum(maxInOneDomain, all),
     );
-    if (worst === undefined) return;
+    if (exposedVoters === undefined) return;
     yield {
       at: rpo.at,
       template: tr(
         'An RPO of 0 cannot be kept: one {level} can hold {held} of the {all} voters of a Region, and if it is lost, the latest writes may be lost too.',
       ),
-      args: { level: wanted, held: worst.inOne, all: worst.all },
+      args: { level: levelName, held: exposedVoters.maxInOneDomain, all: exposedVoters.all },
     };
   },
 };

@@ -1,4 +1,7 @@
-/** Reports components that have too few nodes today, unless a finding on a line of `objectives` already does. */
+/**
+ * Reports components that have too few nodes today, for their load or for a failure that must be survived. A shortage
+ * that another rule reports is skipped.
+ */
 
 import { breachesOf } from '../../answers/conditions/breaches';
 import { wantedLosses } from '../../answers/judge/losses';
@@ -14,7 +17,7 @@ import { setsReplicas } from '../../input/cluster/tiflash-statements';
 import type { Plan } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
-import { onStatedDisks } from '../../model/capacity/stated-disks';
+import { withoutGuessedDisks } from '../../model/capacity/stated-disks';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { statementsInForce } from '../../model/description/tiflash/replicas';
 import { partName } from '../../model/results/names';
@@ -23,11 +26,11 @@ import { roleOf } from '../../model/sizing/components';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { RuleContext } from '../context';
 import { noRoomAfterLoss } from '../resources/no-room-after-loss';
-import { fits, sizedOf } from '../resources/sized';
+import { clusterSizingOf, dataFitsToday } from '../resources/sized';
 import type { Rule, Violation } from '../rule';
 import { countPlace } from '../settings';
 import { replicasExceedNodes } from '../tiflash/replicas-exceed-nodes';
-import { openObjectives } from './judged';
+import { unmetObjectives } from './judged';
 import { moreNodesFix } from './more-nodes';
 
 const messages = {
@@ -38,10 +41,13 @@ const messages = {
   loss: tr('If {failure} fails, {why}. Add a node, or put one elsewhere.'),
 };
 
-/** The components for which this rule reports too little redundancy. Other rules cover the other components. */
-const counted: readonly Component[] = ['tiproxy', 'ticdc'];
+/**
+ * The components that this rule reports if they have too few nodes to survive a failure. For all other components,
+ * other rules report that.
+ */
+const redundancyComponents: readonly Component[] = ['tiproxy', 'ticdc'];
 
-/** Returns whether another rule reports that a component lacks a resource. */
+/** Returns whether another rule already reports that a component lacks a resource. */
 type IsReported = (component: Component, resource: Order['because']) => boolean;
 
 export const tooFewNodes: Rule = {
@@ -53,13 +59,13 @@ export const tooFewNodes: Rule = {
     if (plan === undefined || cluster.fragment) return;
     // A plan that only describes the hardware has no requirements to check.
     if (
-      !asksForSpares(plan) &&
+      !asksForRedundancy(plan) &&
       Object.keys(plan.observed).length === 0 &&
       (plan.workload.data ?? plan.workload.qps) === undefined
     )
       return;
-    const described = describeCluster(cluster, plan);
-    const isLoadReported = openObjectives(cluster, plan).some(
+    const description = describeCluster(cluster, plan);
+    const isLoadReported = unmetObjectives(cluster, plan).some(
       ({ status, cause }) => status === 'missed' && cause === 'capacity',
     );
     const isReported: IsReported = (component, resource) =>
@@ -67,14 +73,16 @@ export const tooFewNodes: Rule = {
       resource === 'regions' ||
       resource === 'memory' ||
       (resource === 'disk-space' && (component !== 'tikv' || reachesLowSpace(cluster, context)));
-    const due = mayLackNodes(described, isReported)
-      ? ordersOf(described, 0).filter((order) => isDue(order, isReported))
+    // The horizon is 0 months, because this rule is only about today.
+    const ordersToReport = mayLackNodes(description, isReported)
+      ? ordersOf(description, 0).filter((order) => shouldReport(order, isReported))
       : [];
-    for (const order of due) {
-      const trouble = orderTrouble([order], wholeSteps([order]), guessesOf(described));
-      const headline = trouble?.status === 'failed' ? trouble.headlines[0] : undefined;
+    for (const order of ordersToReport) {
+      // Reuse the headline of the `size` command, but only if the shortage is certain (`failed`).
+      const shortage = orderTrouble([order], wholeSteps([order]), guessesOf(description));
+      const headline = shortage?.status === 'failed' ? shortage.headlines[0] : undefined;
       if (headline === undefined) continue;
-      const fix = moreNodesFix(described, [order], clusters);
+      const fix = moreNodesFix(description, [order], clusters);
       yield {
         at: countPlace(cluster, roleOf(order.component)),
         template: messages.order,
@@ -82,90 +90,115 @@ export const tooFewNodes: Rule = {
         fixes: fix === undefined ? [] : [fix],
       };
     }
+    // If TiFlash has more replicas than nodes, `tiflash/replicas-exceed-nodes` reports the cause.
     if (
-      asksForSpares(described.demand.subject.plan ?? plan) &&
+      asksForRedundancy(description.demand.subject.plan ?? plan) &&
       [...replicasExceedNodes.check(cluster, context)].length === 0
     )
-      yield* lostRoles(cluster, plan, described, due);
+      yield* unservedRoleViolations(cluster, plan, description, ordersToReport);
   },
 };
 
-/** Returns true if the disk rules report TiKV's lack of space. They use PD's limit, which may be above that of `size`. */
+/**
+ * Returns true if the rules on disk space already report that TiKV lacks space. Those rules use PD's `low-space-ratio`.
+ * The `size` command may use a lower limit, so it can order nodes although those rules report nothing.
+ */
 function reachesLowSpace(cluster: Cluster, context: RuleContext): boolean {
-  const sized = sizedOf(cluster, context);
-  return sized === undefined || !fits(sized) || [...noRoomAfterLoss.check(cluster, context)].length > 0;
+  const sizing = clusterSizingOf(cluster, context);
+  return (
+    sizing === undefined || !dataFitsToday(sizing) || [...noRoomAfterLoss.check(cluster, context)].length > 0
+  );
 }
 
-/** Returns true if today's limits suggest a shortage. This quick test avoids the slow search for node counts. */
+/**
+ * Returns true if a shortage is possible: today's load is too high, TiProxy or TiCDC has too few nodes for any load, or
+ * PD has fewer members than sizing asks for. This quick test avoids the slow search for node counts.
+ */
 function mayLackNodes(cluster: Description, isReported: IsReported): boolean {
   const { demand } = cluster;
-  const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), onStatedDisks(demand), {
+  const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), withoutGuessedDisks(demand), {
     month: 0,
     end: 'mid',
   });
   return (
     shortfalls.some((one) => needsNodes(one) && !isReported(one.component, one.resource)) ||
-    tooFew.some(({ component }) => counted.includes(component)) ||
+    tooFew.some(({ component }) => redundancyComponents.includes(component)) ||
     (demand.sheet.value('pd_count')?.mid ?? 0) > demand.subject.shapes.pd.count
   );
 }
 
-function isDue({ component, present, short, because }: Order, isReported: IsReported): boolean {
+/**
+ * Returns true if this rule reports the order. `short` is null if the nodes are enough, and `because` names what
+ * decides the count.
+ */
+function shouldReport({ component, present, short, because }: Order, isReported: IsReported): boolean {
   if (short === null || component === 'monitoring') return false;
+  // `pd/single-member` and `pd/even-members` report a PD with fewer than three members.
   if (component === 'pd') return present >= 3;
-  return because === 'failures' ? counted.includes(component) : !isReported(component, because);
+  return because === 'failures' ? redundancyComponents.includes(component) : !isReported(component, because);
 }
 
-/** Reports TiFlash and TiProxy if a loss that must be survived leaves them unable to serve. */
-function* lostRoles(
+/**
+ * Reports TiFlash or TiProxy if a failure that must be survived leaves it unable to serve. A role in `reportedOrders`
+ * is skipped.
+ */
+function* unservedRoleViolations(
   cluster: Cluster,
   plan: Plan,
-  described: Description,
-  ordered: readonly Order[],
+  description: Description,
+  reportedOrders: readonly Order[],
 ): Generator<Violation> {
   for (const role of ['tiflash', 'tiproxy'] as const) {
     if (
-      !described.nodes.some((node) => node.role === role) ||
-      ordered.some(({ component }) => roleOf(component) === role)
+      !description.nodes.some((node) => node.role === role) ||
+      reportedOrders.some(({ component }) => roleOf(component) === role)
     )
       continue;
-    const found = lossOf(described, role);
-    if (found === undefined) continue;
-    const args = { failure: partName(found.path, { withLevel: true }), why: found.why };
-    const { level } = found;
-    const at = role === 'tiflash' ? statementToLabel(cluster, plan, level) : undefined;
+    const loss = firstFatalLoss(description, role);
+    if (loss === undefined) continue;
+    const args = { failure: partName(loss.path, { withLevel: true }), why: loss.why };
+    const { level } = loss;
+    const at = role === 'tiflash' ? statementLackingLabel(cluster, plan, level) : undefined;
     yield at === undefined
       ? { at: countPlace(cluster, role), template: messages.loss, args }
       : { at, template: messages.unlabelled, args: { ...args, level } };
   }
 }
 
-/** Returns the first loss that must be survived, and that leaves the role without service. */
-function lossOf(described: Description, role: 'tiflash' | 'tiproxy') {
-  return wantedLosses(described, 'formulas')
+/**
+ * Returns the first failure that must be survived but leaves the role unable to serve: its level, the path of its
+ * domain, and the reason.
+ */
+function firstFatalLoss(description: Description, role: 'tiflash' | 'tiproxy') {
+  return wantedLosses(description, 'formulas')
     .toReversed()
     .flatMap(({ level: { level }, losses }) =>
       losses.flatMap(({ domains: [{ path }], after }) =>
-        breachesOf(described, after).flatMap(({ what, status, why }) =>
+        breachesOf(description, after).flatMap(({ what, status, why }) =>
           what === role && status !== 'unknown' ? { level, path, why } : [],
         ),
       ),
     )[0];
 }
 
-/** Returns the first `SET TIFLASH REPLICA` that does not spread by the level, if spreading all would save TiFlash. */
-function statementToLabel(cluster: Cluster, plan: Plan, level: string): Place | undefined {
-  const lacking = statementsInForce(cluster, plan).filter(
+/**
+ * Returns the place of the first `SET TIFLASH REPLICA` that asks for several replicas, and whose `LOCATION LABELS` do
+ * not start with `level`. Returns undefined if TiFlash would not survive even with that label in all such statements.
+ */
+function statementLackingLabel(cluster: Cluster, plan: Plan, level: string): Place | undefined {
+  const unspreadStatements = statementsInForce(cluster, plan).filter(
     ({ count, labels }) => count > 1 && labels[0]?.text.toLowerCase() !== level.toLowerCase(),
   );
-  const at = lacking[0]?.countAt;
+  const at = unspreadStatements[0]?.countAt;
   if (at === undefined) return undefined;
+  // Give these statements the label, and judge the failures again.
   const tiflashStatements = (cluster.tiflashStatements ?? []).map((one) =>
-    setsReplicas(one) && lacking.includes(one) ? { ...one, labels: [{ text: level, at }] } : one,
+    setsReplicas(one) && unspreadStatements.includes(one) ? { ...one, labels: [{ text: level, at }] } : one,
   );
-  return lossOf(describeCluster({ ...cluster, tiflashStatements }, plan), 'tiflash') ? undefined : at;
+  return firstFatalLoss(describeCluster({ ...cluster, tiflashStatements }, plan), 'tiflash') ? undefined : at;
 }
 
-function asksForSpares(plan: Plan): boolean {
+/** Returns true if the plan states a failure to survive, TiFlash replicas or TiProxy. These may need redundant nodes. */
+function asksForRedundancy(plan: Plan): boolean {
   return plan.objectives.survive !== undefined || hasTiFlashTables(plan) || plan.proxy !== undefined;
 }

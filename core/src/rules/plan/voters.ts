@@ -9,18 +9,25 @@ import { rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 
 export interface Voters {
+  /** The number of voters of a Region. */
   readonly all: number;
   /** The most voters that PD places in one domain. */
-  readonly inOne: number;
+  readonly maxInOneDomain: number;
 }
 
-/** Returns the location label that a word of the plan means. `zone` also matches `topology.kubernetes.io/zone` and `az`. */
-export function levelNamed(levels: readonly string[], word: string): string | undefined {
-  const name = word.toLowerCase();
-  const exact = levels.find(
+/**
+ * Returns the location label that a level's name in the plan means. `zone` also matches `topology.kubernetes.io/zone`
+ * and `az`.
+ */
+export function levelNamed(levels: readonly string[], planName: string): string | undefined {
+  const name = planName.toLowerCase();
+  const sameName = levels.find(
     (level) => level.toLowerCase() === name || level.toLowerCase().endsWith(`/${name}`),
   );
-  return exact ?? levels.find((level) => rankOf(level) !== undefined && rankOf(level) === rankOf(word));
+  // Synonyms, such as `zone` and `az`, have the same rank among the well-known labels.
+  return (
+    sameName ?? levels.find((level) => rankOf(level) !== undefined && rankOf(level) === rankOf(planName))
+  );
 }
 
 /**
@@ -30,21 +37,26 @@ export function levelNamed(levels: readonly string[], word: string): string | un
 export function votersBy({ classes, stores }: Description, level: string | undefined): Voters[] {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');
   return classes.flatMap(({ rules }): Voters[] => {
-    const inDomain = new Map<string, number>();
-    let all = 0;
+    const votersByDomain = new Map<string, number>();
+    let voterCount = 0;
     for (const { role, count, labelConstraints } of rules) {
       if (peerRoleOf(role) === 'learner') continue;
-      const places = tikv
+      const domainOfEachStore = tikv
         .filter(({ store }) => matchesConstraints(store, labelConstraints))
         .map(({ node, store }) => (level === undefined ? node.machine : labelValue(store, level)));
-      const domains = new Set(places);
+      const domains = new Set(domainOfEachStore);
       if (domains.size === 0 || domains.has('')) return [];
-      all += count;
-      const sized = [...groupBy(places, (place) => place)].map(([domain, stores]) => ({ domain, stores }));
-      const most = copiesInOne(sized, count);
-      for (const { domain, stores } of sized)
-        inDomain.set(domain, (inDomain.get(domain) ?? 0) + Math.min(most, stores.length));
+      voterCount += count;
+      const storesByDomain = [...groupBy(domainOfEachStore, (domain) => domain)].map(([domain, stores]) => ({
+        domain,
+        stores,
+      }));
+      const maxPerDomain = copiesInOne(storesByDomain, count);
+      for (const { domain, stores } of storesByDomain)
+        votersByDomain.set(domain, (votersByDomain.get(domain) ?? 0) + Math.min(maxPerDomain, stores.length));
     }
-    return all === 0 ? [] : [{ all, inOne: Math.min(all, Math.max(...inDomain.values())) }];
+    return voterCount === 0
+      ? []
+      : [{ all: voterCount, maxInOneDomain: Math.min(voterCount, Math.max(...votersByDomain.values())) }];
   });
 }

@@ -1,3 +1,8 @@
+/**
+ * Reports a placement policy that may put several replicas into one failure domain. PD's `location-labels` do not
+ * apply to policies, so a level that the policy does not list is "lost": replicas are not spread over it.
+ */
+
 import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import type { PlacementPolicy } from '../../input/cluster/placement';
@@ -11,49 +16,56 @@ export const policyIsolationLost: Rule = {
   title: tr('A policy that does not keep replicas apart'),
   check: function* (cluster, context) {
     const { locationLabels } = cluster.replication;
-    const knows = atLeast(cluster.version.value, survivalPreferencesSince);
+    const supportsPreferences = atLeast(cluster.version.value, survivalPreferencesSince);
     for (const policy of cluster.placement?.policies ?? []) {
-      const lost = policy.rules
+      const unspreadRule = policy.rules
         .map(({ rule }) => ({ rule, level: lostLevel(cluster, rule, context) }))
         .find(({ level }) => level !== undefined);
-      if (lost?.level === undefined) continue;
-      const { level, places } = lost.level;
-      const has = policy.survivalPreferences.map(({ text }) => text);
+      if (unspreadRule?.level === undefined) continue;
+      const { level, places: domainCount } = unspreadRule.level;
+      const preferences = policy.survivalPreferences.map(({ text }) => text);
       yield {
         at: policy.survivalPreferences[0]?.at ?? policy.at,
-        template: !knows ? messages.notYet : has.length === 0 ? messages.none : messages.other,
+        template: !supportsPreferences
+          ? messages.unsupportedVersion
+          : preferences.length === 0
+            ? messages.noPreferences
+            : messages.levelNotListed,
         args: {
           name: policy.name,
           level,
-          places,
-          count: lost.rule.count,
-          has: has.join(', '),
+          places: domainCount,
+          count: unspreadRule.rule.count,
+          has: preferences.join(', '),
           labels: locationLabels.value.join(', '),
           version: cluster.version.value,
           since: survivalPreferencesSince,
         },
         related: [related(locationLabels.at, messages.labels)],
-        fixes: has.length === 0 && knows ? addPreferences(policy, locationLabels.value) : [],
+        fixes:
+          preferences.length === 0 && supportsPreferences
+            ? addPreferencesFix(policy, locationLabels.value)
+            : [],
       };
     }
   },
 };
 
 const messages = {
-  notYet: tr(
+  unsupportedVersion: tr(
     'location-labels do not apply to {name}: several of {count} replicas may be in one {level}, although there are {places}. In TiDB {version} only constraints can keep them apart. Since {since}, SURVIVAL_PREFERENCES="[{labels}]" does it.',
   ),
-  none: tr(
+  noPreferences: tr(
     '{name} has no SURVIVAL_PREFERENCES, and location-labels do not apply to policies: several of {count} replicas may be in one {level}, although there are {places}. Add SURVIVAL_PREFERENCES="[{labels}]".',
   ),
-  other: tr(
+  levelNotListed: tr(
     'SURVIVAL_PREFERENCES of {name} ({has}) does not include {level}, and location-labels do not apply to policies: several of {count} replicas may be in one {level}, although there are {places}. Write "[{labels}]".',
   ),
   labels: tr('The location labels of PD.'),
   add: tr('Add {text}'),
 } as const;
 
-function addPreferences({ end }: PlacementPolicy, labels: readonly string[]) {
+function addPreferencesFix({ end }: PlacementPolicy, labels: readonly string[]) {
   const text = `SURVIVAL_PREFERENCES="[${labels.join(', ')}]"`;
   return choiceFix(messages.add, { text }, [{ at: end, newText: ` ${text}` }]);
 }

@@ -1,6 +1,6 @@
 import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 
 export const preferencesNotYet: Rule = {
@@ -19,7 +19,7 @@ export const preferencesNotYet: Rule = {
         'TiDB {version} does not know SURVIVAL_PREFERENCES and refuses the statement. They came with {since}.',
       ),
       args: { version: version.value, since: survivalPreferencesSince },
-      related: relatedAll(others, ({ at }) => related(at, tr('Here too.'))),
+      related: relatedForFirstFew(others, ({ at }) => related(at, tr('Here too.'))),
     };
   },
 };

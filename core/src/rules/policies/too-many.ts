@@ -2,22 +2,22 @@ import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
 
 /** The most policies that TiDB recommends. */
-const most = 10;
+const maxPolicies = 10;
 
 export const tooManyPolicies: Rule = {
   code: 'policies/too-many',
   severity: 'information',
   title: tr('Many placement policies'),
   check: function* (cluster) {
-    const all = cluster.placement?.policies ?? [];
-    const first = all[most];
-    if (first === undefined) return;
+    const policies = cluster.placement?.policies ?? [];
+    const firstExcessPolicy = policies[maxPolicies];
+    if (firstExcessPolicy === undefined) return;
     yield {
-      at: first.at,
+      at: firstExcessPolicy.at,
       template: tr(
         'The cluster has {count} policies; TiDB recommends at most {most}. Let tables with the same needs share one.',
       ),
-      args: { count: all.length, most },
+      args: { count: policies.length, most: maxPolicies },
     };
   },
 };

@@ -1,3 +1,5 @@
+/** Reports a `max-replicas` that is not a whole number of at least 1. */
+
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { resolve } from '../../base/text/tree/walk';
@@ -13,18 +15,25 @@ export const invalidReplicas: Rule = {
   title: tr('max-replicas is not a valid number'),
   check: function* (cluster, context) {
     for (const { pair } of findSetting(cluster, context, 'pd', 'replication.max-replicas')) {
-      const node = resolve(pair.value);
-      if (node === undefined || (node.kind === 'scalar' && (isNull(node) || node.template))) continue;
-      if (node.kind !== 'scalar') {
-        yield { at: node, template: messages.notNumber, args: { value: '…' } };
+      const yamlNode = resolve(pair.value);
+      if (yamlNode === undefined || (yamlNode.kind === 'scalar' && (isNull(yamlNode) || yamlNode.template)))
+        continue;
+      if (yamlNode.kind !== 'scalar') {
+        yield { at: yamlNode, template: messages.notNumber, args: { value: '…' } };
         continue;
       }
-      const value = node.text.startsWith('-') || node.text.includes('.') ? undefined : decodeInt(node);
-      if (value === 0) yield { at: node, template: messages.zero, severity: 'warning' };
-      else if (node.style === 'plain' && /^-[1-9]\d*$/.test(node.text))
-        yield { at: node, template: messages.negative, args: { value: node.text } };
-      else if (value === undefined) {
-        yield { at: node, template: messages.notNumber, args: { value: node.text }, fixes: unquoted(node) };
+      const replicas =
+        yamlNode.text.startsWith('-') || yamlNode.text.includes('.') ? undefined : decodeInt(yamlNode);
+      if (replicas === 0) yield { at: yamlNode, template: messages.zero, severity: 'warning' };
+      else if (yamlNode.style === 'plain' && /^-[1-9]\d*$/.test(yamlNode.text))
+        yield { at: yamlNode, template: messages.negative, args: { value: yamlNode.text } };
+      else if (replicas === undefined) {
+        yield {
+          at: yamlNode,
+          template: messages.notNumber,
+          args: { value: yamlNode.text },
+          fixes: unquoteFix(yamlNode),
+        };
       }
     }
   },
@@ -39,9 +48,10 @@ const messages = {
   unquote: tr('Write the number without quotes'),
 };
 
-function unquoted(node: ScalarNode) {
-  const quoted = node.style === 'single' || node.style === 'double';
-  return quoted && /^[1-9][0-9]*$/.test(node.text)
+/** Returns a fix that removes the quotes around a valid number. */
+function unquoteFix(node: ScalarNode) {
+  const isQuoted = node.style === 'single' || node.style === 'double';
+  return isQuoted && /^[1-9][0-9]*$/.test(node.text)
     ? safeFix(messages.unquote, {}, [{ at: node, newText: node.text }])
     : [];
 }

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { hasReplicationMode } from '../labels/levels';
+import { usesDrAutoSync } from '../labels/levels';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { countPlace, onKubernetes, spansKubernetesClusters } from '../settings';
@@ -11,18 +11,19 @@ export const moreThanStores: Rule = {
   check: function* (cluster, context) {
     const { maxReplicas } = cluster.replication;
     const replicas = maxReplicas.value;
-    const stores = context.tikv.length;
-    if (stores === 0 || stores >= replicas || hasReplicationMode(cluster, context)) return;
+    const storeCount = context.tikv.length;
+    if (storeCount === 0 || storeCount >= replicas || usesDrAutoSync(cluster, context)) return;
+    // Skip a cluster that spans several Kubernetes clusters, because it may have stores that this file does not show.
     if (spansKubernetesClusters(cluster)) return;
-    const written = maxReplicas.at;
-    const place = countPlace(cluster, 'tikv');
-    const at = onKubernetes(cluster) || written === undefined ? place : written;
+    const replicasAt = maxReplicas.at;
+    const storeCountAt = countPlace(cluster, 'tikv');
+    const at = onKubernetes(cluster) || replicasAt === undefined ? storeCountAt : replicasAt;
     yield {
       at,
-      severity: written === undefined || stores === 1 ? 'warning' : 'error',
-      template: written === undefined ? messages.byDefault : messages.written,
-      args: { replicas, stores, missing: replicas - stores },
-      related: at === place ? [] : [related(place, messages.stores, { stores })],
+      severity: replicasAt === undefined || storeCount === 1 ? 'warning' : 'error',
+      template: replicasAt === undefined ? messages.byDefault : messages.written,
+      args: { replicas, stores: storeCount, missing: replicas - storeCount },
+      related: at === storeCountAt ? [] : [related(storeCountAt, messages.stores, { stores: storeCount })],
       topic: 'replicas/more-than-stores',
     };
   },

@@ -1,22 +1,26 @@
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
-import { hasReplicationMode } from '../labels/levels';
+import { usesDrAutoSync } from '../labels/levels';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
-/** Returns the place that asks for one copy: `max-replicas`, or `pd/default` if no other rule for all keys adds voters. */
+/**
+ * Returns the place that asks for one copy. That is `max-replicas`, or the count of PD's default placement rule if no
+ * other rule adds voters for all keys.
+ */
 function singleCopyAt({ replication, placement }: Cluster): Place | undefined {
   const { maxReplicas, enablePlacementRules } = replication;
   if (maxReplicas.value === 1) return maxReplicas.at;
   if (!enablePlacementRules.value || placement === undefined) return undefined;
+  // A dump shows the rules that are in force, so it takes precedence over other rule files.
   const dumps = placement.ruleFiles.filter(({ isDump }) => isDump);
-  const [only, ...others] = (dumps.length > 0 ? dumps : placement.ruleFiles)
+  const [firstRule, ...others] = (dumps.length > 0 ? dumps : placement.ruleFiles)
     .flatMap(({ rules }) => rules)
     .filter(({ rule }) => rule.role !== 'learner' && rule.startKey === '' && rule.endKey === '');
-  const isDefault = only?.rule.groupId === 'pd' && only.rule.id === 'default';
-  return isDefault && others.length === 0 && only.rule.count === 1 ? only.countAt : undefined;
+  const isDefaultRule = firstRule?.rule.groupId === 'pd' && firstRule.rule.id === 'default';
+  return isDefaultRule && others.length === 0 && firstRule.rule.count === 1 ? firstRule.countAt : undefined;
 }
 
 export const singleReplica: Rule = {
@@ -26,7 +30,7 @@ export const singleReplica: Rule = {
   check: function* (cluster, context) {
     const at = singleCopyAt(cluster);
     if (at === undefined || context.tikv.length < 2) return;
-    if (hasReplicationMode(cluster, context)) return;
+    if (usesDrAutoSync(cluster, context)) return;
     yield {
       at,
       template: tr(

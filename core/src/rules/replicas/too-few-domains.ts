@@ -1,8 +1,13 @@
-import { copiesInOne, survivesOne } from '../../answers/judge/by-counts';
+/**
+ * Reports a cluster in which the loss of one failure domain costs Regions their quorum. It checks the coarsest level
+ * that splits the stores.
+ */
+
+import { copiesInOne, survivesAnyOneDomain } from '../../answers/judge/by-counts';
 import { tr } from '../../base/messages/message';
-import { isolationIndex, placingLevel } from '../labels/levels';
+import { isolationIndex, topPlacementLevel } from '../labels/levels';
 import { type Domain, domainName, domainPlace } from '../locations';
-import { listed, related, relatedAll } from '../messages';
+import { listed, related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 
 export const tooFewDomains: Rule = {
@@ -13,33 +18,37 @@ export const tooFewDomains: Rule = {
     const { locations, tikv } = context;
     const { maxReplicas } = cluster.replication;
     const replicas = maxReplicas.value;
-    const level = placingLevel(cluster, context);
+    const level = topPlacementLevel(cluster, context);
     if (level === undefined || replicas < 3 || tikv.length < replicas) return;
     const { domains } = level;
-    const held = copiesInOne(domains, replicas);
-    if (survivesOne(domains, replicas)) return;
-    // If one replica less would survive, the even count is the cause, which `replicas/even` reports.
-    if (replicas % 2 === 0 && survivesOne(domains, replicas - 1)) return;
-    // If this is the isolation level, `labels/isolation-domains` reports the missing copies.
+    const maxCopiesPerDomain = copiesInOne(domains, replicas);
+    if (survivesAnyOneDomain(domains, replicas)) return;
+    // Leave the finding to `replicas/even` if the even count is the cause, that is, if one replica fewer would survive.
+    if (replicas % 2 === 0 && survivesAnyOneDomain(domains, replicas - 1)) return;
+    // Skip the level that is PD's `isolation-level`. PD never puts two copies in one domain there, and
+    // `labels/isolation-domains` reports the copies that are then missing.
     if (isolationIndex(cluster, context) === level.index) return;
     const nameOf = (domain: Domain) => domainName(locations, domain);
-    const must = cluster.survive?.value.toLowerCase() === level.name.toLowerCase();
+    const isRequiredByPlan = cluster.survive?.value.toLowerCase() === level.name.toLowerCase();
     yield {
       at: level.at,
-      severity: must ? 'error' : 'warning',
-      template: held > Math.ceil(replicas / domains.length) ? messages.lopsided : messages.few,
+      severity: isRequiredByPlan ? 'error' : 'warning',
+      template:
+        maxCopiesPerDomain > Math.ceil(replicas / domains.length)
+          ? messages.unevenStores
+          : messages.tooFewDomains,
       args: {
         count: domains.length,
         level: level.name,
         domains: listed(domains.map(nameOf)),
         largest: nameOf(domains.reduce((a, b) => (b.stores.length > a.stores.length ? b : a))),
         replicas,
-        held,
+        held: maxCopiesPerDomain,
       },
       related: [
-        related(must ? cluster.survive?.at : undefined, messages.plan),
+        related(isRequiredByPlan ? cluster.survive?.at : undefined, messages.plan),
         related(maxReplicas.at, messages.replicas, { replicas }),
-        ...relatedAll(domains, (one) =>
+        ...relatedForFirstFew(domains, (one) =>
           related(domainPlace(one), messages.domain, { domain: nameOf(one), count: one.stores.length }),
         ),
       ],
@@ -48,10 +57,10 @@ export const tooFewDomains: Rule = {
 };
 
 const messages = {
-  few: tr(
+  tooFewDomains: tr(
     'The stores are in only {count} {level}s ({domains}). One of them has {held} of the {replicas} copies of a Region. If it fails, such Regions lose their quorum. Add another {level}.',
   ),
-  lopsided: tr(
+  unevenStores: tr(
     'The {level} {largest} holds {held} of the {replicas} copies of a Region, because the others have too few stores. If it fails, such Regions lose their quorum. Add stores to the other {level}s.',
   ),
   plan: tr('The plan asks to survive the loss of one.'),

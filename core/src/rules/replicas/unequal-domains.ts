@@ -1,7 +1,12 @@
+/**
+ * Reports failure domains of unequal size if there are as many domains as replicas. Each then holds all data, so the
+ * smallest fills up first.
+ */
+
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { placingLevel } from '../labels/levels';
+import { topPlacementLevel } from '../labels/levels';
 import { type Domain, domainName, domainPlace } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -15,28 +20,29 @@ export const unequalDomains: Rule = {
   title: tr('Failure domains of unequal size, each with a copy of everything'),
   check: function* (cluster, context) {
     const { locations } = context;
-    const domains = placingLevel(cluster, context)?.domains;
+    const domains = topPlacementLevel(cluster, context)?.domains;
     const replicas = cluster.replication.maxReplicas.value;
     if (domains?.length !== replicas) return;
-    const bytes = domains.map(diskBytesOf);
-    const known = bytes.every((size) => size !== undefined);
-    const sizeOf = (domain: Domain) => (known ? (bytes[domains.indexOf(domain)] ?? 0) : domain.stores.length);
+    const bytesByDomain = domains.map(diskBytesOf);
+    const areDisksKnown = bytesByDomain.every((size) => size !== undefined);
+    const sizeOf = (domain: Domain) =>
+      areDisksKnown ? (bytesByDomain[domains.indexOf(domain)] ?? 0) : domain.stores.length;
     const bySize = domains.toSorted((a, b) => sizeOf(a) - sizeOf(b));
-    const [small, large] = [bySize[0], bySize.at(-1)];
-    if (small === undefined || large === undefined) return;
-    if (sizeOf(large) / sizeOf(small) <= minReportedRatio) return;
+    const [smallest, largest] = [bySize[0], bySize.at(-1)];
+    if (smallest === undefined || largest === undefined) return;
+    if (sizeOf(largest) / sizeOf(smallest) <= minReportedRatio) return;
     const args = {
-      small: domainName(locations, small),
-      large: domainName(locations, large),
-      few: known ? printBytes(sizeOf(small)) : small.stores.length,
-      many: known ? printBytes(sizeOf(large)) : large.stores.length,
+      small: domainName(locations, smallest),
+      large: domainName(locations, largest),
+      few: areDisksKnown ? printBytes(sizeOf(smallest)) : smallest.stores.length,
+      many: areDisksKnown ? printBytes(sizeOf(largest)) : largest.stores.length,
       replicas,
     };
     yield {
-      at: domainPlace(small),
-      template: known ? messages.bytes : messages.unequal,
+      at: domainPlace(smallest),
+      template: areDisksKnown ? messages.bytes : messages.unequal,
       args,
-      related: [related(domainPlace(large), known ? messages.largeBytes : messages.large, args)],
+      related: [related(domainPlace(largest), areDisksKnown ? messages.largeBytes : messages.large, args)],
     };
   },
 };

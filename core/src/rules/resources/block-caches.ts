@@ -1,11 +1,13 @@
+/** Reports TiKV block caches that together take too much of a machine's memory. */
+
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { divideMemoryFix } from './memory/divide-memory';
-import { usualCacheShare } from './memory/settings';
+import { defaultCacheShareOf } from './memory/settings';
 import { memoryShortages } from './memory/shortages';
-import { whereOf } from './memory/where';
+import { shortageScopeText } from './memory/where';
 
 const messages = {
   one: tr(
@@ -22,22 +24,25 @@ export const blockCaches: Rule = {
   title: tr('Block caches beyond the memory of the machine'),
   check: function* (cluster, context) {
     for (const shortages of memoryShortages(cluster, context.plan, 'caches')) {
-      const [{ budget, taker, typed, bytes, ofBytes }] = shortages;
+      // These shortages have the same cause, and the first is the worst.
+      const [{ budget, mainConsumer: taker, settingAt: typed, bytes: cacheBytes, availableBytes: ofBytes }] =
+        shortages;
       const stores = budget.instances.filter(({ role }) => role === 'tikv');
-      const count = stores.length + (budget.tenants?.stores ?? 0);
+      const storesOfOtherClusters = budget.tenants?.stores ?? 0;
+      const storeCount = stores.length + storesOfOtherClusters;
       yield {
         at: typed ?? taker.instance.head,
-        severity: bytes > ofBytes ? 'error' : 'warning',
-        template: count === 1 ? messages.one : messages.several,
+        severity: cacheBytes > ofBytes ? 'error' : 'warning',
+        template: storeCount === 1 ? messages.one : messages.several,
         args: {
-          count,
-          where: whereOf(shortages),
-          cache: printBytes(bytes, 'binary'),
+          count: storeCount,
+          where: shortageScopeText(shortages),
+          cache: printBytes(cacheBytes, 'binary'),
           memory: printBytes(ofBytes, 'binary'),
-          share: Math.round((bytes / ofBytes) * 100),
-          each: printBytes((usualCacheShare(cluster, taker.instance) * ofBytes) / count, 'binary'),
+          share: Math.round((cacheBytes / ofBytes) * 100),
+          each: printBytes((defaultCacheShareOf(cluster, taker.instance) * ofBytes) / storeCount, 'binary'),
         },
-        related: relatedAll(
+        related: relatedForFirstFew(
           stores.filter((store) => typed !== undefined || store !== taker.instance),
           ({ head, id }) => related(head, tr('{store}.'), { store: id }),
         ),

@@ -3,8 +3,9 @@ import { tr } from '../../base/messages/message';
 import { configContextOf } from '../../input/config/maps';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { cachesInLimits } from './memory/caches-in-limits';
+import { oversizedCaches } from './memory/caches-in-limits';
 
+/** Reports a TiKV block cache that exceeds the process's `memory_limit`, or leaves too little of it. */
 export const cacheBeyondLimit: Rule = {
   code: 'resources/cache-beyond-limit',
   severity: 'error',
@@ -12,22 +13,28 @@ export const cacheBeyondLimit: Rule = {
   onFragments: true,
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    const refuses = atLeast(configContextOf(cluster, 'tikv').version, 'v7.3.0');
-    for (const { share, violation } of cachesInLimits(cluster, context)) {
-      const template = share < 1 ? messages.much : share > 1 && refuses ? messages.all : messages.killed;
+    // Since v7.3, TiKV does not start with a cache that is larger than its memory.
+    const refusesToStart = atLeast(configContextOf(cluster, 'tikv').version, 'v7.3.0');
+    for (const { share: shareOfLimit, violation } of oversizedCaches(cluster, context)) {
+      const template =
+        shareOfLimit < 1
+          ? messages.tooLittleLeft
+          : shareOfLimit > 1 && refusesToStart
+            ? messages.doesNotStart
+            : messages.killed;
       yield { ...violation, template };
     }
   },
 };
 
 const messages = {
-  all: tr(
+  doesNotStart: tr(
     'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV does not start. {wanted} ({usual} %) is the usual size.',
   ),
   killed: tr(
     'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV is killed once it has filled up. {wanted} ({usual} %) is the usual size.',
   ),
-  much: tr(
+  tooLittleLeft: tr(
     'The block cache takes {share} % of memory_limit ({limit}), and TiKV needs the rest and more under load. {wanted} ({usual} %) is the usual size.',
   ),
 };

@@ -1,3 +1,5 @@
+/** Reports stores on one disk that do not set `raftstore.capacity`. Each then reports the whole disk to PD. */
+
 import { tr } from '../../base/messages/message';
 import { asMap, scalarAt } from '../../base/text/tree/walk';
 import { isUnder } from '../../input/cluster/apply-plan';
@@ -19,13 +21,13 @@ export const diskCountedTwice: Rule = {
     for (const stores of byMachine(context.tikv)) {
       const mounts =
         plan.hosts.get(stores[0].host?.value ?? '')?.disks.flatMap(({ path }) => path?.value ?? []) ?? [];
-      const first = new Map<string, Instance>();
+      const firstStoreByMount = new Map<string, Instance>();
       for (const instance of stores) {
         const mount = mountOf(instance, mounts);
         if (mount === undefined || settingOf(cluster, instance, 'raftstore.capacity')) continue;
-        const other = first.get(mount);
+        const other = firstStoreByMount.get(mount);
         if (other === undefined) {
-          first.set(mount, instance);
+          firstStoreByMount.set(mount, instance);
           continue;
         }
         yield {
@@ -45,6 +47,6 @@ export const diskCountedTwice: Rule = {
 function mountOf({ node }: Instance, mounts: readonly string[]): string | undefined {
   const dir = dataDirOf({ node });
   if (dir === undefined) return undefined;
-  const under = mounts.filter((mount) => isUnder(dir, mount));
-  return under.sort((a, b) => b.length - a.length)[0];
+  const containingMounts = mounts.filter((mount) => isUnder(dir, mount));
+  return containingMounts.sort((a, b) => b.length - a.length)[0];
 }

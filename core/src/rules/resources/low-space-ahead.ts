@@ -1,13 +1,13 @@
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
-import { isFilled, monthFilled } from '../../model/capacity/disk-fill';
+import { isAnyDiskFullerThan, monthFilled } from '../../model/capacity/disk-fill';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { sizedOf } from './sized';
+import { clusterSizingOf } from './sized';
 
-/** The months that the rule looks ahead. Disks are ordered within a year, and the lens shows later dates. */
+/** The months that the rule looks ahead. A later date needs no action yet, so only the editor's lens shows it. */
 const monthsAhead = 12;
 
 export const lowSpaceAhead: Rule = {
@@ -15,12 +15,17 @@ export const lowSpaceAhead: Rule = {
   severity: 'information',
   title: tr('The disks reach PD’s line within a year'),
   check: function* (cluster, context) {
-    const sized = sizedOf(cluster, context);
-    if (sized === undefined) return;
-    const { plan, described, fillMax } = sized;
-    const growth = plan?.workload.growth?.at;
-    if (growth === undefined || !isFilled(described, fillMax, { month: monthsAhead, end: 'mid' })) return;
+    const sizing = clusterSizingOf(cluster, context);
+    if (sizing === undefined) return;
+    const { plan, description: described, maxDiskFill: fillMax } = sizing;
+    const growthAt = plan?.workload.growth?.at;
+    if (
+      growthAt === undefined ||
+      !isAnyDiskFullerThan(described, fillMax, { month: monthsAhead, end: 'mid' })
+    )
+      return;
     const month = monthFilled(described, fillMax, 'mid');
+    // If the disks are already full today, `resources/low-space` reports that.
     if (month === undefined || month === 0) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
@@ -29,7 +34,7 @@ export const lowSpaceAhead: Rule = {
         time: unhashed(printDuration(month * monthMs)),
         share: printShare(cluster.replication.lowSpaceRatio.value),
       },
-      related: [related(growth, tr('The planned growth.'))],
+      related: [related(growthAt, tr('The planned growth.'))],
     };
   },
 };

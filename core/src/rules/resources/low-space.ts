@@ -3,20 +3,21 @@ import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { dataRelated, fits, sizedOf } from './sized';
+import { clusterSizingOf, dataFitsToday, relatedPlannedData } from './sized';
 
 export const lowSpace: Rule = {
   code: 'resources/low-space',
   severity: 'warning',
   title: tr('The planned data fill the disks beyond PD’s line'),
   check: function* (cluster, context) {
-    const sized = sizedOf(cluster, context);
-    // If a dump has the used space, `state/low-space` reports each full store instead.
-    if (sized === undefined || sized.subject.measured.usedBytes?.isCounted === true || fits(sized)) return;
-    const { described, sheet, print, fillMax } = sized;
+    const sizing = clusterSizingOf(cluster, context);
+    // If a dump gives the used space, the rule `state/low-space` reports each full store instead.
+    const isUsageFromDump = sizing?.subject.measured.usedBytes?.isCounted === true;
+    if (sizing === undefined || isUsageFromDump || dataFitsToday(sizing)) return;
+    const { description, sheet, print, maxDiskFill } = sizing;
     const data = sheet.value('data');
-    const most = usableBytes(described, sheet, fillMax);
-    if (data === undefined || most === undefined) return;
+    const maxData = usableBytes(description, sheet, maxDiskFill);
+    if (data === undefined || maxData === undefined) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
       template: tr(
@@ -24,12 +25,12 @@ export const lowSpace: Rule = {
       ),
       args: {
         data: print(data.mid),
-        fits: print(most.mid),
-        low: print(most.low),
-        high: print(most.high),
+        fits: print(maxData.mid),
+        low: print(maxData.low),
+        high: print(maxData.high),
         share: printShare(cluster.replication.lowSpaceRatio.value),
       },
-      related: [dataRelated(sized)],
+      related: [relatedPlannedData(sizing)],
     };
   },
 };

@@ -1,10 +1,12 @@
+/** Reports a machine whose processes need more memory than it has, or whose memory limits add up to more. */
+
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { divideMemoryFix } from './memory/divide-memory';
 import { memoryShortages } from './memory/shortages';
-import { whereOf } from './memory/where';
+import { shortageScopeText } from './memory/where';
 
 const messages = {
   needed: tr(
@@ -21,19 +23,21 @@ export const memoryOnMachine: Rule = {
   title: tr('The processes of a machine may take more than its memory'),
   check: function* (cluster, context) {
     for (const shortages of memoryShortages(cluster, context.plan, 'processes')) {
-      const [{ budget, taker, typed, bytes, ofBytes, status }] = shortages;
-      const isNeeded = status === 'failed';
+      // These shortages have the same cause, and the first is the worst. `settingAt` is the place of the setting that
+      // determines the memory of `mainConsumer`, if a file has that setting.
+      const [{ budget, mainConsumer, settingAt, bytes, availableBytes, status }] = shortages;
+      const doesNeedExceedMemory = status === 'failed';
       yield {
-        at: typed ?? taker.instance.head,
-        severity: isNeeded ? 'warning' : 'information',
-        template: isNeeded ? messages.needed : messages.allowed,
+        at: settingAt ?? mainConsumer.instance.head,
+        severity: doesNeedExceedMemory ? 'warning' : 'information',
+        template: doesNeedExceedMemory ? messages.needed : messages.allowed,
         args: {
-          where: whereOf(shortages),
+          where: shortageScopeText(shortages),
           bytes: printBytes(bytes, 'binary'),
-          memory: printBytes(ofBytes, 'binary'),
+          memory: printBytes(availableBytes, 'binary'),
         },
-        related: relatedAll(
-          budget.instances.filter((instance) => instance !== taker.instance),
+        related: relatedForFirstFew(
+          budget.instances.filter((instance) => instance !== mainConsumer.instance),
           ({ head, id }) => related(head, tr('{id}.'), { id }),
         ),
         fixes: divideMemoryFix(cluster, context, shortages),

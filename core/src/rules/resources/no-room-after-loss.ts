@@ -1,3 +1,8 @@
+/**
+ * Reports a failure that must be survived, but after which the other stores lack the disk space to rebuild the lost
+ * copies.
+ */
+
 import { repairAfter } from '../../answers/judge/after-loss';
 import { modelsToJudge, wantedLosses } from '../../answers/judge/losses';
 import { tr } from '../../base/messages/message';
@@ -6,7 +11,7 @@ import { partName } from '../../model/results/names';
 import { componentNames } from '../../model/sizing/components';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { dataRelated, fits, sizedOf } from './sized';
+import { clusterSizingOf, dataFitsToday, relatedPlannedData } from './sized';
 
 const messages = {
   'no-room': tr(
@@ -22,12 +27,14 @@ export const noRoomAfterLoss: Rule = {
   severity: 'warning',
   title: tr('The others have no room for what one machine holds'),
   check: function* (cluster, context) {
-    const sized = sizedOf(cluster, context);
+    const sizing = clusterSizingOf(cluster, context);
     // If the data does not fit even without a loss, another rule reports that.
-    if (sized === undefined || !fits(sized)) return;
-    const { described } = sized;
-    const [model] = modelsToJudge(described, 'formulas') ?? [];
-    const blocked = wantedLosses(described, 'formulas')
+    if (sizing === undefined || !dataFitsToday(sizing)) return;
+    const { description } = sizing;
+    const [model] = modelsToJudge(description, 'formulas') ?? [];
+    // Collect the losses of stores after which PD's repair lacks disk space, those of the finest level first. A
+    // repair that is switched off does not count.
+    const blockedRepairs = wantedLosses(description, 'formulas')
       .toReversed()
       .flatMap(({ losses }) => losses)
       .filter(({ domains: [{ stores, tiflash }] }) => stores.length + tiflash.length > 0)
@@ -36,25 +43,28 @@ export const noRoomAfterLoss: Rule = {
           ? []
           : { domain, cause: repair.cause, component: repair.component },
       );
-    const worst = blocked.find(({ cause }) => cause === 'no-room') ?? blocked[0];
+    const worst = blockedRepairs.find(({ cause }) => cause === 'no-room') ?? blockedRepairs[0];
     if (model === undefined || worst === undefined) return;
     const { domain, cause, component } = worst;
-    const kind = component === 'tikv' ? 'stores' : component;
-    const node = model.where[kind][domain[kind][0] ?? -1];
-    // The finding is uncertain if better compression, or other table sizes, would leave enough room.
-    const isSure =
-      !(described.areSharesAssumed && cluster.placement !== undefined) &&
+    const nodeListKey = component === 'tikv' ? 'stores' : component;
+    // The finding points to the first store of the lost domain. A domain lists indexes into the model's nodes.
+    const firstLostNode = model.byRole[nodeListKey][domain[nodeListKey][0] ?? -1];
+    // The finding is certain only if the repair is also blocked at the low estimate of the data, and if no placement
+    // rule depends on assumed table sizes.
+    const isCertain =
+      !(description.areSharesAssumed && cluster.placement !== undefined) &&
       repairAfter(model, [domain], { month: 0, end: 'low' }) !== undefined;
     yield {
-      at: cluster.instances.find(({ id }) => id === node?.id)?.head ?? sectionKey(cluster, component),
-      severity: isSure ? 'warning' : 'information',
+      at:
+        cluster.instances.find(({ id }) => id === firstLostNode?.id)?.head ?? sectionKey(cluster, component),
+      severity: isCertain ? 'warning' : 'information',
       template: messages[cause],
       args: {
         failure: partName(domain.path, { withLevel: true }),
         name: componentNames[component],
-        ratio: printShare(described.view.config.schedule.lowSpaceRatio),
+        ratio: printShare(description.view.config.schedule.lowSpaceRatio),
       },
-      related: [dataRelated(sized)],
+      related: [relatedPlannedData(sizing)],
     };
   },
 };

@@ -19,13 +19,29 @@ export const observedMemoryRule: Rule = {
   title: tr('The measured memory is more than expected'),
   check: function* (cluster, { plan }) {
     if (cluster.fragment || !memoryRoles.some((role) => plan?.observed[`${role}Memory`])) return;
-    for (const one of observedMemory(describeCluster(cluster, plan))) {
-      const { at, role, observedBytes, seenBytes = observedBytes, standing, isRisk, sentence } = one;
+    for (const observation of observedMemory(describeCluster(cluster, plan))) {
+      // `isRisk` is true if the use is so high that the process could run out of memory.
+      const {
+        at,
+        role,
+        observedBytes,
+        availableBytes = observedBytes,
+        standing: comparedToExpected,
+        isRisk,
+        sentence,
+      } = observation;
       if (at === undefined) continue;
-      if (observedBytes > seenBytes) {
-        const [observed, seen] = [printBytes(observedBytes, 'binary'), printBytes(seenBytes, 'binary')];
-        yield { at, template: messages.impossible, args: { name: roleName(role), observed, seen } };
-      } else if (standing === 'above')
+      if (observedBytes > availableBytes) {
+        const [observed, available] = [
+          printBytes(observedBytes, 'binary'),
+          printBytes(availableBytes, 'binary'),
+        ];
+        yield {
+          at,
+          template: messages.impossible,
+          args: { name: roleName(role), observed, seen: available },
+        };
+      } else if (comparedToExpected === 'above')
         yield {
           at,
           severity: isRisk ? 'warning' : 'information',

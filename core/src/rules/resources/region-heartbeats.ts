@@ -2,20 +2,21 @@ import { tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { dataRelated, sizedOf } from './sized';
+import { clusterSizingOf, relatedPlannedData } from './sized';
 
-/** The Region count above which users report slow leaders and late operators. PD handles half a million with ease. */
-export const regionsMax = 1_000_000;
+/** The Region count above which users report a slow PD leader and late scheduling. PD handles half a million with ease. */
+export const maxRegionsPerPd = 1_000_000;
 
 export const regionHeartbeats: Rule = {
   code: 'resources/region-heartbeats',
   severity: 'information',
   title: tr('More than a million Regions for one PD leader'),
   check: function* (cluster, context) {
-    const sized = sizedOf(cluster, context);
-    const regions = sized?.sheet.value('regions_count')?.mid;
-    const heartbeats = sized?.sheet.value('region_heartbeats')?.mid;
-    if (sized === undefined || regions === undefined || regions <= regionsMax) return;
+    const sizing = clusterSizingOf(cluster, context);
+    const regions = sizing?.sheet.value('regions_count')?.mid;
+    // This is a rate per second. By default, each Region sends one heartbeat a minute.
+    const heartbeats = sizing?.sheet.value('region_heartbeats')?.mid;
+    if (sizing === undefined || regions === undefined || regions <= maxRegionsPerPd) return;
     yield {
       at: sectionKey(cluster, 'pd'),
       template: tr(
@@ -25,7 +26,7 @@ export const regionHeartbeats: Rule = {
         regions: printNumber(Math.round(regions)),
         rate: printNumber(Math.round(heartbeats ?? regions / 60)),
       },
-      related: [dataRelated(sized)],
+      related: [relatedPlannedData(sizing)],
     };
   },
 };

@@ -1,13 +1,19 @@
+/** Reports a TiKV store with too many Regions. It uses the counts of a dump, or else an estimate from the plan. */
+
 import type { Severity } from '../../base/findings/finding';
 import { type Template, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { printNumber } from '../../base/units/print';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
-import { dataRelated, sizedOf, usageToday } from './sized';
+import { clusterSizingOf, relatedPlannedData, usageToday } from './sized';
 
 /** The thresholds for the number of peers on one store, the largest first. */
-const bands: readonly { readonly above: number; readonly severity: Severity; readonly effect: Template }[] = [
+const thresholds: readonly {
+  readonly above: number;
+  readonly severity: Severity;
+  readonly effect: Template;
+}[] = [
   {
     above: 100_000,
     severity: 'warning',
@@ -30,40 +36,43 @@ export const regionsPerStore: Rule = {
   severity: 'warning',
   title: tr('Many Regions on one TiKV'),
   check: function* (cluster, context) {
-    const counted = context.tikv.flatMap((instance) => {
+    const dumpedCounts = context.tikv.flatMap((instance) => {
       const regions = cluster.running?.storeOf.get(instance)?.regions;
       return regions === undefined ? [] : [{ instance, regions }];
     });
-    if (counted.length > 0) {
-      const most = counted.reduce((one, other) => (other.regions > one.regions ? other : one));
-      const violation = violationOf(most.instance.head, most.regions, messages.counted);
+    if (dumpedCounts.length > 0) {
+      const fullest = dumpedCounts.reduce((one, other) => (other.regions > one.regions ? other : one));
+      const violation = violationOf(fullest.instance.head, fullest.regions, messages.fromDump);
       if (violation !== undefined)
-        yield { ...violation, args: { ...violation.args, store: most.instance.id } };
+        yield { ...violation, args: { ...violation.args, store: fullest.instance.id } };
       return;
     }
-    const sized = sizedOf(cluster, context);
+    const sizing = clusterSizingOf(cluster, context);
+    // The formula `peers_most` gives the most peers that a store should hold, and `use` is the fraction of that limit
+    // on the busiest store. Their product is the number of peers on that store.
     const peers =
-      sized && (usageToday(sized, 'tikv', 'regions')?.use ?? 0) * (sized.sheet.value('peers_most')?.mid ?? 0);
-    if (sized === undefined || peers === undefined) return;
+      sizing &&
+      (usageToday(sizing, 'tikv', 'regions')?.use ?? 0) * (sizing.sheet.value('peers_most')?.mid ?? 0);
+    if (sizing === undefined || peers === undefined) return;
     const violation = violationOf(sectionKey(cluster, 'tikv'), peers, messages.planned);
-    if (violation !== undefined) yield { ...violation, related: [dataRelated(sized)] };
+    if (violation !== undefined) yield { ...violation, related: [relatedPlannedData(sizing)] };
   },
 };
 
 function violationOf(at: Place, peers: number, template: Template): Violation | undefined {
-  const band = bands.find(({ above }) => peers > above);
-  if (band === undefined) return undefined;
+  const threshold = thresholds.find(({ above }) => peers > above);
+  if (threshold === undefined) return undefined;
   const args = {
     count: printNumber(Math.round(peers)),
-    above: printNumber(band.above),
-    effect: { template: band.effect, args: {} },
+    above: printNumber(threshold.above),
+    effect: { template: threshold.effect, args: {} },
   };
-  return { at, severity: band.severity, template, args };
+  return { at, severity: threshold.severity, template, args };
 }
 
 const messages = {
   planned: tr(
     'A store will hold up to about {count} Regions: above {above}, {effect}. Make Regions larger or add stores.',
   ),
-  counted: tr('{store} holds {count} Regions: above {above}, {effect}. Make Regions larger or add stores.'),
+  fromDump: tr('{store} holds {count} Regions: above {above}, {effect}. Make Regions larger or add stores.'),
 };

@@ -7,7 +7,7 @@ import type { Sheet } from '../../engines/formula/sheet';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { isFilled, lowSpaceShare } from '../../model/capacity/disk-fill';
+import { isAnyDiskFullerThan, lowSpaceShare } from '../../model/capacity/disk-fill';
 import { usagesAllUp } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -18,48 +18,53 @@ import type { Subject } from '../../model/sizing/subject';
 import type { RuleContext } from '../context';
 import { related } from '../messages';
 
-export interface Sized {
+/** The sizing of a cluster whose amount of data is known. */
+export interface ClusterSizing {
   readonly plan: Plan | undefined;
   readonly subject: Subject;
   readonly sheet: Sheet;
-  readonly described: Description;
+  readonly description: Description;
   /** The fraction of a disk that PD fills, minus TiKV's own reserve. */
-  readonly fillMax: number;
+  readonly maxDiskFill: number;
   /** Formats bytes in the units that the plan uses. */
   readonly print: (bytes: number) => string;
 }
 
-const known = new WeakMap<Cluster, Sized>();
+const sizingCache = new WeakMap<Cluster, ClusterSizing>();
 
 /** Returns the cached sizing, or undefined if neither a plan nor a dump gives the amount of data. */
-export function sizedOf(cluster: Cluster, { plan }: RuleContext): Sized | undefined {
-  const cached = known.get(cluster);
+export function clusterSizingOf(cluster: Cluster, { plan }: RuleContext): ClusterSizing | undefined {
+  const cached = sizingCache.get(cluster);
   if (cached !== undefined && cached.plan === plan) return cached;
   if (plan === undefined && cluster.running === undefined) return undefined;
-  const described = describeCluster(cluster, plan);
-  const { subject, sheet } = described.demand;
+  const description = describeCluster(cluster, plan);
+  const { subject, sheet } = description.demand;
   if (!subject.workload.knowsData) return undefined;
 
-  const family = familiesOf(cluster, plan).data;
-  const made: Sized = {
+  // The family of units is decimal (GB) or binary (GiB).
+  const unitFamily = familiesOf(cluster, plan).data;
+  const sizing: ClusterSizing = {
     plan,
     subject,
     sheet,
-    described,
-    fillMax: lowSpaceShare(described.demand),
-    print: (bytes) => printBytes(bytes, family),
+    description,
+    maxDiskFill: lowSpaceShare(description.demand),
+    print: (bytes) => printBytes(bytes, unitFamily),
   };
-  known.set(cluster, made);
-  return made;
+  sizingCache.set(cluster, sizing);
+  return sizing;
 }
 
 /** Returns true if all data fits today with all nodes up, or if no disk size is known. */
-export function fits({ described, fillMax }: Sized): boolean {
-  return !isFilled(described, fillMax, { month: 0, end: 'mid' });
+export function dataFitsToday({ description, maxDiskFill }: ClusterSizing): boolean {
+  return !isAnyDiskFullerThan(description, maxDiskFill, { month: 0, end: 'mid' });
 }
 
-/** Returns the plan's amount of data as a related place. Returns undefined if the amount comes from a dump. */
-export function dataRelated({ plan, subject }: Sized): Related | undefined {
+/**
+ * Returns the place in the plan that gives the amount of data, for a finding's related places. Returns undefined if
+ * the amount comes from a dump.
+ */
+export function relatedPlannedData({ plan, subject }: ClusterSizing): Related | undefined {
   if (plan === undefined || subject.measured.regions?.isCounted === true) return undefined;
   const { workload, observed, place } = plan;
   const at = workload.data?.at ?? observed.storeUsed?.at ?? workload.tables[0]?.place ?? place;
@@ -68,11 +73,11 @@ export function dataRelated({ plan, subject }: Sized): Related | undefined {
 
 /** Returns today's use of a resource on the busiest node of a component, with all nodes up. */
 export function usageToday(
-  { described }: Sized,
+  { description }: ClusterSizing,
   component: Component,
   resource: Resource,
 ): Usage | undefined {
-  return usagesAllUp(placedFleetOf(described), described.demand, { month: 0, end: 'mid' }).find(
+  return usagesAllUp(placedFleetOf(description), description.demand, { month: 0, end: 'mid' }).find(
     (one) => one.component === component && one.resource === resource,
   );
 }

@@ -1,3 +1,5 @@
+/** Reports stores with fewer cores or less memory than TiDB's documentation requires, for tests or for production. */
+
 import { advisedShapes, testShapes } from '../../base/facts/hardware';
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
@@ -18,31 +20,32 @@ export const smallMachine: Rule = {
   severity: 'warning',
   title: tr('A store on too small a machine'),
   check: function* (cluster, context) {
+    // Only a plan that names a failure to survive shows that the cluster is meant for production.
     if ((context.plan?.objectives.survive?.unit ?? 'nothing') === 'nothing') return;
-    const [tiflash, ...others] = smallTiflashOf(cluster);
-    if (tiflash !== undefined) {
-      const least = { cores: leastTiflash.cpuCores, memory: printBytes(leastTiflash.memoryBytes) };
+    const [smallTiflash, ...others] = smallTiflashOf(cluster);
+    if (smallTiflash !== undefined) {
+      const minimum = { cores: leastTiflash.cpuCores, memory: printBytes(leastTiflash.memoryBytes) };
       yield {
-        at: tiflash.head,
+        at: smallTiflash.head,
         template: messages.tests,
-        args: { store: tiflash.id, count: others.length + 1, ...least },
+        args: { store: smallTiflash.id, count: others.length + 1, ...minimum },
       };
     }
-    const small = smallStoresOf(cluster);
-    const [first] = small;
+    const smallStores = smallStoresOf(cluster);
+    const [first] = smallStores;
     if (first === undefined) return;
-    const { instance, isBelowTests } = first;
-    const least = isBelowTests ? testShapes.tikv : advisedShapes.physical.tikv;
+    const { instance, isBelowTestMinimum } = first;
+    const minimum = isBelowTestMinimum ? testShapes.tikv : advisedShapes.physical.tikv;
     yield {
       at: instance.head,
-      template: isBelowTests ? messages.tests : messages.production,
+      template: isBelowTestMinimum ? messages.tests : messages.production,
       args: {
         store: instance.id,
-        cores: least.cpuCores,
-        memory: printBytes(least.memoryBytes),
-        count: small.filter((one) => one.isBelowTests === isBelowTests).length,
+        cores: minimum.cpuCores,
+        memory: printBytes(minimum.memoryBytes),
+        count: smallStores.filter((one) => one.isBelowTestMinimum === isBelowTestMinimum).length,
       },
-      ...(!isBelowTests && { severity: 'information' }),
+      ...(!isBelowTestMinimum && { severity: 'information' }),
     };
   },
 };

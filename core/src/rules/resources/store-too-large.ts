@@ -5,17 +5,17 @@ import { regionSplitBytes } from '../../input/config/region-size';
 import type { Rule } from '../rule';
 
 /** The Regions that one store can receive in an hour at PD's default store limit of 15 a minute. */
-const regionsAnHour = 15 * 60;
+const regionsPerHour = 15 * 60;
 
 export const storeTooLarge: Rule = {
   code: 'resources/store-too-large',
   severity: 'information',
   title: tr('A TiKV with more than 4 TB of disk'),
   check: function* (cluster, context) {
-    const large = context.tikv.filter(
+    const largeStores = context.tikv.filter(
       ({ resources }) => (resources.diskBytes?.value ?? 0) > advisedStoreBytes,
     );
-    const [first] = large;
+    const [first] = largeStores;
     const disk = first?.resources.diskBytes;
     if (first === undefined || disk === undefined) return;
     yield {
@@ -26,8 +26,9 @@ export const storeTooLarge: Rule = {
       args: {
         store: first.id,
         disk: printBytes(disk.value, disk.origin === 'plan' ? 'decimal' : 'binary'),
-        count: large.length,
-        hours: Math.round((disk.value * 0.8) / (regionsAnHour * regionSplitBytes(cluster))),
+        count: largeStores.length,
+        // Assume that the disk is 80 % full, which is PD's default `low-space-ratio`.
+        hours: Math.round((disk.value * 0.8) / (regionsPerHour * regionSplitBytes(cluster))),
       },
     };
   },

@@ -1,3 +1,5 @@
+/** Reports a store whose capacity in PD's dump differs from the disk size in the plan or the file. */
+
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { related } from '../messages';
@@ -13,20 +15,22 @@ export const driftCapacity: Rule = {
   perPlace: ['id'],
   check: function* ({ instances, running }) {
     if (running === undefined) return;
-    for (const [index, written] of running.written.instances.entries()) {
-      const planned = written.resources.diskBytes;
+    // `running.written` is the cluster without the dumps. Its instances have the same indexes as `instances`.
+    for (const [index, instanceInFile] of running.written.instances.entries()) {
+      const planned = instanceInFile.resources.diskBytes;
       const instance = instances[index];
       const store = instance === undefined ? undefined : running.storeOf.get(instance);
-      const found = store?.capacityBytes;
-      if (planned === undefined || found === undefined) continue;
-      const share = found.value / planned.value;
-      if (Math.abs(share - 1) <= tolerance || planned.at === undefined || found.at === undefined) continue;
+      const actual = store?.capacityBytes;
+      if (planned === undefined || actual === undefined) continue;
+      const actualToPlanned = actual.value / planned.value;
+      if (Math.abs(actualToPlanned - 1) <= tolerance || planned.at === undefined || actual.at === undefined)
+        continue;
       yield {
         at: planned.at,
-        severity: share < 1 ? 'warning' : 'information',
-        template: share < 1 ? messages.less : messages.more,
-        args: { id: written.id, found: printBytes(found.value), planned: printBytes(planned.value) },
-        related: [related(found.at, messages.store, { id: store?.id ?? 0 })],
+        severity: actualToPlanned < 1 ? 'warning' : 'information',
+        template: actualToPlanned < 1 ? messages.less : messages.more,
+        args: { id: instanceInFile.id, found: printBytes(actual.value), planned: printBytes(planned.value) },
+        related: [related(actual.at, messages.store, { id: store?.id ?? 0 })],
       };
     }
   },

@@ -1,6 +1,8 @@
+/** Reports a store whose location labels in PD's dump differ from those in the file. */
+
 import { tr } from '../../base/messages/message';
 import type { Label } from '../../input/cluster/label';
-import { placeLabels, sameLabels } from '../../input/formats/pd/apply';
+import { locationLabelsOfStore, sameLabels } from '../../input/formats/pd/apply';
 import { standingsOf } from '../../model/description/facts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -12,23 +14,31 @@ export const driftLabels: Rule = {
   check: function* ({ instances, running, kubernetes }) {
     // On Kubernetes, labels come from the Nodes, and the file has none.
     if (running === undefined || kubernetes !== undefined) return;
+    // `running.written` is the cluster without the dumps. Its instances have the same indexes as `instances`.
     if (standingsOf(running.written).storeLabels === 'unknown') return;
-    for (const [index, written] of running.written.instances.entries()) {
+    for (const [index, instanceInFile] of running.written.instances.entries()) {
       const instance = instances[index];
       const store = instance === undefined ? undefined : running.storeOf.get(instance);
       if (store === undefined || store.state === 'Tombstone') continue;
-      const now = placeLabels(store);
-      if (sameLabels(written.labels, now)) continue;
-      const differing = written.labels.find((label) => !now.some((other) => isSame(label, other)));
+      const labelsInPd = locationLabelsOfStore(store);
+      if (sameLabels(instanceInFile.labels, labelsInPd)) continue;
+      const differing = instanceInFile.labels.find(
+        (label) => !labelsInPd.some((other) => isSameLabel(label, other)),
+      );
       yield {
-        at: differing?.valueAt ?? written.head,
+        at: differing?.valueAt ?? instanceInFile.head,
         template: tr(
           'PD knows {id} by {now}, the file says {written}: PD’s labels count until the store is restarted with the file’s.',
         ),
-        args: { id: written.id, now: shown(now), written: shown(written.labels) },
+        args: {
+          id: instanceInFile.id,
+          now: labelsText(labelsInPd),
+          written: labelsText(instanceInFile.labels),
+        },
         related: [
           related(
-            now.find((label) => !written.labels.some((other) => isSame(label, other)))?.valueAt ?? store.at,
+            labelsInPd.find((label) => !instanceInFile.labels.some((other) => isSameLabel(label, other)))
+              ?.valueAt ?? store.at,
             tr('Store {id} of PD.'),
             { id: store.id },
           ),
@@ -38,10 +48,10 @@ export const driftLabels: Rule = {
   },
 };
 
-function isSame(one: Label, other: Label): boolean {
+function isSameLabel(one: Label, other: Label): boolean {
   return one.key === other.key && one.value === other.value;
 }
 
-function shown(labels: readonly Label[]): string {
+function labelsText(labels: readonly Label[]): string {
   return labels.length === 0 ? '–' : labels.map(({ key, value }) => `${key}=${value}`).join(', ');
 }

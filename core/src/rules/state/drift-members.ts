@@ -11,16 +11,18 @@ export const driftMembers: Rule = {
   title: tr('PD has other members than the file'),
   check: function* (cluster) {
     const members = cluster.running?.state.members;
+    // An imported file may not list PD's members at all. `running.written` is the cluster without the dumps.
     if (members === undefined || standingsOf(cluster.running?.written ?? cluster).members === 'unknown')
       return;
-    const pds = cluster.instances.filter(({ role }) => role === 'pd');
-    const found = pds.map((pd) => memberOf(cluster, pd));
-    for (const [index, pd] of pds.entries()) {
-      if (found[index] !== undefined || cluster.kind === 'tiup-scale-out') continue;
+    const pdInstances = cluster.instances.filter(({ role }) => role === 'pd');
+    const memberOfEachPd = pdInstances.map((pd) => memberOf(cluster, pd));
+    for (const [index, pd] of pdInstances.entries()) {
+      // The members of a scale-out file are not expected to run yet.
+      if (memberOfEachPd[index] !== undefined || cluster.kind === 'tiup-scale-out') continue;
       yield { at: pd.head, template: messages.noMember, args: { id: pd.id } };
     }
     for (const member of members) {
-      if (found.includes(member)) continue;
+      if (memberOfEachPd.includes(member)) continue;
       yield {
         at: sectionKey(cluster, 'pd'),
         template: messages.unlisted,

@@ -1,3 +1,5 @@
+/** Reports settings whose value in the dump of PD's configuration differs from the file. */
+
 import { tr } from '../../base/messages/message';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
 import { resolve } from '../../base/text/tree/walk';
@@ -22,41 +24,52 @@ export const driftSetting: Rule = {
     for (const map of configMapsOf(written)) {
       if (map.component !== 'pd') continue;
       for (const setting of allSettingsOf(map)) {
-        const now = resolve(findPath(config, setting.entry.key)?.value);
-        if (now === undefined || sameValue(setting, now, map)) continue;
-        yield* writtenOtherwise(setting, now, map);
+        const valueInPd = resolve(findPath(config, setting.entry.key)?.value);
+        if (valueInPd === undefined || sameValue(setting, valueInPd, map)) continue;
+        yield* differingSetting(setting, valueInPd, map);
       }
     }
     // An imported file may omit settings because they are unknown, not because they have their defaults.
     if (standingsOf(written).replicas !== 'unknown')
-      yield* leftToDefaults(cluster, written.replication, config);
+      yield* changedDefaults(cluster, written.replication, config);
   },
 };
 
-function* writtenOtherwise({ entry, key }: Setting, now: YamlNode, map: ConfigMap): Iterable<Violation> {
+/** Reports a setting that the file gives another value. PD reads a `persisted` key from the file only at its first start. */
+function* differingSetting(
+  { entry, key }: Setting,
+  valueInPd: YamlNode,
+  map: ConfigMap,
+): Iterable<Violation> {
   const at = entry.value ?? entry.pair.key;
-  const [found, wanted] = [valueText(now), valueText(entry.value)];
-  if (found === undefined || wanted === undefined) return;
-  const shown = now.kind === 'scalar' && entry.value?.kind === 'scalar' ? found : undefined;
+  const [textInPd, textInFile] = [valueText(valueInPd), valueText(entry.value)];
+  if (textInPd === undefined || textInFile === undefined) return;
+  const replacement = valueInPd.kind === 'scalar' && entry.value?.kind === 'scalar' ? textInPd : undefined;
   yield {
     at,
     template: key.persisted ? messages.persisted : messages.restart,
     severity: key.persisted ? 'warning' : 'information',
-    args: { key: entry.key, found: found === '' ? '""' : found, wanted, name: commandName(entry.key) },
-    related: [related(now, messages.inPd)],
+    args: {
+      key: entry.key,
+      found: textInPd === '' ? '""' : textInPd,
+      wanted: textInFile,
+      name: pdCtlName(entry.key),
+    },
+    related: [related(valueInPd, messages.inPd)],
     fixes:
-      shown === undefined || shown === '' || map.deployer !== 'tiup'
+      replacement === undefined || replacement === '' || map.deployer !== 'tiup'
         ? []
-        : choiceFix(messages.take, { found: shown }, [{ at, newText: shown }]),
+        : choiceFix(messages.usePdValue, { found: replacement }, [{ at, newText: replacement }]),
   };
 }
 
 /** Returns a key's name for `pd-ctl config set`, which omits the sections `replication` and `schedule`. */
-function commandName(key: string): string {
+function pdCtlName(key: string): string {
   return key.replace(/^(?:replication|schedule)\./, '');
 }
 
-const modelled: readonly (readonly [keyof Replication, string])[] = [
+/** The fields of `Replication` that are compared with their defaults, each with PD's key. */
+const replicationKeys: readonly (readonly [keyof Replication, string])[] = [
   ['maxReplicas', 'replication.max-replicas'],
   ['locationLabels', 'replication.location-labels'],
   ['isolationLevel', 'replication.isolation-level'],
@@ -66,17 +79,19 @@ const modelled: readonly (readonly [keyof Replication, string])[] = [
   ['lowSpaceRatio', 'schedule.low-space-ratio'],
 ];
 
-function* leftToDefaults(cluster: Cluster, written: Replication, config: MapNode): Iterable<Violation> {
-  for (const [field, key] of modelled) {
+/** This is the cluster as the file describes it, without the dumps. */
+/** Reports settings that the file leaves at their defaults, but that the dump (the origin `state`) has changed. */
+function* changedDefaults(cluster: Cluster, written: Replication, config: MapNode): Iterable<Violation> {
+  for (const [field, key] of replicationKeys) {
     if (originOf(written[field]) !== 'default' || originOf(cluster.replication[field]) !== 'state') continue;
     const value = findPath(config, key)?.value;
-    const found = valueText(value);
-    if (value === undefined || found === undefined) continue;
+    const textInPd = valueText(value);
+    if (value === undefined || textInPd === undefined) continue;
     yield {
       at: sectionKey(cluster, 'pd'),
       severity: 'information',
       template: messages.unwritten,
-      args: { key, found },
+      args: { key, found: textInPd },
       related: [related(value, messages.inPd)],
     };
   }
@@ -95,5 +110,5 @@ const messages = {
     'PD obeys {key} {found}, which the file does not have: it was set while the cluster ran. Write it here too.',
   ),
   inPd: tr('What PD obeys.'),
-  take: tr('Write PD’s value {found}'),
+  usePdValue: tr('Write PD’s value {found}'),
 };

@@ -9,7 +9,9 @@ export const driftStoreMissing: Rule = {
   check: function* (cluster) {
     const { running } = cluster;
     if (running?.state.stores === undefined) return;
+    // `running` has the facts from the dumps. `absent` has the file's stores that PD does not list or has removed.
     for (const instance of running.absent) {
+      // An absent store that the dump still lists is a Tombstone, which `state/store-not-up` reports.
       if (running.storeOf.has(instance)) continue;
       yield {
         at: instance.head,

@@ -11,30 +11,38 @@ export const driftVersion: Rule = {
   severity: 'warning',
   title: tr('The stores run a newer version than the file says'),
   check: function* (cluster) {
-    const { running, version: said } = cluster;
-    if (running === undefined || said.origin === 'default' || parseVersion(said.value) === undefined) return;
-    // The version came from the dump, not from a file, and stores differ during an upgrade.
-    if (said.origin === 'state') return;
-    const newer = [...running.storeOf.values()].find((store) => isNewer(store, said.value));
-    if (newer === undefined) return;
-    const found = `v${newer.version?.replace(/^v/, '')}`;
-    // Replace only the word, because the version may be inside a comment, after `version=`.
-    const edits = said.at === undefined ? [] : [replaceWord(said.at, said.value, found)];
+    const { running, version: statedVersion } = cluster;
+    if (
+      running === undefined ||
+      statedVersion.origin === 'default' ||
+      parseVersion(statedVersion.value) === undefined
+    )
+      return;
+    // The origin `state` means that the version came from the dump, so there is no file to correct.
+    if (statedVersion.origin === 'state') return;
+    const newerStore = [...running.storeOf.values()].find((store) => isNewer(store, statedVersion.value));
+    if (newerStore === undefined) return;
+    const runningVersion = `v${newerStore.version?.replace(/^v/, '')}`;
+    // Replace only the version, because `statedVersion.at` may cover a whole comment that contains `version=…`.
+    const edits =
+      statedVersion.at === undefined
+        ? []
+        : [replaceWord(statedVersion.at, statedVersion.value, runningVersion)];
     yield {
-      at: said.at ?? sectionKey(cluster, 'tikv'),
+      at: statedVersion.at ?? sectionKey(cluster, 'tikv'),
       template: tr(
         'The stores run {found}, and this says {version}. If the file is old, correct it; PD lets no store go back.',
       ),
-      args: { found, version: said.value },
-      fixes: choiceFix(tr('Change it to {version}'), { version: found }, edits),
-      related: [related(newer.at, tr('Store {id} of PD.'), { id: newer.id })],
+      args: { found: runningVersion, version: statedVersion.value },
+      fixes: choiceFix(tr('Change it to {version}'), { version: runningVersion }, edits),
+      related: [related(newerStore.at, tr('Store {id} of PD.'), { id: newerStore.id })],
     };
   },
 };
 
-/** Returns true if the store runs a newer major or minor version. A different patch version is ignored. */
-function isNewer({ version }: RunningStore, text: string): boolean {
-  const [found, stated] = [parseVersion(version ?? ''), parseVersion(text)];
-  if (version === undefined || found === undefined || stated === undefined) return false;
-  return !atLeast(text, version) && (found.major !== stated.major || found.minor !== stated.minor);
+/** Returns true if the store runs a newer major or minor version than `statedText`. A different patch version is ignored. */
+function isNewer({ version }: RunningStore, statedText: string): boolean {
+  const [actual, stated] = [parseVersion(version ?? ''), parseVersion(statedText)];
+  if (version === undefined || actual === undefined || stated === undefined) return false;
+  return !atLeast(statedText, version) && (actual.major !== stated.major || actual.minor !== stated.minor);
 }

@@ -1,3 +1,5 @@
+/** Reports a store that a dump shows to be fuller than PD's `low-space-ratio`. */
+
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { diskReserveOf } from '../../model/description/settings/disk-reserve';
@@ -21,20 +23,27 @@ export const stateLowSpace: Rule = {
   check: function* (cluster) {
     const { instances, running, replication } = cluster;
     if (running === undefined) return;
-    const diskReserve = diskReserveOf(cluster);
+    const writeRefusalOf = diskReserveOf(cluster);
     for (const instance of instances) {
       const store = running.storeOf.get(instance);
       const [capacity, available] = [store?.capacityBytes?.value, store?.availableBytes];
       if (store === undefined || capacity === undefined || available?.at === undefined) continue;
-      const used = 1 - available.value / capacity;
-      if (store.state === 'Tombstone' || used <= replication.lowSpaceRatio.value) continue;
-      const reserve = instance.role === 'tikv' ? diskReserve : () => undefined;
-      const refusing = reserve({ capacityBytes: capacity, availableBytes: available.value });
-      const { full, refusing: some, refusingAll: all } = messages;
+      const usedShare = 1 - available.value / capacity;
+      if (store.state === 'Tombstone' || usedShare <= replication.lowSpaceRatio.value) continue;
+      // TiKV refuses writes once the free space is less than its reserve.
+      const refusal =
+        instance.role === 'tikv'
+          ? writeRefusalOf({ capacityBytes: capacity, availableBytes: available.value })
+          : undefined;
+      const refusalTemplate = refusal?.refusesAllWrites ? messages.refusingAll : messages.refusing;
       yield {
         at: instance.head,
-        template: refusing === undefined ? full : refusing.isForAll ? all : some,
-        args: { id: instance.id, used: printShare(used), ratio: printShare(replication.lowSpaceRatio.value) },
+        template: refusal === undefined ? messages.full : refusalTemplate,
+        args: {
+          id: instance.id,
+          used: printShare(usedShare),
+          ratio: printShare(replication.lowSpaceRatio.value),
+        },
         related: [related(available.at, tr('What is free.'))],
       };
     }

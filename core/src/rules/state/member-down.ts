@@ -8,11 +8,12 @@ export const memberDown: Rule = {
   severity: 'warning',
   title: tr('A PD member is down'),
   check: function* (cluster, { plan }) {
-    // Without a majority no member can be replaced, and `state/offline-now` names all members that are down.
+    // Report nothing if PD has lost its majority. This rule's advice would not work then, and the rule
+    // `state/offline-now` names the members that are down.
     if (outageIn(cluster, plan)?.members.length) return;
     for (const member of cluster.running?.state.members ?? []) {
       if (member.isHealthy !== false) continue;
-      const instance = cluster.instances.find((one) => memberOf(cluster, one) === member);
+      const instance = cluster.instances.find((candidate) => memberOf(cluster, candidate) === member);
       yield {
         at: member.at,
         template: tr('PD member {id} is down. Start or replace it before you restart another member.'),

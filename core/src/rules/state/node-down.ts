@@ -1,3 +1,8 @@
+/**
+ * Reports a node that is down according to PD's list of members, or to pasted output such as that of
+ * `tiup cluster display`. `cluster.shown` holds the states from such output.
+ */
+
 import { roleName } from '../../base/facts/roles';
 import { tr } from '../../base/messages/message';
 import { isDownState, isWorse } from '../../input/cluster/shown';
@@ -20,27 +25,29 @@ export const nodeDown: Rule = {
   check: function* (cluster, { plan }) {
     const { shown, running } = cluster;
     if (!shown?.states.size && running?.state.members === undefined) return;
-    // `state/offline-now` already names the nodes that cause an outage.
+    // Skip the nodes that cause an outage, because `state/offline-now` already names them.
     const { members = [], stores = [] } = outageIn(cluster, plan) ?? {};
-    const awaited = new Set([...members, ...stores].map(({ id }) => id));
+    const outageNodeIds = new Set([...members, ...stores].map(({ id }) => id));
     for (const instance of cluster.instances) {
       const { id, role, head } = instance;
-      if (awaited.has(id)) continue;
+      if (outageNodeIds.has(id)) continue;
       const member = memberOf(cluster, instance);
-      const found =
+      const reportedState =
         member?.isHealthy === false
           ? ({ state: 'Down', word: 'Down', at: member.at } as const)
           : shown?.states.get(id);
-      if (found === undefined || !isDownState(found.state) || running?.absent.has(instance)) continue;
-      // If the dump of the stores shows the same state, `state/store-not-up` reports it.
-      if (!isWorse(found.state, running?.storeOf.get(instance)?.state)) continue;
-      const isComment = found.at.block.path === head.block.path;
+      if (reportedState === undefined || !isDownState(reportedState.state) || running?.absent.has(instance))
+        continue;
+      // Skip the node if the dump of the stores shows the same or a worse state, which `state/store-not-up` reports.
+      if (!isWorse(reportedState.state, running?.storeOf.get(instance)?.state)) continue;
+      const isStateInSameFile = reportedState.at.block.path === head.block.path;
       yield {
-        // All Pods of a component share one line, so point to the Pod's own comment.
-        at: isComment && instance.host === undefined ? found.at : head,
+        // For a Pod, which has no `host`, point to the comment in which the `import` command wrote the Pod's state.
+        // `head` would not tell the Pods apart, because all Pods of a component share that place.
+        at: isStateInSameFile && instance.host === undefined ? reportedState.at : head,
         template: messages.down,
-        args: { program: roleName(role), id, word: found.word },
-        related: [related(found.at, messages.source)],
+        args: { program: roleName(role), id, word: reportedState.word },
+        related: [related(reportedState.at, messages.source)],
       };
     }
   },

@@ -1,3 +1,5 @@
+/** Reports that the cluster has lost a quorum now, according to its dumps or to other pasted output (`cluster.shown`). */
+
 import { outageWords } from '../../answers/judge/outage-first';
 import { type OutageNow, outageNow } from '../../answers/judge/outage-now';
 import { message, tr } from '../../base/messages/message';
@@ -6,7 +8,7 @@ import { type Cluster, isTiKV } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { removedVoterStores } from '../../model/description/regions';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 
 const messages = {
@@ -24,13 +26,13 @@ export const offlineNow: Rule = {
     const outage = outageIn(cluster, plan);
     if (outage === undefined) return;
     const { isCertain, cause } = outageWords(outage);
-    const ids = new Set([...outage.members, ...outage.stores].map(({ id }) => id));
-    const [first, ...others] = cluster.instances.filter(({ id }) => ids.has(id));
+    const downIds = new Set([...outage.members, ...outage.stores].map(({ id }) => id));
+    const [first, ...others] = cluster.instances.filter(({ id }) => downIds.has(id));
     yield {
       at: first?.head ?? cluster.place,
       template: isCertain ? messages.offline : messages.possible,
       args: { cause, advice: message(messages.advice) },
-      related: relatedAll(others, ({ head, id }) => related(head, messages.down, { id })),
+      related: relatedForFirstFew(others, ({ head, id }) => related(head, messages.down, { id })),
       severity: isCertain ? 'error' : 'warning',
     };
   },
@@ -40,9 +42,11 @@ export const offlineNow: Rule = {
 export function outageIn(cluster: Cluster, plan: Plan | undefined): OutageNow | undefined {
   const { running, shown, instances } = cluster;
   if (running === undefined && !shown?.states.size) return undefined;
-  const isUnwell =
-    instances.some((one) => (isTiKV(one) || one.role === 'pd') && shownStateOf(cluster, one) !== 'Up') ||
+  const mayHaveOutage =
+    instances.some(
+      (instance) => (isTiKV(instance) || instance.role === 'pd') && shownStateOf(cluster, instance) !== 'Up',
+    ) ||
     running?.state.members?.some(({ isHealthy }) => isHealthy === false) ||
     removedVoterStores(running?.state ?? {}).length > 0;
-  return isUnwell ? outageNow(describeCluster(cluster, plan)) : undefined;
+  return mayHaveOutage ? outageNow(describeCluster(cluster, plan)) : undefined;
 }

@@ -1,3 +1,5 @@
+/** Reports each store whose state is not `Up` in a dump, or in other pasted output (`cluster.shown`). */
+
 import type { Severity } from '../../base/findings/finding';
 import { type Template, tr } from '../../base/messages/message';
 import { shownStateOf } from '../../input/cluster/as-running';
@@ -16,36 +18,47 @@ export const storeNotUp: Rule = {
     const { instances, running, shown, replication } = cluster;
     if (running === undefined && shown === undefined) return;
     const copies = replication.maxReplicas.value;
-    const up = instances.filter(
-      (one) => isTiKV(one) && !running?.absent.has(one) && shownStateOf(cluster, one) === 'Up',
+    // `running.absent` has the stores of the file that PD does not list or has removed.
+    const upStores = instances.filter(
+      (instance) =>
+        isTiKV(instance) && !running?.absent.has(instance) && shownStateOf(cluster, instance) === 'Up',
     );
-    const awaited = new Set(outageIn(cluster, plan)?.stores.map(({ id }) => id));
+    const outageStoreIds = new Set(outageIn(cluster, plan)?.stores.map(({ id }) => id));
     for (const instance of instances) {
+      // `state/drift-store-unlisted` reports the stores that the file does not list.
       if (!holdsRegions(instance) || running?.unlisted.has(instance)) continue;
       const store = running?.storeOf.get(instance);
       const state = shownStateOf(cluster, instance);
-      const dumped = store?.state === state ? store : undefined;
-      // `state/node-down` reports a node that only other output, not the dump of the stores, shows as down.
-      if (dumped === undefined && state !== 'Offline') continue;
-      const isStuck = state === 'Offline' && isTiKV(instance) && up.length < copies;
-      const note = awaited.has(instance.id) ? inOutage : isStuck ? stuck : messages[state];
-      if (note === undefined) continue;
+      const storeInDump = store?.state === state ? store : undefined;
+      // Skip a state that only the pasted output shows, because `state/node-down` reports it. `Offline` is the
+      // exception, which that rule does not cover.
+      if (storeInDump === undefined && state !== 'Offline') continue;
+      const isStuck = state === 'Offline' && isTiKV(instance) && upStores.length < copies;
+      const stateMessage = outageStoreIds.has(instance.id)
+        ? outageMessage
+        : isStuck
+          ? stuckMessage
+          : messages[state];
+      if (stateMessage === undefined) continue;
       yield {
         at: instance.head,
-        severity: note.severity,
-        template: note.template,
+        severity: stateMessage.severity,
+        template: stateMessage.template,
         args: {
           id: instance.id,
-          ...(note === inOutage ? { state } : {}),
-          ...(isStuck ? { up: up.length, copies } : {}),
+          ...(stateMessage === outageMessage ? { state } : {}),
+          ...(isStuck ? { up: upStores.length, copies } : {}),
         },
-        related: dumped === undefined ? [] : [related(dumped.stateAt, inDump, { id: dumped.id, state })],
+        related:
+          storeInDump === undefined
+            ? []
+            : [related(storeInDump.stateAt, dumpedStateTemplate, { id: storeInDump.id, state })],
       };
     }
   },
 };
 
-const inDump = tr('Store {id}: {state}.');
+const dumpedStateTemplate = tr('Store {id}: {state}.');
 
 interface StateMessage {
   readonly severity: Severity;
@@ -53,20 +66,22 @@ interface StateMessage {
 }
 
 /** The message for a store that cannot leave, because PD removes a copy only after another store has one. */
-const stuck: StateMessage = {
+const stuckMessage: StateMessage = {
   severity: 'warning',
   template: tr(
     '{id} is Offline and stays so: {up} other stores are up, and {copies} copies are needed. Add a store, or cancel the removal.',
   ),
 };
 
-const inOutage: StateMessage = {
+/** The message for a store whose failure has cost Regions their quorum. */
+const outageMessage: StateMessage = {
   severity: 'warning',
   template: tr(
     '{id} does not answer, and its state is {state}. PD cannot rebuild its copies in Regions without a quorum.',
   ),
 };
 
+/** The message for each state, unless `outageMessage` or `stuckMessage` applies. */
 const messages: Readonly<Record<RunningStoreState, StateMessage | undefined>> = {
   Up: undefined,
   Disconnected: {

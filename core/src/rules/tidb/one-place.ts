@@ -1,9 +1,14 @@
+/**
+ * Reports a cluster whose data survives the loss of a machine or a zone, but whose TiDB servers are all on one
+ * machine or in one zone.
+ */
+
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { survivedLevel } from '../labels/levels';
 import { byMachine } from '../locations';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 
@@ -14,10 +19,12 @@ export const onePlace: Rule = {
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     if (machineCount(context.tikv) < 3 || cluster.replication.maxReplicas.value < 3) return;
-    const machine = onOneMachine(context);
-    const found = machine ?? inOneZone(cluster, context);
-    if (found === undefined) return;
-    yield breaksObjective(cluster, context, found) ? found : { ...found, severity: 'information' };
+    const machineViolation = oneMachineViolation(context);
+    const violation = machineViolation ?? oneZoneViolation(cluster, context);
+    if (violation === undefined) return;
+    yield breaksObjective(cluster, context, violation)
+      ? violation
+      : { ...violation, severity: 'information' };
   },
 };
 
@@ -34,38 +41,45 @@ const messages = {
   other: tr('{server} is there too.'),
 };
 
-/** Returns how many machines the stores are on. All stores without an address together count as one more. */
+/** Returns how many machines the stores are on. If some stores have no address, they count as one more machine. */
 function machineCount(stores: readonly Instance[]): number {
   const machines = byMachine(stores).length;
   return stores.every(({ host }) => host !== undefined) ? machines : machines + 1;
 }
 
-/** Returns true if `objectives.survive` covers the failure that the violation is about. */
+/**
+ * Returns true if `objectives.survive` covers the failure that the violation is about. Only a violation about a zone
+ * has `args.level`.
+ */
 function breaksObjective({ survive }: Cluster, context: RuleContext, { args }: Violation): boolean {
   if (survive === undefined || survive.unit === 'nothing') return false;
   if (survive.unit === 'process') return context.ofRole('tidb').length === 1;
   return args?.level === undefined || survive.value.toLowerCase() === String(args.level).toLowerCase();
 }
 
-function onOneMachine(context: RuleContext): Violation | undefined {
+function oneMachineViolation(context: RuleContext): Violation | undefined {
   const servers = context.ofRole('tidb');
   const machine = servers[0]?.host?.value;
   if (machine === undefined || servers.some(({ host }) => host?.value !== machine)) return undefined;
-  return violation(servers, servers.length === 1 ? messages.single : messages.machine, { machine });
+  return violationFor(servers, servers.length === 1 ? messages.single : messages.machine, { machine });
 }
 
-function inOneZone(cluster: Cluster, context: RuleContext): Violation | undefined {
-  const top = survivedLevel(cluster, context);
-  if (top === undefined) return undefined;
+/**
+ * Reports TiDB servers that are all in one failure domain, if the data survives the loss of that domain. The level is
+ * the coarsest one that splits the stores, usually the zone.
+ */
+function oneZoneViolation(cluster: Cluster, context: RuleContext): Violation | undefined {
+  const topLevel = survivedLevel(cluster, context);
+  if (topLevel === undefined) return undefined;
   const servers = context.ofRole('tidb');
-  const zoneOf = (server: Instance) => context.standing(server).location[top.index];
-  const value = servers[0] && zoneOf(servers[0]);
-  if (value === undefined) return undefined;
-  if (servers.some((server) => zoneOf(server)?.toLowerCase() !== value.toLowerCase())) return undefined;
-  return violation(servers, messages.zone, { level: top.name, value });
+  const zoneOf = (server: Instance) => context.locationOf(server).location[topLevel.index];
+  const firstZone = servers[0] && zoneOf(servers[0]);
+  if (firstZone === undefined) return undefined;
+  if (servers.some((server) => zoneOf(server)?.toLowerCase() !== firstZone.toLowerCase())) return undefined;
+  return violationFor(servers, messages.zone, { level: topLevel.name, value: firstZone });
 }
 
-function violation(
+function violationFor(
   servers: readonly Instance[],
   template: Violation['template'],
   args: Readonly<Record<string, string>>,
@@ -76,6 +90,6 @@ function violation(
     at: first.head,
     template,
     args: { ...args, count: servers.length },
-    related: relatedAll(others, ({ head, id }) => related(head, messages.other, { server: id })),
+    related: relatedForFirstFew(others, ({ head, id }) => related(head, messages.other, { server: id })),
   };
 }

@@ -1,3 +1,8 @@
+/**
+ * Checks what TiDB needs to read from the closest replica: a `zone` label on each TiDB server, and `zone` among PD's
+ * location labels.
+ */
+
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
@@ -12,40 +17,43 @@ export const zoneLabel: Rule = {
   perPlace: ['server'],
   check: function* (cluster, context) {
     const servers = context.ofRole('tidb');
-    const labels = servers.flatMap((server) => ownZone(server) ?? []);
-    const [label] = labels;
-    const intent = closestRead(cluster);
+    const zoneLabels = servers.flatMap((server) => configuredZoneLabel(server) ?? []);
+    const [firstZoneLabel] = zoneLabels;
+    const closestRead = closestReadOf(cluster);
     const { locationLabels } = cluster.replication;
     if (locationLabels.value.length === 0) return;
     if (!locationLabels.value.includes('zone')) {
       const { at } = locationLabels;
-      if (label !== undefined) {
+      if (firstZoneLabel !== undefined) {
         yield {
-          at: label.keyAt,
+          at: firstZoneLabel.keyAt,
           severity: 'information',
-          template: messages.inVain,
+          template: messages.labelUnused,
           related: [related(at, messages.levels)],
         };
-      } else if (intent?.at !== undefined && at !== undefined) {
-        yield { at, template: messages.noLevel, related: [related(intent.at, messages.plan)] };
+      } else if (closestRead?.at !== undefined && at !== undefined) {
+        yield { at, template: messages.noLevel, related: [related(closestRead.at, messages.plan)] };
       }
       return;
     }
-    if (label === undefined && (intent === undefined || !spansZones(context))) return;
+    // Every TiDB needs the label if any TiDB has it, or if the plan asks for closest reads and TiKV spans several
+    // zones.
+    if (firstZoneLabel === undefined && (closestRead === undefined || !spansZones(context))) return;
     for (const server of servers) {
-      if (ownZone(server) === undefined) yield unlabelled(server, label, intent);
+      if (configuredZoneLabel(server) === undefined)
+        yield missingLabelViolation(server, firstZoneLabel, closestRead);
     }
   },
 };
 
 /** Returns a TiDB's own `zone` label. A label from the plan does not count, because the process cannot see it. */
-function ownZone(server: Instance): Label | undefined {
+function configuredZoneLabel(server: Instance): Label | undefined {
   const label = labelOf(server, 'zone');
   return label?.where === 'plan' ? undefined : label;
 }
 
 /** Returns the plan's replica-read setting if it asks for reads from the closest copy. */
-function closestRead({ replicaRead }: Cluster): Cluster['replicaRead'] {
+function closestReadOf({ replicaRead }: Cluster): Cluster['replicaRead'] {
   return replicaRead?.value.startsWith('closest') === true ? replicaRead : undefined;
 }
 
@@ -63,7 +71,7 @@ const messages = {
   noLevel: tr(
     'The plan reads from the closest replicas, but location-labels have no zone, the one key by which TiDB finds them: it does nothing.',
   ),
-  inVain: tr(
+  labelUnused: tr(
     'TiDB has the label zone, but PD’s location-labels have no zone: closest-replicas does nothing.',
   ),
   levels: tr('The location labels.'),
@@ -71,22 +79,27 @@ const messages = {
   other: tr('Another TiDB has it.'),
 };
 
-function unlabelled(server: Instance, example: Label | undefined, intent: Cluster['replicaRead']): Violation {
-  const others = [related(example?.valueAt, messages.other)];
-  if (intent === undefined) {
+/** Reports a server without a `zone` label. `otherServerLabel` is the label of a server that has one. */
+function missingLabelViolation(
+  server: Instance,
+  otherServerLabel: Label | undefined,
+  closestRead: Cluster['replicaRead'],
+): Violation {
+  const relatedServer = [related(otherServerLabel?.valueAt, messages.other)];
+  if (closestRead === undefined) {
     return {
       at: server.head,
       severity: 'information',
       template: messages.missing,
       args: { server: server.id },
-      related: others,
+      related: relatedServer,
     };
   }
-  const plan = [related(intent.at, messages.plan)];
+  const relatedPlan = [related(closestRead.at, messages.plan)];
   return {
     at: server.head,
     template: messages.planned,
-    args: { server: server.id, read: intent.value },
-    related: [...plan, ...others],
+    args: { server: server.id, read: closestRead.value },
+    related: [...relatedPlan, ...relatedServer],
   };
 }

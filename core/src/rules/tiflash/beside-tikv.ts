@@ -1,3 +1,5 @@
+/** Reports TiFlash that shares a machine with TiKV and has no resource limits. */
+
 import { tr } from '../../base/messages/message';
 import { asMap, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
@@ -5,30 +7,30 @@ import { dataDirOf } from '../../input/cluster/data-dir';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { diskOf } from '../tiup/disks';
+import { topLevelDirOf } from '../tiup/disks';
 
 /** The fewest machines for which the rule applies. A cluster on one or two machines is a trial. */
-const machinesLeast = 3;
+const minMachines = 3;
 
 export const besideTiKV: Rule = {
   code: 'tiflash/beside-tikv',
   severity: 'information',
   title: tr('TiFlash on a machine of TiKV'),
   check: function* (cluster, { byHost, ofRole }) {
-    if (!isTiUP(cluster) || byHost.all.length < machinesLeast) return;
-    const shared = ofRole('tiflash').flatMap((tiflash) => {
+    if (!isTiUP(cluster) || byHost.all.length < minMachines) return;
+    const pairsOnOneMachine = ofRole('tiflash').flatMap((tiflash) => {
       const sameMachine = byHost.get(tiflash.host?.value ?? '') ?? [];
       const tikv = sameMachine.find(({ role }) => role === 'tikv');
       return tikv === undefined || hasLimits(tiflash) ? [] : [{ tiflash, tikv }];
     });
-    const [first] = shared;
+    const [first] = pairsOnOneMachine;
     if (first === undefined) return;
     const { tiflash, tikv } = first;
     const disk = commonDisk(tiflash, tikv);
     yield {
       at: tiflash.head,
       template: disk === undefined ? messages.machine : messages.disk,
-      args: { tiflash: tiflash.id, tikv: tikv.id, count: shared.length, disk: disk ?? '' },
+      args: { tiflash: tiflash.id, tikv: tikv.id, count: pairsOnOneMachine.length, disk: disk ?? '' },
       related: [related(tikv.head, tr('The TiKV.'))],
     };
   },
@@ -43,7 +45,7 @@ function hasLimits({ node }: Instance): boolean {
 function commonDisk(one: Instance, other: Instance): string | undefined {
   const [a, b] = [one, other].map(dataDirOf);
   if (a === undefined || b === undefined || !a.startsWith('/')) return undefined;
-  return diskOf(a) === diskOf(b) ? diskOf(a) : undefined;
+  return topLevelDirOf(a) === topLevelDirOf(b) ? topLevelDirOf(a) : undefined;
 }
 
 const messages = {

@@ -3,26 +3,30 @@ import type { Rule } from '../rule';
 import { settingOf } from '../settings';
 import { disaggregatedNodes } from './disaggregation';
 
-const needed = ['storage.remote.cache.dir', 'storage.remote.cache.capacity'] as const;
+const requiredKeys = ['storage.remote.cache.dir', 'storage.remote.cache.capacity'] as const;
 
-export const cache: Rule = {
+export const computeNodeCache: Rule = {
   code: 'tiflash/cache',
   severity: 'warning',
   title: tr('A Compute Node without a local cache'),
   perPlace: ['store'],
   check: function* (cluster, context) {
-    const seen = new Set<unknown>();
-    for (const { instance, mode, modeNode } of disaggregatedNodes(cluster, context)) {
-      if (mode !== 'compute' || modeNode === undefined || seen.has(modeNode)) continue;
-      const missing = needed.filter((path) => settingOf(cluster, instance, path)?.value === undefined);
-      if (missing.length === 0) continue;
-      seen.add(modeNode);
+    // Several nodes may share one YAML value of `flash.disaggregated_mode` (`modeScalar`). Report each value only
+    // once.
+    const reportedModeValues = new Set<unknown>();
+    for (const { instance, mode, modeScalar } of disaggregatedNodes(cluster, context)) {
+      if (mode !== 'compute' || modeScalar === undefined || reportedModeValues.has(modeScalar)) continue;
+      const missingKeys = requiredKeys.filter(
+        (key) => settingOf(cluster, instance, key)?.value === undefined,
+      );
+      if (missingKeys.length === 0) continue;
+      reportedModeValues.add(modeScalar);
       yield {
-        at: modeNode,
+        at: modeScalar,
         template: tr(
           '{store} has no {missing}: it keeps nothing of what it reads from S3. Set a directory and its capacity in bytes.',
         ),
-        args: { store: instance.id, missing: missing.join(', ') },
+        args: { store: instance.id, missing: missingKeys.join(', ') },
       };
     }
   },

@@ -1,3 +1,8 @@
+/**
+ * Compares TiFlash's directories with its volumes on Kubernetes. TiDB Operator mounts the entries of `storageClaims`
+ * at `/data0`, `/data1` and so on.
+ */
+
 import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find, itemsAt, textAt } from '../../base/text/tree/walk';
@@ -7,32 +12,33 @@ import { type Item, itemsOf } from '../../input/formats/operator/validate/compon
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 
-const keys = ['storage.main.dir', 'storage.latest.dir', 'storage.raft.dir'] as const;
+const directoryKeys = ['storage.main.dir', 'storage.latest.dir', 'storage.raft.dir'] as const;
 
 export const dirsVsClaims: Rule = {
   code: 'tiflash/dirs-vs-claims',
   severity: 'warning',
   title: tr('A TiFlash directory without a volume'),
   check: function* (cluster, context) {
-    const [first] = context.ofRole('tiflash');
-    const component = asMap(first?.node);
-    if (cluster.kind !== 'tidbcluster' || first === undefined || component === undefined) return;
-    const claims = find(component, 'storageClaims');
-    const count = asSequence(claims?.value)?.items.length ?? 0;
+    // All TiFlash Pods have the same specification, so the first stands for all.
+    const [firstPod] = context.ofRole('tiflash');
+    const tiflashSpec = asMap(firstPod?.node);
+    if (cluster.kind !== 'tidbcluster' || firstPod === undefined || tiflashSpec === undefined) return;
+    const claims = find(tiflashSpec, 'storageClaims');
+    const claimCount = asSequence(claims?.value)?.items.length ?? 0;
     const mounts = [
-      ...Array.from({ length: count }, (_, index) => `/data${index}`),
-      ...moreMounts(component),
+      ...Array.from({ length: claimCount }, (_, index) => `/data${index}`),
+      ...additionalMounts(tiflashSpec),
     ];
-    yield* unusedClaims(asMap(first.config), itemsOf(component, 'storageClaims'));
-    for (const key of keys) {
-      for (const dir of directories(asMap(first.config), key)) {
+    yield* unusedClaims(asMap(firstPod.config), itemsOf(tiflashSpec, 'storageClaims'));
+    for (const key of directoryKeys) {
+      for (const dir of directories(asMap(firstPod.config), key)) {
         if (mounts.some((mount) => dir.text === mount || dir.text.startsWith(`${mount}/`))) continue;
         yield {
           at: dir,
           template: tr(
             '{key} has {dir}, but {count} storageClaims are mounted at {mounts}: data outside of them is lost at the next restart of the Pod. Append a claim, or remove the directory.',
           ),
-          args: { key, dir: dir.text, count, mounts: mounts.join(', ') },
+          args: { key, dir: dir.text, count: claimCount, mounts: mounts.join(', ') },
           related: [related(claims?.key, tr('The volumes.'))],
           topic: 'tiflash/dirs-vs-claims',
         };
@@ -43,19 +49,19 @@ export const dirsVsClaims: Rule = {
 
 /** Reports claims that no configured directory uses. Without `storage.main.dir`, TiFlash uses all claims. */
 function* unusedClaims(config: MapNode | undefined, claims: readonly Item[]): Iterable<Violation> {
-  const [main] = directories(config, 'storage.main.dir');
-  if (main === undefined) return;
-  const texts = [...configValues(config).values()].flat().map(String);
+  const [mainDir] = directories(config, 'storage.main.dir');
+  if (mainDir === undefined) return;
+  const configTexts = [...configValues(config).values()].flat().map(String);
   for (const { index, head } of claims) {
     const mount = `/data${index}`;
-    if (texts.some((text) => text === mount || text.startsWith(`${mount}/`))) continue;
+    if (configTexts.some((text) => text === mount || text.startsWith(`${mount}/`))) continue;
     yield {
       at: head,
       template: tr(
         'No directory in the configuration is on {mount}, where this claim is mounted: the volume stays empty. Add {mount}/db to storage.main.dir, or remove the claim before the first start.',
       ),
       args: { mount },
-      related: [related(main, tr('The directories.'))],
+      related: [related(mainDir, tr('The directories.'))],
       topic: 'tiflash/dirs-vs-claims',
     };
   }
@@ -70,8 +76,8 @@ function directories(config: MapNode | undefined, key: string): ScalarNode[] {
 }
 
 /** Returns the mount paths of `additionalVolumeMounts`. */
-function moreMounts(component: MapNode): string[] {
-  const mounts = itemsAt(component, 'additionalVolumeMounts');
+function additionalMounts(tiflashSpec: MapNode): string[] {
+  const mounts = itemsAt(tiflashSpec, 'additionalVolumeMounts');
   return mounts.flatMap((mount) => {
     const path = textAt(asMap(mount), 'mountPath');
     return path === undefined || path === '' ? [] : [path.replace(/\/+$/, '')];

@@ -1,4 +1,7 @@
-/** Classifies TiFlash nodes as coupled, Write or Compute Nodes, and looks up their settings. */
+/**
+ * Classifies TiFlash nodes and looks up their settings. A coupled node both stores data and answers queries. A
+ * disaggregated one is either a Write Node, which keeps the data in S3, or a Compute Node, which answers queries.
+ */
 
 import { nearest } from '../../base/findings/nearest';
 import type { Pair, ScalarNode } from '../../base/text/tree/node';
@@ -7,7 +10,7 @@ import type { RuleContext } from '../context';
 import { isTiUP, scalarSetting, settingOf } from '../settings';
 
 /** The values of `flash.disaggregated_mode`. `tiflash_storage` is an older name of the Write Node. */
-export const modes: ReadonlyMap<string, TiFlashMode> = new Map([
+export const tiflashModeByName: ReadonlyMap<string, TiFlashMode> = new Map([
   ['tiflash_write', 'write'],
   ['tiflash_storage', 'write'],
   ['tiflash_compute', 'compute'],
@@ -16,19 +19,21 @@ export const modes: ReadonlyMap<string, TiFlashMode> = new Map([
 export interface TiFlashNode {
   readonly instance: Instance;
   readonly mode: TiFlashMode;
-  /** The value of `flash.disaggregated_mode`. Undefined for a coupled node. */
-  readonly modeNode: ScalarNode | undefined;
+  /** The YAML value of `flash.disaggregated_mode`. Undefined for a coupled node. */
+  readonly modeScalar: ScalarNode | undefined;
 }
 
 /** Returns the TiFlash nodes. A misspelt mode counts as the intended one. Nodes with other unknown modes are omitted. */
 export function tiflashNodes(cluster: Cluster, context: RuleContext): readonly TiFlashNode[] {
   return context.ofRole('tiflash').flatMap((instance): TiFlashNode[] => {
-    const modeNode = scalarSetting(cluster, instance, 'flash.disaggregated_mode');
-    if (modeNode === undefined || modeNode.text === '') {
-      return [{ instance, mode: 'coupled', modeNode: undefined }];
+    const modeScalar = scalarSetting(cluster, instance, 'flash.disaggregated_mode');
+    if (modeScalar === undefined || modeScalar.text === '') {
+      return [{ instance, mode: 'coupled', modeScalar: undefined }];
     }
-    const mode = modes.get(modeNode.text) ?? modes.get(nearest(modeNode.text, modes.keys()) ?? '');
-    return mode === undefined ? [] : [{ instance, mode, modeNode }];
+    const mode =
+      tiflashModeByName.get(modeScalar.text) ??
+      tiflashModeByName.get(nearest(modeScalar.text, tiflashModeByName.keys()) ?? '');
+    return mode === undefined ? [] : [{ instance, mode, modeScalar }];
   });
 }
 
@@ -37,13 +42,23 @@ export function disaggregatedNodes(cluster: Cluster, context: RuleContext): read
   return tiflashNodes(cluster, context).filter(({ mode }) => mode !== 'coupled');
 }
 
-/** Returns the entries of a setting on several nodes. An entry that they share in `server_configs` is listed once. */
-export function placesOf(cluster: Cluster, nodes: readonly TiFlashNode[], path: string): readonly Pair[] {
+/**
+ * Returns the key-value pairs that set `path` for these nodes. A pair that they share in `server_configs` is listed
+ * once.
+ */
+export function settingPairsOf(
+  cluster: Cluster,
+  nodes: readonly TiFlashNode[],
+  path: string,
+): readonly Pair[] {
   return [...new Set(nodes.flatMap(({ instance }) => settingOf(cluster, instance, path)?.pair ?? []))];
 }
 
-/** Returns the mode value of a TiUP topology's first Write or Compute Node, if no node has the mode `wanted`. */
-export function placeWithout(
+/**
+ * Returns the place at which to report that a TiUP topology has no node of the mode `wanted`: the mode value of its
+ * first disaggregated node. Returns undefined if there is nothing to report.
+ */
+export function missingModePlace(
   wanted: TiFlashMode,
   cluster: Cluster,
   context: RuleContext,
@@ -52,5 +67,5 @@ export function placeWithout(
   // A node with an unknown mode may be the one that seems to be missing.
   if (!isTiUP(cluster) || nodes.length < context.ofRole('tiflash').length) return undefined;
   if (nodes.some(({ mode }) => mode === wanted)) return undefined;
-  return nodes.find(({ mode }) => mode !== 'coupled')?.modeNode;
+  return nodes.find(({ mode }) => mode !== 'coupled')?.modeScalar;
 }

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { dataRelated, sizedOf, usageToday } from '../resources/sized';
+import { clusterSizingOf, relatedPlannedData, usageToday } from '../resources/sized';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
@@ -9,20 +9,22 @@ export const diskTooSmall: Rule = {
   title: tr('TiFlash’s disks do not hold its replicas'),
   check: function* (cluster, context) {
     const nodes = context.ofRole('tiflash').filter(({ tiflashMode }) => tiflashMode === 'coupled');
-    const sized = nodes.length === 0 ? undefined : sizedOf(cluster, context);
-    const needed = sized?.sheet.value('tiflash_storage')?.mid;
-    if (sized === undefined || needed === undefined) return;
-    const usage = usageToday(sized, 'tiflash', 'disk-space');
-    const ratio = cluster.replication.lowSpaceRatio.value;
-    if (usage === undefined || usage.isAssumed || usage.use <= ratio) return;
-    const room = (needed * ratio) / usage.use;
+    const sizing = nodes.length === 0 ? undefined : clusterSizingOf(cluster, context);
+    const neededBytes = sizing?.sheet.value('tiflash_storage')?.mid;
+    if (sizing === undefined || neededBytes === undefined) return;
+    const usage = usageToday(sizing, 'tiflash', 'disk-space');
+    const lowSpaceRatio = cluster.replication.lowSpaceRatio.value;
+    if (usage === undefined || usage.isAssumed || usage.use <= lowSpaceRatio) return;
+    // The replicas take the fraction `usage.use` of the fullest disk. Compute how many bytes of replicas would fill
+    // that disk exactly to `low-space-ratio`.
+    const usableBytes = (neededBytes * lowSpaceRatio) / usage.use;
     yield {
       at: sectionKey(cluster, 'tiflash'),
       template: tr(
         'The planned TiFlash replicas take {needed}; {count} nodes have room for {room} before PD stops placing. Add nodes or disks.',
       ),
-      args: { needed: sized.print(needed), count: nodes.length, room: sized.print(room) },
-      related: [dataRelated(sized)],
+      args: { needed: sizing.print(neededBytes), count: nodes.length, room: sizing.print(usableBytes) },
+      related: [relatedPlannedData(sizing)],
     };
   },
 };

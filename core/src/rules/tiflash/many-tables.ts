@@ -5,7 +5,7 @@ import { withStatedReplicas } from '../../model/description/tiflash/replicas';
 import type { Rule } from '../rule';
 
 /** The most tables with TiFlash replicas that TiDB's documentation advises. */
-const tablesMax = 1000;
+const maxTables = 1000;
 
 export const manyTables: Rule = {
   code: 'tiflash/many-tables',
@@ -16,20 +16,21 @@ export const manyTables: Rule = {
       withStatedReplicas(cluster, context.plan)?.workload.tables.filter(
         ({ tiflash }) => (tiflash?.value ?? 0) > 0,
       ) ?? [];
-    const count = sum(tables.map(rulesOf));
-    const [most] = [...tables].sort((one, other) => rulesOf(other) - rulesOf(one));
-    const at = most?.partitions?.at ?? most?.tiflash?.at;
-    if (at === undefined || count <= tablesMax || context.ofRole('tiflash').length === 0) return;
+    const ruleCount = sum(tables.map(ruleCountOf));
+    const [mostPartitioned] = [...tables].sort((one, other) => ruleCountOf(other) - ruleCountOf(one));
+    const at = mostPartitioned?.partitions?.at ?? mostPartitioned?.tiflash?.at;
+    if (at === undefined || ruleCount <= maxTables || context.ofRole('tiflash').length === 0) return;
     yield {
       at,
       template: tr(
         'The tables and partitions with TiFlash replicas make {count} placement rules, and beyond {max} PD’s scheduling slows down. Replicate fewer of them.',
       ),
-      args: { count, max: tablesMax },
+      args: { count: ruleCount, max: maxTables },
     };
   },
 };
 
-function rulesOf({ partitions }: Table): number {
+/** Returns the number of placement rules that a table's TiFlash replicas need: one for each partition. */
+function ruleCountOf({ partitions }: Table): number {
   return Math.max(1, partitions?.value ?? 1);
 }

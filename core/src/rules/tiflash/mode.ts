@@ -4,30 +4,31 @@ import { replaceWord } from '../label-edits';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { scalarSetting } from '../settings';
-import { modes } from './disaggregation';
+import { tiflashModeByName } from './disaggregation';
 
-export const mode: Rule = {
+export const unknownTiflashMode: Rule = {
   code: 'tiflash/mode',
   severity: 'error',
   onFragments: true,
   title: tr('An unknown TiFlash mode'),
   check: function* (cluster, context) {
-    const seen = new Set<unknown>();
+    const checkedValues = new Set<unknown>();
     for (const instance of context.ofRole('tiflash')) {
       const scalar = scalarSetting(cluster, instance, 'flash.disaggregated_mode');
-      if (scalar === undefined || scalar.text === '' || scalar.template || seen.has(scalar)) continue;
-      seen.add(scalar);
-      if (modes.has(scalar.text)) continue;
-      const meant = nearest(scalar.text, ['tiflash_write', 'tiflash_compute']);
-      const args = { mode: scalar.text, meant: meant ?? '' };
+      if (scalar === undefined || scalar.text === '' || scalar.template || checkedValues.has(scalar))
+        continue;
+      checkedValues.add(scalar);
+      if (tiflashModeByName.has(scalar.text)) continue;
+      const intendedMode = nearest(scalar.text, ['tiflash_write', 'tiflash_compute']);
+      const args = { mode: scalar.text, meant: intendedMode ?? '' };
       yield {
         at: scalar,
-        template: meant === undefined ? messages.unknown : messages.misspelt,
+        template: intendedMode === undefined ? messages.unknown : messages.misspelt,
         args,
         fixes:
-          meant === undefined
+          intendedMode === undefined
             ? []
-            : safeFix(messages.rename, args, [replaceWord(scalar, scalar.text, meant)]),
+            : safeFix(messages.rename, args, [replaceWord(scalar, scalar.text, intendedMode)]),
       };
     }
   },

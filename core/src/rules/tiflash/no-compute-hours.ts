@@ -10,8 +10,9 @@ export const noComputeHours: Rule = {
   severity: 'warning',
   title: tr('Hours in which nobody answers queries'),
   check: function* (cluster, context) {
-    const idle = context.plan?.computeNodes.find(({ replicas }) => replicas === 0);
-    if (idle === undefined || disaggregatedNodes(cluster, context).length === 0) return;
+    // The plan's `computeNodes` is a daily schedule: the number of Compute Nodes (`replicas`) in each period.
+    const periodWithoutNodes = context.plan?.computeNodes.find(({ replicas }) => replicas === 0);
+    if (periodWithoutNodes === undefined || disaggregatedNodes(cluster, context).length === 0) return;
     for (const { pair, value } of findSetting(cluster, context, 'tidb', 'isolation-read.engines')) {
       const engines = asSequence(value)?.items.map((item) => asScalar(item)?.text ?? '') ?? [];
       if (engines.length === 0 || engines.includes('tikv')) continue;
@@ -20,8 +21,8 @@ export const noComputeHours: Rule = {
         template: tr(
           'From {from} to {to} o’clock the plan has no Compute Node, and this setting allows TiDB no other place to read from: every query on a table fails. Keep one, or add tikv.',
         ),
-        args: { from: idle.from, to: idle.to },
-        related: [related(idle.at, tr('The hours.'))],
+        args: { from: periodWithoutNodes.from, to: periodWithoutNodes.to },
+        related: [related(periodWithoutNodes.at, tr('The hours.'))],
       };
     }
   },

@@ -1,13 +1,13 @@
 import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
-import { placeWithout } from './disaggregation';
+import { missingModePlace } from './disaggregation';
 
 export const noComputeNode: Rule = {
   code: 'tiflash/no-compute-node',
   severity: 'warning',
   title: tr('Write Nodes without a Compute Node'),
   check: function* (cluster, context) {
-    const at = placeWithout('compute', cluster, context);
+    const at = missingModePlace('compute', cluster, context);
     if (at === undefined) return;
     yield {
       at,

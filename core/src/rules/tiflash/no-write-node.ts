@@ -1,13 +1,13 @@
 import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
-import { placeWithout } from './disaggregation';
+import { missingModePlace } from './disaggregation';
 
 export const noWriteNode: Rule = {
   code: 'tiflash/no-write-node',
   severity: 'error',
   title: tr('Compute Nodes without a Write Node'),
   check: function* (cluster, context) {
-    const at = placeWithout('write', cluster, context);
+    const at = missingModePlace('write', cluster, context);
     if (at === undefined) return;
     yield {
       at,

@@ -10,26 +10,33 @@ export const replicasExceedNodes: Rule = {
   severity: 'error',
   title: tr('More TiFlash replicas than TiFlash nodes'),
   check: function* (cluster, { plan, ofRole }) {
-    const nodes = ofRole('tiflash').filter(({ tiflashMode }) => tiflashMode !== 'compute').length;
+    const storingNodeCount = ofRole('tiflash').filter(({ tiflashMode }) => tiflashMode !== 'compute').length;
+    // These are the SQL statements that set TiFlash replicas and that no later statement overrides.
     for (const { name, count, countAt } of statementsInForce(cluster, plan)) {
-      if (count <= nodes) continue;
+      if (count <= storingNodeCount) continue;
       yield {
         at: countAt,
         template: tr(
           '{table} gets {wanted} TiFlash replicas, but {nodes} TiFlash nodes can hold one. Lower the number, or add nodes. Compute Nodes hold no replicas.',
         ),
-        args: { wanted: count, table: sqlTableName(name), nodes },
+        args: { wanted: count, table: sqlTableName(name), nodes: storingNodeCount },
       };
     }
-    const { planned } = statedReplicas(cluster, plan);
+    // `statementByTable` has an entry for each table of the plan that a statement sets. Those were checked above.
+    const { planned: statementByTable } = statedReplicas(cluster, plan);
     for (const [index, { name, tiflash }] of (plan?.workload.tables ?? []).entries()) {
-      if (planned[index] !== undefined || tiflash?.at === undefined || tiflash.value <= nodes) continue;
+      if (
+        statementByTable[index] !== undefined ||
+        tiflash?.at === undefined ||
+        tiflash.value <= storingNodeCount
+      )
+        continue;
       yield {
-        at: nodes === 0 ? sectionKey(cluster, 'tikv') : sectionKey(cluster, 'tiflash'),
+        at: storingNodeCount === 0 ? sectionKey(cluster, 'tikv') : sectionKey(cluster, 'tiflash'),
         template: tr(
           'The plan has {wanted} TiFlash replicas of {table}, but there are {nodes} TiFlash nodes.',
         ),
-        args: { wanted: tiflash.value, table: name?.value ?? '–', nodes },
+        args: { wanted: tiflash.value, table: name?.value ?? '–', nodes: storingNodeCount },
         related: [related(tiflash.at, tr('The planned replicas.'))],
       };
     }

@@ -1,3 +1,5 @@
+/** Reports Write and Compute Nodes whose S3 endpoint, bucket or root differs from that of most other nodes. */
+
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
@@ -17,25 +19,26 @@ export const s3Differs: Rule = {
     const nodes = disaggregatedNodes(cluster, context);
     for (const key of ['endpoint', 'bucket', 'root']) {
       const values = valuesOf(cluster, nodes, `storage.s3.${key}`);
-      const usual = mostFrequent(values);
-      const seen = new Set<ScalarNode>();
+      const commonValue = mostFrequent(values);
+      const reportedValues = new Set<ScalarNode>();
       for (const { node, scalar } of values) {
-        if (usual === undefined || sameText(scalar, usual) || seen.has(scalar)) continue;
-        seen.add(scalar);
+        if (commonValue === undefined || sameText(scalar, commonValue) || reportedValues.has(scalar))
+          continue;
+        reportedValues.add(scalar);
         const args = {
           store: node.instance.id,
           key: `storage.s3.${key}`,
           value: scalar.text,
-          usual: usual.text,
+          usual: commonValue.text,
         };
         yield {
           at: scalar,
           template: messages.differs,
           args,
-          related: [related(usual, messages.usual, args)],
+          related: [related(commonValue, messages.usual, args)],
           fixes: onKubernetes(cluster)
             ? []
-            : choiceFix(messages.set, args, replaceScalar(scalar, usual.text)),
+            : choiceFix(messages.set, args, replaceScalar(scalar, commonValue.text)),
         };
       }
     }
@@ -50,12 +53,13 @@ const messages = {
   set: tr('Change it to {usual}'),
 };
 
-interface Value {
+/** The value of one setting on one node. */
+interface NodeSetting {
   readonly node: TiFlashNode;
   readonly scalar: ScalarNode;
 }
 
-function valuesOf(cluster: Cluster, nodes: readonly TiFlashNode[], path: string): readonly Value[] {
+function valuesOf(cluster: Cluster, nodes: readonly TiFlashNode[], path: string): readonly NodeSetting[] {
   return nodes.flatMap((node) => {
     const scalar = scalarSetting(cluster, node.instance, path);
     return scalar === undefined || scalar.text === '' || scalar.template ? [] : [{ node, scalar }];
@@ -63,15 +67,15 @@ function valuesOf(cluster: Cluster, nodes: readonly TiFlashNode[], path: string)
 }
 
 /** Removes leading and trailing slashes, so that `/shop/` equals `/shop`. */
-function normal(text: string): string {
+function trimSlashes(text: string): string {
   return text.replace(/^\/+|\/+$/g, '');
 }
 
 function sameText(a: ScalarNode, b: ScalarNode): boolean {
-  return normal(a.text) === normal(b.text);
+  return trimSlashes(a.text) === trimSlashes(b.text);
 }
 
-function mostFrequent(values: readonly Value[]): ScalarNode | undefined {
-  const groups = [...groupBy(values, ({ scalar }) => normal(scalar.text)).values()];
+function mostFrequent(values: readonly NodeSetting[]): ScalarNode | undefined {
+  const groups = [...groupBy(values, ({ scalar }) => trimSlashes(scalar.text)).values()];
   return groups.sort((a, b) => b.length - a.length)[0]?.[0].scalar;
 }

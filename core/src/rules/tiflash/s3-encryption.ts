@@ -6,30 +6,31 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { disaggregatedNodes } from './disaggregation';
 
-const path = 'security.encryption.data-encryption-method';
+const encryptionMethodKey = 'security.encryption.data-encryption-method';
 
 export const s3Encryption: Rule = {
   code: 'tiflash/s3-encryption',
   severity: 'error',
   title: tr('Encryption at rest with TiFlash on S3'),
+  // Findings with the same message are joined into one. The list is empty because none of the arguments may differ.
   perPlace: [],
   check: function* (cluster, context) {
-    const seen = new Set<Found['pair']>();
-    for (const { instance, modeNode } of disaggregatedNodes(cluster, context)) {
-      const found =
-        findPath(asMap(instance.learnerConfig), path) ??
-        findPath(sharedConfig(cluster, 'tiflash-learner'), path);
-      const method = asScalar(found?.value);
-      if (found === undefined || method === undefined || modeNode === undefined) continue;
-      if (method.text === '' || method.text === 'plaintext' || seen.has(found.pair)) continue;
-      seen.add(found.pair);
+    const reportedPairs = new Set<Found['pair']>();
+    for (const { instance, modeScalar } of disaggregatedNodes(cluster, context)) {
+      const setting =
+        findPath(asMap(instance.learnerConfig), encryptionMethodKey) ??
+        findPath(sharedConfig(cluster, 'tiflash-learner'), encryptionMethodKey);
+      const method = asScalar(setting?.value);
+      if (setting === undefined || method === undefined || modeScalar === undefined) continue;
+      if (method.text === '' || method.text === 'plaintext' || reportedPairs.has(setting.pair)) continue;
+      reportedPairs.add(setting.pair);
       yield {
         at: method,
         template: tr(
           'Encryption at rest ({method}) is not possible for TiFlash on S3. Remove it, and let the bucket encrypt.',
         ),
         args: { method: method.text },
-        related: [related(modeNode, tr('A disaggregated node.'))],
+        related: [related(modeScalar, tr('A disaggregated node.'))],
       };
     }
   },

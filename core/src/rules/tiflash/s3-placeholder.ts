@@ -1,9 +1,9 @@
 import { tr } from '../../base/messages/message';
 import { resolve } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
-import { disaggregatedNodes, placesOf } from './disaggregation';
+import { disaggregatedNodes, settingPairsOf } from './disaggregation';
 
-const keys = ['endpoint', 'bucket', 'root', 'access_key_id', 'secret_access_key'] as const;
+const s3Keys = ['endpoint', 'bucket', 'root', 'access_key_id', 'secret_access_key'] as const;
 
 export const s3Placeholder: Rule = {
   code: 'tiflash/s3-placeholder',
@@ -11,10 +11,11 @@ export const s3Placeholder: Rule = {
   title: tr('A placeholder left in the S3 settings'),
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);
-    for (const key of keys) {
-      for (const found of placesOf(cluster, nodes, `storage.s3.${key}`)) {
-        const value = resolve(found.value);
+    for (const key of s3Keys) {
+      for (const pair of settingPairsOf(cluster, nodes, `storage.s3.${key}`)) {
+        const value = resolve(pair.value);
         if (value === undefined) continue;
+        // A placeholder looks like `{bucket}` or `<bucket>`. An expression of a template engine is not reported.
         if (value.kind === 'scalar' && (value.template || !/\{[^{}]*\}|<[^<>]*>/.test(value.text))) continue;
         yield {
           at: value,

@@ -1,3 +1,5 @@
+/** Reports two clusters whose TiFlash nodes use the same directory on S3, or one directory inside the other. */
+
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -11,48 +13,55 @@ export const s3SharedRoot: Rule = {
   code: 'tiflash/s3-shared-root',
   severity: 'error',
   title: tr('Two clusters in one place on S3'),
-  check: function* (own, context) {
-    const mine = placeOf(own, context);
-    if (mine === undefined) return;
+  check: function* (cluster, context) {
+    const directory = s3DirectoryOf(cluster, context);
+    if (directory === undefined) return;
     for (const other of context.clusters) {
-      if (other === own || isSameCluster(own, other)) continue;
-      const theirs = placeOf(other, ruleContext(other, context.clusters));
-      if (theirs === undefined || mine.service !== theirs.service) continue;
-      if (!mine.root.startsWith(theirs.root) && !theirs.root.startsWith(mine.root)) continue;
+      if (other === cluster || isSameCluster(cluster, other)) continue;
+      const otherDirectory = s3DirectoryOf(other, ruleContext(other, context.clusters));
+      if (otherDirectory === undefined || directory.bucketAddress !== otherDirectory.bucketAddress) continue;
+      if (!directory.root.startsWith(otherDirectory.root) && !otherDirectory.root.startsWith(directory.root))
+        continue;
       yield {
-        at: mine.at,
+        at: directory.at,
         template: tr(
           'Cluster {other} ({path}) uses the same place on S3 (bucket {bucket}): each treats the files of the other as garbage. Give every cluster its own root.',
         ),
-        args: { other: other.name, path: other.path, bucket: mine.bucket },
-        related: [related(theirs.at, tr('The other cluster.'))],
+        args: { other: other.name, path: other.path, bucket: directory.bucket },
+        related: [related(otherDirectory.at, tr('The other cluster.'))],
       };
     }
   },
 };
 
-interface S3Place {
-  /** The endpoint and the bucket. */
-  readonly service: string;
+/** The directory on S3 in which a cluster's TiFlash keeps its data. */
+interface S3Directory {
+  /** The endpoint and the bucket, as `host/bucket`. */
+  readonly bucketAddress: string;
   readonly bucket: string;
   /** The root with a trailing slash, so that `/shop` is not a prefix of `/shop-2`. */
   readonly root: string;
+  /** The YAML value of `storage.s3.root`. */
   readonly at: ScalarNode;
 }
 
-function placeOf(of: Cluster, context: RuleContext): S3Place | undefined {
-  const [first] = disaggregatedNodes(of, context);
+/**
+ * Returns the S3 directory of the first Write or Compute Node. Returns undefined if a setting is missing or a
+ * placeholder.
+ */
+function s3DirectoryOf(cluster: Cluster, context: RuleContext): S3Directory | undefined {
+  const [first] = disaggregatedNodes(cluster, context);
   if (first === undefined) return undefined;
-  const value = (key: string) => {
-    const scalar = scalarSetting(of, first.instance, `storage.s3.${key}`);
+  const s3Setting = (key: string) => {
+    const scalar = scalarSetting(cluster, first.instance, `storage.s3.${key}`);
     return scalar?.template || /[{}<>]/.test(scalar?.text ?? '') ? undefined : scalar;
   };
-  const [endpoint, bucket, root] = [value('endpoint'), value('bucket'), value('root')];
+  const [endpoint, bucket, root] = [s3Setting('endpoint'), s3Setting('bucket'), s3Setting('root')];
   if (endpoint === undefined || bucket === undefined || root === undefined) return undefined;
   const host = endpoint.text.toLowerCase().replace(/^https?:\/\/|\/+$/g, '');
   const path = root.text.replace(/^\/+|\/+$/g, '');
   return {
-    service: `${host}/${bucket.text}`,
+    bucketAddress: `${host}/${bucket.text}`,
     bucket: bucket.text,
     root: path === '' ? '' : `${path}/`,
     at: root,
@@ -61,8 +70,9 @@ function placeOf(of: Cluster, context: RuleContext): S3Place | undefined {
 
 /** Returns true if two files describe one cluster, such as a topology and its `meta.yaml`, or an old and a new version. */
 function isSameCluster(a: Cluster, b: Cluster): boolean {
-  const onKubernetes = a.kubernetes !== undefined && b.kubernetes !== undefined;
-  if (onKubernetes) return a.name === b.name && a.kubernetes?.namespace === b.kubernetes?.namespace;
+  const areBothOnKubernetes = a.kubernetes !== undefined && b.kubernetes !== undefined;
+  if (areBothOnKubernetes) return a.name === b.name && a.kubernetes?.namespace === b.kubernetes?.namespace;
+  // Outside Kubernetes, two files describe one cluster if they share a machine.
   const machines = new Set(a.instances.map(({ host, id }) => host?.value ?? id));
   return b.instances.some(({ host, id }) => machines.has(host?.value ?? id));
 }

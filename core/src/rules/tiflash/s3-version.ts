@@ -9,22 +9,22 @@ export const s3Version: Rule = {
   severity: 'error',
   title: tr('Disaggregated TiFlash before it is ready'),
   check: function* (cluster, context) {
-    const { value: version, at, origin } = cluster.version;
-    const [first] = disaggregatedNodes(cluster, context);
-    if (first?.modeNode === undefined || origin === 'default' || atLeast(version, 'v7.4.0')) return;
-    const experimental = atLeast(version, 'v7.0.0');
+    const { value: version, at: versionAt, origin } = cluster.version;
+    const [firstNode] = disaggregatedNodes(cluster, context);
+    if (firstNode?.modeScalar === undefined || origin === 'default' || atLeast(version, 'v7.4.0')) return;
+    const isExperimental = atLeast(version, 'v7.0.0');
     yield {
-      at: first.modeNode,
-      severity: experimental ? 'warning' : 'error',
-      template: experimental ? messages.experimental : messages.unknown,
+      at: firstNode.modeScalar,
+      severity: isExperimental ? 'warning' : 'error',
+      template: isExperimental ? messages.experimental : messages.unsupported,
       args: { version },
-      related: [related(at, tr('The version.'))],
+      related: [related(versionAt, tr('The version.'))],
     };
   },
 };
 
 const messages = {
-  unknown: tr(
+  unsupported: tr(
     'TiFlash {version} knows no Write and Compute Nodes: they came with v7.0.0, and for production with v7.4.0.',
   ),
   experimental: tr(

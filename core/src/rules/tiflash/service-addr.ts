@@ -1,3 +1,8 @@
+/**
+ * Checks TiFlash's `flash.service_addr` in a TidbCluster. It is required before v4.0.5, and must not be set from that
+ * version on.
+ */
+
 import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import type { Pair } from '../../base/text/tree/node';
@@ -12,26 +17,27 @@ export const serviceAddr: Rule = {
   severity: 'error',
   title: tr('flash.service_addr of a version that does not fit'),
   check: function* (cluster, context) {
-    const [first] = context.ofRole('tiflash');
-    if (cluster.kind !== 'tidbcluster' || first === undefined) return;
-    const { value: version, at, origin } = cluster.version;
-    const set = findAll(asMap(first.config), 'flash.service_addr');
+    const [firstPod] = context.ofRole('tiflash');
+    if (cluster.kind !== 'tidbcluster' || firstPod === undefined) return;
+    const { value: version, at: versionAt, origin } = cluster.version;
+    const addressSettings = findAll(asMap(firstPod.config), 'flash.service_addr');
     const args = { version };
+    // The topic is a key in the JSON result that says what a finding is about.
     const topic = 'tiflash/service-addr';
     if (!atLeast(version, 'v4.0.5')) {
       const [pods] = podSetsOf(cluster, 'tiflash');
-      if (set.length > 0 || pods === undefined) return;
+      if (addressSettings.length > 0 || pods === undefined) return;
       yield { at: configPlace(pods), template: messages.needed, args, topic };
       return;
     }
-    for (const { pair } of set) {
+    for (const { pair } of addressSettings) {
       yield {
         at: pair.key,
         severity: origin === 'default' ? 'information' : 'warning',
         template: messages.remove,
         args,
-        related: [related(at, tr('The version.'))],
-        fixes: withoutLine(pair),
+        related: [related(versionAt, tr('The version.'))],
+        fixes: removeLineFix(pair),
         topic,
       };
     }
@@ -47,8 +53,11 @@ const messages = {
   ),
 };
 
-/** Returns a fix that removes the pair, if it is on a line by itself, as in a literal block. */
-function withoutLine(pair: Pair): Fix[] {
+/**
+ * Returns a fix that removes the pair's line. There is none unless the pair is alone on its line, as it is in a
+ * multi-line TOML string.
+ */
+function removeLineFix(pair: Pair): Fix[] {
   const { block, from, to } = pair;
   const start = block.text.lastIndexOf('\n', from - 1) + 1;
   const end = block.text.indexOf('\n', to);

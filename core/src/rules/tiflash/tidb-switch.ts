@@ -1,3 +1,8 @@
+/**
+ * Checks that TiDB's `disaggregated-tiflash` matches TiFlash. It must be true if TiFlash runs as Write and Compute
+ * Nodes (disaggregated), and false if each node does both jobs (coupled).
+ */
+
 import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import { booleanOf } from '../../base/text/tree/scalar';
@@ -11,7 +16,7 @@ import { setShared } from '../set-shared';
 import { isTiUP, scalarSetting, sectionKey, settingOf } from '../settings';
 import { tiflashNodes } from './disaggregation';
 
-const key = 'disaggregated-tiflash';
+const switchKey = 'disaggregated-tiflash';
 
 export const tidbSwitch: Rule = {
   code: 'tiflash/tidb-switch',
@@ -19,13 +24,16 @@ export const tidbSwitch: Rule = {
   title: tr('TiDB and TiFlash disagree on the architecture'),
   check: function* (cluster, context) {
     const nodes = tiflashNodes(cluster, context);
-    const node = nodes.find(({ modeNode }) => modeNode !== undefined);
-    // Other rules report a setting in the wrong place, and a mix of coupled and disaggregated nodes.
+    const disaggregatedNode = nodes.find(({ modeScalar }) => modeScalar !== undefined);
+    // Skip a misplaced setting, and a mix of coupled and disaggregated nodes, because other rules report both.
     if (nodes.length === 0 || isMisplaced(cluster)) return;
-    if (node === undefined) yield* switchedOn(cluster, context);
+    if (disaggregatedNode === undefined) yield* switchedOnViolations(cluster, context);
     else if (nodes.every(({ mode }) => mode !== 'coupled')) {
-      for (const found of switchedOff(cluster, context)) {
-        yield { ...found, related: [related(node.modeNode ?? node.instance.head, messages.node)] };
+      for (const violation of switchedOffViolations(cluster, context)) {
+        yield {
+          ...violation,
+          related: [related(disaggregatedNode.modeScalar ?? disaggregatedNode.instance.head, messages.node)],
+        };
       }
     }
   },
@@ -47,16 +55,17 @@ const messages = {
 };
 
 /** Reports each place at which the setting is not true, or TiDB's section if the setting is missing. */
-function* switchedOff(cluster: Cluster, context: RuleContext): Generator<Violation> {
+function* switchedOffViolations(cluster: Cluster, context: RuleContext): Generator<Violation> {
   const servers = context.ofRole('tidb');
-  const seen = new Set<unknown>();
+  const reportedSettings = new Set<unknown>();
   for (const server of servers) {
-    const found = settingOf(cluster, server, key);
-    const scalar = asScalar(found?.value);
-    if (booleanOf(scalar?.text) === true || scalar?.template || seen.has(found?.pair)) continue;
-    seen.add(found?.pair);
+    const setting = settingOf(cluster, server, switchKey);
+    const scalar = asScalar(setting?.value);
+    // Skip a value that is true or a template placeholder, and a setting that was reported for another server.
+    if (booleanOf(scalar?.text) === true || scalar?.template || reportedSettings.has(setting?.pair)) continue;
+    reportedSettings.add(setting?.pair);
     if (scalar === undefined || scalar.text === '') {
-      yield { at: sectionKey(cluster, 'tidb'), template: messages.missing, fixes: setting(cluster) };
+      yield { at: sectionKey(cluster, 'tidb'), template: messages.missing, fixes: enableFix(cluster) };
     } else {
       const fixes = isTiUP(cluster) ? safeFix(messages.set, {}, replaceScalar(scalar, true)) : [];
       yield { at: scalar, template: messages.off, args: { value: scalar.text }, fixes };
@@ -64,26 +73,28 @@ function* switchedOff(cluster: Cluster, context: RuleContext): Generator<Violati
   }
 }
 
-function* switchedOn(cluster: Cluster, context: RuleContext): Generator<Violation> {
-  const seen = new Set<unknown>();
+/** Reports each place at which the setting is true. */
+function* switchedOnViolations(cluster: Cluster, context: RuleContext): Generator<Violation> {
+  const reportedSettings = new Set<unknown>();
   for (const server of context.ofRole('tidb')) {
-    const scalar = scalarSetting(cluster, server, key);
-    if (scalar === undefined || booleanOf(scalar.text) !== true || seen.has(scalar)) continue;
-    seen.add(scalar);
+    const scalar = scalarSetting(cluster, server, switchKey);
+    if (scalar === undefined || booleanOf(scalar.text) !== true || reportedSettings.has(scalar)) continue;
+    reportedSettings.add(scalar);
     const fixes = isTiUP(cluster) ? choiceFix(messages.unset, {}, replaceScalar(scalar, false)) : [];
     yield { at: scalar, template: messages.on, fixes };
   }
 }
 
-function setting(cluster: Cluster): Fix[] {
+/** Returns a fix that sets the key to true in `server_configs.tidb`. */
+function enableFix(cluster: Cluster): Fix[] {
   const root = asMap(cluster.root);
   if (root === undefined || !isTiUP(cluster)) return [];
-  return safeFix(messages.set, {}, setShared(root, 'tidb', [key], true));
+  return safeFix(messages.set, {}, setShared(root, 'tidb', [switchKey], true));
 }
 
-/** Returns true if the key is at a wrong level of the topology. TiUP rejects such a file, which another finding reports. */
+/** Returns true if the key is in a wrong section of the topology. TiUP rejects such a file, which another rule reports. */
 function isMisplaced(cluster: Cluster): boolean {
   const root = asMap(cluster.root);
   const configs = mapAt(root, 'server_configs');
-  return [root, mapAt(root, 'tidb'), configs].some((map) => findPath(map, key) !== undefined);
+  return [root, mapAt(root, 'tidb'), configs].some((map) => findPath(map, switchKey) !== undefined);
 }

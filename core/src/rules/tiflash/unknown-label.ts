@@ -13,16 +13,20 @@ export const tiflashUnknownLabel: Rule = {
   title: tr('TiFlash replicas are spread by a label that no node has'),
   facts: ['storeLabels'],
   check: function* (cluster, { plan, ruleStores }) {
+    // These are the SQL statements that set TiFlash replicas. Their `LOCATION LABELS` name the labels to check.
     const statements = statementsInForce(cluster, plan);
     const stores =
       statements.length === 0 ? [] : ruleStores().filter(({ instance }) => instance.role === 'tiflash');
     if (stores.length === 0) return;
-    // TiDB Operator copies PD's location labels from the Nodes to the stores, so a manifest need not show them.
-    const isOpen = cluster.kubernetes !== undefined && cluster.running?.state.stores === undefined;
-    const ofNodes = isOpen ? cluster.replication.locationLabels.value.map((key) => key.toLowerCase()) : [];
-    const written = statements.flatMap(({ labels }) => labels);
+    // TiDB Operator labels each store with the keys in PD's `location-labels`, and takes the values from the store's
+    // Kubernetes Node. Unless a dump shows the stores, assume that they have these labels.
+    const areLabelsAssumed = cluster.kubernetes !== undefined && cluster.running?.state.stores === undefined;
+    const assumedKeys = areLabelsAssumed
+      ? cluster.replication.locationLabels.value.map((key) => key.toLowerCase())
+      : [];
+    const requestedLabels = statements.flatMap(({ labels }) => labels);
     yield* unknownLevels(
-      written.filter(({ text }) => !ofNodes.includes(text.toLowerCase())),
+      requestedLabels.filter(({ text }) => !assumedKeys.includes(text.toLowerCase())),
       stores,
       template,
     );

@@ -6,8 +6,8 @@ import type { Rule } from '../rule';
 import { findSetting, scalarSetting, settingOf } from '../settings';
 
 /**
- * The timeout in seconds above which the rule reports. The documentation uses 50–60 one-second ticks for a distant
- * store.
+ * The election timeout in seconds above which the rule reports. TiDB's documentation recommends 50 to 60 seconds for
+ * a distant store.
  */
 const minReportedSeconds = 60;
 
@@ -18,16 +18,17 @@ export const electionTimeout: Rule = {
   title: tr('A store that waits minutes before it campaigns'),
   perPlace: ['store'],
   check: function* (cluster, context) {
-    if (findSetting(cluster, context, 'tikv', fewestTicks).length === 0) return;
-    const seen = new Set<unknown>();
+    if (findSetting(cluster, context, 'tikv', minTicksKey).length === 0) return;
+    // Several stores may share one setting. Its `pair`, the key and value in the file, is checked only once.
+    const checkedPairs = new Set<unknown>();
     for (const store of context.tikv) {
-      const ticks = settingOf(cluster, store, fewestTicks);
+      const ticks = settingOf(cluster, store, minTicksKey);
       const scalar = asScalar(ticks?.value);
-      if (scalar === undefined || seen.has(ticks?.pair)) continue;
-      seen.add(ticks?.pair);
+      if (scalar === undefined || checkedPairs.has(ticks?.pair)) continue;
+      checkedPairs.add(ticks?.pair);
       if (!/^[0-9_]+$/.test(scalar.text)) continue;
-      const base = scalarSetting(cluster, store, 'raftstore.raft-base-tick-interval');
-      const tickMs = base === undefined ? 1000 : parseGoDuration(base.text);
+      const tickInterval = scalarSetting(cluster, store, 'raftstore.raft-base-tick-interval');
+      const tickMs = tickInterval === undefined ? 1000 : parseGoDuration(tickInterval.text);
       if (tickMs === undefined) continue;
       const seconds = Math.round((Number(scalar.text.replaceAll('_', '')) * tickMs) / 1000);
       if (seconds <= minReportedSeconds) continue;
@@ -37,10 +38,11 @@ export const electionTimeout: Rule = {
           '{store} waits at least {seconds} s before it campaigns: where it has the only copy that can lead, the Region is unavailable that long. Use 50 and 60 ticks for a distant store.',
         ),
         args: { store: store.id, seconds },
-        related: [related(base, tr('The length of a tick.'))],
+        related: [related(tickInterval, tr('The length of a tick.'))],
       };
     }
   },
 };
 
-const fewestTicks = 'raftstore.raft-min-election-timeout-ticks';
+/** The key for the shortest election timeout, in Raft ticks. A tick is one second by default. */
+const minTicksKey = 'raftstore.raft-min-election-timeout-ticks';

@@ -1,3 +1,5 @@
+/** Reports a TiKV whose logs are on its data disk and are never deleted. */
+
 import { tr, trAs } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
 import { cleanDir } from '../../input/formats/tiup/dirs';
@@ -5,10 +7,10 @@ import { idOf } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
-import { diskOf } from '../tiup/disks';
-import { eachInstance, instancesOf, writtenIn } from '../tiup/instances';
+import { topLevelDirOf } from '../tiup/disks';
+import { cachedInstanceCheck, instancesOf, writtenScalarAt } from '../tiup/instances';
 
-const limits = ['log.file.max-backups', 'log.file.max-days'];
+const logLimitKeys = ['log.file.max-backups', 'log.file.max-days'];
 
 export const logsOnDataDisk: Rule = {
   code: 'tikv/logs-on-data-disk',
@@ -16,32 +18,34 @@ export const logsOnDataDisk: Rule = {
   title: tr('Logs without a limit on the data disk'),
   perPlace: ['store'],
   check: function* (cluster, context) {
-    if (limits.some((key) => isLimited(cluster, context, key))) return;
-    // Machines are usually alike, so report only the first.
-    for (const found of ofInstances(instancesOf(cluster, context))) {
-      yield found;
+    if (logLimitKeys.some((key) => isLimited(cluster, context, key))) return;
+    // Machines are usually alike, so report only the first TiKV that has this problem.
+    for (const violation of checkInstances(instancesOf(cluster, context))) {
+      yield violation;
       return;
     }
   },
 };
 
-const ofInstances = eachInstance(function* (instance) {
+/** Reports each TiKV whose `log_dir` and `data_dir` are in the same top-level directory, and so probably on one disk. */
+const checkInstances = cachedInstanceCheck(function* (instance) {
   if (instance.section.role !== 'tikv') return;
-  const log = writtenIn(instance.node, 'log_dir');
-  const data = writtenIn(instance.node, 'data_dir');
-  if (log?.text.startsWith('/') !== true || data?.text.startsWith('/') !== true) return;
-  const disk = diskOf(cleanDir(log.text));
-  if (diskOf(cleanDir(data.text)) !== disk) return;
+  const logDir = writtenScalarAt(instance.node, 'log_dir');
+  const dataDir = writtenScalarAt(instance.node, 'data_dir');
+  if (logDir?.text.startsWith('/') !== true || dataDir?.text.startsWith('/') !== true) return;
+  const disk = topLevelDirOf(cleanDir(logDir.text));
+  if (topLevelDirOf(cleanDir(dataDir.text)) !== disk) return;
   yield {
-    at: log,
+    at: logDir,
     template: tr(
       'The logs of {store} are on {disk} like its data, and grow without a limit. Set `log.file.max-backups` or `log.file.max-days`, or move them to another disk.',
     ),
     args: { store: idOf(instance), disk },
-    related: [related(data, trAs('directory', 'The data.'))],
+    related: [related(dataDir, trAs('directory', 'The data.'))],
   };
 });
 
+/** Returns true if any TiKV configuration sets the key to a positive number. */
 function isLimited(...[cluster, context, key]: [...Parameters<Rule['check']>, string]): boolean {
   return findSetting(cluster, context, 'tikv', key).some(({ value }) => Number(asScalar(value)?.text) > 0);
 }

@@ -1,13 +1,18 @@
+/**
+ * Checks the `numa_node` of TiKV instances: the NUMA node must exist, and the stores of a machine should be spread
+ * evenly.
+ */
+
 import { groupBy } from '../../base/collections/maps';
 import { rememberedEach, rememberedOver } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
-import { writtenIn } from '../tiup/instances';
+import { writtenScalarAt } from '../tiup/instances';
 
 export const numaNode: Rule = {
   code: 'tikv/numa-node',
@@ -15,41 +20,50 @@ export const numaNode: Rule = {
   title: tr('TiKV of one machine crowd one NUMA node'),
   perPlace: ['host'],
   check: function* (cluster, context) {
-    if (!isTiUP(cluster) || bindings(context.tikv, '', bindingOf).every(({ length }) => length === 0)) return;
+    if (!isTiUP(cluster)) return;
+    const hasNoBindings = mapBindingsCached(context.tikv, '', bindingOf).every(({ length }) => length === 0);
+    if (hasNoBindings) return;
     for (const instances of context.byHost.all) {
-      // A single instance cannot crowd a NUMA node, and only a plan can show that its node does not exist.
+      // A single instance cannot crowd a NUMA node. Its binding can be checked only if the plan gives the number of
+      // NUMA nodes.
       if (instances.length === 1 && instances[0]?.resources.numaNodes === undefined) continue;
-      yield* onMachine(instances);
+      yield* checkMachine(instances);
     }
   },
 };
 
-const onMachine = rememberedOver((instances: readonly Instance[]): readonly Violation[] => {
-  const bound = instances.flatMap(bindingOf);
-  const found = crowded(bound);
-  return [...missing(bound), ...(found === undefined ? [] : [found])];
+/** Returns the violations of one machine. They are cached while its instances are unchanged. */
+const checkMachine = rememberedOver((instances: readonly Instance[]): readonly Violation[] => {
+  const bindings = instances.flatMap(bindingOf);
+  const crowding = crowdedNodeViolation(bindings);
+  return [...missingNodeViolations(bindings), ...(crowding === undefined ? [] : [crowding])];
 });
 
-interface Bound {
+/** A store with the NUMA nodes that it is bound to. `at` is its `numa_node` value. */
+interface NumaBinding {
   readonly store: Instance;
   readonly at: ScalarNode;
   readonly nodes: readonly number[];
 }
 
 /** Returns a TiKV's NUMA binding as a list of one item, or an empty list. */
-function bindingOf(store: Instance): readonly Bound[] {
-  const at = store.role === 'tikv' ? writtenIn(asMap(store.node), 'numa_node') : undefined;
-  const nodes = at === undefined ? [] : nodesOf(at.text.trim());
-  return at === undefined || nodes.length === 0 ? unbound : [{ store, at, nodes }];
+function bindingOf(store: Instance): readonly NumaBinding[] {
+  const at = store.role === 'tikv' ? writtenScalarAt(asMap(store.node), 'numa_node') : undefined;
+  const nodes = at === undefined ? [] : parseNumaNodes(at.text.trim());
+  return at === undefined || nodes.length === 0 ? noBindings : [{ store, at, nodes }];
 }
 
-const bindings = rememberedEach<Instance, readonly Bound[]>();
+/**
+ * Maps a list of instances to their bindings, with a cache. The second argument is an extra cache key, which is not
+ * needed here.
+ */
+const mapBindingsCached = rememberedEach<Instance, readonly NumaBinding[]>();
 
 /** An empty list that the instances without a binding share. */
-const unbound: readonly Bound[] = [];
+const noBindings: readonly NumaBinding[] = [];
 
 /** Parses NUMA node numbers in the syntax of `numactl`, such as `0,1` or `0-1`. */
-function nodesOf(text: string): readonly number[] {
+function parseNumaNodes(text: string): readonly number[] {
   if (!/^\d+(?:[-,]\d+)*$/.test(text)) return [];
   return text.split(',').flatMap((part) => {
     const [from = 0, to = from] = part.split('-').map(Number);
@@ -57,38 +71,49 @@ function nodesOf(text: string): readonly number[] {
   });
 }
 
-function* missing(bound: readonly Bound[]): Iterable<Violation> {
-  for (const { store, at, nodes } of bound) {
+/** Reports each binding to a NUMA node that the plan's machine does not have. */
+function* missingNodeViolations(bindings: readonly NumaBinding[]): Iterable<Violation> {
+  for (const { store, at, nodes } of bindings) {
     const { numaNodes } = store.resources;
-    const last = Math.max(...nodes);
-    if (numaNodes === undefined || last < numaNodes.value) continue;
+    const highestNode = Math.max(...nodes);
+    if (numaNodes === undefined || highestNode < numaNodes.value) continue;
     yield {
       at,
       template: messages.missing,
-      args: { node: last, host: store.host?.value ?? '', count: numaNodes.value },
+      args: { node: highestNode, host: store.host?.value ?? '', count: numaNodes.value },
       related: [related(numaNodes.at, tr('The plan.'))],
     };
   }
 }
 
-/** Reports uneven bindings if each store is bound to one NUMA node. A machine with only one node is skipped. */
-function crowded(bound: readonly Bound[]): Violation | undefined {
-  const [first] = bound;
-  if (first === undefined || bound.length < 2 || bound.some(({ nodes }) => nodes.length > 1))
+/**
+ * Reports the fullest NUMA node if it has at least two stores more than the emptiest. Each store must be bound to
+ * exactly one NUMA node, and the machine must not be known to have only one.
+ */
+function crowdedNodeViolation(bindings: readonly NumaBinding[]): Violation | undefined {
+  const [first] = bindings;
+  if (first === undefined || bindings.length < 2 || bindings.some(({ nodes }) => nodes.length > 1))
     return undefined;
-  const byNode = groupBy(bound, ({ nodes }) => nodes[0] ?? 0);
-  const known = first.store.resources.numaNodes?.value;
-  const sizes = [...byNode.values()].map(({ length }) => length);
-  const least = byNode.size < (known ?? 2) ? 0 : Math.min(...sizes);
-  const [node, crowd] = [...byNode].reduce((a, b) => (b[1].length > a[1].length ? b : a));
-  const [one, ...others] = [...crowd].reverse();
-  if (known === 1 || one === undefined || crowd.length - least < 2) return undefined;
+  const byNode = groupBy(bindings, ({ nodes }) => nodes[0] ?? 0);
+  const numaNodeCount = first.store.resources.numaNodes?.value;
+  const storeCounts = [...byNode.values()].map(({ length }) => length);
+  // If some NUMA node has no store, the minimum is 0. A machine is assumed to have two NUMA nodes.
+  const minStoreCount = byNode.size < (numaNodeCount ?? 2) ? 0 : Math.min(...storeCounts);
+  const [fullestNode, fullestBindings] = [...byNode].reduce((a, b) => (b[1].length > a[1].length ? b : a));
+  const [lastBinding, ...others] = [...fullestBindings].reverse();
+  if (numaNodeCount === 1 || lastBinding === undefined || fullestBindings.length - minStoreCount < 2)
+    return undefined;
   return {
-    at: one.at,
+    at: lastBinding.at,
     severity: 'information',
     template: messages.crowded,
-    args: { count: crowd.length, all: bound.length, node, host: first.store.host?.value ?? '' },
-    related: relatedAll(others, ({ at, store }) => related(at, messages.other, { store: store.id })),
+    args: {
+      count: fullestBindings.length,
+      all: bindings.length,
+      node: fullestNode,
+      host: first.store.host?.value ?? '',
+    },
+    related: relatedForFirstFew(others, ({ at, store }) => related(at, messages.other, { store: store.id })),
   };
 }
 

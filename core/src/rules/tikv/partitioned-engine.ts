@@ -1,3 +1,8 @@
+/**
+ * Reports the experimental engine `partitioned-raft-kv`. The finding is a warning if the cluster uses TiFlash or
+ * Titan, because neither works with that engine. Otherwise its severity is `information`.
+ */
+
 import { tr } from '../../base/messages/message';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
@@ -16,23 +21,28 @@ export const partitionedEngine: Rule = {
       return scalar !== undefined && isPartitionedEngine(scalar.text) ? [scalar] : [];
     });
     if (engine === undefined) return;
-    const withTiFlash = context.ofRole('tiflash').length > 0;
+    const hasTiFlash = context.ofRole('tiflash').length > 0;
     const [titan] = findSetting(cluster, context, 'tikv', 'rocksdb.titan.enabled').filter(
       ({ value }) => booleanOf(asScalar(value)?.text) === true,
     );
-    const clashing = [
-      ...(withTiFlash ? [{ name: 'TiFlash', at: sectionKey(cluster, 'tiflash') }] : []),
+    const incompatibleFeatures = [
+      ...(hasTiFlash ? [{ name: 'TiFlash', at: sectionKey(cluster, 'tiflash') }] : []),
       ...(titan === undefined ? [] : [{ name: 'Titan', at: titan.pair.key }]),
     ];
-    const [first] = clashing;
+    const [first] = incompatibleFeatures;
     yield first === undefined
-      ? { at: engine, severity: 'information', template: messages.alone, args: { engine: engine.text } }
+      ? {
+          at: engine,
+          severity: 'information',
+          template: messages.experimental,
+          args: { engine: engine.text },
+        }
       : {
           at: engine,
           template: messages.clash,
           args: { engine: engine.text, other: first.name },
           fixes: valueFix(engine, 'raft-kv'),
-          related: clashing.map(({ name, at }) => related(at, messages.other, { name })),
+          related: incompatibleFeatures.map(({ name, at }) => related(at, messages.other, { name })),
         };
   },
 };
@@ -41,7 +51,7 @@ const messages = {
   clash: tr(
     '{engine} is experimental and does not work with {other}. Use raft-kv; once the cluster has data, the engine cannot be changed.',
   ),
-  alone: tr(
+  experimental: tr(
     '{engine} is experimental: it cannot be left once the cluster has data, and TiFlash, Titan and online unsafe recovery do not work with it.',
   ),
   other: tr('{name} is used here.'),

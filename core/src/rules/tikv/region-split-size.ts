@@ -1,3 +1,5 @@
+/** Reports a `coprocessor.region-split-size` that makes Regions too large. */
+
 import type { Severity } from '../../base/findings/finding';
 import { type Template, tr } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
@@ -9,30 +11,33 @@ const mib = 1024 ** 2;
 const gib = 1024 * mib;
 
 /** The thresholds for the Region size, the largest first. */
-const bands: readonly { readonly above: number; readonly severity: Severity; readonly template: Template }[] =
-  [
-    {
-      above: 10 * gib,
-      severity: 'error',
-      template: tr(
-        'Regions of {size} are beyond what TiKV was made for: 10 GiB are the most. A snapshot or a split of one stalls its store.',
-      ),
-    },
-    {
-      above: gib,
-      severity: 'warning',
-      template: tr(
-        'Regions of {size}: TiFlash, Dumpling and BR read whole Regions and run out of memory, and a leader takes minutes to move its data. Stay at 1 GiB or below.',
-      ),
-    },
-    {
-      above: 256 * mib,
-      severity: 'information',
-      template: tr(
-        'Regions of {size} are larger than the 256 MiB that TiDB’s documentation advises: snapshots are slower, and concurrent exports take more memory.',
-      ),
-    },
-  ];
+const thresholds: readonly {
+  readonly above: number;
+  readonly severity: Severity;
+  readonly template: Template;
+}[] = [
+  {
+    above: 10 * gib,
+    severity: 'error',
+    template: tr(
+      'Regions of {size} are beyond what TiKV was made for: 10 GiB are the most. A snapshot or a split of one stalls its store.',
+    ),
+  },
+  {
+    above: gib,
+    severity: 'warning',
+    template: tr(
+      'Regions of {size}: TiFlash, Dumpling and BR read whole Regions and run out of memory, and a leader takes minutes to move its data. Stay at 1 GiB or below.',
+    ),
+  },
+  {
+    above: 256 * mib,
+    severity: 'information',
+    template: tr(
+      'Regions of {size} are larger than the 256 MiB that TiDB’s documentation advises: snapshots are slower, and concurrent exports take more memory.',
+    ),
+  },
+];
 
 export const regionSplitSize: Rule = {
   code: 'tikv/region-split-size',
@@ -42,9 +47,14 @@ export const regionSplitSize: Rule = {
     for (const { value } of findSetting(cluster, context, 'tikv', 'coprocessor.region-split-size')) {
       const scalar = asScalar(value);
       const bytes = scalar === undefined ? undefined : parseReadableSize(scalar.text);
-      const band = bands.find(({ above }) => bytes !== undefined && bytes > above);
-      if (scalar === undefined || band === undefined) continue;
-      yield { at: scalar, severity: band.severity, template: band.template, args: { size: scalar.text } };
+      const threshold = thresholds.find(({ above }) => bytes !== undefined && bytes > above);
+      if (scalar === undefined || threshold === undefined) continue;
+      yield {
+        at: scalar,
+        severity: threshold.severity,
+        template: threshold.template,
+        args: { size: scalar.text },
+      };
     }
   },
 };

@@ -12,11 +12,11 @@ export const ttlWithoutApiV2: Rule = {
   check: function* (cluster, context) {
     const [tidb] = context.ofRole('tidb');
     if (tidb === undefined) return;
-    const ttl = findSetting(cluster, context, 'tikv', 'storage.enable-ttl');
-    if (ttl.length === 0) return;
-    const version = findSetting(cluster, context, 'tikv', 'storage.api-version');
-    if (version.some(({ value }) => asScalar(value)?.text !== '1')) return;
-    for (const { value } of ttl) {
+    const ttlSettings = findSetting(cluster, context, 'tikv', 'storage.enable-ttl');
+    if (ttlSettings.length === 0) return;
+    const apiVersionSettings = findSetting(cluster, context, 'tikv', 'storage.api-version');
+    if (apiVersionSettings.some(({ value }) => asScalar(value)?.text !== '1')) return;
+    for (const { value } of ttlSettings) {
       const at = asScalar(value);
       if (at === undefined || booleanOf(at.text) !== true) continue;
       yield {

@@ -1,8 +1,10 @@
+/** Reports a `host` that is neither a host name nor an IP address. */
+
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { choiceFix, safeFix } from '../messages';
 import type { Fix, Rule } from '../rule';
-import { onEachInstance, writtenIn } from './instances';
+import { onEachInstance, writtenScalarAt } from './instances';
 
 export const badHost: Rule = {
   code: 'tiup/bad-host',
@@ -11,30 +13,34 @@ export const badHost: Rule = {
   onFragments: true,
   perPlace: ['host'],
   check: onEachInstance(function* ({ node }) {
-    const at = writtenIn(node, 'host');
-    const flaw = at === undefined ? undefined : flawOf(at.text);
-    if (at === undefined || flaw === undefined) return;
-    yield { at, template: messages[flaw], args: { host: at.text }, fixes: fixesOf(at) };
+    const at = writtenScalarAt(node, 'host');
+    const problem = at === undefined ? undefined : problemOf(at.text);
+    if (at === undefined || problem === undefined) return;
+    yield { at, template: messages[problem], args: { host: at.text }, fixes: bareHostFix(at) };
   }),
 };
 
-type Flaw = keyof typeof messages;
+/** What is wrong with a host. Each kind has its own message. */
+type HostProblem = keyof typeof messages;
 
-function flawOf(host: string): Flaw | undefined {
+function problemOf(host: string): HostProblem | undefined {
   if (/^[a-z][a-z0-9+.-]*:\/\//i.test(host)) return 'scheme';
   if (/^[^:\s/]+:\d+$/.test(host)) return 'port';
   if (/[\s/@,]/.test(host)) return 'characters';
-  const isAddress = /^\d+(?:\.\d+){3}$/.test(host);
-  return isAddress && host.split('.').some((part) => Number(part) > 255) ? 'octet' : undefined;
+  const looksLikeIpv4 = /^\d+(?:\.\d+){3}$/.test(host);
+  return looksLikeIpv4 && host.split('.').some((part) => Number(part) > 255) ? 'octet' : undefined;
 }
 
-/** Returns a fix that keeps only the host name. Removing a port is not a safe fix, because the port may be needed. */
-function fixesOf(at: ScalarNode): readonly Fix[] {
+/**
+ * Returns a fix that removes the scheme and the port. If there is a port, the fix is offered as a choice and not as
+ * safe, because the port may be needed.
+ */
+function bareHostFix(at: ScalarNode): readonly Fix[] {
   const [, scheme, host, port] = /^([a-z]+:\/\/)?([\w.-]+)(:\d+)?\/?$/i.exec(at.text) ?? [];
-  if (host === undefined || flawOf(host) !== undefined) return [];
+  if (host === undefined || problemOf(host) !== undefined) return [];
   if (scheme === undefined && port === undefined) return [];
-  const make = port === undefined ? safeFix : choiceFix;
-  return make(tr('Write only {host}'), { host }, [{ at, newText: host }]);
+  const makeFix = port === undefined ? safeFix : choiceFix;
+  return makeFix(tr('Write only {host}'), { host }, [{ at, newText: host }]);
 }
 
 const messages = {

@@ -10,7 +10,7 @@ export const binlogRemoved: Rule = {
   title: tr('TiDB Binlog, which was removed in v8.4'),
   onFragments: true,
   check: function* (cluster) {
-    const { value: version, at, origin } = cluster.version;
+    const { value: version, at: versionAt, origin } = cluster.version;
     if (!isTiUP(cluster) || !atLeast(version, 'v8.4.0')) return;
     const [first, ...others] = cluster.sections.filter(
       ({ name }) => name === 'pump_servers' || name === 'drainer_servers',
@@ -22,7 +22,7 @@ export const binlogRemoved: Rule = {
       template: tr('{section} need TiDB Binlog, which was removed in v8.4 ({version} here). Use TiCDC.'),
       args: { section: first.name, version },
       related: [
-        related(at, tr('The version.')),
+        related(versionAt, tr('The version.')),
         ...others.map(({ key }) => related(key, tr('So do these.'))),
       ],
     };

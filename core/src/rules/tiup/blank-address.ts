@@ -1,18 +1,20 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
-import { isAddressPlaceholder } from '../../base/text/yaml/blanks';
+import { isAddressPlaceholder } from '../../base/text/yaml/address-placeholder';
 import type { Instance } from '../../input/cluster/cluster';
-import { related, relatedAll } from '../messages';
+import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
-function blankOf({ host }: Instance) {
+/** Returns the instance's host if it is a placeholder that the user still has to replace with an address. */
+function placeholderHostOf({ host }: Instance) {
   return host?.at !== undefined && isAddressPlaceholder(host.value)
     ? { value: host.value, at: host.at }
     : undefined;
 }
 
-const eachBlank = rememberedEach<Instance, ReturnType<typeof blankOf>>();
+/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
+const mapCached = rememberedEach<Instance, ReturnType<typeof placeholderHostOf>>();
 
 export const blankAddress: Rule = {
   code: 'tiup/blank-address',
@@ -21,16 +23,18 @@ export const blankAddress: Rule = {
   title: tr('An address that is still to be filled in'),
   check: function* (cluster) {
     if (!isTiUP(cluster)) return;
-    const blank = eachBlank(cluster.instances, '', blankOf).filter((host) => host !== undefined);
-    const [first, ...others] = blank;
+    const placeholders = mapCached(cluster.instances, '', placeholderHostOf).filter(
+      (host) => host !== undefined,
+    );
+    const [first, ...others] = placeholders;
     if (first === undefined) return;
     yield {
       at: first.at,
       template: tr(
         'Addresses are still to be filled in ({count}), {value} the first. What depends on them is not checked.',
       ),
-      args: { count: blank.length, value: first.value },
-      related: relatedAll(others, ({ at }) => related(at, tr('Here too.'))),
+      args: { count: placeholders.length, value: first.value },
+      related: relatedForFirstFew(others, ({ at }) => related(at, tr('Here too.'))),
     };
   },
 };

@@ -1,4 +1,7 @@
-/** Finds the ports and directories that two clusters of one TiUP control machine both use. */
+/**
+ * Finds the ports and directories that two clusters of one TiUP control machine both use. The exporters are the two
+ * monitoring agents that TiUP runs on every machine.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
@@ -30,14 +33,17 @@ const messages = {
   other: tr('It is used here'),
 } as const;
 
-/** The section name for the exporters, which belong to a machine and not to an instance. */
-const exporters = 'monitored';
+/** The name of the topology's section for the exporters. */
+const exportersSection = 'monitored';
 
-interface Used<T> {
-  readonly what: T;
+/** A port or a directory that an instance or an exporter uses. */
+interface Use<T> {
+  /** The port number or the path. */
+  readonly portOrDir: T;
   readonly field: string;
   readonly section: string;
   readonly machine: string;
+  /** True if the instance sets `ignore_exporter`, so that its cluster deploys no exporters on the machine. */
   readonly ignoresExporter: boolean;
   readonly at: Place;
 }
@@ -46,10 +52,10 @@ interface Used<T> {
 export function* crossClusterPorts(
   topology: EffectiveTopology,
   other: EffectiveTopology,
-  cluster: string,
+  otherName: string,
 ): Iterable<Violation> {
   for (const [mine, theirs] of clashes(usedPorts(topology), usedPorts(other), eitherIsExporter)) {
-    yield refuse(messages.port, mine, theirs, { port: mine.what, cluster });
+    yield clashViolation(messages.port, mine, theirs, { port: mine.portOrDir, cluster: otherName });
   }
 }
 
@@ -57,10 +63,10 @@ export function* crossClusterPorts(
 export function* crossClusterDirs(
   topology: EffectiveTopology,
   other: EffectiveTopology,
-  cluster: string,
+  otherName: string,
 ): Iterable<Violation> {
   for (const [mine, theirs] of clashes(usedDirs(topology), usedDirs(other), bothAreExporters)) {
-    yield refuse(messages.dir, mine, theirs, { dir: mine.what, cluster });
+    yield clashViolation(messages.dir, mine, theirs, { dir: mine.portOrDir, cluster: otherName });
   }
 }
 
@@ -68,98 +74,127 @@ export function* crossClusterDirs(
 export function* crossClusterNesting(
   topology: EffectiveTopology,
   other: EffectiveTopology,
-  cluster: string,
+  otherName: string,
 ): Iterable<Violation> {
-  const own = [...usedDirs(topology)].filter(({ section }) => section !== exporters);
-  const theirs = [...usedDirs(other)].filter(({ section }) => section !== exporters);
-  const inside = [
-    ...within(own, theirs),
-    ...within(theirs, own).map(([one, holder]) => [holder, one] as const),
+  const ownDirs = [...usedDirs(topology)].filter(({ section }) => section !== exportersSection);
+  const otherDirs = [...usedDirs(other)].filter(({ section }) => section !== exportersSection);
+  // In each pair, this cluster's directory comes first.
+  const nestedPairs = [
+    ...pairsWithParentDataDir(ownDirs, otherDirs),
+    ...pairsWithParentDataDir(otherDirs, ownDirs).map(([inner, outer]) => [outer, inner] as const),
   ];
-  for (const [mine, their] of inside) {
-    yield refuse(messages.nested, mine, their, { dir: mine.what, otherDir: their.what, cluster });
+  for (const [mine, theirs] of nestedPairs) {
+    yield clashViolation(messages.nested, mine, theirs, {
+      dir: mine.portOrDir,
+      otherDir: theirs.portOrDir,
+      cluster: otherName,
+    });
   }
 }
 
-/** Pairs each used directory with the nearest data directory of `holders` that contains it on the same machine. */
-function within(used: readonly Used<string>[], holders: readonly Used<string>[]) {
+/**
+ * Pairs each directory of `candidates` with the nearest data directory in `possibleParents` that contains it on the
+ * same machine.
+ */
+function pairsWithParentDataDir(candidates: readonly Use<string>[], possibleParents: readonly Use<string>[]) {
   const keyOf = (machine: string, dir: string) => `${machine} ${dir}`;
-  const data = new Map(
-    holders
+  const dataDirsByKey = new Map(
+    possibleParents
       .filter(({ field }) => field === 'data_dir')
-      .map((holder) => [keyOf(holder.machine, holder.what), holder]),
+      .map((dataDir) => [keyOf(dataDir.machine, dataDir.portOrDir), dataDir]),
   );
-  return used.flatMap((one) => {
-    const [, ...parents] = withParents(one.what);
-    const holder = parents
-      .map((dir) => data.get(keyOf(one.machine, dir)))
+  return candidates.flatMap((inner) => {
+    const [, ...parents] = withParents(inner.portOrDir);
+    const outer = parents
+      .map((dir) => dataDirsByKey.get(keyOf(inner.machine, dir)))
       .find((found) => found !== undefined);
-    return holder === undefined ? [] : [[one, holder] as const];
+    return outer === undefined ? [] : [[inner, outer] as const];
   });
 }
 
-type Pairing = (one: Used<unknown>, other: Used<unknown>) => boolean;
-const eitherIsExporter: Pairing = (one, other) => one.section === exporters || other.section === exporters;
-const bothAreExporters: Pairing = (one, other) => one.section === exporters && other.section === exporters;
+/** Tests a pair of uses of the same port or directory. */
+type PairTest = (one: Use<unknown>, other: Use<unknown>) => boolean;
+const eitherIsExporter: PairTest = (one, other) =>
+  one.section === exportersSection || other.section === exportersSection;
+const bothAreExporters: PairTest = (one, other) =>
+  one.section === exportersSection && other.section === exportersSection;
 
-/** Yields what both clusters use on one machine. A pair that `sparesExporters` is skipped if a side ignores exporters. */
+/**
+ * Yields the pairs that use the same port or directory on one machine. A pair is skipped if `isExporterClash` is true
+ * for it and either side sets `ignore_exporter`.
+ */
 function* clashes<T>(
-  mine: Iterable<Used<T>>,
-  theirs: Iterable<Used<T>>,
-  sparesExporters: Pairing,
-): Iterable<readonly [Used<T>, Used<T>]> {
-  const taken = groupBy(theirs, ({ machine, what }) => `${machine} ${what}`);
+  mine: Iterable<Use<T>>,
+  theirs: Iterable<Use<T>>,
+  isExporterClash: PairTest,
+): Iterable<readonly [Use<T>, Use<T>]> {
+  const theirsByKey = groupBy(theirs, ({ machine, portOrDir }) => `${machine} ${portOrDir}`);
   for (const used of mine) {
-    const other = (taken.get(`${used.machine} ${used.what}`) ?? []).find(
-      (found) => !(sparesExporters(used, found) && (used.ignoresExporter || found.ignoresExporter)),
+    const other = (theirsByKey.get(`${used.machine} ${used.portOrDir}`) ?? []).find(
+      (candidate) =>
+        !(isExporterClash(used, candidate) && (used.ignoresExporter || candidate.ignoresExporter)),
     );
     if (other !== undefined) yield [used, other];
   }
 }
 
-function* usedPorts(topology: EffectiveTopology): Iterable<Used<number>> {
+function* usedPorts(topology: EffectiveTopology): Iterable<Use<number>> {
   for (const instance of topology.instances) {
     for (const field of instance.section.ports) {
-      const what = numberOf(instance.values, field);
-      if (what > 0) yield { ...ownerOf(instance), what, field, at: placeOf(instance, field) };
+      const port = numberOf(instance.values, field);
+      if (port > 0) yield { ...ownerOf(instance), portOrDir: port, field, at: placeOf(instance, field) };
     }
   }
   for (const [instance] of groupBy(topology.instances, hostOf).values()) {
     for (const field of ['node_exporter_port', 'blackbox_exporter_port']) {
-      const what = numberOf(topology.monitored, field);
-      yield { ...ownerOf(instance), section: exporters, what, field, at: placeOf(instance, 'host') };
+      const port = numberOf(topology.monitored, field);
+      yield {
+        ...ownerOf(instance),
+        section: exportersSection,
+        portOrDir: port,
+        field,
+        at: placeOf(instance, 'host'),
+      };
     }
   }
 }
 
-function* usedDirs(unexpanded: EffectiveTopology): Iterable<Used<string>> {
+function* usedDirs(unexpanded: EffectiveTopology): Iterable<Use<string>> {
   const topology = expandRelativeDirs(unexpanded);
   const user = textOf(topology.global, 'user');
   for (const instance of topology.instances) {
-    const used = (field: string, dir: string) => {
-      return { ...ownerOf(instance), what: absDir(user, dir), field, at: placeOf(instance, field) };
+    const useOf = (field: string, dir: string) => {
+      return { ...ownerOf(instance), portOrDir: absDir(user, dir), field, at: placeOf(instance, field) };
     };
-    yield used('deploy_dir', textOf(instance.values, 'deploy_dir'));
-    for (const dir of dataDirs(instance)) yield used('data_dir', dir);
-    yield used('log_dir', logDir(instance));
+    yield useOf('deploy_dir', textOf(instance.values, 'deploy_dir'));
+    for (const dir of dataDirs(instance)) yield useOf('data_dir', dir);
+    yield useOf('log_dir', logDir(instance));
   }
   for (const [instance] of groupBy(topology.instances, hostOf).values()) {
     for (const field of ['deploy_dir', 'data_dir', 'log_dir']) {
-      const what = textOf(topology.monitored, field);
-      yield { ...ownerOf(instance), section: exporters, what, field, at: placeOf(instance, 'host') };
+      const dir = textOf(topology.monitored, field);
+      yield {
+        ...ownerOf(instance),
+        section: exportersSection,
+        portOrDir: dir,
+        field,
+        at: placeOf(instance, 'host'),
+      };
     }
   }
 }
 
+/** Returns the fields of a `Use` that describe the instance. */
 function ownerOf(instance: EffectiveInstance) {
   const ignoresExporter = instance.values.ignore_exporter === true;
   return { section: instance.section.name, machine: machineOf(instance), ignoresExporter };
 }
 
-function refuse<T extends string | number>(
+/** Builds the violation for a clash. It is reported in this cluster, with the other cluster's use as a related place. */
+function clashViolation<T extends string | number>(
   template: Template,
-  mine: Used<T>,
-  theirs: Used<T>,
+  mine: Use<T>,
+  theirs: Use<T>,
   args: NonNullable<Violation['args']>,
 ): Violation {
   const { field, section, machine } = mine;

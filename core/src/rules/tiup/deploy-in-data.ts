@@ -1,9 +1,11 @@
+/** Reports an instance whose deploy directory is inside the data directory of another instance on its machine. */
+
 import { tr } from '../../base/messages/message';
-import { absDir, below } from '../../input/formats/tiup/dirs';
+import { absDir, resolveDir } from '../../input/formats/tiup/dirs';
 import { type EffectiveInstance, idOf, machineOf, placeOf, textOf } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { dataByMachine, type UsedDir } from './disks';
+import { dataDirsOfSharedMachines, type UsedDir } from './disks';
 import { instancesOf } from './instances';
 import { shareDir } from './shared-dirs';
 
@@ -16,33 +18,39 @@ export const deployInData: Rule = {
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const user = textOf(context.topology().global, 'user');
-    const data = dataByMachine(instances, user);
-    if (data.size === 0) return;
+    const dataDirsByMachine = dataDirsOfSharedMachines(instances, user);
+    if (dataDirsByMachine.size === 0) return;
     for (const instance of instances) {
-      const used = data.get(machineOf(instance));
-      if (used === undefined || used.every((one) => one.instance === instance)) continue;
-      const deploy = absDir(user, textOf(instance.values, 'deploy_dir'));
-      const holder = used.find((one) => isInside(deploy, one.dir) && !isReported(instance, deploy, one));
-      if (holder === undefined) continue;
-      const args = { deploy, data: holder.dir, other: idOf(holder.instance) };
+      const machineDataDirs = dataDirsByMachine.get(machineOf(instance));
+      if (machineDataDirs === undefined || machineDataDirs.every((dataDir) => dataDir.instance === instance))
+        continue;
+      const deployDir = absDir(user, textOf(instance.values, 'deploy_dir'));
+      const enclosingData = machineDataDirs.find(
+        (dataDir) => isInside(deployDir, dataDir.dir) && !shouldSkip(instance, deployDir, dataDir),
+      );
+      if (enclosingData === undefined) continue;
+      const args = { deploy: deployDir, data: enclosingData.dir, other: idOf(enclosingData.instance) };
       yield {
         at: placeOf(instance, 'deploy_dir'),
         template: tr(
           '{deploy} is inside {data}, the data directory of {other}: when TiUP removes that instance, it also removes this one’s files. Move it out.',
         ),
         args,
-        related: [related(placeOf(holder.instance, 'data_dir'), tr('The data of {other}.'), args)],
+        related: [related(placeOf(enclosingData.instance, 'data_dir'), tr('The data of {other}.'), args)],
       };
     }
   },
 };
 
-function isInside(dir: string, other: string): boolean {
-  return dir === other || dir.startsWith(`${other}/`);
+function isInside(dir: string, parent: string): boolean {
+  return dir === parent || dir.startsWith(`${parent}/`);
 }
 
-/** Returns true if the holder is the instance itself, or if another rule reports a shared or overlapping directory. */
-function isReported(instance: EffectiveInstance, deploy: string, holder: UsedDir): boolean {
-  if (holder.instance === instance || shareDir(holder.instance, instance)) return true;
-  return isInside(below(deploy, textOf(instance.values, 'log_dir') || 'log'), holder.dir);
+/**
+ * Returns true if the data directory is the instance's own, or if another rule reports the two instances. That is the
+ * case if they share a directory, or if the instance's logs are in the data directory too.
+ */
+function shouldSkip(instance: EffectiveInstance, deployDir: string, enclosingData: UsedDir): boolean {
+  if (enclosingData.instance === instance || shareDir(enclosingData.instance, instance)) return true;
+  return isInside(resolveDir(deployDir, textOf(instance.values, 'log_dir') || 'log'), enclosingData.dir);
 }

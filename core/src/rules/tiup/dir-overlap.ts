@@ -1,8 +1,13 @@
+/**
+ * Reports data and log directories on one machine that are equal or inside one another. That includes the log
+ * directory of the exporters, the monitoring agents that TiUP runs on every machine.
+ */
+
 import { remembered, rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { find, mapAt } from '../../base/text/tree/walk';
-import { absDir, below, cleanDir, withParents } from '../../input/formats/tiup/dirs';
+import { absDir, cleanDir, resolveDir, withParents } from '../../input/formats/tiup/dirs';
 import {
   type EffectiveInstance,
   type EffectiveTopology,
@@ -30,13 +35,14 @@ const messages = {
   log: tr('the log directory'),
 } as const;
 
-interface Used {
+/** A data or log directory of an instance or of the exporters. */
+interface DirUse {
   readonly dir: string;
   readonly kind: 'data' | 'log';
   readonly field: string;
   /**
-   * The instance's section, or `monitored` for the exporters' log directory, which is reported at an instance of its
-   * host.
+   * The instance's section, or `monitored` for the exporters' log directory. In that case, `instance` is the first
+   * instance of the host.
    */
   readonly section: string;
   readonly instance: EffectiveInstance;
@@ -49,93 +55,102 @@ export const dirOverlap: Rule = {
   perPlace: ['host', 'owner'],
   check: onTopology(function* (topology) {
     const user = textOf(topology.global, 'user');
-    const deploy = absDir(user, textOf(topology.monitored, 'deploy_dir'));
-    const exporterLog = cleanDir(below(deploy, textOf(topology.monitored, 'log_dir')));
+    const deployDir = absDir(user, textOf(topology.monitored, 'deploy_dir'));
+    const exporterLog = cleanDir(resolveDir(deployDir, textOf(topology.monitored, 'log_dir')));
     const hosts = hostsOf(topology.instances);
-    const given = `${user}\n${exporterLog}`;
-    const tidy = areTidy(topology.instances, given, (instance) => isTidy(instance, user, exporterLog));
-    const untidy = new Set(topology.instances.filter((_, at) => !tidy[at]));
+    const cacheKey = `${user}\n${exporterLog}`;
+    const areFreeOfOwnOverlap = mapCached(topology.instances, cacheKey, (instance) =>
+      hasNoOwnOverlap(instance, user, exporterLog),
+    );
+    const selfOverlapping = new Set(topology.instances.filter((_, index) => !areFreeOfOwnOverlap[index]));
     for (const instances of machinesOf(topology.instances).all) {
-      if (instances.length === 1 && !untidy.has(instances[0])) continue;
-      // The exporters' directories come last, once for each host.
-      const first = instances.filter((instance) => hosts.get(hostOf(instance))?.[0] === instance);
-      const used = [
+      if (instances.length === 1 && !selfOverlapping.has(instances[0])) continue;
+      // The exporters' log directory is added once for each host, with the host's first instance.
+      const firstOnEachHost = instances.filter((instance) => hosts.get(hostOf(instance))?.[0] === instance);
+      const usedDirs = [
         ...instances.flatMap((instance) => ownDirs(instance, user)),
-        ...first.map((instance) => exporterDir(instance, exporterLog)),
+        ...firstOnEachHost.map((instance) => exporterDir(instance, exporterLog)),
       ];
-      const reported = new Set<string>();
-      for (const [one, other] of overlapping(used)) {
-        // The port or directory conflict of this pair has its own finding.
-        if (areDuplicateEntries(one.instance, other.instance) || shareDir(one.instance, other.instance))
+      const reportedPairs = new Set<string>();
+      for (const [use, other] of overlappingPairs(usedDirs)) {
+        // `tiup/port-conflict` or `tiup/directory-conflict` reports such a pair.
+        if (areDuplicateEntries(use.instance, other.instance) || shareDir(use.instance, other.instance))
           continue;
-        const pair = `${idOf(one.instance)}\n${idOf(other.instance)}`;
-        if (reported.has(pair) && !isWritten(one) && !isWritten(other)) continue;
-        reported.add(pair);
-        yield overlap(one, other, instances[0].machine, topology);
+        const pair = `${idOf(use.instance)}\n${idOf(other.instance)}`;
+        // Report a pair of instances again only for a directory that the file states explicitly.
+        if (reportedPairs.has(pair) && !isWritten(use) && !isWritten(other)) continue;
+        reportedPairs.add(pair);
+        yield overlapViolation(use, other, instances[0].machine, topology);
       }
     }
   }),
 };
 
 /** Returns true if the directory is written in the instance's entry, and is not a default. */
-function isWritten({ section, field, instance }: Used): boolean {
+function isWritten({ section, field, instance }: DirUse): boolean {
   return section !== 'monitored' && find(instance.node, field) !== undefined;
 }
 
 /** Returns true if the directories of an instance overlap neither one another nor the exporters' log. */
-function isTidy(instance: EffectiveInstance, user: string, exporterLog: string): boolean {
+function hasNoOwnOverlap(instance: EffectiveInstance, user: string, exporterLog: string): boolean {
   const dirs = [...ownDirs(instance, user).map(({ dir }) => dir), exporterLog];
-  return dirs.every((one, at) => dirs.every((other, place) => at === place || !holds(one, other)));
+  return dirs.every((dir, index) =>
+    dirs.every((other, otherIndex) => index === otherIndex || !contains(dir, other)),
+  );
 }
 
-const areTidy = rememberedEach<EffectiveInstance, boolean>();
+/** Maps a list of instances, with a cache. The second argument must encode all other inputs of the mapping. */
+const mapCached = rememberedEach<EffectiveInstance, boolean>();
 
-function holds(outer: string, inner: string): boolean {
+/** Returns true if `inner` equals `outer` or is inside it. */
+function contains(outer: string, inner: string): boolean {
   return (
     inner.startsWith(outer) && (inner.length === outer.length || outer === '/' || inner[outer.length] === '/')
   );
 }
 
-function exporterDir(instance: EffectiveInstance, dir: string): Used {
+function exporterDir(instance: EffectiveInstance, dir: string): DirUse {
   return { dir, kind: 'log', field: 'host', section: 'monitored', instance };
 }
 
 /** Pairs each directory with an earlier one that equals it, contains it or is inside it. */
-function* overlapping(used: readonly Used[]): Iterable<readonly [Used, Used]> {
-  const before = new Map<string, Used>();
-  const inside = new Map<string, Used>();
-  for (const one of used) {
-    const dirs = withParents(one.dir);
-    const holder = dirs.find((dir) => before.has(dir));
-    const other = before.get(holder ?? '') ?? inside.get(one.dir);
-    if (other !== undefined) yield [one, other];
-    if (!before.has(one.dir)) before.set(one.dir, one);
-    for (const dir of dirs) if (!inside.has(dir)) inside.set(dir, one);
+function* overlappingPairs(used: readonly DirUse[]): Iterable<readonly [DirUse, DirUse]> {
+  // This maps each directory so far to its first use.
+  const useByDir = new Map<string, DirUse>();
+  // This maps each directory so far, and each of its parents, to the first use at or below it.
+  const useByAncestor = new Map<string, DirUse>();
+  for (const current of used) {
+    const dirAndParents = withParents(current.dir);
+    const enclosingDir = dirAndParents.find((dir) => useByDir.has(dir));
+    const other = useByDir.get(enclosingDir ?? '') ?? useByAncestor.get(current.dir);
+    if (other !== undefined) yield [current, other];
+    if (!useByDir.has(current.dir)) useByDir.set(current.dir, current);
+    for (const dir of dirAndParents) if (!useByAncestor.has(dir)) useByAncestor.set(dir, current);
   }
 }
 
 /** Returns the absolute data and log directories of an instance, for the given deploy user. */
-const ownDirs = remembered((instance: EffectiveInstance, user): readonly Used[] => {
+const ownDirs = remembered((instance: EffectiveInstance, user): readonly DirUse[] => {
   const section = instance.section.name;
-  const deploy = absDir(user, textOf(instance.values, 'deploy_dir'));
+  const deployDir = absDir(user, textOf(instance.values, 'deploy_dir'));
   const data = textOf(instance.values, 'data_dir');
-  const dirs = (data === '' ? [] : data.split(',')).map((dir) => cleanDir(below(deploy, dir)));
-  const log = cleanDir(below(deploy, textOf(instance.values, 'log_dir') || 'log'));
+  const dirs = (data === '' ? [] : data.split(',')).map((dir) => cleanDir(resolveDir(deployDir, dir)));
+  const log = cleanDir(resolveDir(deployDir, textOf(instance.values, 'log_dir') || 'log'));
   return [
     ...dirs.map((dir) => ({ dir, kind: 'data', field: 'data_dir', section, instance }) as const),
     { dir: log, kind: 'log', field: 'log_dir', section, instance },
   ];
 });
 
-function overlap(one: Used, other: Used, host: string, topology: EffectiveTopology): Violation {
+function overlapViolation(use: DirUse, other: DirUse, host: string, topology: EffectiveTopology): Violation {
   return {
-    at: placeOfDir(one, topology),
-    template: one.dir === other.dir ? messages.same : messages.nested,
+    at: placeOfDir(use, topology),
+    template: use.dir === other.dir ? messages.same : messages.nested,
     args: {
-      dir: one.dir,
+      dir: use.dir,
       host,
-      kind: { template: messages[one.kind], args: {} },
-      section: one.section,
+      kind: { template: messages[use.kind], args: {} },
+      section: use.section,
       otherDir: other.dir,
       otherKind: { template: messages[other.kind], args: {} },
       owner: other.section === 'monitored' ? other.section : `${other.section} ${idOf(other.instance)}`,
@@ -144,7 +159,7 @@ function overlap(one: Used, other: Used, host: string, topology: EffectiveTopolo
   };
 }
 
-function placeOfDir({ section, field, instance }: Used, { root }: EffectiveTopology): Place {
+function placeOfDir({ section, field, instance }: DirUse, { root }: EffectiveTopology): Place {
   if (section !== 'monitored') return placeOf(instance, field);
   return find(mapAt(root, 'monitored'), 'log_dir')?.value ?? placeOf(instance, field);
 }

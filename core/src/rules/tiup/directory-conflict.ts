@@ -1,7 +1,9 @@
+/** Reports an absolute directory that is used twice on one host, or twice in a list of TiFlash's directories. */
+
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr, trAs } from '../../base/messages/message';
 import {
-  comparable,
+  conflictCandidates,
   type EffectiveInstance,
   type EffectiveTopology,
   hostOf,
@@ -29,35 +31,41 @@ export const directoryConflict: Rule = {
   title: tr('Two instances of one host share a directory'),
   onFragments: true,
   perPlace: ['host', 'owner'],
-  check: onTopology(dirConflict, storageTwice),
+  check: onTopology(dirConflicts, repeatedStorageDirs),
 };
 
-interface Owner {
+/** A directory, with the instance and the field that use it. */
+interface DirUse {
   readonly instance: EffectiveInstance;
   readonly field: string;
   readonly dir: string;
 }
 
-/** Reports equal absolute directories. `tiup/dir-overlap` covers relative ones, and `/a` against `/a/`. */
-function* dirConflict({ instances }: EffectiveTopology): Iterable<Violation> {
-  const taken = new Map<string, Owner>();
-  const tidy = areTidy(instances, '', (instance) => hasDistinctDirs(instance));
-  for (const instance of comparable(instances, tidy)) {
+/**
+ * Reports absolute directories that are written identically. `tiup/dir-overlap` covers relative directories, and
+ * spellings that differ, such as `/a` and `/a/`.
+ */
+function* dirConflicts({ instances }: EffectiveTopology): Iterable<Violation> {
+  const firstUseByKey = new Map<string, DirUse>();
+  const haveDistinctDirs = mapCached(instances, '', (instance) => hasDistinctDirs(instance));
+  // Only instances that share a host, or that repeat a directory themselves, can have a conflict.
+  for (const instance of conflictCandidates(instances, haveDistinctDirs)) {
     for (const field of ['data_dir', 'deploy_dir']) {
       for (const dir of absoluteDirs(textOf(instance.values, field))) {
         const key = `${hostOf(instance)} ${dir}`;
-        const first = taken.get(key);
-        if (first === undefined) taken.set(key, { instance, field, dir });
+        const first = firstUseByKey.get(key);
+        if (first === undefined) firstUseByKey.set(key, { instance, field, dir });
         else if (!areDuplicateEntries(instance, first.instance))
-          yield conflict({ instance, field, dir }, first);
+          yield conflictViolation({ instance, field, dir }, first);
       }
     }
   }
 }
 
-const areTidy = rememberedEach<EffectiveInstance, boolean>();
+/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
+const mapCached = rememberedEach<EffectiveInstance, boolean>();
 
-function conflict({ instance, field, dir }: Owner, first: Owner): Violation {
+function conflictViolation({ instance, field, dir }: DirUse, first: DirUse): Violation {
   return {
     at: placeOf(instance, field),
     template: messages.conflict,
@@ -74,7 +82,7 @@ function conflict({ instance, field, dir }: Owner, first: Owner): Violation {
 }
 
 /** Reports a directory that occurs twice in one TiFlash storage list, which TiUP rejects while decoding the file. */
-function* storageTwice({ instances }: EffectiveTopology): Iterable<Violation> {
+function* repeatedStorageDirs({ instances }: EffectiveTopology): Iterable<Violation> {
   for (const { section, node } of instances) {
     if (section.role !== 'tiflash') continue;
     for (const { kind, list, dir, at, first } of tiflashDataDir(node).faults) {

@@ -1,7 +1,10 @@
-/** Guesses disks from top-level directories such as `/data1`. Different ones on a machine are usually different disks. */
+/**
+ * Lists the data directories of TiUP instances, and guesses their disks. Different top-level directories of a
+ * machine, such as `/data1` and `/data2`, are usually different disks.
+ */
 
 import { remembered } from '../../base/collections/remembered';
-import { absDir, below } from '../../input/formats/tiup/dirs';
+import { absDir, resolveDir } from '../../input/formats/tiup/dirs';
 import { type EffectiveInstance, machinesOf, textOf } from '../../input/formats/tiup/effective';
 
 export interface UsedDir {
@@ -9,8 +12,8 @@ export interface UsedDir {
   readonly dir: string;
 }
 
-/** Returns the top-level directory of an absolute path. */
-export function diskOf(dir: string): string {
+/** Returns the top-level directory of an absolute path, which stands for its disk. */
+export function topLevelDirOf(dir: string): string {
   return dir.split('/').slice(0, 2).join('/');
 }
 
@@ -20,18 +23,20 @@ const dataDirs = remembered((instance: EffectiveInstance, user): readonly string
   return textOf(instance.values, 'data_dir')
     .split(',')
     .filter((part) => part.trim() !== '')
-    .map((part) => absDir(user, below(deploy, part.trim())));
+    .map((part) => absDir(user, resolveDir(deploy, part.trim())));
 });
 
 /** Returns the data directories of each machine that has several instances. Other machines have nothing to compare. */
-export const dataByMachine = remembered(
+export const dataDirsOfSharedMachines = remembered(
   (instances: readonly EffectiveInstance[], user): ReadonlyMap<string, readonly UsedDir[]> => {
-    const found = new Map<string, readonly UsedDir[]>();
-    for (const all of machinesOf(instances).all) {
-      if (all.length < 2) continue;
-      const used = all.flatMap((instance) => dataDirs(instance, user).map((dir) => ({ instance, dir })));
-      found.set(all[0].machine, used);
+    const dirsByMachine = new Map<string, readonly UsedDir[]>();
+    for (const machineInstances of machinesOf(instances).all) {
+      if (machineInstances.length < 2) continue;
+      const usedDirs = machineInstances.flatMap((instance) =>
+        dataDirs(instance, user).map((dir) => ({ instance, dir })),
+      );
+      dirsByMachine.set(machineInstances[0].machine, usedDirs);
     }
-    return found;
+    return dirsByMachine;
   },
 );

@@ -1,4 +1,4 @@
-import { following } from '../../base/collections/natural';
+import { nextNumberedName } from '../../base/collections/natural';
 import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import { removePair, replaceScalar } from '../../base/text/edit/edit';
@@ -24,13 +24,13 @@ export const duplicateName: Rule = {
   title: tr('Two members have the same name'),
   onFragments: true,
   check: onTopology(function* ({ instances }) {
-    const taken = new Map<string, EffectiveInstance>();
+    const firstByName = new Map<string, EffectiveInstance>();
     for (const instance of instances) {
       const name = textOf(instance.values, 'name');
       if (name === '') continue;
       const key = `${instance.section.name} ${name}`;
-      const first = taken.get(key);
-      if (first === undefined) taken.set(key, instance);
+      const first = firstByName.get(key);
+      if (first === undefined) firstByName.set(key, instance);
       // `tiup/port-conflict` reports two entries with the same address and port.
       if (first === undefined || idOf(first) === idOf(instance)) continue;
       yield {
@@ -38,23 +38,25 @@ export const duplicateName: Rule = {
         template: messages.duplicate,
         args: { name, other: idOf(first), section: instance.section.name },
         related: [related(placeOf(first, 'name'), messages.first)],
-        fixes: otherNames(instance, instances),
+        fixes: nameFixes(instance, instances),
       };
     }
   }),
 };
 
-/** Returns two fixes: use the next name of the series, or remove the name. */
-function otherNames({ node, section }: EffectiveInstance, all: readonly EffectiveInstance[]): Fix[] {
+/** Returns up to two fixes: continue the numbering of the names (`pd-4` after `pd-3`), or remove the name. */
+function nameFixes({ node, section }: EffectiveInstance, instances: readonly EffectiveInstance[]): Fix[] {
   const pair = find(node, 'name');
   const scalar = asScalar(pair?.value);
   if (pair === undefined || scalar === undefined) return [];
-  // Only written names form the series; TiUP derives the others from addresses.
-  const taken = all
+  // Only names that the file states are numbered. TiUP derives the other names from addresses.
+  const writtenNames = instances
     .filter((other) => other.section === section)
     .flatMap((other) => textAt(other.node, 'name') ?? []);
-  const next = following(taken);
-  const rename =
-    next === undefined ? [] : choiceFix(messages.rename, { name: next }, replaceScalar(scalar, next));
-  return [...rename, ...choiceFix(messages.remove, {}, removePair(node, pair))];
+  const nextName = nextNumberedName(writtenNames);
+  const renameFix =
+    nextName === undefined
+      ? []
+      : choiceFix(messages.rename, { name: nextName }, replaceScalar(scalar, nextName));
+  return [...renameFix, ...choiceFix(messages.remove, {}, removePair(node, pair))];
 }

@@ -12,16 +12,17 @@ export const externalAlertmanager: Rule = {
   onFragments: true,
   check: onEachInstance(function* ({ node }) {
     for (const item of itemsAt(node, 'external_alertmanagers')) {
-      const at = scalarAt(asMap(item), 'web_port');
-      const port = at === undefined || at.template ? undefined : readInteger(at, 'tiup');
-      if (at === undefined || !port?.ok || (port.value > 0 && port.value < 65536)) continue;
+      const webPort = scalarAt(asMap(item), 'web_port');
+      const parsedPort = webPort === undefined || webPort.template ? undefined : readInteger(webPort, 'tiup');
+      if (webPort === undefined || !parsedPort?.ok || (parsedPort.value > 0 && parsedPort.value < 65536))
+        continue;
       yield {
-        at,
+        at: webPort,
         template: tr(
           'There is no port {port}: no alert arrives at this Alertmanager. Write 1 … 65535, 9093 by default.',
         ),
-        args: { port: at.text },
-        fixes: valueFix(at, '9093'),
+        args: { port: webPort.text },
+        fixes: valueFix(webPort, '9093'),
       };
     }
   }),

@@ -20,30 +20,36 @@ import { absoluteDirs } from './shared-dirs';
 
 const title = tr('Give {field} the free port {port}');
 
-const portMost = 65_535;
+const maxPort = 65_535;
 /** The number of ports above the conflicting one that are searched. */
-const stepsMost = 1000;
+const maxSearchedPorts = 1000;
 
 /** A port of an instance. */
 export interface UsedPort {
   readonly instance: EffectiveInstance;
+  /** The field of the instance that sets the port, such as `status_port`. */
   readonly field: string;
   readonly port: number;
 }
 
 /** Returns a function that builds the fix for a conflicting port. The ports in use are collected on its first call. */
-export function freePorts(topology: EffectiveTopology): (taken: UsedPort) => Fix[] {
-  let all: InUse | undefined;
+export function freePortFixer(topology: EffectiveTopology): (conflictingPort: UsedPort) => Fix[] {
+  let usage: InUse | undefined;
   return ({ instance, field, port }) => {
-    all ??= inUse(topology);
-    const { ports } = all;
+    usage ??= collectInUse(topology);
+    const { ports } = usage;
     const host = hostOf(instance);
-    for (let next = port + 1; port > 0 && next <= Math.min(portMost, port + stepsMost); next++) {
-      if (ports.has(`${host} ${next}`) || ports.has(`* ${next}`) || defaultPorts.has(next)) continue;
-      const own = portEdits(instance, field, next);
-      const dirs = dirEdits(instance, field, next, all);
-      if (own.length === 0 || dirs === undefined) return [];
-      return choiceFix(title, { field, port: next }, [...own, ...dirs]);
+    for (
+      let candidate = port + 1;
+      port > 0 && candidate <= Math.min(maxPort, port + maxSearchedPorts);
+      candidate++
+    ) {
+      if (ports.has(`${host} ${candidate}`) || ports.has(`* ${candidate}`) || defaultPorts.has(candidate))
+        continue;
+      const portChanges = portEdits(instance, field, candidate);
+      const dirChanges = dirEdits(instance, field, candidate, usage);
+      if (portChanges.length === 0 || dirChanges === undefined) return [];
+      return choiceFix(title, { field, port: candidate }, [...portChanges, ...dirChanges]);
     }
     return [];
   };
@@ -53,13 +59,16 @@ export function freePorts(topology: EffectiveTopology): (taken: UsedPort) => Fix
 function portEdits({ node, section }: EffectiveInstance, field: string, port: number): readonly Edit[] {
   const scalar = scalarAt(node, field);
   if (scalar !== undefined) return replaceScalar(scalar, port);
-  const behind = node.pairs.findLast(({ key }) => key.text === 'host' || section.ports.includes(key.text));
-  return insertKey(node, field, port, behind);
+  const insertAfter = node.pairs.findLast(
+    ({ key }) => key.text === 'host' || section.ports.includes(key.text),
+  );
+  return insertKey(node, field, port, insertAfter);
 }
 
 /**
- * Returns edits that rename the directories named after the main port. Returns undefined if a directory would still
- * be shared, because an unchanged copy of an entry more likely belongs on another machine.
+ * Returns the edits that a new port needs in the instance's directories. Directories such as `/data/tikv-20160` are
+ * named after the main port, so they are renamed with it. Returns undefined, meaning no fix, if a directory would
+ * still be shared. The entry is then probably a copy that belongs on another machine.
  */
 function dirEdits(
   instance: EffectiveInstance,
@@ -68,20 +77,22 @@ function dirEdits(
   { dirs, entries }: InUse,
 ): readonly Edit[] | undefined {
   const { node, values, section } = instance;
-  const isMain = field === section.mainPort;
-  if (!isMain && entries.get(entryOf(instance)) === 1) return [];
-  const from = numberOf(values, section.mainPort);
-  const moved = dirFields.map((name) => {
-    return [name, withPort(textOf(values, name), from, isMain ? port : from + 1)] as const;
+  const isMainPort = field === section.mainPort;
+  // Another port affects no directory. But a duplicate entry needs a new main port too, so its directories are
+  // checked below as if that port were the next one.
+  if (!isMainPort && entries.get(entryKeyOf(instance)) === 1) return [];
+  const oldMainPort = numberOf(values, section.mainPort);
+  const renamedDirs = dirFields.map((name) => {
+    return [name, withPort(textOf(values, name), oldMainPort, isMainPort ? port : oldMainPort + 1)] as const;
   });
-  const own = dirsOf(instance);
-  const isShared = moved
+  const currentDirs = dirsOf(instance);
+  const isStillShared = renamedDirs
     .flatMap(([, dir]) => absoluteDirs(dir))
-    .some((dir) => (dirs.get(`${hostOf(instance)} ${dir}`) ?? 0) > (own.has(dir) ? 1 : 0));
-  if (isShared) return undefined;
-  return moved.flatMap(([name, dir]) => {
+    .some((dir) => (dirs.get(`${hostOf(instance)} ${dir}`) ?? 0) > (currentDirs.has(dir) ? 1 : 0));
+  if (isStillShared) return undefined;
+  return renamedDirs.flatMap(([name, dir]) => {
     const scalar = scalarAt(node, name);
-    return !isMain || scalar === undefined || scalar.text === dir ? [] : replaceScalar(scalar, dir);
+    return !isMainPort || scalar === undefined || scalar.text === dir ? [] : replaceScalar(scalar, dir);
   });
 }
 
@@ -91,25 +102,26 @@ function dirsOf({ values }: EffectiveInstance): ReadonlySet<string> {
   return new Set(dirFields.flatMap((name) => absoluteDirs(textOf(values, name))));
 }
 
+/** The ports, directories and addresses that the instances of a topology use. */
 interface InUse {
   /** The ports in use, as `host port`. Ports that are used on every machine have the host `*`. */
   readonly ports: ReadonlySet<string>;
   /** The number of instances that use each directory, by `host directory`. */
   readonly dirs: ReadonlyMap<string, number>;
-  /** The number of entries with the same section, address and port. */
+  /** The number of instances for each `entryKeyOf`. It is above 1 if an instance is listed twice. */
   readonly entries: ReadonlyMap<string, number>;
 }
 
-function inUse({ instances, monitored: values }: EffectiveTopology): InUse {
+function collectInUse({ instances, monitored: values }: EffectiveTopology): InUse {
   const ports = new Set<string>();
   const dirs = new Map<string, number>();
   const entries = new Map<string, number>();
-  const count = (counts: Map<string, number>, key: string) => counts.set(key, (counts.get(key) ?? 0) + 1);
+  const increment = (counts: Map<string, number>, key: string) => counts.set(key, (counts.get(key) ?? 0) + 1);
   for (const instance of instances) {
     const host = hostOf(instance);
     for (const field of instance.section.ports) ports.add(`${host} ${numberOf(instance.values, field)}`);
-    for (const dir of dirsOf(instance)) count(dirs, `${host} ${dir}`);
-    count(entries, entryOf(instance));
+    for (const dir of dirsOf(instance)) increment(dirs, `${host} ${dir}`);
+    increment(entries, entryKeyOf(instance));
   }
   for (const { name, type } of monitored.fields) {
     if (type === 'port') ports.add(`* ${numberOf(values, name)}`);
@@ -117,6 +129,7 @@ function inUse({ instances, monitored: values }: EffectiveTopology): InUse {
   return { ports, dirs, entries };
 }
 
-function entryOf(instance: EffectiveInstance): string {
+/** Returns the instance's section, address and main port as one key. */
+function entryKeyOf(instance: EffectiveInstance): string {
   return `${instance.section.name} ${idOf(instance)}`;
 }

@@ -3,7 +3,7 @@ import { placeOf } from '../../input/formats/tiup/effective';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
 
-const messages = tr(
+const template = tr(
   'Grafana has no Prometheus to show, and the deployment fails halfway. Add “monitoring_servers”.',
 );
 
@@ -14,6 +14,6 @@ export const grafanaWithoutPrometheus: Rule = {
   check: onTopology(function* ({ instances }) {
     const grafana = instances.find(({ section }) => section.component === 'grafana');
     if (grafana === undefined || instances.some(({ section }) => section.component === 'prometheus')) return;
-    yield { at: placeOf(grafana, 'host'), template: messages };
+    yield { at: placeOf(grafana, 'host'), template };
   }),
 };

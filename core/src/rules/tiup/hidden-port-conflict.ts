@@ -1,3 +1,5 @@
+/** Reports port conflicts that TiUP does not detect: with the SSH port, and with the default port of ng-monitoring. */
+
 import { rememberedEach } from '../../base/collections/remembered';
 import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
@@ -14,7 +16,8 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf } from './instances';
 
-const ngPort = 12020;
+/** The default port of ng-monitoring, a service that TiUP starts beside each Prometheus. */
+const defaultNgPort = 12020;
 
 export const hiddenPortConflict: Rule = {
   code: 'tiup/hidden-port-conflict',
@@ -24,49 +27,59 @@ export const hiddenPortConflict: Rule = {
   perPlace: ['host'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
-    const ng = ngOf(cluster, instances);
-    const fields = eachInstance(instances, '', suspectFields);
+    const prometheusByHost = prometheusOnDefaultNgPort(cluster, instances);
+    const suspectFieldsByInstance = mapCached(instances, '', suspectFields);
     for (const [index, instance] of instances.entries()) {
-      for (const field of fields[index] ?? []) {
+      for (const field of suspectFieldsByInstance[index] ?? []) {
         const port = numberOf(instance.values, field);
-        const prometheus = port === ngPort && field !== 'ng_port' ? ng.get(hostOf(instance)) : undefined;
-        if (!isSsh(instance, port) && prometheus === undefined) continue;
+        const clashingPrometheus =
+          port === defaultNgPort && field !== 'ng_port' ? prometheusByHost.get(hostOf(instance)) : undefined;
+        if (!isSshPort(instance, port) && clashingPrometheus === undefined) continue;
         const at = placeOf(instance, field);
         const args = { port, field, host: hostOf(instance), section: instance.section.name };
-        if (prometheus === undefined) yield { at, template: messages.ssh, args };
+        if (clashingPrometheus === undefined) yield { at, template: messages.ssh, args };
         else {
-          const owner = related(placeOf(prometheus, 'host'), messages.prometheus, { id: idOf(prometheus) });
-          yield { at, template: messages.ng, args, related: [owner] };
+          const relatedPrometheus = related(placeOf(clashingPrometheus, 'host'), messages.prometheus, {
+            id: idOf(clashingPrometheus),
+          });
+          yield { at, template: messages.ng, args, related: [relatedPrometheus] };
         }
       }
     }
   },
 };
 
-const eachInstance = rememberedEach<EffectiveInstance, readonly string[]>();
+/** Maps a list of instances, with a cache. The second argument is an extra cache key, which this rule leaves empty. */
+const mapCached = rememberedEach<EffectiveInstance, readonly string[]>();
 
 /** Returns the instance's port fields whose value is the port of SSH or of ng-monitoring. */
 function suspectFields(instance: EffectiveInstance): readonly string[] {
   return instance.section.ports.filter((field) => {
     const port = numberOf(instance.values, field);
-    return port === ngPort || (port !== 0 && isSsh(instance, port));
+    return port === defaultNgPort || (port !== 0 && isSshPort(instance, port));
   });
 }
 
-/** Returns true for the machine's SSH port. With `manage_host`, that port may be on a jump host, so it is ignored. */
-function isSsh({ values }: EffectiveInstance, port: number): boolean {
+/**
+ * Returns true for the machine's SSH port. Returns false if the instance has `manage_host`, because the SSH port may
+ * then be on a jump host.
+ */
+function isSshPort({ values }: EffectiveInstance, port: number): boolean {
   return textOf(values, 'manage_host') === '' && numberOf(values, 'ssh_port') === port;
 }
 
-/** Returns, by host, each Prometheus that uses port 12020 for ng-monitoring by default. */
-function ngOf(cluster: Cluster, instances: readonly EffectiveInstance[]): Map<string, EffectiveInstance> {
-  const found = new Map<string, EffectiveInstance>();
-  if (!atLeast(cluster.version.value, 'v5.4.0')) return found;
+/** Returns, by host, each Prometheus whose ng-monitoring uses the default port. ng-monitoring exists since v5.4. */
+function prometheusOnDefaultNgPort(
+  cluster: Cluster,
+  instances: readonly EffectiveInstance[],
+): Map<string, EffectiveInstance> {
+  const byHost = new Map<string, EffectiveInstance>();
+  if (!atLeast(cluster.version.value, 'v5.4.0')) return byHost;
   for (const instance of instances) {
     if (instance.section.component !== 'prometheus' || Object.hasOwn(instance.values, 'ng_port')) continue;
-    found.set(hostOf(instance), instance);
+    byHost.set(hostOf(instance), instance);
   }
-  return found;
+  return byHost;
 }
 
 const messages = {

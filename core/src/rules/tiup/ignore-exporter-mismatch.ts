@@ -1,5 +1,10 @@
 import { tr } from '../../base/messages/message';
-import { type EffectiveInstance, hostOf, placeOf, sharingHosts } from '../../input/formats/tiup/effective';
+import {
+  type EffectiveInstance,
+  hostOf,
+  instancesSharingHosts,
+  placeOf,
+} from '../../input/formats/tiup/effective';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
@@ -8,13 +13,16 @@ const messages = {
   mismatch: tr(
     '“ignore_exporter” is {value} for this {section} entry and {other} for {owner} on the same host, so TiUP refuses the file. Set it alike for all instances of {host}.',
   ),
-  without: tr(
+  unsupportedField: tr(
     '{section} has no “ignore_exporter”, which counts as false, and {owner} on the same host sets it to true: TiUP refuses the file. Remove it there.',
   ),
   other: tr('The other instance of {host}'),
 } as const;
 
-/** Reports instances that disagree, because the exporters run for all instances of a host or for none. */
+/**
+ * Reports instances of one host that disagree on `ignore_exporter`. TiUP runs its monitoring agents, the exporters,
+ * once for the whole host.
+ */
 export const ignoreExporterMismatch: Rule = {
   code: 'tiup/ignore-exporter-mismatch',
   severity: 'error',
@@ -22,28 +30,34 @@ export const ignoreExporterMismatch: Rule = {
   onFragments: true,
   perPlace: ['host'],
   check: onTopology(function* ({ instances }) {
-    const first = new Map<string, EffectiveInstance>();
-    for (const instance of sharingHosts(instances)) {
+    const firstByHost = new Map<string, EffectiveInstance>();
+    for (const instance of instancesSharingHosts(instances)) {
       const host = hostOf(instance);
-      const other = first.get(host);
+      const other = firstByHost.get(host);
       if (other === undefined) {
-        first.set(host, instance);
+        firstByHost.set(host, instance);
         continue;
       }
-      const [value, before] = [ignores(instance), ignores(other)];
-      if (value === before) continue;
+      const [isIgnoring, isOtherIgnoring] = [ignoresExporter(instance), ignoresExporter(other)];
+      if (isIgnoring === isOtherIgnoring) continue;
       const { name, fields } = instance.section;
-      const known = fields.some((field) => field.name === 'ignore_exporter');
+      const supportsField = fields.some((field) => field.name === 'ignore_exporter');
       yield {
         at: placeOf(instance, 'ignore_exporter'),
-        template: known ? messages.mismatch : messages.without,
-        args: { host, section: name, owner: other.section.name, value: `${value}`, other: `${before}` },
+        template: supportsField ? messages.mismatch : messages.unsupportedField,
+        args: {
+          host,
+          section: name,
+          owner: other.section.name,
+          value: `${isIgnoring}`,
+          other: `${isOtherIgnoring}`,
+        },
         related: [related(placeOf(other, 'ignore_exporter'), messages.other, { host })],
       };
     }
   }),
 };
 
-function ignores({ values }: EffectiveInstance): boolean {
+function ignoresExporter({ values }: EffectiveInstance): boolean {
   return values.ignore_exporter === true;
 }

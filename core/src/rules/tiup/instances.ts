@@ -24,22 +24,27 @@ export function instancesOf(cluster: Cluster, context: RuleContext): readonly Ef
   return isTiUP(cluster) ? context.topology().instances : [];
 }
 
-/** Registers a function that checks one instance at a time, and caches its results for each instance. */
-export const eachInstance = perItemChecks<EffectiveInstance>();
+/** Turns a check of one instance into a check of a list of instances. The results are cached for each instance. */
+export const cachedInstanceCheck = perItemChecks<EffectiveInstance>();
 
 /** Returns the `check` of a rule that looks at one instance at a time. */
-export function onEachInstance(judge: (instance: EffectiveInstance) => Iterable<Violation>): Rule['check'] {
-  const judged = eachInstance(judge);
-  return (cluster, context) => judged(instancesOf(cluster, context));
+export function onEachInstance(
+  checkInstance: (instance: EffectiveInstance) => Iterable<Violation>,
+): Rule['check'] {
+  const checkInstances = cachedInstanceCheck(checkInstance);
+  return (cluster, context) => checkInstances(instancesOf(cluster, context));
 }
 
 /** Returns a field's value as written. Returns undefined if it is missing, empty or a template placeholder. */
-export function writtenIn(map: MapNode | undefined, field: string): ScalarNode | undefined {
+export function writtenScalarAt(map: MapNode | undefined, field: string): ScalarNode | undefined {
   const scalar = scalarAt(map, field);
   return scalar === undefined || scalar.template === true || scalar.text === '' ? undefined : scalar;
 }
 
-/** Returns a top-level section such as `global` or `monitored`. Those of a scale-out file are ignored. */
-export function mapOf(cluster: Cluster, context: RuleContext, name: string): MapNode | undefined {
+/**
+ * Returns a top-level section of a TiUP topology, such as `global` or `monitored`. The sections of a scale-out file
+ * are ignored.
+ */
+export function topologySectionOf(cluster: Cluster, context: RuleContext, name: string): MapNode | undefined {
   return isTiUP(cluster) ? mapAt(context.topology().root, name) : undefined;
 }

@@ -1,9 +1,14 @@
+/**
+ * Reports two `host` values that are the same machine: both are loopback addresses, or both have the same
+ * `manage_host` and SSH port.
+ */
+
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import { type EffectiveInstance, hostOf, numberOf, textOf } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { instancesOf, writtenIn } from './instances';
+import { instancesOf, writtenScalarAt } from './instances';
 import { isLoopback } from './loopback-host';
 
 export const machineTwoNames: Rule = {
@@ -12,35 +17,39 @@ export const machineTwoNames: Rule = {
   title: tr('One machine under two names'),
   onFragments: true,
   check: function* (cluster, context) {
-    const byAddress = new Map<string, EffectiveInstance>();
-    const stated = new Set<string>();
+    const firstByMachineKey = new Map<string, EffectiveInstance>();
+    const reportedHosts = new Set<string>();
     const instances = instancesOf(cluster, context);
-    const addresses = eachInstance(instances, '', reachedAt);
-    if (addresses.every((address) => address === undefined)) return;
-    for (const [at, instance] of instances.entries()) {
-      const [host, address] = [hostOf(instance), addresses[at]];
-      if (host === '' || address === undefined || stated.has(host)) continue;
-      const first = byAddress.get(address);
-      if (first === undefined) byAddress.set(address, instance);
+    const machineKeys = mapCached(instances, '', machineKeyOf);
+    if (machineKeys.every((machineKey) => machineKey === undefined)) return;
+    for (const [index, instance] of instances.entries()) {
+      const [host, machineKey] = [hostOf(instance), machineKeys[index]];
+      if (host === '' || machineKey === undefined || reportedHosts.has(host)) continue;
+      const first = firstByMachineKey.get(machineKey);
+      if (first === undefined) firstByMachineKey.set(machineKey, instance);
       else if (hostOf(first) !== host) {
-        stated.add(host);
-        yield twoNames(instance, first);
+        reportedHosts.add(host);
+        yield twoNamesViolation(instance, first);
       }
     }
   },
 };
 
-const eachInstance = rememberedEach<EffectiveInstance, string | undefined>();
+/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
+const mapCached = rememberedEach<EffectiveInstance, string | undefined>();
 
-/** Returns a key for the machine behind an instance. It has the SSH port, since one address may forward to several. */
-function reachedAt(instance: EffectiveInstance): string | undefined {
+/**
+ * Returns a key that identifies the instance's machine, or undefined if only `host` does. The key includes the SSH
+ * port, because one `manage_host` may forward its ports to several machines.
+ */
+function machineKeyOf(instance: EffectiveInstance): string | undefined {
   if (isLoopback(hostOf(instance))) return 'loopback';
-  const manage = textOf(instance.values, 'manage_host');
-  return manage === '' ? undefined : `${manage} ${numberOf(instance.values, 'ssh_port')}`;
+  const manageHost = textOf(instance.values, 'manage_host');
+  return manageHost === '' ? undefined : `${manageHost} ${numberOf(instance.values, 'ssh_port')}`;
 }
 
-function twoNames(instance: EffectiveInstance, first: EffectiveInstance): Violation {
-  const at = writtenIn(instance.node, 'host') ?? instance.node;
+function twoNamesViolation(instance: EffectiveInstance, first: EffectiveInstance): Violation {
+  const at = writtenScalarAt(instance.node, 'host') ?? instance.node;
   const args = { host: hostOf(instance), other: hostOf(first) };
   return {
     at,
@@ -48,6 +57,8 @@ function twoNames(instance: EffectiveInstance, first: EffectiveInstance): Violat
       '{host} and {other} are one machine, but TiUP treats them as two: it does not compare their ports, and sets up the exporters twice. Use one name.',
     ),
     args,
-    related: [related(writtenIn(first.node, 'host') ?? first.node, tr('The same machine as {other}.'), args)],
+    related: [
+      related(writtenScalarAt(first.node, 'host') ?? first.node, tr('The same machine as {other}.'), args),
+    ],
   };
 }

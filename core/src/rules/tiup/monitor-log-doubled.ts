@@ -3,19 +3,29 @@ import { textOf } from '../../input/formats/tiup/effective';
 import { expandRelativeDirs } from '../../input/formats/tiup/expand';
 import { settingFix } from '../messages';
 import type { Rule } from '../rule';
-import { mapOf, writtenIn } from './instances';
+import { topologySectionOf, writtenScalarAt } from './instances';
 
+/**
+ * Reports a relative deploy directory of the exporters, TiUP's monitoring agents. Their default log path then
+ * contains that directory twice.
+ */
 export const monitorLogDoubled: Rule = {
   code: 'tiup/monitor-log-doubled',
   severity: 'hint',
   title: tr('Logs of the exporters in a path within the path'),
   check: function* (cluster, context) {
-    const monitored = mapOf(cluster, context, 'monitored');
-    const at =
-      writtenIn(monitored, 'deploy_dir') ?? writtenIn(mapOf(cluster, context, 'global'), 'deploy_dir');
-    if (at === undefined || /^[/~]/.test(at.text) || writtenIn(monitored, 'log_dir') !== undefined) return;
+    const monitored = topologySectionOf(cluster, context, 'monitored');
+    const deployDir =
+      writtenScalarAt(monitored, 'deploy_dir') ??
+      writtenScalarAt(topologySectionOf(cluster, context, 'global'), 'deploy_dir');
+    if (
+      deployDir === undefined ||
+      /^[/~]/.test(deployDir.text) ||
+      writtenScalarAt(monitored, 'log_dir') !== undefined
+    )
+      return;
     yield {
-      at,
+      at: deployDir,
       template: tr(
         'The exporters’ logs go to {dir}, as the deploy directory is relative. Write it from the root, or set monitored.log_dir to log.',
       ),

@@ -1,3 +1,5 @@
+/** Reports a TiUP topology that has stores but no PD. */
+
 import { tr } from '../../base/messages/message';
 import { appendYaml } from '../../base/text/edit/edit';
 import { stringText } from '../../base/text/edit/render';
@@ -22,25 +24,36 @@ export const noPd: Rule = {
   title: tr('Stores without a PD'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster) || !cluster.missing.includes('pd_servers')) return;
-    const fixes = addServers(cluster, context.locations);
+    const fixes = addServersFix(cluster, context.locations);
     yield { at: sectionKey(cluster, 'tikv'), template: messages.missing, fixes };
   },
 };
 
-function addServers({ root, missing }: Cluster, locations: Locations): Fix[] {
+/** Returns a fix that adds the PD and TiDB sections that the file lacks, on machines of the stores. */
+function addServersFix({ root, missing: missingSections }: Cluster, locations: Locations): Fix[] {
   const map = asMap(root);
   const hosts = hostsApart(locations);
   if (map === undefined || map.flow || hosts.length === 0) return [];
   // Two PD members survive no more failures than one, so use one or three.
-  const placed = { pd_servers: hosts.length < 3 ? hosts.slice(0, 1) : hosts, tidb_servers: hosts };
-  const sections = Object.entries(placed)
-    .filter(([name]) => missing.includes(name))
-    .map(([name, own]) => [`${name}:`, ...own.map((host) => `  - host: ${stringText(host)}`)]);
+  const hostsBySection = { pd_servers: hosts.length < 3 ? hosts.slice(0, 1) : hosts, tidb_servers: hosts };
+  const sections = Object.entries(hostsBySection)
+    .filter(([name]) => missingSections.includes(name))
+    .map(([name, sectionHosts]) => [
+      `${name}:`,
+      ...sectionHosts.map((host) => `  - host: ${stringText(host)}`),
+    ]);
   return choiceFix(sections.length > 1 ? messages.addBoth : messages.addPd, {}, appendYaml(map, sections));
 }
 
-/** Returns up to three hosts of stores, taken from different domains of the coarsest level first, then of finer levels. */
-function hostsApart({ levels, domains, stores: all }: Locations): string[] {
-  const firsts = levels.flatMap((_, level) => domains(level).map((domain) => domain.stores[0]));
-  return [...new Set([...firsts, ...all].flatMap(({ instance }) => instance.host?.value ?? []))].slice(0, 3);
+/**
+ * Returns up to three hosts of stores that are as far apart as possible. It takes one host from each domain of the
+ * coarsest level, and then one from each domain of the finer levels.
+ */
+function hostsApart({ levels, domains, stores }: Locations): string[] {
+  const firstOfEachDomain = levels.flatMap((_, levelIndex) =>
+    domains(levelIndex).map((domain) => domain.stores[0]),
+  );
+  return [
+    ...new Set([...firstOfEachDomain, ...stores].flatMap(({ instance }) => instance.host?.value ?? [])),
+  ].slice(0, 3);
 }

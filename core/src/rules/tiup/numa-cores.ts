@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { removalFix } from '../messages';
 import type { Rule } from '../rule';
-import { onEachInstance, writtenIn } from './instances';
+import { onEachInstance, writtenScalarAt } from './instances';
 
 export const numaCores: Rule = {
   code: 'tiup/numa-cores',
@@ -9,7 +9,7 @@ export const numaCores: Rule = {
   title: tr('numa_cores without numa_node'),
   onFragments: true,
   check: onEachInstance(function* ({ node, values }) {
-    const at = writtenIn(node, 'numa_cores');
+    const at = writtenScalarAt(node, 'numa_cores');
     if (at === undefined || Object.hasOwn(values, 'numa_node')) return;
     yield {
       at,

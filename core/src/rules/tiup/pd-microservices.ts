@@ -1,11 +1,17 @@
+/**
+ * Checks PD's microservices: `global.pd_mode: ms` and the sections of the services must come together, in a version
+ * that has them.
+ */
+
 import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import { related, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { mapOf, writtenIn } from './instances';
+import { topologySectionOf, writtenScalarAt } from './instances';
 
-const since = 'v7.3.0';
+/** The first version with PD's microservices. */
+const minVersion = 'v7.3.0';
 
 export const pdMicroservices: Rule = {
   code: 'tiup/pd-microservices',
@@ -13,30 +19,38 @@ export const pdMicroservices: Rule = {
   title: tr('PD’s mode and its microservices do not match'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    const mode = writtenIn(mapOf(cluster, context, 'global'), 'pd_mode');
+    const mode = writtenScalarAt(topologySectionOf(cluster, context, 'global'), 'pd_mode');
     if (mode !== undefined && mode.text !== 'ms') {
       yield {
         at: mode,
         severity: 'warning',
         template: messages.unknown,
         args: { mode: mode.text },
+        // Offer the fix only for a near miss, such as `MS` or `mcs`.
         fixes: /^m.?s.?$/i.test(mode.text) ? safeFix(messages.rename, {}, [{ at: mode, newText: 'ms' }]) : [],
       };
       return;
     }
-    const services = cluster.sections.filter(({ name }) => microservices.has(name));
-    const [first] = services;
-    const at = mode ?? first?.key;
+    const serviceSections = cluster.sections.filter(({ name }) => microserviceSections.has(name));
+    const [firstSection] = serviceSections;
+    const at = mode ?? firstSection?.key;
     if (at === undefined) return;
-    if (mode === undefined) yield { at, template: messages.noMode, args: { section: first?.name ?? '' } };
-    else if (!services.some(({ name }) => name === 'tso_servers')) yield { at, template: messages.noTso };
-    const { value: version, origin, at: said } = cluster.version;
-    if (origin === 'default' || atLeast(version, since)) return;
-    yield { at, template: messages.old, args: { version }, related: [related(said, tr('The version.'))] };
+    if (mode === undefined)
+      yield { at, template: messages.noMode, args: { section: firstSection?.name ?? '' } };
+    else if (!serviceSections.some(({ name }) => name === 'tso_servers'))
+      yield { at, template: messages.noTso };
+    const { value: version, origin, at: versionAt } = cluster.version;
+    if (origin === 'default' || atLeast(version, minVersion)) return;
+    yield {
+      at,
+      template: messages.old,
+      args: { version },
+      related: [related(versionAt, tr('The version.'))],
+    };
   },
 };
 
-const microservices = new Set(['tso_servers', 'scheduling_servers']);
+const microserviceSections = new Set(['tso_servers', 'scheduling_servers']);
 
 const messages = {
   unknown: tr(

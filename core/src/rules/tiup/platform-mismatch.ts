@@ -1,9 +1,11 @@
+/** Reports instances of one host whose `os` or `arch` differ. */
+
 import { tr } from '../../base/messages/message';
 import {
   type EffectiveInstance,
   hostOf,
+  instancesSharingHosts,
   placeOf,
-  sharingHosts,
   textOf,
 } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
@@ -25,26 +27,27 @@ export const platformMismatch: Rule = {
   onFragments: true,
   perPlace: ['host'],
   check: onTopology(function* ({ instances }) {
-    const before = new Map<string, EffectiveInstance>();
-    for (const instance of sharingHosts(instances)) {
+    const previousByHost = new Map<string, EffectiveInstance>();
+    for (const instance of instancesSharingHosts(instances)) {
       const host = hostOf(instance);
       if (host === '') continue;
-      const other = before.get(host);
-      before.set(host, instance);
-      if (other !== undefined && platformOf(other) !== platformOf(instance)) yield mismatch(instance, other);
+      const other = previousByHost.get(host);
+      previousByHost.set(host, instance);
+      if (other !== undefined && platformOf(other) !== platformOf(instance))
+        yield mismatchViolation(instance, other);
     }
   }),
 };
 
-function mismatch(instance: EffectiveInstance, other: EffectiveInstance): Violation {
+function mismatchViolation(instance: EffectiveInstance, other: EffectiveInstance): Violation {
   return {
     at: platformPlace(instance),
     template: messages.mismatch,
     args: {
       host: hostOf(instance),
       section: other.section.name,
-      found: shown(instance),
-      other: shown(other),
+      found: platformText(instance),
+      other: platformText(other),
     },
     related: [related(platformPlace(other), messages.first)],
   };
@@ -54,7 +57,7 @@ function platformOf({ values }: EffectiveInstance): string {
   return `${textOf(values, 'os')}/${textOf(values, 'arch')}`;
 }
 
-function shown({ values }: EffectiveInstance) {
+function platformText({ values }: EffectiveInstance) {
   const names = [textOf(values, 'os'), textOf(values, 'arch')].filter((name) => name !== '');
   return names.length === 0 ? { template: messages.unset, args: {} } : names.join('/');
 }

@@ -1,3 +1,8 @@
+/**
+ * Reports ports that are used twice on one host. That includes the ports of the exporters, the two monitoring agents
+ * that TiUP runs on every machine.
+ */
+
 import { rememberedEach } from '../../base/collections/remembered';
 import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
@@ -6,7 +11,7 @@ import { find, mapAt } from '../../base/text/tree/walk';
 import type { Label } from '../../input/cluster/label';
 import { rankOf } from '../../input/cluster/level-names';
 import {
-  comparable,
+  conflictCandidates,
   type EffectiveInstance,
   type EffectiveTopology,
   hostOf,
@@ -18,7 +23,7 @@ import { readLabels } from '../../input/formats/tiup/labels';
 import { monitored } from '../../input/schemas/tiup/map-sections';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { freePorts, type UsedPort } from './free-port';
+import { freePortFixer, type UsedPort } from './free-port';
 import { onTopology } from './instances';
 
 const messages = {
@@ -41,6 +46,7 @@ const messages = {
   other: tr('{field} {port} is used here'),
 } as const;
 
+/** The port of an exporter, with its field in the `monitored` section. */
 interface Exporter {
   readonly field: string;
   readonly port: number;
@@ -56,89 +62,102 @@ export const portConflict: Rule = {
   onFragments: true,
   perPlace: ['host', 'owner'],
   check: onTopology(function* (topology) {
-    const taken = new Map<string, UsedPort>();
-    const free = freePorts(topology);
+    const firstUseByKey = new Map<string, UsedPort>();
+    const freePortFix = freePortFixer(topology);
     const exporters = exportersOf(topology);
-    const exporterPorts = exporters.map(({ port }) => port).join('\n');
-    const tidy = areTidy(topology.instances, exporterPorts, (instance) => isTidy(instance, exporters));
-    for (const instance of comparable(topology.instances, tidy)) {
+    const cacheKey = exporters.map(({ port }) => port).join('\n');
+    const haveDistinctPorts = mapCached(topology.instances, cacheKey, (instance) =>
+      hasDistinctPorts(instance, exporters),
+    );
+    // Only instances that share a host, or that have a conflict by themselves, need to be compared.
+    for (const instance of conflictCandidates(topology.instances, haveDistinctPorts)) {
       const host = hostOf(instance);
       if (host === '') continue;
       const clashes: Clash[] = [];
-      for (const owner of owned(instance)) {
-        const first = taken.get(`${host} ${owner.port}`);
-        if (first === undefined) taken.set(`${host} ${owner.port}`, owner);
-        else clashes.push({ owner, first, fixes: free(owner) });
+      for (const usedPort of portsOf(instance)) {
+        const first = firstUseByKey.get(`${host} ${usedPort.port}`);
+        if (first === undefined) firstUseByKey.set(`${host} ${usedPort.port}`, usedPort);
+        else clashes.push({ later: usedPort, first, fixes: freePortFix(usedPort) });
       }
-      const copy = clashes.find(isSameEntry);
-      const ofCopy = clashes.filter(({ first }) => first.instance === copy?.first.instance);
-      if (copy !== undefined) yield listedTwice(copy, ofCopy);
+      // If the instance is listed twice, all its clashes with the original entry become one finding.
+      const duplicateEntryClash = clashes.find(isDuplicateEntry);
+      const clashesWithOriginal = clashes.filter(
+        ({ first }) => first.instance === duplicateEntryClash?.first.instance,
+      );
+      if (duplicateEntryClash !== undefined)
+        yield duplicateEntryViolation(duplicateEntryClash, clashesWithOriginal);
       for (const clash of clashes) {
-        if (!ofCopy.includes(clash)) yield { ...conflict(clash.owner, clash.first), fixes: clash.fixes };
+        if (!clashesWithOriginal.includes(clash))
+          yield { ...conflictViolation(clash.later, clash.first), fixes: clash.fixes };
       }
     }
-    yield* amongExporters(exporters, topology);
-    for (const owner of taken.values()) {
-      const exporter = exporters.find(({ port }) => port === owner.port);
-      if (exporter !== undefined) yield { ...withExporter(owner, exporter), fixes: free(owner) };
+    yield* conflictsAmongExporters(exporters, topology);
+    for (const usedPort of firstUseByKey.values()) {
+      const exporter = exporters.find(({ port }) => port === usedPort.port);
+      if (exporter !== undefined)
+        yield { ...exporterConflictViolation(usedPort, exporter), fixes: freePortFix(usedPort) };
     }
   }),
 };
 
+/** Two uses of one port. `first` comes earlier in the file, and the fixes move `later` to a free port. */
 interface Clash {
-  readonly owner: UsedPort;
+  readonly later: UsedPort;
   readonly first: UsedPort;
   readonly fixes: readonly Fix[];
 }
 
 /** Returns true if two entries of one section have the same address and main port. */
-function isSameEntry({ owner, first }: Clash): boolean {
-  const { section } = owner.instance;
-  const isOther = first.instance !== owner.instance && first.instance.section === section;
-  return isOther && owner.field === section.mainPort && first.field === section.mainPort;
+function isDuplicateEntry({ later, first }: Clash): boolean {
+  const { section } = later.instance;
+  const isSibling = first.instance !== later.instance && first.instance.section === section;
+  return isSibling && later.field === section.mainPort && first.field === section.mainPort;
 }
 
 /**
- * Returns one violation for all ports of a copied entry. If the location labels differ, another machine was meant, so
- * new ports are not offered as a fix.
+ * Returns one violation for all ports of an entry that is listed twice. If the location labels of the two differ, the
+ * copy was meant for another machine, so new ports are not offered as a fix.
  */
-function listedTwice({ owner, first }: Clash, clashes: readonly Clash[]): Violation {
-  const [own, other] = [owner, first].map(({ instance }) => labelsOf(instance));
-  const isElsewhere = own?.some(({ key, value }) =>
-    other?.some((label) => label.key === key && label.value !== value && rankOf(key) !== undefined),
+function duplicateEntryViolation({ later, first }: Clash, clashes: readonly Clash[]): Violation {
+  const [laterLabels, firstLabels] = [later, first].map(({ instance }) => labelsOf(instance));
+  const isLocationKey = (key: string) => rankOf(key) !== undefined;
+  const hasOtherLocation = laterLabels?.some(({ key, value }) =>
+    firstLabels?.some((label) => label.key === key && label.value !== value && isLocationKey(key)),
   );
   const edits = clashes.flatMap(({ fixes }) => fixes[0]?.edits ?? []);
-  const canFix = !isElsewhere && clashes.every(({ fixes }) => fixes.length > 0);
+  const canFix = !hasOtherLocation && clashes.every(({ fixes }) => fixes.length > 0);
   const fixes = canFix ? choiceFix(messages.ownPorts, {}, edits) : [];
-  return { ...conflict(owner, first), template: messages.twice, fixes };
+  return { ...conflictViolation(later, first), template: messages.twice, fixes };
 }
 
 function labelsOf({ node }: EffectiveInstance): readonly Label[] {
-  return ['config', 'learner_config'].flatMap((home) =>
-    ['server.labels', 'labels'].flatMap((path) => readLabels(mapAt(node, home), path, 'config')),
+  return ['config', 'learner_config'].flatMap((configKey) =>
+    ['server.labels', 'labels'].flatMap((path) => readLabels(mapAt(node, configKey), path, 'config')),
   );
 }
 
-function owned(instance: EffectiveInstance): readonly UsedPort[] {
-  const owners = instance.section.ports.map((field) => {
+function portsOf(instance: EffectiveInstance): readonly UsedPort[] {
+  const usedPorts = instance.section.ports.map((field) => {
     return { instance, field, port: numberOf(instance.values, field) };
   });
-  // An unreadable port is 0 and is ignored. TiUP compares ng_port even at 0.
-  return owners.filter(({ field, port }) => port !== 0 || field === 'ng_port');
+  // An unreadable port is 0 and is ignored. Prometheus's `ng_port` is kept, because TiUP compares it even at 0.
+  return usedPorts.filter(({ field, port }) => port !== 0 || field === 'ng_port');
 }
 
 /** Returns true if the ports of an instance differ from one another and from the exporters' ports. */
-function isTidy(instance: EffectiveInstance, exporters: readonly Exporter[]): boolean {
-  const ports = [...owned(instance), ...exporters].map(({ port }) => port);
+function hasDistinctPorts(instance: EffectiveInstance, exporters: readonly Exporter[]): boolean {
+  const ports = [...portsOf(instance), ...exporters].map(({ port }) => port);
   return new Set(ports).size === ports.length;
 }
 
-const areTidy = rememberedEach<EffectiveInstance, boolean>();
+/** Maps a list of instances, with a cache. The second argument must encode all other inputs of the mapping. */
+const mapCached = rememberedEach<EffectiveInstance, boolean>();
 
-function conflict(owner: UsedPort, first: UsedPort): Violation {
-  const { instance, field, port } = owner;
+function conflictViolation(later: UsedPort, first: UsedPort): Violation {
+  const { instance, field, port } = later;
   return {
     at: placeOf(instance, field),
+    // Only `ng_port` can clash without a real port number.
     template: port <= 0 ? messages.ngPort : messages.conflict,
     args: {
       host: hostOf(instance),
@@ -152,14 +171,14 @@ function conflict(owner: UsedPort, first: UsedPort): Violation {
   };
 }
 
-function withExporter({ instance, field, port }: UsedPort, exporter: Exporter): Violation {
+function exporterConflictViolation({ instance, field, port }: UsedPort, exporter: Exporter): Violation {
   const args = { host: hostOf(instance), section: instance.section.name, port, field, other: exporter.field };
-  const other = { field: exporter.field, port };
+  const relatedArgs = { field: exporter.field, port };
   return {
     at: placeOf(instance, field),
     template: messages.exporter,
     args,
-    related: [related(exporter.at, messages.other, other)],
+    related: [related(exporter.at, messages.other, relatedArgs)],
   };
 }
 
@@ -171,18 +190,18 @@ function exportersOf({ root, monitored: values }: EffectiveTopology): Exporter[]
 }
 
 /** Reports a clash between the two exporters, once for the cluster. */
-function* amongExporters(
+function* conflictsAmongExporters(
   [one, other]: readonly Exporter[],
   topology: EffectiveTopology,
 ): Iterable<Violation> {
   if (one === undefined || other === undefined || one.port !== other.port) return;
   if (topology.instances.length === 0 || one.port === 0) return;
-  const [at, first] = other.at === undefined ? [one.at, undefined] : [other.at, one.at];
+  const [at, relatedAt] = other.at === undefined ? [one.at, undefined] : [other.at, one.at];
   if (at === undefined) return;
   yield {
     at,
     template: messages.exporters,
     args: { port: one.port, field: one.field, other: other.field },
-    related: [related(first, messages.other, { field: one.field, port: one.port })],
+    related: [related(relatedAt, messages.other, { field: one.field, port: one.port })],
   };
 }

@@ -5,26 +5,28 @@ import { type EffectiveInstance, placeOf, textOf } from '../../input/formats/tiu
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
 
-const messages = tr(
+const template = tr(
   '“{field}” is “{path}”, which is not an absolute path, so TiUP refuses the file. Write the whole path on the machine that runs TiUP, beginning with “/”.',
 );
 
-const fields = ['rule_dir', 'dashboard_dir', 'config_file'];
+/** The fields that name a path on the control machine, on which TiUP runs. */
+const localPathFields = ['rule_dir', 'dashboard_dir', 'config_file'];
 
-const eachInstance = rememberedEach<EffectiveInstance, readonly Violation[]>();
+/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
+const mapCached = rememberedEach<EffectiveInstance, readonly Violation[]>();
 
 export const relativePath: Rule = {
   code: 'tiup/relative-path',
   severity: 'error',
   title: tr('A relative path to a file of the control machine'),
   onFragments: true,
-  check: onTopology(({ instances }) => concat(eachInstance(instances, '', relativePathsOf))),
+  check: onTopology(({ instances }) => concat(mapCached(instances, '', relativePathsOf))),
 };
 
 function relativePathsOf(instance: EffectiveInstance): Violation[] {
-  return fields.flatMap((field) => {
+  return localPathFields.flatMap((field) => {
     const path = textOf(instance.values, field);
     if (path === '' || path.startsWith('/')) return [];
-    return { at: placeOf(instance, field), template: messages, args: { field, path } };
+    return { at: placeOf(instance, field), template, args: { field, path } };
   });
 }

@@ -1,17 +1,21 @@
+/** Reports values under `resource_control` that systemd cannot parse, and therefore ignores. */
+
 import { tr } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
 import { mapAt } from '../../base/text/tree/walk';
 import { parseCpuQuota, parseSystemdSize } from '../../base/units/bytes';
 import { valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
+import { cachedInstanceCheck, instancesOf, topologySectionOf, writtenScalarAt } from './instances';
 
+/** The syntax that systemd accepts for one limit. */
 interface Form {
   readonly field: string;
-  readonly takes: (text: string) => boolean;
+  readonly accepts: (text: string) => boolean;
+  /** Examples of valid values, for the message. */
   readonly wanted: string;
   /** Returns the intended value for a text that is nearly right. */
-  readonly mend?: (text: string) => string;
+  readonly correct?: (text: string) => string;
 }
 
 const isPercentage = (text: string) => parseCpuQuota(text) !== undefined;
@@ -23,14 +27,14 @@ const isBandwidth = (text: string) => /^\s*\/\S*\s+\d+[KMGT]?\s*$/.test(text);
 const forms: readonly Form[] = [
   {
     field: 'memory_limit',
-    takes: (text) => isSize(text) || isPercentage(text) || text.trim() === 'infinity',
+    accepts: (text) => isSize(text) || isPercentage(text) || text.trim() === 'infinity',
     wanted: '16G, 50%, infinity',
-    mend: (text) =>
+    correct: (text) =>
       text.replace(/^\s*([\d.]+)\s*([kmgt])i?b?\s*$/i, (_, size, unit) => `${size}${unit.toUpperCase()}`),
   },
-  { field: 'cpu_quota', takes: isPercentage, wanted: '800%' },
-  { field: 'io_read_bandwidth_max', takes: isBandwidth, wanted: '/dev/nvme0n1 500M' },
-  { field: 'io_write_bandwidth_max', takes: isBandwidth, wanted: '/dev/nvme0n1 500M' },
+  { field: 'cpu_quota', accepts: isPercentage, wanted: '800%' },
+  { field: 'io_read_bandwidth_max', accepts: isBandwidth, wanted: '/dev/nvme0n1 500M' },
+  { field: 'io_write_bandwidth_max', accepts: isBandwidth, wanted: '/dev/nvme0n1 500M' },
 ];
 
 export const resourceControl: Rule = {
@@ -39,24 +43,24 @@ export const resourceControl: Rule = {
   title: tr('A limit that systemd does not understand'),
   onFragments: true,
   check: function* (cluster, context) {
-    yield* judge(mapOf(cluster, context, 'global'));
-    yield* judge(mapOf(cluster, context, 'monitored'));
-    yield* ofInstances(instancesOf(cluster, context));
+    yield* checkLimits(topologySectionOf(cluster, context, 'global'));
+    yield* checkLimits(topologySectionOf(cluster, context, 'monitored'));
+    yield* checkInstances(instancesOf(cluster, context));
   },
 };
 
-const ofInstances = eachInstance(({ node }) => judge(node));
+const checkInstances = cachedInstanceCheck(({ node }) => checkLimits(node));
 
-function* judge(owner: MapNode | undefined): Iterable<Violation> {
-  const limits = mapAt(owner, 'resource_control');
+function* checkLimits(section: MapNode | undefined): Iterable<Violation> {
+  const limits = mapAt(section, 'resource_control');
   if (limits === undefined) return;
-  for (const { field, takes, wanted, mend } of forms) {
-    const at = writtenIn(limits, field);
-    if (at === undefined || takes(at.text)) continue;
-    const meant = mend?.(at.text) ?? '';
+  for (const { field, accepts, wanted, correct } of forms) {
+    const at = writtenScalarAt(limits, field);
+    if (at === undefined || accepts(at.text)) continue;
+    const corrected = correct?.(at.text) ?? '';
     yield {
       at,
-      fixes: takes(meant) ? valueFix(at, meant) : [],
+      fixes: accepts(corrected) ? valueFix(at, corrected) : [],
       template: tr(
         'systemd ignores {field} {value}: the process runs without that limit. Write it like this: {wanted}.',
       ),

@@ -1,9 +1,14 @@
+/**
+ * Reports Prometheus retention settings that have no effect, because TiUP rejects the value or prefers the size to
+ * the time.
+ */
+
 import { tr } from '../../base/messages/message';
 import { textAt } from '../../base/text/tree/walk';
 import { retentionSize, retentionTime, retentionTimeField } from '../../input/formats/tiup/retention';
 import { related, removalFix } from '../messages';
 import type { Rule } from '../rule';
-import { instancesOf, writtenIn } from './instances';
+import { instancesOf, writtenScalarAt } from './instances';
 
 export const retention: Rule = {
   code: 'tiup/retention',
@@ -13,9 +18,10 @@ export const retention: Rule = {
   check: function* (cluster, context) {
     for (const { section, node } of instancesOf(cluster, context)) {
       if (section.component !== 'prometheus') continue;
-      const field = retentionTimeField((name) => textAt(node, name));
-      const time = writtenIn(node, field);
-      const size = writtenIn(node, 'storage_retention_size');
+      const timeField = retentionTimeField((name) => textAt(node, name));
+      const time = writtenScalarAt(node, timeField);
+      const size = writtenScalarAt(node, 'storage_retention_size');
+      // `retentionTime` and `retentionSize` return what TiUP really uses: a default time, or '' for no size.
       if (time !== undefined && retentionTime(time.text) !== time.text.trim()) {
         yield { at: time, template: messages.time, args: { value: time.text } };
       }
@@ -27,7 +33,7 @@ export const retention: Rule = {
           at: time,
           severity: 'information',
           template: messages.both,
-          fixes: removalFix(node, field),
+          fixes: removalFix(node, timeField),
           related: [related(size, tr('The size.'))],
         };
       }

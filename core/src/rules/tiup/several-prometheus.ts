@@ -9,15 +9,15 @@ export const severalPrometheus: Rule = {
   severity: 'information',
   title: tr('Several Prometheus, of which one is used'),
   check: function* (cluster, context) {
-    const all = instancesOf(cluster, context).filter(({ section }) => section.component === 'prometheus');
-    const [first, second] = all;
+    const servers = instancesOf(cluster, context).filter(({ section }) => section.component === 'prometheus');
+    const [first, second] = servers;
     if (first === undefined || second === undefined) return;
     yield {
       at: placeOf(second, 'host'),
       template: tr(
         'All {count} Prometheus scrape the cluster, but Grafana, the dashboard and PD use only {first}.',
       ),
-      args: { count: all.length, first: idOf(first) },
+      args: { count: servers.length, first: idOf(first) },
       related: [related(placeOf(first, 'host'), tr('The first.'))],
     };
   },

@@ -1,3 +1,5 @@
+/** Reports two instances of a machine with the same deploy directory, in the cases that TiUP itself does not detect. */
+
 import { tr } from '../../base/messages/message';
 import { absDir } from '../../input/formats/tiup/dirs';
 import {
@@ -21,15 +23,17 @@ export const sharedDeployDir: Rule = {
   perPlace: ['other'],
   check: function* (cluster, context) {
     const user = textOf(context.topology().global, 'user');
-    const taken = new Map<string, EffectiveInstance>();
-    const shared = machinesOf(instancesOf(cluster, context)).all.filter((all) => all.length > 1);
-    for (const instance of shared.flat()) {
+    const firstByDir = new Map<string, EffectiveInstance>();
+    const sharedMachines = machinesOf(instancesOf(cluster, context)).all.filter(
+      (instances) => instances.length > 1,
+    );
+    for (const instance of sharedMachines.flat()) {
       const dir = textOf(instance.values, 'deploy_dir');
       if (dir === '') continue;
       const key = `${machineOf(instance)} ${absDir(user, dir)}`;
-      const first = taken.get(key);
-      if (first === undefined) taken.set(key, instance);
-      else if (isRelative(instance, first)) {
+      const first = firstByDir.get(key);
+      if (first === undefined) firstByDir.set(key, instance);
+      else if (isMissedByTiUP(instance, first)) {
         yield {
           at: placeOf(instance, 'deploy_dir'),
           template: tr(
@@ -43,12 +47,15 @@ export const sharedDeployDir: Rule = {
   },
 };
 
-/** Returns true for a clash that TiUP misses. TiUP detects two absolute directories, and equal relative log directories. */
-function isRelative(one: EffectiveInstance, other: EffectiveInstance): boolean {
-  const [dirs, logs] = ['deploy_dir', 'log_dir'].map((field) =>
+/**
+ * Returns true if TiUP misses that the two instances share a deploy directory. TiUP notices it if both paths are
+ * absolute, if the entries are duplicates, or if their relative log directories are equal.
+ */
+function isMissedByTiUP(one: EffectiveInstance, other: EffectiveInstance): boolean {
+  const [deployDirs, logDirs] = ['deploy_dir', 'log_dir'].map((field) =>
     [one, other].map(({ values }) => textOf(values, field)),
   );
-  if (areDuplicateEntries(one, other) || (logs?.[0] === logs?.[1] && logs?.[0]?.startsWith('/') !== true))
-    return false;
-  return dirs?.some((dir) => !dir.startsWith('/')) === true;
+  const haveSameRelativeLogDir = logDirs?.[0] === logDirs?.[1] && logDirs?.[0]?.startsWith('/') !== true;
+  if (areDuplicateEntries(one, other) || haveSameRelativeLogDir) return false;
+  return deployDirs?.some((dir) => !dir.startsWith('/')) === true;
 }

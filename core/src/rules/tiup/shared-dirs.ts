@@ -1,4 +1,7 @@
-/** Tests whether TiUP instances share directories. Several rules use these tests, so that one fault gives one finding. */
+/**
+ * Tests whether TiUP instances are duplicates or share directories. Several rules use these tests to skip what
+ * another rule reports.
+ */
 import { remembered } from '../../base/collections/remembered';
 import { type EffectiveInstance, idOf, textOf } from '../../input/formats/tiup/effective';
 
@@ -9,15 +12,15 @@ export function areDuplicateEntries(one: EffectiveInstance, other: EffectiveInst
 
 /** Returns true if an instance uses no absolute directory twice. */
 export const hasDistinctDirs = remembered((instance: EffectiveInstance): boolean => {
-  const dirs = ownDirs(instance);
+  const dirs = absoluteDirsOf(instance);
   return new Set(dirs).size === dirs.length;
 });
 
 /** Returns true if two instances have an absolute directory in common, or if one instance uses a directory twice. */
 export function shareDir(one: EffectiveInstance, other: EffectiveInstance): boolean {
   if (one === other) return !hasDistinctDirs(one);
-  const others = ownDirs(other);
-  return ownDirs(one).some((dir) => others.includes(dir));
+  const otherDirs = absoluteDirsOf(other);
+  return absoluteDirsOf(one).some((dir) => otherDirs.includes(dir));
 }
 
 /** Returns the absolute directories in a comma-separated list. */
@@ -26,6 +29,7 @@ export function absoluteDirs(list: string): readonly string[] {
   return dirs.filter((dir) => dir.startsWith('/'));
 }
 
-const ownDirs = remembered(({ values }: EffectiveInstance): readonly string[] =>
+/** Returns the data and deploy directories of an instance that are absolute paths. */
+const absoluteDirsOf = remembered(({ values }: EffectiveInstance): readonly string[] =>
   ['data_dir', 'deploy_dir'].flatMap((field) => absoluteDirs(textOf(values, field))),
 );

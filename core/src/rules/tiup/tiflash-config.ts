@@ -1,8 +1,10 @@
+/** Reports the settings of TiFlash's directories that make TiUP refuse a topology. */
+
 import { tr } from '../../base/messages/message';
 import { stringList } from '../../base/text/json/value';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { entries, find, mapAt } from '../../base/text/tree/walk';
-import { plain } from '../../input/formats/tiup/decode';
+import { decodeUntyped } from '../../input/formats/tiup/decode';
 import type { Rule, Template, Violation } from '../rule';
 import { onTopology } from './instances';
 
@@ -21,8 +23,8 @@ const messages = {
   ),
 } as const;
 
-const main = 'storage.main.dir';
-const latest = 'storage.latest.dir';
+const mainDirKey = 'storage.main.dir';
+const latestDirKey = 'storage.latest.dir';
 
 export const tiflashConfig: Rule = {
   code: 'tiup/tiflash-config',
@@ -30,45 +32,49 @@ export const tiflashConfig: Rule = {
   title: tr('TiFlash directories set in the wrong place'),
   onFragments: true,
   check: onTopology(function* ({ root, instances }) {
-    const tiflash = instances.filter(({ section }) => section.role === 'tiflash');
-    if (tiflash.length === 0) return;
-    const shared = mapAt(root, 'server_configs', 'tiflash');
-    yield* misplaced(shared);
-    for (const key of [main, latest, 'storage.raft.dir']) {
-      const pair = find(shared, key);
-      if (pair !== undefined) yield refuse(pair, messages.shared);
+    const tiflashInstances = instances.filter(({ section }) => section.role === 'tiflash');
+    if (tiflashInstances.length === 0) return;
+    const sharedConfig = mapAt(root, 'server_configs', 'tiflash');
+    yield* reservedKeyViolations(sharedConfig);
+    for (const key of [mainDirKey, latestDirKey, 'storage.raft.dir']) {
+      const pair = find(sharedConfig, key);
+      if (pair !== undefined) yield violationAt(pair, messages.shared);
     }
-    for (const { node } of tiflash) {
+    for (const { node } of tiflashInstances) {
       const config = mapAt(node, 'config');
-      yield* misplaced(config);
-      yield* storage(config);
+      yield* reservedKeyViolations(config);
+      yield* storageViolations(config);
     }
   }),
 };
 
-function* misplaced(config: MapNode | undefined): Iterable<Violation> {
+/** Reports `data_dir` and `path` in a configuration. TiUP sets these keys itself. */
+function* reservedKeyViolations(config: MapNode | undefined): Iterable<Violation> {
   for (const key of ['data_dir', 'path']) {
     const pair = find(config, key);
-    const value = plain(pair?.value);
-    if (pair !== undefined && typeof value === 'string' && value !== '') yield refuse(pair, messages.dataDir);
+    const value = decodeUntyped(pair?.value);
+    if (pair !== undefined && typeof value === 'string' && value !== '')
+      yield violationAt(pair, messages.dataDir);
   }
 }
 
-function* storage(config: MapNode | undefined): Iterable<Violation> {
-  const mainPair = find(config, main);
-  const latestPair = find(config, latest);
+/** Reports a missing `storage.main.dir` that another key needs, and directory lists that are not valid. */
+function* storageViolations(config: MapNode | undefined): Iterable<Violation> {
+  const mainPair = find(config, mainDirKey);
+  const latestPair = find(config, latestDirKey);
   if (mainPair === undefined) {
     if (config === undefined) return;
-    const needing = entries(config).find(({ key }) => /^storage\.(?:latest|raft)/.test(key.text));
-    if (needing !== undefined) yield refuse(needing, messages.needsMain);
+    const pairNeedingMain = entries(config).find(({ key }) => /^storage\.(?:latest|raft)/.test(key.text));
+    if (pairNeedingMain !== undefined) yield violationAt(pairNeedingMain, messages.needsMain);
     return;
   }
-  if ((stringList(plain(mainPair.value)) ?? []).length === 0) yield refuse(mainPair, messages.list);
-  if (latestPair !== undefined && stringList(plain(latestPair.value)) === undefined) {
-    yield refuse(latestPair, messages.list);
+  if ((stringList(decodeUntyped(mainPair.value)) ?? []).length === 0)
+    yield violationAt(mainPair, messages.list);
+  if (latestPair !== undefined && stringList(decodeUntyped(latestPair.value)) === undefined) {
+    yield violationAt(latestPair, messages.list);
   }
 }
 
-function refuse(pair: Pair, template: Template): Violation {
+function violationAt(pair: Pair, template: Template): Violation {
   return { at: pair.key, template, args: { key: pair.key.text } };
 }

@@ -6,7 +6,7 @@ import { findAll } from '../../input/formats/keys';
 import type { Rule, Violation } from '../rule';
 import { instancesOf } from './instances';
 
-const lists = ['storage.main.dir', 'storage.latest.dir'];
+const dirListKeys = ['storage.main.dir', 'storage.latest.dir'];
 
 export const tiflashNestedStorage: Rule = {
   code: 'tiup/tiflash-nested-storage',
@@ -16,21 +16,22 @@ export const tiflashNestedStorage: Rule = {
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context).filter(({ section }) => section.role === 'tiflash');
     if (instances.length === 0) return;
-    yield* nested(sharedConfig(cluster, 'tiflash'));
-    for (const instance of context.ofRole('tiflash')) yield* nested(asMap(instance.config));
+    yield* nestedKeyViolations(sharedConfig(cluster, 'tiflash'));
+    for (const instance of context.ofRole('tiflash')) yield* nestedKeyViolations(asMap(instance.config));
   },
 };
 
-function* nested(config: MapNode | undefined): Iterable<Violation> {
-  for (const list of lists) {
-    for (const { pair } of findAll(config, list)) {
-      if (pair.key.text === list) continue;
+/** Reports directory lists that are written as nested maps. TiUP finds them only under one dotted key. */
+function* nestedKeyViolations(config: MapNode | undefined): Iterable<Violation> {
+  for (const dottedKey of dirListKeys) {
+    for (const { pair } of findAll(config, dottedKey)) {
+      if (pair.key.text === dottedKey) continue;
       yield {
         at: pair.key,
         template: tr(
           'TiUP does not see {list} in this spelling: it uses and checks `data_dir` instead of these directories. Write `{list}` as one key.',
         ),
-        args: { list },
+        args: { list: dottedKey },
       };
     }
   }

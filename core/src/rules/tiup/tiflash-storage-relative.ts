@@ -3,7 +3,7 @@ import { tiflashDataDir } from '../../input/formats/tiup/tiflash-dirs';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
 
-const messages = tr(
+const template = tr(
   '“{dir}” in “{list}” is not an absolute path, so TiUP refuses the file. Begin it with “/”.',
 );
 
@@ -15,9 +15,10 @@ export const tiflashStorageRelative: Rule = {
   check: onTopology(function* ({ instances }) {
     for (const { section, node } of instances) {
       if (section.role !== 'tiflash') continue;
+      // `list` is the configuration key of the list that has the directory.
       for (const { kind, list, dir, at } of tiflashDataDir(node).faults) {
         if (kind === 'relative') {
-          yield { at, template: messages, args: { dir, list } };
+          yield { at, template, args: { dir, list } };
         }
       }
     }

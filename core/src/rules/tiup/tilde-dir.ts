@@ -1,3 +1,5 @@
+/** Reports directories that begin with `~`, which TiUP does not expand to the home directory. */
+
 import { concat } from '../../base/collections/concat';
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
@@ -6,11 +8,12 @@ import type { MapNode } from '../../base/text/tree/node';
 import type { EffectiveInstance } from '../../input/formats/tiup/effective';
 import { choiceFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { instancesOf, mapOf, writtenIn } from './instances';
+import { instancesOf, topologySectionOf, writtenScalarAt } from './instances';
 
-const fields = ['deploy_dir', 'data_dir', 'log_dir'];
+const dirFields = ['deploy_dir', 'data_dir', 'log_dir'];
 
-const eachInstance = rememberedEach<EffectiveInstance, readonly Violation[]>();
+/** Maps a list of instances, with a cache. The second argument must encode all other inputs of the mapping. */
+const mapCached = rememberedEach<EffectiveInstance, readonly Violation[]>();
 
 export const tildeDir: Rule = {
   code: 'tiup/tilde-dir',
@@ -19,8 +22,9 @@ export const tildeDir: Rule = {
   perPlace: ['field', 'dir'],
   check: function* (cluster, context) {
     const user = String(context.topology().global.user);
-    for (const name of ['global', 'monitored']) yield* tildes(mapOf(cluster, context, name), user);
-    yield* concat(eachInstance(instancesOf(cluster, context), user, ({ node }) => tildes(node, user)));
+    for (const sectionName of ['global', 'monitored'])
+      yield* tildeViolations(topologySectionOf(cluster, context, sectionName), user);
+    yield* concat(mapCached(instancesOf(cluster, context), user, ({ node }) => tildeViolations(node, user)));
   },
 };
 
@@ -30,13 +34,13 @@ const messages = {
 };
 
 /** Reports the directories of a map that begin with `~`. TiFlash's `data_dir` may be a comma-separated list. */
-function tildes(map: MapNode | undefined, user: string): readonly Violation[] {
+function tildeViolations(map: MapNode | undefined, user: string): readonly Violation[] {
   const home = user === 'root' ? '/root' : `/home/${user}`;
-  return fields.flatMap((field) => {
-    const at = writtenIn(map, field);
+  return dirFields.flatMap((field) => {
+    const at = writtenScalarAt(map, field);
     if (at === undefined || !/^~(?:\/|$)/.test(at.text)) return [];
-    const whole = at.text.replace(/(?<=^|,\s*)~(?=[/,]|$)/g, () => home);
-    const fixes = choiceFix(messages.home, { home }, replaceScalar(at, whole));
+    const expanded = at.text.replace(/(?<=^|,\s*)~(?=[/,]|$)/g, () => home);
+    const fixes = choiceFix(messages.home, { home }, replaceScalar(at, expanded));
     return { at, template: messages.tilde, args: { field, dir: at.text }, fixes };
   });
 }

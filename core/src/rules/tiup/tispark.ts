@@ -24,20 +24,25 @@ export const tispark: Rule = {
   check: onTopology(function* ({ instances }) {
     const masters = instances.filter(({ section }) => section.name === 'tispark_masters');
     const workers = instances.filter(({ section }) => section.name === 'tispark_workers');
-    const [master, ...more] = masters;
+    const [master, ...extraMasters] = masters;
     const [worker] = workers;
     if (master === undefined) {
       if (worker !== undefined) yield { at: placeOf(worker, 'host'), template: messages.noMaster };
       return;
     }
-    for (const extra of more) {
-      const others = [related(placeOf(master, 'host'), messages.first)];
-      yield { at: placeOf(extra, 'host'), template: messages.masters, related: others };
+    for (const extra of extraMasters) {
+      const relatedPlaces = [related(placeOf(master, 'host'), messages.first)];
+      yield { at: placeOf(extra, 'host'), template: messages.masters, related: relatedPlaces };
     }
     for (const [host, [first, ...extras]] of groupBy(workers, hostOf)) {
-      const others = [related(placeOf(first, 'host'), messages.first)];
+      const relatedPlaces = [related(placeOf(first, 'host'), messages.first)];
       for (const extra of extras)
-        yield { at: placeOf(extra, 'host'), template: messages.workers, args: { host }, related: others };
+        yield {
+          at: placeOf(extra, 'host'),
+          template: messages.workers,
+          args: { host },
+          related: relatedPlaces,
+        };
     }
   }),
 };

@@ -22,14 +22,15 @@ export const tlsUnsupported: Rule = {
   onFragments: true,
   check: onTopology(function* ({ global, root, instances }, version) {
     if (global.enable_tls !== true) return;
-    const at = find(mapAt(root, 'global'), 'enable_tls')?.value;
-    const unencrypted = instances.filter(({ section }) => !section.tls);
-    for (const [section, [first]] of groupBy(unencrypted, ({ section }) => section.name)) {
-      yield { at: at ?? placeOf(first, 'host'), template: messages.tispark, args: { section } };
+    const tlsSettingAt = find(mapAt(root, 'global'), 'enable_tls')?.value;
+    // Only the sections of TiSpark do not support TLS.
+    const instancesWithoutTls = instances.filter(({ section }) => !section.tls);
+    for (const [section, [first]] of groupBy(instancesWithoutTls, ({ section }) => section.name)) {
+      yield { at: tlsSettingAt ?? placeOf(first, 'host'), template: messages.tispark, args: { section } };
     }
     const tiflash = instances.find(({ section }) => section.role === 'tiflash');
     // TiUP checks the version of the cluster here, not TiFlash's own version.
     if (tiflash === undefined || tiflashSupportsTls(version)) return;
-    yield { at: at ?? placeOf(tiflash, 'host'), template: messages.tiflash, args: { version } };
+    yield { at: tlsSettingAt ?? placeOf(tiflash, 'host'), template: messages.tiflash, args: { version } };
   }),
 };

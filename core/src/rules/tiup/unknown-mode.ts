@@ -2,7 +2,7 @@ import { nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { mapOf, writtenIn } from './instances';
+import { topologySectionOf, writtenScalarAt } from './instances';
 
 const modes = {
   ssh_type: ['builtin', 'system', 'none'],
@@ -14,18 +14,21 @@ export const unknownMode: Rule = {
   severity: 'error',
   title: tr('A way of working that TiUP does not know'),
   check: function* (cluster, context) {
-    const global = mapOf(cluster, context, 'global');
+    const global = topologySectionOf(cluster, context, 'global');
     for (const field of ['ssh_type', 'systemd_mode'] as const) {
-      const at = writtenIn(global, field);
-      const known: readonly string[] = modes[field];
-      if (at === undefined || known.includes(at.text)) continue;
-      const meant = nearest(at.text, known);
+      const at = writtenScalarAt(global, field);
+      const validValues: readonly string[] = modes[field];
+      if (at === undefined || validValues.includes(at.text)) continue;
+      const intendedValue = nearest(at.text, validValues);
       yield {
         at,
         severity: field === 'systemd_mode' ? 'warning' : 'error',
         template: tr('{field} is none of {known}: TiUP does not know {value}.'),
-        args: { field, value: at.text, known: known.join(', ') },
-        fixes: meant === undefined ? [] : safeFix(tr('Write {meant}'), { meant }, [{ at, newText: meant }]),
+        args: { field, value: at.text, known: validValues.join(', ') },
+        fixes:
+          intendedValue === undefined
+            ? []
+            : safeFix(tr('Write {meant}'), { meant: intendedValue }, [{ at, newText: intendedValue }]),
       };
     }
   },

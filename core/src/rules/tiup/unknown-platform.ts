@@ -1,9 +1,11 @@
+/** Reports an `os` or `arch` for which TiUP has no packages. */
+
 import { nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
 import { choiceFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
+import { cachedInstanceCheck, instancesOf, topologySectionOf, writtenScalarAt } from './instances';
 
 /** The platforms that TiUP has packages for. `x86_64` and `aarch64` are other names of `amd64` and `arm64`. */
 const platforms = {
@@ -17,36 +19,43 @@ export const unknownPlatform: Rule = {
   title: tr('An operating system or architecture without packages'),
   onFragments: true,
   check: function* (cluster, context) {
-    yield* unknown(mapOf(cluster, context, 'global'));
-    yield* ofInstances(instancesOf(cluster, context));
+    yield* checkPlatform(topologySectionOf(cluster, context, 'global'));
+    yield* checkInstances(instancesOf(cluster, context));
   },
 };
 
-const ofInstances = eachInstance(({ node }) => unknown(node));
+const checkInstances = cachedInstanceCheck(({ node }) => checkPlatform(node));
 
-function* unknown(map: MapNode | undefined): Iterable<Violation> {
+function* checkPlatform(map: MapNode | undefined): Iterable<Violation> {
   for (const field of ['os', 'arch'] as const) {
-    const at = writtenIn(map, field);
-    const known: readonly string[] = platforms[field];
-    if (at === undefined || known.includes(at.text.toLowerCase())) continue;
+    const at = writtenScalarAt(map, field);
+    const validValues: readonly string[] = platforms[field];
+    if (at === undefined || validValues.includes(at.text.toLowerCase())) continue;
     yield {
       at,
       template: tr('There are no packages for {field} {value}. Write {known}.'),
-      args: { field, value: at.text, known: known.slice(0, 2).join(', ') },
-      fixes: meant(at, field, known),
+      // The first two values are the canonical names.
+      args: { field, value: at.text, known: validValues.slice(0, 2).join(', ') },
+      fixes: intendedValueFix(at, field, validValues),
     };
   }
 }
 
-function meant(at: ScalarNode, field: 'os' | 'arch', known: readonly string[]): readonly Fix[] {
+/** Returns a fix that writes the valid value that was probably intended. */
+function intendedValueFix(
+  at: ScalarNode,
+  field: 'os' | 'arch',
+  validValues: readonly string[],
+): readonly Fix[] {
   const aliases: Readonly<Record<string, string>> = {
     x86: 'amd64',
     x64: 'amd64',
     arm: 'arm64',
     armv8: 'arm64',
   };
-  const lower = at.text.toLowerCase();
-  const found = (field === 'arch' ? aliases[lower] : undefined) ?? nearest(lower, known);
-  if (found === undefined) return [];
-  return choiceFix(tr('Write {found}'), { found }, [{ at, newText: found }]);
+  const lowerCaseText = at.text.toLowerCase();
+  const intendedValue =
+    (field === 'arch' ? aliases[lowerCaseText] : undefined) ?? nearest(lowerCaseText, validValues);
+  if (intendedValue === undefined) return [];
+  return choiceFix(tr('Write {found}'), { found: intendedValue }, [{ at, newText: intendedValue }]);
 }

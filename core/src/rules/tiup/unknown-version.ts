@@ -2,10 +2,10 @@ import { parseVersion } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import { entries } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
-import { mapOf, writtenIn } from './instances';
+import { topologySectionOf, writtenScalarAt } from './instances';
 
 /** The version names that TiUP accepts besides version numbers. */
-const names = new Set(['latest', 'nightly']);
+const versionAliases = new Set(['latest', 'nightly']);
 
 export const unknownVersion: Rule = {
   code: 'tiup/unknown-version',
@@ -13,10 +13,10 @@ export const unknownVersion: Rule = {
   title: tr('A version that no component has'),
   onFragments: true,
   check: function* (cluster, context) {
-    const map = mapOf(cluster, context, 'component_versions');
-    for (const { key } of map === undefined ? [] : entries(map)) {
-      const at = writtenIn(map, key.text);
-      if (at === undefined || names.has(at.text) || parseVersion(at.text) !== undefined) continue;
+    const componentVersions = topologySectionOf(cluster, context, 'component_versions');
+    for (const { key } of componentVersions === undefined ? [] : entries(componentVersions)) {
+      const at = writtenScalarAt(componentVersions, key.text);
+      if (at === undefined || versionAliases.has(at.text) || parseVersion(at.text) !== undefined) continue;
       yield {
         at,
         template: tr(

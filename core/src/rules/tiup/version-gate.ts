@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { find, mapAt } from '../../base/text/tree/walk';
-import { plainMap } from '../../input/formats/tiup/decode';
+import { decodeUntypedMap } from '../../input/formats/tiup/decode';
 import { placeOf } from '../../input/formats/tiup/effective';
 import {
   supportsCdcClusterId,
@@ -29,21 +29,23 @@ export const versionGate: Rule = {
   title: tr('Not there yet in this version'),
   check: onTopology(function* (topology, version) {
     const args = { version };
-    const shared = mapAt(topology.root, 'server_configs', 'cdc');
+    const sharedCdcConfig = mapAt(topology.root, 'server_configs', 'cdc');
     for (const instance of topology.instances) {
       const { section, node, values } = instance;
-      const gate = (field: string, template: Template): Violation => {
+      const violationAt = (field: string, template: Template): Violation => {
         return { at: placeOf(instance, field), template, args };
       };
-      if (section.component === 'tikv-cdc' && !supportsTiKVCdc(version)) yield gate('host', messages.kvcdc);
+      if (section.component === 'tikv-cdc' && !supportsTiKVCdc(version))
+        yield violationAt('host', messages.kvcdc);
       if (section.component !== 'cdc') continue;
       const config = find(node, 'config');
-      const configured = Object.keys({ ...plainMap(shared), ...plainMap(config?.value) }).length > 0;
-      if (configured && !supportsCdcConfig(version)) {
-        yield { ...gate('host', messages.cdcConfig), at: config?.key ?? placeOf(instance, 'host') };
+      const hasConfig =
+        Object.keys({ ...decodeUntypedMap(sharedCdcConfig), ...decodeUntypedMap(config?.value) }).length > 0;
+      if (hasConfig && !supportsCdcConfig(version)) {
+        yield { ...violationAt('host', messages.cdcConfig), at: config?.key ?? placeOf(instance, 'host') };
       }
       if (Object.hasOwn(values, 'ticdc_cluster_id') && !supportsCdcClusterId(version)) {
-        yield gate('ticdc_cluster_id', messages.clusterId);
+        yield violationAt('ticdc_cluster_id', messages.clusterId);
       }
     }
   }),

@@ -8,8 +8,8 @@ export const notKnown: Rule = {
   title: tr('A version that Regionwise does not know'),
   onFragments: true,
   check: ({ version, instances, place }) =>
-    versionRangeMessages(version.value).map((said) => ({
-      ...said,
+    versionRangeMessages(version.value).map((message) => ({
+      ...message,
       at: version.at ?? instances[0]?.head ?? place,
     })),
 };

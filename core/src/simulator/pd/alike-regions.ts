@@ -2,30 +2,36 @@
 
 import type { Region } from '../../engines/placement/model/region';
 
-/** The comparison ignores sizes, because they matter only to merges. */
+/**
+ * A set of Regions that compares their key ranges, leaders and peers. It ignores sizes, because they matter only to
+ * merges.
+ */
 export class AlikeRegions {
   /** One Region for each hash. A later Region with the same hash replaces it. */
-  private readonly known = new Map<number, Region>();
+  private readonly regionByHash = new Map<number, Region>();
 
   add(region: Region): void {
-    if (isPlain(region)) this.known.set(hashOf(region), region);
+    if (isComparable(region)) this.regionByHash.set(hashOf(region), region);
   }
 
   has(region: Region): boolean {
-    const other = this.known.size === 0 ? undefined : this.known.get(hashOf(region));
-    return other !== undefined && isPlain(region) && areAlike(region, other);
+    const other = this.regionByHash.size === 0 ? undefined : this.regionByHash.get(hashOf(region));
+    return other !== undefined && isComparable(region) && areAlike(region, other);
   }
 
   clear(): void {
-    if (this.known.size > 0) this.known.clear();
+    if (this.regionByHash.size > 0) this.regionByHash.clear();
   }
 }
 
-/** Returns true if a Region is healthy and its peer ids ascend. The checkers break ties by peer id, so order matters. */
-function isPlain({ peers, downPeers, pendingPeers }: Region): boolean {
+/**
+ * Returns true if a Region is healthy and its peer ids ascend. The checkers break ties by peer id, so two Regions are
+ * only comparable if the order of their peers is also the order of the ids.
+ */
+function isComparable({ peers, downPeers, pendingPeers }: Region): boolean {
   return (
     downPeers.length + pendingPeers.length === 0 &&
-    peers.every(({ id }, at) => id > (peers[at - 1]?.id ?? -1))
+    peers.every(({ id }, index) => id > (peers[index - 1]?.id ?? -1))
   );
 }
 
@@ -41,8 +47,8 @@ function areAlike(one: Region, other: Region): boolean {
     one.endKey === other.endKey &&
     one.leader?.storeId === other.leader?.storeId &&
     one.peers.length === other.peers.length &&
-    one.peers.every(({ storeId, role, isWitness }, at) => {
-      const peer = other.peers[at];
+    one.peers.every(({ storeId, role, isWitness }, index) => {
+      const peer = other.peers[index];
       return peer?.storeId === storeId && peer.role === role && peer.isWitness === isWitness;
     })
   );

@@ -1,10 +1,10 @@
 /**
- * Handles clusters whose amount of data is unknown. Instead of claiming that data does not fit, answers give a fill
- * limit.
+ * Handles clusters whose amount of data is unknown. An answer cannot claim that such data does not fit. It says
+ * instead how full the disks may be at the start. A disk's fill is the fraction of it that is used.
  */
 
 import type { Description } from '../../model/description/describe';
-import type { Moment } from './moment';
+import type { StoreFigures } from './store-figures';
 
 /** Returns the cluster with PD's low-space limit lifted if the amount of data is only assumed. */
 export function withoutLowSpaceLimit(cluster: Description): Description {
@@ -21,13 +21,13 @@ export function withoutLowSpaceLimit(cluster: Description): Description {
  */
 export function highestSafeFill(
   { data, view }: Description,
-  before: readonly Moment[],
-  after: readonly Moment[],
+  before: readonly StoreFigures[],
+  after: readonly StoreFigures[],
 ): number | undefined {
   if (!data.isAssumed) return undefined;
-  const growth = before.map(({ usedBytes }, storeIndex) =>
+  const growthFactors = before.map(({ usedBytes }, storeIndex) =>
     usedBytes === 0 ? 1 : (after[storeIndex]?.usedBytes ?? 0) / usedBytes,
   );
-  const most = Math.max(1, ...growth);
-  return most > 1.001 ? view.config.schedule.lowSpaceRatio / most : undefined;
+  const maxGrowth = Math.max(1, ...growthFactors);
+  return maxGrowth > 1.001 ? view.config.schedule.lowSpaceRatio / maxGrowth : undefined;
 }

@@ -1,4 +1,8 @@
-/** Runs PD's balance-region, balance-leader and evict-leader schedulers on the simulated Regions. */
+/**
+ * Runs PD's balance-region, balance-leader and evict-leader schedulers on the sampled Regions. Each round of a
+ * scheduler may return operators: PD's lists of steps that move a copy or a leader. `choose` makes the schedulers'
+ * random choices.
+ */
 
 import { mapped } from '../../base/collections/mapped';
 import { remembered } from '../../base/collections/remembered';
@@ -14,109 +18,126 @@ import { evictLeader } from '../../engines/placement/schedulers/evict-leader';
 import { allKeys, type Scheduling, searchSome } from '../../engines/placement/schedulers/scheduling';
 import { tolerantRatio } from '../../engines/placement/score/tolerance';
 import type { Timing } from './pace';
-import { type Done, run } from './patrol';
+import { type AppliedOperator, runOperator } from './patrol';
 import type { World } from './world';
 
 /** The number of rounds without an operator after which a scheduler is done. A single round may miss a suitable Region. */
-const quietRounds = 3;
+const maxQuietRounds = 3;
 
 /**
- * Moves copies until the time slice is used up, and calls `note` for each move. Returns true if a copy moved.
- * `settled` has the ids of stores to skip as sources; if it is given, every other store gets only one try.
+ * Moves copies while `pace` allows more operators, and calls `onMove` for each move. Returns true if a copy moved. If
+ * `settledStoreIds` is given, no copy is moved off these stores, and every other store gets only one try.
  */
 export function balanceRegions(
   world: World,
   pace: Timing,
   choose: Choose,
-  note: (before: Region, done: Done) => void = () => {},
-  settled?: Iterable<number>,
+  onMove: (before: Region, finishedMove: AppliedOperator) => void = () => {},
+  settledStoreIds?: Iterable<number>,
 ): boolean {
-  let moved = false;
-  const fruitless = new Set<number>(settled);
-  const balancer = new RegionBalancer({ ...roundOf(world, withSampleTolerance(world), choose), fruitless });
-  for (let quiet = 0; quiet < quietRounds && pace.canRun('region'); ) {
+  let hasMoved = false;
+  // The balancer skips the stores in this set, and adds each store from which it finds nothing to move.
+  const exhaustedSourceIds = new Set<number>(settledStoreIds);
+  const balancer = new RegionBalancer({
+    ...roundOf(world, withSampleTolerance(world), choose),
+    exhaustedSourceIds,
+  });
+  for (let quietRounds = 0; quietRounds < maxQuietRounds && pace.canRun('region'); ) {
     const operator = balancer.next();
     const region = world.regions[(operator?.regionId ?? 0) - 1];
-    const done = operator && region && run(world, pace, region, operator, 'region');
-    if (operator === undefined || region === undefined || done === undefined) {
-      if (settled !== undefined && operator === undefined) break;
-      quiet++;
-      // Retry all stores in every quiet round, so that balancing does not end too early.
-      if (!moved && settled === undefined) fruitless.clear();
+    const finishedMove = operator && region && runOperator(world, pace, region, operator, 'region');
+    if (operator === undefined || region === undefined || finishedMove === undefined) {
+      if (settledStoreIds !== undefined && operator === undefined) break;
+      quietRounds++;
+      // Until a copy has moved, retry all stores in every quiet round, so that balancing does not end too early.
+      if (!hasMoved && settledStoreIds === undefined) exhaustedSourceIds.clear();
       continue;
     }
-    balancer.note(operator, region);
-    note(region, done);
-    moved = true;
-    quiet = 0;
+    balancer.recordOperator(operator, region);
+    onMove(region, finishedMove);
+    hasMoved = true;
+    quietRounds = 0;
   }
-  return moved;
+  return hasMoved;
 }
 
-/** Returns the view with PD's tolerance scaled to the sample, in which one simulated Region represents several. */
-function withSampleTolerance({ now, weight, grain }: World): ClusterView {
-  const most = now.stores.reduce((count, { regionCount }) => Math.max(count, regionCount), 0);
+/**
+ * Returns PD's view of the cluster with its tolerance scaled to the sample. The tolerance is the imbalance that PD
+ * accepts, in Regions. It is divided by the size of the largest simulated Region, measured in real Regions: a
+ * simulated Region starts as `weight` real ones, and the largest is now `balancingUnit` times that size.
+ */
+function withSampleTolerance({ now, weight, balancingUnit }: World): ClusterView {
+  const maxRegionCount = now.stores.reduce((count, { regionCount }) => Math.max(count, regionCount), 0);
   const tolerantSizeRatio = Math.max(
     1,
-    tolerantRatio(now.config, { resource: 'region', policy: 'size' }, most) / (weight * grain),
+    tolerantRatio(now.config, { resource: 'region', policy: 'size' }, maxRegionCount) /
+      (weight * balancingUnit),
   );
   return withTolerance(now, tolerantSizeRatio);
 }
 
 function withTolerance(view: ClusterView, tolerantSizeRatio: number): ClusterView {
-  const known = lastTolerance(view.config);
-  if (known.config.schedule.tolerantSizeRatio !== tolerantSizeRatio)
-    known.config = { ...view.config, schedule: { ...view.config.schedule, tolerantSizeRatio } };
-  return revisedView(view, known);
+  const cache = configCache(view.config);
+  if (cache.config.schedule.tolerantSizeRatio !== tolerantSizeRatio)
+    cache.config = { ...view.config, schedule: { ...view.config.schedule, tolerantSizeRatio } };
+  return revisedView(view, cache);
 }
 
 /** Caches the last configuration, because thousands of consecutive rounds have the same tolerance. */
-const lastTolerance = remembered((config: Config) => ({ config }));
+const configCache = remembered((config: Config) => ({ config }));
 
 /**
- * Transfers simulated leaders until they are balanced or `most` have moved, and returns the number moved. Yields the
+ * Transfers simulated leaders until they are balanced or `maxMoves` have moved, and returns the number moved. Yields the
  * completed fraction every few milliseconds.
  */
-export function* balancingLeaders(world: World, choose: Choose, most: number): Generator<number, number> {
+export function* balancingLeaders(world: World, choose: Choose, maxMoves: number): Generator<number, number> {
   const { regions } = world;
   const { schedule } = world.now.config;
-  // If a simulated leader represents several, PD's default tolerance of five leaders is too wide.
+  // Use a tolerance of one leader if each simulated leader represents several real ones. PD's default of five
+  // leaders, which applies if the setting is 0, would then be too wide.
   const tolerantSizeRatio =
     schedule.tolerantSizeRatio === 0 && world.meanWeight > 1 ? 1 : schedule.tolerantSizeRatio;
-  const tooMany = leadersTooMany(world);
+  const excessLeaders = excessLeaderCount(world);
   let moved = 0;
   let view = world.now;
-  for (let rounds = regions.length, quiet = 0; rounds > 0 && moved < most && quiet < quietRounds; rounds--) {
-    yield Math.min(1, moved / Math.max(1, tooMany));
-    if (quiet === 0) {
+  for (
+    let rounds = regions.length, quietRounds = 0;
+    rounds > 0 && moved < maxMoves && quietRounds < maxQuietRounds;
+    rounds--
+  ) {
+    yield Math.min(1, moved / Math.max(1, excessLeaders));
+    if (quietRounds === 0) {
       world.receiveHeartbeats();
       view = withTolerance(world.now, tolerantSizeRatio);
     }
-    const made: readonly Operator[] = balanceLeader(
+    const operators: readonly Operator[] = balanceLeader(
       roundOf(world, view, choose),
-      // Large batches are faster to simulate, and do not change the time, which is counted per leader.
-      Math.min(world.now.profile.balanceLeaderBatchMax, most - moved),
+      // Use the largest batch, which is faster to simulate. It does not change the virtual time, which is counted per
+      // leader.
+      Math.min(world.now.profile.balanceLeaderBatchMax, maxMoves - moved),
     );
-    quiet = made.length === 0 ? quiet + 1 : 0;
-    moved += transfer(world, made);
+    quietRounds = operators.length === 0 ? quietRounds + 1 : 0;
+    moved += transfer(world, operators);
   }
   return moved;
 }
 
-/** Moves up to `most` simulated leaders off a store with PD's evict-leader, and returns the number moved. */
-export function evictLeaders(world: World, choose: Choose, storeIndex: number, most: number): number {
-  const stores = new Map([[world.now.stores[storeIndex]?.id ?? 0, allKeys]]);
+/** Moves up to `maxMoves` simulated leaders off a store with PD's evict-leader, and returns the number moved. */
+export function evictLeaders(world: World, choose: Choose, storeIndex: number, maxMoves: number): number {
+  const rangesByStoreId = new Map([[world.now.stores[storeIndex]?.id ?? 0, allKeys]]);
   const round = roundOf(world, world.now, choose);
   let moved = 0;
-  // The scheduler draws one Region at a time, and many may have no follower that can lead.
-  for (let misses = 0; moved < most && misses < 3 * world.leadersOn(storeIndex); ) {
-    const more = transfer(world, evictLeader(round, stores, 1));
-    moved += more;
-    misses = more === 0 ? misses + 1 : 0;
+  // The scheduler draws one Region at a time, and many may have no follower that can lead. So give up only after many
+  // misses in a row.
+  for (let misses = 0; moved < maxMoves && misses < 3 * world.leadersOn(storeIndex); ) {
+    const transferred = transfer(world, evictLeader(round, rangesByStoreId, 1));
+    moved += transferred;
+    misses = transferred === 0 ? misses + 1 : 0;
   }
   return moved;
 }
 
+/** Applies the leader transfers whose target is up, and returns their number. */
 function transfer(world: World, operators: readonly Operator[]): number {
   let moved = 0;
   for (const { regionId, steps } of operators) {
@@ -136,7 +157,7 @@ export function areLeadersUneven(world: World): boolean {
 }
 
 /** Returns the total number of simulated leaders that stores have above the mean. */
-function leadersTooMany(world: World): number {
+function excessLeaderCount(world: World): number {
   const { leaders, mean } = leadersOf(world);
   return leaders.reduce((sum, count) => sum + Math.max(0, count - mean), 0);
 }
@@ -144,13 +165,14 @@ function leadersTooMany(world: World): number {
 /** Returns the simulated leaders by store index, and their mean over the stores that are up. */
 function leadersOf(world: World): { readonly leaders: readonly number[]; readonly mean: number } {
   const leaders = mapped(world.now.stores, (_, storeIndex) => world.leadersOn(storeIndex));
-  const all = leaders.reduce((sum, count) => sum + count, 0);
+  const totalLeaders = leaders.reduce((sum, count) => sum + count, 0);
   return {
     leaders,
-    mean: all / Math.max(1, leaders.filter((_, storeIndex) => world.alive[storeIndex] === 1).length),
+    mean: totalLeaders / Math.max(1, leaders.filter((_, storeIndex) => world.alive[storeIndex] === 1).length),
   };
 }
 
+/** Returns the inputs of one round of a scheduler. */
 function roundOf(world: World, view: ClusterView, choose: Choose): Scheduling {
   return {
     view,
@@ -158,7 +180,7 @@ function roundOf(world: World, view: ClusterView, choose: Choose): Scheduling {
     choose,
     search: searchSome,
     influence: new Influence(),
-    averageRegionSizeMib: world.sizeMib * world.grain,
+    averageRegionSizeMib: world.sizeMib * world.balancingUnit,
     ranges: allKeys,
   };
 }

@@ -1,7 +1,10 @@
 import { isLowSpace, isUp } from '../../engines/placement/store/state';
 import type { World } from './world';
 
-/** Returns true if some store is up and has both the space and the store limit for another copy. */
+/**
+ * Returns true if some store can receive another copy: it runs, PD lists it as up, and both its free space and its
+ * store limit allow it.
+ */
 export function hasTarget({ now, alive }: World): boolean {
   const { lowSpaceRatio } = now.config.schedule;
   return now.stores.some(

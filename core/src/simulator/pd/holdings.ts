@@ -1,35 +1,42 @@
-/** Sums up the simulated Regions on each store. */
+/** Counts the copies of simulated Regions on each store, and sums their sizes. */
 
 import { isLearner, type Region } from '../../engines/placement/model/region';
 
-/** The size of a simulated Region relative to its initial size: in represented Regions, and in disk space. */
-export interface Size {
+/**
+ * The size of a simulated Region as a multiple of its initial size. `regions` scales the number of real Regions that
+ * it represents, and `bytes` scales its disk space.
+ */
+export interface RegionScale {
   readonly regions: number;
   readonly bytes: number;
 }
 
 /** The initial size of every simulated Region. Only writes change it. */
-export const usualSize: Size = { regions: 1, bytes: 1 };
+export const initialSize: RegionScale = { regions: 1, bytes: 1 };
 
-export interface Held {
+/** The totals of one store. */
+export interface StoreHoldings {
   /** The numbers of simulated copies, in the categories that PD counts. */
   peers: number;
   leaders: number;
   learners: number;
   witnesses: number;
-  /** The sums of the copies' sizes, in the units of `Size`. A witness holds no bytes. */
+  /** The sums of the copies' sizes, in the units of `RegionScale`. A witness holds no bytes. */
   peerRegions: number;
   leaderRegions: number;
   bytes: number;
 }
 
-export function nothingHeld(): Held {
+export function emptyHoldings(): StoreHoldings {
   return { peers: 0, leaders: 0, learners: 0, witnesses: 0, peerRegions: 0, leaderRegions: 0, bytes: 0 };
 }
 
-/** Adds `copies` (1, -1, or 0 if only the size changes) and a size to the totals of each store of a Region. */
-export function hold(
-  heldBy: (storeId: number) => Held | undefined,
+/**
+ * Adds `copies`, `regions` and `bytes` to the totals of each store that has a peer of the Region. `copies` is 1 to
+ * add the Region, -1 to remove it, and 0 if only its size changes.
+ */
+export function addToHoldings(
+  heldBy: (storeId: number) => StoreHoldings | undefined,
   { peers, leader }: Region,
   copies: number,
   regions: number,

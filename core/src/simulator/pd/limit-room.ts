@@ -1,21 +1,24 @@
 import type { StoreLimitRoom } from '../../engines/placement/model/store';
 import type { Timing } from './pace';
 
-/** Reports whether a store's limits allow a move at this moment. It is a class because per-object getters are slow in V8. */
+/**
+ * Reports whether PD's store limits let a store receive or give up a peer at this moment. It is a class because
+ * getters on object literals are slow in V8.
+ */
 export class LimitRoom implements StoreLimitRoom {
   readonly sendSnapshot = true;
 
-  /** `place` is the store's index. Without `limits`, every move is allowed. */
+  /** Creates the view of one store's limits. Without `limits`, every move is allowed. */
   constructor(
-    private readonly place: number,
+    private readonly storeIndex: number,
     private readonly limits?: Pick<Timing, 'hasRoom' | 'canGive'>,
   ) {}
 
   get addPeer(): boolean {
-    return this.limits?.hasRoom(this.place) ?? true;
+    return this.limits?.hasRoom(this.storeIndex) ?? true;
   }
 
   get removePeer(): boolean {
-    return this.limits?.canGive(this.place) ?? true;
+    return this.limits?.canGive(this.storeIndex) ?? true;
   }
 }

@@ -1,10 +1,10 @@
 /** Computes the immediate effect of failures on Regions: which elect another leader, and which cannot. */
 
 import type { RandomStream } from '../../base/random';
-import { isLearner, type Region, revised, withLeader } from '../../engines/placement/model/region';
+import { isLearner, type Region, revisedRegion, withLeader } from '../../engines/placement/model/region';
 import type { World } from './world';
 
-/** A Region whose leader has changed, or is missing. */
+/** The outcome for a Region that has changed its leader or has none. `before` is the Region before the election. */
 export interface Election {
   readonly before: Region;
   /** The Region's share of all Regions, 0..1. */
@@ -12,7 +12,7 @@ export interface Election {
   readonly hasQuorum: boolean;
   readonly voters: number;
   /** The number of voters that are up. */
-  readonly up: number;
+  readonly liveVoters: number;
 }
 
 /** Returns true if two stores, given by id, can reach each other. */
@@ -26,19 +26,26 @@ export function elect(world: World, random: RandomStream, reaches?: Reaches): El
   const elections: Election[] = [];
   for (const before of world.regions) {
     const { leader, peers } = before;
-    if (reaches === undefined && leader !== null && world.copiesOf(before) === peers.length) continue;
+    // Without a partition, a Region whose copies are all up keeps its leader.
+    if (reaches === undefined && leader !== null && world.liveCopiesOf(before) === peers.length) continue;
     const voters = peers.filter((peer) => !isLearner(peer));
-    const up = voters.filter(({ storeId }) => world.isUp(storeId));
-    const candidates = up.filter(
+    const liveVoters = voters.filter(({ storeId }) => world.isUp(storeId));
+    const candidates = liveVoters.filter(
       ({ isWitness, storeId }) =>
         !isWitness &&
         hasMajority(before, (other) => world.isUp(other) && (reaches?.(storeId, other) ?? true)),
     );
     if (candidates.some(({ storeId }) => storeId === leader?.storeId)) continue;
-    const next = candidates[random.below(Math.max(1, candidates.length))] ?? null;
-    if (next !== leader) world.put(withLeader(before, next));
+    const newLeader = candidates[random.below(Math.max(1, candidates.length))] ?? null;
+    if (newLeader !== leader) world.put(withLeader(before, newLeader));
     const share = world.weightOf(before.id) / world.totalWeight;
-    elections.push({ before, share, hasQuorum: next !== null, voters: voters.length, up: up.length });
+    elections.push({
+      before,
+      share,
+      hasQuorum: newLeader !== null,
+      voters: voters.length,
+      liveVoters: liveVoters.length,
+    });
   }
   return elections;
 }
@@ -57,15 +64,16 @@ export interface Outage {
  * voters.
  */
 export function hasMajority({ peers }: Region, isUp: (storeId: number) => boolean): boolean {
-  let oldLead = 0;
-  let newLead = 0;
+  // A margin is the number of voters that are up minus the number that are down.
+  let oldMargin = 0;
+  let newMargin = 0;
   for (const { role, storeId } of peers) {
     if (role === 'learner') continue;
     const vote = isUp(storeId) ? 1 : -1;
-    if (role !== 'incomingVoter') oldLead += vote;
-    if (role !== 'demotingVoter') newLead += vote;
+    if (role !== 'incomingVoter') oldMargin += vote;
+    if (role !== 'demotingVoter') newMargin += vote;
   }
-  return oldLead > 0 && newLead > 0;
+  return oldMargin > 0 && newMargin > 0;
 }
 
 /** Returns true if the disks of all voters that hold data are gone. */
@@ -81,24 +89,27 @@ export function outageOf(world: World, isGone: (storeId: number) => boolean): Ou
     if (region.leader === null) {
       noQuorum += weight;
       if (isLost(region, isGone)) lost += weight;
-    } else if (world.copiesOf(region) < region.peers.length) degraded += weight;
+    } else if (world.liveCopiesOf(region) < region.peers.length) degraded += weight;
   }
-  const all = world.totalWeight || 1;
-  // Round up to 1, because sums of fractions are not exact.
-  const share = (part: number) => (part > all * (1 - 1e-9) ? 1 : part / all);
+  const totalWeight = world.totalWeight || 1;
+  // Treat a share just below 1 as 1, because sums of fractions are not exact.
+  const share = (part: number) => (part > totalWeight * (1 - 1e-9) ? 1 : part / totalWeight);
   return { noQuorum: share(noQuorum), lost: share(lost), degraded: share(degraded) };
 }
 
-/** Reports to PD exactly the peers that have been silent for `afterMs`, as leaders do. Returns the affected Regions' ids. */
+/**
+ * Sets each Region's `downPeers` to the peers that have been silent for `afterMs`, as its leader would report them to
+ * PD. Returns the ids of the updated Regions.
+ */
 export function reportDown(world: World, afterMs: number): readonly number[] {
   const ids: number[] = [];
   for (const region of world.regions) {
-    if (region.downPeers.length === 0 && world.copiesOf(region) === region.peers.length) continue;
+    if (region.downPeers.length === 0 && world.liveCopiesOf(region) === region.peers.length) continue;
     const downPeers = region.peers
       .filter(({ storeId }) => !world.isUp(storeId) && world.silentMs(storeId) >= afterMs)
       .map(({ id, storeId }) => ({ peerId: id, downSeconds: Math.round(world.silentMs(storeId) / 1000) }));
     ids.push(region.id);
-    world.put(revised(region, { downPeers }));
+    world.put(revisedRegion(region, { downPeers }));
   }
   return ids;
 }

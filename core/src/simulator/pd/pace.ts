@@ -1,48 +1,56 @@
 /**
- * Models how fast PD and TiKV move copies: store limits, concurrent operators, and the bandwidth of snapshots. A
- * simulated copy represents several real copies, and takes as long as all of them.
+ * Models how fast PD and TiKV move copies: store limits, concurrent operators, and the bandwidth of snapshots. An
+ * operator is PD's list of steps for one move. Time passes in slices, and a move may start if each of its limits has
+ * room before the slice ends. A simulated copy represents `weight` real copies, and takes as long as all of them.
  */
 
 import {
   defaultPeersPerMinute,
-  limitCost,
   removalCost,
+  storeLimitCost,
   unlimitedPeersPerMinute,
 } from '../../engines/placement/controller/store-limit';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { LimitKind } from '../../model/description/settings/store-limits';
 import type { DescribedStore } from '../../model/description/stores';
-import { type Size, usualSize } from './holdings';
+import { initialSize, type RegionScale } from './holdings';
 
-/** The time of the heartbeats between an operator's steps. It is our estimate from PD's push intervals. */
+/**
+ * The time that an operator spends waiting for heartbeats between its steps. It is our estimate from PD's push
+ * intervals.
+ */
 const operatorMs = 1000;
 
-/** The most time slices in which a store receives as many copies as it holds. More slices add little accuracy. */
-const slicesMost = 100;
+/**
+ * The most slices that refilling a whole store should take. Slices are lengthened to stay near this number, because
+ * more slices add little accuracy.
+ */
+const maxSlices = 100;
 
 /** The interval in which a copy is transferred, in ms from the failure. */
-export interface Trip {
+export interface TransferTime {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-export type Kind = 'replica' | 'region';
+/** The kind of an operator, which decides its limit: a checker's repair (`replica`) or a scheduler's move (`region`). */
+export type MoveKind = 'replica' | 'region';
 
 /** The stores of one operator, as store indexes. -1 means that the operator has no such store. */
 export interface Move {
-  readonly kind: Kind;
-  /** The leader, which sends the snapshot. */
+  readonly kind: MoveKind;
+  /** The store of the Region's leader, which sends the snapshot. */
   readonly sender: number;
   /** The store that receives a copy (`target`), and the store that gives one up (`source`). */
   readonly target: number;
   readonly source: number;
-  readonly size: Size;
+  readonly size: RegionScale;
 }
 
 /** A bottleneck of moves: a setting, its value, and the number of stores on which it applies. */
 export interface Limit {
-  readonly name: 'add-peer' | 'remove-peer' | 'snapshots' | `${Kind}-schedule-limit`;
+  readonly name: 'add-peer' | 'remove-peer' | 'snapshots' | `${MoveKind}-schedule-limit`;
   /** The value in peers per minute, bytes per second, or concurrent operators. */
   readonly value: number;
   readonly stores: number;
@@ -56,32 +64,39 @@ export interface Timing {
   hasRoom(storeIndex: number): boolean;
   /** Returns true if one more copy may leave a store now. */
   canGive(storeIndex: number): boolean;
-  canRun(kind: Kind): boolean;
-  move(move: Move): Trip;
-  /** The number of consecutive blocked Regions after which the slice ends. */
-  readonly missesMost: number;
+  /** Returns true if PD can start one more operator of this kind now. */
+  canRun(kind: MoveKind): boolean;
+  move(move: Move): TransferTime;
+  /** The number of consecutive Regions that a limit may block before PD's patrol of the Regions ends the slice. */
+  readonly maxMisses: number;
 }
 
-/** The number of turns in which a store receives as many copies as it holds. It overshoots low space by at most one turn. */
-const turnsMost = 40;
+/**
+ * Refilling a whole store takes about this many turns. A store passes its low-space threshold by at most one turn's
+ * copies.
+ */
+const maxTurns = 40;
 
-/** A timing without time, for when only the outcome matters. Stores still take turns, or one would receive all copies. */
+/**
+ * A `Timing` in which moves take no time, for when only the outcome matters. Each slice is a turn in which a store
+ * may receive a few copies, because otherwise one store would receive them all.
+ */
 export class InTurns implements Timing {
-  readonly missesMost = 4;
-  private readonly taken = new Map<number, number>();
-  private readonly takesMost: number;
+  readonly maxMisses = 4;
+  private readonly receivedCounts = new Map<number, number>();
+  private readonly maxPerTurn: number;
 
   /** `copies` is the total over all stores. */
   constructor({ stores }: Description, copies: number) {
-    this.takesMost = Math.max(1, Math.floor(copies / Math.max(1, stores.length) / turnsMost));
+    this.maxPerTurn = Math.max(1, Math.floor(copies / Math.max(1, stores.length) / maxTurns));
   }
 
   open(): void {
-    this.taken.clear();
+    this.receivedCounts.clear();
   }
 
   hasRoom(storeIndex: number): boolean {
-    return (this.taken.get(storeIndex) ?? 0) < this.takesMost;
+    return (this.receivedCounts.get(storeIndex) ?? 0) < this.maxPerTurn;
   }
 
   canRun(): boolean {
@@ -92,17 +107,21 @@ export class InTurns implements Timing {
     return true;
   }
 
-  move({ target: to }: Move): Trip {
-    this.taken.set(to, (this.taken.get(to) ?? 0) + 1);
+  move({ target }: Move): TransferTime {
+    this.receivedCounts.set(target, (this.receivedCounts.get(target) ?? 0) + 1);
     return { fromMs: 0, toMs: 0 };
   }
 }
 
-/** The relative cost of removing a peer from a down store, for any Region that is not small. */
-const downStoreCost = removalCost(96, true) / limitCost(96);
+/**
+ * The cost of removing a peer from a down store, as a fraction of the normal cost. 96 MiB stands for any Region that
+ * is not small.
+ */
+const downStoreCost = removalCost(96, true) / storeLimitCost(96);
 
+/** A `Timing` that follows PD's limits and the bandwidth of snapshots. */
 export class Pace implements Timing {
-  readonly missesMost = 200;
+  readonly maxMisses = 200;
   /** The stores that are being scaled in. PD lifts their `remove-peer` limit. */
   readonly drained: Set<number>;
   /** The length of a time slice, in which each store receives a few copies. */
@@ -113,14 +132,17 @@ export class Pace implements Timing {
   readonly spareBytesPerSecond: Float64Array;
   private readonly down: Set<number>;
   /** The earliest times at which each store can receive, give up and send its next copy. */
-  private readonly takes: Float64Array;
-  private readonly gives: Float64Array;
-  private readonly sends: Float64Array;
+  private readonly nextReceiveMs: Float64Array;
+  private readonly nextRemoveMs: Float64Array;
+  private readonly nextSendMs: Float64Array;
   /** The earliest time at which PD can run the next operator of each kind. */
-  private readonly runs = { replica: 0, region: 0 };
+  private readonly nextOperatorMs = { replica: 0, region: 0 };
   /** The limits of each store, in peers per minute. */
   private rates: readonly Readonly<Record<LimitKind, number>>[] = [];
-  /** Set in the constructor, so that V8 does not treat the field as an int32 (see `timeMs` in `World`). */
+  /**
+   * The start and the end of the current slice. They are set in the constructor, because V8 would treat a field that
+   * is initialised to 0 as an int32.
+   */
   private nowMs: number;
   private endMs: number;
 
@@ -130,14 +152,14 @@ export class Pace implements Timing {
   ) {
     [this.nowMs, this.endMs] = [0, 0];
     const { stores } = cluster;
-    const placesOf = (isMeant: (store: DescribedStore) => boolean) =>
-      new Set(stores.flatMap((store, storeIndex) => (isMeant(store) ? [storeIndex] : [])));
-    this.drained = placesOf(({ state }) => state === 'Offline');
-    this.down = placesOf(({ node }) => absentNodes(cluster).silent.has(node));
+    const storeIndexesWhere = (matches: (store: DescribedStore) => boolean) =>
+      new Set(stores.flatMap((store, storeIndex) => (matches(store) ? [storeIndex] : [])));
+    this.drained = storeIndexesWhere(({ state }) => state === 'Offline');
+    this.down = storeIndexesWhere(({ node }) => absentNodes(cluster).silent.has(node));
     this.spareBytesPerSecond = new Float64Array(stores.length).fill(Number.POSITIVE_INFINITY);
-    this.takes = new Float64Array(stores.length);
-    this.gives = new Float64Array(stores.length);
-    this.sends = new Float64Array(stores.length);
+    this.nextReceiveMs = new Float64Array(stores.length);
+    this.nextRemoveMs = new Float64Array(stores.length);
+    this.nextSendMs = new Float64Array(stores.length);
     this.configure(cluster);
   }
 
@@ -153,9 +175,13 @@ export class Pace implements Timing {
       };
       return { 'add-peer': rateOf('add-peer'), 'remove-peer': rateOf('remove-peer') };
     });
-    const held = (data.regions * 3) / Math.max(1, stores.length * this.weight);
-    const quickestMs = Math.min(...stores.map((_, storeIndex) => this.takeMs(storeIndex, usualSize)));
-    this.sliceMs = Math.ceil(Math.max(operatorMs, quickestMs * Math.max(1, Math.floor(held / slicesMost))));
+    // This estimates the simulated copies on a store, assuming three replicas.
+    const copiesPerStore = (data.regions * 3) / Math.max(1, stores.length * this.weight);
+    // A slice lasts as long as the quickest store takes to receive one copy, or several copies if a store holds many.
+    const quickestMs = Math.min(...stores.map((_, storeIndex) => this.receiveMs(storeIndex, initialSize)));
+    this.sliceMs = Math.ceil(
+      Math.max(operatorMs, quickestMs * Math.max(1, Math.floor(copiesPerStore / maxSlices))),
+    );
   }
 
   /** Marks a store as down or up. Removing a copy from a down store costs only a fifth as much of its limit. */
@@ -167,8 +193,9 @@ export class Pace implements Timing {
   open(nowMs: number, endMs = nowMs + this.sliceMs): void {
     this.nowMs = nowMs;
     this.endMs = endMs;
-    for (const kind of ['replica', 'region'] as const) this.runs[kind] = Math.max(this.runs[kind], nowMs);
-    for (const times of [this.takes, this.gives, this.sends]) {
+    for (const kind of ['replica', 'region'] as const)
+      this.nextOperatorMs[kind] = Math.max(this.nextOperatorMs[kind], nowMs);
+    for (const times of [this.nextReceiveMs, this.nextRemoveMs, this.nextSendMs]) {
       for (let storeIndex = 0; storeIndex < times.length; storeIndex++)
         times[storeIndex] = Math.max(times[storeIndex] ?? 0, nowMs);
     }
@@ -180,68 +207,85 @@ export class Pace implements Timing {
   }
 
   hasRoom(storeIndex: number): boolean {
-    return (this.takes[storeIndex] ?? 0) < this.endMs;
+    return (this.nextReceiveMs[storeIndex] ?? 0) < this.endMs;
   }
 
   canGive(storeIndex: number): boolean {
-    return (this.gives[storeIndex] ?? 0) < this.endMs;
+    return (this.nextRemoveMs[storeIndex] ?? 0) < this.endMs;
   }
 
-  canRun(kind: Kind): boolean {
-    return this.runs[kind] < this.endMs;
+  canRun(kind: MoveKind): boolean {
+    return this.nextOperatorMs[kind] < this.endMs;
   }
 
-  /** Schedules a move and returns its start and end. Each limit has its own clock, so waiting for one spares the others. */
-  move({ kind, sender, target, source, size }: Move): Trip {
+  /**
+   * Schedules a move and returns its start and end. Each limit keeps its own next free time, so a move that waits for
+   * one limit does not use up the others.
+   */
+  move({ kind, sender, target, source, size }: Move): TransferTime {
     if (!this.hasRoom(target) || !this.canGive(source)) this.overruns++;
-    const givenMs = this.gives[source] ?? this.nowMs;
-    if (source >= 0) this.gives[source] = givenMs + this.limitMs(source, 'remove-peer') * size.regions;
-    if (target < 0) return { fromMs: givenMs, toMs: givenMs };
-    const fromMs = Math.max(givenMs, this.runs[kind], this.takes[target] ?? 0, this.sends[sender] ?? 0);
-    this.runs[kind] += this.runMs(kind, size);
-    this.takes[target] = (this.takes[target] ?? 0) + this.takeMs(target, size);
-    if (sender >= 0) this.sends[sender] = (this.sends[sender] ?? 0) + this.copyMsAt(sender) * size.bytes;
+    const removalMs = this.nextRemoveMs[source] ?? this.nowMs;
+    if (source >= 0)
+      this.nextRemoveMs[source] = removalMs + this.limitMs(source, 'remove-peer') * size.regions;
+    if (target < 0) return { fromMs: removalMs, toMs: removalMs };
+    const fromMs = Math.max(
+      removalMs,
+      this.nextOperatorMs[kind],
+      this.nextReceiveMs[target] ?? 0,
+      this.nextSendMs[sender] ?? 0,
+    );
+    this.nextOperatorMs[kind] += this.runMs(kind, size);
+    this.nextReceiveMs[target] = (this.nextReceiveMs[target] ?? 0) + this.receiveMs(target, size);
+    if (sender >= 0)
+      this.nextSendMs[sender] = (this.nextSendMs[sender] ?? 0) + this.copyMsAt(sender) * size.bytes;
     return { fromMs, toMs: fromMs + this.copyMsAt(target) * size.bytes + operatorMs };
   }
 
   /** True if a limit is used up for this slice, so that blocked moves can still run later. */
   get isUsedUp(): boolean {
     const isFull = (_: number, storeIndex: number) => !this.hasRoom(storeIndex) || !this.canGive(storeIndex);
-    return !this.canRun('replica') || !this.canRun('region') || this.takes.some(isFull);
+    return !this.canRun('replica') || !this.canRun('region') || this.nextReceiveMs.some(isFull);
   }
 
   /** Returns the limit that these moves keep busy for the longest time. */
   limitOf(moves: readonly Move[]): Limit | undefined {
-    const copies = moves.filter(({ target }) => target >= 0);
-    const byStore = (name: Limit['name'], end: 'target' | 'source' | 'sender') => {
-      const counts = new Map<number, number>();
+    const transfers = moves.filter(({ target }) => target >= 0);
+    // Returns, for each store on one side of the moves, its limit and how long the moves keep that limit busy.
+    const byStore = (name: Limit['name'], side: 'target' | 'source' | 'sender') => {
+      // The amount of each store: Regions for a store limit (`isRate`), and bytes for snapshots. Both are multiples
+      // of the initial size of a simulated Region.
+      const amounts = new Map<number, number>();
       const isRate = name === 'add-peer' || name === 'remove-peer';
-      for (const { [end]: place, size } of name === 'remove-peer' ? moves : copies)
-        if (place >= 0) counts.set(place, (counts.get(place) ?? 0) + (isRate ? size.regions : size.bytes));
-      const most = Math.max(...counts.values());
+      for (const { [side]: storeIndex, size } of name === 'remove-peer' ? moves : transfers)
+        if (storeIndex >= 0)
+          amounts.set(storeIndex, (amounts.get(storeIndex) ?? 0) + (isRate ? size.regions : size.bytes));
+      const maxAmount = Math.max(...amounts.values());
       // Count only the busy stores, because balancing also moves a few copies on others.
-      const stores = [...counts.values()].filter((count) => count > most / 4).length;
-      return [...counts].map(([storeIndex, count]) => ({
+      const stores = [...amounts.values()].filter((amount) => amount > maxAmount / 4).length;
+      return [...amounts].map(([storeIndex, amount]) => ({
         limit: {
           name,
           value: isRate ? this.rateOf(storeIndex, name) : this.snapshotRateAt(storeIndex),
           stores,
         },
-        busyMs: count * (isRate ? this.limitMs(storeIndex, name) : this.copyMsAt(storeIndex)),
+        busyMs: amount * (isRate ? this.limitMs(storeIndex, name) : this.copyMsAt(storeIndex)),
       }));
     };
-    const ofPd = (['replica', 'region'] as const).map((kind) => ({
-      limit: { name: `${kind}-schedule-limit` as const, value: this.operatorsOf(kind), stores: 0 },
-      busyMs: copies.reduce((sum, move) => (move.kind === kind ? sum + this.runMs(kind, move.size) : sum), 0),
+    const scheduleLimits = (['replica', 'region'] as const).map((kind) => ({
+      limit: { name: `${kind}-schedule-limit` as const, value: this.maxOperatorsOf(kind), stores: 0 },
+      busyMs: transfers.reduce(
+        (sum, move) => (move.kind === kind ? sum + this.runMs(kind, move.size) : sum),
+        0,
+      ),
     }));
-    const all = [
+    const candidates = [
       ...byStore('add-peer', 'target'),
       ...byStore('remove-peer', 'source'),
       ...byStore('snapshots', 'target'),
       ...byStore('snapshots', 'sender'),
-      ...ofPd,
+      ...scheduleLimits,
     ];
-    return all.sort((a, b) => b.busyMs - a.busyMs).find(({ busyMs }) => busyMs > 0)?.limit;
+    return candidates.sort((a, b) => b.busyMs - a.busyMs).find(({ busyMs }) => busyMs > 0)?.limit;
   }
 
   private snapshotRateAt(storeIndex: number): number {
@@ -251,6 +295,7 @@ export class Pace implements Timing {
     );
   }
 
+  /** Returns how long a store takes to send or receive one simulated copy. The index -1 gives the time on an idle store. */
   private copyMsAt(storeIndex: number): number {
     return (this.cluster.data.copyBytes * this.weight * 1000) / this.snapshotRateAt(storeIndex);
   }
@@ -262,22 +307,25 @@ export class Pace implements Timing {
     return this.down.has(storeIndex) ? rate / downStoreCost : rate;
   }
 
+  /** Returns how much of a store's limit one simulated copy uses, as a time. */
   private limitMs(storeIndex: number, kind: LimitKind): number {
     return (60_000 / this.rateOf(storeIndex, kind)) * this.weight;
   }
 
-  private takeMs(storeIndex: number, { regions, bytes }: Size): number {
+  private receiveMs(storeIndex: number, { regions, bytes }: RegionScale): number {
     return Math.max(this.copyMsAt(storeIndex) * bytes, this.limitMs(storeIndex, 'add-peer') * regions);
   }
 
-  private operatorsOf(kind: Kind): number {
+  private maxOperatorsOf(kind: MoveKind): number {
     const { replicaScheduleLimit, regionScheduleLimit } = this.cluster.view.config.schedule;
     return kind === 'replica' ? replicaScheduleLimit : regionScheduleLimit;
   }
 
-  private runMs(kind: Kind, { regions, bytes }: Size): number {
+  /** Returns how long a move occupies PD's concurrent operators of its kind. */
+  private runMs(kind: MoveKind, { regions, bytes }: RegionScale): number {
     return (
-      (operatorMs * this.weight * regions + this.copyMsAt(-1) * bytes) / Math.max(1, this.operatorsOf(kind))
+      (operatorMs * this.weight * regions + this.copyMsAt(-1) * bytes) /
+      Math.max(1, this.maxOperatorsOf(kind))
     );
   }
 }

@@ -1,4 +1,7 @@
-/** Runs PD's checkers over the Regions that may need repair, as fast as the limits and the disks allow. */
+/**
+ * Runs PD's checkers over the Regions that may need repair, as fast as the limits and the disks allow. PD calls this
+ * loop the patrol. A checker returns an operator: the steps that add, move or remove a copy.
+ */
 
 import { remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
@@ -10,20 +13,25 @@ import type { Region } from '../../engines/placement/model/region';
 import { applyOperator } from '../../engines/placement/operator/apply';
 import { AlikeRegions } from './alike-regions';
 import { hasTarget } from './has-target';
-import type { Kind, Move, Timing, Trip } from './pace';
+import type { Move, MoveKind, Timing, TransferTime } from './pace';
 import type { World } from './world';
 
 /** The most operators for one Region. A Region that needs more is oscillating between two decisions. */
-const operatorsMost = 40;
+const maxOperators = 40;
 
 /** The number of Regions that are checked between two yields. */
-const looksAtOnce = 64;
+const checksPerYield = 64;
 
-/** Merges are simulated separately, so their limit counts as used up. */
-const running = (kind: OperatorKind) => (kind === 'merge' ? Number.POSITIVE_INFINITY : 0);
+/**
+ * Returns the number of running operators of a kind, for the checkers. Merges are simulated separately, so their
+ * limit counts as used up.
+ */
+const runningCount = (kind: OperatorKind) => (kind === 'merge' ? Number.POSITIVE_INFINITY : 0);
+/** These inputs of the merge checker are empty, because it never runs here. */
 const adjacent = { previous: undefined, next: undefined };
 const memory = { merge: { recentlySplit: new Set<number>(), runningMs: 0 } };
 
+/** Returns the same view of the cluster with no store at its limit. */
 const withoutLimits = remembered((view: ClusterView) => {
   const limit = { addPeer: true, removePeer: true, sendSnapshot: true };
   return clusterView({ ...view, stores: view.stores.map((store) => ({ ...store, limit })) });
@@ -33,11 +41,13 @@ export class Patrol {
   /** The ids of the Regions to check (`waiting`), and of those for which no store is suitable (`stuck`). */
   private waiting: number[] = [];
   private stuck: number[] = [];
-  private readonly operators = new Map<number, number>();
+  /** The number of operators that have run for each Region id. */
+  private readonly operatorCounts = new Map<number, number>();
+  /** True once all Regions have been queued, which also looks for better locations of healthy Regions. */
   private isSurveying = false;
   /** A cache of the Regions that needed nothing. It is cleared when the stores or their limits change. */
-  private readonly well = new AlikeRegions();
-  /** The number of random choices so far. A result that depended on one is not cached. */
+  private readonly healthyCache = new AlikeRegions();
+  /** The number of random choices so far. A check that needed a random choice is not cached. */
   private draws = 0;
   private readonly draw: Choose = (equals) => {
     if (equals.length > 1) this.draws++;
@@ -49,11 +59,11 @@ export class Patrol {
     private readonly pace: Timing,
     private readonly choose: Choose,
     /** Called for each operator that ran. */
-    private readonly note: (before: Region, done: Done) => void = () => {},
+    private readonly onOperator: (before: Region, done: AppliedOperator) => void = () => {},
   ) {}
 
   /** The number of Regions that are still to be checked. */
-  get left(): number {
+  get waitingCount(): number {
     return this.waiting.length;
   }
 
@@ -61,14 +71,15 @@ export class Patrol {
     return this.waiting.length === 0;
   }
 
-  enlist(ids: Iterable<number>): void {
-    const known = new Set(this.waiting);
-    for (const id of ids) if (!known.has(id)) this.waiting.push(id);
+  /** Queues the Regions with these ids for a check. */
+  enqueue(ids: Iterable<number>): void {
+    const queued = new Set(this.waiting);
+    for (const id of ids) if (!queued.has(id)) this.waiting.push(id);
   }
 
   /** Queues the stuck Regions again, because their obstacle may be gone. */
   retry(): void {
-    this.enlist(this.stuck);
+    this.enqueue(this.stuck);
     this.stuck = [];
   }
 
@@ -76,31 +87,35 @@ export class Patrol {
   survey(): void {
     this.isSurveying = true;
     this.stuck = [];
-    this.operators.clear();
-    this.enlist(this.world.regions.map(({ id }) => id));
+    this.operatorCounts.clear();
+    this.enqueue(this.world.regions.map(({ id }) => id));
   }
 
   /** Checks Regions until the time slice is used up. Yields the number left, and returns true if an operator ran. */
   *running(): Generator<number, boolean> {
-    const { missesMost } = this.pace;
-    const later: number[] = [];
-    this.well.clear();
-    let [at, misses, ran, hasTaker] = [0, 0, false, true];
-    for (; at < this.waiting.length && misses < missesMost && hasTaker && this.pace.canRun('replica'); at++) {
-      if (at % looksAtOnce === looksAtOnce - 1) yield this.waiting.length - at;
-      const id = this.waiting[at] ?? 0;
-      const outcome = this.look(id);
+    const { maxMisses: missesMost } = this.pace;
+    const requeued: number[] = [];
+    this.healthyCache.clear();
+    let [index, misses, hasRun, canAnyStoreReceive] = [0, 0, false, true];
+    for (
+      ;
+      index < this.waiting.length && misses < missesMost && canAnyStoreReceive && this.pace.canRun('replica');
+      index++
+    ) {
+      if (index % checksPerYield === checksPerYield - 1) yield this.waiting.length - index;
+      const id = this.waiting[index] ?? 0;
+      const outcome = this.checkAndRepair(id);
       if (outcome === 'stuck') this.stuck.push(id);
       else if (outcome === 'later') {
-        later.push(id);
+        requeued.push(id);
         misses++;
       } else if (outcome === 'moved') {
-        later.push(id);
-        [misses, ran, hasTaker] = [0, true, hasTarget(this.world)];
+        requeued.push(id);
+        [misses, hasRun, canAnyStoreReceive] = [0, true, hasTarget(this.world)];
       }
     }
-    this.waiting = [...this.waiting.slice(at), ...later];
-    return ran;
+    this.waiting = [...this.waiting.slice(index), ...requeued];
+    return hasRun;
   }
 
   /** Marks the waiting Regions as stuck, because nothing will change that could help them. */
@@ -118,55 +133,60 @@ export class Patrol {
     this.giveUp();
   }
 
-  private look(id: number): 'well' | 'moved' | 'later' | 'stuck' {
+  /**
+   * Checks one Region and runs its operator, if any. `well` means that it needs nothing, and `later` that a limit
+   * blocks it for now.
+   */
+  private checkAndRepair(id: number): 'well' | 'moved' | 'later' | 'stuck' {
     const region = this.world.regions[id - 1];
-    if (region === undefined || this.well.has(region)) return 'well';
-    const { draws } = this;
-    const { operators, waiting } = this.check(region, this.world.now);
+    if (region === undefined || this.healthyCache.has(region)) return 'well';
+    const { draws: drawsBefore } = this;
+    const { operators, waiting: obstacle } = this.check(region, this.world.now);
     const [operator] = operators;
     if (operator === undefined) {
-      if (waiting !== undefined) return waiting === 'temporary' ? 'later' : 'stuck';
-      // PD does not report a better location whose store is at its limit, but its next patrol finds it.
+      if (obstacle !== undefined) return obstacle === 'temporary' ? 'later' : 'stuck';
+      // The checkers do not report a better location while its store is at its limit. So check again without limits,
+      // and come back later if that finds one.
       if (this.isSurveying && this.check(region, withoutLimits(this.world.now)).operators.length > 0)
         return 'later';
-      if (this.draws === draws) this.well.add(region);
+      if (this.draws === drawsBefore) this.healthyCache.add(region);
       return 'well';
     }
-    const count = (this.operators.get(id) ?? 0) + 1;
-    if (count > operatorsMost || operator.steps.some(({ type }) => type === 'SplitRegion')) return 'stuck';
-    const done = run(this.world, this.pace, region, operator, 'replica');
+    const count = (this.operatorCounts.get(id) ?? 0) + 1;
+    if (count > maxOperators || operator.steps.some(({ type }) => type === 'SplitRegion')) return 'stuck';
+    const done = runOperator(this.world, this.pace, region, operator, 'replica');
     if (done === undefined) return 'later';
-    this.well.clear();
-    this.operators.set(id, count);
-    this.note(region, done);
+    this.healthyCache.clear();
+    this.operatorCounts.set(id, count);
+    this.onOperator(region, done);
     return 'moved';
   }
 
   private check(region: Region, view: ClusterView) {
-    return checkRegion({ view, region, adjacent, choose: this.draw, running, memory });
+    return checkRegion({ view, region, adjacent, choose: this.draw, running: runningCount, memory });
   }
 }
 
-/** A completed operator: its move, its times, and the resulting Region. */
-export interface Done extends Move, Trip {
+/** An operator that has been applied: its move, its times, and the resulting Region. */
+export interface AppliedOperator extends Move, TransferTime {
   readonly after: Region;
 }
 
 /** Applies all steps of an operator at once and schedules its time. Returns undefined if a store's limit is used up. */
-export function run(
+export function runOperator(
   world: World,
   pace: Timing,
   region: Region,
   operator: Operator,
-  kind: Kind,
-): Done | undefined {
+  kind: MoveKind,
+): AppliedOperator | undefined {
   const added = operator.steps.find((step) => step.type === 'AddPeer' || step.type === 'AddLearner');
   const removed = operator.steps.find((step) => step.type === 'RemovePeer');
-  const target = added !== undefined && 'toStore' in added ? world.place(added.toStore) : -1;
-  const source = removed === undefined ? -1 : world.place(removed.fromStore);
+  const target = added !== undefined && 'toStore' in added ? world.storeIndex(added.toStore) : -1;
+  const source = removed === undefined ? -1 : world.storeIndex(removed.fromStore);
   if ((target >= 0 && !pace.hasRoom(target)) || !pace.canGive(source)) return undefined;
   const size = world.sizeOf(region.id);
-  const sender = region.leader === null ? -1 : world.place(region.leader.storeId);
+  const sender = region.leader === null ? -1 : world.storeIndex(region.leader.storeId);
   const after = applyOperator(region, operator);
   world.put(after);
   const { fromMs, toMs } = pace.move({ kind, target, source, size, sender });

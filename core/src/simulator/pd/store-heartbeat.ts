@@ -1,7 +1,7 @@
 /** Builds PD's record of a simulated store after a heartbeat. */
 
 import type { Store } from '../../engines/placement/model/store';
-import type { Held } from './holdings';
+import type { StoreHoldings } from './holdings';
 
 /** The figures of a heartbeat, scaled to the real cluster instead of the sample. */
 interface Heartbeat {
@@ -11,10 +11,13 @@ interface Heartbeat {
   readonly availableBytes: number;
 }
 
-/** Returns the store with updated figures. `sizeMib` is the size of a simulated Region of the usual size. */
+/**
+ * Returns the store with updated figures. `held` counts its simulated copies. `sizeMib` is the initial size of a
+ * simulated Region.
+ */
 export function storeAfterHeartbeat(
   store: Store,
-  held: Held,
+  held: StoreHoldings,
   sizeMib: number,
   { lastHeartbeatMs, peers, usedBytes, availableBytes }: Heartbeat,
 ): Store {
@@ -39,12 +42,13 @@ export function storeAfterHeartbeat(
     regionCount: peers,
     learnerCount: held.learners,
     witnessCount: held.witnesses,
+    // Despite its name, `held.bytes` is a multiple of the initial size of a simulated Region.
     regionSizeMib: held.bytes * sizeMib,
     usedBytes,
     availableBytes,
     averageAvailableBytes: availableBytes,
     lastHeartbeatMs,
-    // The temporary states that a dump recorded are assumed to have passed.
+    // Temporary states from a dump, such as a busy store or running snapshots, are assumed to have ended.
     isBusy: false,
     pendingPeerCount: 0,
     sendingSnapshots: 0,

@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Choose } from '../../engines/placement/choice';
 import { type ClusterView, revisedView } from '../../engines/placement/model/cluster-view';
-import { type Region, revised } from '../../engines/placement/model/region';
+import { type Region, revisedRegion } from '../../engines/placement/model/region';
 import type { Store } from '../../engines/placement/model/store';
 import { DrawnRegions } from '../../engines/placement/settle/drawn-regions';
 import { isLowSpace } from '../../engines/placement/store/state';
@@ -12,14 +12,14 @@ import { absentNodes } from '../../model/description/absent-nodes';
 import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { storeDisks } from '../../model/description/store-disks';
-import { type Held, hold, nothingHeld, type Size, usualSize } from './holdings';
+import { addToHoldings, emptyHoldings, initialSize, type RegionScale, type StoreHoldings } from './holdings';
 import { type Layout, regionMib } from './layout/regions';
 import { LimitRoom } from './limit-room';
-import { firstMoment, type Moment, momentAfter } from './moment';
 import type { Move, Timing } from './pace';
+import { figuresAfter, initialFigures, type StoreFigures } from './store-figures';
 import { storeAfterHeartbeat } from './store-heartbeat';
 
-/** A store's "place" is its index in the description. A sampled Region represents several, and has their total size. */
+/** Stores are indexed as in the description. A simulated Region has the total size of several real Regions. */
 export class World {
   /** The Regions. The one with id `n` is at index `n - 1`. */
   readonly regions: Region[];
@@ -29,34 +29,34 @@ export class World {
   readonly alive: Uint8Array;
   /** The sum of `weightOf` over all Regions. */
   totalWeight: number;
-  /** The typical Region size that PD balances with, in the unit of `Size.bytes`. */
-  grain = 1;
+  /** The size of the largest simulated Region, as a multiple of the initial size. PD balances in steps of this size. */
+  balancingUnit = 1;
   /** The ids of the Regions that the balancers leave to the hot-region scheduler. */
   hotRegions: ReadonlySet<number> = new Set();
-  /** Each store's bytes besides its copies; negative if data has not arrived yet. PD sees changes after `renewStores`. */
+  /** Each store's bytes besides its copies, negative if data is yet to arrive. PD sees them after `renewStores`. */
   readonly extraBytes: Float64Array;
   readonly sizeMib: number;
-  private readonly sizes: Size[];
-  /** For each Region id, the difference between its weight in shares and its size. */
+  private readonly sizes: RegionScale[];
+  /** For each Region id, the amount that `reweigh` has added to its weight. */
   private readonly corrections = new Map<number, number>();
-  private readonly held: readonly Held[];
-  private readonly heldBy = (storeId: number) => this.held[this.place(storeId)];
-  private atStart: readonly Held[];
-  /** The index of each store, by store id. */
-  private readonly placeOf: number[] = [];
+  private readonly held: readonly StoreHoldings[];
+  private readonly heldBy = (storeId: number) => this.held[this.storeIndex(storeId)];
+  private baseline: readonly StoreHoldings[];
+  private readonly indexById: number[] = [];
   /** For each store, the indexes of all stores on the same disk. */
-  private readonly onDisk: readonly (readonly number[])[];
+  private readonly storesOnDisk: readonly (readonly number[])[];
   private readonly silentSinceMs = new Map<number, number>();
   private readonly stores: Store[];
-  private readonly changed = new Set<number>();
+  /** The indexes of the stores whose entry in `stores` must be recomputed for the next view. */
+  private readonly staleStores = new Set<number>();
   /** For each store, the bytes that a dump shows on its disk besides the stores' data. */
   readonly otherBytes: readonly number[];
   /** For each store, the bytes with which a simulated failure has filled its disk. */
   private readonly foreignBytes = new Map<number, number>();
   private view: ClusterView;
-  /** Set in the constructor: V8 takes a field initialised to 0 for an int32, and deoptimises after 25 simulated days. */
+  /** Set in the constructor. With `= 0` here, V8 would assume an int32 and deoptimise after 25 simulated days. */
   private timeMs: number;
-  private index: DrawnRegions | undefined;
+  private lookup: DrawnRegions | undefined;
 
   /** Without `limits`, every store can receive and give up any number of copies. */
   constructor(
@@ -68,25 +68,25 @@ export class World {
     this.weight = weight;
     this.timeMs = 0;
     this.sizeMib = Math.max(2, regionMib(cluster) * weight);
-    for (const [storeIndex, { store }] of stores.entries()) this.placeOf[store.id] = storeIndex;
+    for (const [storeIndex, { store }] of stores.entries()) this.indexById[store.id] = storeIndex;
     this.otherBytes = stores.map(({ node }) => storeDisks(cluster).get(node.id)?.otherBytes ?? 0);
     const byDisk = groupBy(stores.keys(), (storeIndex) => stores[storeIndex]?.disk);
-    this.onDisk = stores.map(({ disk }) => byDisk.get(disk) ?? []);
+    this.storesOnDisk = stores.map(({ disk }) => byDisk.get(disk) ?? []);
     this.alive = Uint8Array.from(stores, ({ node }) => Number(!absentNodes(cluster).silent.has(node)));
-    this.held = stores.map(nothingHeld);
+    this.held = stores.map(emptyHoldings);
     this.extraBytes = new Float64Array(stores.length);
-    this.sizes = regions.map(() => usualSize);
+    this.sizes = regions.map(() => initialSize);
     this.totalWeight = regions.length;
     const size = { approximateSizeMib: this.sizeMib, approximateKeys: this.sizeMib * 10_000 };
-    this.regions = regions.map((region) => revised(region, size));
-    for (const region of this.regions) this.count(region, 1);
-    this.atStart = this.held.map((held) => ({ ...held }));
+    this.regions = regions.map((region) => revisedRegion(region, size));
+    for (const region of this.regions) this.countCopies(region, 1);
+    this.baseline = this.held.map((held) => ({ ...held }));
     this.stores = stores.map(({ store }, storeIndex) => ({
       ...store,
       limit: new LimitRoom(storeIndex, limits),
     }));
     for (const [storeIndex, { store }] of stores.entries()) {
-      this.changed.add(storeIndex);
+      this.staleStores.add(storeIndex);
       if (this.alive[storeIndex] === 0)
         this.silentSinceMs.set(storeIndex, (store.lastHeartbeatMs ?? 0) - cluster.view.nowMs);
     }
@@ -103,11 +103,14 @@ export class World {
     return this.timeMs;
   }
 
-  /** Advances the time and updates PD's view. The view's clock is fixed, so silent stores' last heartbeats move back. */
+  /**
+   * Advances the time and updates PD's view. The view's own clock (`nowMs`) never advances, so the last heartbeat of
+   * each silent store is moved into the past instead.
+   */
   receiveHeartbeats(timeMs: number = this.timeMs): void {
     this.timeMs = timeMs;
-    for (const storeIndex of this.silentSinceMs.keys()) this.changed.add(storeIndex);
-    if (this.changed.size > 0) this.view = this.viewNow();
+    for (const storeIndex of this.silentSinceMs.keys()) this.staleStores.add(storeIndex);
+    if (this.staleStores.size > 0) this.view = this.viewNow();
   }
 
   /** Creates a new view after the store limits change, because the checkers cache their targets for each view. */
@@ -115,32 +118,30 @@ export class World {
     this.view = this.viewNow();
   }
 
-  place(storeId: number): number {
-    return this.placeOf[storeId] ?? -1;
+  storeIndex(storeId: number): number {
+    return this.indexById[storeId] ?? -1;
   }
 
   isUp(storeId: number): boolean {
-    return this.alive[this.place(storeId)] === 1;
+    return this.alive[this.storeIndex(storeId)] === 1;
   }
 
-  /** Marks a store as up or as silent. */
-  switch(storeIndex: number, isUp: boolean): void {
+  setUp(storeIndex: number, isUp: boolean): void {
     this.alive[storeIndex] = isUp ? 1 : 0;
     if (isUp) this.silentSinceMs.delete(storeIndex);
     else this.silentSinceMs.set(storeIndex, this.timeMs);
-    this.changed.add(storeIndex);
+    this.staleStores.add(storeIndex);
   }
 
-  /** Returns how long the store with this id has been silent. */
   silentMs(storeId: number): number {
-    return this.timeMs - (this.silentSinceMs.get(this.place(storeId)) ?? this.timeMs);
+    return this.timeMs - (this.silentSinceMs.get(this.storeIndex(storeId)) ?? this.timeMs);
   }
 
   /** Changes fields of PD's record of a store, as an administrator or a scheduler does. */
   change(storeIndex: number, part: Partial<Store>): void {
     const store = this.stores[storeIndex];
     if (store !== undefined) this.stores[storeIndex] = { ...store, ...part };
-    this.changed.add(storeIndex);
+    this.staleStores.add(storeIndex);
     this.receiveHeartbeats();
   }
 
@@ -154,9 +155,8 @@ export class World {
   /** Applies new settings, rules, labels and disks to the same stores. */
   configure(cluster: Description): void {
     this.cluster = cluster;
-    for (const [storeIndex, { store }] of cluster.stores.entries()) {
+    for (const [storeIndex, { store }] of cluster.stores.entries())
       this.change(storeIndex, { labels: store.labels, capacityBytes: store.capacityBytes });
-    }
   }
 
   /** Returns the number of simulated copies on a store. */
@@ -188,11 +188,11 @@ export class World {
     return moves.reduce((sum, { size }) => sum + size.regions, 0) * this.weight;
   }
 
-  sizeOf(id: number): Size {
-    return this.sizes[id - 1] ?? usualSize;
+  sizeOf(id: number): RegionScale {
+    return this.sizes[id - 1] ?? initialSize;
   }
 
-  /** Returns a Region's weight. Divided by `totalWeight`, it is the Region's share. */
+  /** Returns a Region's weight. Divided by `totalWeight`, it is the fraction of all Regions that it represents. */
   weightOf(id: number): number {
     return Math.max(0, this.sizeOf(id).regions + (this.corrections.get(id) ?? 0));
   }
@@ -201,9 +201,9 @@ export class World {
   reweigh(id: number, weight: number): void {
     const region = this.regions[id - 1];
     if (region === undefined) return;
-    this.count(region, -1);
+    this.countCopies(region, -1);
     this.corrections.set(id, weight - this.sizeOf(id).regions);
-    this.count(region, 1);
+    this.countCopies(region, 1);
   }
 
   /** The mean number of real Regions that a simulated Region represents. */
@@ -211,22 +211,22 @@ export class World {
     return this.weight * (this.totalWeight / this.regions.length || 1);
   }
 
-  /** Returns the amount of simulated copies on a store, in copies of the usual size. */
-  copiesOn(storeIndex: number): number {
+  /** Returns the total size of a store's simulated copies, as a multiple of the initial size of one. */
+  copiesSizeOn(storeIndex: number): number {
     return this.held[storeIndex]?.bytes ?? 0;
   }
 
   /** Returns the bytes that a store's copies take on its disk. */
   copiesBytesOn(storeIndex: number): number {
-    return this.copiesOn(storeIndex) * this.diskBytesAt(storeIndex);
+    return this.copiesSizeOn(storeIndex) * this.diskBytesAt(storeIndex);
   }
 
-  /** Returns the bytes of a simulated copy of the usual size on a store. */
+  /** Returns the bytes of a simulated copy of the initial size on a store. */
   copyBytesAt(storeIndex: number): number {
     return copyBytesOn(this.cluster.data, this.cluster.stores[storeIndex]?.node.role ?? 'tikv') * this.weight;
   }
 
-  /** Returns the disk space of a simulated copy of the usual size. It is 0 on a Write Node, which keeps copies in S3. */
+  /** Returns the disk space of a simulated copy of the initial size. It is 0 on a Write Node, which keeps copies in S3. */
   diskBytesAt(storeIndex: number): number {
     return this.cluster.stores[storeIndex]?.node.tiflashMode === 'write' ? 0 : this.copyBytesAt(storeIndex);
   }
@@ -234,7 +234,7 @@ export class World {
   /** Returns the bytes of a store's data and of everything else on its disk. */
   takenBytes(storeIndex: number): number {
     return (
-      this.momentOf(storeIndex).usedBytes +
+      this.figuresOf(storeIndex).usedBytes +
       (this.otherBytes[storeIndex] ?? 0) +
       (this.foreignBytes.get(storeIndex) ?? 0)
     );
@@ -253,127 +253,129 @@ export class World {
     };
   }
 
-  /** Returns the index from which PD's schedulers draw the Regions of a store. */
+  /** Returns the lookup from which PD's schedulers draw random Regions of a store. */
   drawn(choose: Choose): DrawnRegions {
-    // The index needs its own copy of the list, because `replace` reads the previous version of a Region.
-    this.index ??= new DrawnRegions([...this.regions], choose);
-    return this.index;
+    // The lookup needs its own copy of the list, because its `replace` reads the previous version of a Region.
+    this.lookup ??= new DrawnRegions([...this.regions], choose);
+    return this.lookup;
   }
 
   /** Replaces the Region that has the same id. */
   put(region: Region): void {
     const before = this.regions[region.id - 1];
     if (before === undefined) return;
-    this.count(before, -1);
-    this.count(region, 1);
+    this.countCopies(before, -1);
+    this.countCopies(region, 1);
     this.regions[region.id - 1] = region;
-    this.index?.replace(before, region);
+    this.lookup?.replace(before, region);
   }
 
   /** Sets a Region's size after growth, a split or a merge. PD sees the change in the stores after `renewStores`. */
-  resize(id: number, size: Size): void {
+  resize(id: number, size: RegionScale): void {
     const [region, before] = [this.regions[id - 1], this.sizeOf(id)];
     if (region === undefined) return;
-    hold(this.heldBy, region, 0, size.regions - before.regions, size.bytes - before.bytes);
+    addToHoldings(this.heldBy, region, 0, size.regions - before.regions, size.bytes - before.bytes);
     this.totalWeight += size.regions - before.regions;
     this.sizes[id - 1] = size;
     const sizeMib = Math.max(1, size.bytes * this.sizeMib);
     // Skip small changes: PD's sizes are estimates too, and replacing a Region is expensive.
     if (Math.abs(sizeMib - region.approximateSizeMib) > region.approximateSizeMib / 5)
-      this.put(revised(region, { approximateSizeMib: sizeMib }));
+      this.put(revisedRegion(region, { approximateSizeMib: sizeMib }));
   }
 
   /** Adds an empty Region on the same stores as its parent, and returns its id. */
   splitOff(parentId: number): number {
     const parent = this.regions[parentId - 1];
     if (parent === undefined) throw new RangeError(`no Region ${parentId}`);
-    const region = revised(parent, { id: this.regions.length + 1, approximateSizeMib: 1 });
+    const region = revisedRegion(parent, { id: this.regions.length + 1, approximateSizeMib: 1 });
     this.regions.push(region);
     this.sizes.push({ regions: 0, bytes: 0 });
-    this.count(region, 1);
-    this.index?.add(region);
+    this.countCopies(region, 1);
+    this.lookup?.add(region);
     return region.id;
   }
 
   /** Updates PD's record of every store. */
   renewStores(): void {
-    for (const storeIndex of this.stores.keys()) this.changed.add(storeIndex);
+    for (const storeIndex of this.stores.keys()) this.staleStores.add(storeIndex);
     this.receiveHeartbeats();
   }
 
-  /** Makes the stores' current holdings the baseline that corresponds to the counts of a dump. */
-  countFromNow(): void {
-    this.atStart = this.held.map((held) => ({ ...held }));
+  /** Makes the stores' current copies the baseline. `figuresOf` adds only later changes to the counts of a dump. */
+  resetBaseline(): void {
+    this.baseline = this.held.map((held) => ({ ...held }));
   }
 
   /** Returns the free bytes on a store's disk. The result is negative if the data does not fit. */
   freeBytes(storeIndex: number): number {
     const store = this.cluster.stores[storeIndex]?.store;
-    const isCounted = this.cluster.dumps.includes('store');
-    let free = (isCounted ? store?.availableBytes : store?.capacityBytes) ?? 0;
-    // Other stores may share the disk.
-    for (const neighbour of this.onDisk[storeIndex] ?? []) {
-      const usedBefore = isCounted ? (this.cluster.stores[neighbour]?.store.usedBytes ?? 0) : 0;
-      const other = isCounted ? 0 : (this.otherBytes[neighbour] ?? 0);
-      free -= this.filesOf(neighbour, storeIndex) - usedBefore + other;
+    const hasDump = this.cluster.dumps.includes('store');
+    // With a dump, subtract only the growth from its free space. Otherwise subtract all files from the capacity.
+    let free = (hasDump ? store?.availableBytes : store?.capacityBytes) ?? 0;
+    for (const sharer of this.storesOnDisk[storeIndex] ?? []) {
+      const usedBefore = hasDump ? (this.cluster.stores[sharer]?.store.usedBytes ?? 0) : 0;
+      const other = hasDump ? 0 : (this.otherBytes[sharer] ?? 0);
+      free -= this.fileBytesOf(sharer, storeIndex) - usedBefore + other;
     }
     return free - (this.foreignBytes.get(storeIndex) ?? 0);
   }
 
-  /** Returns the bytes of a store's files, as `seenBy` finds them on their disk. A store that is down deletes none. */
-  filesOf(storeIndex: number, seenBy: number): number {
+  /**
+   * Returns the bytes of a store's files as the store `seenBy` finds them on their shared disk. A store that is down
+   * deletes no files, so a store that is up finds at least the initial bytes.
+   */
+  fileBytesOf(storeIndex: number, seenBy: number): number {
     const isKept = this.alive[storeIndex] === 0 && this.alive[seenBy] === 1;
-    const kept = isKept ? (this.cluster.stores[storeIndex]?.store.usedBytes ?? 0) : 0;
-    return Math.max(kept, this.momentOf(storeIndex).usedBytes);
+    const keptBytes = isKept ? (this.cluster.stores[storeIndex]?.store.usedBytes ?? 0) : 0;
+    return Math.max(keptBytes, this.figuresOf(storeIndex).usedBytes);
   }
 
-  /** Returns the number of a Region's copies on stores that are up. */
-  copiesOf({ peers }: Region): number {
+  liveCopiesOf({ peers }: Region): number {
     let copies = 0;
     for (const { storeId } of peers) if (this.isUp(storeId)) copies++;
     return copies;
   }
 
   /** Returns a store's current figures: those of a dump or of the initial placement, plus the changes since. */
-  momentOf(storeIndex: number): Moment {
+  figuresOf(storeIndex: number): StoreFigures {
     const held = this.held[storeIndex];
-    const before = this.atStart[storeIndex];
+    const before = this.baseline[storeIndex];
     const described = this.cluster.stores[storeIndex];
     if (!held || !before || !described) return { leaders: 0, peers: 0, usedBytes: 0 };
     const scale = { regions: this.weight, bytes: this.diskBytesAt(storeIndex) };
-    const start = firstMoment(this.cluster, described, before, scale);
-    return momentAfter(start, before, held, scale, this.extraBytes[storeIndex] ?? 0);
+    const start = initialFigures(this.cluster, described, before, scale);
+    return figuresAfter(start, before, held, scale, this.extraBytes[storeIndex] ?? 0);
   }
 
   /** Returns true if a store is beyond the low-space threshold, so that PD places nothing more on it. */
   isFull(storeIndex: number): boolean {
     const store = this.stores[storeIndex];
     if (store === undefined) return false;
-    const latest = this.changed.has(storeIndex) ? this.withFigures(storeIndex, store) : store;
+    const latest = this.staleStores.has(storeIndex) ? this.withFigures(storeIndex, store) : store;
     return isLowSpace(latest, this.view.config.schedule.lowSpaceRatio);
   }
 
-  private count(region: Region, by: 1 | -1): void {
+  private countCopies(region: Region, sign: 1 | -1): void {
     const { regions, bytes } = this.sizeOf(region.id);
-    hold(this.heldBy, region, by, by * regions, by * bytes);
-    // Include the correction, so that the leaders of all stores add up to the available Regions.
+    addToHoldings(this.heldBy, region, sign, sign * regions, sign * bytes);
+    // Include the correction from `reweigh`, so that the leaders of all stores add up to the available Regions.
     const leading = region.leader === null ? undefined : this.heldBy(region.leader.storeId);
-    if (leading !== undefined) leading.leaderRegions += by * (this.corrections.get(region.id) ?? 0);
+    if (leading !== undefined) leading.leaderRegions += sign * (this.corrections.get(region.id) ?? 0);
     for (const { storeId } of region.peers)
-      for (const neighbour of this.onDisk[this.place(storeId)] ?? []) this.changed.add(neighbour);
+      for (const sharer of this.storesOnDisk[this.storeIndex(storeId)] ?? []) this.staleStores.add(sharer);
   }
 
   private viewNow(): ClusterView {
-    for (const storeIndex of this.changed) {
+    for (const storeIndex of this.staleStores) {
       const store = this.stores[storeIndex];
       if (store !== undefined) this.stores[storeIndex] = this.withFigures(storeIndex, store);
     }
-    this.changed.clear();
-    const { placeOf } = this;
+    this.staleStores.clear();
+    const { indexById } = this;
     const stores = [...this.stores];
     return revisedView(this.cluster.view, {
       stores,
-      store: (id) => stores[placeOf[id] ?? -1],
+      store: (id) => stores[indexById[id] ?? -1],
       isHot: ({ id }) => this.hotRegions.has(id),
     });
   }
@@ -384,7 +386,7 @@ export class World {
     if (held === undefined || described === undefined) return store;
     const { nowMs } = this.cluster.view;
     const silentSinceMs = this.silentSinceMs.get(storeIndex);
-    const { peers, usedBytes } = this.momentOf(storeIndex);
+    const { peers, usedBytes } = this.figuresOf(storeIndex);
     const availableBytes = store.capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(storeIndex));
     const lastHeartbeatMs = silentSinceMs === undefined ? nowMs : nowMs - (this.timeMs - silentSinceMs);
     return storeAfterHeartbeat(store, held, this.sizeMib, {

@@ -1,4 +1,7 @@
-/** Finds the requests that wait or fail although their Region has a leader: due to partitions, bad disks or a lost site. */
+/**
+ * Finds the requests that wait or fail although their Region has a leader. The causes are network partitions, full or
+ * slow disks, and a lost site under DR auto-sync, PD's mode of replication between two sites.
+ */
 
 import { majority } from '../../base/facts/majority';
 import { isLearner } from '../../engines/placement/model/region';
@@ -13,7 +16,7 @@ import type { Failure } from './script/script';
 export interface BlockedRequests {
   /** Requests whose TiDB server cannot reach the leader or PD. */
   readonly cutOff: number;
-  /** Writes whose leader, or whose majority, has a full or very slow disk. */
+  /** Writes that are refused because the leader or too many voters have a full or very slow disk. */
   readonly refused: number;
   /** Writes that wait for the other site of DR auto-sync. */
   readonly unsynced: number;
@@ -30,80 +33,91 @@ export function blocksWrites({ how }: Failure): boolean {
   return how.kind === 'fullDisk' || (how.kind === 'slowDisk' && how.factor * healthyWriteMs >= patienceMs);
 }
 
-/** Returns the blocked requests, assuming that requests spread evenly over the Regions and the TiDB servers in `serving`. */
+/**
+ * Returns the blocked requests, assuming that requests spread evenly over the Regions and the TiDB servers in
+ * `serving`. `filledByWrites` has the stores whose disks the simulated writes have filled.
+ */
 export function blockedRequestsOf(
   { world, cluster }: Pd,
   faults: Faults,
   serving: readonly Node[],
   replication: Replication | undefined,
-  full: Iterable<Node> = [],
+  filledByWrites: Iterable<Node> = [],
 ): BlockedRequests {
   const { writeShare } = cluster.requests;
-  const bad = new Set([...faults.nodesWith(blocksWrites), ...full]);
-  // A store that a dump shows as full has given its leaders away, and accepts entries again once it has room.
-  const dumped = new Set(fullStores(cluster));
-  const stillFull = cluster.stores.flatMap(({ node, store: { capacityBytes } }, place) =>
-    dumped.has(node) && cluster.diskReserve({ capacityBytes, availableBytes: world.freeBytes(place) })
+  const blockedNodes = new Set([...faults.nodesWith(blocksWrites), ...filledByWrites]);
+  // A store that a dump shows as full counts only as a voter that cannot write, because it has already given its
+  // leaders away. It counts as full for as long as its free space is within TiKV's reserve.
+  const fullInDump = new Set(fullStores(cluster));
+  const stillFull = cluster.stores.flatMap(({ node, store: { capacityBytes } }, storeIndex) =>
+    fullInDump.has(node) &&
+    cluster.diskReserve({ capacityBytes, availableBytes: world.freeBytes(storeIndex) })
       ? node
       : [],
   );
-  const isUp = new Set(serving.filter((node) => !stillFull.includes(node)));
+  const availableNodes = new Set(serving.filter((node) => !stillFull.includes(node)));
+  // Sum the weights of the Regions whose writes are blocked. A weight is the number of real Regions that a simulated
+  // Region represents. The loop is skipped if nothing can block a write.
   let [refused, unsynced] = [0, 0];
-  for (const region of bad.size + stillFull.length > 0 || replication !== undefined ? world.regions : []) {
+  for (const region of blockedNodes.size + stillFull.length > 0 || replication !== undefined
+    ? world.regions
+    : []) {
     const { id, leader, peers } = region;
-    const leads = cluster.storeById.get(leader?.storeId ?? 0)?.node;
-    if (leads === undefined) continue;
+    const leaderNode = cluster.storeById.get(leader?.storeId ?? 0)?.node;
+    if (leaderNode === undefined) continue;
     const voters = peers.flatMap((peer) =>
       isLearner(peer) ? [] : (cluster.storeById.get(peer.storeId) ?? []),
     );
-    const writing = voters.filter(({ node }) => isUp.has(node) && !bad.has(node));
-    if (bad.has(leads) || writing.length < majority(voters.length)) refused += world.weightOf(id);
+    const writableVoters = voters.filter(({ node }) => availableNodes.has(node) && !blockedNodes.has(node));
+    if (blockedNodes.has(leaderNode) || writableVoters.length < majority(voters.length))
+      refused += world.weightOf(id);
     else if (
-      replication?.blocks(
+      replication?.blocksWrites(
         region,
-        writing.map(({ store }) => store.id),
+        writableVoters.map(({ store }) => store.id),
       )
     )
       unsynced += world.weightOf(id);
   }
-  const all = world.totalWeight || 1;
+  const totalWeight = world.totalWeight || 1;
   const leaders = cluster.stores.map(({ node }, storeIndex) => ({
     node,
     share: world.leadersOn(storeIndex) / Math.max(1, world.regions.length),
   }));
   return {
     cutOff: cutOffShare(faults, serving, leaders),
-    refused: (writeShare * refused) / all,
-    unsynced: (writeShare * unsynced) / all,
+    refused: (writeShare * refused) / totalWeight,
+    unsynced: (writeShare * unsynced) / totalWeight,
   };
 }
 
 /** Returns the share of the Regions with TiFlash copies that have no such copy on a node that is up. */
-export function noColumnsShare({ world, cluster }: Pd): number {
-  const tiflash = new Set(
+export function tiflashOutageShare({ world, cluster }: Pd): number {
+  const tiflashIds = new Set(
     cluster.stores.flatMap(({ node, store }) => (node.role === 'tiflash' ? [store.id] : [])),
   );
-  if ([...tiflash].every((id) => world.isUp(id))) return 0;
-  const copies = world.regions
-    .map(({ peers }) => peers.filter(({ storeId }) => tiflash.has(storeId)))
+  if ([...tiflashIds].every((id) => world.isUp(id))) return 0;
+  const tiflashPeersByRegion = world.regions
+    .map(({ peers }) => peers.filter(({ storeId }) => tiflashIds.has(storeId)))
     .filter((peers) => peers.length > 0);
   return (
-    copies.filter((peers) => peers.every(({ storeId }) => !world.isUp(storeId))).length /
-    Math.max(1, copies.length)
+    tiflashPeersByRegion.filter((peers) => peers.every(({ storeId }) => !world.isUp(storeId))).length /
+    Math.max(1, tiflashPeersByRegion.length)
   );
 }
 
+/** Returns the share of requests whose TiDB server a partition separates from PD or from the leader. */
 function cutOffShare(
   { reaches }: Faults,
   serving: readonly Node[],
   leaders: readonly { readonly node: Node; readonly share: number }[],
 ): number {
   if (reaches === undefined) return 0;
-  const members = serving.filter(({ role }) => role === 'pd');
+  const pdMembers = serving.filter(({ role }) => role === 'pd');
   const shares = serving
     .filter(({ role }) => role === 'tidb')
     .map((server) => {
-      if (members.length > 0 && !members.some((member) => reaches(server, member))) return 1;
+      if (pdMembers.length > 0 && !pdMembers.some((member) => reaches(server, member))) return 1;
       return leaders.reduce((sum, { node, share }) => (reaches(server, node) ? sum : sum + share), 0);
     });
   return shares.reduce((sum, share) => sum + share / shares.length, 0);

@@ -25,19 +25,19 @@ const second = 1000;
 const never = Number.POSITIVE_INFINITY;
 
 /** The time until a load balancer or driver stops using a dead server. It depends on health checks that no file states. */
-const reconnect: TimeRange = { low: second, mid: 10 * second, high: 30 * second };
+const reconnectTime: TimeRange = { low: second, mid: 10 * second, high: 30 * second };
 
 /** The time until restarted processes serve again, including the election timeout in which TiKV refuses to vote. */
-export const restart: TimeRange = { low: 3 * second, mid: 20 * second, high: 120 * second };
+export const restartTime: TimeRange = { low: 3 * second, mid: 20 * second, high: 120 * second };
 
 /** The time until waiting requests retry. */
-const retry: TimeRange = { low: 0, mid: 0, high: 20 * second };
+const retryTime: TimeRange = { low: 0, mid: 0, high: 20 * second };
 
 /** The minimum number of sampled retries. With this many, seeds differ by less than half a second of downtime. */
-const retriesLeast = 600;
+const minRetries = 600;
 
-/** The share of disturbed requests up to which service counts as recovered. */
-const asBefore = 0.01;
+/** The service counts as recovered once at most this share of the requests is disturbed. */
+const recoveredShare = 0.01;
 
 /**
  * Returns the effect on clients, ignoring disturbances before `sinceMs`. Elections and retries that are still running
@@ -46,29 +46,35 @@ const asBefore = 0.01;
 export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const { periods, faults } = stage;
   const { isForwarded } = stage.pd.cluster.requests;
-  const refused = whileLasting(periods, (period) => period.refused, retry);
-  const isFull =
+  const refused = whileLasting(periods, (period) => period.refused, retryTime);
+  // Refused requests count as failing if a disk may be full, and otherwise as waiting. Requests fail on a full disk,
+  // but only wait on a slow one.
+  const mayDiskBeFull =
     stage.writing !== undefined ||
     fullStores(stage.pd.cluster).length > 0 ||
     faults.all.some(({ failure }) => failure.how.kind === 'fullDisk');
+  // `unsynced` is the share of writes that wait for the other site of DR auto-sync.
   const waiting = [
     withoutLeader(stage),
     withoutPdLeader(stage),
     unreportedRegions(stage),
-    whileLasting(periods, ({ unsynced }) => unsynced, retry),
-    isFull ? [] : refused,
+    whileLasting(periods, ({ unsynced }) => unsynced, retryTime),
+    mayDiskBeFull ? [] : refused,
   ];
+  // `cutOff` is the share of requests whose TiDB server cannot reach the leader or PD. With TiDB's
+  // `enable-forwarding` (`isForwarded`), such requests are rerouted after a while.
   const failing = [
     lostServers(stage),
-    whileLasting(periods, ({ service }) => Number(stopsService(service)), restart),
-    whileLasting(periods, ({ cutOff }) => cutOff, retry, isForwarded ? reconnect.mid : never),
-    isFull ? refused : [],
+    whileLasting(periods, ({ service }) => Number(stopsService(service)), restartTime),
+    whileLasting(periods, ({ cutOff }) => cutOff, retryTime, isForwarded ? reconnectTime.mid : never),
+    mayDiskBeFull ? refused : [],
   ];
   const causes = [...waiting, ...failing];
+  // Returns the share of disturbed requests over time, with the low, middle or high end time of each disturbance.
   const curveOf = (end: keyof TimeRange) =>
     shareCurve(
-      causes.map((all) =>
-        all.map(({ fromMs, toMs, share }) => ({
+      causes.map((disturbances) =>
+        disturbances.map(({ fromMs, toMs, share }) => ({
           fromMs: Math.max(fromMs, sinceMs),
           toMs: Math.max(toMs[end], sinceMs),
           share,
@@ -77,42 +83,50 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
     );
   const errors = curveOf('mid');
   const remaining = errors.at(-1)?.share ?? 0;
-  if (remaining > asBefore) return { recoveredMs: null, longestMs: null, errors: thinned(errors) };
-  const slow = curveOf('high');
-  // Use a stricter threshold for the high end: in a large cluster, one store serves less than 1 % of the requests.
-  const strict = Math.min(
-    asBefore,
-    remaining + slow.reduce((peak, { share }) => Math.max(peak, share), 0) / 10,
+  if (remaining > recoveredShare) return { recoveredMs: null, longestMs: null, errors: thinned(errors) };
+  const worstCaseErrors = curveOf('high');
+  // The high end uses a stricter threshold: a tenth of the peak above the final share, if that is below 1 %. In a
+  // large cluster, one store serves less than 1 % of the requests, so its failure would otherwise not count.
+  const strictShare = Math.min(
+    recoveredShare,
+    remaining + worstCaseErrors.reduce((peak, { share }) => Math.max(peak, share), 0) / 10,
   );
   const recoveredMs = {
-    low: belowFrom(curveOf('low'), asBefore),
-    mid: belowFrom(errors, asBefore),
-    high: belowFrom(slow, strict),
+    low: staysBelowFromMs(curveOf('low'), recoveredShare),
+    mid: staysBelowFromMs(errors, recoveredShare),
+    high: staysBelowFromMs(worstCaseErrors, strictShare),
   };
-  const isWaiting =
+  // Clients see only delays and no errors if nothing fails and no wait exceeds their retry budget.
+  const onlyWaits =
     recoveredMs.high > 0 &&
-    waiting.every((all) => all.every(isEndured)) &&
-    failing.every((all) => all.every(({ fromMs, toMs, share }) => share === 0 || toMs.mid === fromMs));
+    waiting.every((disturbances) => disturbances.every(endsBeforeRequestFails)) &&
+    failing.every((disturbances) =>
+      disturbances.every(({ fromMs, toMs, share }) => share === 0 || toMs.mid === fromMs),
+    );
+  // `assumed` means that PD members fail and the leader is unknown, so it is assumed to be among them.
   const isPdLeaderAssumed =
     pdLosses(stage).some(({ hit }) => hit === 'assumed') &&
     !periods.some(({ service }) => service.pd === 'lost');
   return {
     recoveredMs,
-    longestMs: longestAbove(slow, strict),
+    longestMs: longestAbove(worstCaseErrors, strictShare),
     errors: thinned(errors),
-    ...(isWaiting ? { isWaiting } : {}),
+    ...(onlyWaits ? { isWaiting: onlyWaits } : {}),
     ...(isPdLeaderAssumed ? { isPdLeaderAssumed } : {}),
   };
 }
 
-function isEndured({ fromMs, toMs, timeoutMs = 0 }: Disturbance): boolean {
+/** Returns true if a disturbance ends before a request runs out of retries. */
+function endsBeforeRequestFails({ fromMs, toMs, timeoutMs = 0 }: Disturbance): boolean {
   return toMs.mid - fromMs <= timeoutMs + requestFailsAfterMs;
 }
 
-function belowFrom(points: readonly SharePoint[], limit: number): number {
+/** Returns the time from which the curve stays at or below `limit`. */
+function staysBelowFromMs(points: readonly SharePoint[], limit: number): number {
   return points[points.findLastIndex(({ share }) => share > limit) + 1]?.tMs ?? 0;
 }
 
+/** Returns the longest time for which the curve stays above `limit`. */
 function longestAbove(points: readonly SharePoint[], limit: number): number {
   let [longestMs, sinceMs] = [0, never];
   for (const { tMs, share } of points) {
@@ -126,10 +140,12 @@ function after(tMs: number, range: TimeRange): TimeRange {
   return { low: tMs + range.low, mid: tMs + range.mid, high: tMs + range.high };
 }
 
+/** Returns the disturbances from the gaps, which are the periods in which a Region has no leader. */
 function withoutLeader({ gaps, script }: Stage): Disturbance[] {
   const random = randomStream(script.seed, 'clients');
   const { cluster } = script;
-  const draws = Math.ceil(retriesLeast / gaps.all.length);
+  // Sample the retries of several requests in each gap. Each draw carries an equal part of the share of the gap.
+  const draws = Math.ceil(minRetries / gaps.all.length);
   const retried = gaps.all.flatMap((gap) =>
     Array.from({ length: draws }, () => ({
       fromMs: gap.fromMs,
@@ -138,6 +154,8 @@ function withoutLeader({ gaps, script }: Stage): Disturbance[] {
       timeoutMs: gap.loss === 'hang' ? cluster.requests.hang.requestMs : 0,
     })),
   );
+  // If a share changed during a gap, a correction holds the old share minus the new one, until the time of the
+  // change.
   const corrections = gaps.corrections.map(({ toMs, ...span }) => ({
     ...span,
     toMs: { low: toMs, mid: toMs, high: toMs },
@@ -145,35 +163,44 @@ function withoutLeader({ gaps, script }: Stage): Disturbance[] {
   return [...retried, ...corrections];
 }
 
-/** Returns a disturbance for each affected period, extended by `tail`. It ends after `mostMs` at most, by rerouting. */
+/**
+ * Returns a disturbance for each period in which `shareOf` is not 0, and adds `extraTime` to its end. Consecutive
+ * such periods disturb for at most `maxMs` in total, because requests are rerouted after that time.
+ */
 function whileLasting(
   periods: readonly Period[],
   shareOf: (period: Period) => number,
-  tail: TimeRange,
-  mostMs = never,
+  extraTime: TimeRange,
+  maxMs = never,
 ): Disturbance[] {
   let sinceMs = never;
-  return periods.flatMap((period, at) => {
+  return periods.flatMap((period, index) => {
     const share = shareOf(period);
     sinceMs = share === 0 ? never : Math.min(sinceMs, period.tMs);
-    const toMs = Math.min(periods[at + 1]?.tMs ?? never, sinceMs + mostMs);
-    return share === 0 || toMs <= period.tMs ? [] : [{ fromMs: period.tMs, toMs: after(toMs, tail), share }];
+    const toMs = Math.min(periods[index + 1]?.tMs ?? never, sinceMs + maxMs);
+    return share === 0 || toMs <= period.tMs
+      ? []
+      : [{ fromMs: period.tMs, toMs: after(toMs, extraTime), share }];
   });
 }
 
 /** Returns the disturbances from TiDB servers that failed, or that may have failed because their location is unknown. */
 function lostServers({ faults, periods, script }: Stage): Disturbance[] {
   return faults.all.flatMap(({ failure, fromMs }) => {
+    // Only a failure after which the nodes send nothing counts.
     if (!silences(failure)) return [];
-    const before = periods.findLast(({ tMs }) => tMs < fromMs)?.serving ?? script.start.nodes;
-    const servers = before.filter(({ role }) => role === 'tidb');
-    const lost = (nodes: readonly Node[], lasts: TimeRange) => ({
+    const servingBefore = periods.findLast(({ tMs }) => tMs < fromMs)?.serving ?? script.start.nodes;
+    const servers = servingBefore.filter(({ role }) => role === 'tidb');
+    const disturbanceOf = (nodes: readonly Node[], lasts: TimeRange) => ({
       fromMs,
       toMs: after(fromMs, lasts),
       share: servers.filter((node) => nodes.includes(node)).length / Math.max(1, servers.length),
     });
-    const perhaps = failure.domains.flatMap((domain) => domain.perhaps);
-    return [lost(nodesIn(failure.domains), reconnect), lost(perhaps, { ...reconnect, low: 0, mid: 0 })];
+    const possiblyFailed = failure.domains.flatMap((domain) => domain.possibleNodes);
+    return [
+      disturbanceOf(nodesIn(failure.domains), reconnectTime),
+      disturbanceOf(possiblyFailed, { ...reconnectTime, low: 0, mid: 0 }),
+    ];
   });
 }
 

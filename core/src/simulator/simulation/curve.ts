@@ -1,5 +1,5 @@
-/** The state at one moment: the share of under-replicated Regions, and the used bytes of each store. */
-export interface Sample {
+/** The state of a repair at one moment: the share of under-replicated Regions, and the used bytes of each store. */
+export interface RepairSample {
   readonly tMs: number;
   readonly underReplicated: number;
   readonly usedBytes: readonly number[];
@@ -7,16 +7,16 @@ export interface Sample {
 
 type Timed<Figures> = Figures & { readonly tMs: number };
 
-const samplesMax = 160;
+const maxSamples = 160;
 
 /**
- * Records evenly spaced samples over a period of unknown length. When there are too many, it drops every other sample
- * and doubles the spacing.
+ * Records evenly spaced snapshots of some figures over a period of unknown length. These are called samples here.
+ * When there are too many, it drops every other sample and doubles the spacing.
  */
 export class Curve<Figures> {
   private samples: Timed<Figures>[] = [];
   private readonly pinned: Timed<Figures>[] = [];
-  private distanceMs = 1000;
+  private spacingMs = 1000;
   private nextMs = 0;
   private latestMs = 0;
 
@@ -32,11 +32,11 @@ export class Curve<Figures> {
     if (tMs < this.nextMs) return;
     this.samples.push({ tMs, ...take() });
     this.latestMs = Math.max(this.latestMs, tMs);
-    if (this.samples.length >= samplesMax) {
+    if (this.samples.length >= maxSamples) {
       this.samples = this.samples.filter((_, index) => index % 2 === 0);
-      this.distanceMs *= 2;
+      this.spacingMs *= 2;
     }
-    this.nextMs = tMs + this.distanceMs;
+    this.nextMs = tMs + this.spacingMs;
   }
 
   /** Applies `change` to the samples after `tMs`, for an event that was not known when they were taken. */
@@ -50,9 +50,9 @@ export class Curve<Figures> {
 
   /** Returns all samples in order, with a final sample of the end state even if none is due. */
   finish(tMs: number, take: () => Figures): readonly Timed<Figures>[] {
-    const last = this.samples.at(-1)?.tMs ?? 0;
-    if (last >= tMs) this.samples.pop();
-    const endMs = Math.max(tMs, last);
+    const lastMs = this.samples.at(-1)?.tMs ?? 0;
+    if (lastMs >= tMs) this.samples.pop();
+    const endMs = Math.max(tMs, lastMs);
     this.samples.push({ tMs: endMs, ...take() });
     const pinned = this.pinned.filter((sample) => sample.tMs !== endMs);
     const pinnedAt = new Set(pinned.map((sample) => sample.tMs));

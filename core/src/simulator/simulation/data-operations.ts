@@ -2,7 +2,11 @@ import { presplit, scatter } from '../writes/presplit';
 import type { DataChange } from './script/script';
 import type { Progress, Stage } from './stage';
 
-/** Starts a data operation. It ends at once, except for a load or a scatter. Disk space is reclaimed later. */
+/**
+ * Starts an operation that writes, drops, deletes or splits data, and records its times in `progress`. A write lasts
+ * for its duration, and a split until its Regions are scattered. A drop or a delete ends at once, and its disk space
+ * is reclaimed later.
+ */
 export function changeData(stage: Stage, progress: Progress, change: DataChange): void {
   const { writing, world, pd, nowMs } = stage;
   if (writing === undefined) return;
@@ -14,22 +18,24 @@ export function changeData(stage: Stage, progress: Progress, change: DataChange)
   }
   [progress.startsMs, progress.endsMs] = [nowMs, nowMs];
   const ranges = change.table === undefined ? [] : writes.pieces.rangesOf(change.table);
-  const [rows] = ranges;
+  const [rowsRange] = ranges;
   if (change.kind === 'write') {
     const toMs = nowMs + change.forMs;
     writes.loads.push({ table: change.table, bytesPerSecond: change.bytesPerSecond, toMs });
     progress.endsMs = Math.min(toMs, stage.script.untilMs ?? toMs);
   } else if (change.kind === 'drop') writes.garbage.drop(ranges, nowMs);
   else if (change.kind === 'delete') {
-    const peers = Math.max(...writes.disks.map(({ place }) => world.momentOf(place).peers));
-    writes.garbage.delete(ranges, change.share, nowMs, peers);
-  } else if (rows !== undefined) {
-    const pieces = presplit(writes.pieces, rows, change.regions);
+    const maxPeers = Math.max(...writes.disks.map(({ storeIndex }) => world.figuresOf(storeIndex).peers));
+    writes.garbage.delete(ranges, change.share, nowMs, maxPeers);
+  } else if (rowsRange !== undefined) {
+    const pieces = presplit(writes.pieces, rowsRange, change.regions);
+    // Publish the new sizes to the world, and let PD merge the new Regions again after `split-merge-interval`.
     writes.pieces.publish();
     writes.merges.allow(pieces, nowMs + pd.cluster.view.config.schedule.splitMergeIntervalMs);
     progress.moves.push(...scatter(world, pd.pace, pd.choose, pieces));
     progress.endsMs = Math.max(nowMs, ...progress.moves.map(({ toMs }) => toMs));
-    // Store limits do not apply to empty Regions.
+    // Report the limit that slowed the moves only if some Regions are larger than 1 MiB. Smaller Regions count as
+    // empty, and store limits do not apply to those.
     if (pieces.some(({ bytes, regions }) => bytes > regions * 1024 ** 2))
       progress.limit = pd.pace.limitOf(progress.moves);
     stage.ledger.recount();

@@ -1,4 +1,8 @@
-/** Simulates the consequences of each kind of failure until it ends. */
+/**
+ * Simulates the consequences of each kind of failure until it ends. A `Failure` is a step of the scenario, and a
+ * `Fault` is a failure that has started, with the nodes that it still affects. Each generator is a simulated process,
+ * which yields what it waits for.
+ */
 
 import type { Loss } from '../../engines/elections/questions';
 import { defaultTso, startTso, updateTso } from '../../engines/placement/member/tso';
@@ -7,11 +11,12 @@ import { repairDelayMs } from '../../model/description/repair-delay';
 import { reportDown } from '../pd/outage';
 import type { Process } from './event-queue';
 import type { Fault } from './faults';
-import { disconnectsMs, reportsForMs } from './heartbeats';
+import { disconnectsMs, keepsReportingMs } from './heartbeats';
 import { type Failure, type Heal, silences } from './script/script';
 import { raisesSlowScore, slowDisk } from './slow-disk';
 import type { SimulatedEvent, Stage } from './stage';
 
+/** Starts a failure, and the processes that simulate its consequences. */
 export function fail(stage: Stage, failure: Failure): void {
   const { queue, faults, pd } = stage;
   const { how } = failure;
@@ -21,18 +26,23 @@ export function fail(stage: Stage, failure: Failure): void {
   if (silences(failure) && stores.length > 0) {
     const { cluster } = pd;
     const { slowMs } = cluster.requests.hang;
-    const [reportsMs, silenceMs] = [reportsForMs(cluster, failure), disconnectsMs(cluster)];
+    const [reportsMs, silenceMs] = [keepsReportingMs(cluster, failure), disconnectsMs(cluster)];
+    // A hanging store is silent at first. From `slowMs` until `reportsMs` it reports itself as slow (the event
+    // `stuck`), and then it is silent again. PD may therefore show it as disconnected twice, each time after
+    // `silenceMs` without a heartbeat. `reportsMs` is 0 for a store that does not hang.
     if (reportsMs > 0 && silenceMs < slowMs) queue.start(noticing(stage, fault, 'disconnected', silenceMs));
     if (reportsMs > 0) queue.start(noticing(stage, fault, 'stuck', slowMs));
     queue.start(noticing(stage, fault, 'disconnected', reportsMs + silenceMs));
     queue.start(noticing(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
-    queue.start(awaitingDownStores(stage, fault.fromMs + reportsMs, () => isSettled(stage, fault), failure));
+    queue.start(
+      awaitingDownStores(stage, fault.fromMs + reportsMs, () => isFaultOver(stage, fault), failure),
+    );
   }
   if (how.kind === 'clock') queue.start(wrongClock(stage, fault, how.byMs));
-  for (const { node, place } of stores) {
-    if (how.kind === 'fullDisk') queue.start(fullDisk(stage, fault, node, place));
+  for (const { node, storeIndex } of stores) {
+    if (how.kind === 'fullDisk') queue.start(fullDisk(stage, fault, node, storeIndex));
     if (node.role === 'tikv' && raisesSlowScore(stage, failure))
-      queue.start(slowDisk(stage, fault, node, place));
+      queue.start(slowDisk(stage, fault, node, storeIndex));
   }
 }
 
@@ -45,27 +55,32 @@ export function heal(stage: Stage, { nodes, hasBucket }: Heal): void {
 }
 
 /** Returns true if the failed nodes are back, or if an unsafe recovery has removed the stores among them. */
-function isSettled(stage: Stage, { nodes }: Fault): boolean {
-  const { buried } = stage.faults;
-  if (nodes.size === 0 || buried.size === 0) return nodes.size === 0;
-  return stage.storesOf(nodes).every(({ node }) => buried.has(node));
+function isFaultOver(stage: Stage, { nodes }: Fault): boolean {
+  const { removedByRecovery } = stage.faults;
+  if (nodes.size === 0 || removedByRecovery.size === 0) return nodes.size === 0;
+  return stage.storesOf(nodes).every(({ node }) => removedByRecovery.has(node));
 }
 
+/** Returns the kind of failure as the election engine names it. A deaf node still sends, but receives nothing. */
 function lossOf({ how, isDeaf }: Failure): Loss {
   const { kind } = how;
   if (kind === 'crash' || kind === 'hang' || kind === 'pause' || kind === 'power') return kind;
   return isDeaf === true ? 'deaf' : 'silence';
 }
 
+/**
+ * Adds the event `what` to the timeline once the fault has lasted `afterMs`, unless the fault is over by then. All
+ * events need a working PD, except `reported`, in which the leaders report the down peers.
+ */
 function* noticing(stage: Stage, fault: Fault, what: SimulatedEvent['what'], afterMs: number): Process {
   yield { atMs: fault.fromMs + afterMs, until: () => fault.nodes.size === 0 };
-  if (!isSettled(stage, fault) && (what === 'reported' || stage.pd.hasMajority))
+  if (!isFaultOver(stage, fault) && (what === 'reported' || stage.pd.hasMajority))
     stage.note(what, fault.failure);
 }
 
 /**
- * Waits as long as PD waits for stores that are silent since `fromMs`, following setting changes, then starts the
- * repair.
+ * Starts the repair once stores that have been silent since `fromMs` count as down. If a setting changes that delay
+ * meanwhile, the new delay applies. The process ends once `isBack` returns true.
  */
 export function* awaitingDownStores(
   stage: Stage,
@@ -75,15 +90,15 @@ export function* awaitingDownStores(
 ): Process {
   const { pd, world } = stage;
   while (!isBack()) {
-    const waitsMs = repairDelayMs(pd.cluster);
+    const delayMs = repairDelayMs(pd.cluster);
     const changedMs = stage.nowMs;
-    const until = () => isBack() || repairDelayMs(pd.cluster) !== waitsMs;
-    // The wait must be exceeded, not just reached.
-    yield { atMs: fromMs + waitsMs + 1, until };
+    const until = () => isBack() || repairDelayMs(pd.cluster) !== delayMs;
+    // PD requires the delay to be exceeded, so add 1 ms.
+    yield { atMs: fromMs + delayMs + 1, until };
     if (until()) continue;
     const downMs = Math.max(changedMs, fromMs + pd.cluster.view.config.schedule.maxStoreDownMs);
     if (failure !== undefined && pd.hasMajority) stage.note('down', failure, failure.subject, downMs);
-    pd.patrol.enlist(reportDown(world, pd.cluster.raftstore.maxPeerDownMs));
+    pd.patrol.enqueue(reportDown(world, pd.cluster.raftstore.maxPeerDownMs));
     pd.patrol.retry();
     yield { until };
   }
@@ -117,39 +132,40 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): 
     stage.note('hasSpace', fault.failure, node.id);
     stage.update();
   }
-  const atMs = steps
+  // The other data stays on the disk until a later `heal` step names the node.
+  const healMs = steps
     .slice(steps.indexOf(fault.failure))
     .find((step) => step.kind === 'heal' && step.nodes.includes(node))?.atMs;
-  if (typeof atMs !== 'number') return;
-  yield { atMs };
+  if (typeof healMs !== 'number') return;
+  yield { atMs: healMs };
   world.fillDisk(storeIndex, false);
   stage.ledger.recount();
 }
 
 /**
- * Follows PD's timestamps while a clock is wrong, and after it is corrected. It assumes that the PD with that clock
- * leads. Raft is not affected, because it counts ticks.
+ * Simulates PD's timestamp oracle (TSO) while a clock is wrong by `byMs`, and after the clock is corrected. It
+ * assumes that the PD member with the wrong clock is PD's leader. Raft is not affected, because it counts ticks.
  */
 function* wrongClock(stage: Stage, fault: Fault, byMs: number): Process {
   const isWrong = () => [...fault.nodes].some(({ role }) => role === 'pd');
   if (!isWrong()) return;
   let tso = startTso(Number.NEGATIVE_INFINITY, stage.nowMs);
   let offsetMs = 0;
-  let wasStanding = false;
+  let wasStopped = false;
   do {
-    const wrong = isWrong();
+    const wasWrong = isWrong();
     const before = updateTso(tso, stage.nowMs + offsetMs).state;
-    offsetMs = wrong ? byMs : 0;
+    offsetMs = wasWrong ? byMs : 0;
     tso = updateTso(before, stage.nowMs + offsetMs).state;
+    // Timestamps never go back. While they are ahead of the clock, their time stands still.
     const aheadMs = tso.physicalMs - (stage.nowMs + offsetMs);
-    const isStanding = aheadMs > defaultTso.updateIntervalMs;
+    const isStopped = aheadMs > defaultTso.updateIntervalMs;
     if (tso.physicalMs - before.physicalMs > defaultTso.updateIntervalMs)
       stage.note('timeJumps', fault.failure, 'PD');
-    else if (isStanding !== wasStanding)
-      stage.note(isStanding ? 'timeStands' : 'timeRuns', fault.failure, 'PD');
-    wasStanding = isStanding;
-    const until = () => isWrong() !== wrong;
-    if (isStanding) yield { ...stage.after(aheadMs), until };
-    else if (wrong) yield { until };
-  } while (offsetMs !== 0 || wasStanding);
+    else if (isStopped !== wasStopped) stage.note(isStopped ? 'timeStands' : 'timeRuns', fault.failure, 'PD');
+    wasStopped = isStopped;
+    const until = () => isWrong() !== wasWrong;
+    if (isStopped) yield { ...stage.after(aheadMs), until };
+    else if (wasWrong) yield { until };
+  } while (offsetMs !== 0 || wasStopped);
 }

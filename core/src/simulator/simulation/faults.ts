@@ -1,4 +1,7 @@
-/** Tracks the failures of a simulation: which are active, and which nodes they affect. A "fault" is a started failure. */
+/**
+ * Tracks the failures of a simulation: which are active, and which nodes they affect. A `Failure` is a step of the
+ * scenario, and a `Fault` is a failure that has started. "Bucket" means TiFlash's S3 storage.
+ */
 
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { bucketDomain } from '../../model/description/failures/failure-domain';
@@ -28,9 +31,9 @@ export class Faults {
   /** The outages of S3 in chronological order. They do not overlap. */
   readonly bucketOutages: BucketOutage[] = [];
   /** The stores that an unsafe recovery has removed. PD never accepts them again, so their faults do not end. */
-  readonly buried = new Set<Node>();
+  readonly removedByRecovery = new Set<Node>();
 
-  get lasting(): Fault[] {
+  get active(): Fault[] {
     return this.all.filter(({ nodes }) => nodes.size > 0);
   }
 
@@ -53,12 +56,12 @@ export class Faults {
       isPlanned,
     };
     this.all.push(fault);
-    if (failure.domains.some(isBucket) && !this.lacksBucket)
+    if (failure.domains.some(isBucket) && !this.isBucketDown)
       this.bucketOutages.push({ fromMs, toMs: undefined });
     return fault;
   }
 
-  get lacksBucket(): boolean {
+  get isBucketDown(): boolean {
     return this.bucketOutages.some(({ toMs }) => toMs === undefined);
   }
 
@@ -68,27 +71,31 @@ export class Faults {
 
   end(fault: Fault, nodes: Iterable<Node>, nowMs: number): void {
     for (const node of [...nodes])
-      if (!this.buried.has(node) && fault.nodes.delete(node)) fault.endedMs.set(node, nowMs);
+      if (!this.removedByRecovery.has(node) && fault.nodes.delete(node)) fault.endedMs.set(node, nowMs);
   }
 
-  /** Ends the unplanned faults of `nodes`. A partition whose far side was not named ends as a whole. */
+  /**
+   * Ends the unplanned faults of `nodes`. For a partition, the affected nodes are the side without PD's majority,
+   * which may not be the side that the user named (`failure.named`). In that case, healing a named node ends the
+   * whole fault.
+   */
   heal(nodes: readonly Node[], nowMs: number): void {
-    for (const fault of this.lasting.filter(({ isPlanned }) => !isPlanned)) {
+    for (const fault of this.active.filter(({ isPlanned }) => !isPlanned)) {
       const { named } = fault.failure;
-      const isWhole =
+      const endsWholeFault =
         nodes.some((node) => named.includes(node)) && [...fault.nodes].some((node) => !named.includes(node));
-      this.end(fault, isWhole ? fault.nodes : nodes, nowMs);
+      this.end(fault, endsWholeFault ? fault.nodes : nodes, nowMs);
     }
   }
 
   /** Returns the nodes with an active failure that matches `isOfKind`. */
   nodesWith(isOfKind: (failure: Failure) => boolean): Set<Node> {
-    return new Set(this.lasting.flatMap(({ failure, nodes }) => (isOfKind(failure) ? [...nodes] : [])));
+    return new Set(this.active.flatMap(({ failure, nodes }) => (isOfKind(failure) ? [...nodes] : [])));
   }
 
   /** The nodes that do not respond now, as failure domains. */
   get silentDomains(): FailedDomain[] {
-    const ofNodes = this.lasting
+    const nodeDomains = this.active
       .filter(({ failure }) => silences(failure))
       .flatMap(({ failure, nodes }) =>
         failure.domains.map((domain) => ({
@@ -97,14 +104,17 @@ export class Faults {
         })),
       )
       .filter(({ nodes }) => nodes.length > 0);
-    return this.lacksBucket ? [...ofNodes, bucketDomain] : ofNodes;
+    return this.isBucketDown ? [...nodeDomains, bucketDomain] : nodeDomains;
   }
 
   /** A function that tells whether a request and its response pass between two nodes. Undefined without a partition. */
   get reaches(): ((one: Node, other: Node) => boolean) | undefined {
-    const cuts = this.lasting.flatMap(({ failure }) => failure.cut ?? []);
-    if (cuts.length === 0) return undefined;
+    // `cut` has the two sides of a partition, if both still reach a third part of the cluster.
+    const partitions = this.active.flatMap(({ failure }) => failure.cut ?? []);
+    if (partitions.length === 0) return undefined;
     return (one, other) =>
-      !cuts.some(({ from, to }) => (from.has(one) && to.has(other)) || (to.has(one) && from.has(other)));
+      !partitions.some(
+        ({ from, to }) => (from.has(one) && to.has(other)) || (to.has(one) && from.has(other)),
+      );
   }
 }

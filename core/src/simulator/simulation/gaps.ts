@@ -1,4 +1,7 @@
-/** Records "gaps": the periods in which a simulated Region has no leader. Their lengths come from the election engine. */
+/**
+ * Records gaps: the periods in which a simulated Region has no leader. Their lengths come from the model of Raft's
+ * elections. A `Loss` is the way in which the leader was lost, such as a crash or a hang.
+ */
 
 import { cached } from '../../base/collections/maps';
 import { majority } from '../../base/facts/majority';
@@ -12,30 +15,36 @@ import type { Span } from './shares';
 
 export interface Gap {
   /** The id of the simulated Region. */
-  readonly region: number;
-  /** The Region's current share of all Regions. `Gaps.corrections` accounts for earlier values. */
+  readonly regionId: number;
+  /**
+   * The Region's current share of all Regions. If the share changes during the gap, `Gaps.corrections` has the
+   * difference.
+   */
   share: number;
   readonly fromMs: number;
   /** The end of the gap. Infinite while the Region has no quorum. */
   toMs: number;
-  /** The end of the gap if requests wake the Region sooner, as in a hang. Otherwise infinite. */
-  askedMs: number;
-  /** The median end of the gaps of Regions that lost their leader in the same way and receive requests. */
-  halfMs: number;
+  /**
+   * The end of the gap if the Region receives requests, which wake it from hibernation sooner. Infinite unless the
+   * leader hangs.
+   */
+  wokenEndMs: number;
+  /** The median end of the gaps of all Regions that lost their leader in the same way and receive requests. */
+  medianEndMs: number;
   /** True if the Region kept its quorum throughout. */
-  isElection: boolean;
+  hasKeptQuorum: boolean;
   readonly loss: Loss;
   /** The id of the previous leader's store. */
-  readonly leader: number | undefined;
+  readonly leaderStoreId: number | undefined;
   /** The time at which the previous leader's store came back. Infinite if it has not. */
-  backMs: number;
+  leaderBackMs: number;
 }
 
 /** Regions whose elections follow the same distribution. */
 interface Group {
   readonly times: ElectionTimes;
   /** The times of Regions that receive requests, if they differ from the others. */
-  readonly asked?: ElectionTimes;
+  readonly wokenTimes?: ElectionTimes;
   readonly gaps: Gap[];
 }
 
@@ -43,7 +52,10 @@ const never = Number.POSITIVE_INFINITY;
 
 export class Gaps {
   readonly all: Gap[] = [];
-  /** For each change of an open gap's share, the difference that applied until that change. */
+  /**
+   * The corrections for shares that changed during a gap. Each is the old share minus the new one, from the gap's
+   * start until the change.
+   */
   readonly corrections: Span[] = [];
   /** The last gap of each Region by its id, and the number of voters that were up in it. */
   private readonly last = new Map<number, { readonly gap: Gap; readonly up: number }>();
@@ -60,75 +72,93 @@ export class Gaps {
   note(elections: readonly Election[], loss: Loss, nowMs: number): void {
     const settings = this.cluster.raftstore;
     // Thousands of Regions share the same few distributions.
-    const known = new Map<string, Group>();
-    for (const { before, share, hasQuorum, voters, up } of elections) {
+    const groups = new Map<string, Group>();
+    for (const { before, share, hasQuorum, voters, liveVoters } of elections) {
       const last = this.last.get(before.id);
-      const open = last !== undefined && last.gap.toMs > nowMs ? last : undefined;
-      const gap = open?.gap ?? {
-        region: before.id,
+      const openGap = last !== undefined && last.gap.toMs > nowMs ? last : undefined;
+      const gap = openGap?.gap ?? {
+        regionId: before.id,
         share,
         fromMs: nowMs,
         toMs: never,
-        askedMs: never,
-        halfMs: never,
-        isElection: true,
+        wokenEndMs: never,
+        medianEndMs: never,
+        hasKeptQuorum: true,
         loss,
-        leader: before.leader?.storeId,
-        backMs: never,
+        leaderStoreId: before.leader?.storeId,
+        leaderBackMs: never,
       };
-      if (open === undefined) this.all.push(gap);
+      if (openGap === undefined) this.all.push(gap);
       else if (share !== gap.share) {
         this.corrections.push({ fromMs: gap.fromMs, toMs: nowMs, share: gap.share - share });
         gap.share = share;
       }
-      this.last.set(before.id, { gap, up });
+      this.last.set(before.id, { gap, up: liveVoters });
       if (!hasQuorum) {
-        [gap.toMs, gap.askedMs, gap.halfMs] = [never, never, never];
-        gap.isElection = false;
+        [gap.toMs, gap.wokenEndMs, gap.medianEndMs] = [never, never, never];
+        gap.hasKeptQuorum = false;
         continue;
       }
-      // In a partition all voters are up, but the old leader is still unreachable.
-      const waited = Math.min(open?.up ?? 0, majority(voters) - 1);
-      const isReturn = before.leader === null || voters < 3;
-      const group = cached(known, `${isReturn} ${voters} ${up} ${waited} ${gap.loss}`, (): Group => {
-        if (!isReturn) return this.failover(voters, Math.min(up, voters - 1), loss);
-        const isPowerCut = gap.loss === 'power';
-        const question = { settings, voters, survivors: waited, returning: up - waited, isPowerCut };
-        return { gaps: [], times: electionTimes(question) };
-      });
+      // `survivors` counts the voters that stayed up during the gap. It is capped at a minority, because in a
+      // partition all voters are up but no majority is connected.
+      const survivors = Math.min(openGap?.up ?? 0, majority(voters) - 1);
+      // The election follows the return of stores, and is no failover, if the Region had no quorum before. The same
+      // holds for a Region with fewer than three voters, because its quorum needs all of them.
+      const followsReturn = before.leader === null || voters < 3;
+      const group = cached(
+        groups,
+        `${followsReturn} ${voters} ${liveVoters} ${survivors} ${gap.loss}`,
+        (): Group => {
+          if (!followsReturn) return this.failover(voters, Math.min(liveVoters, voters - 1), loss);
+          const isPowerCut = gap.loss === 'power';
+          const inputs = { settings, voters, survivors, returning: liveVoters - survivors, isPowerCut };
+          return { gaps: [], times: electionTimes(inputs) };
+        },
+      );
       group.gaps.push(gap);
     }
-    for (const group of known.values()) this.end(group, nowMs);
+    for (const group of groups.values()) this.end(group, nowMs);
   }
 
+  /**
+   * Returns an empty group for Regions that lose their leader but keep their quorum. In a hang, half of these Regions
+   * are assumed to be idle, and so hibernate.
+   */
   private failover(voters: number, survivors: number, how: Loss): Group {
     const { raftstore: settings, requests } = this.cluster;
-    const question = { settings, voters, survivors, how, latencyMs: requests.latencyMs };
-    if (how !== 'hang') return { gaps: [], times: electionTimes(question) };
-    const hanging = { ...question, hang: requests.hang };
-    const asked = electionTimes({ ...hanging, quietShare: 0 });
-    return { gaps: [], asked, times: evenMix(asked, electionTimes({ ...hanging, quietShare: 1 })) };
+    const inputs = { settings, voters, survivors, how, latencyMs: requests.latencyMs };
+    if (how !== 'hang') return { gaps: [], times: electionTimes(inputs) };
+    const hanging = { ...inputs, hang: requests.hang };
+    const wokenTimes = electionTimes({ ...hanging, idleShare: 0 });
+    return {
+      gaps: [],
+      wokenTimes,
+      times: evenMix(wokenTimes, electionTimes({ ...hanging, idleShare: 1 })),
+    };
   }
 
   /** Ends the gaps at evenly spaced quantiles in random order, so that a few Regions show the whole distribution. */
-  private end({ gaps, times, asked }: Group, nowMs: number): void {
-    const last = gaps.length - 1;
-    for (let rank = 0; rank <= last; rank++) {
+  private end({ gaps, times, wokenTimes }: Group, nowMs: number): void {
+    const lastRank = gaps.length - 1;
+    for (let rank = 0; rank <= lastRank; rank++) {
       const [gap] = gaps.splice(this.random.below(gaps.length), 1);
       if (gap === undefined) continue;
-      const unit = last === 0 ? 0.5 : rank / last;
-      gap.toMs = nowMs + times.at(unit);
-      gap.askedMs = nowMs + (asked?.at(unit) ?? never);
-      gap.halfMs = gap.isElection ? nowMs + (asked ?? times).at(0.5) : never;
+      const quantile = lastRank === 0 ? 0.5 : rank / lastRank;
+      gap.toMs = nowMs + times.quantile(quantile);
+      gap.wokenEndMs = nowMs + (wokenTimes?.quantile(quantile) ?? never);
+      gap.medianEndMs = gap.hasKeptQuorum ? nowMs + (wokenTimes ?? times).quantile(0.5) : never;
     }
   }
 
-  /** Records that stores are back. A Region that hibernated through its leader's hang or pause keeps that leader. */
+  /**
+   * Records that stores are back. If a leader only hung or paused, its Region may have hibernated meanwhile. It then
+   * keeps that leader, so its gap ends now.
+   */
   resume(isUp: (storeId: number) => boolean, nowMs: number): void {
     for (const { gap } of this.last.values()) {
-      if (gap.leader === undefined || !isUp(gap.leader)) continue;
-      gap.backMs = Math.min(gap.backMs, nowMs);
-      if (gap.isElection && (gap.loss === 'hang' || gap.loss === 'pause'))
+      if (gap.leaderStoreId === undefined || !isUp(gap.leaderStoreId)) continue;
+      gap.leaderBackMs = Math.min(gap.leaderBackMs, nowMs);
+      if (gap.hasKeptQuorum && (gap.loss === 'hang' || gap.loss === 'pause'))
         gap.toMs = Math.min(gap.toMs, nowMs);
     }
   }

@@ -13,22 +13,28 @@ export function disconnectsMs({ raftstore }: Description): number {
   return Math.max(0, disconnectedAfterMs - raftstore.storeHeartbeatMs / 2);
 }
 
-/** Returns for how many ms a failed TiKV store still reports to PD. Only a hanging store does, as a slow store. */
-export function reportsForMs({ requests }: Description, { how, domains }: Failure): number {
+/**
+ * Returns for how many ms a failed TiKV store still reports to PD. That is 0 unless the store hangs. A hanging store
+ * that notices in time that it is slow keeps sending substitute heartbeats.
+ */
+export function keepsReportingMs({ requests }: Description, { how, domains }: Failure): number {
   const isTikv = domains.some(({ nodes }) => nodes.some(({ role }) => role === 'tikv'));
   return how.kind === 'hang' && isTikv && requests.hang.slowMs < substituteHeartbeatsMs
     ? substituteHeartbeatsMs
     : 0;
 }
 
-/** Returns the state that PD shows for a store `sinceMs` after it failed. Without `failure`, it was silent throughout. */
+/**
+ * Returns the state that PD shows for a store `sinceMs` after it failed. If `failure` is absent, the store is taken
+ * to have sent no heartbeat since.
+ */
 export function silentState(
   cluster: Description,
   sinceMs: number,
   failure?: Failure,
 ): 'Up' | 'Disconnected' | 'Down' {
   const hasReported = failure !== undefined && sinceMs >= cluster.requests.hang.slowMs;
-  const silentMs = sinceMs - (hasReported ? reportsForMs(cluster, failure) : 0);
+  const silentMs = sinceMs - (hasReported ? keepsReportingMs(cluster, failure) : 0);
   if (silentMs >= cluster.view.config.schedule.maxStoreDownMs) return 'Down';
   return silentMs > disconnectsMs(cluster) ? 'Disconnected' : 'Up';
 }

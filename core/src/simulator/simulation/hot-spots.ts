@@ -1,10 +1,16 @@
-/** Runs PD's hot-region scheduler on the Regions that take a large part of the writes. */
+/**
+ * Runs PD's hot-region scheduler on the Regions that take a large part of the writes. The scheduler learns their
+ * rates from reports, which the leaders send at a fixed interval. An operator is PD's list of steps for one move.
+ */
 
 import { type Loads, reportSeconds } from '../../engines/placement/schedulers/hot-region/dimension';
 import { HotPeerCache, steadyFlow } from '../../engines/placement/schedulers/hot-region/hot-peer-cache';
-import { firstHotRegionState, hotRegionFor } from '../../engines/placement/schedulers/hot-region/hot-region';
-import { withEnd } from '../../engines/placement/schedulers/hot-region/pending';
-import { run } from '../pd/patrol';
+import {
+  initialHotRegionState,
+  runHotRegionRound,
+} from '../../engines/placement/schedulers/hot-region/hot-region';
+import { withMoveEnded } from '../../engines/placement/schedulers/hot-region/pending';
+import { runOperator } from '../pd/patrol';
 import type { Flows } from '../writes/flows';
 import type { Piece } from '../writes/pieces';
 import type { Process } from './event-queue';
@@ -14,32 +20,38 @@ import type { WriteSteps } from './writing';
 const reportMs = reportSeconds * 1000;
 
 /**
- * The reports without a move after which the scheduler is done. At first PD needs 3 hot reports and 5 minutes of
- * history.
+ * The scheduler is done after this many reports without a move. It gets longer before its first move, because PD
+ * first needs 3 hot reports and 5 minutes of history.
  */
-const quiet = { atFirst: 9, later: 4 };
+const quietReports = { atFirst: 9, later: 4 };
 
 /** The limit on reports. A scheduler that still finds moves after so many is only swapping Regions. */
-const reportsMost = 60;
+const maxReports = 60;
 
-const hotMost = 64;
+/** The most Regions that are reported as hot. */
+const maxHotRegions = 64;
 
 /** Runs the scheduler whenever the writes or the stores have changed, until it finds no move. */
 export function* levellingHotSpots(stage: Stage, steps: WriteSteps): Process {
-  for (let seen = -1; ; ) {
-    yield { until: () => steps.changes !== seen };
+  for (let seenChanges = -1; ; ) {
+    yield { until: () => steps.changes !== seenChanges };
     yield stage.after(1);
-    seen = steps.changes;
+    seenChanges = steps.changes;
     stage.world.hotRegions = new Set();
     if (hotPieces(stage, steps.writes.flows).length > 0) yield* levelling(stage, steps);
   }
 }
 
+/** Sends one report after another and runs the scheduler's moves, until it has found none for a while. */
 function* levelling(stage: Stage, steps: WriteSteps): Process {
   const { world, pd } = stage;
   const cache = new HotPeerCache();
-  let state = firstHotRegionState;
-  for (let reports = 0, left = quiet.atFirst; left > 0 && reports < reportsMost; reports++, left--) {
+  let state = initialHotRegionState;
+  for (
+    let reports = 0, reportsLeft = quietReports.atFirst;
+    reportsLeft > 0 && reports < maxReports;
+    reports++, reportsLeft--
+  ) {
     const { flows } = steps.writes;
     const hot = hotPieces(stage, flows);
     if (flows === undefined || hot.length === 0) return;
@@ -58,14 +70,14 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
     world.hotRegions = cache.hotRegions(hotRegionCacheHitsThreshold);
     const hotPeers = cache.hotPeers(hotRegionCacheHitsThreshold);
     const entryBytes = hot[0]?.range.part.entryBytes ?? 1;
-    const moves = pd.isWorking && pd.runs('hot-region') ? hotRegionScheduleLimit : 0;
-    // The scheduler's history needs a sample every half minute.
+    const maxMoves = pd.isWorking && pd.runsScheduler('hot-region') ? hotRegionScheduleLimit : 0;
+    // The scheduler's history needs an entry every half minute, so it runs twice for each report.
     for (let half = 0; half < 2; half++) {
       pd.pace.open(stage.nowMs, stage.nowMs + reportMs / 2);
       world.renewLimits();
       const input = {
         view: world.now,
-        // The view's clock is fixed, but this scheduler needs the real time.
+        // The clock of PD's view stands still, but this scheduler needs the simulation's time.
         nowMs: stage.nowMs,
         choose: pd.choose,
         regionOf: (id: number) => world.regions[id - 1],
@@ -73,24 +85,24 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
         hotPeers,
       };
       for (const resource of ['write-leader', 'write-peer'] as const) {
-        for (let move = 0; move < moves; move++) {
-          const round = hotRegionFor(state, input, resource);
+        for (let move = 0; move < maxMoves; move++) {
+          const round = runHotRegionRound(state, input, resource);
           state = round.state;
           if (round.operators.length === 0) break;
           for (const operator of round.operators) {
             const region = world.regions[operator.regionId - 1];
-            const done = region && run(world, pd.pace, region, operator, 'region');
-            const pendings = withEnd(
+            const applied = region && runOperator(world, pd.pace, region, operator, 'region');
+            const pendings = withMoveEnded(
               state.pendings,
               operator.regionId,
-              done?.toMs ?? stage.nowMs,
-              done !== undefined,
+              applied?.toMs ?? stage.nowMs,
+              applied !== undefined,
             );
             state = { ...state, pendings };
-            if (region !== undefined && done !== undefined) pd.record(region, done, false);
+            if (region !== undefined && applied !== undefined) pd.record(region, applied, false);
           }
           steps.advance();
-          left = Math.max(left, quiet.later);
+          reportsLeft = Math.max(reportsLeft, quietReports.later);
         }
       }
       yield stage.after(reportMs / 2);
@@ -98,13 +110,16 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
   }
 }
 
-/** Returns the single Regions that take over a tenth of a store's mean share of the writes, the busiest first. */
+/**
+ * Returns the pieces that are a single Region and take over a tenth of a store's mean share of the writes, busiest
+ * first.
+ */
 function hotPieces({ world }: Stage, flows: Flows | undefined): Piece[] {
-  const least = (flows?.accepted ?? 0) / (10 * world.alive.length);
+  const minRate = (flows?.accepted ?? 0) / (10 * world.alive.length);
   return (flows?.pieces ?? [])
-    .filter((piece) => piece.regions < 2 && rateOf(piece) > least)
+    .filter((piece) => piece.regions < 2 && rateOf(piece) > minRate)
     .sort((a, b) => rateOf(b) - rateOf(a))
-    .slice(0, hotMost);
+    .slice(0, maxHotRegions);
 }
 
 function rateOf({ inserts, updates }: Piece): number {

@@ -1,22 +1,26 @@
-/** Checks the invariants at the end of every simulation. A violation is a bug in Regionwise, and gives no answer. */
+/**
+ * Checks the invariants at the end of every simulation. A broken invariant is a bug in Regionwise, so the simulation
+ * then gives no answer.
+ */
 import type { SimulationRun } from './simulation';
 
 /** Returns the names of the violated invariants. */
 export function brokenInvariants({ stage }: SimulationRun): string[] {
   const { world } = stage;
-  const counted = Array.from(world.alive, () => 0);
+  const peerCounts = Array.from(world.alive, () => 0);
   for (const { peers } of world.regions) {
-    for (const { storeId } of peers) counted[world.place(storeId)] = (counted[world.place(storeId)] ?? 0) + 1;
+    for (const { storeId } of peers)
+      peerCounts[world.storeIndex(storeId)] = (peerCounts[world.storeIndex(storeId)] ?? 0) + 1;
   }
   const invariants = {
-    'peers-conserved': counted.every((peers, storeIndex) => peers === world.peersOn(storeIndex)),
+    'peers-conserved': peerCounts.every((peers, storeIndex) => peers === world.peersOn(storeIndex)),
     'one-copy-per-store': world.regions.every(
       ({ peers }) => new Set(peers.map(({ storeId }) => storeId)).size === peers.length,
     ),
     'leader-is-up': world.regions.every(({ leader }) => leader === null || world.isUp(leader.storeId)),
     'only-members-hold-copies': stage.script.cluster.stores.every(
       ({ node }, storeIndex) =>
-        stage.members.has(node) || stage.faults.buried.has(node) || counted[storeIndex] === 0,
+        stage.members.has(node) || stage.faults.removedByRecovery.has(node) || peerCounts[storeIndex] === 0,
     ),
     'bytes-conserved': stage.writing?.writes.isConserved ?? true,
     'limits-kept': stage.pd.pace.overruns === 0,

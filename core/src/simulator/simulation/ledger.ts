@@ -1,11 +1,18 @@
-/** Records the results of the repair: the new copies, the stores that filled up, and a curve of the progress. */
+/**
+ * Records the results of the repair: the new copies, the stores that filled up, and a curve of the progress. PD moves
+ * each copy with an operator. The world applies an operator's whole effect when the operator starts, although the
+ * operator ends later.
+ */
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Region } from '../../engines/placement/model/region';
-import type { Done } from '../pd/patrol';
+import type { AppliedOperator } from '../pd/patrol';
 import type { World } from '../pd/world';
-import { Curve, type Sample } from './curve';
+import { Curve, type RepairSample } from './curve';
 
-/** The totals of a repair. Times are in ms from the failure, and `regions` counts real Regions. */
+/**
+ * The totals of a repair. Times are in ms from the failure, and `regions` counts the cluster's Regions, not the
+ * sampled ones.
+ */
 export interface RepairOutcome {
   readonly startsMs: number | undefined;
   readonly endsMs: number | undefined;
@@ -13,12 +20,12 @@ export interface RepairOutcome {
   readonly bytes: number;
 }
 
-type Figures = Omit<Sample, 'tMs'>;
+type Figures = Omit<RepairSample, 'tMs'>;
 
-/** A completed operator, and its Region before the operator ran. */
-interface Noted {
+/** An applied operator, and its Region before the operator ran. */
+interface OperatorRecord {
   readonly before: Region;
-  readonly done: Done;
+  readonly done: AppliedOperator;
 }
 
 /** The rounding error that can remain after all parts are subtracted from a share. */
@@ -28,24 +35,25 @@ export class Ledger {
   /** For each store index, the time at which it crossed the low-space threshold. NaN if it did not. */
   readonly fullAtMs: Float64Array;
   /** The copies that replaced missing ones. */
-  readonly made: Done[] = [];
+  readonly repairs: AppliedOperator[] = [];
   private readonly curve = new Curve<Figures>();
-  private readonly wanted: number[];
+  /** The target number of copies of each Region, by its id minus 1. */
+  private readonly targetCopies: number[];
   /** The operators that had not ended at the last recount, and all operators since. */
-  private underWay: Noted[] = [];
+  private underWay: OperatorRecord[] = [];
   private startsMs: number | undefined;
   private endsMs: number | undefined;
   /** The number of simulated Regions that lack a copy, and their total weight. */
-  private missing = 0;
-  private missingWeight = 0;
+  private lackingCount = 0;
+  private lackingWeight = 0;
 
   constructor(private readonly world: World) {
     this.fullAtMs = new Float64Array(world.alive.length).fill(Number.NaN);
     for (const storeIndex of world.alive.keys()) {
-      // A store that was already full must not be reported as filling up.
+      // A store that was already full gets an infinite time, so that it is not reported as filling up.
       if (world.isFull(storeIndex)) this.fullAtMs[storeIndex] = Number.POSITIVE_INFINITY;
     }
-    this.wanted = world.regions.map((region) => copiesAtStart(world, region));
+    this.targetCopies = world.regions.map((region) => copiesAtStart(world, region));
   }
 
   /** Counts the missing copies again, after stores have failed or come back. */
@@ -59,7 +67,7 @@ export class Ledger {
 
   /** Gives a new Region the same target number of copies as its parent. Returns true if it lacks a copy. */
   inherit(id: number, parentId: number): boolean {
-    this.wanted[id - 1] = this.wanted[parentId - 1] ?? 0;
+    this.targetCopies[id - 1] = this.targetCopies[parentId - 1] ?? 0;
     const region = this.world.regions[id - 1];
     return region !== undefined && this.lacks(region) === 1;
   }
@@ -67,7 +75,7 @@ export class Ledger {
   /** Updates the records after writes have changed the sizes of Regions and the fill of the disks. */
   followWrites(): void {
     const { world } = this;
-    if (this.missing > 0) this.countMissing();
+    if (this.lackingCount > 0) this.countMissing();
     for (const storeIndex of world.alive.keys())
       if (Number.isNaN(this.fullAtMs[storeIndex]) && world.isFull(storeIndex))
         this.fullAtMs[storeIndex] = world.nowMs;
@@ -77,33 +85,38 @@ export class Ledger {
   /** Updates the target number of copies of each Region whose rules have changed since the view `before`. */
   followRules(before: ClusterView): void {
     for (const region of this.world.regions) {
-      const copies = copiesBy(this.world.now, region);
-      if (copies !== copiesBy(before, region)) this.wanted[region.id - 1] = copies;
+      const copies = copiesByRules(this.world.now, region);
+      if (copies !== copiesByRules(before, region)) this.targetCopies[region.id - 1] = copies;
     }
   }
 
   /** The share of the Regions that have fewer copies than their target. */
   get missingShare(): number {
-    const share = this.missing === 0 ? 0 : this.missingWeight / this.world.totalWeight;
+    const share = this.lackingCount === 0 ? 0 : this.lackingWeight / this.world.totalWeight;
     return share > 1 - roundingError ? 1 : share;
   }
 
-  /** Records a completed operator. A scheduler's move does not count as repair, even if it restores a copy. */
-  note(before: Region, done: Done, isRepair: boolean): void {
+  /**
+   * Records an applied operator. `isRepair` is false for a scheduler's move, which does not count as repair even if
+   * it restores a copy.
+   */
+  note(before: Region, done: AppliedOperator, isRepair: boolean): void {
     const { after, target, fromMs, toMs } = done;
     const { world } = this;
-    const more = this.lacks(after) - this.lacks(before);
-    this.missing += more;
-    this.missingWeight += more * world.weightOf(after.id);
-    const noted = { before, done };
-    this.underWay.push(noted);
-    // Operators can end out of order if a sender is busy, so correct the samples after this one's end.
-    this.curve.amend(toMs, (figures) => this.shifted(figures, [noted], 1));
-    if (isRepair && target >= 0 && world.copiesOf(after) > world.copiesOf(before)) {
-      this.made.push(done);
+    const lackingChange = this.lacks(after) - this.lacks(before);
+    this.lackingCount += lackingChange;
+    this.lackingWeight += lackingChange * world.weightOf(after.id);
+    const record = { before, done };
+    this.underWay.push(record);
+    // Add this operator to the curve's samples that lie after its end. Such samples exist because operators can end
+    // out of order if a sending store is busy.
+    this.curve.amend(toMs, (figures) => this.withOperators(figures, [record], 1));
+    // `target` is the index of the store that receives a copy, and is negative if there is none.
+    if (isRepair && target >= 0 && world.liveCopiesOf(after) > world.liveCopiesOf(before)) {
+      this.repairs.push(done);
       this.startsMs = Math.min(this.startsMs ?? fromMs, fromMs);
       this.endsMs = Math.max(this.endsMs ?? toMs, toMs);
-      if (this.missing === 0) this.curve.pin({ tMs: this.endsMs, ...this.sample() });
+      if (this.lackingCount === 0) this.curve.pin({ tMs: this.endsMs, ...this.sample() });
     }
     if (target >= 0 && Number.isNaN(this.fullAtMs[target]) && world.isFull(target))
       this.fullAtMs[target] = toMs;
@@ -111,8 +124,8 @@ export class Ledger {
   }
 
   outcome(): RepairOutcome {
-    const { startsMs, endsMs, made, world } = this;
-    return { startsMs, endsMs, regions: world.regionsOf(made), bytes: world.bytesOf(made) };
+    const { startsMs, endsMs, repairs, world } = this;
+    return { startsMs, endsMs, regions: world.regionsOf(repairs), bytes: world.bytesOf(repairs) };
   }
 
   /** Returns the Regions that have a leader and fewer copies than their target. */
@@ -120,18 +133,18 @@ export class Ledger {
     return this.world.regions.filter((region) => region.leader !== null && this.lacks(region) === 1);
   }
 
-  finish(): readonly Sample[] {
+  finish(): readonly RepairSample[] {
     return this.curve.finish(this.world.nowMs, () => this.sample());
   }
 
-  /** Returns the figures without the operators that end after `tMs`. The world applies an operator as soon as it starts. */
+  /** Returns the figures at `tMs`, by reverting the operators that end later. */
   private sampleAt(tMs: number): Figures {
     const later = this.underWay.filter(({ done }) => done.toMs > tMs);
-    return this.shifted(this.sample(), later, -1);
+    return this.withOperators(this.sample(), later, -1);
   }
 
   /** Returns the figures with these operators applied (1) or reverted (-1). */
-  private shifted(figures: Figures, operators: readonly Noted[], by: 1 | -1): Figures {
+  private withOperators(figures: Figures, operators: readonly OperatorRecord[], sign: 1 | -1): Figures {
     const { world } = this;
     const usedBytes = [...figures.usedBytes];
     const add = (storeIndex: number, copies: number) => {
@@ -143,27 +156,28 @@ export class Ledger {
     };
     let share = figures.underReplicated;
     for (const { before, done } of operators) {
-      const more = this.lacks(done.after) - this.lacks(before);
-      share += (by * more * world.weightOf(before.id)) / world.totalWeight;
-      add(done.target, by * done.size.bytes);
-      add(done.source, -by * done.size.bytes);
+      const lackingChange = this.lacks(done.after) - this.lacks(before);
+      share += (sign * lackingChange * world.weightOf(before.id)) / world.totalWeight;
+      add(done.target, sign * done.size.bytes);
+      add(done.source, -sign * done.size.bytes);
     }
     return { underReplicated: share < roundingError ? 0 : Math.min(1, share), usedBytes };
   }
 
   private countMissing(): void {
-    [this.missing, this.missingWeight] = [0, 0];
+    [this.lackingCount, this.lackingWeight] = [0, 0];
     for (const region of this.world.regions) {
       if (this.lacks(region) === 0) continue;
-      this.missing++;
-      this.missingWeight += this.world.weightOf(region.id);
+      this.lackingCount++;
+      this.lackingWeight += this.world.weightOf(region.id);
     }
   }
 
   private lacks(region: Region): 0 | 1 {
-    return this.world.copiesOf(region) < (this.wanted[region.id - 1] ?? 0) ? 1 : 0;
+    return this.world.liveCopiesOf(region) < (this.targetCopies[region.id - 1] ?? 0) ? 1 : 0;
   }
 
+  /** Returns the current figures for a point of the curve. */
   private sample(): Figures {
     const { world } = this;
     return {
@@ -175,11 +189,14 @@ export class Ledger {
 
 /** Returns a Region's initial target of copies. It includes copies on down stores, unless PD has already replaced them. */
 function copiesAtStart(world: World, region: Region): number {
-  const [up, all] = [world.copiesOf(region), region.peers.length];
-  return up === all ? up : Math.max(up, Math.min(all, copiesBy(world.now, region)));
+  const [liveCopies, allCopies] = [world.liveCopiesOf(region), region.peers.length];
+  return liveCopies === allCopies
+    ? liveCopies
+    : Math.max(liveCopies, Math.min(allCopies, copiesByRules(world.now, region)));
 }
 
-function copiesBy({ config, rules }: ClusterView, region: Region): number {
+/** Returns the number of copies that PD's rules or `max-replicas` ask for. */
+function copiesByRules({ config, rules }: ClusterView, region: Region): number {
   const { enablePlacementRules, maxReplicas } = config.replication;
   return enablePlacementRules
     ? rules.rulesFor(region.startKey, region.endKey).reduce((sum, { count }) => sum + count, 0)

@@ -1,9 +1,13 @@
-/** Simulates an administrator's operations: scaling out and in, restarting, evicting leaders and changing settings. */
+/**
+ * Simulates an administrator's operations: scaling out and in, restarting, evicting leaders and changing settings.
+ * Each generator is a simulated process, which yields what it waits for. A reload is TiUP's rolling restart, and the
+ * members are the nodes that currently belong to the cluster.
+ */
 
-import { refusesRemoval } from '../../engines/placement/store/life-cycle';
+import { removalRefusalOf } from '../../engines/placement/store/life-cycle';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import type { Node } from '../../model/description/nodes';
-import type { Done } from '../pd/patrol';
+import type { AppliedOperator } from '../pd/patrol';
 import { changeData } from './data-operations';
 import type { Process } from './event-queue';
 import { evicting } from './eviction';
@@ -12,14 +16,18 @@ import { recovering } from './recovery';
 import { type Failure, nodesIn, type Operation, silences } from './script/script';
 import type { Progress, Stage } from './stage';
 
-/** How long a restart waits for leaders: TiUP's `--transfer-timeout`, TiDB Operator's `evictLeaderTimeout`. */
+/**
+ * How long a restart waits for a store's leaders to be evicted: TiUP's `--transfer-timeout`, or TiDB Operator's
+ * `evictLeaderTimeout`.
+ */
 const transferTimeoutMs = { tiup: 600_000, kubernetes: 1500 * 60_000 };
 
 /** The assumed time from stopping a process until it serves again: a fixed part, plus a part for each peer that it opens. */
 export const restartMs = { process: 30_000, peer: 1 };
 
+/** Returns the progress of an operation that has not started. */
 export function progressOf(operation: Operation): Progress {
-  const open = {
+  const unset = {
     startsMs: undefined,
     endsMs: undefined,
     refusal: undefined,
@@ -27,7 +35,7 @@ export function progressOf(operation: Operation): Progress {
     waitsFor: undefined,
     fill: undefined,
   };
-  return { operation, ...open, moves: [], leaders: 0, timedOut: [] };
+  return { operation, ...unset, moves: [], leaders: 0, timedOut: [] };
 }
 
 /** Simulates an operation from now on, and keeps `progress` up to date. */
@@ -41,21 +49,21 @@ export function* operating(stage: Stage, progress: Progress): Process {
   progress.refusal = progress.waitsFor === undefined ? refusalOf(stage, progress.operation) : 'unreachable';
   if (progress.refusal !== undefined) return;
   progress.startsMs = stage.nowMs;
-  const raises = Number(isReload && restarted.some(({ role }) => role === 'tikv'));
-  stage.pd.reloads += raises;
+  const tikvReloads = Number(isReload && restarted.some(({ role }) => role === 'tikv'));
+  stage.pd.reloads += tikvReloads;
   for (const node of restarted) yield* restarting(stage, progress, node);
-  stage.pd.reloads -= raises;
+  stage.pd.reloads -= tikvReloads;
   if (what === 'evictLeader') {
     const stores = stage.storesOf(nodes);
-    for (const { place } of stores) stage.pd.keepLeadersOff(place, true);
-    for (const { place } of stores) progress.leaders += yield* evicting(stage, place);
+    for (const { storeIndex } of stores) stage.pd.keepLeadersOff(storeIndex, true);
+    for (const { storeIndex } of stores) progress.leaders += yield* evicting(stage, storeIndex);
   }
   configure(stage, progress.operation);
   progress.endsMs = ['scaleIn', 'scaleOut', 'apply'].includes(what)
     ? yield* scaling(stage, progress)
     : stage.nowMs;
   const tikv = stage.storesOf(stage.members).filter(({ node }) => node.role === 'tikv');
-  progress.fill = Math.max(0, ...tikv.map(({ place }) => stage.world.usedShare(place)));
+  progress.fill = Math.max(0, ...tikv.map(({ storeIndex }) => stage.world.usedShare(storeIndex)));
 }
 
 /**
@@ -63,12 +71,12 @@ export function* operating(stage: Stage, progress: Progress): Process {
  * before it restarts any. Source: pingcap/tiup, Manager.Reload.
  */
 function onDeadMachine({ faults, members }: Stage): Node | undefined {
-  for (const { failure, nodes, isPlanned } of faults.lasting) {
+  for (const { failure, nodes, isPlanned } of faults.active) {
     if (isPlanned || !silences(failure)) continue;
     // A crash or a hang of one process leaves its machine reachable.
-    const isOfMachine = ({ path }: FailedDomain) =>
+    const affectsMachine = ({ path }: FailedDomain) =>
       failure.how.kind === 'power' || failure.how.kind === 'partition' || !namesProcess(path);
-    const node = nodesIn(failure.domains.filter(isOfMachine)).find(
+    const node = nodesIn(failure.domains.filter(affectsMachine)).find(
       (one) => nodes.has(one) && members.has(one),
     );
     if (node !== undefined) return node;
@@ -80,29 +88,33 @@ function namesProcess(path: string): boolean {
   return /(?:^|\/)(?:store|pd|tidb|tiflash|tiproxy)=/i.test(path);
 }
 
-/** Returns the reason why an operation is refused. PD's check of each leaving store counts the joining stores too. */
+/**
+ * Returns the reason why an operation is refused, or undefined if it may run. When PD checks whether enough stores
+ * remain after one leaves, the joining stores count too.
+ */
 function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progress['refusal'] {
   if (!stage.pd.hasMajority) return 'no-pd';
   if (joins.some((node) => stage.members.has(node))) return 'address-in-use';
-  if (joins.some((node) => stage.faults.buried.has(node))) return 'address-buried';
-  const members = [...stage.members, ...joins].filter(({ role }) => role === 'pd');
-  if (members.length > 0 && members.every((member) => leaves.includes(member))) return 'last-pd';
+  if (joins.some((node) => stage.faults.removedByRecovery.has(node))) return 'address-buried';
+  const pdMembers = [...stage.members, ...joins].filter(({ role }) => role === 'pd');
+  if (pdMembers.length > 0 && pdMembers.every((member) => leaves.includes(member))) return 'last-pd';
   const { config, profile } = (settings ?? stage.pd.cluster).view;
-  const joining = new Set(stage.storesOf(joins).map(({ place }) => place));
+  const joining = new Set(stage.storesOf(joins).map(({ storeIndex }) => storeIndex));
   const stores = stage.world.now.stores.map((store, storeIndex) =>
     joining.has(storeIndex) ? { ...store, nodeState: 'Serving' as const } : store,
   );
   const evicted = new Set(stores.filter(({ pauseLeaderIn }) => pauseLeaderIn).map(({ id }) => id));
-  for (const { place } of stage.storesOf(leaves)) {
-    const store = stores[place];
+  for (const { storeIndex } of stage.storesOf(leaves)) {
+    const store = stores[storeIndex];
     if (store === undefined) continue;
-    const refusal = refusesRemoval(stores, store.id, config, profile, evicted);
+    const refusal = removalRefusalOf(stores, store.id, config, profile, evicted);
     if (refusal !== undefined) return refusal;
-    stores[place] = { ...store, nodeState: 'Removing' };
+    stores[storeIndex] = { ...store, nodeState: 'Removing' };
   }
   return undefined;
 }
 
+/** Applies the settings of an operation, if it has any. */
 function configure(stage: Stage, { settings, limitsAll }: Operation): void {
   if (settings === undefined) return;
   const before = stage.world.now;
@@ -116,18 +128,24 @@ function configure(stage: Stage, { settings, limitsAll }: Operation): void {
 function* scaling(stage: Stage, progress: Progress): Process<number> {
   const { pd, world, members } = stage;
   const { what, joins, leaves } = progress.operation;
-  const joining = stage.storesOf(joins).map(({ place }) => place);
-  const leaving = stage.storesOf(leaves).map(({ place }) => place);
+  const joining = stage.storesOf(joins).map(({ storeIndex }) => storeIndex);
+  const leaving = stage.storesOf(leaves).map(({ storeIndex }) => storeIndex);
   let [lastMs, transfersEndMs] = [stage.nowMs, stage.nowMs];
-  const removals: Done[] = [];
+  const removals: AppliedOperator[] = [];
+  // The listener collects the moves that belong to this operation: those to joining stores and from leaving ones. For
+  // `apply`, all moves count except the repair of down stores.
   const listener: Listener = (before, done, isRepair) => {
-    const isLost = isRepair && world.alive[done.source] === 0;
-    if (!joining.includes(done.target) && !leaving.includes(done.source) && (what !== 'apply' || isLost))
+    const repairsDownStore = isRepair && world.alive[done.source] === 0;
+    if (
+      !joining.includes(done.target) &&
+      !leaving.includes(done.source) &&
+      (what !== 'apply' || repairsDownStore)
+    )
       return;
     (done.target >= 0 ? progress.moves : removals).push(done);
     if (before.leader?.storeId !== done.after.leader?.storeId) {
       progress.leaders++;
-      if (done.target < 0 && Number.isFinite(pd.leaderMs)) transfersEndMs += pd.leaderMs;
+      if (done.target < 0 && Number.isFinite(pd.leaderMoveMs)) transfersEndMs += pd.leaderMoveMs;
     }
     lastMs = Math.max(lastMs, done.toMs, transfersEndMs);
   };
@@ -144,10 +162,10 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
   if (joining.length > 0) pd.hasNewStores = true;
   stage.update();
   yield { until: () => leaves.every((node) => !members.has(node)) };
-  // Keep waiting if balancing is off and a new store is still empty.
-  const isFilled = () => pd.balancesRegions || joining.every((storeIndex) => world.peersOn(storeIndex) > 0);
+  // If balancing is off, a new store stays empty, so the operation keeps waiting.
+  const canFinish = () => pd.balancesRegions || joining.every((storeIndex) => world.peersOn(storeIndex) > 0);
   if (what !== 'scaleIn' && movesData && progress.operation.endsAtOnce !== true)
-    yield { until: () => pd.isSettled && isFilled() };
+    yield { until: () => pd.isSettled && canFinish() };
   yield { atMs: lastMs };
   pd.listeners.delete(listener);
   progress.limit = pd.pace.limitOf([...progress.moves, ...removals]);
@@ -172,8 +190,8 @@ function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: (
 }
 
 /**
- * Restarts a node as `tiup cluster reload` does: evicts its leaders until a timeout, restarts it, and then removes
- * the eviction, even one that existed before.
+ * Restarts a node as `tiup cluster reload` does. It evicts the node's leaders until a timeout, restarts it, and then
+ * ends the eviction. That also ends an eviction that the user had started before.
  */
 function* restarting(stage: Stage, progress: Progress, node: Node): Process {
   const { world, faults, pd } = stage;
@@ -195,19 +213,19 @@ function* restarting(stage: Stage, progress: Progress, node: Node): Process {
       stage.note('timeout', operation, node.id);
     }
   }
-  const domains = [{ path: node.id, nodes: [node], perhaps: [] }];
-  const stop: Failure = {
+  const nodeDomains = [{ path: node.id, nodes: [node], possibleNodes: [] }];
+  const plannedCrash: Failure = {
     kind: 'fail',
     atMs: stage.nowMs,
     subject: node.id,
     how: { kind: 'crash' },
     named: [node],
-    domains,
+    domains: nodeDomains,
   };
-  const fault = faults.begin(stop, stage.nowMs, true);
+  const fault = faults.begin(plannedCrash, stage.nowMs, true);
   stage.update('crash');
   yield stage.after(
-    restartMs.process + (storeIndex === undefined ? 0 : world.momentOf(storeIndex).peers * restartMs.peer),
+    restartMs.process + (storeIndex === undefined ? 0 : world.figuresOf(storeIndex).peers * restartMs.peer),
   );
   faults.end(fault, [node], stage.nowMs);
   if (storeIndex !== undefined) pd.keepLeadersOff(storeIndex, false);

@@ -1,6 +1,6 @@
 /** Finds the failures of a simulation that take down PD's leader, and how long requests then wait for a timestamp. */
 
-import { pdLeaderless } from '../../engines/elections/pd-leader';
+import { pdLeaderlessMs } from '../../engines/elections/pd-leader';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { TimeRange } from '../../model/results/results';
@@ -13,7 +13,7 @@ import type { Stage } from './stage';
  * How a failure affects PD's leader:
  * - `leader`: the member that leads fails.
  * - `assumed`: members fail and the leader is unknown, so it is assumed to be among them.
- * - `perhaps`: no file says whether the leader is in the failed domain. Only the high end allows for it.
+ * - `perhaps`: no file says whether the leader is in the failed domain. Only the high estimate assumes that it is.
  * - `follower`: the leader is known, and only other members fail.
  */
 export type PdHit = 'leader' | 'assumed' | 'perhaps' | 'follower';
@@ -28,8 +28,9 @@ export interface PdLoss {
 }
 
 /**
- * The mean delay from PD's recovery to a client's next try, which is half of a mean pause. Pauses double up to 3 s,
- * and half of each is random. Source: tikv/client-go config/retry/config.go, BoPDRPC.
+ * The mean delay from PD's recovery to a client's next try. The pauses between tries double up to 3 s. Half of each
+ * pause is random, so the mean pause is 75 % of 3 s. On average, PD recovers in the middle of a pause. Source:
+ * tikv/client-go config/retry/config.go, BoPDRPC.
  */
 const nextTryMs = (0.75 * 3000) / 2;
 
@@ -38,24 +39,30 @@ export function pdLosses({ faults, periods, script: { start } }: Stage): PdLoss[
   let leader = start.nodes.find(({ id, isDown }) => id === start.requests.pdLeader && !isDown);
   return faults.all.flatMap((fault): PdLoss[] => {
     const { failure, fromMs, isPlanned } = fault;
+    // Skip a failure in which the rest of the cluster still hears from the failed nodes.
     if (!silences(failure)) return [];
-    const before = periods.findLast(({ tMs }) => tMs < fromMs)?.serving ?? start.nodes;
-    const running = before.filter(({ role, isDown }) => role === 'pd' && !isDown);
-    const among = (nodes: readonly Node[]) => running.filter((member) => nodes.includes(member));
-    const members = among(nodesIn(failure.domains));
-    const perhaps = among(failure.domains.flatMap((domain) => domain.perhaps));
-    const leading = leader !== undefined && running.includes(leader) ? [leader] : running;
-    const hit = hitOf(leading, members, perhaps);
+    const servingBefore = periods.findLast(({ tMs }) => tMs < fromMs)?.serving ?? start.nodes;
+    const running = servingBefore.filter(({ role, isDown }) => role === 'pd' && !isDown);
+    const pdMembersAmong = (nodes: readonly Node[]) => running.filter((member) => nodes.includes(member));
+    const members = pdMembersAmong(nodesIn(failure.domains));
+    const possiblyFailed = pdMembersAmong(failure.domains.flatMap((domain) => domain.possibleNodes));
+    const possibleLeaders = leader !== undefined && running.includes(leader) ? [leader] : running;
+    const hit = hitOf(possibleLeaders, members, possiblyFailed);
     const briefMs = briefSilenceMs(start, fault, members);
+    // The leader may have changed, so it is unknown for later failures.
     if (hit !== 'follower' && briefMs === undefined) leader = undefined;
     const { low, mid, high } = withoutTimestamps(start, hit);
+    // After a brief silence the same leader resumes, which caps the low and middle estimates.
     const waits = { low: Math.min(low, briefMs ?? low), mid: Math.min(mid, briefMs ?? mid), high };
     // The leader resigns before a planned restart, so no request waits.
-    return isPlanned || members.length + perhaps.length === 0 ? [] : [{ fault, hit, members, waits }];
+    return isPlanned || members.length + possiblyFailed.length === 0 ? [] : [{ fault, hit, members, waits }];
   });
 }
 
-/** Returns the length of a silence that the leader survives: it keeps running and is back within etcd's election timeout. */
+/**
+ * Returns how long `members` are silent, if the silence is so brief that PD's leader keeps its role. For that, their
+ * processes must keep running and be back within etcd's election timeout. Otherwise it returns undefined.
+ */
 function briefSilenceMs(
   { requests }: Description,
   fault: Fault,
@@ -63,22 +70,27 @@ function briefSilenceMs(
 ): number | undefined {
   const { failure, fromMs, endedMs } = fault;
   if (failure.how.kind === 'crash' || failure.how.kind === 'power' || members.length === 0) return undefined;
-  const ms = Math.max(...members.map((member) => endedMs.get(member) ?? Number.POSITIVE_INFINITY)) - fromMs;
-  return ms < requests.pdTimers.electionMs ? ms : undefined;
+  const silenceMs =
+    Math.max(...members.map((member) => endedMs.get(member) ?? Number.POSITIVE_INFINITY)) - fromMs;
+  return silenceMs < requests.pdTimers.electionMs ? silenceMs : undefined;
 }
 
-/** Classifies a failure. `leading` lists the members that may be the leader. */
-function hitOf(leading: readonly Node[], failed: readonly Node[], perhaps: readonly Node[]): PdHit {
-  if (leading.some((member) => failed.includes(member)))
-    return leading.every((member) => failed.includes(member)) ? 'leader' : 'assumed';
-  return leading.some((member) => perhaps.includes(member)) ? 'perhaps' : 'follower';
+/** Classifies a failure. `possibleLeaders` lists the members that may be the leader. */
+function hitOf(
+  possibleLeaders: readonly Node[],
+  failed: readonly Node[],
+  possiblyFailed: readonly Node[],
+): PdHit {
+  if (possibleLeaders.some((member) => failed.includes(member)))
+    return possibleLeaders.every((member) => failed.includes(member)) ? 'leader' : 'assumed';
+  return possibleLeaders.some((member) => possiblyFailed.includes(member)) ? 'perhaps' : 'follower';
 }
 
 /** Returns how long all requests wait while another member takes over, in ms from the failure. */
 export function withoutTimestamps(start: Description, hit: PdHit): TimeRange {
   if (hit === 'follower') return { low: 0, mid: 0, high: 0 };
-  const members = start.nodes.filter(({ role }) => role === 'pd').length;
-  const { low, mid, high } = pdLeaderless(start.requests.pdTimers, members);
+  const memberCount = start.nodes.filter(({ role }) => role === 'pd').length;
+  const { low, mid, high } = pdLeaderlessMs(start.requests.pdTimers, memberCount);
   return {
     low: hit === 'leader' ? low : 0,
     mid: hit === 'perhaps' ? 0 : mid + nextTryMs,

@@ -1,4 +1,8 @@
-/** Runs PD in virtual time: first its checkers and then its schedulers, as fast as the limits allow. */
+/**
+ * Runs PD in virtual time. Its checkers (the `Patrol`) repair Regions first, and then its schedulers balance the
+ * stores. Both act through operators, each of which moves a copy or a leader. Operators run as fast as PD's limits,
+ * such as the store limit, allow. `Pace` models those limits.
+ */
 
 import { cached } from '../../base/collections/maps';
 import { randomStream } from '../../base/random';
@@ -10,16 +14,20 @@ import { withoutLowSpaceLimit } from '../pd/assumed-fill';
 import { areLeadersUneven, balanceRegions, balancingLeaders, evictLeaders } from '../pd/balance';
 import type { Layout } from '../pd/layout/regions';
 import { Pace } from '../pd/pace';
-import { type Done, Patrol } from '../pd/patrol';
+import { type AppliedOperator, Patrol } from '../pd/patrol';
 import { World } from '../pd/world';
 
 /** The time of one leader transfer, from PD's operator to the final heartbeat. Source: the log in tikv/tikv#10942. */
 const transferMs = 30;
 
-/** TiUP raises `leader-schedule-limit` while it restarts TiKV. Source: pingcap/tiup, increaseScheduleLimit. */
-const reloadLimit = { more: 32, most: 64 };
+/**
+ * TiUP raises `leader-schedule-limit` by `increase`, up to `max`, while it restarts TiKV. Source: pingcap/tiup,
+ * increaseScheduleLimit.
+ */
+const reloadLimit = { increase: 32, max: 64 };
 
-export type Listener = (before: Region, done: Done, isRepair: boolean) => void;
+/** A callback for an operator that has run. `isRepair` is true if a checker made it, and false if a scheduler did. */
+export type Listener = (before: Region, done: AppliedOperator, isRepair: boolean) => void;
 
 export class Pd {
   readonly world: World;
@@ -35,24 +43,35 @@ export class Pd {
   hasNewStores = false;
   /** The number of rolling restarts of TiKV that TiUP is running. */
   reloads = 0;
+  /** Makes PD's random choice among equally good candidates. */
   readonly choose: Choose;
   private areRegionsEven: boolean;
-  /** The ids of the stores that have hardly changed. It is set only while writes are the only cause of imbalance. */
-  private settled: Set<number> | undefined;
-  /** The start of the time that is available for moving leaders. Undefined while the leaders are balanced. */
+  /**
+   * The ids of the stores that balancing skips as sources, because their data has hardly changed. The set exists only
+   * while writes are the only cause of imbalance.
+   */
+  private settledStoreIds: Set<number> | undefined;
+  /**
+   * The time from which `balancingLeaders` counts how many leaders may move. Undefined while the leaders are
+   * balanced.
+   */
   private leadersSinceMs: number | undefined = 0;
   /** For each store index, the reasons why the store accepts no leaders. */
-  private readonly leadersOff = new Map<number, Set<string>>();
-  private enlisted = 1;
+  private readonly noLeaderReasons = new Map<number, Set<string>>();
+  /**
+   * The largest number of Regions that have waited for the checkers at once. Progress is reported as a fraction of
+   * it.
+   */
+  private peakWaiting = 1;
 
-  /** `cluster` has the current settings. */
+  /** `cluster` has the current settings, and `configure` replaces it. `layout` has the sampled Regions. */
   constructor(
     public cluster: Description,
     layout: Layout,
     seed: number,
   ) {
-    const dice = randomStream(seed, 'choice');
-    this.choose = (equals) => equals[equals.length <= 1 ? 0 : dice.below(equals.length)];
+    const random = randomStream(seed, 'choice');
+    this.choose = (equals) => equals[equals.length <= 1 ? 0 : random.below(equals.length)];
     this.pace = new Pace(cluster, layout.weight);
     this.world = new World(withoutLowSpaceLimit(cluster), layout, this.pace);
     this.patrol = new Patrol(this.world, this.pace, this.choose, (region, done) =>
@@ -76,17 +95,17 @@ export class Pd {
   }
 
   get balancesRegions(): boolean {
-    return this.runs('balance-region') && this.cluster.view.config.schedule.regionScheduleLimit > 0;
+    return this.runsScheduler('balance-region') && this.cluster.view.config.schedule.regionScheduleLimit > 0;
   }
 
   /** The time that one simulated leader takes to move. Infinite if `leader-schedule-limit` is 0. */
-  get leaderMs(): number {
+  get leaderMoveMs(): number {
     const limit = this.cluster.view.config.schedule.leaderScheduleLimit;
-    const raised = this.reloads > 0 ? Math.min(limit + reloadLimit.more, reloadLimit.most) : 0;
+    const raised = this.reloads > 0 ? Math.min(limit + reloadLimit.increase, reloadLimit.max) : 0;
     return (transferMs * this.world.meanWeight) / Math.max(limit, raised);
   }
 
-  runs(scheduler: string): boolean {
+  runsScheduler(scheduler: string): boolean {
     return this.cluster.schedulers.running.some(({ type }) => type === scheduler);
   }
 
@@ -101,15 +120,15 @@ export class Pd {
   /** Checks and balances all Regions again, after stores or settings have changed. */
   reconsider(): void {
     this.patrol.survey();
-    [this.areRegionsEven, this.settled] = [false, undefined];
+    [this.areRegionsEven, this.settledStoreIds] = [false, undefined];
     this.reconsiderLeaders();
   }
 
   /** Makes balance-region consider the stores with these ids as sources again. */
   rebalance(storeIds: readonly number[]): void {
     if (storeIds.length === 0) return;
-    if (this.areRegionsEven) this.settled = new Set(this.world.now.stores.map(({ id }) => id));
-    for (const id of storeIds) this.settled?.delete(id);
+    if (this.areRegionsEven) this.settledStoreIds = new Set(this.world.now.stores.map(({ id }) => id));
+    for (const id of storeIds) this.settledStoreIds?.delete(id);
     this.areRegionsEven = false;
   }
 
@@ -118,8 +137,11 @@ export class Pd {
   }
 
   /**
-   * Adds or removes one reason to keep leaders off a store. Evictions do not nest: the scheduler lists a store only
-   * once.
+   * Adds one reason to keep leaders off a store, or removes it if `isPaused` is false. The reasons are:
+   * - `evicted`: the leaders are being evicted. Two evictions count as one, because the scheduler lists a store only
+   *   once.
+   * - `filled`: a failure has filled the disk.
+   * - `written`: the simulated writes have filled the disk.
    */
   keepLeadersOff(
     storeIndex: number,
@@ -127,7 +149,7 @@ export class Pd {
     cause: 'evicted' | 'filled' | 'written' = 'evicted',
   ): void {
     const causes = cached(
-      this.leadersOff,
+      this.noLeaderReasons,
       storeIndex,
       () => new Set(this.world.now.stores[storeIndex]?.pauseLeaderIn ? ['evicted'] : []),
     );
@@ -136,53 +158,56 @@ export class Pd {
     this.world.change(storeIndex, { pauseLeaderIn: causes.size > 0 });
   }
 
-  /** Moves up to `most` simulated leaders off a store, and returns the number moved. */
-  evict(storeIndex: number, most: number): number {
+  /** Moves up to `maxMoves` simulated leaders off a store, and returns the number moved. */
+  evict(storeIndex: number, maxMoves: number): number {
     this.reconsiderLeaders();
-    return evictLeaders(this.world, this.choose, storeIndex, most);
+    return evictLeaders(this.world, this.choose, storeIndex, maxMoves);
   }
 
   /** Runs PD for one time slice that ends by `toMs`. Yields the fraction of the waiting Regions that is done. */
   *working(toMs: number): Generator<number, void> {
     const { world, pace, patrol } = this;
-    const endMs = Math.min(toMs, world.nowMs + Math.ceil(pace.sliceMs * Math.max(1, world.grain)));
+    // The slice grows with the largest simulated Region. `balancingUnit` is its size, as a multiple of the initial
+    // size.
+    const endMs = Math.min(toMs, world.nowMs + Math.ceil(pace.sliceMs * Math.max(1, world.balancingUnit)));
     pace.open(world.nowMs, endMs);
     world.renewLimits();
-    this.enlisted = Math.max(this.enlisted, patrol.left);
-    const isRepairing = yield* mapProgress(patrol.running(), (left) => 1 - left / this.enlisted);
-    if (isRepairing) [this.areRegionsEven, this.settled] = [false, undefined];
+    this.peakWaiting = Math.max(this.peakWaiting, patrol.waitingCount);
+    const hasRepaired = yield* mapProgress(patrol.running(), (left) => 1 - left / this.peakWaiting);
+    if (hasRepaired) [this.areRegionsEven, this.settledStoreIds] = [false, undefined];
     const mayBalance = (patrol.isIdle || this.hasNewStores) && !this.areRegionsEven && this.balancesRegions;
-    const isBalancing =
+    const hasBalanced =
       mayBalance &&
       balanceRegions(
         world,
         pace,
         this.choose,
         (region, done) => this.record(region, done, false),
-        this.settled,
+        this.settledStoreIds,
       );
-    if (isBalancing) patrol.retry();
-    yield 1 - patrol.left / this.enlisted;
-    // Writes cause a few moves in every step, so rebalance the leaders only once they are uneven.
-    if (isRepairing || (isBalancing && (this.settled === undefined || areLeadersUneven(world))))
+    if (hasBalanced) patrol.retry();
+    yield 1 - patrol.waitingCount / this.peakWaiting;
+    // If only writes caused the moves (`settledStoreIds` is set), rebalance the leaders only once they are uneven,
+    // because writes cause a few moves in every step.
+    if (hasRepaired || (hasBalanced && (this.settledStoreIds === undefined || areLeadersUneven(world))))
       this.reconsiderLeaders();
-    if (isRepairing || isBalancing || pace.isUsedUp) return world.receiveHeartbeats(endMs);
-    // Nothing moved although no limit was reached, so more time would change nothing.
+    if (hasRepaired || hasBalanced || pace.isUsedUp) return world.receiveHeartbeats(endMs);
+    // Nothing moved although no limit was reached, so more time would change nothing. Stop repairing and balancing.
     patrol.giveUp();
     if (mayBalance) [this.areRegionsEven, this.hasNewStores] = [true, false];
   }
 
   /** Balances as many leaders as can move until `toMs`. */
   *balancingLeaders(toMs: number): Generator<number, void> {
-    if (this.leadersSinceMs === undefined || !this.isWorking || !this.runs('balance-leader')) return;
-    const most = Math.floor((toMs - Math.max(this.leadersSinceMs, this.resumesMs)) / this.leaderMs);
-    if (most < 1) return;
-    const moved = yield* balancingLeaders(this.world, this.choose, most);
-    this.leadersSinceMs = moved < most ? undefined : toMs;
+    if (this.leadersSinceMs === undefined || !this.isWorking || !this.runsScheduler('balance-leader')) return;
+    const maxMoves = Math.floor((toMs - Math.max(this.leadersSinceMs, this.resumesMs)) / this.leaderMoveMs);
+    if (maxMoves < 1) return;
+    const moved = yield* balancingLeaders(this.world, this.choose, maxMoves);
+    this.leadersSinceMs = moved < maxMoves ? undefined : toMs;
   }
 
   /** Notifies the listeners of an operator that has run. */
-  record(before: Region, done: Done, isRepair: boolean): void {
+  record(before: Region, done: AppliedOperator, isRepair: boolean): void {
     for (const listener of this.listeners) listener(before, done, isRepair);
   }
 }

@@ -1,4 +1,8 @@
-/** Simulates PD's online unsafe recovery, `pd-ctl unsafe remove-failed-stores`. Source: tikv/pd pkg/unsaferecovery. */
+/**
+ * Simulates PD's online unsafe recovery, `pd-ctl unsafe remove-failed-stores`. PD runs it in phases, which it calls
+ * stages; they are unrelated to `Stage`, the simulation's state. A store that the recovery removes is called buried.
+ * Source: tikv/pd pkg/unsaferecovery.
+ */
 
 import { majority } from '../../base/facts/majority';
 import { atLeast } from '../../base/facts/versions';
@@ -18,21 +22,24 @@ import { backOff } from './retries';
 import type { Progress, Recovery, RecoveryRefusal, Stage } from './stage';
 
 /** A Region without a quorum. */
-interface Broken {
+interface BrokenRegion {
   readonly region: Region;
   /** The copy that PD forces to lead. Undefined if no copy is left on TiKV. */
   readonly leader: Peer | undefined;
   readonly isOnlyInTiflash: boolean;
-  /** The time from PD's plan until that copy leads. */
+  /** The time from PD's command until that copy leads. */
   readonly forceMs: number;
 }
 
-/** Runs the recovery from now on. The Regions change only at its end, and refuse requests until then. */
+/**
+ * Runs the recovery from now on. The Regions without a quorum change only at its end, and refuse requests until then.
+ */
 export function* recovering(stage: Stage, progress: Progress): Process {
   const { pd, world, faults, members } = stage;
   const stores = stage.storesOf(progress.operation.nodes);
-  progress.waitsFor = stores.find(({ node, place }) => {
-    const id = pd.cluster.stores[place]?.store.id ?? 0;
+  // PD refuses to remove a store that has sent a heartbeat recently.
+  progress.waitsFor = stores.find(({ node, storeIndex }) => {
+    const id = pd.cluster.stores[storeIndex]?.store.id ?? 0;
     return members.has(node) && world.silentMs(id) <= failedStoreSilenceMs;
   })?.node;
   progress.refusal = refusalOf(stage, progress.waitsFor);
@@ -40,18 +47,19 @@ export function* recovering(stage: Stage, progress: Progress): Process {
   const recovery: Recovery = { stages: [], isRunning: true, forced: 0, emptied: 0 };
   stage.recoveries.set(progress.operation, recovery);
   progress.startsMs = stage.nowMs;
-  for (const { node, place } of stores.filter(({ node }) => members.has(node))) {
-    world.change(place, { nodeState: 'Removed' });
+  for (const { node, storeIndex } of stores.filter(({ node }) => members.has(node))) {
+    world.change(storeIndex, { nodeState: 'Removed' });
     members.delete(node);
-    faults.buried.add(node);
+    faults.removedByRecovery.add(node);
   }
-  // PD schedules nothing during a recovery.
-  const [resumesMs, timeoutMs] = [pd.resumesMs, stage.nowMs + recoveryTimeoutMs];
-  pd.resumesMs = Math.max(resumesMs, timeoutMs);
+  // PD schedules nothing during a recovery, so pause it until the timeout. If the recovery ends sooner, the pause is
+  // shortened below.
+  const [previousResumesMs, timeoutMs] = [pd.resumesMs, stage.nowMs + recoveryTimeoutMs];
+  pd.resumesMs = Math.max(previousResumesMs, timeoutMs);
   stage.update();
-  const isDone = yield* runningStages(stage, recovery, timeoutMs);
+  const isDone = yield* runningPhases(stage, recovery, timeoutMs);
   recovery.isRunning = false;
-  if (pd.resumesMs === timeoutMs) pd.resumesMs = Math.max(resumesMs, stage.nowMs);
+  if (pd.resumesMs === timeoutMs) pd.resumesMs = Math.max(previousResumesMs, stage.nowMs);
   if (isDone) {
     progress.leaders = restore(stage, recovery);
     progress.endsMs = stage.nowMs;
@@ -71,8 +79,8 @@ const reportSteps = 12;
 /**
  * Returns the periods in which requests wait for recovered Regions. After a recovery that changed Regions, PD drops
  * its Region cache and relearns each Region from its next heartbeat. Only recovered Regions are affected, because
- * clients keep their cached routes to the others. At the low end, the new leaders report immediately. Source:
- * changeStage, and tikv/tikv fsm/peer.rs, on_pd_heartbeat_tick.
+ * clients keep their cached routes to the others. The low estimate assumes that the new leaders report immediately.
+ * Source: tikv/pd, changeStage, and tikv/tikv fsm/peer.rs, on_pd_heartbeat_tick.
  */
 export function unreportedRegions({
   recoveries,
@@ -93,33 +101,35 @@ export function unreportedRegions({
   });
 }
 
-function refusalOf({ pd, recoveries }: Stage, connected: Node | undefined): RecoveryRefusal | undefined {
+function refusalOf({ pd, recoveries }: Stage, connectedStore: Node | undefined): RecoveryRefusal | undefined {
   if (!atLeast(pd.cluster.version, onlineRecoverySince)) return 'no-recovery';
   if (!pd.hasMajority) return 'no-pd';
   if ([...recoveries.values()].some(({ isRunning }) => isRunning)) return 'recovery-running';
-  return connected === undefined ? undefined : 'store-up';
+  return connectedStore === undefined ? undefined : 'store-up';
 }
 
+/** Returns a store that is still a member of the cluster but is down, so that it cannot report to PD. */
 function silentStore(stage: Stage): Node | undefined {
-  return stage.storesOf(stage.members).find(({ place }) => stage.world.alive[place] === 0)?.node;
+  return stage.storesOf(stage.members).find(({ storeIndex }) => stage.world.alive[storeIndex] === 0)?.node;
 }
 
-/** Runs the stages and returns true on success. Each stage ends once all remaining stores have reported in a heartbeat. */
-function* runningStages(stage: Stage, recovery: Recovery, timeoutMs: number): Process<boolean> {
+/** Runs the phases and returns true on success. Each phase ends once all remaining stores have reported in a heartbeat. */
+function* runningPhases(stage: Stage, recovery: Recovery, timeoutMs: number): Process<boolean> {
   const { pd } = stage;
   const { storeHeartbeatMs } = pd.cluster.raftstore;
   const broken = brokenRegions(stage);
-  const forceMs = broken.reduce((most, one) => Math.max(most, one.forceMs), 0);
-  const stages = recoveryStages({
-    learnersOnly: broken.filter(({ isOnlyInTiflash }) => isOnlyInTiflash).length,
+  const forceMs = broken.reduce((max, one) => Math.max(max, one.forceMs), 0);
+  const phases = recoveryStages({
+    onlyOnTiFlash: broken.filter(({ isOnlyInTiflash }) => isOnlyInTiflash).length,
     // A simulated merge takes no time, so none is in progress.
     merging: 0,
     withoutQuorum: broken.filter(({ leader }) => leader !== undefined).length,
     emptyRanges: broken.filter(({ leader }) => leader === undefined).length,
   });
   const haveReported = () => silentStore(stage) === undefined;
-  for (const name of stages.filter((one) => one !== 'finished')) {
+  for (const name of phases.filter((one) => one !== 'finished')) {
     recovery.stages.push({ tMs: stage.nowMs, stage: name });
+    // A phase takes one store heartbeat. Forcing leaders takes as many more as pass until the last forced copy leads.
     const heartbeats = 1 + (name === 'force leaders' ? Math.floor(forceMs / storeHeartbeatMs) : 0);
     yield {
       atMs: Math.min(timeoutMs, stage.nowMs + heartbeats * storeHeartbeatMs),
@@ -132,13 +142,13 @@ function* runningStages(stage: Stage, recovery: Recovery, timeoutMs: number): Pr
 }
 
 function buriedIds({ pd, faults }: Stage): number[] {
-  return pd.cluster.stores.flatMap(({ node, store }) => (faults.buried.has(node) ? store.id : []));
+  return pd.cluster.stores.flatMap(({ node, store }) => (faults.removedByRecovery.has(node) ? store.id : []));
 }
 
-function brokenRegions(stage: Stage): Broken[] {
+function brokenRegions(stage: Stage): BrokenRegion[] {
   const { cluster } = stage.pd;
   const failed = buriedIds(stage);
-  return stage.world.regions.flatMap((region): Broken[] => {
+  return stage.world.regions.flatMap((region): BrokenRegion[] => {
     if (region.leader !== null) return [];
     const survivors = region.peers
       .filter(({ storeId, isWitness }) => !isWitness && !failed.includes(storeId))
@@ -157,12 +167,12 @@ function brokenRegions(stage: Stage): Broken[] {
 
 /**
  * Returns the ms until `leader` leads by force. Undefined if the remaining voters are a quorum, because TiKV then
- * refuses.
+ * refuses to force a leader.
  */
 function forcingMs({ pd }: Stage, { peers }: Region, leader: Peer, failed: number[]): number | undefined {
   const voters = peers.filter((peer) => !isLearner(peer));
-  const left = voters.filter(({ storeId }) => !failed.includes(storeId));
-  const hasQuorum = voters.length === 0 || left.length >= majority(voters.length);
+  const remainingVoters = voters.filter(({ storeId }) => !failed.includes(storeId));
+  const hasQuorum = voters.length === 0 || remainingVoters.length >= majority(voters.length);
   return hasQuorum ? undefined : forceLeaderMs(pd.cluster.raftstore, isLearner(leader));
 }
 
@@ -171,14 +181,14 @@ function restore(stage: Stage, recovery: Recovery): number {
   const { world, pd, gaps, members, nowMs } = stage;
   const failed = buriedIds(stage);
   const broken = brokenRegions(stage);
-  const tikv = pd.cluster.stores.filter(({ node }) => node.role === 'tikv' && members.has(node));
+  const tikvStores = pd.cluster.stores.filter(({ node }) => node.role === 'tikv' && members.has(node));
   for (const { region, leader } of broken) {
     const share = world.weightOf(region.id) / world.totalWeight;
     if (leader === undefined) {
       const id = Math.max(...region.peers.map((peer) => peer.id)) + 1;
-      const storeId = tikv[region.id % tikv.length]?.store.id ?? 0;
-      const first: Peer = { id, storeId, role: 'voter', isWitness: false };
-      world.put({ ...region, peers: [first], leader: first, downPeers: [], pendingPeers: [] });
+      const storeId = tikvStores[region.id % tikvStores.length]?.store.id ?? 0;
+      const onlyPeer: Peer = { id, storeId, role: 'voter', isWitness: false };
+      world.put({ ...region, peers: [onlyPeer], leader: onlyPeer, downPeers: [], pendingPeers: [] });
       stage.writing?.writes.garbage.lose(region.id);
       recovery.emptied += share;
       continue;
@@ -192,7 +202,8 @@ function restore(stage: Stage, recovery: Recovery): number {
     recovery.forced += share;
   }
   const ids = new Set(broken.map(({ region }) => region.id));
-  for (const gap of gaps.all) if (ids.has(gap.region)) gap.toMs = Math.min(gap.toMs, nowMs);
+  // A gap is a period in which a Region has no leader. End the gaps of the recovered Regions now.
+  for (const gap of gaps.all) if (ids.has(gap.regionId)) gap.toMs = Math.min(gap.toMs, nowMs);
   world.renewStores();
   return broken.length;
 }

@@ -1,4 +1,8 @@
-/** Simulates DR auto-sync: PD switches its state, stores learn it from heartbeats, and it decides when Regions commit. */
+/**
+ * Simulates DR auto-sync, PD's mode of replication between a primary site and a disaster recovery (DR) site. PD
+ * switches between the states `sync`, `async_wait`, `async` and `sync_recover`. The stores learn the state from
+ * heartbeats, and the state decides whether a commit needs both sites.
+ */
 
 import {
   type DrAutoSyncConfig,
@@ -26,7 +30,8 @@ export interface Exposure {
 }
 
 /** The part of `Stage` that DR auto-sync needs. */
-interface Surroundings {
+interface StagePart {
+  /** In each period, `unsynced` measures the writes that wait for the other site. */
   readonly periods: readonly { readonly unsynced: number }[];
   readonly ledger: Ledger;
   readonly nowMs: number;
@@ -49,34 +54,36 @@ const recountMs = 5 * 60_000;
 export class Replication {
   /** The history of states, each with its start time. */
   readonly states: Exposure[] = [];
-  /** The state when the last TiKV of the primary site went silent. Undefined while one is up. */
+  /** The state when the last TiKV of the primary site went silent. Undefined while a TiKV of that site is up. */
   primaryLoss: Exposure | undefined;
   private status: DrStatus = firstDrStatus;
   private switchedMs = Number.NEGATIVE_INFINITY;
   /** The status that the stores currently use and confirm. */
-  private inStores: DrStatus = firstDrStatus;
+  private storesStatus: DrStatus = firstDrStatus;
   private unsyncedSinceMs: number | null = null;
-  private looksFromMs = 0;
+  /** The time from which PD's leader checks the state. It is infinite while PD has no majority. */
+  private checksFromMs = 0;
   private wasPrimaryUp: boolean;
 
   constructor(
     private readonly pd: Pd,
     private readonly config: DrAutoSyncConfig,
-    /** Undefined unless writes are simulated. */
+    /** Tracks how far the stores that were down lag behind. It is undefined unless writes are simulated. */
     private readonly absences: Absences | undefined,
   ) {
-    // If a site is down before the first event, PD has already passed `async_wait`.
-    for (let steps = 0; steps < 2; steps++) this.inStores = this.status = this.next();
+    // Run two steps of the state machine at once. If a site is down before the first event, PD has already gone from
+    // `sync` through `async_wait` to `async`.
+    for (let steps = 0; steps < 2; steps++) this.storesStatus = this.status = this.nextStatus();
     this.record();
     this.wasPrimaryUp = this.isPrimaryUp;
   }
 
-  /** Returns true if writes to a Region wait for a site. `writing` has the ids of the stores whose voters can write. */
-  blocks({ peers }: Region, writing: readonly number[]): boolean {
+  /** Returns true if writes to a Region wait for a site. `writableStoreIds` has the ids of the stores whose voters can write. */
+  blocksWrites({ peers }: Region, writableStoreIds: readonly number[]): boolean {
     const voters = peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId));
     // In `sync_recover`, only Regions that have caught up wait. Assume that all have.
-    const enabled = needsBothSites(this.inStores.state, true);
-    return enabled && this.groupsOf(writing) < Math.min(2, this.groupsOf(voters));
+    const needsBoth = needsBothSites(this.storesStatus.state, true);
+    return needsBoth && this.siteCountOf(writableStoreIds) < Math.min(2, this.siteCountOf(voters));
   }
 
   /** Returns true if the store with this id is a TiKV of the DR site. */
@@ -85,51 +92,56 @@ export class Replication {
   }
 
   /** Runs the state machine during a simulation. It sleeps until one of PD's timers expires or the cluster changes. */
-  *running(stage: Surroundings): Process {
+  *running(stage: StagePart): Process {
     const { periods, ledger } = stage;
-    let counted = { copies: 0, atMs: 0 };
-    const hasRepaired = () =>
-      ledger.made.length > counted.copies &&
-      (this.pd.patrol.isIdle || stage.nowMs >= counted.atMs + recountMs);
+    let lastRecount = { copies: 0, atMs: 0 };
+    // Rebuilt copies can change which writes wait for a site. After new repairs, recount those writes as soon as PD's
+    // patrol of the Regions is idle, or when `recountMs` has passed.
+    const needsRecount = () =>
+      ledger.repairs.length > lastRecount.copies &&
+      (this.pd.patrol.isIdle || stage.nowMs >= lastRecount.atMs + recountMs);
     for (;;) {
-      const before = this.inStores.state;
-      this.look();
-      const isRepaired = hasRepaired();
-      if (isRepaired) counted = { copies: ledger.made.length, atMs: stage.nowMs };
+      const before = this.storesStatus.state;
+      this.checkState();
+      const isRecountDue = needsRecount();
+      if (isRecountDue) lastRecount = { copies: ledger.repairs.length, atMs: stage.nowMs };
       const isWaiting = (periods.at(-1)?.unsynced ?? 0) > 0;
-      if (before !== this.inStores.state || (isRepaired && isWaiting)) stage.update();
-      const last = periods.at(-1);
-      const returns = this.absences?.returns;
+      if (before !== this.storesStatus.state || (isRecountDue && isWaiting)) stage.update();
+      const lastPeriod = periods.at(-1);
+      const returnCountBefore = this.absences?.returnCount;
       yield {
         atMs: this.dueMs,
-        until: () => periods.at(-1) !== last || hasRepaired() || this.absences?.returns !== returns,
+        until: () =>
+          periods.at(-1) !== lastPeriod || needsRecount() || this.absences?.returnCount !== returnCountBefore,
       };
     }
   }
 
-  private look(): void {
+  /** Lets the stores learn PD's state, and lets PD check whether it must switch to another. */
+  private checkState(): void {
     const { world, hasMajority, cluster } = this.pd;
     const { isPrimaryUp } = this;
     if (isPrimaryUp) this.primaryLoss = undefined;
     else if (this.wasPrimaryUp) this.primaryLoss = this.exposure;
     this.wasPrimaryUp = isPrimaryUp;
-    if (!hasMajority) this.looksFromMs = never;
-    else if (this.looksFromMs === never) this.looksFromMs = world.nowMs + drTimes.firstLookMs;
+    if (!hasMajority) this.checksFromMs = never;
+    else if (this.checksFromMs === never) this.checksFromMs = world.nowMs + drTimes.firstCheckDelayMs;
     if (hasMajority && world.nowMs >= this.switchedMs + cluster.raftstore.storeHeartbeatMs)
-      this.inStores = this.status;
-    if (world.nowMs < this.looksFromMs) return;
+      this.storesStatus = this.status;
+    if (world.nowMs < this.checksFromMs) return;
     const before = this.status;
-    this.status = this.next();
+    this.status = this.nextStatus();
     if (this.status.stateId === before.stateId) return;
     this.switchedMs = world.nowMs;
     if (this.status.state !== before.state) this.record();
   }
 
-  private next(): DrStatus {
+  /** Returns the status after one step of PD's state machine. */
+  private nextStatus(): DrStatus {
     const { world, cluster } = this.pd;
     const { stores, nowMs, profile } = world.now;
-    const { status, config, inStores } = this;
-    // The clock of PD's view is fixed, so move the remembered start time back instead.
+    const { status, config, storesStatus } = this;
+    // The clock of PD's view stands still, so the start of `async` is moved back by the time that has passed.
     const asyncStartMs = status.asyncStartMs === null ? null : nowMs - (world.nowMs - this.asyncSinceMs);
     return stepDrAutoSync(
       { ...status, asyncStartMs },
@@ -137,10 +149,11 @@ export class Replication {
         config,
         profile,
         nowMs,
-        // Older versions compare the Region count with the learner count, which includes only simulated peers.
+        // Set each store's Region count to its number of simulated peers. Older versions of PD compare that count
+        // with the store's learner count, which includes only simulated peers.
         stores: stores.map((store, storeIndex) => ({ ...store, regionCount: world.peersOn(storeIndex) })),
         rules: cluster.rules?.rules ?? [],
-        confirmed: new Map(stores.flatMap(({ id }) => (world.isUp(id) ? [[id, inStores] as const] : []))),
+        confirmed: new Map(stores.flatMap(({ id }) => (world.isUp(id) ? [[id, storesStatus] as const] : []))),
         areRegionsInSync: status.state === 'sync_recover' && this.areRegionsInSync(),
       },
     );
@@ -164,18 +177,20 @@ export class Replication {
 
   private hasCaughtUp(storeId: number): boolean {
     const { world } = this.pd;
-    return world.isUp(storeId) && (this.absences?.behindUntilMs(world.place(storeId)) ?? 0) <= world.nowMs;
+    return (
+      world.isUp(storeId) && (this.absences?.behindUntilMs(world.storeIndex(storeId)) ?? 0) <= world.nowMs
+    );
   }
 
   /** Returns true if every Region has reported to PD, in the current state, that both sites have caught up. */
   private areRegionsInSync(): boolean {
     const { regions, nowMs } = this.pd.world;
     const isInSync = ({ leader, peers }: Region) => {
-      const up = peers.filter((peer) => !isLearner(peer) && this.hasCaughtUp(peer.storeId));
-      return leader !== null && this.groupsOf(up.map(({ storeId }) => storeId)) >= 2;
+      const caughtUpVoters = peers.filter((peer) => !isLearner(peer) && this.hasCaughtUp(peer.storeId));
+      return leader !== null && this.siteCountOf(caughtUpVoters.map(({ storeId }) => storeId)) >= 2;
     };
     const hasReports =
-      regions.length > 0 && nowMs >= this.reportedMs && this.inStores.stateId === this.status.stateId;
+      regions.length > 0 && nowMs >= this.reportedMs && this.storesStatus.stateId === this.status.stateId;
     return hasReports && regions.every(isInSync);
   }
 
@@ -185,20 +200,21 @@ export class Replication {
     const { waitStoreTimeoutMs, waitRecoverTimeoutMs } = this.config;
     const { state, stateId } = this.status;
     const times = [
-      this.looksFromMs,
+      this.checksFromMs,
       ...cluster.stores.flatMap(({ store: { id } }) =>
         world.isUp(id) ? [] : world.nowMs - world.silentMs(id) + waitStoreTimeoutMs,
       ),
-      stateId === this.inStores.stateId ? never : this.switchedMs + cluster.raftstore.storeHeartbeatMs,
-      state === 'async' ? this.asyncSinceMs + waitRecoverTimeoutMs + drTimes.lookMs : never,
+      stateId === this.storesStatus.stateId ? never : this.switchedMs + cluster.raftstore.storeHeartbeatMs,
+      state === 'async' ? this.asyncSinceMs + waitRecoverTimeoutMs + drTimes.checkIntervalMs : never,
       ...(state === 'sync_recover' ? [this.reportedMs, this.caughtUpMs] : []),
     ];
     return Math.min(...times.filter((ms) => hasMajority && ms > world.nowMs));
   }
 
+  /** Adds the current state to the history. */
   private record(): void {
-    const enabled = needsBothSites(this.status.state, false);
-    this.unsyncedSinceMs = enabled ? null : (this.unsyncedSinceMs ?? this.pd.world.nowMs);
+    const needsBoth = needsBothSites(this.status.state, false);
+    this.unsyncedSinceMs = needsBoth ? null : (this.unsyncedSinceMs ?? this.pd.world.nowMs);
     this.states.push(this.exposure);
   }
 
@@ -233,7 +249,7 @@ export class Replication {
   }
 
   /** Counts the commit groups of these stores. Each label value is one group, and a store without the label is in none. */
-  private groupsOf(storeIds: readonly number[]): number {
+  private siteCountOf(storeIds: readonly number[]): number {
     return new Set(storeIds.flatMap((id) => this.siteOf(id) || [])).size;
   }
 }

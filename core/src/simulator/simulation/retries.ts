@@ -1,8 +1,8 @@
 /** Models how a TiDB server finds a Region's new leader. Source: tikv/client-go, its Region cache and back-off. */
 
 import type { RandomStream } from '../../base/random';
-import { leaderExhaustedMs } from '../../engines/elections/hang';
-import { type Loss, noticedMs } from '../../engines/elections/questions';
+import { leaderRetryLimitMs } from '../../engines/elections/hang';
+import { type Loss, lossNoticeRangeMs } from '../../engines/elections/questions';
 import { electionRange, type RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import type { Description } from '../../model/description/describe';
 import type { TimeRange } from '../../model/results/results';
@@ -20,10 +20,10 @@ export const backOff = { firstMs: 100, capMs: 2000, budgetMs: 20_000 };
  */
 export const requestFailsAfterMs = 2 * backOff.budgetMs;
 
-/** Returns the time until TiDB invalidates the leader in its Region cache. */
+/** Returns the time from the loss of a leader until TiDB stops sending requests to it. */
 function staleRouteMs(loss: Loss, { requests }: Description, random: RandomStream): number {
-  const [from, to] = noticedMs[loss];
-  return loss === 'hang' ? requests.hang.requestMs : from + random.below(to - from);
+  const [minMs, maxMs] = lossNoticeRangeMs[loss];
+  return loss === 'hang' ? requests.hang.requestMs : minMs + random.below(maxMs - minMs);
 }
 
 /**
@@ -34,23 +34,28 @@ function staleRouteMs(loss: Loss, { requests }: Description, random: RandomStrea
 function longestHangMs(settings: RaftstoreSettings): number {
   const { hibernateRegions, staleCheckMs, baseTickMs } = settings;
   const electedMs = (hibernateRegions ? 3 * staleCheckMs : 0) + electionRange(settings)[1] * baseTickMs;
-  return Math.max(leaderExhaustedMs, electedMs);
+  return Math.max(leaderRetryLimitMs, electedMs);
 }
 
 /**
- * Returns when requests for a Region succeed again, in ms of the simulation. `mid` is the first retry after the
- * election. `high` adds a whole back-off budget, as under load. `low` is the election itself, but no later than the
- * median election, because an application that uses a few Regions does not wait for the slowest one.
+ * Returns when requests for a Region succeed again after a gap, which is a period without a leader. Times are in ms
+ * of the simulation. `mid` is the first retry after the election. `high` adds a whole back-off budget, which requests
+ * may use up under load. `low` is the election itself, but no later than the median election, because an application
+ * that uses a few Regions does not wait for the slowest one.
  */
 export function servedMs(gap: Gap, cluster: Description, random: RandomStream): TimeRange {
-  const { fromMs, loss, backMs, isElection } = gap;
-  const toMs = Math.min(gap.toMs, gap.askedMs);
-  const leavesMs = Math.min(backMs, fromMs + staleRouteMs(loss, cluster, random));
-  let tryMs = Math.max(leavesMs, toMs - backOff.budgetMs);
-  for (let pauseMs = backOff.firstMs; tryMs < toMs; pauseMs = Math.min(backOff.capMs, 2 * pauseMs)) {
+  const { fromMs, loss, leaderBackMs: backMs, hasKeptQuorum: isElection } = gap;
+  const electedMs = Math.min(gap.toMs, gap.wokenEndMs);
+  const routeDroppedMs = Math.min(backMs, fromMs + staleRouteMs(loss, cluster, random));
+  let tryMs = Math.max(routeDroppedMs, electedMs - backOff.budgetMs);
+  for (let pauseMs = backOff.firstMs; tryMs < electedMs; pauseMs = Math.min(backOff.capMs, 2 * pauseMs)) {
     tryMs += pauseMs / 2 + random.below(pauseMs / 2);
   }
-  const stuckMs = isElection ? Math.min(backMs, fromMs + longestHangMs(cluster.raftstore)) : 0;
-  const latestMs = loss === 'hang' ? Math.max(tryMs, stuckMs) : toMs;
-  return { low: Math.min(toMs, gap.halfMs), mid: tryMs, high: Math.max(tryMs, latestMs + backOff.budgetMs) };
+  const hangEndMs = isElection ? Math.min(backMs, fromMs + longestHangMs(cluster.raftstore)) : 0;
+  const latestMs = loss === 'hang' ? Math.max(tryMs, hangEndMs) : electedMs;
+  return {
+    low: Math.min(electedMs, gap.medianEndMs),
+    mid: tryMs,
+    high: Math.max(tryMs, latestMs + backOff.budgetMs),
+  };
 }

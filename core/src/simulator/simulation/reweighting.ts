@@ -1,6 +1,9 @@
 /**
- * Weights the simulated Regions so that an outage has the size that `survive` calculates. A sample alone is too coarse:
- * two of 150 stores share 0.04 % of the Regions, and often none of those that are simulated.
+ * Weights the simulated Regions so that an outage has the size that the `survive` command calculates.
+ *
+ * A sample alone is too coarse. For example, two of 150 stores have 0.04 % of the Regions in common, and the sample
+ * often has none of these Regions. So the simulated Regions are grouped by outcome into *strata*, and each stratum is
+ * scaled to its calculated share.
  */
 
 import type { Region } from '../../engines/placement/model/region';
@@ -14,29 +17,41 @@ import type { World } from '../pd/world';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
 
-/** Returns the shares of all Regions, 0..1, that lose their quorum and their last voter if these TiKV stores fail. */
+/**
+ * Returns the shares of all Regions, 0..1, that lose their quorum (`unavailable`) or all voters (`lost`) if these
+ * TiKV stores fail.
+ */
 export type ExpectedOutage = (
   cluster: Description,
   failed: readonly Node[],
 ) => { readonly unavailable: number; readonly lost: number };
 
+/** Returns true if a store's disk is permanently lost. */
 type IsGone = (storeId: number) => boolean;
 
 /** The ids of the simulated Regions by outcome. Those in `down` have no quorum, but are not lost. */
 type Strata = Record<'lost' | 'down' | 'served', number[]>;
 
-/** The number of affected Regions from which the sample is trusted after copies have moved. The error is then about 20 %. */
-const regionsEnough = 25;
+/**
+ * After copies have moved, the sample is trusted if it has at least this many affected Regions. The error is then
+ * about 20 %.
+ */
+const minTrustedRegions = 25;
 
-/** The largest share of a sample's Regions that rounding can misplace. */
-const strayShare = 0.01;
+/**
+ * The largest share of the sampled Regions that may be strays. A stray is a Region that rounding has put on stores
+ * that share no Region in the real cluster.
+ */
+const maxStrayShare = 0.01;
 
 export class Reweighting {
   private readonly world: World;
+  /** True once PD has added or removed a copy, or a recovery has removed a store. */
   private hasMoved = false;
-  /** For each silent TiKV store's index, the number of simulated copies that it had when it went silent. */
-  private silent = new Map<number, number>();
-  private fitted = '';
+  /** The number of simulated copies that each silent TiKV store had when it stopped answering, by store index. */
+  private copiesWhenSilenced = new Map<number, number>();
+  /** The silent and the lost stores for which the weights were last adjusted, as a key. */
+  private lastKey = '';
 
   constructor(
     private readonly start: Description,
@@ -46,60 +61,76 @@ export class Reweighting {
   ) {
     this.world = pd.world;
     pd.listeners.add((_, { source, target }) => {
+      // `source` gives up a copy and `target` receives one. Both are store indexes, or -1 if there is no such store.
       this.hasMoved ||= source >= 0 || target >= 0;
     });
   }
 
   /** Adjusts the weights. Call it after stores have gone silent or returned, and before the Regions elect. */
   fit(isGone: IsGone): void {
-    const { world, silent: before } = this;
+    const { world, copiesWhenSilenced: silentBefore } = this;
     const { stores } = this.pd.cluster;
-    // A store that a recovery has removed no longer counts, and its Regions keep their weights until they are
-    // restored.
+    // A store that a recovery has removed counts as a move of copies: in both cases the initial cluster no longer
+    // describes the outage. `world.now` is PD's current view of the stores.
     const isRemoved = (storeIndex: number) => world.now.stores[storeIndex]?.nodeState === 'Removed';
-    const storeIndexes = [...stores.keys()].filter(
+    const silentIndexes = [...stores.keys()].filter(
       (storeIndex) => world.alive[storeIndex] === 0 && stores[storeIndex]?.node.role === 'tikv',
     );
-    const gone = storeIndexes.filter((storeIndex) => isGone(stores[storeIndex]?.store.id ?? 0));
-    const key = `${storeIndexes} ${gone}`;
-    if (key === this.fitted) return;
-    this.fitted = key;
-    this.silent = new Map(
-      storeIndexes.map((storeIndex) => [storeIndex, before.get(storeIndex) ?? world.peersOn(storeIndex)]),
+    const goneIndexes = silentIndexes.filter((storeIndex) => isGone(stores[storeIndex]?.store.id ?? 0));
+    const key = `${silentIndexes} ${goneIndexes}`;
+    if (key === this.lastKey) return;
+    this.lastKey = key;
+    this.copiesWhenSilenced = new Map(
+      silentIndexes.map((storeIndex) => [
+        storeIndex,
+        silentBefore.get(storeIndex) ?? world.peersOn(storeIndex),
+      ]),
     );
-    this.hasMoved ||= storeIndexes.some(isRemoved);
-    if (storeIndexes.length === 0) return;
-    const isHarmless = storeIndexes.length === 1 && fewestVoters(this.pd.cluster) > 2;
+    this.hasMoved ||= silentIndexes.some(isRemoved);
+    if (silentIndexes.length === 0) return;
+    // One silent store causes no outage if every Region has three voters or more.
+    const isHarmless = silentIndexes.length === 1 && fewestVoters(this.pd.cluster) > 2;
     const serves = (region: Region) =>
-      world.copiesOf(region) === region.peers.length || this.stratumOf(region, isGone) === 'served';
+      world.liveCopiesOf(region) === region.peers.length || this.stratumOf(region, isGone) === 'served';
     if (isHarmless && world.regions.every(serves)) return;
     const strata = this.strata(isGone);
     const { unavailable, lost } = this.hasMoved
-      ? this.estimated(strata, before, gone)
+      ? this.estimated(strata, silentBefore, goneIndexes)
       : {
-          unavailable: this.expected(this.start, this.nodesAt(storeIndexes)).unavailable,
-          lost: this.expected(this.start, this.nodesAt(gone)).lost,
+          unavailable: this.expected(this.start, this.nodesAt(silentIndexes)).unavailable,
+          lost: this.expected(this.start, this.nodesAt(goneIndexes)).lost,
         };
     if (unavailable === 0 && !this.hasMoved) this.replaceStrays(strata);
-    if (lost > 0 && strata.lost.length === 0) this.addRare(strata, 'lost', gone, isGone);
-    if (unavailable > lost && strata.down.length === 0) this.addRare(strata, 'down', storeIndexes, isGone);
+    if (lost > 0 && strata.lost.length === 0) this.addRare(strata, 'lost', goneIndexes, isGone);
+    if (unavailable > lost && strata.down.length === 0) this.addRare(strata, 'down', silentIndexes, isGone);
     this.weigh(strata, unavailable, lost);
   }
 
   /** Estimates the outage after copies have moved. Uses the sample if it has enough affected Regions. */
-  private estimated(strata: Strata, before: ReadonlyMap<number, number>, gone: readonly number[]) {
+  private estimated(
+    strata: Strata,
+    silentBefore: ReadonlyMap<number, number>,
+    goneIndexes: readonly number[],
+  ) {
     const cluster = this.clusterNow();
-    const storeIndexes = [...this.silent.keys()];
-    const hit = [...strata.lost, ...strata.down];
-    const old = hit.filter((id) => this.world.regions[id - 1]?.leader === null);
-    const fresh = hit.filter((id) => this.world.regions[id - 1]?.leader !== null);
-    const earlier = old.length === 0 ? [] : storeIndexes.filter((storeIndex) => before.has(storeIndex));
-    const more =
-      fresh.length >= regionsEnough
+    const silentIndexes = [...this.copiesWhenSilenced.keys()];
+    const affected = [...strata.lost, ...strata.down];
+    // Regions without a leader were already down, and keep their share. The share of the newly affected Regions is
+    // calculated, unless the sample has enough of them.
+    const alreadyDown = affected.filter((id) => this.world.regions[id - 1]?.leader === null);
+    const newlyDown = affected.filter((id) => this.world.regions[id - 1]?.leader !== null);
+    const earlierIndexes =
+      alreadyDown.length === 0 ? [] : silentIndexes.filter((storeIndex) => silentBefore.has(storeIndex));
+    const calculatedIncrease =
+      newlyDown.length >= minTrustedRegions
         ? 0
-        : this.unavailableBy(cluster, storeIndexes) - this.unavailableBy(cluster, earlier);
-    const unavailable = Math.min(1, this.shareOf(old) + (more > 0 ? more : this.shareOf(fresh)));
-    const lost = strata.lost.length >= regionsEnough ? 0 : this.expected(cluster, this.nodesAt(gone)).lost;
+        : this.unavailableBy(cluster, silentIndexes) - this.unavailableBy(cluster, earlierIndexes);
+    const unavailable = Math.min(
+      1,
+      this.shareOf(alreadyDown) + (calculatedIncrease > 0 ? calculatedIncrease : this.shareOf(newlyDown)),
+    );
+    const lost =
+      strata.lost.length >= minTrustedRegions ? 0 : this.expected(cluster, this.nodesAt(goneIndexes)).lost;
     return { unavailable, lost: Math.min(unavailable, lost || this.shareOf(strata.lost)) };
   }
 
@@ -118,14 +149,22 @@ export class Reweighting {
     return withStores({ ...cluster, nodes, regions: undefined }, holding);
   }
 
-  /** Returns the expected unavailable share. A partly repaired store counts by its remaining copies, in steps of a tenth. */
+  /**
+   * Returns the share of Regions that are expected to be unavailable if these stores fail. A store whose copies are
+   * partly rebuilt elsewhere counts only by the fraction that remains on it, rounded up to tenths.
+   */
   private unavailableBy(cluster: Description, storeIndexes: readonly number[]): number {
     const tenthsOf = (storeIndex: number) =>
-      Math.min(10, Math.ceil((10 * this.world.peersOn(storeIndex)) / (this.silent.get(storeIndex) || 1)));
+      Math.min(
+        10,
+        Math.ceil((10 * this.world.peersOn(storeIndex)) / (this.copiesWhenSilenced.get(storeIndex) || 1)),
+      );
+    // Each step between two fractions adds the outage of the stores that keep at least the higher fraction. For
+    // example, if store A keeps 3 tenths and B keeps all, the result is 0.3 × outage(A, B) + 0.7 × outage(B).
     const steps = [...new Set([0, ...storeIndexes.map(tenthsOf)])].sort((a, b) => a - b);
-    return steps.slice(1).reduce((sum, tenths, at) => {
+    return steps.slice(1).reduce((sum, tenths, index) => {
       const failed = this.nodesAt(storeIndexes.filter((storeIndex) => tenthsOf(storeIndex) >= tenths));
-      return sum + ((tenths - (steps[at] ?? 0)) / 10) * this.expected(cluster, failed).unavailable;
+      return sum + ((tenths - (steps[index] ?? 0)) / 10) * this.expected(cluster, failed).unavailable;
     }, 0);
   }
 
@@ -163,44 +202,45 @@ export class Reweighting {
     strata[stratum].push(id);
   }
 
-  /**
-   * Fixes the few sampled Regions that rounding put on stores that share no Region in the cluster. Each takes the
-   * stores of a served Region of its class, so that it causes no outage.
-   */
+  /** Gives each stray the stores of a served Region of its data class, so that it causes no outage. */
   private replaceStrays(strata: Strata): void {
     const { world } = this;
-    if (strata.lost.length > 0 || strata.down.length > strata.served.length * strayShare) return;
+    if (strata.lost.length > 0 || strata.down.length > strata.served.length * maxStrayShare) return;
     const served = strata.served.flatMap((id) => world.regions[id - 1] ?? []);
     strata.down = strata.down.filter((id) => {
-      const like = served.find(({ startKey }) => startKey === world.regions[id - 1]?.startKey);
-      if (like === undefined) return true;
-      world.put({ ...like, id });
+      const servedRegion = served.find(({ startKey }) => startKey === world.regions[id - 1]?.startKey);
+      if (servedRegion === undefined) return true;
+      world.put({ ...servedRegion, id });
       strata.served.push(id);
       return false;
     });
   }
 
-  /** Scales each group to its calculated share. If only the sample shows an outage, the sample's share is kept. */
+  /**
+   * Scales each stratum to its calculated share. If the calculation gives 0 for a stratum that has Regions, the
+   * stratum keeps the share that it has in the sample.
+   */
   private weigh(strata: Strata, unavailable: number, lost: number): void {
     const shareIn = (ids: readonly number[], share: number) =>
       ids.length === 0 ? 0 : share > 0 ? share : this.shareOf(ids);
     const lostShare = shareIn(strata.lost, lost);
     const downShare = shareIn(strata.down, unavailable - lostShare);
-    const hit = lostShare + downShare;
-    if (hit === 0) return;
-    const scale = strata.served.length === 0 || hit > 1 ? 1 / hit : 1;
-    this.scale(strata.lost, lostShare * scale);
-    this.scale(strata.down, downShare * scale);
-    this.scale(strata.served, 1 - hit * scale);
+    const affectedShare = lostShare + downShare;
+    if (affectedShare === 0) return;
+    // Scale the affected shares to a total of 1 if they exceed it, or if no Region is served.
+    const factor = strata.served.length === 0 || affectedShare > 1 ? 1 / affectedShare : 1;
+    this.scale(strata.lost, lostShare * factor);
+    this.scale(strata.down, downShare * factor);
+    this.scale(strata.served, 1 - affectedShare * factor);
   }
 
   private scale(ids: readonly number[], share: number): void {
     const { world } = this;
-    const before = this.shareOf(ids);
+    const oldShare = this.shareOf(ids);
     for (const id of ids)
       world.reweigh(
         id,
-        before > 0 ? (world.weightOf(id) * share) / before : (world.totalWeight * share) / ids.length,
+        oldShare > 0 ? (world.weightOf(id) * share) / oldShare : (world.totalWeight * share) / ids.length,
       );
   }
 

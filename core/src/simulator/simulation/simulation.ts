@@ -1,10 +1,10 @@
 /**
- * Runs a script in virtual time: starts its steps, lets PD work between them, and skips periods in which nothing
- * happens.
+ * Runs a script, which is the resolved list of a scenario's steps, in virtual time. It starts the steps, lets PD work
+ * between them, and skips periods in which nothing happens.
  */
 
 import { type Layout, sampleSize } from '../pd/layout/regions';
-import type { Sample } from './curve';
+import type { RepairSample } from './curve';
 import type { Process } from './event-queue';
 import { awaitingDownStores, fail, heal } from './failures';
 import { levellingHotSpots } from './hot-spots';
@@ -19,16 +19,20 @@ export interface SimulationRun {
   readonly stage: Stage;
   /** The progress of each operation of the script. */
   readonly operations: readonly Progress[];
+  /** The values of the metrics that the scenario's expectations ask about. */
   readonly probes: Probes;
-  readonly curve: readonly Sample[];
+  /** The progress of the repair over time. */
+  readonly curve: readonly RepairSample[];
+  /** The end of the period that the result shows. */
   readonly horizonMs: number;
   /** True if the time ran out while something was still in progress. */
   readonly isCutShort: boolean;
 }
 
 /**
- * Returns the number of Regions to simulate for a script; each may represent several. A dump gets the largest sample,
- * because its Regions are picked and not balanced, so a small sample would make even stores look uneven.
+ * Returns the number of Regions to simulate for a script. Each simulated Region may represent several real ones. A
+ * dump of all Regions gets the largest sample: its Regions are picked without balancing, so a small sample would make
+ * evenly filled stores look uneven.
  */
 export function simulatedRegions({ start, cluster, writing }: Script): number {
   const stores = cluster.stores.length;
@@ -40,27 +44,30 @@ export function simulatedRegions({ start, cluster, writing }: Script): number {
 /** The time that is still shown after the last event. */
 const quietMs = 10 * 60_000;
 
-/** Simulates a script for at most `mostMs`. Yields the completed fraction every few milliseconds. */
+/** Simulates a script for at most `maxMs`. Yields the completed fraction every few milliseconds. */
 export function* runningSimulation(
   script: Script,
   layout: Layout,
-  mostMs: number,
+  maxMs: number,
   expected: ExpectedOutage,
 ): Generator<number, SimulationRun> {
   const stage = new Stage(script, layout, expected);
   const { queue, pd, world, writing } = stage;
   const operations = script.steps.flatMap((step) => (step.kind === 'do' ? [progressOf(step)] : []));
   const probes = new Probes(stage);
-  const meter = new Meter(script.steps.length);
-  queue.start(directing(stage, operations, () => meter.begin()));
+  const meter = new ProgressMeter(script.steps.length);
+  queue.start(startingSteps(stage, operations, () => meter.begin()));
   resumeDumped(stage, layout);
   if (stage.replication !== undefined) queue.start(stage.replication.running(stage));
   if (writing !== undefined) queue.start(levellingHotSpots(stage, writing));
   if (writing !== undefined && script.steps[0]?.atMs !== 0) stage.update();
-  let untilMs = mostMs;
-  // Writes may continue after everything else has ended. Without `until`, the end is known only then.
+  let untilMs = maxMs;
+  // The end of the simulation, if it is known. Without an `until` in the script, it is set once PD is idle and the
+  // writes have ended.
   let endMs = script.untilMs;
+  // True if PD has nothing to do and no event is scheduled.
   let isQuiet = false;
+  // Each round runs the events that are due, lets PD work until the next event, and then advances the clock.
   for (;;) {
     while (queue.resumeOne(world.nowMs)) yield meter.share;
     writing?.step(endMs);
@@ -88,6 +95,7 @@ export function* runningSimulation(
   }
   const isCutShort = world.nowMs >= untilMs && !isQuiet;
   stage.update();
+  // Lift PD's rate limits, so that its checkers report only permanent obstacles in the end state.
   pd.pace.lift();
   world.renewLimits();
   const horizonMs = Math.min(untilMs, settledMs(stage) + quietMs);
@@ -103,20 +111,20 @@ function settledMs({ gaps, ledger, nowMs }: Stage): number {
 }
 
 /** Starts each step at its time. */
-function* directing(stage: Stage, operations: readonly Progress[], onBegin: () => void): Process {
-  let last: Progress | undefined;
+function* startingSteps(stage: Stage, operations: readonly Progress[], onBegin: () => void): Process {
+  let lastOperation: Progress | undefined;
   for (const step of stage.script.steps) {
     yield step.atMs === 'next'
-      ? { until: () => last === undefined || last.endsMs !== undefined }
+      ? { until: () => lastOperation === undefined || lastOperation.endsMs !== undefined }
       : { atMs: step.atMs };
     onBegin();
     stage.writing?.beforeEvent();
     if (step.kind === 'fail') fail(stage, step);
     else if (step.kind === 'heal') heal(stage, step);
     else {
-      last = operations.find(({ operation }) => operation === step);
+      lastOperation = operations.find(({ operation }) => operation === step);
       if (stage.periods.length === 0) stage.update();
-      if (last !== undefined) stage.queue.start(operating(stage, last));
+      if (lastOperation !== undefined) stage.queue.start(operating(stage, lastOperation));
     }
   }
 }
@@ -126,14 +134,18 @@ function resumeDumped(stage: Stage, layout: Layout): void {
   const { pd, world } = stage;
   const { stores } = pd.cluster;
   if (layout.isDumped || stores.some(({ state }) => state === 'Offline'))
-    pd.patrol.enlist(world.regions.map(({ id }) => id));
+    pd.patrol.enqueue(world.regions.map(({ id }) => id));
+  // For stores that are already silent at the start, begin the repair once they count as down.
   const silences = stores.flatMap(({ store }) => (world.isUp(store.id) ? [] : [world.silentMs(store.id)]));
   for (const silentMs of new Set(silences))
     stage.queue.start(awaitingDownStores(stage, -silentMs, () => false));
 }
 
-/** A progress value that never decreases. Each step of the script has an equal part. */
-class Meter {
+/**
+ * Tracks the completed fraction for a progress bar. It never decreases, and each step of the script has an equal part
+ * of it.
+ */
+class ProgressMeter {
   share = 0;
   private begun = 0;
 
@@ -151,8 +163,8 @@ class Meter {
   }
 
   /**
-   * Advances to `part` of PD's work after the latest step. The elections before it take a third, measured on 1,000
-   * stores.
+   * Advances to the fraction `part` of PD's work after the latest step. The elections come first and take 30 % of a
+   * step, as measured on 1,000 stores. PD's work takes the next 65 %.
    */
   reach(part: number): number {
     this.share = Math.max(this.share, (this.begun - 0.7 + 0.65 * part) / Math.max(1, this.steps));

@@ -1,8 +1,11 @@
-/** Simulates a slow disk: TiKV's slow score rises and falls, and PD's evict-slow-store reacts. */
+/**
+ * Simulates a slow disk. TiKV reports a slow score from 1 (healthy) to 100, and PD's evict-slow-store scheduler
+ * reacts by evicting the store's leaders.
+ */
 import { slowScoreRisesMs } from '../../engines/elections/hang';
 import {
   defaultEvictSlowStore,
-  firstEvictSlowStore,
+  initialEvictSlowStoreState,
   stepEvictSlowStore,
 } from '../../engines/placement/schedulers/evict-slow-store';
 import type { Node } from '../../model/description/nodes';
@@ -27,45 +30,47 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: nu
   const { requests, raftstore } = pd.cluster;
   const isSlow = () => faults.nodesWith((failure) => raisesSlowScore(stage, failure)).has(node);
   const isFast = () => !isSlow();
-  const evicted = () => world.now.stores.find(({ evictedAsSlow }) => evictedAsSlow);
-  // The simulation of an earlier failure may already have evicted this store. That simulation then also ends the
-  // eviction.
-  const isTaken = () => world.place(evicted()?.id ?? 0) === storeIndex;
-  let state = firstEvictSlowStore;
-  // `world.now.nowMs` never advances, so give the scheduler the simulation's time.
-  const step = () => stepEvictSlowStore(state, { ...world.now, nowMs: Math.round(stage.nowMs) }).state;
-  const isCaptured = () =>
+  const evictedStore = () => world.now.stores.find(({ evictedAsSlow }) => evictedAsSlow);
+  // The `slowDisk` of an earlier failure may already have evicted this store, and then also ends the eviction.
+  const isAlreadyEvicted = () => world.storeIndex(evictedStore()?.id ?? 0) === storeIndex;
+  let state = initialEvictSlowStoreState;
+  // The clock of PD's view stands still, so the scheduler is given the simulation's time.
+  const nextState = () => stepEvictSlowStore(state, { ...world.now, nowMs: Math.round(stage.nowMs) }).state;
+  // Returns true if the scheduler's next step would choose this store for eviction.
+  const wouldBeEvicted = () =>
     pd.isWorking &&
-    pd.runs('evict-slow-store') &&
-    evicted() === undefined &&
-    world.place(step().evicted ?? 0) === storeIndex;
-  const report = (score: number) => {
+    pd.runsScheduler('evict-slow-store') &&
+    evictedStore() === undefined &&
+    world.storeIndex(nextState().evicted ?? 0) === storeIndex;
+  const reportScore = (score: number) => {
     world.change(storeIndex, { slowScore: score });
-    if (state.evicted !== null) state = step();
+    if (state.evicted !== null) state = nextState();
   };
 
   yield { ...stage.after(slowScoreRisesMs(requests.inspectMs)), until: isFast };
-  if (isFast() || isTaken()) return;
+  if (isFast() || isAlreadyEvicted()) return;
   world.change(storeIndex, { slowScore: 100 });
   // PD learns the score from the next heartbeat, on average after half an interval.
   yield stage.after(raftstore.storeHeartbeatMs / 2);
-  yield { until: () => isFast() || isTaken() || isCaptured() };
-  if (isTaken()) return;
+  yield { until: () => isFast() || isAlreadyEvicted() || wouldBeEvicted() };
+  if (isAlreadyEvicted()) return;
   if (isFast()) return world.change(storeIndex, { slowScore: 1 });
-  state = step();
+  state = nextState();
   world.change(storeIndex, { evictedAsSlow: true });
   stage.note('slow', fault.failure, node.id);
+  // The eviction lasts until the score has fallen and has stayed low for the scheduler's recovery time. If the disk
+  // becomes slow again before that, the loop starts over.
   while (state.evicted !== null) {
-    report(100);
+    reportScore(100);
     while (isSlow()) {
       yield* evicting(stage, storeIndex, { until: isFast });
       yield { until: () => isFast() || world.leadersOn(storeIndex) > 0 };
     }
     yield { ...stage.after(slowScoreFallsMs), until: isSlow };
     if (isSlow()) continue;
-    report(1);
+    reportScore(1);
     yield { ...stage.after(defaultEvictSlowStore.recoveryMs), until: isSlow };
-    if (isFast()) report(1);
+    if (isFast()) reportScore(1);
   }
   world.change(storeIndex, { evictedAsSlow: false });
   stage.note('fast', fault.failure, node.id);

@@ -12,13 +12,13 @@ import { serviceWithout } from '../../model/description/failures/service';
 import type { Node } from '../../model/description/nodes';
 import type { Service } from '../../model/results/service';
 import type { Layout } from '../pd/layout/regions';
-import type { Moment } from '../pd/moment';
 import { elect, type Outage, outageOf } from '../pd/outage';
 import type { Limit } from '../pd/pace';
-import type { Done } from '../pd/patrol';
+import type { AppliedOperator } from '../pd/patrol';
+import type { StoreFigures } from '../pd/store-figures';
 import type { World } from '../pd/world';
 import { Writes } from '../writes/writes';
-import { type BlockedRequests, blockedRequestsOf, noColumnsShare } from './blocked-requests';
+import { type BlockedRequests, blockedRequestsOf, tiflashOutageShare } from './blocked-requests';
 import { EventQueue, type Wait } from './event-queue';
 import { Faults } from './faults';
 import { Gaps } from './gaps';
@@ -35,9 +35,11 @@ export interface Period extends Outage, BlockedRequests {
   /** The nodes of the cluster (`members`), and those of them that respond (`serving`). */
   readonly members: readonly Node[];
   readonly serving: readonly Node[];
+  /** The failure domains that do not respond. */
   readonly domains: readonly FailedDomain[];
+  /** Whether PD, TiDB and the other services can still answer. */
   readonly service: Service;
-  /** The share of TiFlash's Regions that TiFlash cannot read. */
+  /** The share of the Regions with TiFlash copies whose TiFlash copies are all down. */
   readonly noColumns: number;
   /** The simulated Regions without a quorum. */
   readonly offline: readonly Region[];
@@ -46,6 +48,14 @@ export interface Period extends Outage, BlockedRequests {
 /** Something that the cluster does by itself, for the timeline. */
 export interface SimulatedEvent {
   readonly tMs: number;
+  /**
+   * The kind of event. The less obvious kinds are:
+   * - `stuck`: a hanging store reports itself as slow.
+   * - `reported`: leaders report the down peers.
+   * - `handsOver`: a full store transfers its leaders.
+   * - `timeJumps`, `timeStands` and `timeRuns`: what PD's timestamps do under a wrong clock.
+   * - `timeout`: an eviction before a restart times out.
+   */
   readonly what:
     | 'disconnected'
     | 'stuck'
@@ -61,6 +71,7 @@ export interface SimulatedEvent {
     | 'timeout'
     | 'restarted'
     | 'tombstone';
+  /** The node or failure domain that the event is about. */
   readonly subject: string;
   /** The step that caused the event. */
   readonly step: Step;
@@ -79,8 +90,8 @@ export interface Progress {
     | 'last-pd'
     | 'unreachable'
     | undefined;
-  /** The simulated copies that moved for the operation, and the number of simulated leaders. */
-  readonly moves: Done[];
+  /** The moves of simulated copies for the operation, and the number of simulated leaders that it moved. */
+  readonly moves: AppliedOperator[];
   leaders: number;
   /** The limit that delayed the moves most. */
   limit: Limit | undefined;
@@ -92,14 +103,14 @@ export interface Progress {
   fill: number | undefined;
 }
 
-/** The reason why a recovery is refused. `recovery-timeout` and `no-pd` can also end one that has started. */
+/** The reason why a recovery is refused. `recovery-timeout` and `no-pd` can also end a recovery that has started. */
 export type RecoveryRefusal = 'no-pd' | 'store-up' | 'recovery-running' | 'recovery-timeout' | 'no-recovery';
 
 /** A recovery that PD has accepted. Shares are of all Regions, 0..1, and stay 0 unless it finishes. */
 export interface Recovery {
   readonly stages: { readonly tMs: number; readonly stage: RecoveryStage }[];
   isRunning: boolean;
-  /** The share of Regions that continue from a copy that may lack confirmed writes. */
+  /** The share of Regions whose leader was forced. They continue from a copy that may lack confirmed writes. */
   forced: number;
   /** The share of Regions without any copy, which are recreated empty. */
   emptied: number;
@@ -108,12 +119,14 @@ export interface Recovery {
 export class Stage {
   readonly pd: Pd;
   readonly world: World;
+  /** The record of the repair. */
   readonly ledger: Ledger;
+  /** The periods in which Regions have no leader. */
   readonly gaps: Gaps;
   readonly queue = new EventQueue();
   readonly faults = new Faults();
   readonly periods: Period[] = [];
-  readonly happenings: SimulatedEvent[] = [];
+  readonly events: SimulatedEvent[] = [];
   /** The unsafe recoveries that PD has accepted. */
   readonly recoveries = new Map<Step, Recovery>();
   /** Undefined unless writes are simulated. */
@@ -123,11 +136,12 @@ export class Stage {
   /** Nodes that have joined and not left. */
   readonly members: Set<Node>;
   /** The initial figures of each store, by store index. */
-  readonly before: readonly Moment[];
+  readonly before: readonly StoreFigures[];
   /** The stores that a dump shows as down, and that the script does not fail itself. */
   private readonly downBefore: ReadonlySet<Node>;
-  private readonly places: ReadonlyMap<Node, number>;
+  private readonly storeIndexByNode: ReadonlyMap<Node, number>;
   private readonly random: RandomStream;
+  /** Adjusts the weights of the sampled Regions, so that an outage has its calculated size. */
   private readonly reweighting: Reweighting;
 
   constructor(
@@ -139,19 +153,22 @@ export class Stage {
     this.pd = new Pd(cluster, layout, seed);
     this.world = this.pd.world;
     this.members = new Set(start.nodes);
-    this.places = new Map(cluster.stores.map(({ node }, storeIndex) => [node, storeIndex]));
+    this.storeIndexByNode = new Map(cluster.stores.map(({ node }, storeIndex) => [node, storeIndex]));
     const writes = script.writing && new Writes(this.world, this.pd.pace, layout, script.writing, script);
-    this.before = cluster.stores.map((_, storeIndex) => this.world.momentOf(storeIndex));
+    this.before = cluster.stores.map((_, storeIndex) => this.world.figuresOf(storeIndex));
     const failing = new Set(
       steps.flatMap((step) => (step.kind === 'fail' && silences(step) ? nodesIn(step.domains) : [])),
     );
-    for (const [node, storeIndex] of this.places) {
+    for (const [node, storeIndex] of this.storeIndexByNode) {
       if (!this.members.has(node)) this.world.change(storeIndex, { nodeState: 'Removed' });
-      // A dump taken after the failure shows the store as down, but the simulation begins before the failure.
-      if (failing.has(node)) this.world.switch(storeIndex, true);
+      // Start a store as up if the script fails it. A dump taken after the failure shows the store as down, but the
+      // simulation begins before the failure.
+      if (failing.has(node)) this.world.setUp(storeIndex, true);
     }
     this.downBefore = new Set(
-      [...this.places].flatMap(([node, storeIndex]) => (this.world.alive[storeIndex] === 1 ? [] : [node])),
+      [...this.storeIndexByNode].flatMap(([node, storeIndex]) =>
+        this.world.alive[storeIndex] === 1 ? [] : [node],
+      ),
     );
     this.ledger = new Ledger(this.world);
     this.pd.listeners.add((region, done, isRepair) => this.ledger.note(region, done, isRepair));
@@ -169,20 +186,21 @@ export class Stage {
     return this.world.nowMs;
   }
 
+  /** Returns a wait that ends `ms` from now. */
   after(ms: number): Wait {
     return { atMs: this.nowMs + ms };
   }
 
   /** Returns a store's index in the description, or undefined for a node that holds no Regions. */
   storeIndexOf(node: Node): number | undefined {
-    return this.places.get(node);
+    return this.storeIndexByNode.get(node);
   }
 
   /** Returns the stores among `nodes`, each with its index. */
-  storesOf(nodes: Iterable<Node>): { readonly node: Node; readonly place: number }[] {
+  storesOf(nodes: Iterable<Node>): { readonly node: Node; readonly storeIndex: number }[] {
     return [...nodes].flatMap((node) => {
-      const storeIndex = this.places.get(node);
-      return storeIndex === undefined ? [] : [{ node, place: storeIndex }];
+      const storeIndex = this.storeIndexByNode.get(node);
+      return storeIndex === undefined ? [] : [{ node, storeIndex }];
     });
   }
 
@@ -190,11 +208,15 @@ export class Stage {
     return this.downBefore.has(node) || this.faults.nodesWith(silences).has(node);
   }
 
+  /** Adds an event to the timeline. */
   note(what: SimulatedEvent['what'], step: Step, subject = step.subject, tMs = this.nowMs): void {
-    this.happenings.push({ tMs, what, subject, step });
+    this.events.push({ tMs, what, subject, step });
   }
 
-  /** Runs elections and starts a new period, after faults, members or leaders changed. `loss` is how leaders were lost. */
+  /**
+   * Runs elections and starts a new period, after faults, members or leaders changed. `loss` says how leaders were
+   * lost, such as by a crash.
+   */
   update(loss: Loss = 'silence'): void {
     const { world, pd, faults, nowMs } = this;
     this.writing?.beforeEvent();
@@ -202,18 +224,21 @@ export class Stage {
     const silent = new Set([...this.downBefore, ...nodesIn(domains)]);
     const members = [...this.members];
     const service = serviceWithout({ ...pd.cluster, nodes: members }, domains);
+    // If PD has just regained its majority, its new leader waits for the Regions' heartbeats before it schedules.
     if (!pd.hasMajority && service.pd !== 'lost') pd.resumesMs = nowMs + prepareTimeoutMs;
     pd.hasMajority = service.pd !== 'lost';
     this.switchStores(silent);
     const gone = this.goneForGood();
-    const isGone = (storeId: number) => this.has(storeId, (node) => gone.has(node));
+    const isGone = (storeId: number) => this.storeMatches(storeId, (node) => gone.has(node));
     this.reweighting.fit(isGone);
     const { reaches } = faults;
-    const between =
+    // In a network partition, `storesReach` tells whether two stores can reach each other.
+    const storesReach =
       reaches &&
-      ((one: number, other: number) => this.has(one, (a) => this.has(other, (b) => reaches(a, b))));
+      ((storeId: number, otherStoreId: number) =>
+        this.storeMatches(storeId, (a) => this.storeMatches(otherStoreId, (b) => reaches(a, b))));
     this.gaps.resume((id) => world.isUp(id), nowMs);
-    this.gaps.note(elect(world, this.random, between), loss, nowMs);
+    this.gaps.note(elect(world, this.random, storesReach), loss, nowMs);
     this.ledger.recount();
     const serving = members.filter((node) => !silent.has(node));
     const outage = outageOf(world, isGone);
@@ -223,32 +248,34 @@ export class Stage {
       serving,
       domains,
       service,
-      noColumns: noColumnsShare(pd),
+      noColumns: tiflashOutageShare(pd),
       offline: outage.noQuorum === 0 ? [] : world.regions.filter(({ leader }) => leader === null),
       ...outage,
       lost: [...this.recoveries.values()].reduce(
         (sum, { emptied }) => Math.min(1, sum + emptied),
         outage.lost,
       ),
-      ...blockedRequestsOf(pd, faults, serving, this.replication, this.writing?.full),
+      ...blockedRequestsOf(pd, faults, serving, this.replication, this.writing?.fullNodes),
     });
   }
 
-  private has(storeId: number, holds: (node: Node) => boolean): boolean {
+  private storeMatches(storeId: number, predicate: (node: Node) => boolean): boolean {
     const node = this.script.cluster.storeById.get(storeId)?.node;
-    return node !== undefined && holds(node);
+    return node !== undefined && predicate(node);
   }
 
+  /** Marks the `silent` stores as down and all other stores as up, and lets PD react to each change. */
   private switchStores(silent: ReadonlySet<Node>): void {
     const { world, pd } = this;
-    for (const [node, storeIndex] of this.places) {
+    for (const [node, storeIndex] of this.storeIndexByNode) {
       const isUp = !silent.has(node);
       if (isUp === (world.alive[storeIndex] === 1)) continue;
-      world.switch(storeIndex, isUp);
+      world.setUp(storeIndex, isUp);
       pd.pace.setDown(storeIndex, !isUp);
       pd.reconsiderLeaders();
       if (isUp) pd.patrol.retry();
-      // PD may consider the store up until it is disconnected, and operators that use it fail until then.
+      // Pause PD until it sees the store as disconnected. Until then PD may consider the store up, and moves that
+      // involve the store would fail.
       else pd.resumesMs = Math.max(pd.resumesMs, this.nowMs + disconnectedAfterMs + 1);
     }
     world.receiveHeartbeats();
@@ -257,13 +284,13 @@ export class Stage {
   /** Returns the nodes whose disks are lost. A crash destroys the disk, unless the script brings the node back. */
   private goneForGood(): ReadonlySet<Node> {
     const { steps } = this.script;
-    const crashed = this.faults.lasting.flatMap(({ failure, nodes, isPlanned }) => {
+    const crashed = this.faults.active.flatMap(({ failure, nodes, isPlanned }) => {
       if (isPlanned || failure.how.kind !== 'crash') return [];
       const back = new Set(
         steps.slice(steps.indexOf(failure)).flatMap((step) => (step.kind === 'heal' ? step.nodes : [])),
       );
       return [...nodes].filter((node) => !back.has(node));
     });
-    return new Set([...this.downBefore, ...this.faults.buried, ...crashed]);
+    return new Set([...this.downBefore, ...this.faults.removedByRecovery, ...crashed]);
   }
 }

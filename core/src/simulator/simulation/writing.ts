@@ -1,9 +1,13 @@
-/** Connects the writes to the simulation: writes react to failures, and PD and the records react to writes. */
+/**
+ * Connects the writes to the simulation: writes react to failures, and PD and the records react to writes. The flows
+ * are the current write rates, which stay constant from one step to the next. The series is the curve of the writes
+ * over time that the result shows.
+ */
 
 import type { Node } from '../../model/description/nodes';
 import { type Service, stopsService } from '../../model/results/service';
 import type { SeriesPoint } from '../../model/results/writes-result';
-import type { Moment } from '../pd/moment';
+import type { StoreFigures } from '../pd/store-figures';
 import type { World } from '../pd/world';
 import type { WriteRefusal } from '../writes/spread';
 import type { Conditions, Writes } from '../writes/writes';
@@ -16,62 +20,76 @@ import type { Replication } from './replication';
 import type { Script } from './script/script';
 
 /** The part of `Stage` that writes need. */
-interface Surroundings {
+interface StagePart {
   readonly script: Script;
   readonly pd: Pd;
   readonly world: World;
   readonly ledger: Ledger;
   readonly faults: Faults;
   readonly replication: Replication | undefined;
-  readonly before: readonly Moment[];
+  readonly before: readonly StoreFigures[];
   readonly periods: readonly {
     readonly service: Service;
     readonly cutOff: number;
     readonly serving: readonly Node[];
   }[];
   readonly nowMs: number;
-  storesOf(nodes: Iterable<Node>): { readonly place: number }[];
+  storesOf(nodes: Iterable<Node>): { readonly storeIndex: number }[];
   update(): void;
 }
 
-/** The most points in a series. Every event has a point, and a scenario has at most 200 events. */
-const pointsMost = 500;
+/**
+ * The maximum number of points in the series. This leaves room for a point at every event, because a scenario has at
+ * most 200 events.
+ */
+const maxPoints = 500;
 
-/** Searching for moves is expensive, so PD retries a store only after it changes by this share of its used or free bytes. */
+/**
+ * The change after which PD tries to balance a store again, as a share of its used and of its free bytes. The smaller
+ * amount applies. Smaller changes are ignored, because searching for moves is expensive.
+ */
 const noticeable = { ofUsed: 0.1, ofFree: 0.02 };
 
+/** Advances the writes step by step, in time with the rest of the simulation. */
 export class WriteSteps {
   /** The nodes whose disks the writes have filled. */
-  readonly full = new Set<Node>();
-  /** A counter of the changes after which different Regions may be hot. */
+  readonly fullNodes = new Set<Node>();
+  /**
+   * A counter of the changes after which different Regions may be hot. The hot-region scheduler runs again when it
+   * increases.
+   */
   changes = 0;
   private readonly curve = new Curve<Omit<SeriesPoint, 'tMs'>>();
-  /** The times that expectations name. */
-  private readonly asked: ReadonlySet<unknown>;
+  /** The times that the scenario's expectations refer to. */
+  private readonly expectationTimes: ReadonlySet<unknown>;
   /** For each store index, the used bytes when PD last tried to balance it. */
   private readonly balancedBytes: number[];
-  private addedBytes = 0;
+  /** The value of `Garbage.addedBytes` at the previous step. A lower value now means that space was reclaimed. */
+  private lastAddedBytes = 0;
+  /** True if the flows must be recomputed. */
   private isStale = true;
+  /** True if an event happens now, so that the series must keep a point for this time. */
   private isEvent = true;
 
   constructor(
-    private readonly stage: Surroundings,
+    private readonly stage: StagePart,
     readonly writes: Writes,
   ) {
     const { pd, ledger } = stage;
-    this.asked = new Set(stage.script.expectations.flatMap(({ at, fromMs }) => [at, fromMs]));
+    this.expectationTimes = new Set(stage.script.expectations.flatMap(({ at, fromMs }) => [at, fromMs]));
     this.balancedBytes = stage.before.map(({ usedBytes }) => usedBytes);
     pd.listeners.add((_, done, isRepair) => {
       writes.noteMove(done);
-      // A store that balancing has just chosen as a target need not be tried as a source.
+      // Count the bytes that balancing moves to a store as balanced, so that the store is not then tried as a source.
       if (!isRepair && done.target >= 0)
         this.balancedBytes[done.target] =
           (this.balancedBytes[done.target] ?? 0) + stage.world.bytesOf([done]);
     });
     writes.pieces.listeners.push((parent, child) => {
-      const lacks = ledger.inherit(child.id, parent.id);
+      const lacksCopy = ledger.inherit(child.id, parent.id);
       // PD's pending work for a Region applies to both parts of a split.
-      if (lacks || !pd.patrol.isIdle) pd.patrol.enlist([child.id]);
+      if (lacksCopy || !pd.patrol.isIdle) pd.patrol.enqueue([child.id]);
+      // A single Region that receives a share of the inserts may become hot.
       if (child.share > 0 && child.regions < 2) this.changes++;
     });
   }
@@ -91,7 +109,7 @@ export class WriteSteps {
    */
   private unevenStores(): number[] {
     const { world } = this.stage;
-    const isFreed = this.writes.garbage.addedBytes < this.addedBytes;
+    const isFreed = this.writes.garbage.addedBytes < this.lastAddedBytes;
     let hasShrunk = false;
     const grown = world.now.stores.filter(({ usedBytes, availableBytes, capacityBytes }, storeIndex) => {
       const free = capacityBytes > 0 ? availableBytes : Number.POSITIVE_INFINITY;
@@ -101,7 +119,7 @@ export class WriteSteps {
       hasShrunk ||= change < 0 && isFreed;
       return change > 0;
     });
-    this.addedBytes = this.writes.garbage.addedBytes;
+    this.lastAddedBytes = this.writes.garbage.addedBytes;
     return (hasShrunk ? world.now.stores : grown).map(({ id }) => id);
   }
 
@@ -116,7 +134,7 @@ export class WriteSteps {
   step(untilMs: number | undefined): void {
     const { stage, writes } = this;
     const { nowMs } = stage;
-    this.isEvent ||= this.asked.has(nowMs);
+    this.isEvent ||= this.expectationTimes.has(nowMs);
     if (
       !this.isStale &&
       !this.isEvent &&
@@ -127,13 +145,15 @@ export class WriteSteps {
     this.advance();
     writes.followStores(stage.pd.cluster);
     this.followDisks();
-    const offered = writes.flows?.offered ?? 0;
+    // `offered` is the write rate that the applications send, in bytes per second.
+    const offeredBefore = writes.flows?.offered ?? 0;
     const flows = writes.solve(this.conditions(), untilMs);
-    const take = () => writes.record.point(flows);
-    const startsOrEnds = Math.abs(flows.offered - offered) > 0.05 * offered;
-    if (startsOrEnds) this.changes++;
-    if (this.isEvent || startsOrEnds || nowMs === untilMs) this.curve.pin({ tMs: nowMs, ...take() });
-    else this.curve.offer(nowMs, take);
+    const takePoint = () => writes.record.point(flows);
+    const hasLoadJumped = Math.abs(flows.offered - offeredBefore) > 0.05 * offeredBefore;
+    if (hasLoadJumped) this.changes++;
+    // `pin` adds a point that is never dropped, and `offer` adds one only if a sample is due.
+    if (this.isEvent || hasLoadJumped || nowMs === untilMs) this.curve.pin({ tMs: nowMs, ...takePoint() });
+    else this.curve.offer(nowMs, takePoint);
     [this.isStale, this.isEvent] = [false, false];
     stage.world.receiveHeartbeats();
   }
@@ -142,27 +162,33 @@ export class WriteSteps {
   series(): SeriesPoint[] {
     const { stage, writes } = this;
     const { flows } = writes;
-    const all = flows === undefined ? [] : this.curve.finish(stage.nowMs, () => writes.record.point(flows));
-    const kept = new Set([0, stage.nowMs, ...this.asked, ...stage.script.steps.map(({ atMs }) => atMs)]);
-    const every = Math.ceil(all.length / Math.max(1, pointsMost - kept.size - 1));
-    return all.filter(({ tMs }, at) => kept.has(tMs) || at % every === 0);
+    const points =
+      flows === undefined ? [] : this.curve.finish(stage.nowMs, () => writes.record.point(flows));
+    const keptTimes = new Set([
+      0,
+      stage.nowMs,
+      ...this.expectationTimes,
+      ...stage.script.steps.map(({ atMs }) => atMs),
+    ]);
+    const stride = Math.ceil(points.length / Math.max(1, maxPoints - keptTimes.size - 1));
+    return points.filter(({ tMs }, index) => keptTimes.has(tMs) || index % stride === 0);
   }
 
   /** Transfers the leaders of stores that have become full to writable stores, as TiKV does. */
   private followDisks(): void {
-    const { stage, full } = this;
+    const { stage, fullNodes } = this;
     const { world, pd } = stage;
     let hasChanged = false;
-    for (const { place, isFull } of this.writes.disks) {
-      const node = pd.cluster.stores[place]?.node;
-      if (node === undefined || isFull === full.has(node)) continue;
+    for (const { storeIndex, isFull } of this.writes.disks) {
+      const node = pd.cluster.stores[storeIndex]?.node;
+      if (node === undefined || isFull === fullNodes.has(node)) continue;
       hasChanged = true;
-      if (isFull) full.add(node);
-      else full.delete(node);
-      pd.keepLeadersOff(place, isFull, 'written');
+      if (isFull) fullNodes.add(node);
+      else fullNodes.delete(node);
+      pd.keepLeadersOff(storeIndex, isFull, 'written');
     }
     if (!hasChanged) return;
-    for (const { place } of stage.storesOf(full)) pd.evict(place, world.leadersOn(place));
+    for (const { storeIndex } of stage.storesOf(fullNodes)) pd.evict(storeIndex, world.leadersOn(storeIndex));
     pd.reconsiderLeaders();
     stage.update();
   }
@@ -170,23 +196,26 @@ export class WriteSteps {
   private conditions(): Conditions {
     const { stage } = this;
     const { pd, faults, replication } = stage;
-    const scene = stage.periods.at(-1);
+    const period = stage.periods.at(-1);
     const blocked = new Map<number, WriteRefusal>();
     const slowness = new Map<number, number>();
-    for (const { failure, nodes } of faults.lasting) {
+    for (const { failure, nodes } of faults.active) {
       const { how } = failure;
-      for (const { place } of stage.storesOf(nodes)) {
-        if (blocksWrites(failure)) blocked.set(place, how.kind === 'fullDisk' ? 'disk-space' : 'unavailable');
-        else if (how.kind === 'slowDisk') slowness.set(place, how.factor);
+      for (const { storeIndex } of stage.storesOf(nodes)) {
+        if (blocksWrites(failure))
+          blocked.set(storeIndex, how.kind === 'fullDisk' ? 'disk-space' : 'unavailable');
+        else if (how.kind === 'slowDisk') slowness.set(storeIndex, how.factor);
       }
     }
     return {
       cluster: pd.cluster,
-      served: scene === undefined ? 1 : stopsService(scene.service) ? 0 : 1 - scene.cutOff,
+      // The share of the requests that reach TiKV. `cutOff` is the share whose TiDB server cannot reach the leader or
+      // PD.
+      served: period === undefined ? 1 : stopsService(period.service) ? 0 : 1 - period.cutOff,
       serving: stage.periods.at(-1)?.serving ?? stage.script.start.nodes,
       isPdWorking: pd.hasMajority && !pd.cluster.view.config.schedule.haltScheduling,
       blocked,
-      blocks: replication && ((region, writing) => replication.blocks(region, writing)),
+      waitsForSite: replication && ((region, writing) => replication.blocksWrites(region, writing)),
       slowness,
     };
   }

@@ -1,4 +1,7 @@
-/** Tracks the writes that stores miss while down, and their catch-up. Source: tikv/tikv fsm/peer.rs, on_raft_gc_log_tick. */
+/**
+ * Tracks the writes that stores miss while they are down, and how they catch up: from the Raft log if it still has
+ * those writes, and otherwise from snapshots. Source: tikv/tikv fsm/peer.rs, on_raft_gc_log_tick.
+ */
 
 import { cached } from '../../base/collections/maps';
 import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
@@ -12,7 +15,10 @@ interface Missed {
   bytes: number;
   /** The bytes appended to the log of each Region, including those of the Region that it was split from. */
   logBytes: number;
-  /** The record of the Region that this one was split from meanwhile. If that log is truncated, the split is lost too. */
+  /**
+   * The missed writes of the piece from which this piece split off while the store was down. If the parent's log is
+   * truncated, the store misses the split too, and needs snapshots of both pieces.
+   */
   readonly parent?: Missed;
 }
 
@@ -28,7 +34,8 @@ export class Absences {
   /** The catch-up of each store that has returned, by store index. */
   readonly caughtUp = new Map<number, CatchUp>();
   /** The number of times that a store has returned. */
-  returns = 0;
+  returnCount = 0;
+  /** For the index of each store that is down, what it has missed of each piece. */
   private readonly missed = new Map<number, Map<Piece, Missed>>();
 
   constructor(
@@ -36,19 +43,22 @@ export class Absences {
     private readonly pieces: Pieces,
     private readonly settings: RaftstoreSettings,
   ) {
+    // When a piece splits, the child takes over some of the parent's missed bytes. A child that receives no inserts
+    // (`tails` is 0) holds the newest data, so all its bytes count as missed. Any other child gets a proportional
+    // part.
     pieces.listeners.push((parent, child, bytes) => {
-      for (const own of this.missed.values()) {
-        const before = own.get(parent);
-        if (before === undefined) continue;
+      for (const missedByPiece of this.missed.values()) {
+        const parentMissed = missedByPiece.get(parent);
+        if (parentMissed === undefined) continue;
         const moved = Math.min(
-          before.bytes,
-          bytes * (child.tails === 0 ? 1 : before.bytes / (parent.bytes + bytes || 1)),
+          parentMissed.bytes,
+          bytes * (child.tails === 0 ? 1 : parentMissed.bytes / (parent.bytes + bytes || 1)),
         );
-        before.bytes -= moved;
-        own.set(child, {
-          bytes: (own.get(child)?.bytes ?? 0) + moved,
-          logBytes: before.logBytes,
-          parent: before,
+        parentMissed.bytes -= moved;
+        missedByPiece.set(child, {
+          bytes: (missedByPiece.get(child)?.bytes ?? 0) + moved,
+          logBytes: parentMissed.logBytes,
+          parent: parentMissed,
         });
       }
     });
@@ -58,9 +68,9 @@ export class Absences {
   note(piece: Piece, seconds: number): void {
     if (this.missed.size === 0) return;
     for (const { storeId } of this.world.regions[piece.id - 1]?.peers ?? []) {
-      const own = this.missed.get(this.world.place(storeId));
-      if (own === undefined) continue;
-      const missed = cached(own, piece, () => ({ bytes: 0, logBytes: 0 }));
+      const missedByPiece = this.missed.get(this.world.storeIndex(storeId));
+      if (missedByPiece === undefined) continue;
+      const missed = cached(missedByPiece, piece, () => ({ bytes: 0, logBytes: 0 }));
       missed.bytes += piece.inserts * seconds;
       missed.logBytes += ((piece.inserts + piece.updates) * seconds) / Math.max(1, piece.regions);
     }
@@ -69,7 +79,10 @@ export class Absences {
   /** Returns the bytes that a store's Regions have, but that are not on its disk. */
   missedBytes(storeIndex: number): number {
     return this.pieces.onDisk(
-      this.stillOn(storeIndex).reduce((all, [piece, { bytes }]) => all + Math.min(bytes, piece.bytes), 0),
+      this.missedPiecesOn(storeIndex).reduce(
+        (total, [piece, { bytes }]) => total + Math.min(bytes, piece.bytes),
+        0,
+      ),
     );
   }
 
@@ -81,32 +94,39 @@ export class Absences {
   }
 
   /**
-   * Records the stores that have gone down, and starts the catch-up of those that are back. Returns the latter's
-   * indexes.
+   * Records the stores that have gone down, and starts the catch-up of those that are back. Returns the indexes of
+   * the stores that are back.
    */
   follow(ratesOf: (storeIndex: number) => CatchUpRates): number[] {
     const returned: number[] = [];
     for (const [storeIndex, isUp] of this.world.alive.entries()) {
+      // Skip a store that has neither gone down nor come back since the last call.
       if ((isUp === 0) === this.missed.has(storeIndex)) continue;
-      // Regions that split off from now on have a different history, so they must not join the earlier pieces.
-      for (const { pieces } of this.pieces.ranges) for (const piece of pieces) piece.behind = undefined;
+      // Make the Regions that split off from now on start a new piece, because they miss other writes than earlier
+      // ones. `splitOffPiece` is the piece that has collected such Regions so far.
+      for (const { pieces } of this.pieces.ranges)
+        for (const piece of pieces) piece.splitOffPiece = undefined;
       if (isUp === 0) this.missed.set(storeIndex, new Map());
       else {
         this.catchUp(storeIndex, ratesOf(storeIndex));
         this.missed.delete(storeIndex);
         returned.push(storeIndex);
-        this.returns++;
+        this.returnCount++;
       }
     }
     return returned;
   }
 
-  /** Computes a store's catch-up. Only size limits, not time, truncate a log past a down follower. Each row is one entry. */
+  /**
+   * Computes a store's catch-up. While a follower is down, TiKV truncates the log only when it exceeds a limit on
+   * bytes or on entries. Each row counts as one entry.
+   */
   private catchUp(storeIndex: number, rates: CatchUpRates): void {
     const { logGcBytesLimit, logGcCountLimit } = this.settings;
     let { byLog, bySnapshot } = this.caughtUp.get(storeIndex) ?? { byLog: 0, bySnapshot: 0 };
     let seconds = 0;
-    for (const [piece, { logBytes, parent }] of this.stillOn(storeIndex)) {
+    for (const [piece, { logBytes, parent }] of this.missedPiecesOn(storeIndex)) {
+      // The store needs snapshots if the piece's log, or its parent's, has reached either limit and was truncated.
       if (
         Math.max(logBytes, parent?.logBytes ?? 0) >=
         Math.min(logGcBytesLimit, logGcCountLimit * piece.range.part.entryBytes)
@@ -123,10 +143,10 @@ export class Absences {
   }
 
   /** Returns the missed pieces that still have a copy on the store. PD may have rebuilt others elsewhere. */
-  private stillOn(storeIndex: number): [Piece, Missed][] {
+  private missedPiecesOn(storeIndex: number): [Piece, Missed][] {
     const { world } = this;
     return [...(this.missed.get(storeIndex) ?? [])].filter(([{ id }]) =>
-      world.regions[id - 1]?.peers.some(({ storeId }) => world.place(storeId) === storeIndex),
+      world.regions[id - 1]?.peers.some(({ storeId }) => world.storeIndex(storeId) === storeIndex),
     );
   }
 }

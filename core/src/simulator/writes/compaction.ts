@@ -10,9 +10,10 @@ import type { Costs } from './costs';
 export interface DiskTraffic {
   /** The bytes per second that reads and snapshots leave for writes. */
   readonly capacity: number;
-  /** The disk traffic per written byte: in total (`work`), and for logs and flushes, which cannot wait (`promptWork`). */
-  readonly work: number;
-  readonly promptWork: number;
+  /** The bytes of disk traffic for each written byte. */
+  readonly trafficPerByte: number;
+  /** The part of `trafficPerByte` for logs and flushes. Unlike compaction, this part cannot be deferred. */
+  readonly promptTrafficPerByte: number;
 }
 
 /** Compaction reads each pending byte and writes it again. */
@@ -25,15 +26,21 @@ export class Compaction {
   constructor(private readonly limits: Costs['backlog']) {}
 
   /**
-   * Returns the share of `rate` bytes per second that the store accepts. A burst can exceed the disk until the
-   * backlog has built up. The rate then settles at what compaction can sustain.
+   * Returns the share of `rate` bytes per second that the store accepts. A burst may exceed what the disk can sustain
+   * until the backlog has built up. Between the soft and the hard limit, the refused share grows with the logarithm
+   * of the backlog.
    */
-  admitted(rate: number, { capacity, work, promptWork }: DiskTraffic): number {
-    if (rate * work <= capacity) return 1;
+  admitted(rate: number, { capacity, trafficPerByte, promptTrafficPerByte }: DiskTraffic): number {
+    if (rate * trafficPerByte <= capacity) return 1;
     const { softBytes, hardBytes } = this.limits;
     const refused =
       naturalLog(Math.max(1, this.backlogBytes / softBytes)) / naturalLog(hardBytes / softBytes);
-    return Math.min(capacity / (rate * promptWork), Math.max(1 - refused, capacity / (rate * work)));
+    // Flow control never admits less than the disk can sustain, and the disk never takes more than its logs and
+    // flushes allow.
+    return Math.min(
+      capacity / (rate * promptTrafficPerByte),
+      Math.max(1 - refused, capacity / (rate * trafficPerByte)),
+    );
   }
 
   /** Updates the backlog after the store has written `rate` bytes per second for `seconds`. */
@@ -49,10 +56,12 @@ export class Compaction {
     const { softBytes, hardBytes } = this.limits;
     const growth = growthOf(rate, disk);
     if (!(growth > 1e-3 * disk.capacity) || this.backlogBytes >= hardBytes) return Number.POSITIVE_INFINITY;
+    // Nothing changes below the soft limit. Above it, a growth of 3 % is noticeable.
     return Math.max(softBytes - this.backlogBytes, 0.03 * softBytes, 0.03 * this.backlogBytes) / growth;
   }
 }
 
-function growthOf(rate: number, { capacity, work }: DiskTraffic): number {
-  return (rate * work - capacity) / trafficPerPendingByte;
+/** Returns the bytes per second by which the backlog grows. The result is negative while it shrinks. */
+function growthOf(rate: number, { capacity, trafficPerByte }: DiskTraffic): number {
+  return (rate * trafficPerByte - capacity) / trafficPerPendingByte;
 }

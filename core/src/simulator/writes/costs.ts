@@ -1,4 +1,7 @@
-/** Computes what a written byte costs a store. It uses the formulas of `size`, so a plan's overrides affect both. */
+/**
+ * Computes what a written byte costs a store. It uses the sizing formulas, so a plan's overrides affect the
+ * simulation just as they affect the `size` command.
+ */
 
 import { cached } from '../../base/collections/maps';
 import type { Sheet } from '../../engines/formula/sheet';
@@ -6,12 +9,12 @@ import { regionCeiling } from '../../model/capacity/limit/hot-region';
 import type { Description } from '../../model/description/describe';
 import { fillSheet } from '../../model/sizing/sheet';
 import { storageInputs } from '../../model/sizing/storage-inputs';
-import { usualStoreSettings } from '../../model/sizing/usual-settings';
+import { typicalStoreSettings } from '../../model/sizing/typical-settings';
 import { StoreFiles } from './store-files';
 
 const gib = 1024 ** 3;
 
-/** The growth factor of a store after which RocksDB's levels are recomputed. */
+/** RocksDB's levels are recomputed each time that a store has grown by this factor. */
 const levelStep = 1.25;
 
 export class Costs {
@@ -20,28 +23,36 @@ export class Costs {
   readonly dataBytes: number;
   /** Bytes on a disk for each byte of a copy. */
   readonly diskPerByte: number;
-  /** False if the fill of the disks was measured or stated, and so includes the Raft log, memtables and placeholder file. */
-  readonly countsLog: boolean;
+  /**
+   * True if the Raft log, the memtables and TiKV's placeholder file must be added to the data on a disk. It is false
+   * if the disks' usage was measured or stated, because that includes them already.
+   */
+  readonly addsOverhead: boolean;
   /** The pending compaction bytes from which TiKV's flow control refuses some writes (soft), and all writes (hard). */
   readonly backlog: { readonly softBytes: number; readonly hardBytes: number };
+  /** The sizes of a store's Raft log and memtables. */
   readonly files: StoreFiles;
-  private readonly diskWorks = new Map<number, number>();
+  private readonly diskTrafficCache = new Map<number, number>();
 
   constructor(private readonly cluster: Description) {
     const { data, demand } = cluster;
     const { subject } = demand;
+    // The simulation needs the formulas of the profile `physical`, even if the plan chooses `textbook`.
     this.sheet =
       subject.plan?.profile?.value === 'textbook' ? fillSheet(subject, 'physical').sheet : demand.sheet;
-    // Without an amount of data the formulas have no value. The fallback is their middle figures with TiKV's
-    // defaults.
+    // Without an amount of data the formula has no value. The fallback is the typical compression ratio times the
+    // space amplification, with TiKV's defaults.
     this.diskPerByte = this.figure('disk_per_byte') || 0.4 * 1.11;
-    const onDisk = data.regions * data.copyBytes;
-    const planned = this.figure('storage_provisioned') / subject.replicas;
-    this.countsLog = this.figure('raft_log') > 0 && Math.abs(onDisk - planned) < 0.01 * planned;
-    this.dataBytes = this.countsLog
+    // Compare the description's bytes of one copy on disk with the result of the formulas. If the two agree within 1
+    // %, the description's value was computed by the formulas, and not measured or stated.
+    const describedBytes = data.regions * data.copyBytes;
+    const modelledBytes = this.figure('storage_provisioned') / subject.replicas;
+    this.addsOverhead =
+      this.figure('raft_log') > 0 && Math.abs(describedBytes - modelledBytes) < 0.01 * modelledBytes;
+    this.dataBytes = this.addsOverhead
       ? this.figure('data') + this.figure('mvcc_garbage')
-      : onDisk / this.diskPerByte;
-    const settings = usualStoreSettings(subject.cluster);
+      : describedBytes / this.diskPerByte;
+    const settings = typicalStoreSettings(subject.cluster);
     this.files = new StoreFiles(
       settings,
       this.figure('log_file_size'),
@@ -60,23 +71,25 @@ export class Costs {
   }
 
   /** Returns the disk traffic for each byte written to a store. A store with more data has more levels to compact. */
-  diskWork(usedBytes: number): number {
+  diskTrafficPerByte(usedBytes: number): number {
     const { subject } = this.cluster.demand;
     const data = this.figure('data');
-    const atStart = (data * subject.copies * this.diskPerByte) / subject.stores;
+    const initialBytes = (data * subject.copies * this.diskPerByte) / subject.stores;
+    // Round the store's growth down to a power of `levelStep`, so that results can be cached.
     let growth = 1;
-    while (atStart > 0 && usedBytes > atStart * growth * levelStep) growth *= levelStep;
-    return cached(this.diskWorks, growth, () => {
+    while (initialBytes > 0 && usedBytes > initialBytes * growth * levelStep) growth *= levelStep;
+    return cached(this.diskTrafficCache, growth, () => {
       if (growth === 1) return this.figure('disk_work');
-      const { given } = storageInputs({ ...subject, stores: subject.stores / growth });
-      return this.sheet.with(given).value('disk_work')?.mid ?? this.figure('disk_work');
+      // Model the larger store by spreading the same data over fewer stores.
+      const { given: inputs } = storageInputs({ ...subject, stores: subject.stores / growth });
+      return this.sheet.with(inputs).value('disk_work')?.mid ?? this.figure('disk_work');
     });
   }
 
   /** Returns the bytes of Raft log that `peers` peers keep, as in the formula `raft_log`. */
   raftLogBytes(peers: number): number {
-    const each = this.cluster.raftstore.logGcBytesLimit;
-    return this.countsLog ? Math.min(peers * each, this.figure('raft_engine_purge_threshold')) : 0;
+    const bytesPerPeer = this.cluster.raftstore.logGcBytesLimit;
+    return this.addsOverhead ? Math.min(peers * bytesPerPeer, this.figure('raft_engine_purge_threshold')) : 0;
   }
 
   /** The CPU seconds that a row or an index entry takes on all its stores together. */

@@ -8,13 +8,13 @@ import type { World } from '../pd/world';
 import { Compaction, type DiskTraffic } from './compaction';
 import type { Costs } from './costs';
 
-/** The share of its disk that a full store must have free beyond the reserve to write again. It prevents flapping. */
+/** A full store writes again once this share of its disk is free beyond the reserve. The margin prevents flapping. */
 const roomToResume = 0.005;
 
 /** The share of the reserve that is a placeholder file. Source: tikv/tikv components/server/src/common.rs. */
 const placeholderShare = 0.2;
 
-/** Half the cores that TiDB's documentation asks of a test machine. */
+/** The cores of a small machine: half of what TiDB's documentation asks of a test machine. */
 const fewCores = 4;
 
 export class Disk {
@@ -38,135 +38,151 @@ export class Disk {
   readonly cores: number;
   /** The number of stores on the machine, including this one. */
   readonly storesOnMachine: number;
-  traffic: DiskTraffic = { capacity: Number.POSITIVE_INFINITY, work: 1, promptWork: 1 };
+  /** The bandwidth that is left for writes, and the disk traffic that each written byte causes. */
+  traffic: DiskTraffic = { capacity: Number.POSITIVE_INFINITY, trafficPerByte: 1, promptTrafficPerByte: 1 };
   /** The bandwidth in bytes per second. Infinite if no file states it. */
   private readonly bandwidth: number;
   /** The reserved space. Undefined if the fill of the disk is not known. */
   private readonly reserveBytes: number | undefined;
-  /** The bytes of its Regions that the store had no room for, by which it lags behind the other stores. */
+  /** The bytes of writes to its Regions for which the store had no room. It lags behind the other stores by this amount. */
   private refusedBytes = 0;
+  /** The initial bytes of the store's copies and of its Raft log. */
   private readonly atStart: { readonly bytes: number; readonly logBytes: number };
+  /** The bytes that the store would have used at the last measurement, if it had refused nothing. */
   private wantedBytes = Number.POSITIVE_INFINITY;
 
   constructor(
     private readonly world: World,
-    readonly place: number,
+    readonly storeIndex: number,
     cluster: Description,
     private readonly costs: Costs,
   ) {
-    const node = cluster.stores[place]?.node;
+    const node = cluster.stores[storeIndex]?.node;
     const { diskBytesPerSecond, iops = Number.POSITIVE_INFINITY } =
       cluster.hardware.get(node?.id ?? '') ?? {};
-    const { disk } = cluster.stores[place] ?? {};
-    const bytes = world.copiesBytesOn(place);
+    const { disk } = cluster.stores[storeIndex] ?? {};
+    const bytes = world.copiesBytesOn(storeIndex);
     this.atStart = {
       bytes,
-      logBytes: Math.min(costs.raftLogBytes(world.momentOf(place).peers), bytes / costs.diskPerByte),
+      logBytes: Math.min(costs.raftLogBytes(world.figuresOf(storeIndex).peers), bytes / costs.diskPerByte),
     };
     this.isTikv = node?.role === 'tikv';
     this.cores = (node?.role === 'tikv' ? coresOf(cluster, node) : undefined) ?? Number.POSITIVE_INFINITY;
     this.storesOnMachine = cluster.stores.filter((other) => other.node.machine === node?.machine).length || 1;
     this.compaction = new Compaction(costs.backlog);
-    // Clouds count 256 KiB of a long write as one operation.
+    // Convert the IOPS to bandwidth: cloud disks count each 256 KiB of a long write as one operation.
     const speed = Math.min(diskBytesPerSecond ?? Number.POSITIVE_INFINITY, iops * 256 * 1024);
     this.bandwidth = this.isTikv
       ? speed / cluster.stores.filter((other) => other.disk === disk).length
       : Number.POSITIVE_INFINITY;
-    const full = cluster.diskReserve({ capacityBytes: world.capacityOf(place), availableBytes: 0 });
-    this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? (full?.reserveBytes ?? 0) : undefined;
+    // Asking about a disk without any free space gives the size of the reserve.
+    const reserve = cluster.diskReserve({ capacityBytes: world.capacityOf(storeIndex), availableBytes: 0 });
+    this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? (reserve?.reserveBytes ?? 0) : undefined;
   }
 
   /** The bytes that the store can still take. Infinite if that is not known. */
   get roomBytes(): number {
     return this.reserveBytes === undefined
       ? Number.POSITIVE_INFINITY
-      : this.world.freeBytes(this.place) - this.reserveBytes;
+      : this.world.freeBytes(this.storeIndex) - this.reserveBytes;
   }
 
   /** The share of the disk that is in use, by this store and by everything else. */
   get fill(): number {
-    const { world, place } = this;
+    const { world, storeIndex } = this;
     return this.reserveBytes === undefined
-      ? world.usedShare(place)
-      : 1 - world.freeBytes(place) / world.capacityOf(place);
+      ? world.usedShare(storeIndex)
+      : 1 - world.freeBytes(storeIndex) / world.capacityOf(storeIndex);
   }
 
   /** Returns the size of the Raft log and memtables after `writtenBytes`. The kept log never exceeds the data. */
   private overheadBytes(writtenBytes: number): number {
-    const { world, place, costs, atStart } = this;
-    if (!this.isTikv || !costs.countsLog) return 0;
-    const grown = Math.max(0, world.copiesBytesOn(place) - atStart.bytes) / costs.diskPerByte;
-    const kept = Math.min(costs.raftLogBytes(world.momentOf(place).peers), atStart.logBytes + grown);
+    const { world, storeIndex, costs, atStart } = this;
+    if (!this.isTikv || !costs.addsOverhead) return 0;
+    const grownBytes = Math.max(0, world.copiesBytesOn(storeIndex) - atStart.bytes) / costs.diskPerByte;
+    const keptLogBytes = Math.min(
+      costs.raftLogBytes(world.figuresOf(storeIndex).peers),
+      atStart.logBytes + grownBytes,
+    );
     return (
-      costs.files.logBytes(kept, atStart.logBytes + writtenBytes) + costs.files.memtableBytes(writtenBytes)
+      costs.files.logBytes(keptLogBytes, atStart.logBytes + writtenBytes) +
+      costs.files.memtableBytes(writtenBytes)
     );
   }
 
   /**
-   * Returns a lower bound of the seconds until `roomBytes`, but at least `leastBytes`, are used. The store writes
-   * `rate` bytes per second, and its copies grow by `growth` bytes per second on disk.
+   * Returns a lower bound on the seconds until `roomBytes` are used up. If the room is less than `minBytes`, it
+   * counts as `minBytes`. The store writes `rate` bytes per second, and its copies grow by `growth` bytes per second
+   * on disk.
    */
-  secondsToFill(roomBytes: number, leastBytes: number, rate: number, growth: number): number {
-    const toCome = this.overheadBytes(Number.POSITIVE_INFINITY) - this.overheadBytes(this.writtenBytes);
-    if (toCome === 0) return Math.max(roomBytes, leastBytes) / growth;
+  secondsToFill(roomBytes: number, minBytes: number, rate: number, growth: number): number {
+    const futureOverhead =
+      this.overheadBytes(Number.POSITIVE_INFINITY) - this.overheadBytes(this.writtenBytes);
+    if (futureOverhead === 0) return Math.max(roomBytes, minBytes) / growth;
     // In the worst case each byte goes to both the log and a memtable, and a new log file is opened.
-    const soonest = Math.max(roomBytes - this.costs.files.fileBytes, leastBytes) / (growth + 2 * rate);
-    return roomBytes > toCome ? Math.max(soonest, (roomBytes - toCome) / growth) : soonest;
+    const soonest = Math.max(roomBytes - this.costs.files.fileBytes, minBytes) / (growth + 2 * rate);
+    return roomBytes > futureOverhead ? Math.max(soonest, (roomBytes - futureOverhead) / growth) : soonest;
   }
 
   /** Updates what is on the disk besides the copies. `missedBytes` is the data that the store missed while it was down. */
   measure(missedBytes: number): void {
-    const { world, place, costs, reserveBytes = 0 } = this;
-    const files =
-      this.isTikv && costs.countsLog && world.peersOn(place) > 0
+    const { world, storeIndex, costs, reserveBytes = 0 } = this;
+    const overhead =
+      this.isTikv && costs.addsOverhead && world.peersOn(storeIndex) > 0
         ? this.overheadBytes(this.writtenBytes) + reserveBytes * placeholderShare
         : 0;
-    world.extraBytes[place] = files - missedBytes;
-    const wanted = world.momentOf(place).usedBytes;
+    world.extraBytes[storeIndex] = overhead - missedBytes;
+    const wantedBytes = world.figuresOf(storeIndex).usedBytes;
     const room = this.roomBytes;
-    // Only new bytes can be refused. Existing data stays, even if something else has filled the disk.
-    this.refusedBytes = Math.max(0, Math.min(-room, this.refusedBytes + wanted - this.wantedBytes));
-    this.wantedBytes = wanted;
-    world.extraBytes[place] = files - missedBytes - this.refusedBytes;
+    // The store refuses the bytes that do not fit, but at most those that it has refused before plus those that are
+    // new since the last measurement. Existing data stays, even if something else has filled the disk.
+    this.refusedBytes = Math.max(0, Math.min(-room, this.refusedBytes + wantedBytes - this.wantedBytes));
+    this.wantedBytes = wantedBytes;
+    world.extraBytes[storeIndex] = overhead - missedBytes - this.refusedBytes;
     this.isFull =
-      world.peersOn(place) > 0 && room <= (this.isFull ? roomToResume * world.capacityOf(place) : 0);
+      world.peersOn(storeIndex) > 0 &&
+      room <= (this.isFull ? roomToResume * world.capacityOf(storeIndex) : 0);
   }
 
   /** Updates `traffic`. `slowness` is the factor by which the disk is slowed, and `reads` is in bytes per second. */
-  load(slowness: number, reads: number): void {
-    const { costs, world, place } = this;
+  updateTraffic(slowness: number, reads: number): void {
+    const { costs, world, storeIndex } = this;
     const bandwidth = this.bandwidth / slowness;
     if (!Number.isFinite(bandwidth)) return;
-    const work = costs.diskWork(world.momentOf(place).usedBytes);
+    const trafficPerByte = costs.diskTrafficPerByte(world.figuresOf(storeIndex).usedBytes);
     this.traffic = {
       capacity: Math.max(bandwidth / 10, bandwidth - reads - this.snapshotRate),
-      work,
-      promptWork: Math.min(work, costs.figure('log_work') + costs.figure('flush_work')),
+      trafficPerByte,
+      // The prompt traffic is that of logs and flushes, which cannot be deferred as compaction can.
+      promptTrafficPerByte: Math.min(trafficPerByte, costs.figure('log_work') + costs.figure('flush_work')),
     };
   }
 
   /** Updates `mayBeTooSlow` for a load of `rate` bytes per second that needs `cores`. */
-  carry(rate: number, cores: number): void {
+  checkSpeed(rate: number, cores: number): void {
     const lacksCores = !Number.isFinite(this.cores) && cores > fewCores;
     const lacksBandwidth =
       !Number.isFinite(this.bandwidth) && rate * this.costs.figure('disk_work') > ordinarySsd.bandwidth;
     this.mayBeTooSlow ||= this.isTikv && (lacksCores || lacksBandwidth);
   }
 
-  /** Returns the bytes per second that are left for snapshots beside these writes, but at least half of the bandwidth. */
-  spareBeside(rate: number): number {
-    return Math.max(this.bandwidth / 2, this.bandwidth - rate * this.traffic.work);
+  /**
+   * Returns the bytes per second that are left for snapshots beside writes of `rate` bytes per second, but at least
+   * half of the bandwidth.
+   */
+  snapshotBandwidthBeside(rate: number): number {
+    return Math.max(this.bandwidth / 2, this.bandwidth - rate * this.traffic.trafficPerByte);
   }
 }
 
 /** Returns a store's cores. Stores on one machine, or on one NUMA node, share its cores equally. */
 function coresOf({ hardware, stores }: Description, node: Node): number | undefined {
   const sameMachine = stores.filter((other) => other.node.machineName === node.machineName);
-  const parts = (hardware.get(node.id)?.cores ?? []).map(({ key, cores }) => {
-    const users = sameMachine.filter((other) =>
+  const coresByPool = (hardware.get(node.id)?.cores ?? []).map(({ key, cores }) => {
+    const sharers = sameMachine.filter((other) =>
       hardware.get(other.node.id)?.cores.some((pool) => pool.key === key),
     );
-    return key === undefined ? cores : cores / Math.max(1, users.length);
+    return key === undefined ? cores : cores / Math.max(1, sharers.length);
   });
-  return parts.length === 0 ? undefined : Math.min(...parts);
+  return coresByPool.length === 0 ? undefined : Math.min(...coresByPool);
 }

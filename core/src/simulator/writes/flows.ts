@@ -1,6 +1,7 @@
 /**
- * Computes how much of the offered writes the cluster accepts now. A limit slows every stream that meets it as a
- * whole, because clients wait for their responses.
+ * Computes the flows: how much of the offered writes the cluster accepts now. A stream is a source of writes into one
+ * or more key ranges. If a limit slows any part of a stream, it slows the whole stream, because clients wait for
+ * their responses. The gates are the limits before the stores: TiDB's CPU, PD's timestamps and the network.
  */
 
 import { cached } from '../../base/collections/maps';
@@ -29,9 +30,9 @@ export interface Flows {
   /** The pieces that take writes. Each has its own rates. */
   readonly pieces: readonly Piece[];
   /** The Region with the highest write rate. */
-  readonly top: { readonly piece: Piece; readonly rate: number } | undefined;
+  readonly busiestRegion: { readonly piece: Piece; readonly rate: number } | undefined;
   /** The store index of that Region's leader. */
-  readonly topPlace: number;
+  readonly busiestStoreIndex: number;
 }
 
 export interface Limits extends Obstacles {
@@ -40,8 +41,9 @@ export interface Limits extends Obstacles {
   readonly gates: Gates;
   /** The plan's reads, which pass the same gates as the writes. */
   readonly reads: Reads;
-  /** Return a store's share of the reads, and the number of stores that share its machine's network. */
+  /** Returns a store's share of the reads. */
   readonly readShare: (storeIndex: number) => number;
+  /** Returns the number of stores that share a store's machine, and so its network. */
   readonly storesOnMachine: (storeIndex: number) => number;
   /** Returns the cores that a store has left for writes. */
   readonly cores: (storeIndex: number) => number;
@@ -49,6 +51,10 @@ export interface Limits extends Obstacles {
   readonly admitted: (storeIndex: number, bytesPerSecond: number) => number;
 }
 
+/**
+ * One stream with its accepted `rate` so far. Each target is a key range, its share of the stream's bytes, and how
+ * its writes spread over the stores.
+ */
 interface Flow {
   readonly stream: Stream;
   readonly targets: readonly { readonly range: Range; readonly share: number; readonly spread: Spread }[];
@@ -57,19 +63,21 @@ interface Flow {
 
 /** Returns the flows, and sets `inserts` and `updates` of their pieces. The caller must reset the previous rates to 0. */
 export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, limits: Limits): Flows {
-  const spreads = [new Map<Range, Spread>(), new Map<Range, Spread>()] as const;
+  // There is one cache for the streams that go where new keys arrive, and one for those that spread over all data.
+  const spreadCaches = [new Map<Range, Spread>(), new Map<Range, Spread>()] as const;
   const flows = streams.flatMap((stream): Flow[] => {
     if (!(stream.offered > 0)) return [];
     const byKeys = goesByKeys(stream);
     const targets = stream.targets.map(({ range, share }) => ({
       range,
       share,
-      spread: cached(spreads[byKeys ? 0 : 1], range, () => spreadOf(world, range, byKeys, limits)),
+      spread: cached(spreadCaches[byKeys ? 0 : 1], range, () => spreadOf(world, range, byKeys, limits)),
     }));
     return [{ stream, targets, rate: stream.offered }];
   });
   const refused = new Map<Cause, number>();
-  const slow = (limit: Cause, shareOf: (flow: Flow) => number) => {
+  // Reduces each flow to the share that `shareOf` returns, and records the rest as refused by `limit`.
+  const throttle = (limit: Cause, shareOf: (flow: Flow) => number) => {
     for (const flow of flows) {
       const share = Math.max(0, shareOf(flow));
       if (share > 1 - 1e-9) continue;
@@ -77,74 +85,88 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
       flow.rate *= share;
     }
   };
-  const perStore = (of: (spread: Spread, storeIndex: number, flow: Flow) => number) => {
+  // Returns a rate for each store index. `factorOf` gives the part of a flow's rate that counts for a store.
+  const perStore = (factorOf: (spread: Spread, storeIndex: number, flow: Flow) => number) => {
     const rates = new Float64Array(world.alive.length);
     for (const flow of flows)
       for (const { spread, share } of flow.targets)
         for (let storeIndex = 0; storeIndex < rates.length; storeIndex++)
-          rates[storeIndex] = (rates[storeIndex] ?? 0) + flow.rate * share * of(spread, storeIndex, flow);
+          rates[storeIndex] =
+            (rates[storeIndex] ?? 0) + flow.rate * share * factorOf(spread, storeIndex, flow);
     return rates;
   };
-  const slowAtLeaders = (limit: WriteLimit, shares: Float64Array) => {
-    const short = [...shares.keys()].filter((storeIndex) => (shares[storeIndex] ?? 1) < 1);
-    slow(limit, ({ targets }) =>
+  // Reduces each flow to the smallest of `shares` among the stores that lead some of its writes.
+  const throttleAtLeaders = (limit: WriteLimit, shares: Float64Array) => {
+    const overloaded = [...shares.keys()].filter((storeIndex) => (shares[storeIndex] ?? 1) < 1);
+    throttle(limit, ({ targets }) =>
       Math.min(
         1,
-        ...short.flatMap((storeIndex) =>
+        ...overloaded.flatMap((storeIndex) =>
           targets.some(({ spread }) => spread.leads[storeIndex]) ? (shares[storeIndex] ?? 1) : [],
         ),
       ),
     );
   };
 
-  slow('unavailable', ({ targets }) => limits.served * allOf(targets, ({ open, full }) => open + full));
-  slow('disk-space', ({ targets }) => allOf(targets, ({ open, full }) => open / (open + full || 1)));
+  throttle(
+    'unavailable',
+    ({ targets }) =>
+      limits.served * acceptedRowShare(targets, ({ acceptedShare: open, noSpaceShare: full }) => open + full),
+  );
+  throttle('disk-space', ({ targets }) =>
+    acceptedRowShare(targets, ({ acceptedShare: open, noSpaceShare: full }) => open / (open + full || 1)),
+  );
   const { gates, reads } = limits;
+  // Returns the share of a flow that passes a gate whose utilisation today is `use`. Only the plan's streams pass
+  // gates.
   const passing = (use: number) => (flow: Flow) =>
-    flow.stream.isPlanned ? flow.stream.offered / (flow.rate * use * reads.busier || 1e-9) : 1;
-  slow('tidb-cpu', passing(gates.tidbCpu));
-  slow('timestamps', passing(gates.timestamps));
+    flow.stream.isPlanned ? flow.stream.offered / (flow.rate * use * reads.queryGrowth || 1e-9) : 1;
+  throttle('tidb-cpu', passing(gates.tidbCpu));
+  throttle('timestamps', passing(gates.timestamps));
   const copiesOf = () => perStore(({ copies }, storeIndex) => copies[storeIndex] ?? 0);
-  if (Number.isFinite(gates.line)) {
-    const passed = sum(flows.map(({ rate }) => rate)) + reads.sentBytesPerSecond;
-    slow('network', () => (gates.line * Math.max(1, gates.tidbMachines)) / (passed || 1));
+  if (Number.isFinite(gates.networkBandwidth)) {
+    const tidbTraffic = sum(flows.map(({ rate }) => rate)) + reads.sentBytesPerSecond;
+    throttle(
+      'network',
+      () => (gates.networkBandwidth * Math.max(1, gates.tidbMachines)) / (tidbTraffic || 1),
+    );
     const received = copiesOf();
     const leads = perStore((spread, storeIndex) => spread.leads[storeIndex] ?? 0);
     const followers = sum([...received]) / (sum([...leads]) || 1) - 1;
-    slowAtLeaders(
+    throttleAtLeaders(
       'network',
       received.map((rate, storeIndex) => {
         const sent =
           (leads[storeIndex] ?? 0) * followers + reads.sentBytesPerSecond * limits.readShare(storeIndex);
-        return gates.line / limits.storesOnMachine(storeIndex) / Math.max(rate, sent);
+        return gates.networkBandwidth / limits.storesOnMachine(storeIndex) / Math.max(rate, sent);
       }),
     );
   }
   const hottest = hottestOf(flows);
-  slow('hot-region', ({ targets }) =>
+  throttle('hot-region', ({ targets }) =>
     Math.min(
       ...targets.map(
         ({ range }) => costs.regionCeiling(range.part.entryBytes) / (hottest.get(range)?.rate || 1e-9),
       ),
     ),
   );
-  // The leader does half of the work, as in the formula `tikv_hot_cores`.
+  // The leader does half of the work and the followers share the rest, as in the formula `tikv_hot_cores`.
   const followers = new Map<Spread, number>();
   const cores = perStore((spread, storeIndex, { stream }) => {
     const [leads = 0, copies = 0] = [spread.leads[storeIndex], spread.copies[storeIndex]];
-    const others = cached(followers, spread, () => Math.max(1, sum([...spread.copies]) - 1));
-    return (stream.cpuPerByte * (leads + (copies - leads) / others)) / 2;
+    const followerCount = cached(followers, spread, () => Math.max(1, sum([...spread.copies]) - 1));
+    return (stream.cpuPerByte * (leads + (copies - leads) / followerCount)) / 2;
   });
-  slowAtLeaders(
+  throttleAtLeaders(
     'cpu',
     cores.map((needed, storeIndex) => (needed > 0 ? limits.cores(storeIndex) / needed : 1)),
   );
-  slowAtLeaders(
+  throttleAtLeaders(
     'disk-bandwidth',
     copiesOf().map((rate, storeIndex) => limits.admitted(storeIndex, rate)),
   );
 
-  const [top] = [...hottestOf(flows).values()].sort((a, b) => b.rate - a.rate);
+  const [busiestRegion] = [...hottestOf(flows).values()].sort((a, b) => b.rate - a.rate);
   return {
     offered: sum(flows.map(({ stream }) => stream.offered)),
     accepted: sum(flows.map(({ rate }) => rate)),
@@ -153,47 +175,54 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     copies: copiesOf(),
     cores,
     pieces: applyRatesToPieces(flows),
-    top,
-    topPlace: world.place(world.regions[(top?.piece.id ?? 0) - 1]?.leader?.storeId ?? 0),
+    busiestRegion,
+    busiestStoreIndex: world.storeIndex(
+      world.regions[(busiestRegion?.piece.id ?? 0) - 1]?.leader?.storeId ?? 0,
+    ),
   };
 }
 
+/** Returns true if a stream writes where new keys arrive, instead of evenly over the data. */
 function goesByKeys({ kind }: Stream): boolean {
   return kind === 'insert' || kind === 'rolling';
 }
 
-/** Returns the share of rows for which the row and all its index entries are accepted. */
-function allOf(targets: Flow['targets'], shareOf: (spread: Spread) => number): number {
-  let all = 1;
+/**
+ * Returns the share of rows for which the row and all its index entries are accepted. `shareOf` gives the share for
+ * one entry.
+ */
+function acceptedRowShare(targets: Flow['targets'], shareOf: (spread: Spread) => number): number {
+  let acceptedShare = 1;
   for (const { range, spread } of targets)
     for (let entry = targets.length === 1 ? 1 : range.part.entries; entry > 0; entry--)
-      all *= shareOf(spread);
-  return all;
+      acceptedShare *= shareOf(spread);
+  return acceptedShare;
 }
 
 /** Returns the busiest Region of each key range. */
-function hottestOf(flows: readonly Flow[]): Map<Range, NonNullable<Flows['top']>> {
-  const hottest = new Map<Range, NonNullable<Flows['top']>>();
+function hottestOf(flows: readonly Flow[]): Map<Range, NonNullable<Flows['busiestRegion']>> {
+  const hottest = new Map<Range, NonNullable<Flows['busiestRegion']>>();
   for (const { targets, rate, stream } of flows) {
     for (const { range, share, spread } of targets) {
-      const known = hottest.get(range);
-      const piece = goesByKeys(stream) ? spread.topPiece : (known?.piece ?? spread.topPiece);
+      const earlier = hottest.get(range);
+      const piece = goesByKeys(stream) ? spread.busiestPiece : (earlier?.piece ?? spread.busiestPiece);
       if (piece !== undefined)
-        hottest.set(range, { piece, rate: (known?.rate ?? 0) + rate * share * spread.top });
+        hottest.set(range, { piece, rate: (earlier?.rate ?? 0) + rate * share * spread.busiestShare });
     }
   }
   return hottest;
 }
 
+/** Adds the rates of the flows to their pieces, and returns the pieces that take writes. */
 function applyRatesToPieces(flows: readonly Flow[]): Piece[] {
   const written: Piece[] = [];
   for (const { targets, rate, stream } of flows) {
     for (const { share, spread } of rate > 0 ? targets : []) {
-      for (const [at, piece] of spread.pieces.entries()) {
-        const own = rate * share * (spread.shares[at] ?? 0);
-        if (own > 0 && piece.inserts + piece.updates === 0) written.push(piece);
-        if (stream.kind === 'update' || stream.kind === 'rolling') piece.updates += own;
-        else piece.inserts += own;
+      for (const [index, piece] of spread.pieces.entries()) {
+        const pieceRate = rate * share * (spread.shares[index] ?? 0);
+        if (pieceRate > 0 && piece.inserts + piece.updates === 0) written.push(piece);
+        if (stream.kind === 'update' || stream.kind === 'rolling') piece.updates += pieceRate;
+        else piece.inserts += pieceRate;
       }
     }
   }

@@ -1,4 +1,8 @@
-/** Models when space is reclaimed: old versions, deleted rows and dropped tables wait for TiDB's garbage collection. */
+/**
+ * Models when space is reclaimed: old versions, deleted rows and dropped tables wait for TiDB's garbage collection
+ * (GC). GC removes only what is older than the safe point, which trails the current time by the GC life time
+ * (`lifeMs`).
+ */
 
 import type { Costs } from './costs';
 import type { Merges } from './merges';
@@ -7,15 +11,17 @@ import type { Pieces, Range } from './pieces';
 /** The interval of garbage collection. Source: TiDB, tidb_gc_run_interval. */
 const roundMs = 10 * 60_000;
 
-/** The assumed size of a delete mark, which is a key with its timestamp. */
-const markBytes = 30;
+/** The assumed size of a tombstone, which marks a row as deleted. It is a key with its timestamp. */
+const tombstoneBytes = 30;
 
 /**
+ * The time that TiKV's check for compaction takes for each Region, and the share of dead rows from which it compacts.
  * TiKV checks 100 Regions of a store every 5 minutes, and compacts those with 20 % dead rows. Source: tikv/tikv
  * store/config.rs.
  */
 export const compactCheck = { regionMs: (5 * 60_000) / 100, share: 0.2 };
 
+/** A drop or a delete whose space is not reclaimed yet. `atMs` is the time of the statement. */
 interface Removal {
   readonly range: Range;
   readonly atMs: number;
@@ -30,10 +36,10 @@ interface Removal {
 export class Garbage {
   /** The time at which the space of each table was reclaimed. */
   readonly freed: { readonly table: string; readonly tMs: number }[] = [];
-  /** The bytes of delete marks, minus all bytes that were freed. */
+  /** The net bytes that this class has added: those of tombstones, minus all bytes that were freed. */
   addedBytes = 0;
   /** The peak size of old versions beyond the initial amount, and the GC life time at that peak. */
-  mostOldVersions = { bytes: 0, lifeMs: 0 };
+  peakOldVersions = { bytes: 0, lifeMs: 0 };
   private removals: Removal[] = [];
   /** The cumulative overwritten bytes over time, starting at the oldest point that is still needed. */
   private readonly overwritten = [{ tMs: 0, bytes: 0 }];
@@ -47,6 +53,8 @@ export class Garbage {
 
   /** Returns the next time at which space is reclaimed, or infinity if there is none. */
   nextMs(nowMs: number, lifeMs: number): number {
+    // A removal behind the safe point is due when it ends, but no sooner than in a minute and no later than in six
+    // rounds. Any other removal waits for the first GC round after its life time.
     const times = this.removals.map(({ atMs, bytes, perMs }) =>
       atMs < this.safePointMs
         ? nowMs + Math.max(60_000, Math.min(bytes / perMs, 6 * roundMs))
@@ -57,22 +65,29 @@ export class Garbage {
 
   /** Drops a table's ranges, which stops their writes. Their files are deleted in the first GC round after the life time. */
   drop(ranges: readonly Range[], atMs: number): void {
-    const all = Number.POSITIVE_INFINITY;
+    const unlimited = Number.POSITIVE_INFINITY;
     for (const range of ranges) {
       range.isDropped = true;
-      this.removals.push({ range, atMs, bytes: all, perMs: all });
+      this.removals.push({ range, atMs, bytes: unlimited, perMs: unlimited });
     }
   }
 
-  /** Deletes a share of the rows, which at first takes more space. A store's `peers` decide how long compaction takes. */
+  /**
+   * Deletes a share of the rows, which at first takes more space because of the tombstones. `peers` is the number of
+   * peers on a store, and decides how long compaction takes.
+   */
   delete(ranges: readonly Range[], share: number, atMs: number, peers: number): void {
     for (const range of ranges) {
-      const waiting = this.removals.reduce((all, one) => (one.range === range ? all + one.bytes : all), 0);
-      const rows = (range.bytes - range.deadBytes) * share;
-      const marks = (rows / range.part.entryBytes) * Math.min(markBytes, range.part.entryBytes);
-      this.resize(range, marks);
-      range.deadBytes += rows + marks;
-      const bytes = range.deadBytes - waiting;
+      const scheduledBytes = this.removals.reduce(
+        (total, removal) => (removal.range === range ? total + removal.bytes : total),
+        0,
+      );
+      const rowBytes = (range.bytes - range.deadBytes) * share;
+      const tombstones = (rowBytes / range.part.entryBytes) * Math.min(tombstoneBytes, range.part.entryBytes);
+      this.resize(range, tombstones);
+      range.deadBytes += rowBytes + tombstones;
+      // Schedule the dead bytes that no earlier removal covers, if the range has enough of them to be compacted.
+      const bytes = range.deadBytes - scheduledBytes;
       if (bytes > 0 && range.deadBytes >= compactCheck.share * range.bytes)
         this.removals.push({
           range,
@@ -93,51 +108,61 @@ export class Garbage {
 
   /** Runs garbage collection from `sinceMs` to `nowMs`. `bytes` were overwritten in that time. */
   collect(sinceMs: number, nowMs: number, lifeMs: number, bytes: number): void {
-    const before = this.safePointMs;
-    this.safePointMs = Math.max(before, roundAfter(nowMs) - roundMs - lifeMs);
+    const previousSafePointMs = this.safePointMs;
+    this.safePointMs = Math.max(previousSafePointMs, roundAfter(nowMs) - roundMs - lifeMs);
     for (const removal of this.removals) {
       const { range, atMs, perMs } = removal;
-      if (atMs >= (perMs === Number.POSITIVE_INFINITY ? this.safePointMs : before)) continue;
+      // A drop, whose `perMs` is infinite, takes effect once the safe point passes it. Deleted rows wait for
+      // compaction, which starts one call of `collect` later.
+      if (atMs >= (perMs === Number.POSITIVE_INFINITY ? this.safePointMs : previousSafePointMs)) continue;
       const freed = Math.min(range.bytes, removal.bytes, perMs * Math.max(1, nowMs - sinceMs));
       this.resize(range, -freed);
       range.deadBytes = Math.max(0, range.deadBytes - freed);
       removal.bytes = range.bytes < 1 ? 0 : removal.bytes - freed;
-      // Deleted rows are freed gradually, so PD can merge during that time.
+      // Let PD merge the range's Regions: from `sinceMs` on for deleted rows, which were freed gradually, and from
+      // `nowMs` on for a dropped range, which is freed only now.
       this.merges.allow(range.pieces, perMs === Number.POSITIVE_INFINITY ? nowMs : sinceMs);
       if (removal.bytes < 1 && range.part.isRows)
         this.freed.push({ table: range.part.table ?? '', tMs: nowMs });
     }
     this.removals = this.removals.filter((removal) => removal.bytes >= 1);
-    const old = this.oldVersions(nowMs, lifeMs, bytes);
-    if (old > this.mostOldVersions.bytes) this.mostOldVersions = { bytes: old, lifeMs };
-    this.pieces.setGarbage(old);
+    const oldVersionBytes = this.oldVersions(nowMs, lifeMs, bytes);
+    if (oldVersionBytes > this.peakOldVersions.bytes)
+      this.peakOldVersions = { bytes: oldVersionBytes, lifeMs };
+    this.pieces.setGarbage(oldVersionBytes);
   }
 
-  /** Returns the bytes overwritten within the life time and the lag, as in `mvcc_garbage`, minus the initial amount. */
+  /**
+   * Records that `bytes` were overwritten, and returns the growth of the old versions since the start. As in the
+   * formula `mvcc_garbage`, the old versions are the bytes overwritten within the life time plus the lag of GC.
+   */
   private oldVersions(nowMs: number, lifeMs: number, bytes: number): number {
     const { overwritten, costs } = this;
-    const all = (overwritten.at(-1)?.bytes ?? 0) + bytes;
-    overwritten.push({ tMs: nowMs, bytes: all });
-    const cutMs = nowMs - lifeMs - 1000 * costs.figure('gc_lag');
-    while ((overwritten[1]?.tMs ?? nowMs) < cutMs) overwritten.shift();
+    const totalBytes = (overwritten.at(-1)?.bytes ?? 0) + bytes;
+    overwritten.push({ tMs: nowMs, bytes: totalBytes });
+    const windowStartMs = nowMs - lifeMs - 1000 * costs.figure('gc_lag');
+    // Drop the points before the window, and move the first point to the window's start by interpolation.
+    while ((overwritten[1]?.tMs ?? nowMs) < windowStartMs) overwritten.shift();
     const [first = { tMs: 0, bytes: 0 }, second = first] = overwritten;
-    if (cutMs > first.tMs) {
-      first.bytes += ((second.bytes - first.bytes) * (cutMs - first.tMs)) / (second.tMs - first.tMs);
-      first.tMs = cutMs;
+    if (windowStartMs > first.tMs) {
+      first.bytes += ((second.bytes - first.bytes) * (windowStartMs - first.tMs)) / (second.tMs - first.tMs);
+      first.tMs = windowStartMs;
     }
-    return Math.max(0, all - first.bytes - costs.figure('mvcc_garbage'));
+    return Math.max(0, totalBytes - first.bytes - costs.figure('mvcc_garbage'));
   }
 
+  /** Adds `bytes` to a range, in proportion to the sizes of its pieces. A negative number removes them. */
   private resize(range: Range, bytes: number): void {
-    const part = bytes / (range.bytes || 1);
+    const fraction = bytes / (range.bytes || 1);
     this.addedBytes += bytes;
     for (const piece of range.pieces) {
-      this.pieces.add(piece, piece.bytes * part);
+      this.pieces.add(piece, piece.bytes * fraction);
       this.pieces.recount(piece, piece.regions);
     }
   }
 }
 
+/** Returns the time of the first GC round after `tMs`. */
 function roundAfter(tMs: number): number {
   return (Math.floor(tMs / roundMs) + 1) * roundMs;
 }

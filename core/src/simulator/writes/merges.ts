@@ -1,18 +1,18 @@
 /** Runs PD's merge checker on the Regions that have become small. */
 
 import { checkMerge, maxMergeKeys } from '../../engines/placement/checker/merge-checker';
-import { defaultPeersPerMinute, limitCost } from '../../engines/placement/controller/store-limit';
+import { defaultPeersPerMinute, storeLimitCost } from '../../engines/placement/controller/store-limit';
 import type { Description } from '../../model/description/describe';
 import { mergedSizeFactor } from '../../model/sizing/tables/regions';
 import type { World } from '../pd/world';
-import { everywhere } from './parts';
+import { randomKeys } from './parts';
 import type { Piece, Pieces } from './pieces';
 
 const mib = 1024 ** 2;
 
 /**
- * The merges per second for each operator of `merge-schedule-limit`. With the default of 8, this gives the slowest
- * published rate. Source: tikv/pd#1789.
+ * The merges per second for each concurrent merge that `merge-schedule-limit` allows. With the default limit of 8,
+ * this gives the slowest published rate. Source: tikv/pd#1789.
  */
 const mergesPerSecond = 2;
 
@@ -20,6 +20,7 @@ const mergesPerSecond = 2;
 const hotBytesPerSecond = 1024;
 
 export class Merges {
+  /** The number of merges so far. */
   count = 0;
   /** The next time at which there is something to merge. Infinite if no Region is small, or PD merges none. */
   nextMs = Number.POSITIVE_INFINITY;
@@ -38,10 +39,13 @@ export class Merges {
     this.isAnyAllowed = true;
   }
 
-  /** Performs the merges that PD had time for since `sinceMs`. `cluster` has the current settings. */
-  run(cluster: Description, sinceMs: number, isWorking: boolean): void {
+  /**
+   * Performs the merges that PD had time for since `sinceMs`. `cluster` has the current settings. A piece that may not
+   * merge yet, or for which no time is left, only sets `nextMs`.
+   */
+  run(cluster: Description, sinceMs: number, isPdWorking: boolean): void {
     const { nowMs } = this.world;
-    const limit = isWorking && this.isAnyAllowed ? cluster.view.config.schedule.mergeScheduleLimit : 0;
+    const limit = isPdWorking && this.isAnyAllowed ? cluster.view.config.schedule.mergeScheduleLimit : 0;
     let seconds = (nowMs - sinceMs) / 1000;
     this.nextMs = Number.POSITIVE_INFINITY;
     for (const { pieces } of limit === 0 ? [] : this.pieces.ranges) {
@@ -54,14 +58,19 @@ export class Merges {
     }
   }
 
-  /** Returns true if PD's merge checker would merge two adjacent Regions of a piece. */
+  /**
+   * Returns true if PD's merge checker would merge two adjacent Regions of a piece. If the piece's Regions are too
+   * large, it also stops further checks of the piece.
+   */
   private isMergeable(piece: Piece): boolean {
+    // `now` is PD's current view of the cluster.
     const { now, regions } = this.world;
     const region = regions[piece.id - 1];
     const bytes = piece.bytes / piece.regions;
     if (bytes > this.smallBytes(piece)) piece.mergesFromMs = undefined;
     const isHot = (piece.inserts + piece.updates) / piece.regions >= hotBytesPerSecond;
     if (region === undefined || isHot || piece.mergesFromMs === undefined) return false;
+    // The checker is asked about two made-up adjacent Regions that have the piece's mean size and its stores.
     const size = {
       approximateSizeMib: Math.max(1, Math.floor(bytes / mib)),
       approximateKeys: bytes / piece.range.part.entryBytes,
@@ -75,6 +84,7 @@ export class Merges {
     );
   }
 
+  /** Returns the size up to which PD may merge a Region of this piece, by the limits on bytes and keys. */
   private smallBytes({ range }: Piece): number {
     const { config } = this.world.now;
     return Math.min(
@@ -85,35 +95,40 @@ export class Merges {
 
   /** Merges a piece's Regions for up to `seconds`, and returns the seconds used. */
   private merge(piece: Piece, seconds: number, cluster: Description, limit: number): number {
-    const each = Math.max(1 / (limit * mergesPerSecond), moveSeconds(cluster, piece));
-    const least = Math.max(1, Math.ceil(piece.bytes / (this.smallBytes(piece) * mergedSizeFactor)));
-    const wanted = Math.max(0, piece.regions - least);
-    const merged = Math.min(wanted, seconds / each);
+    const secondsPerMerge = Math.max(1 / (limit * mergesPerSecond), moveSeconds(cluster, piece));
+    // Merging ends when the Regions have a mean size of `mergedSizeFactor` times the size up to which PD merges.
+    const minRegions = Math.max(1, Math.ceil(piece.bytes / (this.smallBytes(piece) * mergedSizeFactor)));
+    const possibleMerges = Math.max(0, piece.regions - minRegions);
+    const merged = Math.min(possibleMerges, seconds / secondsPerMerge);
     this.pieces.recount(piece, piece.regions - merged);
     this.count += merged;
-    if (merged < wanted) {
+    if (merged < possibleMerges) {
       this.nextMs = Math.min(this.nextMs, this.world.nowMs + 60_000);
       return seconds;
     }
-    const isSmall = least === 1 && piece.bytes <= this.smallBytes(piece);
-    return (merged + (isSmall ? this.absorb(piece, cluster) : 0)) * each;
+    const isSmall = minRegions === 1 && piece.bytes <= this.smallBytes(piece);
+    return (merged + (isSmall ? this.absorb(piece, cluster) : 0)) * secondsPerMerge;
   }
 
-  /** Merges the last Region of a piece into a neighbouring piece. Returns the number of Regions removed. */
+  /**
+   * Merges the last Region of a piece into an adjacent piece, or into another table if the piece's table was dropped.
+   * Returns the number of Regions removed.
+   */
   private absorb(piece: Piece, { view }: Description): number {
     const { range, regions } = piece;
-    const at = range.pieces.indexOf(piece);
-    const hasTail = ({ tails }: Piece) => tails > 0 && tails < everywhere;
-    const target = [range.pieces[at + 1], range.pieces[at - 1]].find(
+    const index = range.pieces.indexOf(piece);
+    // A tail is a point where rising keys arrive. A piece with a tail must stay a single Region.
+    const hasTail = ({ tails }: Piece) => tails > 0 && tails < randomKeys;
+    const target = [range.pieces[index + 1], range.pieces[index - 1]].find(
       (other) =>
         other && (other.mergesFromMs ?? 0) <= this.world.nowMs && (!hasTail(piece) || other.regions <= 1),
     );
-    const isGone =
+    const joinsOtherTable =
       range.isDropped &&
       view.config.schedule.enableCrossTableMerge &&
       this.pieces.ranges.some((other) => other !== range && other.pieces.length > 0);
     piece.mergesFromMs = undefined;
-    if (target === undefined && !isGone) return 0;
+    if (target === undefined && !joinsOtherTable) return 0;
     if (target !== undefined) {
       this.pieces.add(target, piece.bytes);
       target.share += piece.share;
@@ -121,17 +136,23 @@ export class Merges {
     }
     this.pieces.add(piece, -piece.bytes);
     this.pieces.recount(piece, 0);
-    range.pieces.splice(at, 1);
+    range.pieces.splice(index, 1);
     this.count += regions;
     return regions;
   }
 }
 
-/** Returns the time to move a Region's copies to its neighbour's stores, by the store limits. An empty Region takes none. */
+/**
+ * Returns the seconds that it takes to move a Region's copies to the stores of the adjacent Region, as a merge
+ * requires. The store limits decide that time, and do not apply to an empty Region.
+ */
 function moveSeconds({ stores, storeLimits, view }: Description, { bytes, regions }: Piece): number {
   const copies = view.config.replication.maxReplicas;
+  // A copy must move unless the adjacent Region is on its store already, which has the chance `copies / stores`. A move
+  // is weighted by its cost in the store limit, relative to that of a full Region of 96 MiB.
   const moves =
-    (copies * Math.max(0, 1 - copies / stores.length) * limitCost(bytes / regions / mib)) / limitCost(96);
+    (copies * Math.max(0, 1 - copies / stores.length) * storeLimitCost(bytes / regions / mib)) /
+    storeLimitCost(96);
   const perMinute = storeLimits(stores[0]?.store.id ?? 0, 'add-peer') || defaultPeersPerMinute.tikv;
   return (60 * moves) / (perMinute * stores.length);
 }

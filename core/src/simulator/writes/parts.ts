@@ -1,4 +1,7 @@
-/** Lists the "parts", the key ranges that writes go to: the rows and indexes of the plan's tables, and all other data. */
+/**
+ * Lists the parts, which are the key ranges that writes go to: the rows and indexes of the plan's tables, and all
+ * other data. A tail is a point in a part where rising keys arrive.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -9,14 +12,20 @@ import { shardsOf } from '../../model/sizing/tables/hot-table';
 import type { SizedTable } from '../../model/sizing/tables/regions';
 import type { Costs } from './costs';
 
-/** The value of `tails` for a range whose inserts are spread over all its keys. */
-export const everywhere = Number.POSITIVE_INFINITY;
+/** The number of tails of a part with random keys, whose inserts arrive at all its keys. */
+export const randomKeys = Number.POSITIVE_INFINITY;
 
-/** With more tails than this, none receives 0.4 % of the inserts, so the inserts count as spread evenly. */
-const tailsMost = 256;
+/**
+ * With more tails than this, each tail receives less than 0.4 % of the inserts, so the inserts count as spread
+ * evenly.
+ */
+const maxTails = 256;
 
-/** The number of largest tables that keep their key patterns, besides those in the scenario. Others count as random keys. */
-const tablesMost = 24;
+/**
+ * Only this many of the largest tables get parts of their own, besides those that the scenario names. All other
+ * tables count as data with random keys.
+ */
+const maxTables = 24;
 
 /** The initial state of a key range. Bytes are of one copy before compression. */
 export interface Part {
@@ -26,70 +35,80 @@ export interface Part {
   /** The index of the class of data whose rules place the range. */
   readonly dataClass: number;
   readonly entryBytes: number;
-  /** Entries for each row of the table. */
+  /** The number of entries for each row of the table: 1 for the rows, or else the number of indexes in this part. */
   readonly entries: number;
-  /** The number of "tails", the points where rising keys arrive: one for each shard of each partition. Or `everywhere`. */
+  /** The number of tails: one for each shard of each partition, or `randomKeys`. */
   readonly tails: number;
   readonly partitions: number;
   readonly bytes: number;
   readonly regions: number;
 }
 
-/** Returns the parts. `named` has the scenario's tables. `hasClasses` is false for a dump, which has no classes of data. */
+/**
+ * Returns the parts. `scenarioTables` has the names of the tables that the scenario uses. `hasClasses` is false for a
+ * dump, which has no data classes.
+ */
 export function partsOf(
   cluster: Description,
   costs: Costs,
-  named: ReadonlySet<string>,
+  scenarioTables: ReadonlySet<string>,
   hasClasses: boolean,
 ): Part[] {
   const { tables } = cluster.demand.subject.workload;
   const bytesOf = ({ rows, indexes }: SizedTable) => rows.bytes + indexes.bytes;
-  const largest = new Set(tables.toSorted((a, b) => bytesOf(b) - bytesOf(a)).slice(0, tablesMost));
+  const largest = new Set(tables.toSorted((a, b) => bytesOf(b) - bytesOf(a)).slice(0, maxTables));
   const rowBytes = costs.figure('row_bytes');
-  const ofTables = tables.flatMap((table, at) =>
-    largest.has(table) || named.has(table.name)
-      ? tableParts(table, hasClasses ? classOfTable(cluster.classes, cluster.view.rules, at) : 0, rowBytes)
+  const allTableParts = tables.flatMap((table, index) =>
+    largest.has(table) || scenarioTables.has(table.name)
+      ? tableParts(table, hasClasses ? classOfTable(cluster.classes, cluster.view.rules, index) : 0, rowBytes)
       : [],
   );
-  const byClass = groupBy(ofTables, ({ dataClass }) => dataClass);
-  // A scenario's `state` and the dumps take precedence over the plan, whose tables are scaled proportionally.
-  const moreBytes = costs.dataBytes / (costs.figure('data') || costs.dataBytes || 1);
-  const moreRegions = cluster.data.regions / (costs.figure('regions_count') || cluster.data.regions);
+  const byClass = groupBy(allTableParts, ({ dataClass }) => dataClass);
+  // A scenario's `state` and the dumps may give another amount of data than the plan. That amount takes precedence,
+  // so the plan's tables are scaled to match it.
+  const bytesFactor = costs.dataBytes / (costs.figure('data') || costs.dataBytes || 1);
+  const regionsFactor = cluster.data.regions / (costs.figure('regions_count') || cluster.data.regions);
   return (hasClasses ? cluster.classes : [{ share: 1 }]).flatMap(({ share }, dataClass) => {
-    const own = byClass.get(dataClass) ?? [];
+    const classParts = byClass.get(dataClass) ?? [];
     const bytes = share * costs.dataBytes;
-    const fit = Math.min(1, bytes / (moreBytes * sum(own.map((part) => part.bytes)) || 1));
-    const parts = own.map((part) => ({
+    // Tables that exceed the bytes of their data class are scaled down to fit.
+    const shrinkFactor = Math.min(1, bytes / (bytesFactor * sum(classParts.map((part) => part.bytes)) || 1));
+    const parts = classParts.map((part) => ({
       ...part,
-      bytes: part.bytes * moreBytes * fit,
-      regions: Math.max(1, Math.round(part.regions * moreRegions * fit)),
+      bytes: part.bytes * bytesFactor * shrinkFactor,
+      regions: Math.max(1, Math.round(part.regions * regionsFactor * shrinkFactor)),
     }));
+    // The data of this class that no table describes. It becomes one more part, with random keys.
     const rest = {
       bytes: Math.max(0, bytes - sum(parts.map((part) => part.bytes))),
       regions: Math.max(1, Math.round(share * cluster.data.regions - sum(parts.map((part) => part.regions)))),
     };
     if (parts.length > 0 && rest.bytes <= 1e-9 * bytes) return parts;
-    const keys = { entryBytes: rowBytes, entries: 1, tails: everywhere, partitions: 1 };
+    const keys = { entryBytes: rowBytes, entries: 1, tails: randomKeys, partitions: 1 };
     return [...parts, { table: undefined, isRows: true, dataClass, ...keys, ...rest }];
   });
 }
 
-/** Returns a table's parts. Secondary indexes count as random. A non-clustered primary key is an index that may rise. */
+/**
+ * Returns a table's parts. Secondary indexes count as having random keys. A primary key that is not clustered is an
+ * index too, and gets its own part if its keys rise.
+ */
 function tableParts({ table, name, rows, indexes }: SizedTable, dataClass: number, rowBytes: number): Part[] {
   const partitions = table.partitions?.value ?? 1;
-  const tailsOf = (shards: number) => (shards * partitions > tailsMost ? everywhere : shards * partitions);
+  const tailsOf = (shards: number) => (shards * partitions > maxTails ? randomKeys : shards * partitions);
   const common = { table: name, dataClass, partitions };
-  const all = indexCount(table);
+  const indexTotal = indexCount(table);
   const primary = table.primary?.value;
-  const rising = !isClustered(table) && (primary === 'auto_increment' || primary === 'sequential') ? 1 : 0;
-  const index = (entries: number, tails: number): Part => ({
+  const risingIndexes =
+    !isClustered(table) && (primary === 'auto_increment' || primary === 'sequential') ? 1 : 0;
+  const indexPart = (entries: number, tails: number): Part => ({
     ...common,
     isRows: false,
     entryBytes: indexEntryBytes.mid,
     entries,
     tails,
-    bytes: (indexes.bytes * entries) / all,
-    regions: (indexes.regions * entries) / all,
+    bytes: (indexes.bytes * entries) / indexTotal,
+    regions: (indexes.regions * entries) / indexTotal,
   });
   return [
     {
@@ -97,11 +116,11 @@ function tableParts({ table, name, rows, indexes }: SizedTable, dataClass: numbe
       isRows: true,
       entryBytes: Math.max(1, rows.entryBytes ?? rowBytes),
       entries: 1,
-      tails: tailsOf(shardsOf(table) ?? everywhere),
+      tails: tailsOf(shardsOf(table) ?? randomKeys),
       bytes: rows.bytes,
       regions: rows.regions,
     },
-    ...(rising > 0 ? [index(rising, tailsOf(1))] : []),
-    ...(all > rising ? [index(all - rising, everywhere)] : []),
+    ...(risingIndexes > 0 ? [indexPart(risingIndexes, tailsOf(1))] : []),
+    ...(indexTotal > risingIndexes ? [indexPart(indexTotal - risingIndexes, randomKeys)] : []),
   ];
 }

@@ -6,7 +6,7 @@
 
 import type { RegionLimits } from '../../engines/placement/model/config';
 import type { World } from '../pd/world';
-import { everywhere, type Part } from './parts';
+import { type Part, randomKeys } from './parts';
 import { wavesOf } from './split-waves';
 
 /** A simulated Region: one or more Regions of a part, on the same stores. Bytes are of one copy before compression. */
@@ -18,13 +18,16 @@ export interface Piece {
   regions: number;
   /** The piece's share of the inserts into its part. */
   share: number;
-  /** The number of tails in the piece, or `everywhere`. A piece with a finite, positive number is a single Region. */
+  /**
+   * The number of tails in the piece, or `randomKeys` (infinity). A piece with a finite, positive number is a single
+   * Region.
+   */
   tails: number;
-  /** The piece's initial number of Regions, and the size at which its next Region splits. */
-  origin: number;
+  /** The number of equal Regions from which the piece's Regions have split, and the piece's size at its next split. */
+  originalRegions: number;
   splitsAtBytes: number;
   /** The piece that collects the Regions that split off this tail. */
-  behind: Piece | undefined;
+  splitOffPiece: Piece | undefined;
   /** The time from which PD may merge the piece's Regions. Undefined if none has become small. */
   mergesFromMs: number | undefined;
   /** The accepted bytes per second of new rows, and of rows that replace others. */
@@ -38,21 +41,25 @@ export interface Range {
   /** The pieces in key order. */
   readonly pieces: Piece[];
   bytes: number;
-  /** The part of `bytes` that is deleted rows and their marks. */
+  /** The amount of `bytes` that is deleted rows and their tombstones. */
   deadBytes: number;
   isDropped: boolean;
-  /** The split size, by the byte or the key limit, and the multiple of that size at which a Region splits. */
+  /**
+   * A Region splits when it reaches `maxSizeFactor` times `splitBytes`, and is cut after `splitBytes`. The latter
+   * reflects both the byte limit and the key limit.
+   */
   readonly splitBytes: number;
-  readonly maxSize: number;
+  readonly maxSizeFactor: number;
 }
 
-export type Content = Pick<Piece, 'bytes' | 'regions' | 'share' | 'tails'>;
+/** What a new piece starts with. */
+export type PieceContent = Pick<Piece, 'bytes' | 'regions' | 'share' | 'tails'>;
 
 /** Called when `bytes` of a piece have moved to another piece on the same stores. */
 export type SplitListener = (parent: Piece, child: Piece, bytes: number) => void;
 
 /** The target number of pieces. With a few dozen on each store, PD can balance the disks to within a few percent. */
-const piecesWanted = { eachStore: 16, least: 512, most: 4096 };
+const targetPieces = { eachStore: 16, least: 512, most: 4096 };
 
 /** A piece that takes more than this fraction of a store's mean share of the inserts is simulated Region by Region. */
 const busyShare = 1 / 8;
@@ -60,12 +67,16 @@ const busyShare = 1 / 8;
 export class Pieces {
   readonly ranges: readonly Range[];
   readonly listeners: SplitListener[] = [];
+  /** The number of splits of real Regions so far. */
   splits = 0;
   /** The bytes of old versions for each byte of data, beyond the initial amount. */
-  private garbage = 0;
+  private garbageRatio = 0;
   private readonly changed = new Set<Piece>();
 
-  /** `diskPerByte` is the bytes on a TiKV disk for each byte of a copy. `copyBytes` is the disk size of a usual Region. */
+  /**
+   * `diskPerByte` is the bytes on a TiKV disk for each byte of a copy. `copyBytes` is the initial disk size of a
+   * simulated copy.
+   */
   constructor(
     private readonly world: World,
     parts: readonly Part[],
@@ -79,22 +90,22 @@ export class Pieces {
       deadBytes: 0,
       isDropped: false,
       splitBytes: Math.max(1, Math.min(Math.max(1, splitSizeMib) * 1024 ** 2, splitKeys * part.entryBytes)),
-      maxSize: Math.max(1.1, maxSizeMib / Math.max(1, splitSizeMib)),
+      maxSizeFactor: Math.max(1.1, maxSizeMib / Math.max(1, splitSizeMib)),
     }));
   }
 
   get bytes(): number {
-    return this.ranges.reduce((all, { bytes }) => all + bytes, 0);
+    return this.ranges.reduce((total, { bytes }) => total + bytes, 0);
   }
 
   /** The bytes up to which a new piece grows. */
-  get quantumBytes(): number {
-    const { eachStore, least, most } = piecesWanted;
+  get targetPieceBytes(): number {
+    const { eachStore, least, most } = targetPieces;
     return this.bytes / Math.min(most, Math.max(least, eachStore * this.world.alive.length));
   }
 
-  /** The bytes of data in a simulated Region of the usual size. */
-  get usualBytes(): number {
+  /** The bytes of data in a simulated Region of the initial size. */
+  get initialRegionBytes(): number {
     return (this.sizes.copyBytes || 1) / this.onDisk(1);
   }
 
@@ -104,7 +115,7 @@ export class Pieces {
   }
 
   /** Creates the piece for a simulated Region, and inserts it after the piece `after` or at the end of the range. */
-  put(range: Range, id: number, content: Content, after?: Piece): Piece {
+  put(range: Range, id: number, content: PieceContent, after?: Piece): Piece {
     const { regions, share, tails } = content;
     // The fields are listed because every step reads all pieces, and V8 is slow on objects made by a spread.
     const piece: Piece = {
@@ -114,9 +125,9 @@ export class Pieces {
       regions,
       share,
       tails,
-      origin: regions,
+      originalRegions: regions,
       splitsAtBytes: 0,
-      behind: undefined,
+      splitOffPiece: undefined,
       mergesFromMs: undefined,
       inserts: 0,
       updates: 0,
@@ -137,12 +148,15 @@ export class Pieces {
     this.changed.add(piece);
   }
 
-  /** Moves part of a piece into a new piece on the same stores. The caller must update the parent's number of Regions. */
-  cut(parent: Piece, content: Content): Piece {
+  /**
+   * Moves `content` out of a piece into a new piece on the same stores. The caller must update the parent's number of
+   * Regions.
+   */
+  cut(parent: Piece, content: PieceContent): Piece {
     const child = this.put(parent.range, this.world.splitOff(parent.id), content, parent);
     this.add(parent, -content.bytes);
     parent.share -= content.share;
-    if (parent.tails !== everywhere) parent.tails -= content.tails;
+    if (parent.tails !== randomKeys) parent.tails -= content.tails;
     child.mergesFromMs = parent.mergesFromMs;
     for (const listener of this.listeners) listener(parent, child, content.bytes);
     return child;
@@ -150,20 +164,20 @@ export class Pieces {
 
   /** Makes a piece count as `regions` Regions of equal size. */
   recount(piece: Piece, regions: number): void {
-    [piece.regions, piece.origin, piece.splitsAtBytes] = [regions, regions, 0];
+    [piece.regions, piece.originalRegions, piece.splitsAtBytes] = [regions, regions, 0];
     this.changed.add(piece);
   }
 
   /** Splits the pieces that have grown too large. */
   split(): void {
-    const { quantumBytes } = this;
+    const { targetPieceBytes } = this;
     // Iterating the set also visits the pieces that are added meanwhile.
     for (const piece of this.changed) {
-      const { splitBytes, maxSize } = piece.range;
-      if (piece.tails === 0 || piece.tails === everywhere) this.splitEvenly(piece, quantumBytes);
+      const { splitBytes, maxSizeFactor } = piece.range;
+      if (piece.tails === 0 || piece.tails === randomKeys) this.splitEvenly(piece, targetPieceBytes);
       else {
-        while (piece.tails > 1 && piece.bytes >= splitBytes * maxSize) this.splitShards(piece);
-        if (piece.bytes >= splitBytes * maxSize) this.splitTail(piece, quantumBytes);
+        while (piece.tails > 1 && piece.bytes >= splitBytes * maxSizeFactor) this.splitShards(piece);
+        if (piece.bytes >= splitBytes * maxSizeFactor) this.splitTail(piece, targetPieceBytes);
       }
     }
   }
@@ -171,101 +185,117 @@ export class Pieces {
   /** Sets the total bytes of old versions, which are spread evenly over all data. */
   setGarbage(bytes: number): void {
     const garbage = bytes / (this.bytes || 1);
-    if (Math.abs(garbage - this.garbage) < 1e-4) return;
-    this.garbage = garbage;
+    if (Math.abs(garbage - this.garbageRatio) < 1e-4) return;
+    this.garbageRatio = garbage;
     for (const { pieces } of this.ranges) for (const piece of pieces) this.changed.add(piece);
   }
 
   /** Converts bytes of data to bytes on a TiKV disk. */
   onDisk(bytes: number): number {
-    return bytes * (1 + this.garbage) * this.sizes.diskPerByte;
+    return bytes * (1 + this.garbageRatio) * this.sizes.diskPerByte;
   }
 
   /** Copies the changed sizes to `World`. Returns true if any size has changed. */
   publish(): boolean {
     const { world, changed } = this;
     if (changed.size === 0) return false;
-    const unit = 1 / this.usualBytes;
+    const sizePerByte = 1 / this.initialRegionBytes;
     for (const { id, regions, bytes } of changed)
-      world.resize(id, { regions: regions / world.weight, bytes: Math.max(0, bytes) * unit });
+      world.resize(id, { regions: regions / world.weight, bytes: Math.max(0, bytes) * sizePerByte });
     changed.clear();
     let largest = 0;
     for (const { pieces } of this.ranges) for (const { bytes } of pieces) largest = Math.max(largest, bytes);
-    world.grain = Math.max(largest * unit, 2 / world.sizeMib);
+    world.balancingUnit = Math.max(largest * sizePerByte, 2 / world.sizeMib);
     return true;
   }
 
   /** Splits full Regions off a tail, as rising keys leave them behind. */
-  private splitTail(tail: Piece, quantumBytes: number): void {
-    const { splitBytes, maxSize } = tail.range;
-    const each = Math.max(1, Math.floor(quantumBytes / splitBytes));
-    for (let left = Math.floor(tail.bytes / splitBytes - maxSize) + 1; left > 0; ) {
-      const open =
-        tail.behind && tail.behind.regions < each && this.isBeside(tail, tail.behind)
-          ? tail.behind
+  private splitTail(tail: Piece, targetPieceBytes: number): void {
+    const { splitBytes, maxSizeFactor } = tail.range;
+    const regionsPerPiece = Math.max(1, Math.floor(targetPieceBytes / splitBytes));
+    for (let left = Math.floor(tail.bytes / splitBytes - maxSizeFactor) + 1; left > 0; ) {
+      const collector =
+        tail.splitOffPiece &&
+        tail.splitOffPiece.regions < regionsPerPiece &&
+        this.canCollectFor(tail, tail.splitOffPiece)
+          ? tail.splitOffPiece
           : undefined;
-      const regions = Math.min(left, Math.ceil(each - (open?.regions ?? 0)));
+      const regions = Math.min(left, Math.ceil(regionsPerPiece - (collector?.regions ?? 0)));
       const bytes = regions * splitBytes;
-      if (open === undefined) tail.behind = this.cut(tail, { bytes, regions, share: 0, tails: 0 });
+      if (collector === undefined)
+        tail.splitOffPiece = this.cut(tail, { bytes, regions, share: 0, tails: 0 });
       else {
         this.add(tail, -bytes);
-        this.add(open, bytes);
-        this.recount(open, open.regions + regions);
-        for (const listener of this.listeners) listener(tail, open, bytes);
+        this.add(collector, bytes);
+        this.recount(collector, collector.regions + regions);
+        for (const listener of this.listeners) listener(tail, collector, bytes);
       }
       this.splits += regions;
       left -= regions;
     }
   }
 
-  /** Splits a Region with several shards, and divides the shards between the two halves. */
+  /** Splits a Region with several tails, and divides the tails between the two halves. */
   private splitShards(piece: Piece): void {
-    const tails = Math.max(1, Math.round(piece.tails * (1 - 1 / piece.range.maxSize)));
-    const part = Math.min(tails, piece.tails - 1) / piece.tails;
+    const tails = Math.max(1, Math.round(piece.tails * (1 - 1 / piece.range.maxSizeFactor)));
+    const fraction = Math.min(tails, piece.tails - 1) / piece.tails;
     this.cut(piece, {
-      bytes: piece.bytes * part,
+      bytes: piece.bytes * fraction,
       regions: 1,
-      share: piece.share * part,
-      tails: Math.round(part * piece.tails),
+      share: piece.share * fraction,
+      tails: Math.round(fraction * piece.tails),
     });
     this.splits++;
   }
 
-  private splitEvenly(piece: Piece, quantumBytes: number): void {
-    const { splitBytes, maxSize } = piece.range;
-    const wavesIn = ({ bytes, origin }: Piece) =>
-      wavesOf((bytes * (1 + this.garbage)) / origin / splitBytes, maxSize);
-    if (piece.regions > 0 && piece.bytes * (1 + this.garbage) >= piece.splitsAtBytes && piece.bytes > 0) {
+  /**
+   * Counts the splits of a piece that grows evenly over its keys. It then cuts the piece while it is too large or too
+   * busy to be simulated as one.
+   */
+  private splitEvenly(piece: Piece, targetPieceBytes: number): void {
+    const { splitBytes, maxSizeFactor } = piece.range;
+    const wavesIn = ({ bytes, originalRegions: childOriginalRegions }: Piece) =>
+      wavesOf((bytes * (1 + this.garbageRatio)) / childOriginalRegions / splitBytes, maxSizeFactor);
+    if (
+      piece.regions > 0 &&
+      piece.bytes * (1 + this.garbageRatio) >= piece.splitsAtBytes &&
+      piece.bytes > 0
+    ) {
       const { regions, untilNext } = wavesIn(piece);
-      this.splits += Math.max(0, regions * piece.origin - piece.regions);
-      piece.regions = Math.max(piece.regions, regions * piece.origin);
-      piece.splitsAtBytes = piece.bytes * (1 + this.garbage) * untilNext;
+      this.splits += Math.max(0, regions * piece.originalRegions - piece.regions);
+      piece.regions = Math.max(piece.regions, regions * piece.originalRegions);
+      piece.splitsAtBytes = piece.bytes * (1 + this.garbageRatio) * untilNext;
     }
     const isCoarse = () =>
-      piece.bytes > 1.5 * quantumBytes ||
+      piece.bytes > 1.5 * targetPieceBytes ||
       (piece.inserts > 0 && piece.share * this.world.alive.length > busyShare);
     while (piece.regions >= 2 && isCoarse()) {
       // Cut a single Region at TiKV's split point, and a piece of several Regions in half.
-      const isOne = piece.origin < 2;
-      const part = isOne ? 1 - 1 / maxSize : Math.floor(piece.origin / 2) / piece.origin;
-      const origin = isOne ? piece.origin : piece.origin * part;
-      const bytes = piece.bytes * part;
-      const own = isOne ? wavesIn({ ...piece, bytes }).regions * origin : piece.regions * part;
-      const regions = Math.min(own, piece.regions - 1);
-      const child = this.cut(piece, { bytes, regions, share: piece.share * part, tails: piece.tails });
-      child.origin = origin;
+      const isSingleRegion = piece.originalRegions < 2;
+      const fraction = isSingleRegion
+        ? 1 - 1 / maxSizeFactor
+        : Math.floor(piece.originalRegions / 2) / piece.originalRegions;
+      const childOriginalRegions = isSingleRegion ? piece.originalRegions : piece.originalRegions * fraction;
+      const bytes = piece.bytes * fraction;
+      const cutRegions = isSingleRegion
+        ? wavesIn({ ...piece, bytes }).regions * childOriginalRegions
+        : piece.regions * fraction;
+      const regions = Math.min(cutRegions, piece.regions - 1);
+      const child = this.cut(piece, { bytes, regions, share: piece.share * fraction, tails: piece.tails });
+      child.originalRegions = childOriginalRegions;
       piece.regions -= regions;
-      piece.origin -= isOne ? 0 : origin;
+      piece.originalRegions -= isSingleRegion ? 0 : childOriginalRegions;
       piece.splitsAtBytes = 0;
     }
   }
 
-  private isBeside(one: Piece, other: Piece): boolean {
-    const [own = [], others = []] = [one, other].map(({ id }) => this.world.regions[id - 1]?.peers);
+  /** Returns true if `other` still has Regions, takes no inserts, and is on the same stores as `one`. */
+  private canCollectFor(one: Piece, other: Piece): boolean {
+    const [peers = [], otherPeers = []] = [one, other].map(({ id }) => this.world.regions[id - 1]?.peers);
     return (
       other.regions > 0 &&
       other.tails === 0 &&
-      own.every(({ storeId }) => others.some((peer) => peer.storeId === storeId))
+      peers.every(({ storeId }) => otherPeers.some((peer) => peer.storeId === storeId))
     );
   }
 }

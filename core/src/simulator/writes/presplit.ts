@@ -1,4 +1,7 @@
-/** Simulates `SPLIT TABLE`: cuts the rows of a table evenly, and has PD scatter the new Regions. */
+/**
+ * Simulates `SPLIT TABLE`: cuts the rows of a table evenly, and has PD scatter the new Regions. A piece's `share` is
+ * its share of the inserts, and its `tails` is the number of points in it where rising keys arrive.
+ */
 
 import { sum } from '../../base/collections/sum';
 import type { Choose } from '../../engines/placement/choice';
@@ -6,47 +9,60 @@ import { applyOperator } from '../../engines/placement/operator/apply';
 import { scatterRegion } from '../../engines/placement/schedulers/scatter';
 import { noCounts } from '../../engines/placement/schedulers/scatter-counts';
 import type { Pace } from '../pd/pace';
-import type { Done } from '../pd/patrol';
+import type { AppliedOperator } from '../pd/patrol';
 import type { World } from '../pd/world';
-import { everywhere } from './parts';
+import { randomKeys } from './parts';
 import type { Piece, Pieces, Range } from './pieces';
 
 /** The most new pieces. Beyond this number, each represents several Regions. */
-const piecesMost = 512;
+const maxPieces = 512;
 
 /** Cuts each partition into `regions` Regions. Returns the pieces that were cut or created. */
 export function presplit(pieces: Pieces, range: Range, regions: number): Piece[] {
   const cuts = (regions - 1) * range.part.partitions;
   const written = range.pieces.filter(({ share }) => share > 0);
-  const each = Math.ceil(Math.min(cuts + 1, piecesMost) / Math.max(1, written.length));
-  const after = sum(written.map((piece) => piece.regions)) + cuts;
-  const made = written.flatMap((piece) => cutEvenly(pieces, piece, Math.min(each, piece.tails)));
+  const childrenPerPiece = Math.ceil(Math.min(cuts + 1, maxPieces) / Math.max(1, written.length));
+  const regionsAfter = sum(written.map((piece) => piece.regions)) + cuts;
+  const resulting = written.flatMap((piece) =>
+    cutEvenly(pieces, piece, Math.min(childrenPerPiece, piece.tails)),
+  );
   pieces.splits += cuts;
-  const [first] = made;
-  if (first === undefined || first.tails === everywhere) {
-    for (const piece of made) pieces.recount(piece, after / made.length);
-    return made;
+  const [first] = resulting;
+  if (first === undefined || first.tails === randomKeys) {
+    for (const piece of resulting) pieces.recount(piece, regionsAfter / resulting.length);
+    return resulting;
   }
   // The other Regions stay empty, because no rising key arrives there.
-  const empty = after - made.length;
-  const count = Math.min(empty, piecesMost);
-  const nothing = { bytes: 0, regions: empty / count, share: 0, tails: 0 };
-  return [...made, ...Array.from({ length: count }, () => pieces.cut(first, nothing))];
+  const emptyRegions = regionsAfter - resulting.length;
+  const count = Math.min(emptyRegions, maxPieces);
+  const emptyContent = { bytes: 0, regions: emptyRegions / count, share: 0, tails: 0 };
+  return [...resulting, ...Array.from({ length: count }, () => pieces.cut(first, emptyContent))];
 }
 
+/** Cuts a piece into `count` pieces with about equal shares of its inserts, and returns all of them. */
 function cutEvenly(pieces: Pieces, piece: Piece, count: number): Piece[] {
-  const made = [piece];
+  const resulting = [piece];
   for (let left = count; left > 1; left--) {
-    const tails = piece.tails === everywhere ? everywhere : Math.floor(piece.tails / left);
-    const part = tails === everywhere ? 1 / left : tails / piece.tails;
-    made.push(pieces.cut(piece, { bytes: piece.bytes * part, regions: 1, share: piece.share * part, tails }));
+    const tails = piece.tails === randomKeys ? randomKeys : Math.floor(piece.tails / left);
+    const fraction = tails === randomKeys ? 1 / left : tails / piece.tails;
+    resulting.push(
+      pieces.cut(piece, { bytes: piece.bytes * fraction, regions: 1, share: piece.share * fraction, tails }),
+    );
   }
-  return made;
+  return resulting;
 }
 
-/** Scatters the pieces as one group. Returns the copies that were moved, with their times. */
-export function scatter(world: World, pace: Pace, choose: Choose, pieces: readonly Piece[]): Done[] {
-  const moves: Done[] = [];
+/**
+ * Scatters the pieces with PD's scatterer, which spreads them as one group. Returns the copies that were moved, with
+ * their times.
+ */
+export function scatter(
+  world: World,
+  pace: Pace,
+  choose: Choose,
+  pieces: readonly Piece[],
+): AppliedOperator[] {
+  const moves: AppliedOperator[] = [];
   let counts = noCounts;
   pace.open(world.nowMs, Number.POSITIVE_INFINITY);
   world.renewLimits();
@@ -59,12 +75,12 @@ export function scatter(world: World, pace: Pace, choose: Choose, pieces: readon
     if (!scattered.ok || scattered.operator === undefined) continue;
     const after = applyOperator(region, scattered.operator);
     world.put(after);
-    // An empty Region does not count against the store limit.
+    // An empty Region, which is one of up to 1 MiB, does not count against the store limit.
     const size = { ...world.sizeOf(id), ...(bytes <= regions * 1024 ** 2 ? { regions: 0 } : {}) };
-    const sender = world.place(region.leader?.storeId ?? 0);
+    const sender = world.storeIndex(region.leader?.storeId ?? 0);
     for (const { storeId } of after.peers) {
       if (region.peers.some((peer) => peer.storeId === storeId)) continue;
-      const move = { kind: 'region', sender, target: world.place(storeId), source: -1, size } as const;
+      const move = { kind: 'region', sender, target: world.storeIndex(storeId), source: -1, size } as const;
       moves.push({ after, ...move, ...pace.move(move), size: world.sizeOf(id) });
     }
   }

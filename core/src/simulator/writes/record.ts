@@ -8,14 +8,14 @@ import type { Disk } from './disk';
 import type { Cause, Flows } from './flows';
 import type { Range } from './pieces';
 
-/** A Region below this share of its write ceiling is never reported as hot, however uneven the writes are. */
+/** A Region is never reported as hot if it takes less than this share of the most that one Region can accept. */
 const harmlessShare = 0.02;
 
-/** A key range with one Region that took more than a store's share of all writes. */
+/** A key range with one Region that was hot: it took more writes than an average store, or refused some. */
 export interface HotRange {
   readonly range: Range;
   /** The store index of that Region's last leader. */
-  readonly place: number;
+  readonly storeIndex: number;
   readonly seconds: number;
 }
 
@@ -28,7 +28,7 @@ export class WriteRecord {
   private readonly hotRanges = new Map<Range, HotRange>();
   private writingSeconds = 0;
   /** The busiest store's share of the writes, integrated over `writingSeconds`. */
-  private hottestSeconds = 0;
+  private busiestShareSeconds = 0;
 
   constructor(
     private readonly world: World,
@@ -42,58 +42,64 @@ export class WriteRecord {
     this.accepted += flows.accepted * seconds;
     for (const [limit, rate] of flows.refused)
       this.refused.set(limit, (this.refused.get(limit) ?? 0) + rate * seconds);
-    if (flows.top === undefined || flows.accepted === 0) return;
+    if (flows.busiestRegion === undefined || flows.accepted === 0) return;
     this.writingSeconds += seconds;
-    this.hottestSeconds += (seconds * Math.max(...flows.leads)) / flows.accepted;
-    const { piece, rate } = flows.top;
+    // `flows.leads` has, for each store, the rate of the writes to the Regions that it leads.
+    this.busiestShareSeconds += (seconds * Math.max(...flows.leads)) / flows.accepted;
+    const { piece, rate } = flows.busiestRegion;
     const { range } = piece;
-    const stores = this.disks.filter(({ isTikv, place }) => isTikv && world.peersOn(place) > 0).length;
+    const storeCount = this.disks.filter(
+      ({ isTikv, storeIndex }) => isTikv && world.peersOn(storeIndex) > 0,
+    ).length;
     const isHot =
       flows.refused.has('hot-region') ||
-      (rate * Math.max(2, stores) > flows.accepted &&
+      (rate * Math.max(2, storeCount) > flows.accepted &&
         rate > harmlessShare * costs.regionCeiling(range.part.entryBytes));
     if (!isHot) return;
-    const storeIndex = flows.topPlace;
+    const storeIndex = flows.busiestStoreIndex;
     this.hotRanges.set(range, {
       range,
-      place: storeIndex,
+      storeIndex,
       seconds: (this.hotRanges.get(range)?.seconds ?? 0) + seconds,
     });
   }
 
   /** The limit that refused the most writes, or null. */
   get limit(): Cause | null {
-    const [most] = [...this.refused].sort(([, a], [, b]) => b - a);
-    return most !== undefined && most[1] > 0 ? most[0] : null;
+    const [largest] = [...this.refused].sort(([, a], [, b]) => b - a);
+    return largest !== undefined && largest[1] > 0 ? largest[0] : null;
   }
 
-  /** The range that was hot the longest, if that was half of the time with writes or hot Regions were the main limit. */
+  /**
+   * The range that was hot the longest. Undefined unless it was hot for at least half of `writingSeconds`, or hot
+   * Regions were the limit that refused the most writes.
+   */
   get hot(): HotRange | undefined {
-    const [most] = [...this.hotRanges.values()].sort((a, b) => b.seconds - a.seconds);
-    return most && (most.seconds >= this.writingSeconds / 2 || this.limit === 'hot-region')
-      ? most
+    const [longest] = [...this.hotRanges.values()].sort((a, b) => b.seconds - a.seconds);
+    return longest && (longest.seconds >= this.writingSeconds / 2 || this.limit === 'hot-region')
+      ? longest
       : undefined;
   }
 
   /** The share of the writes that the busiest store leads, averaged over time. */
-  get meanHottest(): number {
-    return this.hottestSeconds / (this.writingSeconds || 1);
+  get meanBusiestShare(): number {
+    return this.busiestShareSeconds / (this.writingSeconds || 1);
   }
 
-  /** Returns a point of the series for the current state and these flows. */
+  /** Returns one point of the result's curve of the writes, for the current state and these write rates. */
   point({ offered, accepted, leads }: Flows): Omit<SeriesPoint, 'tMs'> {
     const { world } = this;
-    const tikv = this.disks.filter(({ isTikv, place }) => isTikv && world.peersOn(place) > 0);
+    const tikvDisks = this.disks.filter(({ isTikv, storeIndex }) => isTikv && world.peersOn(storeIndex) > 0);
     const shares = Array.from(leads, (rate) => Math.round((1000 * rate) / (accepted || 1)) / 1000);
     return {
       regions: Math.round(world.totalWeight * world.weight),
-      usedBytes: Math.round(sum(tikv.map(({ place }) => world.momentOf(place).usedBytes))),
-      fullest: Math.max(0, ...tikv.map(({ fill }) => fill)),
+      usedBytes: Math.round(sum(tikvDisks.map(({ storeIndex }) => world.figuresOf(storeIndex).usedBytes))),
+      fullest: Math.max(0, ...tikvDisks.map(({ fill }) => fill)),
       offered: Math.round(offered),
       written: Math.round(accepted),
       hottest: Math.max(0, ...shares),
       leads: shares,
-      backlogBytes: Math.round(Math.max(0, ...tikv.map(({ compaction }) => compaction.backlogBytes))),
+      backlogBytes: Math.round(Math.max(0, ...tikvDisks.map(({ compaction }) => compaction.backlogBytes))),
     };
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Models how a Region splits if it grows evenly over its keys. When it reaches `region-max-size`, TiKV cuts it after
- * `region-split-size` and not in the middle, so Regions that began equal split in waves. Source: tikv/tikv
- * split_check/size.rs.
+ * Models how a Region splits if it grows evenly over its keys. When a Region reaches `region-max-size`, TiKV cuts it
+ * after `region-split-size`, and not in the middle. The two parts differ in size and split again at different times,
+ * so Regions that began with equal sizes split in waves. Source: tikv/tikv split_check/size.rs.
  */
 
 export interface Waves {
@@ -10,25 +10,31 @@ export interface Waves {
   readonly untilNext: number;
 }
 
-/** Returns the Regions that result from one Region growing to `size`. Sizes are multiples of the split size. */
+/**
+ * Returns the number of Regions that one Region has split into when its data has grown to `size`. A Region splits at
+ * `maxSize`. Both sizes are in units of `region-split-size`.
+ */
 export function wavesOf(size: number, maxSize: number): Waves {
+  // The fractions of a Region that go to the left and to the right part of a split.
   const [left, right] = [1 / maxSize, 1 - 1 / maxSize];
   let [regions, largest] = [0, 0];
-  // Regions with the same numbers of left and right cuts have the same size, whatever the order of the cuts.
-  for (let alike = [{ size, count: 1 }]; alike.length > 0; ) {
-    const next: typeof alike = [];
-    for (const { size: own, count } of alike) {
-      if (own < maxSize) {
+  // Each pass handles one generation of splits. Regions that were the left part equally often have the same size, so
+  // they are counted as one group.
+  for (let groups = [{ size, count: 1 }]; groups.length > 0; ) {
+    const next: typeof groups = [];
+    for (const { size: groupSize, count } of groups) {
+      if (groupSize < maxSize) {
         regions += count;
-        largest = Math.max(largest, own);
+        largest = Math.max(largest, groupSize);
         continue;
       }
+      // This group's left parts are as large as the previous group's right parts, so they join that group.
       const last = next.at(-1);
-      if (last === undefined) next.push({ size: own * left, count });
+      if (last === undefined) next.push({ size: groupSize * left, count });
       else last.count += count;
-      next.push({ size: own * right, count });
+      next.push({ size: groupSize * right, count });
     }
-    alike = next;
+    groups = next;
   }
   return { regions, untilNext: maxSize / largest };
 }

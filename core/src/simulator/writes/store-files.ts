@@ -10,6 +10,7 @@ const mib = 1024 ** 2;
 
 /** All sizes are in bytes. The sizes of writes are of one copy before compression. */
 export class StoreFiles {
+  /** The total size of one memtable of each column family. */
   private readonly bufferBytes: number;
 
   /**
@@ -24,14 +25,15 @@ export class StoreFiles {
   ) {
     const buffers = Object.entries({ defaultcf: 128 * mib, writecf: 128 * mib, lockcf: 32 * mib });
     this.bufferBytes = sum(
-      buffers.map(([name, usual]) => amount(`rocksdb.${name}.write-buffer-size`) || usual),
+      buffers.map(([name, defaultBytes]) => amount(`rocksdb.${name}.write-buffer-size`) || defaultBytes),
     );
   }
 
   /**
-   * Returns the size of the Raft log if the Regions keep `keptBytes` of a total of `appendedBytes`. Raft Engine
-   * deletes no file below its threshold. It has two queues, and counts the open file of each as full. Source:
-   * tikv/raft-engine src/purge.rs, needs_rewrite_log_files, and src/file_pipe_log/pipe.rs, total_size.
+   * Returns the size of the Raft log on disk. `appendedBytes` were written to the log, and the Regions still need
+   * `keptBytes` of them. Raft Engine deletes no file until the log reaches `purgeBytes`. It has two queues of files,
+   * and counts the open file of each queue as full, so one file is added for the second queue. Source: tikv/raft-engine
+   * src/purge.rs, needs_rewrite_log_files, and src/file_pipe_log/pipe.rs, total_size.
    */
   logBytes(keptBytes: number, appendedBytes: number): number {
     const { fileBytes, purgeBytes } = this;
@@ -41,9 +43,9 @@ export class StoreFiles {
   }
 
   /**
-   * Returns the extra space that recent writes take in memtables compared with SST files. Memtables that have filled
-   * once count as full, because a store refuses writes at its peak. Source: tikv/tikv
-   * components/engine_rocks/src/util.rs, get_engine_cf_used_size.
+   * Returns the extra space that recent writes take in memtables compared with SST files. Once the writes have filled
+   * the memtables, these count as full from then on, because the peak of the used space decides when a store refuses
+   * writes. Source: tikv/tikv components/engine_rocks/src/util.rs, get_engine_cf_used_size.
    */
   memtableBytes(writtenBytes: number): number {
     return Math.min(writtenBytes, this.bufferBytes) * Math.max(0, 1 - this.diskPerByte);

@@ -1,4 +1,8 @@
-/** Builds the streams of writes that applications send: those of the plan, and those of the scenario. */
+/**
+ * Builds the streams of writes that applications send: those of the plan, and those of the scenario. A `Range` is the
+ * key range of a table's rows or indexes, and its `part` has its initial figures. A tail is a point in a range where
+ * rising keys arrive.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -10,6 +14,7 @@ import type { Pieces, Range } from './pieces';
 export interface Stream {
   /** The offered bytes per second, of one copy before compression. */
   readonly offered: number;
+  /** The key ranges that the stream writes to, each with its share of the bytes. */
   readonly targets: readonly { readonly range: Range; readonly share: number }[];
   /**
    * The kind of writes:
@@ -39,10 +44,10 @@ export interface Reads {
   /** The bytes per second that the stores send to the TiDB servers. */
   readonly sentBytesPerSecond: number;
   /** The ratio of the current queries to today's. */
-  readonly busier: number;
+  readonly queryGrowth: number;
 }
 
-export const noReads: Reads = { cores: 0, diskBytesPerSecond: 0, sentBytesPerSecond: 0, busier: 0 };
+export const noReads: Reads = { cores: 0, diskBytesPerSecond: 0, sentBytesPerSecond: 0, queryGrowth: 0 };
 
 const monthMs = (365 * 86_400_000) / 12;
 
@@ -53,9 +58,11 @@ export function loadStreams({ table, bytesPerSecond }: Load, pieces: Pieces, cos
 }
 
 /**
- * Returns the plan's writes and reads between two times. The growth is inserted into the tables in proportion to
- * their initial sizes, and all other writes overwrite rows. For a table with rising keys, at least `insert_share` of
- * the writes are inserts, as in `size`.
+ * Returns the plan's writes and reads between two times. The growth is inserted into the tables in proportion to their
+ * initial sizes, and all other writes overwrite rows.
+ *
+ * A table with rising keys is the exception. As in the `size` command, at least `insert_share` of its writes are
+ * inserts, so some of its updates become writes of the kind `rolling`.
  */
 export function planStreams(
   { demand }: Description,
@@ -64,38 +71,44 @@ export function planStreams(
   costs: Costs,
 ): { readonly streams: Stream[]; readonly reads: Reads } {
   const { growing, works, subject } = demand;
-  const [from, to] = [fromMs / monthMs, toMs / monthMs];
-  const grown =
-    (growing.data(to, 'mid') - growing.data(from, 'mid')) * (costs.figure('data') || costs.dataBytes);
-  const inserts = Math.max(0, grown / ((toMs - fromMs) / 1000));
-  const busier = growing.queries(from, 'mid');
-  const written = Math.max(inserts, costs.figure('write_rate') * busier);
-  const cpu = works.find(({ component, resource }) => component === 'tikv' && resource === 'cpu');
-  const cores = cpu?.amount({ month: from, end: 'mid' }, subject.stores) ?? 0;
+  const [fromMonth, toMonth] = [fromMs / monthMs, toMs / monthMs];
+  const grownBytes =
+    (growing.data(toMonth, 'mid') - growing.data(fromMonth, 'mid')) *
+    (costs.figure('data') || costs.dataBytes);
+  const insertRate = Math.max(0, grownBytes / ((toMs - fromMs) / 1000));
+  const queryGrowth = growing.queries(fromMonth, 'mid');
+  const writeRate = Math.max(insertRate, costs.figure('write_rate') * queryGrowth);
+  const cpuWork = works.find(({ component, resource }) => component === 'tikv' && resource === 'cpu');
+  const cores = cpuWork?.amount({ month: fromMonth, end: 'mid' }, subject.stores) ?? 0;
   const live = pieces.ranges.filter(({ isDropped }) => !isDropped);
-  const all = sum(pieces.ranges.map(({ part }) => part.bytes));
+  const totalBytes = sum(pieces.ranges.map(({ part }) => part.bytes));
   const tables = [...groupBy(live, ({ part }) => part.table ?? part.dataClass).values()];
+  // The fraction of the updates that must become `rolling` writes, so that the inserts reach `insert_share`.
   const rollingShare = Math.min(
     1,
-    (written * costs.figure('insert_share') - inserts) / (written - inserts) || 0,
+    (writeRate * costs.figure('insert_share') - insertRate) / (writeRate - insertRate) || 0,
   );
-  const rolling = rollingShare > 0 ? tables.filter((own) => own.some(isRising)) : [];
-  const updates = evenStreams(written - inserts, 'update', pieces, costs);
-  const isAmong = (own: readonly Range[]) => (one: Stream) =>
-    one.targets.some(({ range }) => own.includes(range));
+  const rollingTables = rollingShare > 0 ? tables.filter((tableRanges) => tableRanges.some(isRising)) : [];
+  const updates = evenStreams(writeRate - insertRate, 'update', pieces, costs);
+  const writesTo = (tableRanges: readonly Range[]) => (stream: Stream) =>
+    stream.targets.some(({ range }) => tableRanges.includes(range));
   const streams = [
-    ...tables.map((own) =>
-      insertStream((inserts * sum(own.map(({ part }) => part.bytes))) / (all || 1), own, costs),
+    ...tables.map((tableRanges) =>
+      insertStream(
+        (insertRate * sum(tableRanges.map(({ part }) => part.bytes))) / (totalBytes || 1),
+        tableRanges,
+        costs,
+      ),
     ),
-    ...updates.flatMap((one) => {
-      if (!rolling.some((own) => isAmong(own)(one))) return one;
-      return rollingShare < 1 ? { ...one, offered: one.offered * (1 - rollingShare) } : [];
+    ...updates.flatMap((stream) => {
+      if (!rollingTables.some((tableRanges) => writesTo(tableRanges)(stream))) return stream;
+      return rollingShare < 1 ? { ...stream, offered: stream.offered * (1 - rollingShare) } : [];
     }),
-    ...rolling.map(
-      (own): Stream => ({
+    ...rollingTables.map(
+      (tableRanges): Stream => ({
         ...insertStream(
-          rollingShare * sum(updates.filter(isAmong(own)).map(({ offered }) => offered)),
-          own,
+          rollingShare * sum(updates.filter(writesTo(tableRanges)).map(({ offered }) => offered)),
+          tableRanges,
           costs,
         ),
         kind: 'rolling',
@@ -103,33 +116,41 @@ export function planStreams(
     ),
   ];
   return {
-    // If the plan has queries, they take the CPU that `size` computes for them.
-    streams: streams.map((one) => ({
-      ...one,
+    // If the plan has queries, the writes take the CPU that sizing computes for them. `shareByCopies` is the fraction
+    // of TiKV's CPU work that the stores share by their copies of Regions. It counts as writes, and the rest as reads.
+    streams: streams.map((stream) => ({
+      ...stream,
       isPlanned: true,
-      cpuPerByte: cpu === undefined ? one.cpuPerByte : (cores * cpu.copied) / (written || 1),
+      cpuPerByte:
+        cpuWork === undefined ? stream.cpuPerByte : (cores * cpuWork.shareByCopies) / (writeRate || 1),
     })),
     reads: {
-      cores: cores * (1 - (cpu?.copied ?? 0)),
-      diskBytesPerSecond: costs.figure('disk_reads') * 32 * 1024 * busier,
+      cores: cores * (1 - (cpuWork?.shareByCopies ?? 0)),
+      // Each read that misses the block caches takes 32 KiB from a disk.
+      diskBytesPerSecond: costs.figure('disk_reads') * 32 * 1024 * queryGrowth,
+      // The stores send all of TiDB's traffic, except for the rows that TiDB writes.
       sentBytesPerSecond:
         Math.max(
           0,
           costs.figure('tidb_traffic') -
             costs.figure('qps') * costs.figure('write_share') * costs.figure('row_bytes'),
-        ) * busier,
-      busier,
+        ) * queryGrowth,
+      queryGrowth,
     },
   };
 }
 
-/** Returns true if each partition's rows have one point where keys arrive. False while advice to shard is being tried. */
+/**
+ * Returns true if a range holds rows, and each of its partitions has a single tail. It returns false if the pieces
+ * have more tails than the table, which happens when the simulation tries the advice to shard it.
+ */
 function isRising({ part, pieces }: Range): boolean {
   return (
     part.isRows && part.tails === part.partitions && sum(pieces.map(({ tails }) => tails)) < 2 * part.tails
   );
 }
 
+/** Returns a stream that inserts whole rows into the ranges of one table. */
 function insertStream(offered: number, ranges: readonly Range[], costs: Costs): Stream {
   const bytesOf = ({ part }: Range) => part.entryBytes * part.entries;
   const rowBytes = sum(ranges.map(bytesOf));
@@ -141,11 +162,12 @@ function insertStream(offered: number, ranges: readonly Range[], costs: Costs): 
   };
 }
 
+/** Returns one stream for each range that is not dropped, with a rate in proportion to its size. */
 function evenStreams(offered: number, kind: Stream['kind'], pieces: Pieces, costs: Costs): Stream[] {
   const live = pieces.ranges.filter(({ isDropped }) => !isDropped);
-  const all = sum(live.map(({ bytes }) => bytes));
+  const totalBytes = sum(live.map(({ bytes }) => bytes));
   return live.map((range) => ({
-    offered: offered * (all > 0 ? range.bytes / all : 1 / live.length),
+    offered: offered * (totalBytes > 0 ? range.bytes / totalBytes : 1 / live.length),
     targets: [{ range, share: 1 }],
     kind,
     cpuPerByte: costs.keySeconds / range.part.entryBytes,

@@ -1,4 +1,7 @@
-/** Simulates writes as flows with constant rates from one step to the next. Single rows are not simulated. */
+/**
+ * Simulates writes as flows with constant rates from one step to the next. Single rows are not simulated. A tail is a
+ * point in a table where rising keys arrive.
+ */
 
 import { sum } from '../../base/collections/sum';
 import { randomStream } from '../../base/random';
@@ -18,7 +21,7 @@ import { Merges } from './merges';
 import { partsOf } from './parts';
 import { Pieces } from './pieces';
 import { WriteRecord } from './record';
-import type { BlockedStores, Blocks } from './spread';
+import type { BlockedStores, WaitsForSite } from './spread';
 import { type Load, loadStreams, noReads, planStreams } from './streams';
 
 export interface Writing {
@@ -26,7 +29,7 @@ export interface Writing {
   readonly isPlanned: boolean;
   /** The tables that the scenario names. */
   readonly tables: ReadonlySet<string>;
-  /** A table whose rising keys are sharded from the start, in order to try that advice. */
+  /** A table whose rising keys are sharded from the start, to find out whether the advice to shard it would help. */
   readonly sharded?: { readonly table: string; readonly shards: number };
 }
 
@@ -39,27 +42,33 @@ export interface Conditions {
   readonly serving: readonly Node[];
   /** True if PD can allocate ids for splits, and can merge. */
   readonly isPdWorking: boolean;
-  /** By store index: the stores that a failure stops from writing, and the factors by which other disks are slowed. */
+  /** The stores that a failure stops from writing, by store index. */
   readonly blocked: BlockedStores;
+  /** The factor by which a failure slows the disk of a store, by store index. */
   readonly slowness: ReadonlyMap<number, number>;
-  readonly blocks: Blocks;
+  readonly waitsForSite: WaitsForSite;
 }
 
 /**
- * The limits on a step. There are at least `least` steps. A disk near a limit advances by at least `diskShare` of its
- * size, and rising keys add at most `storeShare` to a store's data.
+ * The limits on the length of a step:
+ *
+ * - `least`: a simulation has at least this many steps.
+ * - `diskShare`: a disk may fill by this share of its size in one step, even if it is closer than that to a limit.
+ * - `storeShare`: in one step, rising keys add at most this share to a store's data.
  */
-const steps = { least: 200, diskShare: 0.001, storeShare: 0.05 };
+const stepLimits = { least: 200, diskShare: 0.001, storeShare: 0.05 };
 
 export class Writes {
   readonly costs: Costs;
   readonly pieces: Pieces;
   readonly merges: Merges;
   readonly garbage: Garbage;
+  /** Tracks what the stores miss while they are down. */
   readonly absences: Absences;
   readonly record: WriteRecord;
   /** The disk of each store, by store index. */
   readonly disks: readonly Disk[];
+  /** The loads of the scenario's `do: write` events. */
   readonly loads: Load[] = [];
   flows: Flows | undefined;
   /** The time at which the rates must be recomputed. */
@@ -68,6 +77,7 @@ export class Writes {
   private stepSeconds = 1;
   /** True if, since the disks were last measured, a copy has moved to a disk without room for all of it. */
   private hasFilledDisk = false;
+  /** The size of a copy in the description, divided by its size in this simulation of writes. */
   private readonly tiflashScale: number;
 
   constructor(
@@ -90,11 +100,13 @@ export class Writes {
       copyBytes,
     });
     assignRegions(world, layout, this.pieces, randomStream(seed, 'tables'));
+    // Sharding multiplies the number of tails in the key range of the table's rows.
     const [rows] = writing.sharded ? this.pieces.rangesOf(writing.sharded.table) : [];
     for (const piece of rows?.pieces ?? []) piece.tails *= writing.sharded?.shards ?? 1;
     this.pieces.publish();
-    world.countFromNow();
-    // The description includes TiKV's Raft log in a copy's bytes. Here the log is separate, and TiFlash has none.
+    world.resetBaseline();
+    // The description counts TiKV's Raft log in the bytes of a copy, but this simulation counts the log separately.
+    // TiFlash has no such log, so `measure` uses this ratio to give TiFlash's copies the description's size.
     this.tiflashScale =
       (start.data.regions * start.data.copyBytes) / (costs.dataBytes * costs.diskPerByte) || 1;
     this.merges = new Merges(world, this.pieces);
@@ -105,7 +117,10 @@ export class Writes {
     this.measure();
   }
 
-  /** Returns the end of the work in progress that ends by itself: a load, garbage collection, merges, or a catch-up. */
+  /**
+   * Returns the time at which the last work in progress ends by itself: a load, garbage collection, merges, or the
+   * catch-up of a store that has returned.
+   */
   busyUntilMs(cluster: Description): number {
     const ends = [
       this.garbage.nextMs(this.world.nowMs, this.lifeMs(cluster)),
@@ -122,16 +137,19 @@ export class Writes {
    */
   get isConserved(): boolean {
     const { world, pieces } = this;
-    const all = pieces.ranges.flatMap((range) => range.pieces);
+    const allPieces = pieces.ranges.flatMap((range) => range.pieces);
     const expected = this.costs.dataBytes + this.record.inserted + this.garbage.addedBytes;
     const copies = (id: number) =>
       world.regions[id - 1]?.peers.filter(({ isWitness }) => !isWitness).length ?? 0;
     const isNear = (a: number, b: number) =>
       Math.abs(a - b) <= 1e-6 * Math.max(a, b, this.costs.dataBytes) + 1;
-    const held = sum(this.disks.map(({ place }) => world.copiesOn(place)));
+    const heldCopies = sum(this.disks.map(({ storeIndex }) => world.copiesSizeOn(storeIndex)));
     return (
-      isNear(sum(all.map(({ bytes }) => bytes)), expected) &&
-      isNear(held * pieces.usualBytes, sum(all.map(({ id, bytes }) => copies(id) * bytes)))
+      isNear(sum(allPieces.map(({ bytes }) => bytes)), expected) &&
+      isNear(
+        heldCopies * pieces.initialRegionBytes,
+        sum(allPieces.map(({ id, bytes }) => copies(id) * bytes)),
+      )
     );
   }
 
@@ -139,7 +157,7 @@ export class Writes {
   noteMove({ sender, target, size }: Move): void {
     this.hasFilledDisk ||= (this.disks[target]?.roomBytes ?? 0) < 0;
     for (const disk of target < 0 ? [] : [this.disks[sender], this.disks[target]])
-      if (disk !== undefined) disk.snapshotBytes += this.world.copyBytesAt(disk.place) * size.bytes;
+      if (disk !== undefined) disk.snapshotBytes += this.world.copyBytesAt(disk.storeIndex) * size.bytes;
   }
 
   /** Applies the writes since the last step. Returns true if the data has changed. */
@@ -155,7 +173,7 @@ export class Writes {
       this.absences.note(piece, seconds);
     }
     for (const disk of this.disks) {
-      const rate = flows.copies[disk.place] ?? 0;
+      const rate = flows.copies[disk.storeIndex] ?? 0;
       disk.compaction.advance(rate, disk.traffic, seconds);
       disk.writtenBytes += rate * seconds;
     }
@@ -176,10 +194,12 @@ export class Writes {
     const hasChanged = this.pieces.publish();
     this.hasFilledDisk = false;
     for (const disk of this.disks) {
-      const { place } = disk;
+      const { storeIndex } = disk;
+      // A store that was down lacks the bytes that it missed. That does not apply to a Write Node, whose copies are in
+      // S3 and whose `diskBytesAt` is 0. The second term gives TiFlash's copies the description's size.
       disk.measure(
-        (world.diskBytesAt(place) && this.absences.missedBytes(place)) -
-          (disk.isTikv ? 0 : (this.tiflashScale - 1) * world.copiesBytesOn(place)),
+        (world.diskBytesAt(storeIndex) && this.absences.missedBytes(storeIndex)) -
+          (disk.isTikv ? 0 : (this.tiflashScale - 1) * world.copiesBytesOn(storeIndex)),
       );
     }
     world.renewStores();
@@ -189,13 +209,14 @@ export class Writes {
   /** Starts the catch-up of the stores that have returned, and returns their indexes. */
   followStores({ snapshotBytesPerSecond }: Description): number[] {
     const returned = this.absences.follow((storeIndex) => {
-      const spare = this.pace.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY;
-      // A store applies logs with two threads, and `hot_region_bytes` is the rate of one thread.
-      const log = Math.min(
+      const spareBandwidth = this.pace.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY;
+      // The limit is twice `hot_region_bytes`: a store applies its log with two threads, and that formula is the rate
+      // of one thread.
+      const logRate = Math.min(
         2 * this.costs.figure('hot_region_bytes'),
-        spare / (this.disks[storeIndex]?.traffic.work ?? 1),
+        spareBandwidth / (this.disks[storeIndex]?.traffic.trafficPerByte ?? 1),
       );
-      return { log, snapshots: Math.min(snapshotBytesPerSecond, spare) };
+      return { log: logRate, snapshots: Math.min(snapshotBytesPerSecond, spareBandwidth) };
     });
     if (returned.length > 0) this.measure();
     return returned;
@@ -206,19 +227,23 @@ export class Writes {
     const { world, pieces, costs, disks } = this;
     const { cluster, served, slowness } = conditions;
     const { nowMs } = world;
-    const longestMs = Math.max(1000, (untilMs ?? 4 * nowMs) / steps.least);
-    const span = [nowMs, nowMs + Math.min(longestMs, Math.max(1000, 1000 * this.stepSeconds))] as const;
-    const plan = this.writing.isPlanned
+    const maxStepMs = Math.max(1000, (untilMs ?? 4 * nowMs) / stepLimits.least);
+    // The plan's rates are taken over this span, which assumes that the next step is as long as the last one.
+    const span = [nowMs, nowMs + Math.min(maxStepMs, Math.max(1000, 1000 * this.stepSeconds))] as const;
+    const planned = this.writing.isPlanned
       ? planStreams(cluster, span, pieces, costs)
       : { streams: [], reads: noReads };
     const loads = this.loads.filter(({ toMs }) => toMs > nowMs);
-    const streams = [...plan.streams, ...loads.flatMap((load) => loadStreams(load, pieces, costs))];
-    const leaders = sum(disks.map(({ place }) => world.leadersOn(place)));
-    const readsOf = (storeIndex: number) => world.leadersOn(storeIndex) / (leaders || 1);
+    const streams = [...planned.streams, ...loads.flatMap((load) => loadStreams(load, pieces, costs))];
+    const leaders = sum(disks.map(({ storeIndex }) => world.leadersOn(storeIndex)));
+    const readShareOf = (storeIndex: number) => world.leadersOn(storeIndex) / (leaders || 1);
     const blocked = new Map(conditions.blocked);
     for (const disk of disks) {
-      disk.load(slowness.get(disk.place) ?? 1, plan.reads.diskBytesPerSecond * readsOf(disk.place));
-      if (disk.isFull) blocked.set(disk.place, 'disk-space');
+      disk.updateTraffic(
+        slowness.get(disk.storeIndex) ?? 1,
+        planned.reads.diskBytesPerSecond * readShareOf(disk.storeIndex),
+      );
+      if (disk.isFull) blocked.set(disk.storeIndex, 'disk-space');
     }
     for (const piece of this.flows?.pieces ?? []) {
       piece.inserts = 0;
@@ -227,36 +252,40 @@ export class Writes {
     const flows = flowsOf(world, streams, costs, {
       served,
       gates: gatesOf(cluster)(conditions.serving),
-      reads: plan.reads,
-      readShare: readsOf,
+      reads: planned.reads,
+      readShare: readShareOf,
       blocked,
       storesOnMachine: (storeIndex) => disks[storeIndex]?.storesOnMachine ?? 1,
-      blocks: conditions.blocks,
+      waitsForSite: conditions.waitsForSite,
       cores: (storeIndex) => {
         const cores = disks[storeIndex]?.cores ?? Number.POSITIVE_INFINITY;
         // Writes still get a tenth of the cores if reads alone would use all of them.
-        return Math.max(cores / 10, cores - plan.reads.cores * readsOf(storeIndex));
+        return Math.max(cores / 10, cores - planned.reads.cores * readShareOf(storeIndex));
       },
       admitted: (storeIndex, rate) =>
         disks[storeIndex]?.compaction.admitted(rate, disks[storeIndex].traffic) ?? 1,
     });
     for (const disk of disks) {
-      this.pace.spareBytesPerSecond[disk.place] = disk.spareBeside(flows.copies[disk.place] ?? 0);
-      disk.carry(flows.copies[disk.place] ?? 0, flows.cores[disk.place] ?? 0);
+      this.pace.spareBytesPerSecond[disk.storeIndex] = disk.snapshotBandwidthBeside(
+        flows.copies[disk.storeIndex] ?? 0,
+      );
+      disk.checkSpeed(flows.copies[disk.storeIndex] ?? 0, flows.cores[disk.storeIndex] ?? 0);
       if (disk.isFull && flows.offered > 0) disk.refusesAtMs ??= nowMs;
     }
     this.flows = flows;
     this.lastMs = nowMs;
     const leftSeconds = ((untilMs ?? nowMs) - nowMs) / 1000;
-    const isChanging = streams.length > 0;
+    const hasWrites = streams.length > 0;
+    // The step lasts until the rates change, from 100 ms up to `maxStepMs`. It ends earlier if a load ends, or if
+    // garbage collection or merges are due.
     this.nextMs = Math.min(
       nowMs +
         Math.ceil(
           Math.max(
             100,
             Math.min(
-              longestMs,
-              isChanging ? 1000 * this.secondsToChange(flows, cluster, leftSeconds) : longestMs,
+              maxStepMs,
+              hasWrites ? 1000 * this.secondsToChange(flows, cluster, leftSeconds) : maxStepMs,
             ),
           ),
         ),
@@ -271,51 +300,65 @@ export class Writes {
   private secondsToChange(flows: Flows, { view }: Description, leftSeconds: number): number {
     const { world, pieces } = this;
     const tailBytes = this.tailBytes(flows, view.config.schedule.lowSpaceRatio, leftSeconds);
-    let [seconds, inserts, all] = [Number.POSITIVE_INFINITY, 0, 0];
+    let [seconds, inserts, allWrites] = [Number.POSITIVE_INFINITY, 0, 0];
     for (const piece of flows.pieces) {
       inserts += piece.inserts;
-      all += piece.inserts + piece.updates;
+      allWrites += piece.inserts + piece.updates;
       const { splitBytes } = piece.range;
-      // A few Regions with many inserts must be simulated split by split.
-      const step =
+      // A piece with a single tail may grow by `tailBytes` in one step, and any other piece by half its size.
+      const stepBytes =
         piece.tails === 1 ? Math.max(tailBytes, splitBytes) : Math.max(piece.bytes, splitBytes) / 2;
-      seconds = Math.min(seconds, step / piece.inserts);
+      seconds = Math.min(seconds, stepBytes / piece.inserts);
     }
     for (const disk of this.disks) {
-      const { place } = disk;
-      const rate = flows.copies[place] ?? 0;
+      const { storeIndex } = disk;
+      const rate = flows.copies[storeIndex] ?? 0;
       if (rate === 0) continue;
       seconds = Math.min(seconds, disk.compaction.secondsToChange(rate, disk.traffic));
       if (disk.isFull) continue;
-      const capacity = world.capacityOf(place);
+      const capacity = world.capacityOf(storeIndex);
+      // These are the bytes left until PD counts the disk as low on space. A negative value is ignored.
       const toLowSpace =
         disk.roomBytes < Number.POSITIVE_INFINITY
-          ? world.freeBytes(place) - (1 - view.config.schedule.lowSpaceRatio) * capacity
+          ? world.freeBytes(storeIndex) - (1 - view.config.schedule.lowSpaceRatio) * capacity
           : -1;
       const room = Math.min(disk.roomBytes, toLowSpace < 0 ? disk.roomBytes : toLowSpace);
       seconds = Math.min(
         seconds,
-        disk.secondsToFill(room, steps.diskShare * capacity, rate, pieces.onDisk((rate * inserts) / all)),
+        disk.secondsToFill(
+          room,
+          stepLimits.diskShare * capacity,
+          rate,
+          pieces.onDisk((rate * inserts) / allWrites),
+        ),
       );
     }
     return seconds;
   }
 
   /**
-   * Returns the bytes that rising keys may add to their stores in one step, before PD spreads them. The amount is
-   * smaller near a limit and near the end, where it would make a store look too full.
+   * Returns the bytes that rising keys may add to their stores in one step, before PD spreads those bytes. The amount
+   * shrinks near a disk's limit and near the end of the simulation, because a large step would then make a store look
+   * too full.
    */
   private tailBytes({ copies, accepted }: Flows, lowSpaceRatio: number, leftSeconds: number): number {
     const { world, pieces } = this;
-    let most = Number.POSITIVE_INFINITY;
-    for (const { place, roomBytes } of this.disks) {
-      if (!copies[place]) continue;
-      const room = Math.min(roomBytes, (lowSpaceRatio - world.usedShare(place)) * world.capacityOf(place));
-      most = Math.min(most, steps.storeShare * world.momentOf(place).usedBytes, room / 4);
+    let maxBytes = Number.POSITIVE_INFINITY;
+    for (const { storeIndex, roomBytes } of this.disks) {
+      if (!copies[storeIndex]) continue;
+      const room = Math.min(
+        roomBytes,
+        (lowSpaceRatio - world.usedShare(storeIndex)) * world.capacityOf(storeIndex),
+      );
+      maxBytes = Math.min(maxBytes, stepLimits.storeShare * world.figuresOf(storeIndex).usedBytes, room / 4);
     }
-    return Math.max(pieces.quantumBytes, Math.min(most / pieces.onDisk(1), (accepted * leftSeconds) / 2));
+    return Math.max(
+      pieces.targetPieceBytes,
+      Math.min(maxBytes / pieces.onDisk(1), (accepted * leftSeconds) / 2),
+    );
   }
 
+  /** Returns the GC life time, for which old versions of rows are kept. */
   private lifeMs({ gcLifeMs }: Description): number {
     return gcLifeMs ?? 1000 * this.costs.figure('gc_life_time');
   }

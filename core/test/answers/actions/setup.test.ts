@@ -1,13 +1,18 @@
 import { strict as assert } from 'node:assert';
-import type { Access } from '#core/answers/actions/action';
+import type { ClusterAccess } from '#core/answers/actions/action';
 import { setupLines, sharedSetup } from '#core/answers/actions/setup';
 import { rendered, type Words } from '#core/base/messages/rendered';
 
-const access: Access = { platform: 'tiup', cluster: 'shop', version: 'v8.5.0', pdAddress: '10.0.0.1:2379' };
+const access: ClusterAccess = {
+  platform: 'tiup',
+  cluster: 'shop',
+  version: 'v8.5.0',
+  pdAddress: '10.0.0.1:2379',
+};
 
 describe('the setup of several steps', () => {
   const heads = (lines: readonly string[]) => lines.map((line) => line.replace(/ \{.*/s, ''));
-  const shared = (...others: Partial<Access>[]) => {
+  const shared = (...others: Partial<ClusterAccess>[]) => {
     const blocks = [{}, ...others].map((own) => ({ commands: ['pd store'], access: { ...access, ...own } }));
     const { setup, commands } = sharedSetup(blocks);
     return [setup, ...commands].map((lines) => heads(rendered<Words[]>(lines, 'en')).join('; '));

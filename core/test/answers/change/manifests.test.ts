@@ -7,12 +7,15 @@ import type { Runbook } from '#core/answers/change/runbook';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import type { Json } from '#core/base/text/json/value';
-import { openBoth, runbookRequest } from '#core/commands/change';
+import { openBothSides, runbookRequest } from '#core/commands/change';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } from './manifest-pairs';
 
 function runbook(from: readonly Json[], to: readonly Json[]): Runbook {
-  const both = openBoth({ today: filesOf(yamlOf(from)), wanted: filesOf(yamlOf(to)) }, { language: 'en' });
+  const both = openBothSides(
+    { today: filesOf(yamlOf(from)), wanted: filesOf(yamlOf(to)) },
+    { language: 'en' },
+  );
   if (!both.ok) assert.fail(render(both.problem, 'en'));
   return toEnd(
     writingRunbook(both.result.sides, { ...runbookRequest(both.result, 'en'), check: () => undefined }),

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { differenceOf } from '#core/answers/change/difference/difference';
-import { openBoth } from '#core/commands/change';
+import { openBothSides } from '#core/commands/change';
 import { adding, base, beside, cluster, configured, table } from './table';
 import { type DumpedStore, healthDump, inputFiles, runbookOf, storeDump } from './written';
 
@@ -184,7 +184,7 @@ describe('a store that only a dump has', () => {
 
   it('is removed if the file is compared with the dumps alone', () => {
     const files = { today: inputFiles(running(extra)), wanted: inputFiles(base), isFromDumps: true };
-    const both = openBoth(files, { language: 'en' });
+    const both = openBothSides(files, { language: 'en' });
     assert.ok(both.ok);
     const { today, wanted } = both.result.sides;
     assert.equal(differenceOf(today.cluster, wanted.cluster).removed.length, 3);

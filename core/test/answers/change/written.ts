@@ -7,7 +7,7 @@ import { printedCommands } from '#core/answers/change/step-result';
 import { type Message, message, render } from '#core/base/messages/message';
 import { rendered, type Words } from '#core/base/messages/rendered';
 import { toEnd } from '#core/base/steps';
-import { openBoth, runbookRequest } from '#core/commands/change';
+import { openBothSides, runbookRequest } from '#core/commands/change';
 import { withDumps } from '../../dumps';
 
 /** Texts by path. Those below `state/` are dumps. A single text is the topology. */
@@ -20,7 +20,7 @@ export function inputFiles(files: Files) {
 
 /** Throws if the files cannot be used. */
 export function runbookOf(today: Files, wanted: Files): Runbook {
-  const both = openBoth({ today: inputFiles(today), wanted: inputFiles(wanted) }, { language: 'en' });
+  const both = openBothSides({ today: inputFiles(today), wanted: inputFiles(wanted) }, { language: 'en' });
   if (!both.ok) throw new Error(render(both.problem, 'en'));
   return toEnd(writingRunbook(both.result.sides, runbookRequest(both.result, 'en')));
 }

@@ -65,7 +65,7 @@ export function answer(
     levels: (locations[0] ?? []).map((_, level) => `level${level}`),
     values: locations,
     machines: locations.map((_, store) => `m${store}`),
-    marks: locations.map(() => ''),
+    tags: locations.map(() => ''),
     isolationIndex,
   });
   const spreads = new Spreads();

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { failureKeyOf } from '#core/answers/judge/damage';
 import { type SurvivalModel, survivalModels } from '#core/answers/judge/model';
-import { Classes, countPairs, everyPair } from '#core/answers/survive/classes';
+import { countPairs, everyPair, FailureClasses } from '#core/answers/survive/classes';
 import { type Judgement, judgingLevel } from '#core/answers/survive/matrix';
 import { judgeOf } from '#core/answers/survive/survive';
 import { rendered } from '#core/base/messages/rendered';
@@ -62,7 +62,7 @@ function topology({ stores, crowd, pd, tidb, replicas, levels, isolation }: Draw
 
 /** Of a sample alike failures are counted together: each by itself is off by what chance makes of 8192 Regions. */
 function assertAlike(one: Judgement, all: Judgement, model: SurvivalModel): void {
-  if (model.steady() === undefined) {
+  if (model.regionSample() === undefined) {
     assert.deepEqual(rendered<unknown>(one, 'en'), rendered<unknown>(all, 'en'));
     return;
   }
@@ -111,16 +111,16 @@ describe('equivalent failures', () => {
         const model = survivalModels(describedBy(topology(cluster))).main;
         for (const { domains } of model.levels) {
           const positions = domains.map((domain) => model.equivalence.positionOf(domain));
-          const [one, other] = [new Classes(false), new Classes(false)];
+          const [one, other] = [new FailureClasses(false), new FailureClasses(false)];
           everyPair(positions, model.equivalence, one);
           countPairs(positions, model.equivalence, other);
-          const counts = (classes: Classes) =>
+          const counts = (classes: FailureClasses) =>
             classes
               .all()
               .map(({ example: [a, b], count }) => {
                 if (a === undefined || b === undefined) throw new Error('a pair has two members');
                 const [left, right] = [model.equivalence.positionOf(a), model.equivalence.positionOf(b)];
-                return [model.equivalence.pair(left, right), count] as const;
+                return [model.equivalence.pairKey(left, right), count] as const;
               })
               .sort(([a], [b]) => a - b);
           assert.deepEqual(counts(other), counts(one));

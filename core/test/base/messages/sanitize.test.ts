@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { message, render } from '#core/base/messages/message';
-import { sanitize, sanitizeLine, spellOut } from '#core/base/messages/sanitize';
+import { escapeHiddenCharacters, sanitize, sanitizeLine } from '#core/base/messages/sanitize';
 
 /** What a file says, and what a reader sees of it. */
 const rows: readonly (readonly [what: string, text: string, shown: string])[] = [
@@ -20,8 +20,11 @@ describe('a text of a user', () => {
     it(`is shown with ${what}`, () => {
       assert.equal(sanitize(text), shown);
       assert.equal(text.length, shown.length, 'columns stay');
-      assert.equal(JSON.parse(spellOut(JSON.stringify(text))), text);
-      assert.equal(spellOut(JSON.stringify(text)), sanitize(spellOut(JSON.stringify(text))));
+      assert.equal(JSON.parse(escapeHiddenCharacters(JSON.stringify(text))), text);
+      assert.equal(
+        escapeHiddenCharacters(JSON.stringify(text)),
+        sanitize(escapeHiddenCharacters(JSON.stringify(text))),
+      );
     });
   }
 

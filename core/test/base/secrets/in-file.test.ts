@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { coveredText } from '#core/base/secrets/in-file';
-import { cover } from '#core/base/secrets/patterns/span';
+import { maskText } from '#core/base/secrets/patterns/span';
 
 /** What stands between ⟦ and ⟧ is covered, and nothing else. */
 const rows: Readonly<Record<string, readonly string[]>> = {
@@ -45,7 +45,7 @@ describe('the covered text of a file', () => {
   for (const [path, texts] of Object.entries(rows))
     for (const marked of texts)
       it(JSON.stringify(marked), () => {
-        const expected = marked.replace(/⟦(.*?)⟧/gs, (_, secret: string) => cover(secret));
+        const expected = marked.replace(/⟦(.*?)⟧/gs, (_, secret: string) => maskText(secret));
         assert.equal(coveredText(path, marked.replace(/[⟦⟧]/g, '')), expected);
       });
 });

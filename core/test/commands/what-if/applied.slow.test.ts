@@ -8,6 +8,7 @@ import { survive } from '#core/commands/survive';
 import { costLens } from '#core/editor/lenses/cost';
 import type { Wanted } from '#core/generate/what-if/control-definition';
 import { isWorse } from '#core/model/results/verdict';
+import { sizeLines } from '#core/present/summaries/size-lines';
 import type { InputFile } from '#core/workspace/files';
 import { changedFiles } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
@@ -130,8 +131,9 @@ describe('What if, once it is applied', function () {
         const { verdict, isChanged, after } = compared.result;
         for (const { status } of isChanged ? [survival, quick.outcome, after.overall] : [])
           assert.ok(!isWorse(status, verdict.status), verdict.headline);
-        for (const { name, text } of figures)
-          assert.equal(text, sized.result.figures.find((figure) => figure.name === name)?.text, name);
+        for (const { name, value } of figures)
+          assert.equal(value, sized.result.figures.find((figure) => figure.name === name)?.value, name);
+        assert.deepEqual(sizeLines(quick, 'en'), sizeLines(sized.result, 'en'));
         const { cluster, plan } = opened(applied);
         const lens = costLens(cluster, plan, 'en')?.replace(/\D/g, '');
         assert.equal(cost === null ? undefined : String(Math.round(cost)), lens);

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import type { Language } from '#core/base/messages/message';
 import { outcomeLines } from '#core/editor/outcomes/outcome-lines';
-import { scenarioMarks } from '#core/editor/outcomes/scenario-marks';
+import { scenarioAnnotations } from '#core/editor/outcomes/scenario-marks';
 import { scenarioDrafts } from '#core/generate/new/scenario-drafts';
 import { type InputFile, simulate } from '#core/index';
 import { width } from '#core/model/results/width';
@@ -34,7 +34,7 @@ function assertMarksFit(
   assert.ok(answer.ok, answer.ok ? '' : answer.problem);
   const marks = [
     ...outcomeLines(answer.result, clusterOf(files).instances, language),
-    ...('scenario' in run ? scenarioMarks(answer.result, 0, language) : []),
+    ...('scenario' in run ? scenarioAnnotations(answer.result, 0, language) : []),
   ];
   assert.ok(marks.length > 0);
   assert.deepEqual(

@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { electionTimes } from '#core/engines/elections/election-times';
-import type { ElectionQuestion } from '#core/engines/elections/questions';
+import type { FailoverQuestion } from '#core/engines/elections/questions';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 import { runs } from '../../../../tools/mocha/runs';
 
 const never = Number.POSITIVE_INFINITY;
 const settings = raftstoreDefaults('v8.5.0');
-const crash: ElectionQuestion = { settings, voters: 3, survivors: 2, how: 'crash' };
+const crash: FailoverQuestion = { settings, voters: 3, survivors: 2, how: 'crash' };
 const shares = [0.1, 0.5, 0.9];
 
 function assertNear(got: readonly number[], wanted: readonly number[], within: number): void {
@@ -19,9 +19,9 @@ function assertNear(got: readonly number[], wanted: readonly number[], within: n
 
 describe('how long Regions are without a leader', () => {
   /** Seconds within which a tenth, half and nine tenths of the Regions serve again. */
-  const rows: readonly (readonly [string, Partial<ElectionQuestion>, readonly number[]])[] = [
-    ['written to, process ended', { quietShare: 0 }, [9.5, 12, 15.8]],
-    ['asleep, process ended', { quietShare: 1 }, [3.5, 6.2, 10.2]],
+  const rows: readonly (readonly [string, Partial<FailoverQuestion>, readonly number[]])[] = [
+    ['written to, process ended', { idleShare: 0 }, [9.5, 12, 15.8]],
+    ['asleep, process ended', { idleShare: 1 }, [3.5, 6.2, 10.2]],
     ['half of them asleep', {}, [4.3, 9.6, 14.5]],
     ['host lost', { how: 'silence' }, [11.4, 15.6, 20.3]],
     ['two stores of five', { voters: 5, survivors: 3 }, [4.2, 9.3, 13.5]],
@@ -34,7 +34,7 @@ describe('how long Regions are without a leader', () => {
     ['no quorum', { survivors: 1 }, [never, never, never]],
   ];
   for (const [name, change, wanted] of rows) {
-    it(name, () => assertNear(shares.map(electionTimes({ ...crash, ...change }).at), wanted, 1));
+    it(name, () => assertNear(shares.map(electionTimes({ ...crash, ...change }).quantile), wanted, 1));
   }
 
   it('is the same for the same question, on every machine', () => {
@@ -44,7 +44,7 @@ describe('how long Regions are without a leader', () => {
   });
 
   it('returns the first and the last sample for the shares 0 and 1', () => {
-    const { samples, at } = electionTimes(crash);
+    const { samples, quantile: at } = electionTimes(crash);
     assert.deepEqual([at(0), at(1 - 2 ** -32), at(1)], [samples[0], samples.at(-1), samples.at(-1)]);
   });
 
@@ -59,7 +59,7 @@ describe('how long Regions are without a leader', () => {
       const electionTicks = heartbeatTicks + more;
       const maxLeaderLeaseMs = (electionTicks - 1) * baseTickMs;
       const given = { ...settings, heartbeatTicks, electionTicks, baseTickMs, maxLeaderLeaseMs };
-      const question = { ...crash, settings: given, voters, survivors: voters - 1, quietShare: 0 };
+      const question = { ...crash, settings: given, voters, survivors: voters - 1, idleShare: 0 };
       const [first = 0] = electionTimes(question).samples;
       // The last write came up to a tick before the loss.
       return first >= maxLeaderLeaseMs - baseTickMs;
@@ -81,7 +81,7 @@ describe('how long after stores are back Regions serve', () => {
   ];
   for (const [voters, survivors, returning, wanted] of rows) {
     it(`${returning} back to ${survivors} of ${voters}`, () => {
-      assertNear(shares.map(electionTimes({ settings, voters, survivors, returning }).at), wanted, 1.5);
+      assertNear(shares.map(electionTimes({ settings, voters, survivors, returning }).quantile), wanted, 1.5);
     });
   }
 

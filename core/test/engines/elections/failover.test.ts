@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { evenStreams } from '#core/engines/elections/even-streams';
+import { stratifiedStreams } from '#core/engines/elections/even-streams';
 import { type Failover, simulateFailover } from '#core/engines/elections/failover';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 
@@ -7,12 +7,12 @@ const second = 1000;
 const minute = 60 * second;
 const never = Number.POSITIVE_INFINITY;
 const settings = raftstoreDefaults('v8.5.0');
-const written: Failover = { voters: 3, survivors: 2, settings, written: true, how: 'crash' };
-const asleep: Failover = { ...written, written: false };
+const written: Failover = { voters: 3, survivors: 2, settings, hasWrites: true, how: 'crash' };
+const asleep: Failover = { ...written, hasWrites: false };
 const hanging: Failover = { ...written, how: 'hang' };
 
 function times(failover: Failover, plays: number): readonly number[] {
-  const all = evenStreams(1, 'test', plays).map((random) => simulateFailover(failover, random).ms);
+  const all = stratifiedStreams(1, 'test', plays).map((random) => simulateFailover(failover, random).ms);
   return all.sort((one, other) => one - other);
 }
 
@@ -30,7 +30,7 @@ describe('the loss of a leader, simulated with Raft', () => {
     ],
     [
       'store hangs, nobody asks, PD wakes it',
-      { ...hanging, written: false, hang: { requestMs: 30_000, slowMs: 105_000 } },
+      { ...hanging, hasWrites: false, hang: { requestMs: 30_000, slowMs: 105_000 } },
       112 * second,
       150 * second,
     ],

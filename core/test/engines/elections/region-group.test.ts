@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { evenStreams } from '#core/engines/elections/even-streams';
+import { stratifiedStreams } from '#core/engines/elections/even-streams';
 import { RegionGroup } from '#core/engines/elections/region-group';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 
@@ -7,13 +7,13 @@ const settings = raftstoreDefaults('v8.5.0');
 
 /** Sorted times until the Region serves again, whose leader is lost before or after the group has fallen asleep. */
 function afterSleep(lostFirst: boolean): readonly number[] {
-  const times = evenStreams(1, 'sleep', 500).map((random) => {
+  const times = stratifiedStreams(1, 'sleep', 500).map((random) => {
     const group = new RegionGroup(3, settings, random);
     if (lostFirst) group.stop(1);
-    group.fallAsleep(100_000);
+    group.advanceUntilAsleep(100_000);
     group.stop(1);
     for (const id of [2, 3]) group.noticeLoss(id, 1, 1 + random.below(500));
-    return group.untilServed();
+    return group.advanceUntilServing();
   });
   return times.sort((one, other) => one - other);
 }
@@ -46,14 +46,14 @@ describe('a power cut', () => {
     ],
   ] as const) {
     it(`of stores ${lost} takes their unsynced tail, and the Region serves again`, () => {
-      const groups = evenStreams(1, 'power', 30).map((random) => new RegionGroup(3, settings, random));
+      const groups = stratifiedStreams(1, 'power', 30).map((random) => new RegionGroup(3, settings, random));
       for (const group of groups) group.cutPower(lost);
       const most = (id: number) =>
         Math.max(...groups.map((group) => group.syncedIndex(id) - group.syncedIndex(1)));
       assert.deepEqual([most(2), most(3)], ahead);
       for (const group of groups) {
         for (const id of lost) group.restart(id);
-        assert.ok(group.untilServed() < 120_000);
+        assert.ok(group.advanceUntilServing() < 120_000);
       }
     });
   }

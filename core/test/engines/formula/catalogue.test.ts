@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert';
 import { translate } from '#core/base/messages/message';
 import { units } from '#core/base/units/unit';
-import { allInputs, formulasOf, profiles } from '#core/engines/formula/catalogue';
-import { checkExpression, findCycle, scopeOf } from '#core/engines/formula/check';
+import { allInputs, formulasByProfile, profiles } from '#core/engines/formula/catalogue';
+import { checkExpression, dimensionsByName, findCycle } from '#core/engines/formula/check';
 
 for (const profile of profiles) {
   describe(`the formulas of the ${profile} profile`, () => {
-    const formulas = formulasOf[profile];
-    const scope = scopeOf(formulas, allInputs.values());
+    const formulas = formulasByProfile[profile];
+    const scope = dimensionsByName(formulas, allInputs.values());
 
     for (const formula of formulas) {
       const { name, expression } = formula;

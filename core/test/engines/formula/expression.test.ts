@@ -4,7 +4,7 @@ import { all, create } from 'mathjs/number';
 import { render } from '#core/base/messages/message';
 import { dimensionless } from '#core/base/units/dimension';
 import { checkExpression } from '#core/engines/formula/check';
-import { charactersMax } from '#core/engines/formula/expression';
+import { maxFormulaLength } from '#core/engines/formula/expression';
 import { runs } from '../../../../tools/mocha/runs';
 
 /** mathjs with its own arithmetic judges ours on columns. */
@@ -138,7 +138,7 @@ describe('expressions', () => {
     assert.equal(ours(`${'1+'.repeat(249)}1`), 250);
     assert.equal(ours(`${'('.repeat(60)}1${')'.repeat(60)}`), 1);
     assert.equal(ours(`${'-'.repeat(400)}1`), 1);
-    assert.ok(!checked(`${'1+'.repeat(charactersMax)}1`).ok);
+    assert.ok(!checked(`${'1+'.repeat(maxFormulaLength)}1`).ok);
   });
 
   it('never throws, whatever is typed', () => {

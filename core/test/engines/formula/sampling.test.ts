@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert';
-import { usualSampling } from '#core/engines/formula/sampling';
+import { defaultSampling } from '#core/engines/formula/sampling';
 import { Sheet } from '#core/engines/formula/sheet';
 
 const words = { en: '' };
 const row = { unit: 'factor', title: words, explanation: words, source: '' };
 const range = { low: '1', mid: '2', high: '4' };
 
-function sheetOf(expression: string, sampling = usualSampling): Sheet {
+function sheetOf(expression: string, sampling = defaultSampling): Sheet {
   const formulas = Object.entries({ a: range, b: range, result: expression }).map(([name, expression]) => ({
     ...row,
     name,
@@ -36,19 +36,19 @@ describe('ranges by sampling', () => {
   }
 
   it('adds independent errors in quadrature', () => {
-    const high = sheetOf('a * b', { ...usualSampling, samples: 40_000 }).value('result')?.high ?? 0;
+    const high = sheetOf('a * b', { ...defaultSampling, samples: 40_000 }).value('result')?.high ?? 0;
     assert.ok(Math.abs(high / (4 * 2 ** Math.SQRT2) - 1) < 0.06, `${high}`);
   });
 
   it('gives nearly the same range with other seeds', () => {
     const highs = [1, 2, 3, 4, 5].map(
-      (seed) => sheetOf('a + b', { ...usualSampling, seed }).value('result')?.high ?? 0,
+      (seed) => sheetOf('a + b', { ...defaultSampling, seed }).value('result')?.high ?? 0,
     );
     assert.ok(Math.max(...highs) / Math.min(...highs) < 1.02, `${highs}`);
   });
 
   it('keeps a measured value at its middle', () => {
-    const sheet = sheetOf('a * b', { ...usualSampling, pinned: new Set(['b']) });
+    const sheet = sheetOf('a * b', { ...defaultSampling, pinned: new Set(['b']) });
     assert.deepEqual([sheet.value('result')?.low, sheet.value('result')?.high], [2, 8]);
     assert.deepEqual(sheet.uncertaintiesOf('result'), ['a', 'b']);
   });

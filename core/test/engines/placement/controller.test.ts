@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { takeFirst } from '#core/engines/placement/choice';
 import { checkRegion, type RegionCheck } from '#core/engines/placement/controller/check-region';
-import { limitCost, removalCost } from '#core/engines/placement/controller/store-limit';
+import { removalCost, storeLimitCost } from '#core/engines/placement/controller/store-limit';
 import { regionLabels } from '#core/engines/placement/labeler/region-labels';
 import type { Region } from '#core/engines/placement/model/region';
 import { config, region, store, view } from './sketch';
@@ -18,7 +18,7 @@ describe('the store limit', () => {
   ];
   for (const [sizeMib, cost, ofDown] of rows) {
     it(`takes ${cost} tokens for ${sizeMib} MiB, ${ofDown} off a store that is down`, () => {
-      assert.deepEqual([limitCost(sizeMib), removalCost(sizeMib, true)], [cost, ofDown]);
+      assert.deepEqual([storeLimitCost(sizeMib), removalCost(sizeMib, true)], [cost, ofDown]);
     });
   }
 });

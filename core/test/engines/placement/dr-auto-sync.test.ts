@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { sitesOf, votersOf } from '#core/engines/placement/dr-auto-sync/sites';
+import { sitesOf, voterAvailabilityOf } from '#core/engines/placement/dr-auto-sync/sites';
 import {
   type DrAutoSyncConfig,
   type DrStatus,
@@ -165,7 +165,7 @@ describe('the cycle of DR auto-sync’s states', () => {
         }
         const confirmed = confirmedBy(status, ...stores.map(({ id }) => id));
         const next = stepDrAutoSync(status, { ...looks, confirmed });
-        const { canSync } = votersOf(sitesOf(stores, config, looks.nowMs), looks);
+        const { canSync } = voterAvailabilityOf(sitesOf(stores, config, looks.nowMs), looks);
         assert.equal(next, status);
         // `async` ends only after some time: none has passed.
         assert.ok(!canSync || next.state === 'sync' || next.state === 'async', next.state);

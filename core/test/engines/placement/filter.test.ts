@@ -8,8 +8,8 @@ import {
   specialUseFilter,
   storageThresholdFilter,
 } from '#core/engines/placement/filter/simple';
-import { passes, refusals } from '#core/engines/placement/filter/store-filter';
-import { type StateUse, storeStateFilter } from '#core/engines/placement/filter/store-state';
+import { allRefusals, passesFilters } from '#core/engines/placement/filter/store-filter';
+import { type StateFilterOptions, storeStateFilter } from '#core/engines/placement/filter/store-state';
 import { fitRegion } from '#core/engines/placement/fit/fit-region';
 import { defaultConfig } from '#core/engines/placement/model/config';
 import type { Region } from '#core/engines/placement/model/region';
@@ -21,11 +21,17 @@ import { config, gib, region, rule, silentFor, store, view } from './builders';
 const full = { addPeer: true, removePeer: true, sendSnapshot: true };
 
 describe('the state of a store', () => {
-  const leader: StateUse = { transferLeader: true };
-  const peer: StateUse = { moveRegion: true };
-  const witness: StateUse = { moveRegion: true, allowFastFailover: true };
-  const patient: StateUse = { moveRegion: true, allowTemporaryStates: true };
-  const rows: readonly (readonly [string, StateUse, Direction, Partial<Store>, string | undefined])[] = [
+  const leader: StateFilterOptions = { transferLeader: true };
+  const peer: StateFilterOptions = { moveRegion: true };
+  const witness: StateFilterOptions = { moveRegion: true, allowFastFailover: true };
+  const patient: StateFilterOptions = { moveRegion: true, allowTemporaryStates: true };
+  const rows: readonly (readonly [
+    string,
+    StateFilterOptions,
+    Direction,
+    Partial<Store>,
+    string | undefined,
+  ])[] = [
     ['a store that is well', leader, 'target', {}, undefined],
     ['removed', leader, 'source', { nodeState: 'Removed' }, 'removed'],
     ['removed, to be emptied', peer, 'source', { nodeState: 'Removed' }, undefined],
@@ -145,7 +151,7 @@ describe('the other filters of stores', () => {
 describe('a refusal', () => {
   const crowded = store(1, '', { availableBytes: 38 * gib });
   it('includes the figures that caused it', () => {
-    assert.deepEqual(refusals(view([crowded]), [storageThresholdFilter], 'target', crowded), [
+    assert.deepEqual(allRefusals(view([crowded]), [storageThresholdFilter], 'target', crowded), [
       {
         filter: 'storage-threshold',
         code: 'low-space',
@@ -162,7 +168,7 @@ describe('a refusal', () => {
   it('is reported to the listener', () => {
     const heard: TraceEntry[] = [];
     const cluster = { ...view([crowded]), trace: (entry: TraceEntry) => heard.push(entry) };
-    passes(cluster, [storageThresholdFilter], 'target', crowded, 'test');
+    passesFilters(cluster, [storageThresholdFilter], 'target', crowded, 'test');
     assert.deepEqual(
       heard.map((entry) => entry.what),
       ['refused'],

@@ -4,7 +4,7 @@ import type { ClusterView } from '#core/engines/placement/model/cluster-view';
 import type { Operator } from '#core/engines/placement/model/operator';
 import type { Peer, Region } from '#core/engines/placement/model/region';
 import type { Store } from '#core/engines/placement/model/store';
-import type { Order } from '#core/engines/placement/operator/build';
+import type { OperatorRequest } from '#core/engines/placement/operator/build';
 import type { BuildResult } from '#core/engines/placement/operator/build-result';
 import { regionScore } from '#core/engines/placement/score/region';
 import { naiveIsolation } from './naive-fit';
@@ -41,7 +41,7 @@ export class NaiveCluster {
     readonly choose: Choose,
   ) {}
 
-  order(description: string, kinds: Order['kinds'] = []): Order {
+  order(description: string, kinds: OperatorRequest['kinds'] = []): OperatorRequest {
     return { view: this.view, region: this.region, description, kinds };
   }
 

@@ -79,7 +79,7 @@ function naiveTakeover(cluster: NaiveCluster, fit: RegionFit, { peers }: RuleFit
     return built(make.createPromoteLearnerAndRemovePeer(order, orphan, lost.storeId));
   }
   if (roles === 'voter for learner') {
-    return built(make.createDemoteLearnerAndRemovePeer(order, orphan, lost.storeId));
+    return built(make.createDemoteVoterAndRemovePeer(order, orphan, lost.storeId));
   }
   return built(make.createRemovePeer(cluster.order('remove-replaced-orphan-peer'), lost.storeId));
 }

@@ -5,10 +5,10 @@ import { isLearner, type Peer, type Region } from '#core/engines/placement/model
 import { peerRoleOf, type RuleRole } from '#core/engines/placement/model/rule';
 import type { Step } from '#core/engines/placement/model/step';
 import {
-  build,
+  buildRequestedOperator,
   createAddPeer,
-  createDemoteLearnerAndRemovePeer,
   createDemoteVoter,
+  createDemoteVoterAndRemovePeer,
   createLeaveJointState,
   createMoveLeader,
   createMovePeer,
@@ -17,7 +17,7 @@ import {
   createRemovePeer,
   createScatterRegion,
   createTransferLeader,
-  type Order,
+  type OperatorRequest,
 } from '#core/engines/placement/operator/build';
 import type { BuildResult } from '#core/engines/placement/operator/build-result';
 import { buildOperator } from '#core/engines/placement/operator/builder';
@@ -31,16 +31,16 @@ const voter = (storeId: number): Peer => ({ id: 0, storeId, role: 'voter', isWit
 
 const witness = (storeId: number): Peer => ({ ...voter(storeId), isWitness: true });
 
-type Call = (order: Order) => BuildResult;
+type Call = (order: OperatorRequest) => BuildResult;
 
 /** To peers as they are written, witnesses among them. */
 /** Moves a whole Region. `roles` has the final role of its peer on each store. */
-function moveRegion(order: Order, roles: ReadonlyMap<number, RuleRole>): BuildResult {
+function moveRegion(order: OperatorRequest, roles: ReadonlyMap<number, RuleRole>): BuildResult {
   const peers = [...roles].map(([storeId, role]) => ({ ...voter(storeId), role: peerRoleOf(role) }));
-  return build(order, { changes: [{ do: 'setPeers', peers }], expectedRoles: roles });
+  return buildRequestedOperator(order, { changes: [{ do: 'setPeers', peers }], expectedRoles: roles });
 }
 
-function become(order: Order, peers: readonly Peer[]): BuildResult {
+function become(order: OperatorRequest, peers: readonly Peer[]): BuildResult {
   const { view: cluster, region: found, description } = order;
   return buildOperator(cluster, found, { description, kinds: [], changes: [{ do: 'setPeers', peers }] });
 }
@@ -97,7 +97,7 @@ describe('the operator builder', () => {
       joint,
       '1* 2 3w',
       (o) =>
-        build(o, {
+        buildRequestedOperator(o, {
           changes: [
             { do: 'becomeNonWitness', storeId: 3 },
             { do: 'becomeWitness', storeId: 2 },
@@ -124,14 +124,14 @@ describe('the operator builder', () => {
       'demotes beside a removal',
       joint,
       '1* 2 3',
-      (o) => createDemoteLearnerAndRemovePeer(o, voter(3), 2),
+      (o) => createDemoteVoterAndRemovePeer(o, voter(3), 2),
       'Enter -2 -3, Leave -2 -3, RemovePeer 2',
     ],
     [
       'demotes beside a removal only jointly',
       single,
       '1* 2 3',
-      (o) => createDemoteLearnerAndRemovePeer(o, voter(3), 2),
+      (o) => createDemoteVoterAndRemovePeer(o, voter(3), 2),
       '!no-joint-consensus',
     ],
   ];
@@ -154,7 +154,10 @@ describe('the operator builder', () => {
     const paused = view([stores[0], store('2', { pauseLeaderIn: true }), stores[2]].flatMap((s) => s ?? []));
     const order = { view: paused, region: region('1* 2 3'), description: 'test' };
     assert.equal(told(createTransferLeader(order, 2)), '!leader-not-allowed 2');
-    const forced = build(order, { changes: [{ do: 'setLeader', storeId: 2 }], forcesLeader: true });
+    const forced = buildRequestedOperator(order, {
+      changes: [{ do: 'setLeader', storeId: 2 }],
+      forcesLeader: true,
+    });
     assert.equal(told(forced), '1→2');
   });
 

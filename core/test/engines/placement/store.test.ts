@@ -4,7 +4,7 @@ import type { ConstraintOperator } from '#core/engines/placement/model/rule';
 import type { NodeState } from '#core/engines/placement/model/store';
 import { newestProfile, profileOf } from '#core/engines/placement/profile';
 import { engineOf, labelValue } from '#core/engines/placement/store/label';
-import { refusesRemoval } from '#core/engines/placement/store/life-cycle';
+import { removalRefusalOf } from '#core/engines/placement/store/life-cycle';
 import { downTimeMs, isDisconnected, isLowSpace, isSlow, isUp } from '#core/engines/placement/store/state';
 import { config, gib, nowMs, silentFor, store } from './builders';
 
@@ -99,7 +99,7 @@ describe('the life of a store', () => {
   const four = [1, 2, 3, 4].map((id) => store(id));
   it('can be ended by a removal only if enough other stores are left', () => {
     const ask = (stores: typeof four, id: number, evicting: readonly number[] = []) =>
-      refusesRemoval(stores, id, config(), newestProfile, new Set(evicting));
+      removalRefusalOf(stores, id, config(), newestProfile, new Set(evicting));
     assert.equal(ask(four, 1), undefined);
     assert.equal(ask(four.slice(1), 2), 'too-few-stores');
     assert.equal(ask(four, 1, [2, 3, 4]), 'no-store-for-leaders');

@@ -3,7 +3,7 @@ import { costIn, serviceLines } from '#core/answers/size/bill';
 import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
-import { arrangementsOf, leastCount } from '#core/generate/design/arrangements';
+import { arrangementsOf, minMachineCount } from '#core/generate/design/arrangements';
 import { closeReadsOffer } from '#core/generate/design/bill/close-reads';
 import { type Candidate, candidateOf } from '#core/generate/design/candidate';
 import { describeCandidate } from '#core/generate/design/files';
@@ -33,7 +33,7 @@ function smallest(): Candidate {
   assert.ok(arrangement);
   const candidate = candidateOf(arrangement, (role) => {
     const machine = wish.machines.find((one) => one.for?.includes(role));
-    return machine && { machine, count: leastCount(arrangement, role) };
+    return machine && { machine, count: minMachineCount(arrangement, role) };
   });
   assert.ok(candidate);
   return candidate;

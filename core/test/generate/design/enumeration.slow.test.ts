@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { toEnd } from '#core/base/steps';
-import { arrangementsOf, leastCount, rolesOf } from '#core/generate/design/arrangements';
+import { arrangementsOf, minMachineCount, rolesOf } from '#core/generate/design/arrangements';
 import { type Candidate, type Choice, candidateOf } from '#core/generate/design/candidate';
 import { costOf, mayRun, type Role } from '#core/generate/design/catalogue';
 import { describeCandidate } from '#core/generate/design/files';
@@ -22,9 +22,9 @@ function cheapestByEnumeration(wish: Wish): number | undefined {
         .flatMap((machine) =>
           Array.from({ length: (most[role] ?? 0) + 1 }, (_, count) => ({ machine, count })),
         )
-        .filter(({ count }) => count >= leastCount(arrangement, role))
+        .filter(({ count }) => count >= minMachineCount(arrangement, role))
         // Each of three zones holds a whole copy.
-        .filter(({ count }) => role !== 'tikv' || arrangement.places.length !== 3 || count % 3 === 0);
+        .filter(({ count }) => role !== 'tikv' || arrangement.domains.length !== 3 || count % 3 === 0);
     let picks: Partial<Record<Role, Choice>>[] = [{}];
     for (const role of rolesOf(arrangement))
       picks = picks.flatMap((pick) => choices(role).map((choice) => ({ ...pick, [role]: choice })));

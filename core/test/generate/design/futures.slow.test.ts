@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { holdsOf } from '#core/answers/size/futures';
+import { holdingShareOf } from '#core/answers/size/futures';
 import { toEnd } from '#core/base/steps';
 import { costingObjectives } from '#core/generate/design/design';
 import { designNewCluster } from '#core/generate/design/new-cluster';
@@ -48,7 +48,7 @@ describe('the futures of design', function () {
 
   it('exceed the design more often if the plan is less certain', () => {
     const [sure = 0, unsure = 0] = ['4 TB', '{ low: 2 TB, mid: 4 TB, high: 8 TB }'].map(
-      (data) => 1 - holdsOf(cheapest(`workload: { data: ${data} }\n${catalogue}`).cluster, 12),
+      (data) => 1 - holdingShareOf(cheapest(`workload: { data: ${data} }\n${catalogue}`).cluster, 12),
     );
     assert.ok(unsure > sure, `${sure} ${unsure}`);
   });

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { holdsOf } from '#core/answers/size/futures';
+import { holdingShareOf } from '#core/answers/size/futures';
 import { Preview, toEnd } from '#core/base/steps';
 import { costingObjectives, designing } from '#core/generate/design/design';
 import { describeCandidate } from '#core/generate/design/files';
@@ -36,7 +36,7 @@ describe('the recommended design', function () {
 
   it('is enough in 80 % of the futures, unlike cheaper counts of TiKV and TiDB', () => {
     const { wish, cheapest, best } = searched(unsure + catalogue, true);
-    assert.ok(holdsOf(cheapest.cluster, 12) < 0.8 && holdsOf(best.cluster, 12) >= 0.8);
+    assert.ok(holdingShareOf(cheapest.cluster, 12) < 0.8 && holdingShareOf(best.cluster, 12) >= 0.8);
     assert.ok(best.candidate);
     const { nodes } = best.candidate;
     // A store costs 1,000 USD, and a TiDB server 400.
@@ -48,7 +48,7 @@ describe('the recommended design', function () {
       const tikv = { ...nodes.tikv, count: nodes.tikv.count + stores };
       const tidb = { ...nodes.tidb, count: Math.max(1, nodes.tidb.count + servers) };
       const cheaper = describeCandidate(wish, { ...best.candidate, nodes: { ...nodes, tikv, tidb } });
-      assert.ok(holdsOf(cheaper, 12) < 0.8, `${tikv.count} TiKV, ${tidb.count} TiDB`);
+      assert.ok(holdingShareOf(cheaper, 12) < 0.8, `${tikv.count} TiKV, ${tidb.count} TiDB`);
     }
   });
 
@@ -79,7 +79,7 @@ describe('the recommended design', function () {
       const { best } = searched(`workload: { ${workload} }\nobjectives: { survive: ${level} }\n`);
       const { tikv, tidb } = best.candidate?.nodes ?? {};
       assert.deepEqual([tikv?.count, tidb?.count], [stores, servers]);
-      assert.ok(holdsOf(best.cluster, 12) >= 0.8);
+      assert.ok(holdingShareOf(best.cluster, 12) >= 0.8);
     });
 
   it('gives TiDB the same servers for the same queries, whatever the data', () => {
@@ -132,7 +132,7 @@ describe('the recommended design', function () {
   it('stays within the budget, has no tick below 80 %, and names the budget that would be enough', () => {
     const enough = searched(unsure + catalogue, true).best.design.costPerMonth;
     const traded = searched(`${unsure}objectives: { budget: ${enough} USD/month }\n${catalogue}`).best;
-    assert.ok(holdsOf(traded.cluster, 12) >= 0.8);
+    assert.ok(holdingShareOf(traded.cluster, 12) >= 0.8);
     const plan = `${unsure}objectives: { budget: ${enough - 100} USD/month }\n${catalogue}`;
     const { result } = designed(plan, { onlyCheapest: false });
     const [best, cheapest] = shownDesigns(result);

@@ -80,7 +80,7 @@ describe('the chips for a firm answer', () => {
     );
     assert.deepEqual(
       analyse(files, { language: 'en' })
-        .unsorted.filter(({ severity }) => severity === 'error')
+        .allFindings.filter(({ severity }) => severity === 'error')
         .map(({ code }) => code),
       [],
     );

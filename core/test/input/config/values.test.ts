@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { parseFile } from '#core/base/text/parse';
 import { asMap } from '#core/base/text/tree/walk';
-import { isWithin } from '#core/input/config/bounds';
+import { isWithinKeyBounds } from '#core/input/config/bounds';
 import type { ConfigMap } from '#core/input/config/maps';
 import { amountOf, durationMs, faultOf, sizeBytes } from '#core/input/config/value';
 import { configEntries } from '#core/input/formats/keys';
@@ -23,7 +23,7 @@ function verdict(component: ConfigComponent, text: string): string {
   const fault = faultOf(entry, key, config);
   if (fault !== undefined) return fault;
   const amount = amountOf(entry, key, config);
-  return amount !== undefined && !isWithin(amount, key, config) ? 'range' : 'ok';
+  return amount !== undefined && !isWithinKeyBounds(amount, key, config) ? 'range' : 'ok';
 }
 
 describe('configuration values', () => {

@@ -5,7 +5,7 @@ import { parseFile } from '#core/base/text/parse';
 import { analyse } from '#core/check/analyse';
 import { readerCodes } from '#core/input/formats/codes';
 import { readParsed } from '#core/input/formats/read';
-import { scriptCodes } from '#core/input/formats/scenario/codes';
+import { scenarioTopologyCodes } from '#core/input/formats/scenario/codes';
 import { catalogue } from '#core/rules/catalogue';
 import { pagesOf } from '../../examples/pages';
 
@@ -22,7 +22,7 @@ describe('what the readers report', () => {
   });
 
   const needTopology = readerCodes.filter(({ code }) =>
-    Object.values(scriptCodes).some((one) => one.code === code),
+    Object.values(scenarioTopologyCodes).some((one) => one.code === code),
   );
   for (const { code, severity, example } of pagesOf(needTopology)) {
     it(`${code}: beside a topology only the wrong example has the finding`, () => {

@@ -8,8 +8,8 @@ import {
   type Query,
   type QuerySteps,
   readReply,
-  type Sample,
   type Series,
+  type TimeSample,
 } from '#core/input/import/prometheus/query';
 import { daySeconds, Survey } from '#core/input/import/prometheus/survey';
 
@@ -38,7 +38,7 @@ describe('measuring with Prometheus', () => {
     it(`fits the growth of ${name}`, () => {
       const samples = Array.from(
         { length: 241 },
-        (_, at): Sample => [(at * daySeconds) / 8, gigabytesOn(at / 8) * 1e9],
+        (_, at): TimeSample => [(at * daySeconds) / 8, gigabytesOn(at / 8) * 1e9],
       );
       const { values, warnings } = surveyWith(measureData, () => [{ labels: {}, samples }]);
       assert.equal(values['workload.growth'], growth);
@@ -113,7 +113,7 @@ describe('measuring with Prometheus', () => {
   ] as const) {
     it(`takes a reply with ${JSON.stringify(more)} for ${partial ? 'partial' : 'whole'}`, () => {
       const reply = readReply(JSON.stringify({ status: 'success', data: { result: [] }, ...more }));
-      assert.deepEqual([reply?.series, reply?.partial], [[], partial]);
+      assert.deepEqual([reply?.series, reply?.partialWarning], [[], partial]);
     });
   }
 

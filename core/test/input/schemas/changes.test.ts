@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { change } from '#core/commands/change';
 import { configParagraphs } from '#core/editor/context/config-text';
 import { configHelp } from '#core/input/config/help';
-import { lookUp, type SettingClass } from '#core/input/schemas/changes/change-class';
+import { findChangeClass, type SettingClass } from '#core/input/schemas/changes/change-class';
 import { operatorClass } from '#core/input/schemas/changes/operator-fields';
 import { classOfChange, settingClass, settingRows } from '#core/input/schemas/changes/settings';
 import { fieldClass } from '#core/input/schemas/changes/tiup-fields';
@@ -34,7 +34,7 @@ describe('the classes of change', () => {
       const all = component === 'tiflash-learner' ? [...keys, ...configKeys('tikv').keys()] : keys;
       const names = settingRows[component]().flatMap(([row]) => row.trim().split(/\s+/));
       assert.deepEqual(
-        names.filter((name) => !all.some((key) => lookUp([[name, true]], key))),
+        names.filter((name) => !all.some((key) => findChangeClass([[name, true]], key))),
         [],
       );
     });

@@ -8,7 +8,7 @@ import { spaceBudgetsOf } from '#core/model/budgets/disk/space';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
 import { describeCluster } from '#core/model/description/describe';
-import { namedParts, tightest } from '#core/present/summaries/size-budgets';
+import { namedParts, tightestBudgetOf } from '#core/present/summaries/size-budgets';
 import { runs } from '../../../../tools/mocha/runs';
 import {
   byZone,
@@ -253,7 +253,7 @@ describe('the name of a part', () => {
       const answer = size(files, { language });
       assert.ok(answer.ok);
       const { budgets, figures } = answer.result;
-      const disk = tightest(budgets, 'disk', 'tikv') ?? assert.fail('no disk');
+      const disk = tightestBudgetOf(budgets, 'disk', 'tikv') ?? assert.fail('no disk');
       const titles = figures.map(({ derivation }) => derivation.title.toLowerCase());
       const labels = namedParts(disk, language).map(({ label }) => label.toLowerCase());
       assert.deepEqual([labels.length, labels.filter((label) => !titles.includes(label))], [5, []]);

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { writeMark } from '#core/editor/outcomes/write-marks';
+import { writeEffectOn } from '#core/editor/outcomes/write-marks';
 import type { SimulateResult } from '#core/model/results/results';
 import type { SimulatedStore } from '#core/model/results/simulation/store-result';
 import { simulateSummary } from '#core/present/summaries/simulate';
@@ -84,7 +84,7 @@ describe('what writes leave on the line of a store', () => {
     it(text ?? 'nothing where it stays as it was', () => {
       const result = writtenResult([{ leads: [1, 0, 0, 0] }, { tMs: hourMs }], isHot ? { hot } : {});
       const stores = result.stores.map((store) => ({ ...store, ...own }));
-      assert.equal(stores[0] && writeMark({ ...result, stores }, stores[0], 'en')?.text, text);
+      assert.equal(stores[0] && writeEffectOn({ ...result, stores }, stores[0], 'en')?.text, text);
     });
   }
 });

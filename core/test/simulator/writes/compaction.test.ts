@@ -4,7 +4,7 @@ import { Compaction } from '#core/simulator/writes/compaction';
 const gib = 1024 ** 3;
 
 describe('flow control', () => {
-  const disk = { capacity: 100, work: 10, promptWork: 2 };
+  const disk = { capacity: 100, trafficPerByte: 10, promptTrafficPerByte: 2 };
   const rows = [
     { what: 'a rate that compaction keeps up with', rate: 10, backlog: 0, share: 1 },
     { what: 'a burst', rate: 40, backlog: 100, share: 1 },

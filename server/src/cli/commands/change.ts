@@ -5,18 +5,18 @@ import { change as planChange } from '#core/index';
 import { toJson } from '#core/model';
 import { changeDocument, changeSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
-import { clusterVersion } from '../cluster-version';
+import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
-import { readRevision, revisionOf } from '../files/revision';
+import { parseRevisionOperand, readRevision } from '../files/revision';
 import { readStateFiles } from '../files/state';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { changeText } from '../output/change-text';
 import { printWarnings } from '../output/warnings';
 import { Progress } from '../progress';
 
-const needsTwo = tr(
+const needsTwoOperands = tr(
   'change needs today’s topology and the wanted one, as in `regionwise change HEAD:topology.yaml topology.yaml`',
 );
 
@@ -61,52 +61,60 @@ export const change: Command = {
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { paths, flags, language, terminal } = call;
   const [from, to] = paths;
-  if (from === undefined || to === undefined || paths.length > 2) return refuse(message(needsTwo));
-  const versions = clusterVersion(flags);
-  if (isRefusal(versions)) return versions;
-  const today = await readSide(from, call);
-  if (isRefusal(today)) return today;
-  const wanted = await readSide(to, call);
-  if (isRefusal(wanted)) return wanted;
-  const [state, cluster] = [flags.text('state'), flags.text('cluster')];
-  const dumps = state === undefined ? { files: [], refusals: [] } : await readStateFiles(state, terminal);
+  if (from === undefined || to === undefined || paths.length > 2) return refuse(message(needsTwoOperands));
+  const versionOption = readClusterVersionFlag(flags);
+  if (isRefusal(versionOption)) return versionOption;
+  const todayFiles = await readSide(from, call);
+  if (isRefusal(todayFiles)) return todayFiles;
+  const wantedFiles = await readSide(to, call);
+  if (isRefusal(wantedFiles)) return wantedFiles;
+  const [stateFolder, cluster] = [flags.text('state'), flags.text('cluster')];
+  const dumps =
+    stateFolder === undefined ? { files: [], refusals: [] } : await readStateFiles(stateFolder, terminal);
   if (dumps.refusals[0] !== undefined) return refuse(dumps.refusals[0]);
-  const isOther = ({ path }: InputFile) => dumps.files.every(({ file }) => file.path !== path);
+  // The dumps of `--state` describe today's cluster. A side may have read the same files, so they are removed from
+  // both sides first.
+  const isNotDump = ({ path }: InputFile) => dumps.files.every(({ file }) => file.path !== path);
   const progress = new Progress('change', terminal);
   const answer = planChange(
-    [...today.filter(isOther), ...dumps.files.map(({ file }) => file)],
-    wanted.filter(isOther),
+    [...todayFiles.filter(isNotDump), ...dumps.files.map(({ file }) => file)],
+    wantedFiles.filter(isNotDump),
     {
       language,
       cluster,
-      onStep: (share) => progress.reached(share),
+      onStep: (fractionDone) => progress.report(fractionDone),
       clusterName: flags.text('cluster-name'),
-      ...versions,
+      ...versionOption,
     },
   );
   if (!answer.ok) return refuse(answer.problem);
   const result = { ...answer.result, from, to };
   printWarnings(result, call);
-  const addressOf = (path: string) =>
+  const linkTo = (path: string) =>
     (flags.text('link-base') ?? '') + path.split('/').map(encodeURIComponent).join('/');
   const format = flags.text('format');
   terminal.out(
     format === 'json'
       ? toJson(result)
       : format === 'markdown'
-        ? changeDocument(result, changeSummary(result, language), language, addressOf)
+        ? changeDocument(result, changeSummary(result, language), language, linkTo)
         : changeText(result, call),
   );
   return result.ok ? exitCode.clean : exitCode.findings;
 }
 
-/** Reads the old or the new files. Refuses if a file is unreadable, because its contents would look removed. */
+/**
+ * Reads one side of the change: the old files or the new ones. Refuses if a file is unreadable, because its contents
+ * would look removed.
+ */
 async function readSide(operand: string, { terminal, flags }: Call): Promise<readonly InputFile[] | Refusal> {
-  const inGit = existsSync(resolve(terminal.cwd, operand)) ? undefined : revisionOf(operand);
-  const input = await (inGit === undefined
-    ? readInput([operand], terminal, undefined, flags.text('state') === undefined)
-    : readRevision(inGit.revision, inGit.path, terminal));
+  // An operand that is not on the disk may have the form `REVISION:PATH`.
+  const gitOperand = existsSync(resolve(terminal.cwd, operand)) ? undefined : parseRevisionOperand(operand);
+  const withDumps = flags.text('state') === undefined;
+  const input = await (gitOperand === undefined
+    ? readInput([operand], terminal, undefined, withDumps)
+    : readRevision(gitOperand.revision, gitOperand.path, terminal));
   if (isRefusal(input)) return input;
-  const [problem] = [...input.refusals, ...input.unread];
+  const [problem] = [...input.refusals, ...input.folderErrors];
   return problem === undefined ? input.files : refuse(problem);
 }

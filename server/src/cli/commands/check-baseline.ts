@@ -3,33 +3,33 @@ import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
 import { type CheckResult, toJson } from '#core/model';
-import { type Baseline, baselineOf, readBaseline, withoutKnown } from '#core/present';
-import { reasonOf } from '../../files/read-text';
+import { type Baseline, baselineOf, readBaseline, withoutBaselineFindings } from '#core/present';
+import { errorCodeOrMessage } from '../../files/read-text';
 import { type Call, type Refusal, refuse } from '../command';
 import { readAtMost } from '../files/bounded';
 import type { InputSet } from '../files/read';
 import { writeText } from '../files/write-text';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 
 /** Returns a refusal if `--write-baseline` is given without `--baseline`. */
-export function refuseBaseline({ flags }: Call): Refusal | undefined {
-  const alone = flags.has('write-baseline') && !flags.has('baseline');
-  return alone ? refuse(message(words.writeBaselineAlone)) : undefined;
+export function refuseMisusedBaselineFlags({ flags }: Call): Refusal | undefined {
+  const lacksBaselineFlag = flags.has('write-baseline') && !flags.has('baseline');
+  return lacksBaselineFlag ? refuse(message(cliMessages.writeBaselineAlone)) : undefined;
 }
 
 /** The size limit of a baseline. It is needed because a pipe or a device may never end. */
-const baselineBytesMost = 256 * 2 ** 20;
+const maxBaselineBytes = 256 * 2 ** 20;
 
 /** Reads the file of `--baseline`. Returns undefined without that flag, or with `--write-baseline`. */
 export async function openBaseline({ flags, terminal }: Call): Promise<Baseline | Refusal | undefined> {
   const path = flags.text('baseline');
   if (path === undefined || flags.has('write-baseline')) return undefined;
   try {
-    const bytes = await readAtMost(resolve(terminal.cwd, path), baselineBytesMost);
-    return (bytes && readBaseline(bytes.toString())) ?? refuse(message(words.noBaseline, { path }));
+    const bytes = await readAtMost(resolve(terminal.cwd, path), maxBaselineBytes);
+    return (bytes && readBaseline(bytes.toString())) ?? refuse(message(cliMessages.noBaseline, { path }));
   } catch (error) {
-    if (reasonOf(error) === 'ENOENT') return refuse(message(words.noBaseline, { path }));
-    return refuse(message(words.unreadable, { path, reason: reasonOf(error) }));
+    if (errorCodeOrMessage(error) === 'ENOENT') return refuse(message(cliMessages.noBaseline, { path }));
+    return refuse(message(cliMessages.unreadable, { path, reason: errorCodeOrMessage(error) }));
   }
 }
 
@@ -43,16 +43,21 @@ export function withoutAccepted(
   const path = flags.text('baseline');
   if (baseline === undefined || path === undefined) return result;
   const folder = dirname(resolve(terminal.cwd, path));
-  const isGone = (entry: string) => !existsSync(resolve(folder, entry));
-  return withoutKnown(result, baseline, within(folder, input, terminal.cwd), isGone);
+  const isDeletedFile = (entryPath: string) => !existsSync(resolve(folder, entryPath));
+  return withoutBaselineFindings(
+    result,
+    baseline,
+    pathsRelativeTo(folder, input, terminal.cwd),
+    isDeletedFile,
+  );
 }
 
 /** Returns one message for each baseline entry whose findings no longer occur. */
-export function staleEntries({ baseline }: CheckResult, { flags }: Call): readonly Message[] {
-  const file = flags.text('baseline') ?? '';
+export function staleEntryMessages({ baseline }: CheckResult, { flags }: Call): readonly Message[] {
+  const baselinePath = flags.text('baseline') ?? '';
   const stale = baseline?.stale ?? [];
   return stale.map(({ path, code, count }) =>
-    message(words.baselineStale, { baseline: file, path, code, count }),
+    message(cliMessages.baselineStale, { baseline: baselinePath, path, code, count }),
   );
 }
 
@@ -64,15 +69,15 @@ export async function writeBaseline(
 ): Promise<Message | Refusal> {
   const path = flags.text('baseline') ?? '';
   const folder = dirname(resolve(terminal.cwd, path));
-  const baseline = baselineOf(result, within(folder, input, terminal.cwd));
+  const baseline = baselineOf(result, pathsRelativeTo(folder, input, terminal.cwd));
   const problem = await writeText(toJson(baseline), path, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
-  const findings = baseline.findings.reduce((sum, { count }) => sum + count, 0);
-  const files = new Set(baseline.findings.map((entry) => entry.path)).size;
-  return message(words.baselineWritten, { path, findings, files });
+  const findingCount = baseline.findings.reduce((sum, { count }) => sum + count, 0);
+  const fileCount = new Set(baseline.findings.map((entry) => entry.path)).size;
+  return message(cliMessages.baselineWritten, { path, findings: findingCount, files: fileCount });
 }
 
 /** Returns a function that makes paths relative to `folder`, so that a baseline works from any working directory. */
-function within(folder: string, { locations }: InputSet, cwd: string): (path: string) => string {
-  return (path) => relative(folder, locations.get(path) ?? resolve(cwd, path)).replaceAll('\\', '/');
+function pathsRelativeTo(folder: string, { absolutePaths }: InputSet, cwd: string): (path: string) => string {
+  return (path) => relative(folder, absolutePaths.get(path) ?? resolve(cwd, path)).replaceAll('\\', '/');
 }

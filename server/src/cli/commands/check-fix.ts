@@ -6,57 +6,72 @@ import type { FixedResult } from '#core/model';
 import { type Call, type Refusal, refuse } from '../command';
 import type { InputSet } from '../files/read';
 import { replaceFile } from '../files/replace';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { unifiedDiff } from '../output/diff';
 
-export interface Fixing {
+export interface FixOutcome {
   /** The files after the fixes. */
   readonly input: InputSet;
+  /** The fixes that were made. */
   readonly fixed: readonly FixedResult[];
   /** True if standard output carries the diff or the fixed text. All other output then goes to standard error. */
-  readonly printed: boolean;
+  readonly usesStandardOutput: boolean;
 }
 
 /** Returns a refusal if `--dry-run` lacks `--fix`, or if `--fix` gets both standard input and files. */
-export function refuseFix({ flags, paths }: Call): Refusal | undefined {
-  if (flags.has('dry-run') && !flags.has('fix')) return refuse(message(words.dryRunAlone));
-  const mixes = paths.includes('-') && paths.length > 1;
-  return flags.has('fix') && mixes ? refuse(message(words.fixMixes)) : undefined;
+export function refuseMisusedFixFlags({ flags, paths }: Call): Refusal | undefined {
+  if (flags.has('dry-run') && !flags.has('fix')) return refuse(message(cliMessages.dryRunAlone));
+  const mixesStdinAndFiles = paths.includes('-') && paths.length > 1;
+  return flags.has('fix') && mixesStdinAndFiles
+    ? refuse(message(cliMessages.fixWithStdinAndFiles))
+    : undefined;
 }
 
-/** Applies the safe fixes. Fixed standard input is printed. A file that cannot be written is added to the refusals. */
-export async function fix(input: InputSet, options: AnalysisOptions, call: Call): Promise<Fixing> {
-  const made = fixAll(input.files, options);
-  const files = { ...input, files: made.files };
+/**
+ * Applies the safe fixes. If the input came from standard input, prints its fixed text. If a file cannot be written,
+ * adds the error to `refusals` of the returned input.
+ */
+export async function applySafeFixes(
+  input: InputSet,
+  options: AnalysisOptions,
+  call: Call,
+): Promise<FixOutcome> {
+  const fixedFiles = fixAll(input.files, options);
+  const fixedInput = { ...input, files: fixedFiles.files };
   if (call.flags.has('dry-run')) {
-    for (const [at, file] of input.files.entries()) {
-      call.terminal.copy(unifiedDiff(file.path, file.text, (made.files[at] ?? file).text));
+    for (const [index, file] of input.files.entries()) {
+      call.terminal.printFileText(unifiedDiff(file.path, file.text, (fixedFiles.files[index] ?? file).text));
     }
-    return { input: files, fixed: made.fixed, printed: true };
+    return { input: fixedInput, fixed: fixedFiles.fixed, usesStandardOutput: true };
   }
   if (call.paths.includes('-')) {
-    for (const file of made.files) if (file.path === input.stdin) call.terminal.copy(file.text);
-    return { input: files, fixed: made.fixed, printed: true };
+    for (const file of fixedFiles.files)
+      if (file.path === input.stdinPath) call.terminal.printFileText(file.text);
+    return { input: fixedInput, fixed: fixedFiles.fixed, usesStandardOutput: true };
   }
-  return write(input, made);
+  return writeFixedFiles(input, fixedFiles);
 }
 
-async function write(input: InputSet, made: FixedFiles): Promise<Fixing> {
-  const refused = new Map<string, Message>();
+/**
+ * Writes the changed files to the disk. A file that cannot be written keeps its old text, and its fixes are not
+ * reported.
+ */
+async function writeFixedFiles(input: InputSet, fixedFiles: FixedFiles): Promise<FixOutcome> {
+  const problemsByPath = new Map<string, Message>();
   const files = [];
-  for (const [at, file] of input.files.entries()) {
-    const fixed = made.files[at] ?? file;
-    const absolute = input.locations.get(file.path);
+  for (const [index, file] of input.files.entries()) {
+    const fixedFile = fixedFiles.files[index] ?? file;
+    const absolute = input.absolutePaths.get(file.path);
     const problem =
-      fixed.text === file.text || absolute === undefined
+      fixedFile.text === file.text || absolute === undefined
         ? undefined
-        : await replaceFile({ path: file.path, absolute, oldText: file.text, newText: fixed.text });
-    if (problem !== undefined) refused.set(file.path, problem);
-    files.push(problem === undefined ? fixed : file);
+        : await replaceFile({ path: file.path, absolute, oldText: file.text, newText: fixedFile.text });
+    if (problem !== undefined) problemsByPath.set(file.path, problem);
+    files.push(problem === undefined ? fixedFile : file);
   }
   return {
-    input: { ...input, files, refusals: [...input.refusals, ...refused.values()] },
-    fixed: made.fixed.filter(({ path }) => !refused.has(path)),
-    printed: false,
+    input: { ...input, files, refusals: [...input.refusals, ...problemsByPath.values()] },
+    fixed: fixedFiles.fixed.filter(({ path }) => !problemsByPath.has(path)),
+    usesStandardOutput: false,
   };
 }

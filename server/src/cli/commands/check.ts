@@ -1,8 +1,8 @@
 import { type Language, type Message, message, render, type Severity, tr } from '#core/base';
 import { check as checkFiles } from '#core/index';
 import { atLeast, type CheckResult, type FindingResult } from '#core/model';
-import { type InputFile, type SettingsByPath, settingsAmong, settled } from '#core/workspace';
-import { clusterVersion } from '../cluster-version';
+import { type InputFile, nearestSetting, type SettingsByPath, settingsAmong } from '#core/workspace';
+import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readWithState } from '../files/input';
@@ -19,12 +19,18 @@ import {
   stdinFilenameFlag,
   writeBaselineFlag,
 } from '../flags';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { checkFormats } from '../output/check';
-import { deliver, destinations } from '../output/deliver';
+import { deliver, readDestinations } from '../output/deliver';
 import { printWarnings } from '../output/warnings';
-import { openBaseline, refuseBaseline, staleEntries, withoutAccepted, writeBaseline } from './check-baseline';
-import { type Fixing, fix, refuseFix } from './check-fix';
+import {
+  openBaseline,
+  refuseMisusedBaselineFlags,
+  staleEntryMessages,
+  withoutAccepted,
+  writeBaseline,
+} from './check-baseline';
+import { applySafeFixes, type FixOutcome, refuseMisusedFixFlags } from './check-fix';
 
 /** `regionwise check` reports the mistakes in topologies, plans and scenarios. */
 export const check: Command = {
@@ -78,94 +84,113 @@ export const check: Command = {
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { flags, terminal } = call;
-  const versions = clusterVersion(flags);
-  if (isRefusal(versions)) return versions;
-  const misused = refuseArguments(call);
-  if (misused !== undefined) return misused;
-  const targets = destinations(flags);
-  if (isRefusal(targets)) return targets;
+  const versionOption = readClusterVersionFlag(flags);
+  if (isRefusal(versionOption)) return versionOption;
+  const misuseRefusal = refuseArguments(call);
+  if (misuseRefusal !== undefined) return misuseRefusal;
+  const outputDestinations = readDestinations(flags);
+  if (isRefusal(outputDestinations)) return outputDestinations;
   const baseline = await openBaseline(call);
   if (isRefusal(baseline)) return baseline;
   const stdinFilename = flags.text('stdin-filename');
-  const read = await readWithState(call.paths, terminal, flags.text('state'), stdinFilename);
-  const settings = settingsAmong(read.files);
-  const language = flags.has('lang') ? call.language : (languageOf(read.files, settings) ?? call.language);
-  const options = { language, today: terminal.today(), nowMs: terminal.nowMs, ...versions };
-  const fixing = flags.has('fix') ? await fix(read, options, call) : undefined;
-  const input = fixing?.input ?? read;
-  const before = terminal.nowMs();
+  const originalInput = await readWithState(call.paths, terminal, flags.text('state'), stdinFilename);
+  const settings = settingsAmong(originalInput.files);
+  const language = flags.has('lang')
+    ? call.language
+    : (languageFromSettings(originalInput.files, settings) ?? call.language);
+  const options = { language, today: terminal.today(), nowMs: terminal.nowMs, ...versionOption };
+  const fixOutcome = flags.has('fix') ? await applySafeFixes(originalInput, options, call) : undefined;
+  const input = fixOutcome?.input ?? originalInput;
+  const startMs = terminal.nowMs();
   const answer = checkFiles(input.files, options);
   if (!answer.ok) return refuse(answer.problem);
-  const found = withNotUnderstood(answer.result, input);
-  const ms = Math.round(terminal.nowMs() - before);
-  const whole = withFixed({ ...found, summary: { ...found.summary, ms } }, fixing);
-  const complain = (message: Message) => terminal.err(`regionwise: ${render(message, language)}\n`);
-  const unread = [...input.refusals, ...input.unread];
-  if (flags.has('write-baseline') && unread.length === 0) {
-    const written = await writeBaseline(whole, input, call);
-    if (isRefusal(written)) return written;
-    complain(written);
+  const checkResult = withNotUnderstood(answer.result, input);
+  const ms = Math.round(terminal.nowMs() - startMs);
+  const fullResult = withFixed({ ...checkResult, summary: { ...checkResult.summary, ms } }, fixOutcome);
+  const printToStderr = (message: Message) => terminal.err(`regionwise: ${render(message, language)}\n`);
+  // A baseline is written only if all files were read, because it would otherwise lack their findings.
+  const readErrors = [...input.refusals, ...input.folderErrors];
+  if (flags.has('write-baseline') && readErrors.length === 0) {
+    const confirmation = await writeBaseline(fullResult, input, call);
+    if (isRefusal(confirmation)) return confirmation;
+    printToStderr(confirmation);
     return exitCode.clean;
   }
-  const result = withoutAccepted(baseline, whole, input, call);
+  const result = withoutAccepted(baseline, fullResult, input, call);
   if (flags.text('format') !== 'json') printWarnings(result, { ...call, language });
-  const problems = await deliver(result, targets, {
+  const writeErrors = await deliver(result, outputDestinations, {
     texts: new Map(input.files.map(({ path, text }) => [path, text])),
     print: { style: call.style, language },
     terminal,
-    write: fixing?.printed === true ? terminal.err : terminal.out,
+    write: fixOutcome?.usesStandardOutput === true ? terminal.err : terminal.out,
   });
-  for (const stale of staleEntries(result, call)) complain(stale);
-  for (const refused of [...unread, ...problems]) complain(refused);
-  if (unread.length + problems.length > 0) return exitCode.unusable;
-  return fails(result, input, settings, flags.text('fail-on')) ? exitCode.findings : exitCode.clean;
+  for (const stale of staleEntryMessages(result, call)) printToStderr(stale);
+  for (const error of [...readErrors, ...writeErrors]) printToStderr(error);
+  if (readErrors.length + writeErrors.length > 0) return exitCode.unusable;
+  return reachesFailThreshold(result, input, settings, flags.text('fail-on'))
+    ? exitCode.findings
+    : exitCode.clean;
 }
 
 function refuseArguments(call: Call): Refusal | undefined {
-  if (call.paths.length === 0) return refuse(message(words.noPaths, { command: 'check' }));
+  if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'check' }));
   if (call.flags.has('stdin-filename') && !call.paths.includes('-')) {
-    return refuse(message(words.stdinFilenameAlone));
+    return refuse(message(cliMessages.stdinFilenameAlone));
   }
-  return refuseFix(call) ?? refuseBaseline(call);
+  return refuseMisusedFixFlags(call) ?? refuseMisusedBaselineFlags(call);
 }
 
-/** Returns true if a finding reaches the failure threshold: `--fail-on`, or else the setting for its file. */
-function fails(
+/**
+ * Returns true if a finding reaches the failure threshold: `--fail-on`, or else the `failOn` of the nearest settings
+ * file (`.regionwise.yaml`) that sets it.
+ */
+function reachesFailThreshold(
   result: CheckResult,
   input: InputSet,
   settings: SettingsByPath,
   failOn: string | undefined,
 ): boolean {
   return result.files.some(({ path, findings }) => {
-    const governed = input.files.find((file) => file.path === path)?.governed ?? [];
-    const own = settled(governed, settings, (set) => set.failOn);
-    return failsAt(findings, failOn ?? own ?? 'error');
+    const applicableSettings = input.files.find((file) => file.path === path)?.governed ?? [];
+    const thresholdFromSettings = nearestSetting(
+      applicableSettings,
+      settings,
+      (fileSettings) => fileSettings.failOn,
+    );
+    return hasFindingAtLeast(findings, failOn ?? thresholdFromSettings ?? 'error');
   });
 }
 
-/** Returns the language of the first file whose settings specify one. A run uses only one language. */
-function languageOf(files: readonly InputFile[], settings: SettingsByPath): Language | undefined {
-  for (const { governed = [] } of files) {
-    const found = settled(governed, settings, ({ language }) => language);
-    if (found !== undefined) return found;
+/** Returns the language of the first file whose settings specify a language. A run uses only one language. */
+function languageFromSettings(files: readonly InputFile[], settings: SettingsByPath): Language | undefined {
+  for (const { governed: applicableSettings = [] } of files) {
+    const configuredLanguage = nearestSetting(applicableSettings, settings, ({ language }) => language);
+    if (configuredLanguage !== undefined) return configuredLanguage;
   }
   return undefined;
 }
 
+/**
+ * Adds `notUnderstood` to the result: the files that the user named, but whose format is unknown. Files that were
+ * only found in a folder are not listed.
+ */
 function withNotUnderstood(result: CheckResult, { files }: InputSet): CheckResult {
-  const named = new Set(files.filter(({ inFolder, state }) => !inFolder && !state).map(({ path }) => path));
+  // `state` is set for a dump.
+  const namedPaths = new Set(
+    files.filter(({ inFolder, state }) => !inFolder && !state).map(({ path }) => path),
+  );
   const notUnderstood = result.files
-    .filter(({ path, kind, findings }) => kind === 'none' && findings.length === 0 && named.has(path))
+    .filter(({ path, kind, findings }) => kind === 'none' && findings.length === 0 && namedPaths.has(path))
     .map(({ path }) => path);
   return notUnderstood.length === 0 ? result : { ...result, notUnderstood };
 }
 
-function withFixed(result: CheckResult, fixing: Fixing | undefined): CheckResult {
-  return fixing === undefined ? result : { ...result, fixed: fixing.fixed };
+function withFixed(result: CheckResult, fixOutcome: FixOutcome | undefined): CheckResult {
+  return fixOutcome === undefined ? result : { ...result, fixed: fixOutcome.fixed };
 }
 
 /** Returns true if a finding is at least as severe as `threshold`, which is a validated severity or `never`. */
-function failsAt(findings: readonly FindingResult[], threshold: string): boolean {
+function hasFindingAtLeast(findings: readonly FindingResult[], threshold: string): boolean {
   if (threshold === 'never') return false;
   return findings.some(({ severity }) => atLeast(severity, threshold as Severity));
 }

@@ -1,6 +1,6 @@
 import { tr } from '#core/base';
 import { collect as collectFrom } from '#core/commands';
-import { clusterVersion } from '../cluster-version';
+import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
@@ -9,7 +9,10 @@ import { collectText } from '../output/collect-text';
 
 const defaultFolder = 'state';
 
-/** `regionwise collect` prints a script that fills a folder for `--state`. It never runs the script. */
+/**
+ * `regionwise collect` prints a script that saves the dumps of a running cluster in a folder, which `--state` can
+ * then read. The command never runs the script.
+ */
 export const collect: Command = {
   name: 'collect',
   operands: '[PATH…]',
@@ -43,9 +46,9 @@ export const collect: Command = {
 };
 
 async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | Refusal> {
-  const versions = clusterVersion(flags);
-  if (isRefusal(versions)) return versions;
-  // Existing dumps are not read, because they do not affect how new dumps are taken.
+  const versionOption = readClusterVersionFlag(flags);
+  if (isRefusal(versionOption)) return versionOption;
+  // The last argument turns off the reading of existing dumps, because they do not affect how new dumps are taken.
   const input = await readInput(paths, terminal, undefined, false);
   const [unreadable] = input.refusals;
   if (unreadable !== undefined) return refuse(unreadable);
@@ -54,7 +57,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
     language,
     folder: flags.text('to') ?? defaultFolder,
     clusterName: flags.text('cluster-name'),
-    ...versions,
+    ...versionOption,
     ...(cluster === undefined ? {} : { cluster }),
   });
   if (!answer.ok) return refuse(answer.problem);

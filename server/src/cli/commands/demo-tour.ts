@@ -1,6 +1,6 @@
 /**
- * This module implements `demo --tour`, which shows a cluster's mistake, its fix, a failure and its size. The fix is
- * applied only in memory.
+ * This module implements `demo --tour`. The tour has four steps: a mistake in a cluster's files, the fix, a simulated
+ * failure, and the sizing. The fix is applied only in memory.
  */
 
 import { formatIn, message, type Template, tr } from '#core/base';
@@ -23,15 +23,16 @@ const messages = {
   nothingToFix: tr('No mistake with a safe fix'),
   failure: tr('A failure'),
   size: tr('The size'),
-  several: tr('--tour shows one cluster: name its file or folder'),
+  severalClusters: tr('--tour shows one cluster: name its file or folder'),
   next: tr('Try it on your own cluster:'),
 };
 
 export interface Tour {
+  /** The text to print. */
   readonly text: string;
   /** The files with their safe fixes. */
   readonly files: readonly InputFile[];
-  /** Empty if the cluster has no failure domain. */
+  /** The simulation of the failure step. The list is empty if the cluster has no failure domain. */
   readonly simulations: readonly SimulateResult[];
 }
 
@@ -39,61 +40,71 @@ interface Step {
   readonly title: Template;
   /** The command that gives this step's answer, and its flags. */
   readonly command: readonly [name: string, ...flags: string[]];
+  /** The output that is shown below the command. */
   readonly lines: readonly string[];
 }
 
-export function tour(original: readonly InputFile[], call: Call): Tour | Refusal {
+/** Runs all steps on the files of one cluster. Refuses if the files have several clusters. */
+export function runTour(originalFiles: readonly InputFile[], call: Call): Tour | Refusal {
   const { language, style, terminal } = call;
   const options = { language, today: terminal.today() };
-  if (analyse(original, options).clusters.length > 1) return refuse(message(messages.several));
-  const before = survive(original, { language });
-  if (!before.ok) return refuse(before.problem);
-  const checked = check(original, options);
+  if (analyse(originalFiles, options).clusters.length > 1) return refuse(message(messages.severalClusters));
+  const survivalBeforeFix = survive(originalFiles, { language });
+  if (!survivalBeforeFix.ok) return refuse(survivalBeforeFix.problem);
+  const checked = check(originalFiles, options);
   if (!checked.ok) return refuse(checked.problem);
-  const { files, fixed } = fixAll(original, options);
-  const after = survive(files, { language });
-  if (!after.ok) return refuse(after.problem);
-  const sized = size(files, options);
+  const { files: fixedFiles, fixed: appliedFixes } = fixAll(originalFiles, options);
+  const survivalAfterFix = survive(fixedFiles, { language });
+  if (!survivalAfterFix.ok) return refuse(survivalAfterFix.problem);
+  const sized = size(fixedFiles, options);
   if (!sized.ok) return refuse(sized.problem);
-  const fail = after.result.levels[0]?.failures.find(({ domains }) => domains.length === 1)?.domains[0];
-  const simulated = fail === undefined ? undefined : simulate(files, { language, fail });
+  // Fail the first single domain of the first level, such as one zone.
+  const domainToFail = survivalAfterFix.result.levels[0]?.failures.find(({ domains }) => domains.length === 1)
+    ?.domains[0];
+  const simulated =
+    domainToFail === undefined ? undefined : simulate(fixedFiles, { language, fail: domainToFail });
   if (simulated?.ok === false) return refuse(simulated.problem);
 
-  const textOf = (path: string) => original.find((file) => file.path === path)?.text ?? '';
-  const mistake = checked.result.files.flatMap(({ path, findings }) =>
+  const originalTextOf = (path: string) => originalFiles.find((file) => file.path === path)?.text ?? '';
+  // The lines of the finding that the first fix removes.
+  const mistakeLines = checked.result.files.flatMap(({ path, findings }) =>
     findings
-      .filter(({ code }) => path === fixed[0]?.path && code === fixed[0].code)
-      .map((finding) => findingLines(path, finding, sourceLines(path, textOf(path)), call)),
+      .filter(({ code }) => path === appliedFixes[0]?.path && code === appliedFixes[0].code)
+      .map((finding) => findingLines(path, finding, sourceLines(path, originalTextOf(path)), call)),
   )[0];
-  const diff = files
-    .flatMap(({ path, text }) => changedLines(path, textOf(path), text))
+  const diffLines = fixedFiles
+    .flatMap(({ path, text }) => changedLines(path, originalTextOf(path), text))
     .map((line) => `  ${style.status(line.startsWith('+') ? 'ok' : 'failed')(line)}`);
-  const verdictBefore = outcomeLine(before.result.outcome, style);
-  const verdictAfter = outcomeLine(after.result.outcome, style);
-  const print = { ...call, all: false };
+  const verdictBefore = outcomeLine(survivalBeforeFix.result.outcome, style);
+  const verdictAfter = outcomeLine(survivalAfterFix.result.outcome, style);
+  const printOptions = { ...call, all: false };
 
   const steps: Step[] =
-    mistake === undefined
+    mistakeLines === undefined
       ? [{ title: messages.nothingToFix, command: ['check'], lines: [verdictAfter] }]
       : [
-          { title: messages.mistake, command: ['check'], lines: [...mistake, verdictBefore] },
-          { title: messages.fix, command: ['check', '--fix'], lines: [...diff, verdictAfter] },
+          { title: messages.mistake, command: ['check'], lines: [...mistakeLines, verdictBefore] },
+          { title: messages.fix, command: ['check', '--fix'], lines: [...diffLines, verdictAfter] },
         ];
-  if (fail !== undefined && simulated !== undefined) {
-    const head = summaryHead(simulateSummary(simulated.result, { language }), print);
-    steps.push({ title: messages.failure, command: ['simulate', '--fail', fail], lines: [head.trimEnd()] });
+  if (domainToFail !== undefined && simulated !== undefined) {
+    const summaryStart = summaryHead(simulateSummary(simulated.result, { language }), printOptions);
+    steps.push({
+      title: messages.failure,
+      command: ['simulate', '--fail', domainToFail],
+      lines: [summaryStart.trimEnd()],
+    });
   }
-  const head = summaryHead(sizeSummary(sized.result, { language }), print);
-  steps.push({ title: messages.size, command: ['size'], lines: [head.trimEnd()] });
-  return { text: tourText(steps, call), files, simulations: simulated ? [simulated.result] : [] };
+  const summaryStart = summaryHead(sizeSummary(sized.result, { language }), printOptions);
+  steps.push({ title: messages.size, command: ['size'], lines: [summaryStart.trimEnd()] });
+  return { text: tourText(steps, call), files: fixedFiles, simulations: simulated ? [simulated.result] : [] };
 }
 
 function tourText(steps: readonly Step[], { language, style, paths }: Call): string {
   const format = formatIn(language);
-  const blocks = steps.map(({ title, command: [name, ...flags], lines }, at) => {
+  const paragraphs = steps.map(({ title, command: [name, ...flags], lines }, index) => {
     const command = style.faint(`$ npx ${commandLine([name, ...paths, ...flags])}`);
-    return [style.strong(`${at + 1}. ${format(title)}`), command, ...lines].join('\n');
+    return [style.strong(`${index + 1}. ${format(title)}`), command, ...lines].join('\n');
   });
-  const next = `${style.strong(format(messages.next))}\n  npx regionwise check topology.yaml`;
-  return `${[...blocks, next].join('\n\n')}\n`;
+  const invitation = `${style.strong(format(messages.next))}\n  npx regionwise check topology.yaml`;
+  return `${[...paragraphs, invitation].join('\n\n')}\n`;
 }

@@ -10,10 +10,10 @@ import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { writeReport } from '../files/write-report';
 import { htmlFlag } from '../flags';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { demoText } from '../output/demo-text';
-import { reportTitle, writtenTo } from '../output/messages';
-import { tour } from './demo-tour';
+import { reportTitle, reportWrittenMessage } from '../output/messages';
+import { runTour } from './demo-tour';
 
 /**
  * `regionwise demo FOLDER --html FILE` prints the verdict of every cluster in a folder. Findings do not affect the
@@ -47,34 +47,41 @@ export const demo: Command = {
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { paths, flags, language, terminal, style } = call;
-  if (paths.length === 0) return refuse(message(words.noPaths, { command: 'demo' }));
+  if (paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'demo' }));
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
-  const without = flags.text('without');
+  const excludedFolder = flags.text('without');
   const files = input.files.filter(
-    ({ path }) => without === undefined || !path.startsWith(posix.join(without, '/')),
+    ({ path }) => excludedFolder === undefined || !path.startsWith(posix.join(excludedFolder, '/')),
   );
-  const file = flags.text('html');
-  const toured = flags.has('tour') ? tour(files, call) : undefined;
-  if (isRefusal(toured)) return toured;
-  const analysis = analyse(toured?.files ?? files, { language, today: call.terminal.today() });
+  const htmlPath = flags.text('html');
+  const tourResult = flags.has('tour') ? runTour(files, call) : undefined;
+  if (isRefusal(tourResult)) return tourResult;
+  const analysis = analyse(tourResult?.files ?? files, { language, today: call.terminal.today() });
+  // The report shows the command line that made it.
   const command = commandLine([
     'demo',
     ...paths,
-    ...(toured === undefined ? [] : ['--tour']),
-    ...(without === undefined ? [] : ['--without', without]),
-    ...(file === undefined ? [] : ['--html', file]),
+    ...(tourResult === undefined ? [] : ['--tour']),
+    ...(excludedFolder === undefined ? [] : ['--without', excludedFolder]),
+    ...(htmlPath === undefined ? [] : ['--html', htmlPath]),
   ]);
-  const data = report(analysis, { title: translate(reportTitle, language), madeBy: { version, command } });
-  if (data.clusters.length === 0) return refuse(message(words.noCluster, { path: paths.join(', ') }));
-  terminal.out(toured?.text ?? demoText(data, { style, language }));
-  if (file === undefined) return exitCode.clean;
-  const clusters = data.clusters.map((cluster) =>
-    toured === undefined ? cluster : { ...cluster, simulations: toured.simulations },
+  const reportData = report(analysis, {
+    title: translate(reportTitle, language),
+    madeBy: { version, command },
+  });
+  if (reportData.clusters.length === 0)
+    return refuse(message(cliMessages.noCluster, { path: paths.join(', ') }));
+  terminal.out(tourResult?.text ?? demoText(reportData, { style, language }));
+  if (htmlPath === undefined) return exitCode.clean;
+  const clusters = reportData.clusters.map((cluster) =>
+    tourResult === undefined ? cluster : { ...cluster, simulations: tourResult.simulations },
   );
-  const problem = await writeReport({ ...data, clusters }, file, terminal.cwd);
+  const problem = await writeReport({ ...reportData, clusters }, htmlPath, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
-  const url = pathToFileURL(resolve(terminal.cwd, file)).href;
-  terminal.out(`\n${render(message(writtenTo, { path: style.strong(file), url }), language)}\n`);
+  const url = pathToFileURL(resolve(terminal.cwd, htmlPath)).href;
+  terminal.out(
+    `\n${render(message(reportWrittenMessage, { path: style.strong(htmlPath), url }), language)}\n`,
+  );
   return exitCode.clean;
 }

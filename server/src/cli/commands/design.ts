@@ -13,19 +13,19 @@ import { pathIn } from '../files/spelling';
 import { writeNewFiles } from '../files/write-new';
 import { writePage } from '../files/write-report';
 import { allFlag, formatFlag, htmlFlag } from '../flags';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { AnswerPrinter } from '../output/print-answer';
 import { Progress } from '../progress';
-import { horizonFlag, horizonOf } from '../time-flag';
+import { horizonFlag, readHorizonFlag } from '../time-flag';
 
 const messages = {
   onePlan: tr('`design` reads one plan file, not {paths}. Give today’s topology with --from.'),
-  platform: tr('--from keeps the platform of its topology. Leave out --platform.'),
-  chooseAlone: tr('--choose says which design to write. Add --output DIR.'),
+  platformWithFrom: tr('--from keeps the platform of its topology. Leave out --platform.'),
+  chooseWithoutOutput: tr('--choose says which design to write. Add --output DIR.'),
   noSafer: tr('No safer design was found, so nothing was written. Leave out --choose.'),
 } as const;
 
-/** The name, in the result, of the design that `--choose recommended` selects. */
+/** The name that the result has for the design that the user selects with `--choose recommended`. */
 const recommendedName = 'least-regret';
 
 /** The flags that state the requirements for the design. */
@@ -144,28 +144,33 @@ export const design: Command = {
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { paths, flags, language, terminal } = call;
-  const [from, output] = [flags.text('from'), flags.text('output')];
-  const horizon = horizonOf(call);
+  const [fromPath, outputFolder] = [flags.text('from'), flags.text('output')];
+  const horizon = readHorizonFlag(call);
   if (isRefusal(horizon)) return horizon;
-  if (from !== undefined && flags.has('platform')) return refuse(message(messages.platform));
-  const chosen = flags.text('choose')?.replace('recommended', recommendedName);
-  if (chosen !== undefined && output === undefined) return refuse(message(messages.chooseAlone));
-  // Dumps describe the running cluster, and are not part of the files that are written.
-  const read = (own: readonly string[]) => readInput(own, terminal, undefined, false);
-  const [wish, today] = [await read(paths), from === undefined ? undefined : await read([from])];
-  const [unreadable] = [...wish.refusals, ...(today?.refusals ?? [])];
+  if (fromPath !== undefined && flags.has('platform')) return refuse(message(messages.platformWithFrom));
+  const chosenName = flags.text('choose')?.replace('recommended', recommendedName);
+  if (chosenName !== undefined && outputFolder === undefined)
+    return refuse(message(messages.chooseWithoutOutput));
+  // Read no dumps: they describe the running cluster, and are not part of the files that are written.
+  const readWithoutDumps = (operands: readonly string[]) => readInput(operands, terminal, undefined, false);
+  const [planInput, todayInput] = [
+    await readWithoutDumps(paths),
+    fromPath === undefined ? undefined : await readWithoutDumps([fromPath]),
+  ];
+  const [unreadable] = [...planInput.refusals, ...(todayInput?.refusals ?? [])];
   if (unreadable !== undefined) return refuse(unreadable);
   const [path = '-'] = paths;
-  const info = path === '-' ? undefined : await stat(resolve(terminal.cwd, path));
-  if (paths.length > 1 || info?.isDirectory())
+  const planStats = path === '-' ? undefined : await stat(resolve(terminal.cwd, path));
+  if (paths.length > 1 || planStats?.isDirectory())
     return refuse(message(messages.onePlan, { paths: paths.join(', ') }));
-  // Refuse an oversized file here, because the reader returns only the beginning of one that it does not recognise.
-  if (info !== undefined && info.size > limits.fileLength) {
-    const [size, limit] = [Math.ceil(info.size / 2 ** 20), limits.fileLength / 2 ** 20];
-    return refuse(message(words.tooLarge, { path, size, limit }));
+  // Refuse an oversized file here. If `readInput` does not recognise such a file, it silently returns only the
+  // beginning.
+  if (planStats !== undefined && planStats.size > limits.fileLength) {
+    const [size, limit] = [Math.ceil(planStats.size / 2 ** 20), limits.fileLength / 2 ** 20];
+    return refuse(message(cliMessages.tooLarge, { path, size, limit }));
   }
   const progress = new Progress('design', terminal);
-  const steps = designing(wish.files[0], {
+  const steps = designing(planInput.files[0], {
     language,
     flags: {
       ...Object.fromEntries(sizeFlags.map((flag) => [flag, flags.text(flag)])),
@@ -176,52 +181,56 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     },
     platform: platforms.find((one) => one === flags.text('platform')),
     horizon,
-    from: today?.files,
+    from: todayInput?.files,
   });
-  const input = [
+  // The arguments that state the requirements. The summary repeats them in the commands that it suggests.
+  const requirementArguments = [
     ...paths,
     ...wishFlags.flatMap(({ name }) => flags.all(name).flatMap((value) => [`--${name}`, value])),
   ];
-  const page = flags.text('html');
+  const htmlPath = flags.text('html');
   const printer = new AnswerPrinter(call, (result: DesignResult) =>
     designSummary(result, {
       language,
-      input,
-      output,
-      from,
-      chosen: result.designs.find(({ name }) => name === chosen)?.name,
+      input: requirementArguments,
+      output: outputFolder,
+      from: fromPath,
+      chosen: result.designs.find(({ name }) => name === chosenName)?.name,
     }),
   );
-  const answer = toEnd(steps, (share, preview?: DesignResult) => {
-    progress.reached(share);
-    // Print no preview if files will be written: a failed write must refuse the command before any output.
-    if (preview !== undefined && (output ?? page) === undefined) printer.preview(preview);
+  const answer = toEnd(steps, (fractionDone, preview?: DesignResult) => {
+    progress.report(fractionDone);
+    // A preview is the result so far. Print none if files will be written, because a failed write must refuse the
+    // command before any output.
+    if (preview !== undefined && (outputFolder ?? htmlPath) === undefined) printer.preview(preview);
   });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
-  const at = result.designs.findIndex(({ name }) => name === chosen);
-  if (output !== undefined) {
-    if (result.ok && at < 0 && chosen === 'safer') return refuse(message(messages.noSafer));
-    // If the recommended design is also the cheapest, it is listed only as the cheapest, at index 0.
-    const files = (answer.result.files[Math.max(0, at)] ?? []).map(({ path, text }) => ({
-      path: pathIn(output, path),
+  const chosenIndex = result.designs.findIndex(({ name }) => name === chosenName);
+  if (outputFolder !== undefined) {
+    if (result.ok && chosenIndex < 0 && chosenName === 'safer') return refuse(message(messages.noSafer));
+    // `chosenIndex` is -1 without `--choose`, and if the recommended design is listed only as the cheapest one. In
+    // both cases, write the cheapest design, which has index 0.
+    const files = (answer.result.files[Math.max(0, chosenIndex)] ?? []).map(({ path, text }) => ({
+      path: pathIn(outputFolder, path),
       text,
     }));
     const problem = await writeNewFiles(files, terminal.cwd);
     if (problem !== undefined) return refuse(problem);
-    for (const { path } of files) terminal.err(`${render(message(words.written, { path }), language)}\n`);
+    for (const { path } of files)
+      terminal.err(`${render(message(cliMessages.written, { path }), language)}\n`);
   }
-  if (page !== undefined) {
+  if (htmlPath !== undefined) {
     const html = designPage(answer.result, {
       language,
-      input,
-      output,
-      from,
-      chosen: result.designs[at]?.name,
+      input: requirementArguments,
+      output: outputFolder,
+      from: fromPath,
+      chosen: result.designs[chosenIndex]?.name,
     });
-    const problem = await writePage(html, page, terminal.cwd);
+    const problem = await writePage(html, htmlPath, terminal.cwd);
     if (problem !== undefined) return refuse(problem);
-    terminal.err(`${render(message(words.written, { path: page }), language)}\n`);
+    terminal.err(`${render(message(cliMessages.written, { path: htmlPath }), language)}\n`);
   }
   printer.finish(result);
   return result.ok ? exitCode.clean : exitCode.findings;

@@ -2,13 +2,13 @@ import { type Described, message, nearest, tr, translate } from '#core/base';
 import { printPage, severityName } from '#core/check';
 import { toJson } from '#core/model';
 import { describedBy, documented } from '#core/rules';
-import { pageOf } from '../../rule-pages/page-of';
+import { rulePageOf } from '../../rule-pages/page-of';
 import { type Call, type Command, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { formatFlag } from '../flags';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { markdownText } from '../output/markdown-text';
-import { table } from '../text/table';
+import { formatTable } from '../text/table';
 
 /** `regionwise explain CODE` prints the page of a finding's code. Without a code, it lists all codes. */
 export const explain: Command = {
@@ -35,28 +35,31 @@ export const explain: Command = {
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { paths, flags, language, terminal, style } = call;
   const asJson = flags.text('format') === 'json';
-  const [code, ...surplus] = paths;
-  if (surplus.length > 0) return refuse(message(words.surplus, { what: 'CODE', count: paths.length }));
+  const [code, ...extraOperands] = paths;
+  if (extraOperands.length > 0)
+    return refuse(message(cliMessages.tooManyOperands, { what: 'CODE', count: paths.length }));
   if (code === undefined) {
-    terminal.out(asJson ? json({ rules: documented.map((rule) => entry(rule, call)) }) : list(call));
+    terminal.out(
+      asJson ? explainJson({ rules: documented.map((rule) => ruleAsJson(rule, call)) }) : ruleTable(call),
+    );
     return exitCode.clean;
   }
   const rule = describedBy(code.toLowerCase());
-  if (rule === undefined) return unknownCode(code);
-  const markdown = printPage(pageOf(rule, language), language);
-  terminal.out(asJson ? json({ ...entry(rule, call), markdown }) : markdownText(markdown, style));
+  if (rule === undefined) return refuseUnknownCode(code);
+  const markdown = printPage(rulePageOf(rule, language), language);
+  terminal.out(asJson ? explainJson({ ...ruleAsJson(rule, call), markdown }) : markdownText(markdown, style));
   return exitCode.clean;
 }
 
-function entry({ code, severity, title }: Described, { language }: Call) {
+function ruleAsJson({ code, severity, title }: Described, { language }: Call) {
   return { code, severity, title: translate(title, language) };
 }
 
-function json(content: object): string {
+function explainJson(content: object): string {
   return toJson({ schema: 'regionwise/explain/1', ...content });
 }
 
-function list({ language, style }: Call): string {
+function ruleTable({ language, style }: Call): string {
   const rows = documented.map(({ code, severity, title }) => [
     code,
     style.severity[severity](severityName(severity, language)),
@@ -67,17 +70,18 @@ function list({ language, style }: Call): string {
     { title: '', align: 'left' },
     { title: '', align: 'left' },
   ] as const;
-  return `${table(columns, rows, style.faint).join('\n')}\n`;
+  return `${formatTable(columns, rows, style.faint).join('\n')}\n`;
 }
 
 /**
- * Refuses an unknown code and suggests a similar one. The part after the slash matches too, as users often type only
- * that.
+ * Refuses an unknown code and suggests a similar one. It also finds a code by its part after the slash, because users
+ * often type only that part.
  */
-function unknownCode(code: string): Refusal {
+function refuseUnknownCode(code: string): Refusal {
   const codes = documented.map((rule) => rule.code);
-  const near =
-    codes.find((known) => known.endsWith(`/${code.toLowerCase()}`)) ?? nearest(code.toLowerCase(), codes);
-  if (near === undefined) return refuse(message(words.noRule, { code }));
-  return refuse(message(words.noRuleNear, { code, near }));
+  const similarCode =
+    codes.find((knownCode) => knownCode.endsWith(`/${code.toLowerCase()}`)) ??
+    nearest(code.toLowerCase(), codes);
+  if (similarCode === undefined) return refuse(message(cliMessages.noRule, { code }));
+  return refuse(message(cliMessages.noRuleNear, { code, near: similarCode }));
 }

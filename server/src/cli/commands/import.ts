@@ -5,14 +5,14 @@ import { today } from '../../today';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { addToFolder } from '../files/add-import';
-import { readNamed } from '../files/read-named';
+import { readNamedFiles } from '../files/read-named';
 import { pathIn } from '../files/spelling';
 import { writeNewFiles } from '../files/write-new';
 import { allFlag, formatFlag } from '../flags';
 import { liveFlags } from '../live/flags';
 import { readLive } from '../live/read-live';
 import { updateFolder } from '../live/update';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { printAnswer } from '../output/print-answer';
 
 const messages = {
@@ -60,27 +60,31 @@ export const importCluster: Command = {
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { paths, flags, language, terminal } = call;
-  const files = await readNamed(paths, terminal);
+  const files = await readNamedFiles(paths, terminal);
   if (isRefusal(files)) return files;
-  const live = await readLive(call, files);
-  if (!live.ok) return refuse(live.problem);
-  const sources = ['PD', 'Prometheus'].filter((name) => flags.has(name.toLowerCase()));
-  if (paths.length + sources.length === 0) return refuse(message(messages.noFiles));
-  const output = flags.text('output');
-  if (output !== undefined && flags.has('update') && sources.length === 0)
-    return addToFolder(call, output, files);
-  const running = sources.length > 0 && { parts: live.result, sources };
-  const answer = importFiles(files, { language, today: today(), ...running });
+  // Query the servers of `--pd` and `--prometheus`, if any.
+  const liveAnswer = await readLive(call, files);
+  if (!liveAnswer.ok) return refuse(liveAnswer.problem);
+  const liveSources = ['PD', 'Prometheus'].filter((name) => flags.has(name.toLowerCase()));
+  if (paths.length + liveSources.length === 0) return refuse(message(messages.noFiles));
+  const outputFolder = flags.text('output');
+  // With `--update`, files alone are added to the earlier import. If a server was read, the import is refreshed below.
+  if (outputFolder !== undefined && flags.has('update') && liveSources.length === 0)
+    return addToFolder(call, outputFolder, files);
+  const liveOptions = liveSources.length > 0 && { parts: liveAnswer.result, sources: liveSources };
+  const answer = importFiles(files, { language, today: today(), ...liveOptions });
   if (!answer.ok) return refuse(answer.problem);
-  if (output !== undefined && flags.has('update')) return updateFolder(call, output, answer.result);
-  const written =
-    output === undefined
+  const imported = answer.result;
+  if (outputFolder !== undefined && flags.has('update')) return updateFolder(call, outputFolder, imported);
+  const newFiles =
+    outputFolder === undefined
       ? []
-      : answer.result.files.map(({ path, text }) => ({ path: pathIn(output, path), text }));
-  const problem = await writeNewFiles(written, terminal.cwd);
+      : imported.files.map(({ path, text }) => ({ path: pathIn(outputFolder, path), text }));
+  const problem = await writeNewFiles(newFiles, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
-  for (const { path } of written) terminal.err(`${render(message(words.written, { path }), language)}\n`);
-  const result = { ...answer.result.result, files: written.map(({ path }) => path) };
-  printAnswer(call, result, () => importSummary(result, language, output !== undefined));
+  for (const { path } of newFiles)
+    terminal.err(`${render(message(cliMessages.written, { path }), language)}\n`);
+  const result = { ...imported.result, files: newFiles.map(({ path }) => path) };
+  printAnswer(call, result, () => importSummary(result, language, outputFolder !== undefined));
   return exitCode.clean;
 }

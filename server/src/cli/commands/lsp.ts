@@ -28,7 +28,8 @@ export const lsp: Command = {
     findings: tr('the connection was lost'),
   },
   run: async () => {
-    // The server reads its transport from `process.argv`, and runs until the editor stops it.
+    // Loading the bundle starts the server, which runs until the editor stops it. The server takes its transport from
+    // the command line arguments, so they must include `--stdio`.
     if (!process.argv.includes('--stdio')) process.argv.push('--stdio');
     createRequire(__filename)(join(__dirname, '../server/bin/server.cjs'));
     return exitCode.clean;

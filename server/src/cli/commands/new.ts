@@ -22,9 +22,12 @@ import { type ExitCode, exitCode } from '../exit';
 import { pathIn } from '../files/spelling';
 import { writeNewFiles } from '../files/write-new';
 import { formatFlag } from '../flags';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 
-/** One flag for each question of `new`, named after the question. A missing flag selects the suggested answer. */
+/**
+ * The `new` command builds its files from the answers to a few questions. Each flag gives one answer, and is named
+ * after its question. A missing flag selects the suggested answer.
+ */
 const answerFlags: readonly Flag[] = [
   {
     name: 'platform',
@@ -102,20 +105,22 @@ export const newCluster: Command = {
 
 async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | Refusal> {
   const [path] = paths;
-  if (path !== undefined) return refuse(message(words.newWithPath, { path }));
+  if (path !== undefined) return refuse(message(cliMessages.newWithPath, { path }));
   const output = flags.text('output') ?? '-';
   const isPrinted = output === '-';
-  const made = filesFrom(flags, { language, ...(isPrinted ? {} : { name: basename(output) }) });
-  if (isRefusal(made)) return made;
+  const newFiles = filesFrom(flags, { language, ...(isPrinted ? {} : { name: basename(output) }) });
+  if (isRefusal(newFiles)) return newFiles;
   if (isPrinted) {
     const isJson = flags.text('format') === 'json';
-    terminal.copy(isJson ? toJson({ schema: 'regionwise/new/1', files: made }) : made[0].text);
+    terminal.printFileText(
+      isJson ? toJson({ schema: 'regionwise/new/1', files: newFiles }) : newFiles[0].text,
+    );
     return exitCode.clean;
   }
-  const files = made.map(({ name, text }) => ({ path: pathIn(dirname(output), name), text }));
+  const files = newFiles.map(({ name, text }) => ({ path: pathIn(dirname(output), name), text }));
   const problem = await writeNewFiles(files, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
-  for (const { path } of files) terminal.out(`${render(message(words.written, { path }), language)}\n`);
+  for (const { path } of files) terminal.out(`${render(message(cliMessages.written, { path }), language)}\n`);
   return exitCode.clean;
 }
 
@@ -124,19 +129,24 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
  * without `--machines`, the search of `design` chooses the machines.
  */
 function filesFrom(flags: FlagValues, options: StarterOptions): NewFiles | Refusal {
-  const given = answerFlags.map(({ name }) => [name, flags.text(name)]);
-  const counted = countedStart(Object.fromEntries(given), options);
-  if (counted !== undefined && 'files' in counted) return counted.files;
-  if (counted !== undefined) {
-    const { flag, problem } = counted;
-    return refuse(flag === undefined ? problem : message(words.wrongAnswer, { flag: `--${flag}`, problem }));
+  const flagEntries = answerFlags.map(({ name }) => [name, flags.text(name)]);
+  // `countedStart` runs the search of `design`, and returns files or a problem. It returns undefined if no search
+  // applies, and the questions below then decide.
+  const designedStart = countedStart(Object.fromEntries(flagEntries), options);
+  if (designedStart !== undefined && 'files' in designedStart) return designedStart.files;
+  if (designedStart !== undefined) {
+    const { flag, problem } = designedStart;
+    return refuse(
+      flag === undefined ? problem : message(cliMessages.wrongAnswer, { flag: `--${flag}`, problem }),
+    );
   }
+  // `beginCluster` returns the next open question, or the files once all questions are answered.
   const answers: Record<string, string> = {};
   for (;;) {
-    const next = beginCluster(answers, options);
-    if ('files' in next) return next.files;
-    const { id, problem, suggested } = next.question;
-    if (problem !== undefined) return refuse(message(words.wrongAnswer, { flag: `--${id}`, problem }));
+    const step = beginCluster(answers, options);
+    if ('files' in step) return step.files;
+    const { id, problem, suggested } = step.question;
+    if (problem !== undefined) return refuse(message(cliMessages.wrongAnswer, { flag: `--${id}`, problem }));
     answers[id] = flags.text(id) ?? suggested;
   }
 }

@@ -3,13 +3,13 @@ import { pathToFileURL } from 'node:url';
 import { message, render, type Template, tr, translate } from '#core/base';
 import { analyse, scenarioIn } from '#core/check';
 import { report, withPasted } from '#core/commands';
-import { type Outcome, simulate as play } from '#core/index';
+import { type Outcome, simulate as simulateFiles } from '#core/index';
 import type { SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
 import { failureWords } from '#core/simulator';
 import type { InputFile } from '#core/workspace';
 import { version } from '../../version';
-import { clusterVersion } from '../cluster-version';
+import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { commandLine } from '../command-line';
 import { type ExitCode, exitCode } from '../exit';
@@ -25,18 +25,18 @@ import {
   htmlFlag,
   stateFlag,
 } from '../flags';
-import { words } from '../messages';
-import { reportTitle, writtenTo } from '../output/messages';
+import { cliMessages } from '../messages';
+import { reportTitle, reportWrittenMessage } from '../output/messages';
 import { AnswerPrinter } from '../output/print-answer';
 import { Progress } from '../progress';
-import { timeOf } from '../time-flag';
+import { readDurationFlag } from '../time-flag';
 
 const messages = {
   noFailure: tr(
     'nothing fails: give a failure domain, such as --fail zone=z1 or --fail machine=10.0.0.1, or a scenario file',
   ),
   notWithScenario: tr('--{flag} does not go with a scenario: write it into the file'),
-  several: tr('only one scenario can be simulated at a time: choose one of {names}'),
+  severalScenarios: tr('only one scenario can be simulated at a time: choose one of {names}'),
 } as const;
 
 /** `regionwise simulate` simulates a failure or a scenario. */
@@ -67,7 +67,7 @@ export const simulate: Command = {
     },
     {
       name: 'fail',
-      joined: true,
+      isCommaList: true,
       type: 'text',
       placeholder: 'DOMAIN',
       about: tr(
@@ -127,81 +127,96 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const { flags } = call;
   const scenario = flags.text('scenario');
   const paths = scenario === undefined ? call.paths : [...call.paths, scenario];
-  if (paths.length === 0) return refuse(message(words.noPaths, { command: 'simulate' }));
+  if (paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'simulate' }));
   const times = readTimes(call);
   if (isRefusal(times)) return times;
   const input = await readForAnswer({ ...call, paths });
   if (isRefusal(input)) return input;
   const printer = new AnswerPrinter(call, simulateSummary);
-  const answer = answerOf(call, input, times, printer);
+  const answer = runSimulation(call, input, times, printer);
   if (isRefusal(answer)) return answer;
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
   printer.finish(result);
-  const html = flags.text('html');
-  const refused = html === undefined ? undefined : await writePage(call, input.files, result, html);
-  return refused ?? (result.verdict.ok ? exitCode.clean : exitCode.findings);
+  const htmlPath = flags.text('html');
+  const refusal =
+    htmlPath === undefined ? undefined : await writeSimulationReport(call, input.files, result, htmlPath);
+  return refusal ?? (result.verdict.ok ? exitCode.clean : exitCode.findings);
 }
 
-function answerOf(
+/** Simulates the failure of `--fail`, or else a scenario, or else only the writes of `--writes`. */
+function runSimulation(
   call: Call,
   input: InputSet,
-  times: Times,
+  times: TimeFlagsMs,
   printer: AnswerPrinter<SimulateResult>,
 ): Outcome<SimulateResult> | Refusal {
   const { flags, language, terminal } = call;
   const progress = new Progress('simulate', terminal);
-  const versions = clusterVersion(flags);
-  if (isRefusal(versions)) return versions;
-  const fail = flags.text('fail');
+  const versionOption = readClusterVersionFlag(flags);
+  if (isRefusal(versionOption)) return versionOption;
+  const failedDomains = flags.text('fail');
   const options = {
-    onStep: (share?: number, preview?: SimulateResult) =>
-      preview === undefined ? progress.reached(share) : printer.preview(preview),
+    onStep: (fractionDone?: number, preview?: SimulateResult) =>
+      preview === undefined ? progress.report(fractionDone) : printer.preview(preview),
     language,
     seed: flags.number('seed'),
+    // `--until` counts from time 0, but `untilMs` counts from the start of the failure, so subtract `--at`.
     untilMs: times.until === undefined ? undefined : Math.max(0, times.until - (times.at ?? 0)),
     cluster: flags.text('cluster'),
     writes: flags.has('writes'),
     clusterName: flags.text('cluster-name'),
-    ...versions,
+    ...versionOption,
   };
-  if (fail !== undefined && flags.text('scenario') === undefined) {
+  if (failedDomains !== undefined && flags.text('scenario') === undefined) {
     const how = failureWords.find((word) => word === flags.text('how'));
-    return play(input.files, { ...options, fail, how, healsMs: times.for });
+    return simulateFiles(input.files, { ...options, fail: failedDomains, how, healsMs: times.for });
   }
-  const [scenario, ...more] = scenariosOf(call, input);
-  const flag = ['fail', 'how', 'for', 'at'].find((name) => flags.text(name) !== undefined);
-  if (scenario === undefined && flag === undefined && options.writes)
-    return play(input.files, { ...options, writes: true });
+  const [scenario, ...otherScenarios] = scenariosOf(call, input);
+  // These flags describe a single failure, so none of them may accompany a scenario.
+  const failureFlag = ['fail', 'how', 'for', 'at'].find((name) => flags.text(name) !== undefined);
+  if (scenario === undefined && failureFlag === undefined && options.writes)
+    return simulateFiles(input.files, { ...options, writes: true });
   if (scenario === undefined) return refuse(message(messages.noFailure));
-  if (more.length > 0) return refuse(message(messages.several, { names: [scenario, ...more].join(', ') }));
-  if (flag !== undefined) return refuse(message(messages.notWithScenario, { flag }));
-  return play(input.files, { ...options, scenario });
+  if (otherScenarios.length > 0)
+    return refuse(message(messages.severalScenarios, { names: [scenario, ...otherScenarios].join(', ') }));
+  if (failureFlag !== undefined) return refuse(message(messages.notWithScenario, { flag: failureFlag }));
+  return simulateFiles(input.files, { ...options, scenario });
 }
 
 /** Returns the path of `--scenario`, or else the scenarios among the operands. Scenarios that were not named are ignored. */
-function scenariosOf({ flags, paths, terminal }: Call, { files, locations, stdin }: InputSet): string[] {
-  const flagged = flags.text('scenario');
-  const named = new Set(
-    (flagged === undefined ? paths : [flagged]).map((path) => resolve(terminal.cwd, path)),
+function scenariosOf(
+  { flags, paths, terminal }: Call,
+  { files, absolutePaths, stdinPath }: InputSet,
+): string[] {
+  const scenarioFlagPath = flags.text('scenario');
+  const namedPaths = new Set(
+    (scenarioFlagPath === undefined ? paths : [scenarioFlagPath]).map((path) => resolve(terminal.cwd, path)),
   );
   return files
     .filter(
-      ({ path }) => named.has(locations.get(path) ?? '') || (path === stdin && (flagged ?? '-') === '-'),
+      ({ path }) =>
+        namedPaths.has(absolutePaths.get(path) ?? '') ||
+        (path === stdinPath && (scenarioFlagPath ?? '-') === '-'),
     )
     .filter(
       (file) =>
-        flagged !== undefined || /\.scenario\.ya?ml$/i.test(file.path) || scenarioIn(file) !== undefined,
+        scenarioFlagPath !== undefined ||
+        /\.scenario\.ya?ml$/i.test(file.path) ||
+        scenarioIn(file) !== undefined,
     )
     .map(({ path }) => path);
 }
 
-/** Writes the HTML report with the simulation. Its path goes to standard error, so standard output has only the answer. */
-async function writePage(
+/**
+ * Writes the HTML report with the simulation. Prints the report's path on standard error, so that standard output has
+ * only the answer.
+ */
+async function writeSimulationReport(
   { paths, flags, language, terminal, style }: Call,
   files: readonly InputFile[],
   result: SimulateResult,
-  file: string,
+  htmlPath: string,
 ): Promise<Refusal | undefined> {
   const command = commandLine([
     'simulate',
@@ -218,28 +233,32 @@ async function writePage(
     madeBy: { version, command },
     about: result.path,
   };
-  const answer = withPasted(files, { language }, (all) => ({
+  // `withPasted` first converts pasted command output into a topology, if the files have no cluster.
+  const answer = withPasted(files, { language }, (clusterFiles) => ({
     ok: true,
-    result: report(analyse(all, { language }), options),
+    result: report(analyse(clusterFiles, { language }), options),
   }));
   if (!answer.ok) return refuse(answer.problem);
-  const data = answer.result;
-  const clusters = data.clusters
+  const reportData = answer.result;
+  const clusters = reportData.clusters
     .filter(({ name, path }) => name === result.cluster && path === result.path)
     .map((cluster) => ({ ...cluster, simulations: [result] }));
-  const problem = await writeReport({ ...data, clusters, otherFiles: [] }, file, terminal.cwd);
+  const problem = await writeReport({ ...reportData, clusters, otherFiles: [] }, htmlPath, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
-  const url = pathToFileURL(resolve(terminal.cwd, file)).href;
-  terminal.err(`\n${render(message(writtenTo, { path: style.strong(file), url }), language)}\n`);
+  const url = pathToFileURL(resolve(terminal.cwd, htmlPath)).href;
+  terminal.err(
+    `\n${render(message(reportWrittenMessage, { path: style.strong(htmlPath), url }), language)}\n`,
+  );
   return undefined;
 }
 
-type Times = Readonly<Partial<Record<'for' | 'until' | 'at', number>>>;
+/** The values of `--for`, `--until` and `--at`, in milliseconds. */
+type TimeFlagsMs = Readonly<Partial<Record<'for' | 'until' | 'at', number>>>;
 
-function readTimes(call: Call): Times | Refusal {
+function readTimes(call: Call): TimeFlagsMs | Refusal {
   const times: Partial<Record<'for' | 'until' | 'at', number>> = {};
   for (const flag of ['for', 'until', 'at'] as const) {
-    const time = timeOf(call, flag);
+    const time = readDurationFlag(call, flag);
     if (isRefusal(time)) return time;
     if (time !== undefined) times[flag] = time;
   }

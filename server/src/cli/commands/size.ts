@@ -3,20 +3,20 @@ import { sizeWithChips } from '#core/commands';
 import { size as sizeFiles } from '#core/index';
 import { sizeSummary } from '#core/present';
 import { purchaseRequest } from '../../report/purchase-request';
-import { clusterVersion } from '../cluster-version';
+import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { derivationText } from '../output/derivation-text';
 import { printAnswer } from '../output/print-answer';
 import { printWarnings } from '../output/warnings';
-import { horizonFlag, horizonOf } from '../time-flag';
+import { horizonFlag, readHorizonFlag } from '../time-flag';
 
 const messages = {
   noFigure: tr('no figure "{name}"{near}'),
-  near: tr('. Did you mean {near}?'),
+  didYouMean: tr('. Did you mean {near}?'),
 } as const;
 
 /** `regionwise size` compares the resources that a workload needs with the resources of a cluster. */
@@ -64,22 +64,23 @@ export const size: Command = {
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { flags, language, terminal } = call;
-  const versions = clusterVersion(flags);
-  if (isRefusal(versions)) return versions;
-  if (call.paths.length === 0) return refuse(message(words.noPaths, { command: 'size' }));
-  const horizon = horizonOf(call);
+  const versionOption = readClusterVersionFlag(flags);
+  if (isRefusal(versionOption)) return versionOption;
+  if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'size' }));
+  const horizon = readHorizonFlag(call);
   if (isRefusal(horizon)) return horizon;
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
   const options = {
     language,
     today: terminal.today(),
-    ...versions,
+    ...versionOption,
     horizon,
     cluster: flags.text('cluster'),
   };
-  const name = flags.text('explain');
-  if (flags.text('format') === 'markdown' && name === undefined) {
+  // A figure is a named number of the sizing result, such as `storage.provisioned`.
+  const figureName = flags.text('explain');
+  if (flags.text('format') === 'markdown' && figureName === undefined) {
     const sized = sizeWithChips(input.files, options);
     if (!sized.ok) return refuse(sized.problem);
     printWarnings(sized.result, call);
@@ -89,14 +90,14 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const answer = sizeFiles(input.files, options);
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
-  if (name !== undefined) {
+  if (figureName !== undefined) {
     printWarnings(result, call);
     // A bare component name such as `tikv` is short for `tikv.count`.
-    const wanted = [name, `${name}.count`].map((one) => one.toLowerCase());
-    const figures = result.figures.filter((figure) => wanted.includes(figure.name.toLowerCase()));
+    const wantedNames = [figureName, `${figureName}.count`].map((one) => one.toLowerCase());
+    const figures = result.figures.filter((figure) => wantedNames.includes(figure.name.toLowerCase()));
     if (figures.length === 0)
-      return noFigure(
-        name,
+      return refuseUnknownFigure(
+        figureName,
         result.figures.map((figure) => figure.name),
         call,
       );
@@ -107,11 +108,15 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   return exitCode.clean;
 }
 
-function noFigure(name: string, names: readonly string[], { language }: Call): Refusal {
-  const family = [...new Set(names)].filter(
+/** Refuses an unknown figure. Suggests up to four figures whose names begin with it, or else the most similar name. */
+function refuseUnknownFigure(name: string, names: readonly string[], { language }: Call): Refusal {
+  // A name with `@` is the variant of a figure for the sizing profile that was not chosen, and is not suggested.
+  const namesWithPrefix = [...new Set(names)].filter(
     (one) => one.startsWith(`${name.toLowerCase()}.`) && !one.includes('@'),
   );
-  const near = family.length > 0 ? family.slice(0, 4).join(', ') : nearest(name, names);
-  const hint = near === undefined ? '' : translate(messages.near, language).replace('{near}', near);
+  const suggestion =
+    namesWithPrefix.length > 0 ? namesWithPrefix.slice(0, 4).join(', ') : nearest(name, names);
+  const hint =
+    suggestion === undefined ? '' : translate(messages.didYouMean, language).replace('{near}', suggestion);
   return refuse(message(messages.noFigure, { name, near: hint }));
 }

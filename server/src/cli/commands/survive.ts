@@ -1,12 +1,12 @@
 import { message, tr } from '#core/base';
 import { survive as surviveFiles } from '#core/index';
 import { surviveSummary } from '#core/present';
-import { clusterVersion } from '../cluster-version';
+import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { printAnswer } from '../output/print-answer';
 import { Progress } from '../progress';
 
@@ -73,27 +73,30 @@ export const survive: Command = {
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { flags, language, terminal } = call;
-  const versions = clusterVersion(flags);
-  if (isRefusal(versions)) return versions;
-  if (call.paths.length === 0) return refuse(message(words.noPaths, { command: 'survive' }));
+  const versionOption = readClusterVersionFlag(flags);
+  if (isRefusal(versionOption)) return versionOption;
+  if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'survive' }));
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
   const progress = new Progress('survive', terminal);
-  const all = flags.has('all');
-  const top = flags.number('top');
-  const level = flags.text('require');
+  const showsAll = flags.has('all');
+  const worstFailureCount = flags.number('top');
+  const requiredLevel = flags.text('require');
   const answer = surviveFiles(input.files, {
-    onStep: (share) => progress.reached(share),
+    onStep: (fractionDone) => progress.report(fractionDone),
     language,
-    all,
+    all: showsAll,
     down: flags.all('down'),
-    require: level,
-    top,
+    require: requiredLevel,
+    top: worstFailureCount,
     cluster: flags.text('cluster'),
     clusterName: flags.text('cluster-name'),
-    ...versions,
+    ...versionOption,
   });
   if (!answer.ok) return refuse(answer.problem);
-  printAnswer(call, answer.result, surviveSummary, all || top !== undefined);
-  return level === undefined || answer.result.safety?.answer === 'safe' ? exitCode.clean : exitCode.findings;
+  const printsWholeAnswer = showsAll || worstFailureCount !== undefined;
+  printAnswer(call, answer.result, surviveSummary, printsWholeAnswer);
+  return requiredLevel === undefined || answer.result.safety?.answer === 'safe'
+    ? exitCode.clean
+    : exitCode.findings;
 }

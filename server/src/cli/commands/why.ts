@@ -1,12 +1,12 @@
 import { message, tr } from '#core/base';
 import { why as answerWhy } from '#core/index';
 import { whySummary } from '#core/present';
-import { clusterVersion } from '../cluster-version';
+import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import { allFlag, clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { printAnswer } from '../output/print-answer';
 
 /** `regionwise why` explains what PD does with a store or a Region, or why PD does nothing. */
@@ -75,15 +75,15 @@ export const why: Command = {
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
   const { flags, language } = call;
-  const versions = clusterVersion(flags);
-  if (isRefusal(versions)) return versions;
-  if (call.paths.length === 0) return refuse(message(words.noPaths, { command: 'why' }));
+  const versionOption = readClusterVersionFlag(flags);
+  if (isRefusal(versionOption)) return versionOption;
+  if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'why' }));
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
   const answer = answerWhy(input.files, {
     language,
     clusterName: flags.text('cluster-name'),
-    ...versions,
+    ...versionOption,
     store: flags.text('store'),
     region: flags.text('region'),
     fail: flags.text('fail'),

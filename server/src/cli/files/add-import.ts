@@ -7,64 +7,74 @@ import { addToImport, dumpPath, importedPaths } from '#core/generate';
 import { importSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { decode } from '../../files/decode';
-import { reasonOf } from '../../files/read-text';
+import { errorCodeOrMessage } from '../../files/read-text';
 import { today } from '../../today';
 import { type Call, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { printAnswer } from '../output/print-answer';
 import { withDrafts } from './drafts';
 import { replaceFile } from './replace';
 import { pathIn } from './spelling';
 
-const noImport = tr('{folder} has no earlier import. Leave out --update for the first one.');
+const noEarlierImport = tr('{folder} has no earlier import. Leave out --update for the first one.');
 
-/** Adds the given files to the import in `folder`. No file is replaced until all added files are on the disk. */
+/**
+ * Adds `givenFiles` to the import in `folder`. No existing file is replaced until all new files have been written
+ * under temporary names.
+ */
 export async function addToFolder(
   call: Call,
   folder: string,
-  given: readonly InputFile[],
+  givenFiles: readonly InputFile[],
 ): Promise<ExitCode | Refusal> {
   const { language, terminal } = call;
-  const topology = 'topology.yaml';
-  const absoluteOf = (name: string) => resolve(terminal.cwd, folder, name);
-  const files: InputFile[] = [];
-  for (const path of importedPaths(topology).filter((name) => name !== dumpPath('regions'))) {
+  const topologyName = 'topology.yaml';
+  const absolutePathOf = (name: string) => resolve(terminal.cwd, folder, name);
+  // The files of the earlier import. The dump of Regions is left out, because it may have gigabytes.
+  const existingFiles: InputFile[] = [];
+  for (const path of importedPaths(topologyName).filter((name) => name !== dumpPath('regions'))) {
     try {
-      files.push({ path, text: decode(await readFile(absoluteOf(path))) });
+      existingFiles.push({ path, text: decode(await readFile(absolutePathOf(path))) });
     } catch (error) {
-      // An existing file that cannot be read must not be overwritten.
-      const reason = reasonOf(error);
+      // Refuse the import if a file exists but cannot be read, because that file must not be overwritten.
+      const reason = errorCodeOrMessage(error);
       if (reason !== 'ENOENT')
-        return refuse(message(words.cannotWrite, { path: pathIn(folder, path), reason }));
+        return refuse(message(cliMessages.cannotWrite, { path: pathIn(folder, path), reason }));
     }
   }
-  if (files.length === 0) return refuse(message(noImport, { folder }));
-  const answer = addToImport({ topology, files }, given, { language, today: today() });
+  if (existingFiles.length === 0) return refuse(message(noEarlierImport, { folder }));
+  const answer = addToImport({ topology: topologyName, files: existingFiles }, givenFiles, {
+    language,
+    today: today(),
+  });
   if (!answer.ok) return refuse(answer.problem);
-  const changed = answer.result.files.map(({ path, text }) => ({
+  const changedFiles = answer.result.files.map(({ path, text }) => ({
     path: pathIn(folder, path),
-    absolute: absoluteOf(path),
+    absolute: absolutePathOf(path),
     text,
-    oldText: files.find((file) => file.path === path)?.text,
+    oldText: existingFiles.find((file) => file.path === path)?.text,
   }));
-  const added = changed.filter(({ oldText }) => oldText === undefined);
-  const problem = await withDrafts(added, terminal.cwd, async (drafts) => {
-    for (const { path, absolute, oldText, text } of changed) {
+  const newFiles = changedFiles.filter(({ oldText }) => oldText === undefined);
+  // `withDrafts` writes the new files under temporary names (drafts). The callback then replaces the existing files
+  // and renames the drafts.
+  const problem = await withDrafts(newFiles, terminal.cwd, async (drafts) => {
+    for (const { path, absolute, oldText, text } of changedFiles) {
       if (oldText === undefined) continue;
       const newText = typeof text === 'string' ? text : [...text].join('');
-      const failed = await replaceFile({ path, absolute, oldText, newText });
-      if (failed !== undefined) return failed;
+      const replaceProblem = await replaceFile({ path, absolute, oldText, newText });
+      if (replaceProblem !== undefined) return replaceProblem;
     }
     for (const { path, draft, target } of drafts) {
-      const reason = await rename(draft, target).catch(reasonOf);
-      if (reason !== undefined) return message(words.cannotWrite, { path, reason });
+      const reason = await rename(draft, target).catch(errorCodeOrMessage);
+      if (reason !== undefined) return message(cliMessages.cannotWrite, { path, reason });
     }
     return undefined;
   });
   if (problem !== undefined) return refuse(problem);
-  for (const { path } of changed) terminal.err(`${render(message(words.written, { path }), language)}\n`);
-  const result = { ...answer.result.result, files: changed.map(({ path }) => path) };
+  for (const { path } of changedFiles)
+    terminal.err(`${render(message(cliMessages.written, { path }), language)}\n`);
+  const result = { ...answer.result.result, files: changedFiles.map(({ path }) => path) };
   printAnswer(call, result, () => importSummary(result, language, true));
   return exitCode.clean;
 }

@@ -4,33 +4,33 @@ import { createReadStream } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { type Message, message, tr } from '#core/base';
 
-const endless = tr(
+const tooLongMessage = tr(
   '{path} has more than the {limit} MiB that an input may have. For a schema, use `mysqldump --no-data`.',
 );
 
-/** Returns all bytes of a stream. If there are more than `bytesMost`, closes the stream and returns undefined. */
+/** Returns all bytes of a stream. If there are more than `maxBytes`, closes the stream and returns undefined. */
 export async function readStream(
   stream: AsyncIterable<Uint8Array>,
-  bytesMost: number,
+  maxBytes: number,
 ): Promise<Buffer | undefined> {
   const chunks: Uint8Array[] = [];
-  let bytes = 0;
+  let byteCount = 0;
   for await (const chunk of stream) {
-    bytes += chunk.length;
-    if (bytes > bytesMost) return undefined;
+    byteCount += chunk.length;
+    if (byteCount > maxBytes) return undefined;
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);
 }
 
-/** Reads a file, a pipe or a device. Returns undefined if it has more than `bytesMost` bytes. Throws on I/O errors. */
-export async function readAtMost(absolute: string, bytesMost: number): Promise<Buffer | undefined> {
-  const info = await stat(absolute);
-  if (!info.isFile()) return readStream(createReadStream(absolute), bytesMost);
-  return info.size > bytesMost ? undefined : readFile(absolute);
+/** Reads a file, a pipe or a device. Returns undefined if it has more than `maxBytes` bytes. Throws on I/O errors. */
+export async function readAtMost(absolutePath: string, maxBytes: number): Promise<Buffer | undefined> {
+  const stats = await stat(absolutePath);
+  if (!stats.isFile()) return readStream(createReadStream(absolutePath), maxBytes);
+  return stats.size > maxBytes ? undefined : readFile(absolutePath);
 }
 
 /** Returns the message for an input of unknown size that exceeds the limit. */
-export function beyondLimit(path: string, bytesMost: number): Message {
-  return message(endless, { path, limit: bytesMost / 2 ** 20 });
+export function inputTooLongMessage(path: string, maxBytes: number): Message {
+  return message(tooLongMessage, { path, limit: maxBytes / 2 ** 20 });
 }

@@ -4,26 +4,29 @@ import { limits } from '#core/base';
 import { mayBeOurs } from '#core/input';
 import { decode } from '../../files/decode';
 
-/** The number of bytes sampled from a JSON file. PD's placement rules can be recognised from their first lines. */
+/** The number of bytes that are read from the start of a JSON file. That is enough to recognise PD's placement rules. */
 const headBytes = 4096;
 
-/** Returns true for any YAML file, and for a JSON or SQL file within the size limit whose text looks like an input. */
-export async function isCandidate(absolute: string): Promise<boolean> {
-  if (/\.ya?ml$/i.test(absolute)) return true;
-  const isJson = /\.json$/i.test(absolute);
-  if (!isJson && !/\.sql$/i.test(absolute)) return false;
+/**
+ * Returns true for any YAML file. Returns true for a JSON or SQL file if it is within the size limit and may be in a
+ * format that Regionwise reads.
+ */
+export async function isCandidateInput(absolutePath: string): Promise<boolean> {
+  if (/\.ya?ml$/i.test(absolutePath)) return true;
+  const isJson = /\.json$/i.test(absolutePath);
+  if (!isJson && !/\.sql$/i.test(absolutePath)) return false;
   try {
-    if ((await stat(absolute)).size > limits.fileLength) return false;
-    const bytes = isJson ? await headOf(absolute, headBytes) : await readFile(absolute);
-    return mayBeOurs(absolute, decode(bytes));
+    if ((await stat(absolutePath)).size > limits.fileLength) return false;
+    const bytes = isJson ? await readFirstBytes(absolutePath, headBytes) : await readFile(absolutePath);
+    return mayBeOurs(absolutePath, decode(bytes));
   } catch {
     return false;
   }
 }
 
 /** Returns the first `length` bytes of a file. */
-export async function headOf(absolute: string, length: number): Promise<Uint8Array> {
-  const file = await open(absolute);
+export async function readFirstBytes(absolutePath: string, length: number): Promise<Uint8Array> {
+  const file = await open(absolutePath);
   try {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, 0);
     return buffer.subarray(0, bytesRead);

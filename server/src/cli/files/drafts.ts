@@ -6,25 +6,29 @@
 import { readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
-import { reasonOf } from '../../files/read-text';
-import { words } from '../messages';
+import { errorCodeOrMessage } from '../../files/read-text';
+import { cliMessages } from '../messages';
 import { makeFolder } from './put';
 import { withDeferredSignals } from './signals';
 
 export interface NewFile {
   /** The path as shown in messages. */
   readonly path: string;
+  /** The content, as one string or in chunks. */
   readonly text: string | Iterable<string>;
 }
 
 export interface Draft {
+  /** The path of the destination, as shown in messages. */
   readonly path: string;
-  /** The absolute paths of the temporary file and of its destination. */
+  /** The absolute path of the temporary file. */
   readonly draft: string;
+  /** The absolute path of the destination. */
   readonly target: string;
 }
 
-const draftName = /^\.regionwise-(\d+)-\d+$/;
+/** Matches the name of a draft, and captures the id of the process that wrote it. */
+const draftNamePattern = /^\.regionwise-(\d+)-\d+$/;
 
 /**
  * Writes the drafts, then calls `commit` to move them into place. Returns an error message, or undefined on success.
@@ -37,48 +41,56 @@ export function withDrafts(
 ): Promise<Message | undefined> {
   return withDeferredSignals(async (signal) => {
     const drafts: Draft[] = [];
-    const folders: string[] = [];
+    const createdFolders: string[] = [];
     try {
       for (const { path, text } of files) {
         const target = resolve(cwd, path);
         const folder = dirname(target);
         const draft = join(folder, `.regionwise-${process.pid}-${drafts.length}`);
         try {
-          await makeFolder(folder, folders);
-          if (!drafts.some((other) => dirname(other.target) === folder)) await removeAbandoned(folder);
+          await makeFolder(folder, createdFolders);
+          const isFirstDraftInFolder = !drafts.some((other) => dirname(other.target) === folder);
+          if (isFirstDraftInFolder) await removeAbandonedDrafts(folder);
           drafts.push({ path, draft, target });
           await writeFile(draft, text, { flag: 'wx', signal });
           signal.throwIfAborted();
         } catch (error) {
-          return message(words.cannotWrite, { path, reason: reasonOf(error) });
+          return message(cliMessages.cannotWrite, { path, reason: errorCodeOrMessage(error) });
         }
       }
       return await commit(drafts);
     } finally {
       for (const { draft } of drafts) await rm(draft, { force: true }).catch(() => undefined);
-      for (const folder of folders.reverse()) await rmdir(folder).catch(() => undefined);
+      for (const folder of createdFolders.reverse()) await rmdir(folder).catch(() => undefined);
     }
   });
 }
 
-/** Removes the files of a folder whose names satisfy `isMeant`. Errors are ignored. */
-export async function removeNamed(folder: string, isMeant: (name: string) => boolean): Promise<void> {
+/** Removes the files of a folder whose names satisfy `shouldRemove`. Errors are ignored. */
+export async function removeMatchingFiles(
+  folder: string,
+  shouldRemove: (name: string) => boolean,
+): Promise<void> {
   const names = await readdir(folder).catch(() => []);
-  for (const name of names.filter(isMeant)) await rm(join(folder, name)).catch(() => undefined);
+  for (const name of names.filter(shouldRemove)) await rm(join(folder, name)).catch(() => undefined);
 }
 
-/** Removes the drafts of killed processes. In a container, a killed process may have had the same pid as this one. */
-function removeAbandoned(folder: string): Promise<void> {
-  return removeNamed(folder, (name) => {
-    const pid = Number(draftName.exec(name)?.[1] ?? 0);
+/**
+ * Removes the drafts of killed processes. In a container, a killed process may have had the same pid as this one, so
+ * drafts with this pid are removed too.
+ */
+function removeAbandonedDrafts(folder: string): Promise<void> {
+  return removeMatchingFiles(folder, (name) => {
+    const pid = Number(draftNamePattern.exec(name)?.[1] ?? 0);
     return pid > 0 && (pid === process.pid || !isRunning(pid));
   });
 }
 
+/** Returns true if a process exists. Signal 0 only tests for that, and `EPERM` means that another user owns the process. */
 function isRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {
-    return reasonOf(error) === 'EPERM';
+    return errorCodeOrMessage(error) === 'EPERM';
   }
 }

@@ -1,7 +1,7 @@
 import type { Dirent } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { reasonOf } from '../../files/read-text';
+import { errorCodeOrMessage } from '../../files/read-text';
 
 /** A subfolder or a regular file in a folder. */
 export interface Entry {
@@ -13,10 +13,10 @@ export interface Entry {
  * Returns the files and subfolders of a folder, sorted by name. Skips pipes, sockets and devices, which could block a
  * reader forever. Also skips links that do not lead to a file, such as the dangling links that editors leave.
  */
-export async function entriesOf(folder: string): Promise<Entry[]> {
-  const found = await readdir(folder, { withFileTypes: true });
+export async function listFolderEntries(folder: string): Promise<Entry[]> {
+  const dirents = await readdir(folder, { withFileTypes: true });
   const entries: Entry[] = [];
-  for (const entry of found.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+  for (const entry of dirents.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const isFolder = entry.isDirectory();
     if (isFolder || (await leadsToFile(folder, entry))) entries.push({ name: entry.name, isFolder });
   }
@@ -26,8 +26,9 @@ export async function entriesOf(folder: string): Promise<Entry[]> {
 async function leadsToFile(folder: string, entry: Dirent): Promise<boolean> {
   if (!entry.isSymbolicLink()) return entry.isFile();
   return stat(join(folder, entry.name)).then(
-    (info) => info.isFile(),
-    // Keep the entry on other errors, such as denied access, so that the reader reports the problem.
-    (error: unknown) => !['ENOENT', 'ENOTDIR', 'ELOOP'].includes(reasonOf(error)),
+    (stats) => stats.isFile(),
+    // These three codes mean a broken link. Keep the entry on other errors, such as denied access, so that the
+    // attempt to read it reports the problem.
+    (error: unknown) => !['ENOENT', 'ENOTDIR', 'ELOOP'].includes(errorCodeOrMessage(error)),
   );
 }

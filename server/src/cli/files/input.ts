@@ -4,33 +4,43 @@ import { type InputSet, readInput } from './read';
 import { readStateFiles } from './state';
 
 /**
- * Reads the input files of an answer. Refuses if a named file is unreadable, because partial input could describe a
- * partial cluster. An unreadable file that was only found in a folder is reported after the answer.
+ * Reads the input files of a command such as `size`. Refuses if a named file is unreadable, because the other files
+ * could describe only a part of the cluster. An unreadable file that was only found in a folder is reported after the
+ * answer.
  */
-export async function readForAnswer({ paths, flags, terminal, miss }: Call): Promise<InputSet | Refusal> {
+export async function readForAnswer({
+  paths,
+  flags,
+  terminal,
+  reportSkippedInput,
+}: Call): Promise<InputSet | Refusal> {
   const input = await readWithState(paths, terminal, flags.text('state'));
   const [unreadable] = input.refusals;
   if (unreadable !== undefined) return refuse(unreadable);
-  for (const unread of input.unread) miss(unread);
+  for (const error of input.folderErrors) reportSkippedInput(error);
   return input;
 }
 
-/** Reads the files of a command and, if `state` names a folder, the dumps in that folder. */
+/** Reads the files of a command and, if `stateFolder` is given, the dumps in that folder. */
 export async function readWithState(
   paths: readonly string[],
   terminal: Terminal,
-  state: string | undefined,
+  stateFolder: string | undefined,
   stdinFilename?: string,
 ): Promise<InputSet> {
-  const input = await readInput(paths, terminal, stdinFilename, state === undefined);
-  if (state === undefined) return input;
-  const dumps = await readStateFiles(state, terminal);
-  const taken = new Set(dumps.files.map(({ file }) => file.path));
+  const readsDumpsBesideTopology = stateFolder === undefined;
+  const input = await readInput(paths, terminal, stdinFilename, readsDumpsBesideTopology);
+  if (stateFolder === undefined) return input;
+  const dumps = await readStateFiles(stateFolder, terminal);
+  const dumpPaths = new Set(dumps.files.map(({ file }) => file.path));
   return {
     ...input,
-    files: [...input.files.filter(({ path }) => !taken.has(path)), ...dumps.files.map(({ file }) => file)],
-    locations: new Map([
-      ...input.locations,
+    files: [
+      ...input.files.filter(({ path }) => !dumpPaths.has(path)),
+      ...dumps.files.map(({ file }) => file),
+    ],
+    absolutePaths: new Map([
+      ...input.absolutePaths,
       ...dumps.files.map(({ file, absolute }) => [file.path, absolute] as const),
     ]),
     refusals: [...input.refusals, ...dumps.refusals],

@@ -1,25 +1,29 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { LongText } from '#core/base';
 
-const firstBytes = 8 * 1024;
-const mostBytes = 512 * 1024;
+/** The sizes of the first chunk of a read and of the largest chunk. */
+const firstChunkBytes = 8 * 1024;
+const maxChunkBytes = 512 * 1024;
 
 const byteOrderMark = Buffer.from('\ufeff');
 
-/** A known position in the file, as a byte offset (`byte`) and as an offset in the decoded text (`at`). */
-interface Mark {
-  readonly byte: number;
-  readonly at: number;
+/** A known position in the file, as an offset in its bytes and as an offset in the decoded text. */
+interface Checkpoint {
+  readonly byteOffset: number;
+  readonly textOffset: number;
 }
 
 /**
- * A UTF-8 file that is read in pieces and yields the same text as `decode`. The pieces start small and grow, because
- * most reads from the middle need only a few hundred bytes. During a long read, `onRead` receives the current byte
- * offset.
+ * A UTF-8 file that is too long for one string, and is therefore read in chunks. Its text excludes the byte order
+ * mark. The chunks start small and grow, because most reads from the middle need only a few hundred bytes. During a
+ * long read, `onRead` receives the current byte offset.
  */
 export class LongFile implements LongText {
-  /** The positions reached so far, in order. The text between two marks is ASCII if both offsets grow by the same amount. */
-  private readonly marks: Mark[];
+  /**
+   * The positions reached so far, in order. The text between two of them is ASCII if both offsets grow by the same
+   * amount.
+   */
+  private readonly checkpoints: Checkpoint[];
 
   constructor(
     private readonly path: string,
@@ -27,45 +31,53 @@ export class LongFile implements LongText {
   ) {
     const start = Buffer.alloc(byteOrderMark.length);
     this.read(start, 0);
-    this.marks = [{ byte: start.equals(byteOrderMark) ? start.length : 0, at: 0 }];
+    this.checkpoints = [{ byteOffset: start.equals(byteOrderMark) ? start.length : 0, textOffset: 0 }];
   }
 
+  /** Yields the text from a text offset to the end of the file. */
   *from(offset: number): Generator<string, undefined> {
-    const mark = this.before(offset);
-    let { byte, at } = mark;
-    const buffer = Buffer.allocUnsafe(mostBytes);
-    for (let size = firstBytes; ; size = Math.min(size * 4, mostBytes)) {
-      const length = wholeCharacters(buffer.subarray(0, this.read(buffer.subarray(0, size), byte)));
+    let { byteOffset, textOffset } = this.checkpointBefore(offset);
+    const buffer = Buffer.allocUnsafe(maxChunkBytes);
+    for (let chunkBytes = firstChunkBytes; ; chunkBytes = Math.min(chunkBytes * 4, maxChunkBytes)) {
+      const bytesRead = this.read(buffer.subarray(0, chunkBytes), byteOffset);
+      const length = lengthOfWholeCharacters(buffer.subarray(0, bytesRead));
       if (length === 0) return undefined;
-      const piece = buffer.toString('utf8', 0, length);
-      byte += length;
-      if (size === mostBytes) this.onRead(byte);
-      const skipped = Math.max(0, offset - at);
-      at += piece.length;
-      if (byte > (this.marks.at(-1)?.byte ?? 0)) this.marks.push({ byte, at });
-      if (skipped < piece.length) yield skipped === 0 ? piece : piece.slice(skipped);
+      const chunk = buffer.toString('utf8', 0, length);
+      byteOffset += length;
+      if (chunkBytes === maxChunkBytes) this.onRead(byteOffset);
+      // The checkpoint may lie before `offset`, so drop the text between them.
+      const skipped = Math.max(0, offset - textOffset);
+      textOffset += chunk.length;
+      if (byteOffset > (this.checkpoints.at(-1)?.byteOffset ?? 0))
+        this.checkpoints.push({ byteOffset, textOffset });
+      if (skipped < chunk.length) yield skipped === 0 ? chunk : chunk.slice(skipped);
     }
   }
 
   /** Returns the nearest position at or before a text offset whose byte offset is known. */
-  private before(offset: number): Mark {
-    const { marks } = this;
-    let [low, high] = [0, marks.length - 1];
+  private checkpointBefore(offset: number): Checkpoint {
+    const { checkpoints } = this;
+    let [low, high] = [0, checkpoints.length - 1];
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if ((marks[middle]?.at ?? 0) <= offset) low = middle;
+      if ((checkpoints[middle]?.textOffset ?? 0) <= offset) low = middle;
       else high = middle - 1;
     }
-    const mark = marks[low] ?? { byte: 0, at: 0 };
-    const next = marks[low + 1];
-    const isAscii = next !== undefined && next.byte - mark.byte === next.at - mark.at;
-    return isAscii ? { byte: mark.byte + offset - mark.at, at: offset } : mark;
+    const checkpoint = checkpoints[low] ?? { byteOffset: 0, textOffset: 0 };
+    const next = checkpoints[low + 1];
+    const isAscii =
+      next !== undefined &&
+      next.byteOffset - checkpoint.byteOffset === next.textOffset - checkpoint.textOffset;
+    // In ASCII text each character is one byte, so the byte offset of `offset` itself can be computed.
+    return isAscii
+      ? { byteOffset: checkpoint.byteOffset + offset - checkpoint.textOffset, textOffset: offset }
+      : checkpoint;
   }
 
-  private read(buffer: Uint8Array, from: number): number {
+  private read(buffer: Uint8Array, byteOffset: number): number {
     const file = openSync(this.path, 'r');
     try {
-      return readSync(file, buffer, 0, buffer.length, from);
+      return readSync(file, buffer, 0, buffer.length, byteOffset);
     } finally {
       closeSync(file);
     }
@@ -73,13 +85,16 @@ export class LongFile implements LongText {
 }
 
 /** Returns the length of `bytes` without an incomplete character at the end, or the full length for invalid UTF-8. */
-function wholeCharacters(bytes: Uint8Array): number {
-  for (let back = 1; back <= Math.min(4, bytes.length); back++) {
-    const byte = bytes[bytes.length - back] ?? 0;
+function lengthOfWholeCharacters(bytes: Uint8Array): number {
+  for (let bytesFromEnd = 1; bytesFromEnd <= Math.min(4, bytes.length); bytesFromEnd++) {
+    const byte = bytes[bytes.length - bytesFromEnd] ?? 0;
     const isContinuation = byte >= 0x80 && byte < 0xc0;
     if (isContinuation) continue;
-    const needed = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : byte >= 0xc0 ? 2 : 1;
-    return needed > back && bytes.length > back ? bytes.length - back : bytes.length;
+    // The first byte of a character tells how many bytes the character has.
+    const characterBytes = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : byte >= 0xc0 ? 2 : 1;
+    return characterBytes > bytesFromEnd && bytes.length > bytesFromEnd
+      ? bytes.length - bytesFromEnd
+      : bytes.length;
   }
   return bytes.length;
 }

@@ -15,7 +15,7 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { reasonOf } from '../../files/read-text';
+import { errorCodeOrMessage } from '../../files/read-text';
 import { withDeferredSignals } from './signals';
 
 /**
@@ -23,22 +23,23 @@ import { withDeferredSignals } from './signals';
  * owner, follows symbolic links, and creates missing folders. A pipe or a device is written directly. Throws on I/O
  * errors, and leaves the file unchanged in that case.
  */
-export async function putFile(path: string, content: string | Uint8Array): Promise<void> {
-  const old = await stat(path).catch(() => undefined);
-  if (old !== undefined && !old.isFile()) return writeFile(path, content);
-  const output = old === undefined ? undefined : ownOutput(path);
-  // With `> FILE`, `/dev/stdout` is that file. Replacing the file would lose everything that is printed later.
-  if (output !== undefined) return writeFileSync(output, content);
-  const target = await behindLinks(path);
+export async function writeFileAtomically(path: string, content: string | Uint8Array): Promise<void> {
+  const oldStats = await stat(path).catch(() => undefined);
+  if (oldStats !== undefined && !oldStats.isFile()) return writeFile(path, content);
+  const descriptor = oldStats === undefined ? undefined : openDescriptorOf(path);
+  // If the shell redirects with `> FILE`, then `/dev/stdout` is that file. Replacing it would lose everything that is
+  // printed later, so write to the open descriptor.
+  if (descriptor !== undefined) return writeFileSync(descriptor, content);
+  const target = await resolveLinks(path);
   await makeFolder(dirname(target));
-  const beside = join(dirname(target), `.regionwise-${randomUUID()}`);
+  const temporaryPath = join(dirname(target), `.regionwise-${randomUUID()}`);
   await withDeferredSignals(async () => {
     try {
-      await writeNew(beside, content, old);
-      await rename(beside, target);
+      await writeNew(temporaryPath, content, oldStats);
+      await rename(temporaryPath, target);
     } catch (error) {
-      await rm(beside, { force: true }).catch(() => undefined);
-      if (old === undefined || !overwriteInPlaceCodes.includes(reasonOf(error))) throw error;
+      await rm(temporaryPath, { force: true }).catch(() => undefined);
+      if (oldStats === undefined || !overwriteInPlaceCodes.includes(errorCodeOrMessage(error))) throw error;
       await overwrite(target, content);
     }
   });
@@ -51,13 +52,16 @@ export async function putFile(path: string, content: string | Uint8Array): Promi
 const overwriteInPlaceCodes = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
 
 /** Returns the descriptor that already writes to this file: standard output, standard error, or N for `/dev/fd/N`. */
-function ownOutput(path: string): number | undefined {
-  const named = /\/fd\/(\d{1,4})$/.exec(path)?.[1];
-  return [1, 2, ...(named === undefined ? [] : [Number(named)])].find((output) => {
+function openDescriptorOf(path: string): number | undefined {
+  const descriptorInPath = /\/fd\/(\d{1,4})$/.exec(path)?.[1];
+  return [1, 2, ...(descriptorInPath === undefined ? [] : [Number(descriptorInPath)])].find((descriptor) => {
     try {
-      // File ids on Windows have 64 bits, so two different ids can be equal as JavaScript numbers.
-      const [file, opened] = [statSync(path, { bigint: true }), fstatSync(output, { bigint: true })];
-      return file.dev === opened.dev && file.ino === opened.ino;
+      // Compare bigints: file ids on Windows have 64 bits, so two different ids can be equal as JavaScript numbers.
+      const [fileStats, descriptorStats] = [
+        statSync(path, { bigint: true }),
+        fstatSync(descriptor, { bigint: true }),
+      ];
+      return fileStats.dev === descriptorStats.dev && fileStats.ino === descriptorStats.ino;
     } catch {
       return false;
     }
@@ -65,44 +69,48 @@ function ownOutput(path: string): number | undefined {
 }
 
 /** The maximum number of symbolic links to follow, as in Linux. */
-const linksMost = 40;
+const maxLinks = 40;
 
 /** Follows symbolic links and returns the final path, which need not exist yet. */
-async function behindLinks(path: string): Promise<string> {
+async function resolveLinks(path: string): Promise<string> {
   let target = path;
-  for (let links = 0; links < linksMost; links++) {
-    const info = await lstat(target).catch(() => undefined);
-    if (info?.isSymbolicLink() !== true) return target;
+  for (let links = 0; links < maxLinks; links++) {
+    const stats = await lstat(target).catch(() => undefined);
+    if (stats?.isSymbolicLink() !== true) return target;
     target = resolve(dirname(target), await readlink(target));
   }
   return target;
 }
 
 /**
- * Creates a folder and its parents, and appends the new folders to `made`. Node's `recursive` option is avoided,
- * because it loops forever below a folder such as /proc.
+ * Creates a folder and its parents, and appends the new folders to `createdFolders`. Node's `recursive` option is
+ * avoided, because it loops forever below a folder such as /proc.
  */
-export async function makeFolder(folder: string, made: string[] = []): Promise<void> {
-  const isThere = () =>
+export async function makeFolder(folder: string, createdFolders: string[] = []): Promise<void> {
+  const folderExists = () =>
     stat(folder).then(
-      (info) => info.isDirectory(),
+      (stats) => stats.isDirectory(),
       () => false,
     );
-  if (await isThere()) return;
-  if (dirname(folder) !== folder) await makeFolder(dirname(folder), made);
+  if (await folderExists()) return;
+  if (dirname(folder) !== folder) await makeFolder(dirname(folder), createdFolders);
   try {
     await mkdir(folder);
-    made.push(folder);
+    createdFolders.push(folder);
   } catch (error) {
-    if (!(await isThere())) throw error;
+    if (!(await folderExists())) throw error;
   }
 }
 
-/** Writes a new file and flushes it to the disk. Copies the owner and the mode of `like`. */
-async function writeNew(path: string, content: string | Uint8Array, like: Stats | undefined): Promise<void> {
+/** Writes a new file and flushes it to the disk. Copies the owner and the mode from `oldStats`, if given. */
+async function writeNew(
+  path: string,
+  content: string | Uint8Array,
+  oldStats: Stats | undefined,
+): Promise<void> {
   await writeFile(path, content, { flag: 'wx', flush: true });
-  if (like === undefined) return;
-  const { uid, gid, mode } = like;
+  if (oldStats === undefined) return;
+  const { uid, gid, mode } = oldStats;
   // Set the mode last, because `chown` clears some mode bits.
   await chown(path, uid, gid);
   await chmod(path, mode);
@@ -110,11 +118,11 @@ async function writeNew(path: string, content: string | Uint8Array, like: Stats 
 
 /** Overwrites a file in place, as a fallback. If the write fails, for example on a full disk, restores the old bytes. */
 async function overwrite(path: string, content: string | Uint8Array): Promise<void> {
-  const old = await readFile(path);
+  const oldBytes = await readFile(path);
   const file = await open(path, 'r+');
   try {
     await writeAll(file, Buffer.from(content)).catch(async (error: unknown) => {
-      await writeAll(file, old);
+      await writeAll(file, oldBytes);
       throw error;
     });
   } finally {
@@ -123,8 +131,8 @@ async function overwrite(path: string, content: string | Uint8Array): Promise<vo
 }
 
 async function writeAll(file: FileHandle, bytes: Uint8Array): Promise<void> {
-  for (let at = 0; at < bytes.length; ) {
-    at += (await file.write(bytes, at, bytes.length - at, at)).bytesWritten;
+  for (let offset = 0; offset < bytes.length; ) {
+    offset += (await file.write(bytes, offset, bytes.length - offset, offset)).bytesWritten;
   }
   await file.truncate(bytes.length);
   await file.sync();

@@ -1,47 +1,55 @@
+/**
+ * This module reads the input of a command: the files and folders that its operands name, their related files (such
+ * as plans and dumps), and the settings files (`.regionwise.yaml`) that apply to them.
+ */
+
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { limits, type Message, message, nearest } from '#core/base';
 import { looksPasted } from '#core/input';
 import { analyseFile, type Governed, type InputFile, isPlanName } from '#core/workspace';
 import { decode, decodeText } from '../../files/decode';
-import { bytesMostOf, companionFile, whyUnreadable } from '../../files/input-file';
+import { maxBytesOf, toRelatedFile, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
-import { readText, reasonOf } from '../../files/read-text';
-import { words } from '../messages';
+import { errorCodeOrMessage, readText } from '../../files/read-text';
+import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
-import { beyondLimit, readAtMost } from './bounded';
-import { headOf, isCandidate } from './candidates';
-import { Companions, type LocatedFile } from './companions';
-import { type Entry, entriesOf } from './entries';
+import { inputTooLongMessage, readAtMost } from './bounded';
+import { isCandidateInput, readFirstBytes } from './candidates';
+import { type Entry, listFolderEntries } from './entries';
+import { type LocatedFile, RelatedFileFinder } from './related-files';
 import { SettingsLookup } from './settings';
-import { asListed } from './spelling';
+import { withListedSpelling } from './spelling';
 
 const mebibyte = 1024 * 1024;
 
 /** The number of bytes read from an oversized file, which is enough to recognise its format. */
 const headBytes = 64 * 1024;
 
-/** The size limit of pasted output. Longer output must go through `import` or `--state`. */
-const pastedBytes = 64 * mebibyte;
+/**
+ * The size limit of pasted output, such as that of `tiup cluster display`. Longer output must go through `import` or
+ * `--state`.
+ */
+const maxPastedBytes = 64 * mebibyte;
 
 export interface InputSet {
   readonly files: readonly InputFile[];
   /** The absolute path of each file, by its display path. */
-  readonly locations: ReadonlyMap<string, string>;
+  readonly absolutePaths: ReadonlyMap<string, string>;
   /** The errors for explicitly requested inputs that cannot be read. */
   readonly refusals: readonly Message[];
   /** The errors for unreadable entries inside the requested folders. These entries may be unrelated to the run. */
-  readonly unread: readonly Message[];
-  /** The path given to standard input, if it was read. */
-  readonly stdin?: string;
+  readonly folderErrors: readonly Message[];
+  /** The display path of standard input, if it was read. */
+  readonly stdinPath?: string;
 }
 
 /** The name of standard input if `--stdin-filename` is not given. */
-const anonymous = '<stdin>';
+const defaultStdinName = '<stdin>';
 
 /**
  * Reads files, folders (recursively) and `-` (standard input), each file once. Standard input replaces the file
- * `stdinFilename`, whose companion files are then found as usual. If `withDumps` is true, the dumps beside a topology
+ * `stdinFilename`, whose related files are then found as usual. If `withDumps` is true, the dumps beside a topology
  * are read too.
  */
 export async function readInput(
@@ -52,190 +60,233 @@ export async function readInput(
 ): Promise<InputSet> {
   const files: InputFile[] = [];
   const refusals: Message[] = [];
-  const unread: Message[] = [];
+  const folderErrors: Message[] = [];
   /** The files read so far, by absolute path. The value is undefined if the file was unreadable. */
-  const seen = new Map<string, InputFile | undefined>();
-  const listed = new Map<string, string>();
-  for (const path of paths) listed.set(path, await asListed(resolve(terminal.cwd, path)));
-  const operands = new Set(listed.values());
-  let stdin: string | undefined;
+  const filesByAbsolutePath = new Map<string, InputFile | undefined>();
+  // The absolute path of each operand, in the letter case that its folder lists.
+  const absoluteByOperand = new Map<string, string>();
+  for (const path of paths)
+    absoluteByOperand.set(path, await withListedSpelling(resolve(terminal.cwd, path)));
+  const absoluteOperands = new Set(absoluteByOperand.values());
+  let stdinPath: string | undefined;
   for (const path of paths) {
     if (path === '-') {
-      if (stdin !== undefined) continue;
+      if (stdinPath !== undefined) continue;
       const absolute =
-        stdinFilename === undefined ? undefined : await asListed(resolve(terminal.cwd, stdinFilename));
-      stdin =
+        stdinFilename === undefined
+          ? undefined
+          : await withListedSpelling(resolve(terminal.cwd, stdinFilename));
+      stdinPath =
         absolute === undefined
-          ? anonymous
+          ? defaultStdinName
           : displayPath(absolute, terminal.cwd, isAbsolute(stdinFilename ?? ''));
-      const bytes = await terminal.readStdin(pastedBytes);
+      const bytes = await terminal.readStdin(maxPastedBytes);
       if (bytes === undefined) {
-        refusals.push(beyondLimit(stdin, pastedBytes));
+        refusals.push(inputTooLongMessage(stdinPath, maxPastedBytes));
         continue;
       }
-      const file = { path: stdin, ...decodeText(bytes) };
+      const file = { path: stdinPath, ...decodeText(bytes) };
       files.push(file);
-      if (absolute !== undefined) seen.set(absolute, file);
+      if (absolute !== undefined) filesByAbsolutePath.set(absolute, file);
       continue;
     }
-    const found = await filesAt(path, listed.get(path) ?? path);
-    if (!('files' in found)) {
-      refusals.push(found);
+    const expansion = await expandOperand(path, absoluteByOperand.get(path) ?? path);
+    if (!('files' in expansion)) {
+      refusals.push(expansion);
       continue;
     }
-    const shown = (file: string) => displayPath(file, terminal.cwd, isAbsolute(path));
-    for (const file of found.files) {
-      if (seen.has(file)) continue;
-      const read = await readOne(file, shown(file), operands.has(file));
-      seen.set(file, 'text' in read ? read : undefined);
-      if ('text' in read) files.push(operands.has(file) ? read : { ...read, inFolder: true });
-      else (found.isFolder ? unread : refusals).push(read);
+    const toDisplayPath = (file: string) => displayPath(file, terminal.cwd, isAbsolute(path));
+    for (const file of expansion.files) {
+      if (filesByAbsolutePath.has(file)) continue;
+      const fileOrError = await readInputFile(file, toDisplayPath(file), absoluteOperands.has(file));
+      filesByAbsolutePath.set(file, 'text' in fileOrError ? fileOrError : undefined);
+      if ('text' in fileOrError)
+        files.push(absoluteOperands.has(file) ? fileOrError : { ...fileOrError, inFolder: true });
+      else (expansion.isFolder ? folderErrors : refusals).push(fileOrError);
       // Keep an unreadable plan, so that only its own cluster is refused and the other clusters are answered.
-      if (!('text' in read) && found.isFolder && isPlanName(file))
-        files.push({ path: shown(file), text: '', unreadable: read, companion: true });
+      if (!('text' in fileOrError) && expansion.isFolder && isPlanName(file))
+        files.push({ path: toDisplayPath(file), text: '', unreadable: fileOrError, companion: true });
     }
-    unread.push(...found.locked.map(({ folder, error }) => unreadable(shown(folder), error)));
+    folderErrors.push(
+      ...expansion.unreadableFolders.map(({ folder, error }) =>
+        unreadableMessage(toDisplayPath(folder), error),
+      ),
+    );
   }
-  const companions = await readCompanions(seen, withDumps);
-  // If a plan's topology was itself only found as a companion file, the core decides whether the plan matters.
+  const relatedFiles = await readRelatedFiles(filesByAbsolutePath, withDumps);
+  // An unreadable related file is an error. The exception is a file that is needed only indirectly (`companion`),
+  // such as the plan of a related topology: the core library decides whether it matters. An unreadable dump (`state`)
+  // is always an error.
   refusals.push(
-    ...companions.flatMap(({ file }) => (file.companion && !file.state ? [] : (file.unreadable ?? []))),
+    ...relatedFiles.flatMap(({ file }) => (file.companion && !file.state ? [] : (file.unreadable ?? []))),
   );
-  const named = [...seen].flatMap(([absolute, file]) => (file === undefined ? [] : [{ file, absolute }]));
-  const located = new Map([...named, ...companions].map(({ file, absolute }) => [file.path, absolute]));
-  const all = [...files, ...companions.map(({ file }) => file)];
-  const tops = [terminal.cwd, ...[...listed].flatMap(([path, absolute]) => (path === '-' ? [] : absolute))];
-  const governed = await underSettings(all, located, terminal.cwd, new SettingsLookup(tops));
-  return { ...governed, refusals, unread, ...(stdin === undefined ? {} : { stdin }) };
+  const readableFiles = [...filesByAbsolutePath].flatMap(([absolute, file]) =>
+    file === undefined ? [] : [{ file, absolute }],
+  );
+  const absoluteByPath = new Map(
+    [...readableFiles, ...relatedFiles].map(({ file, absolute }) => [file.path, absolute]),
+  );
+  const allFiles = [...files, ...relatedFiles.map(({ file }) => file)];
+  const projectRoots = [
+    terminal.cwd,
+    ...[...absoluteByOperand].flatMap(([path, absolute]) => (path === '-' ? [] : absolute)),
+  ];
+  const inputWithSettings = await withSettingsFiles(
+    allFiles,
+    absoluteByPath,
+    terminal.cwd,
+    new SettingsLookup(projectRoots),
+  );
+  return {
+    ...inputWithSettings,
+    refusals,
+    folderErrors,
+    ...(stdinPath === undefined ? {} : { stdinPath }),
+  };
 }
 
-/** Adds the settings files that apply, and records them in each file's `governed`. Skips unreadable settings. */
-async function underSettings(
+/**
+ * Adds the settings files that apply, and lists them in the `governed` field of each file to which they apply. Skips
+ * unreadable settings files.
+ */
+async function withSettingsFiles(
   files: readonly InputFile[],
-  located: ReadonlyMap<string, string>,
+  absoluteByPath: ReadonlyMap<string, string>,
   cwd: string,
   lookup: SettingsLookup,
-): Promise<Pick<InputSet, 'files' | 'locations'>> {
-  const locations = new Map(located);
-  const pathAt = new Map([...located].map(([path, absolute]) => [absolute, path]));
-  const out: InputFile[] = [];
-  const added: InputFile[] = [];
+): Promise<Pick<InputSet, 'files' | 'absolutePaths'>> {
+  const absolutePaths = new Map(absoluteByPath);
+  const pathByAbsolute = new Map([...absoluteByPath].map(([path, absolute]) => [absolute, path]));
+  const governedFiles: InputFile[] = [];
+  const settingsFiles: InputFile[] = [];
   for (const file of files) {
     const governed: Governed[] = [];
-    for (const { absolute, within } of await lookup.over(located.get(file.path) ?? join(cwd, file.path))) {
-      const known = pathAt.get(absolute);
-      const path = known ?? displayPath(absolute, cwd, isAbsolute(file.path));
-      const read = known === undefined ? await readOne(absolute, path) : undefined;
-      if (read !== undefined && !('text' in read)) continue;
-      if (read !== undefined) added.push(read);
-      pathAt.set(absolute, path);
-      locations.set(path, absolute);
+    for (const { absolute, within } of await lookup.settingsFor(
+      absoluteByPath.get(file.path) ?? join(cwd, file.path),
+    )) {
+      const knownPath = pathByAbsolute.get(absolute);
+      const path = knownPath ?? displayPath(absolute, cwd, isAbsolute(file.path));
+      const fileOrError = knownPath === undefined ? await readInputFile(absolute, path) : undefined;
+      if (fileOrError !== undefined && !('text' in fileOrError)) continue;
+      if (fileOrError !== undefined) settingsFiles.push(fileOrError);
+      pathByAbsolute.set(absolute, path);
+      absolutePaths.set(path, absolute);
       governed.push({ by: path, within });
     }
-    out.push({ ...file, governed });
+    governedFiles.push({ ...file, governed });
   }
-  return { files: [...out, ...added], locations };
+  return { files: [...governedFiles, ...settingsFiles], absolutePaths };
 }
 
-/** Reads the companion files of the files in `seen`. */
-async function readCompanions(
-  seen: ReadonlyMap<string, InputFile | undefined>,
+/** Reads the related files of the files that were read so far. */
+async function readRelatedFiles(
+  filesByAbsolutePath: ReadonlyMap<string, InputFile | undefined>,
   withDumps: boolean,
 ): Promise<LocatedFile[]> {
-  const readBeside = async (absolute: string, path: string) =>
-    companionFile(path, await readText(nodeDisk, absolute, bytesMostOf(path)));
-  const companions = new Companions(seen, readBeside, withDumps);
-  const found: LocatedFile[] = [];
-  for (const [absolute, file] of seen) {
-    if (file !== undefined) found.push(...(await companions.of({ file, absolute })));
+  const readRelated = async (absolute: string, path: string) =>
+    toRelatedFile(path, await readText(nodeDisk, absolute, maxBytesOf(path)));
+  const finder = new RelatedFileFinder(filesByAbsolutePath, readRelated, withDumps);
+  const relatedFiles: LocatedFile[] = [];
+  for (const [absolute, file] of filesByAbsolutePath) {
+    if (file !== undefined) relatedFiles.push(...(await finder.findFor({ file, absolute })));
   }
-  return found;
+  return relatedFiles;
 }
 
 /** The files that one operand expands to, as absolute paths. */
-interface Named {
+interface OperandExpansion {
   readonly isFolder: boolean;
   readonly files: string[];
   /** The subfolders that cannot be listed. */
-  readonly locked: { readonly folder: string; readonly error: unknown }[];
+  readonly unreadableFolders: { readonly folder: string; readonly error: unknown }[];
 }
 
-async function filesAt(path: string, absolute: string): Promise<Named | Message> {
+async function expandOperand(path: string, absolute: string): Promise<OperandExpansion | Message> {
   try {
-    const info = await stat(absolute);
-    if (info.isDirectory()) {
-      const found: Named = { isFolder: true, files: [], locked: [] };
-      await walk(absolute, await entriesOf(absolute), found);
-      const isEmpty = found.files.length + found.locked.length === 0;
-      return isEmpty ? message(words.emptyFolder, { path }) : found;
+    const stats = await stat(absolute);
+    if (stats.isDirectory()) {
+      const expansion: OperandExpansion = { isFolder: true, files: [], unreadableFolders: [] };
+      await walk(absolute, await listFolderEntries(absolute), expansion);
+      const isEmpty = expansion.files.length + expansion.unreadableFolders.length === 0;
+      return isEmpty ? message(cliMessages.emptyFolder, { path }) : expansion;
     }
     // Accept a pipe, as in `regionwise check <(generate)`.
-    if (info.isFile() || info.isFIFO()) return { isFolder: false, files: [absolute], locked: [] };
-    return message(words.notAFile, { path });
+    if (stats.isFile() || stats.isFIFO())
+      return { isFolder: false, files: [absolute], unreadableFolders: [] };
+    return message(cliMessages.notAFile, { path });
   } catch (error) {
-    return reasonOf(error) === 'ENOENT' ? missing(path, absolute) : unreadable(path, error);
+    return errorCodeOrMessage(error) === 'ENOENT'
+      ? missingPathMessage(path, absolute)
+      : unreadableMessage(path, error);
   }
 }
 
-/** Adds the candidate files below a folder to `found`, sorted by name. */
-async function walk(folder: string, entries: readonly Entry[], found: Named): Promise<void> {
+/** Adds the files below a folder that may be inputs to `expansion`, sorted by name. */
+async function walk(folder: string, entries: readonly Entry[], expansion: OperandExpansion): Promise<void> {
   for (const { name, isFolder } of entries) {
     const path = join(folder, name);
     if (!isFolder) {
-      if (await isCandidate(path)) found.files.push(path);
+      if (await isCandidateInput(path)) expansion.files.push(path);
     } else if (name !== 'node_modules' && name !== '.git') {
       try {
-        await walk(path, await entriesOf(path), found);
+        await walk(path, await listFolderEntries(path), expansion);
       } catch (error) {
-        found.locked.push({ folder: path, error });
+        expansion.unreadableFolders.push({ folder: path, error });
       }
     }
   }
 }
 
-async function readOne(absolute: string, path: string, isNamed = false): Promise<InputFile | Message> {
+/** Reads one file, or returns an error message. `isNamed` is true if the file is itself an operand. */
+async function readInputFile(absolute: string, path: string, isNamed = false): Promise<InputFile | Message> {
   try {
-    let bytesMost: number = limits.fileLength;
-    const info = await stat(absolute);
-    if (info.isFIFO()) {
-      const bytes = await readAtMost(absolute, pastedBytes);
-      return bytes === undefined ? beyondLimit(path, pastedBytes) : { path, ...decodeText(bytes) };
+    let maxBytes: number = limits.fileLength;
+    const stats = await stat(absolute);
+    if (stats.isFIFO()) {
+      const bytes = await readAtMost(absolute, maxPastedBytes);
+      return bytes === undefined ? inputTooLongMessage(path, maxPastedBytes) : { path, ...decodeText(bytes) };
     }
-    if (info.size > bytesMost) {
-      // The size limit does not apply to files in a format that Regionwise does not read.
-      const head = decode(await headOf(absolute, headBytes));
-      const isForeign = !isPlanName(path) && analyseFile(path, head).read.kind === 'none';
-      // Pasted output must be read in full, because its beginning would describe only a part of the cluster.
-      if (isForeign && !(isNamed && looksPasted(head))) return { path, text: head };
-      if (isForeign) bytesMost = pastedBytes;
+    if (stats.size > maxBytes) {
+      // An oversized file is no error if Regionwise does not read its format. Only its beginning is returned then.
+      const head = decode(await readFirstBytes(absolute, headBytes));
+      const hasUnknownFormat = !isPlanName(path) && analyseFile(path, head).read.kind === 'none';
+      // Pasted output that is named as an operand is the exception. It is read in full, because its beginning would
+      // describe only a part of the cluster.
+      if (hasUnknownFormat && !(isNamed && looksPasted(head))) return { path, text: head };
+      if (hasUnknownFormat) maxBytes = maxPastedBytes;
     }
-    const read = await readText(nodeDisk, absolute, bytesMost);
-    if (read === undefined) return message(words.noSuchPath, { path });
-    return 'text' in read ? { path, ...read } : whyUnreadable(path, read, bytesMost);
+    const textOrFailure = await readText(nodeDisk, absolute, maxBytes);
+    if (textOrFailure === undefined) return message(cliMessages.noSuchPath, { path });
+    return 'text' in textOrFailure
+      ? { path, ...textOrFailure }
+      : whyUnreadable(path, textOrFailure, maxBytes);
   } catch (error) {
-    return unreadable(path, error);
+    return unreadableMessage(path, error);
   }
 }
 
 /** Returns a path relative to `cwd`, with forward slashes. An absolute operand outside `cwd` stays absolute. */
-export function displayPath(absolute: string, cwd: string, givenAbsolute: boolean): string {
+export function displayPath(absolute: string, cwd: string, isOperandAbsolute: boolean): string {
   const path = relative(cwd, absolute);
-  return (givenAbsolute && path.startsWith('..') ? absolute : path).replaceAll('\\', '/');
+  return (isOperandAbsolute && path.startsWith('..') ? absolute : path).replaceAll('\\', '/');
 }
 
 /** Returns the message for a missing path, and suggests a similar name from the same folder. */
-async function missing(path: string, absolute: string): Promise<Message> {
+async function missingPathMessage(path: string, absolute: string): Promise<Message> {
   const name = basename(absolute);
-  const neighbours = await readdir(dirname(absolute)).catch(() => []);
+  const namesInFolder = await readdir(dirname(absolute)).catch(() => []);
   // A dangling link appears in the listing, and must not be suggested for itself.
-  const near = nearest(
+  const similarName = nearest(
     name,
-    neighbours.filter((other) => other !== name),
+    namesInFolder.filter((other) => other !== name),
   );
-  if (near === undefined) return message(words.noSuchPath, { path });
-  return message(words.noSuchPathNear, { path, near: join(dirname(path), near).replaceAll('\\', '/') });
+  if (similarName === undefined) return message(cliMessages.noSuchPath, { path });
+  return message(cliMessages.noSuchPathNear, {
+    path,
+    near: join(dirname(path), similarName).replaceAll('\\', '/'),
+  });
 }
 
-function unreadable(path: string, error: unknown): Message {
-  return message(words.unreadable, { path, reason: reasonOf(error) });
+function unreadableMessage(path: string, error: unknown): Message {
+  return message(cliMessages.unreadable, { path, reason: errorCodeOrMessage(error) });
 }

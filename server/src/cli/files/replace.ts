@@ -1,51 +1,53 @@
 import { readFile, stat } from 'node:fs/promises';
 import { type Message, message } from '#core/base';
 import { decode } from '../../files/decode';
-import { reasonOf } from '../../files/read-text';
-import { words } from '../messages';
-import { putFile } from './put';
+import { errorCodeOrMessage } from '../../files/read-text';
+import { cliMessages } from '../messages';
+import { writeFileAtomically } from './put';
 
 /** A file and its new text. `path` is the name shown in messages. */
 export interface Replacement {
   readonly path: string;
   readonly absolute: string;
+  /** The text that the file had when it was read. */
   readonly oldText: string;
   readonly newText: string;
 }
 
 /**
- * Writes the new text in the file's original encoding, unless the file has changed since it was read. Returns an
- * error message and leaves the file unchanged on failure.
+ * Writes the new text in the file's original encoding, unless the file has changed since it was read. On failure,
+ * leaves the file unchanged and returns an error message.
  */
 export async function replaceFile(replacement: Replacement): Promise<Message | undefined> {
   const { path, absolute, oldText, newText } = replacement;
   try {
-    const original = (await stat(absolute)).isFile() ? await readFile(absolute) : undefined;
+    const originalBytes = (await stat(absolute)).isFile() ? await readFile(absolute) : undefined;
     // A pipe can be neither read twice nor replaced.
-    if (original === undefined) return message(words.notReplaceable, { path });
-    if (decode(original) !== oldText) return message(words.changedMeanwhile, { path });
-    const bytes = encodeLike(newText, original);
-    if (bytes === undefined) return message(words.notText, { path });
-    await putFile(absolute, bytes);
+    if (originalBytes === undefined) return message(cliMessages.notReplaceable, { path });
+    if (decode(originalBytes) !== oldText) return message(cliMessages.changedMeanwhile, { path });
+    const bytes = encodeLike(newText, originalBytes);
+    if (bytes === undefined) return message(cliMessages.notUtf8, { path });
+    await writeFileAtomically(absolute, bytes);
     return undefined;
   } catch (error) {
-    return message(words.cannotWrite, { path, reason: reasonOf(error) });
+    return message(cliMessages.cannotWrite, { path, reason: errorCodeOrMessage(error) });
   }
 }
 
 /**
- * Encodes text in the encoding of `original`, and keeps its byte order mark. Returns undefined if `original` does not
- * survive decoding and encoding, because writing would then lose bytes.
+ * Encodes text in the encoding of `originalBytes`, and keeps its byte order mark. Returns undefined if decoding and
+ * encoding again would change `originalBytes`, because writing would then lose bytes.
  */
-function encodeLike(text: string, original: Uint8Array): Uint8Array | undefined {
-  const encode = encoderOf(original);
-  const same = Buffer.compare(encode(decode(original)), original) === 0;
-  return same ? encode(text) : undefined;
+function encodeLike(text: string, originalBytes: Uint8Array): Uint8Array | undefined {
+  const encode = encoderOf(originalBytes);
+  const survivesRoundTrip = Buffer.compare(encode(decode(originalBytes)), originalBytes) === 0;
+  return survivesRoundTrip ? encode(text) : undefined;
 }
 
+/** Returns the encoder that a file's byte order mark calls for: UTF-16 LE, UTF-16 BE, or else UTF-8. */
 function encoderOf([first, second, third]: Uint8Array): (text: string) => Buffer {
   if (first === 0xff && second === 0xfe) return (text) => Buffer.from(`\ufeff${text}`, 'utf16le');
   if (first === 0xfe && second === 0xff) return (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16();
-  const mark = first === 0xef && second === 0xbb && third === 0xbf ? '\ufeff' : '';
-  return (text) => Buffer.from(mark + text, 'utf8');
+  const byteOrderMark = first === 0xef && second === 0xbb && third === 0xbf ? '\ufeff' : '';
+  return (text) => Buffer.from(byteOrderMark + text, 'utf8');
 }

@@ -1,4 +1,7 @@
-/** This module reads an operand such as `HEAD:topology.yaml` from git, with the companion files of that revision. */
+/**
+ * This module reads an operand such as `HEAD:topology.yaml` from git, with the related files of that revision, such
+ * as the plan.
+ */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -13,15 +16,15 @@ const notInGit = tr(
   '{operand} is no file, and git cannot show it: {reason}. Give the old file itself, or REVISION:PATH in a checkout that has this history.',
 );
 
-const lostLink = tr(
+const danglingLink = tr(
   '{operand} is a symbolic link to a file that this revision does not have. Give the old file itself.',
 );
 
 /**
  * Splits `REVISION:PATH`, or returns undefined for any other operand. A single letter before the colon is a Windows
- * drive. A revision must not begin with `-`, which git would read as an option.
+ * drive, not a revision. A revision must not begin with `-`, which git would read as an option.
  */
-export function revisionOf(
+export function parseRevisionOperand(
   operand: string,
 ): { readonly revision: string; readonly path: string } | undefined {
   const [, revision, path] = /^([^-:][^:]+|@):(.*)$/.exec(operand) ?? [];
@@ -30,8 +33,8 @@ export function revisionOf(
 
 /**
  * Reads a file or a folder at a revision. The path is relative to the current folder, or else to the repository root.
- * The files are copied to a temporary folder, so that companion files are found as usual. Dumps are skipped, because
- * old dumps do not describe the running cluster.
+ * The files are copied to a temporary folder, so that related files are found as usual. Dumps (`state/`) are skipped,
+ * because old dumps do not describe the running cluster.
  */
 export async function readRevision(
   revision: string,
@@ -39,24 +42,26 @@ export async function readRevision(
   terminal: Terminal,
 ): Promise<InputSet | Refusal> {
   const git = new Git(terminal.cwd);
-  const scratch = await mkdtemp(join(tmpdir(), 'regionwise-'));
+  const temporaryFolder = await mkdtemp(join(tmpdir(), 'regionwise-'));
   try {
     const entry = await git.entry(revision, path).catch(() => git.entry(revision, `/${path}`));
-    if (entry.isLostLink) return refuse(message(lostLink, { operand: `${revision}:${path}` }));
-    const wanted = entry.isFolder
+    if (entry.isBrokenLink) return refuse(message(danglingLink, { operand: `${revision}:${path}` }));
+    // Copy only the files that may describe a cluster. For a single file, `entry.files` lists the candidates for its
+    // related files.
+    const filesToCopy = entry.isFolder
       ? entry.files.filter(
           (file) => mayBelong(file.path) && !/(?:^|\/)state\//.test(file.path.slice(entry.path.length)),
         )
       : toReadWith(entry.path, entry.files);
-    for (const file of wanted) {
-      await mkdir(dirname(join(scratch, file.path)), { recursive: true });
-      await writeFile(join(scratch, file.path), await git.bytes(file.id));
+    for (const file of filesToCopy) {
+      await mkdir(dirname(join(temporaryFolder, file.path)), { recursive: true });
+      await writeFile(join(temporaryFolder, file.path), await git.readBlob(file.id));
     }
-    return await readInput([`./${entry.path}`], { ...terminal, cwd: scratch });
+    return await readInput([`./${entry.path}`], { ...terminal, cwd: temporaryFolder });
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     return refuse(message(notInGit, { operand: `${revision}:${path}`, reason }));
   } finally {
-    await rm(scratch, { recursive: true, force: true });
+    await rm(temporaryFolder, { recursive: true, force: true });
   }
 }

@@ -2,68 +2,78 @@ import { readdir, stat } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 
 /** The names of a settings file. If both exist, the first is used. */
-const names = ['.regionwise.yaml', '.regionwise.yml'];
+const settingsFileNames = ['.regionwise.yaml', '.regionwise.yml'];
 
-/** A settings file that applies to a file. `within` is that file's path, relative to the folder of the settings. */
-export interface SettingsOver {
+/** A settings file that applies to an input file. */
+export interface ApplicableSettings {
+  /** The absolute path of the settings file. */
   readonly absolute: string;
+  /** The path of the input file, relative to the folder of the settings file. */
   readonly within: string;
 }
 
 /** Finds the settings files between a file's folder and the root of its repository. Folder listings are cached. */
 export class SettingsLookup {
-  private readonly folders = new Map<string, Promise<FolderLook>>();
-
-  /** `tops` are the project roots outside a repository: the working directory and the operands. */
-  constructor(private readonly tops: readonly string[]) {}
+  private readonly folderCache = new Map<string, Promise<FolderInfo>>();
 
   /**
-   * Returns the settings that apply to a file, nearest first. Outside a repository, only the file's own folder and
-   * folders inside `tops` count, because higher folders do not belong to the project.
+   * `projectRoots` are the working directory and the paths on the command line. They limit the search if a file is in
+   * no repository.
    */
-  async over(file: string): Promise<SettingsOver[]> {
-    const own = dirname(file);
-    const found: { readonly folder: string; readonly absolute: string }[] = [];
-    for (let folder = own; ; folder = dirname(folder)) {
-      const { settings, isRoot } = await this.look(folder);
-      if (settings !== undefined) found.push({ folder, absolute: settings });
-      const within = ({ absolute, folder: over }: (typeof found)[number]) => ({
+  constructor(private readonly projectRoots: readonly string[]) {}
+
+  /**
+   * Returns the settings files that apply to a file, nearest first. Outside a repository, only the file's own folder
+   * and folders inside `projectRoots` count, because higher folders do not belong to the project.
+   */
+  async settingsFor(file: string): Promise<ApplicableSettings[]> {
+    const fileFolder = dirname(file);
+    const settingsFiles: { readonly folder: string; readonly absolute: string }[] = [];
+    for (let folder = fileFolder; ; folder = dirname(folder)) {
+      const { settingsPath, isRepositoryRoot } = await this.cachedFolderInfo(folder);
+      if (settingsPath !== undefined) settingsFiles.push({ folder, absolute: settingsPath });
+      const toApplicable = ({ absolute, folder: settingsFolder }: (typeof settingsFiles)[number]) => ({
         absolute,
-        within: relative(over, file).replaceAll('\\', '/'),
+        within: relative(settingsFolder, file).replaceAll('\\', '/'),
       });
-      if (isRoot) return found.map(within);
+      if (isRepositoryRoot) return settingsFiles.map(toApplicable);
+      // The top of the file system was reached, so the file is in no repository.
       if (dirname(folder) === folder)
-        return found.filter(({ folder }) => folder === own || this.isInside(folder)).map(within);
+        return settingsFiles
+          .filter(({ folder }) => folder === fileFolder || this.isInsideProject(folder))
+          .map(toApplicable);
     }
   }
 
-  private isInside(folder: string): boolean {
-    return this.tops.some((top) => folder === top || folder.startsWith(top.endsWith(sep) ? top : top + sep));
+  private isInsideProject(folder: string): boolean {
+    return this.projectRoots.some(
+      (root) => folder === root || folder.startsWith(root.endsWith(sep) ? root : root + sep),
+    );
   }
 
-  private look(folder: string): Promise<FolderLook> {
-    const known = this.folders.get(folder) ?? lookInto(folder);
-    this.folders.set(folder, known);
-    return known;
+  private cachedFolderInfo(folder: string): Promise<FolderInfo> {
+    const folderInfo = this.folderCache.get(folder) ?? readFolderInfo(folder);
+    this.folderCache.set(folder, folderInfo);
+    return folderInfo;
   }
 }
 
-interface FolderLook {
-  readonly settings: string | undefined;
-  readonly isRoot: boolean;
+interface FolderInfo {
+  readonly settingsPath: string | undefined;
+  readonly isRepositoryRoot: boolean;
 }
 
-async function lookInto(folder: string): Promise<FolderLook> {
-  const present = new Set(await readdir(folder).catch(() => []));
-  let settings: string | undefined;
-  for (const name of names) {
-    if (settings !== undefined || !present.has(name)) continue;
+async function readFolderInfo(folder: string): Promise<FolderInfo> {
+  const namesInFolder = new Set(await readdir(folder).catch(() => []));
+  let settingsPath: string | undefined;
+  for (const name of settingsFileNames) {
+    if (settingsPath !== undefined || !namesInFolder.has(name)) continue;
     const path = join(folder, name);
     const isFile = await stat(path).then(
       (info) => info.isFile(),
       () => false,
     );
-    if (isFile) settings = path;
+    if (isFile) settingsPath = path;
   }
-  return { settings, isRoot: present.has('.git') };
+  return { settingsPath, isRepositoryRoot: namesInFolder.has('.git') };
 }

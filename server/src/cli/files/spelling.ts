@@ -3,14 +3,14 @@ import { lstat, readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 
 /**
- * Returns the operands with `*` and `?` expanded and sorted by name, because Windows shells do not expand them. An
- * operand is unchanged if it names a file or matches no file.
+ * Expands `*` and `?` in the operands, because Windows shells do not. The matches of each operand are sorted by name.
+ * An operand is unchanged if it names a file or matches no file.
  */
 export async function expandWildcards(operands: readonly string[], cwd: string): Promise<string[]> {
   const expanded: string[] = [];
   for (const operand of operands) {
-    const found = /[*?]/.test(operand) ? await matchesOf(operand, cwd) : [];
-    expanded.push(...(found.length > 0 ? found : [operand]));
+    const matchingPaths = /[*?]/.test(operand) ? await matchesOf(operand, cwd) : [];
+    expanded.push(...(matchingPaths.length > 0 ? matchingPaths : [operand]));
   }
   return expanded;
 }
@@ -18,18 +18,18 @@ export async function expandWildcards(operands: readonly string[], cwd: string):
 async function matchesOf(pattern: string, cwd: string): Promise<string[]> {
   if (await exists(resolve(cwd, pattern))) return [pattern];
   if (!/[*?]/.test(pattern) || dirname(pattern) === pattern) return [];
-  const matches = nameMatcher(basename(pattern));
-  const found: string[] = [];
+  const matchesName = nameMatcher(basename(pattern));
+  const matchingPaths: string[] = [];
   for (const folder of await matchesOf(dirname(pattern), cwd)) {
     const names = await readdir(resolve(cwd, folder)).catch(() => []);
-    found.push(
+    matchingPaths.push(
       ...names
-        .filter(matches)
+        .filter(matchesName)
         .sort()
         .map((name) => join(folder, name)),
     );
   }
-  return found;
+  return matchingPaths;
 }
 
 /** Returns a test for names. As in a POSIX shell, a wildcard does not match a leading dot. On Windows it ignores case. */
@@ -43,10 +43,11 @@ function nameMatcher(pattern: string): (name: string) => boolean {
 }
 
 /**
- * Returns the path with the name that its folder lists. On a disk that ignores case, `Topology.yaml` opens `topology.yaml`,
- * but the plan and the other files of a cluster are matched by name.
+ * Returns the path with the file name spelled as its folder lists it. On a disk that ignores case, `Topology.yaml`
+ * opens `topology.yaml`. The exact spelling matters, because the plan and the other files of a cluster are matched by
+ * name.
  */
-export async function asListed(absolute: string): Promise<string> {
+export async function withListedSpelling(absolute: string): Promise<string> {
   const name = basename(absolute);
   const names: readonly string[] = await readdir(dirname(absolute)).catch(() => []);
   if (names.includes(name) || !(await exists(absolute))) return absolute;
@@ -65,7 +66,7 @@ function exists(absolute: string): Promise<boolean> {
   );
 }
 
-/** Returns the path of a file in a folder with `/` on every system, as results and printed commands name files. */
+/** Joins a folder and a name with `/` on every system, because results and printed commands use that form. */
 export function pathIn(folder: string, name: string): string {
   return join(folder, name).replaceAll(sep, '/');
 }

@@ -1,75 +1,88 @@
 import { isAbsolute, join, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
-import { contentOf, jsonStart } from '#core/input';
+import { dumpKindByContent, jsonStart } from '#core/input';
 import { type InputFile, isDumpName } from '#core/workspace';
-import { dumpBytesMost, whyUnreadable } from '../../files/input-file';
+import { maxDumpBytes, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
-import { readText, reasonOf } from '../../files/read-text';
-import { words } from '../messages';
+import { errorCodeOrMessage, readText } from '../../files/read-text';
+import { cliMessages } from '../messages';
 import { Progress } from '../progress';
 import type { Terminal } from '../terminal';
-import { entriesOf } from './entries';
+import { listFolderEntries } from './entries';
 import { LongFile } from './long-file';
 import { displayPath } from './read';
 
+/** The dumps in the folder of `--state`, and the errors for those that cannot be read. */
 export interface StateFiles {
   readonly files: readonly { readonly file: InputFile; readonly absolute: string }[];
   readonly refusals: readonly Message[];
 }
 
-/** Reads the dumps of `--state`: every `*.json` directly in the folder. Each unreadable file becomes a refusal. */
+/**
+ * Reads the dumps of `--state`: every `*.json` directly in the folder. Each unreadable file adds an error to
+ * `refusals`.
+ */
 export async function readStateFiles(folder: string, terminal: Terminal): Promise<StateFiles> {
   const { cwd } = terminal;
-  const base = resolve(cwd, folder);
-  const names = await jsonFilesOf(base, folder);
-  if (!Array.isArray(names)) return { files: [], refusals: [names] };
+  const absoluteFolder = resolve(cwd, folder);
+  const namesOrError = await jsonFilesOf(absoluteFolder, folder);
+  if (!Array.isArray(namesOrError)) return { files: [], refusals: [namesOrError] };
   const files: { readonly file: InputFile; readonly absolute: string }[] = [];
   const refusals: Message[] = [];
-  for (const name of names) {
-    const absolute = join(base, name);
+  for (const name of namesOrError) {
+    const absolute = join(absoluteFolder, name);
     const path = displayPath(absolute, cwd, isAbsolute(folder));
-    const read = await readDump(absolute, path, terminal);
-    if ('text' in read) files.push({ file: { ...read, state: true }, absolute });
-    else refusals.push(read);
+    const fileOrError = await readDump(absolute, path, terminal);
+    if ('text' in fileOrError) files.push({ file: { ...fileOrError, state: true }, absolute });
+    else refusals.push(fileOrError);
   }
   return { files, refusals };
 }
 
-async function jsonFilesOf(base: string, folder: string): Promise<string[] | Message> {
+/**
+ * Returns the names of the JSON files in a folder, or an error message. A subfolder with the name of a dump is
+ * included, so that it is reported as unreadable.
+ */
+async function jsonFilesOf(absoluteFolder: string, folder: string): Promise<string[] | Message> {
   try {
-    const entries = await entriesOf(base);
+    const entries = await listFolderEntries(absoluteFolder);
     const names = entries
       .filter(({ name, isFolder }) => /\.json$/i.test(name) && (!isFolder || isDumpName(`state/${name}`)))
       .map(({ name }) => name);
-    return names.length === 0 ? message(words.emptyState, { path: folder }) : names;
+    return names.length === 0 ? message(cliMessages.emptyState, { path: folder }) : names;
   } catch (error) {
-    const reason = reasonOf(error);
-    if (reason === 'ENOENT') return message(words.noSuchPath, { path: folder });
-    if (reason === 'ENOTDIR') return message(words.stateNoFolder, { path: folder });
-    return message(words.unreadable, { path: folder, reason });
+    const reason = errorCodeOrMessage(error);
+    if (reason === 'ENOENT') return message(cliMessages.noSuchPath, { path: folder });
+    if (reason === 'ENOTDIR') return message(cliMessages.stateNoFolder, { path: folder });
+    return message(cliMessages.unreadable, { path: folder, reason });
   }
 }
 
 const mebibyte = 1024 * 1024;
 
-/** Reads a file of `--state`, or says why it cannot be read. A long dump of Regions is read piece by piece. */
+/**
+ * Reads a file of `--state`, or says why it cannot be read. A dump of Regions that exceeds the size limit is read in
+ * chunks later.
+ */
 async function readDump(absolute: string, path: string, terminal: Terminal): Promise<InputFile | Message> {
-  const read = await readText(nodeDisk, absolute, dumpBytesMost);
-  if (read === undefined) return message(words.noSuchPath, { path });
-  if ('text' in read) return { path, ...read };
-  const { bytes: size } = read;
-  if (size === undefined) return whyUnreadable(path, read, dumpBytesMost);
+  const textOrFailure = await readText(nodeDisk, absolute, maxDumpBytes);
+  if (textOrFailure === undefined) return message(cliMessages.noSuchPath, { path });
+  if ('text' in textOrFailure) return { path, ...textOrFailure };
+  // `bytes` is the file's size. It is set only if the read failed because the file is too large.
+  const { bytes } = textOrFailure;
+  if (bytes === undefined) return whyUnreadable(path, textOrFailure, maxDumpBytes);
   try {
     const progress = new Progress(path, terminal);
-    const whole = new LongFile(absolute, (bytes) => progress.reached(bytes / size));
-    const text = whole.from(0).next().value ?? '';
-    if (contentOf(text, jsonStart(text)) === 'regions') return { path, text, whole };
-    return message(words.dumpTooLarge, {
+    const longFile = new LongFile(absolute, (bytesRead) => progress.report(bytesRead / bytes));
+    const firstChunk = longFile.from(0).next().value ?? '';
+    if (dumpKindByContent(firstChunk, jsonStart(firstChunk)) === 'regions')
+      return { path, text: firstChunk, whole: longFile };
+    return message(cliMessages.dumpTooLarge, {
       path,
-      size: Math.ceil(size / mebibyte),
-      limit: dumpBytesMost / mebibyte,
+      size: Math.ceil(bytes / mebibyte),
+      limit: maxDumpBytes / mebibyte,
     });
   } catch (error) {
-    return message(words.unreadable, { path, reason: reasonOf(error) });
+    return message(cliMessages.unreadable, { path, reason: errorCodeOrMessage(error) });
   }
 }

@@ -1,23 +1,26 @@
 import { rename, rm, writeFile } from 'node:fs/promises';
 import { type Message, message } from '#core/base';
-import { reasonOf } from '../../files/read-text';
-import { words } from '../messages';
+import { errorCodeOrMessage } from '../../files/read-text';
+import { cliMessages } from '../messages';
 import { type NewFile, withDrafts } from './drafts';
 
 /** Creates all files or none, even after Ctrl-C, and never overwrites a file. Returns an error message on failure. */
 export function writeNewFiles(files: readonly NewFile[], cwd: string): Promise<Message | undefined> {
   return withDrafts(files, cwd, async (drafts) => {
-    const written: string[] = [];
+    const createdPaths: string[] = [];
     for (const { path, draft, target } of drafts) {
       try {
         // A rename would replace an existing file, so first reserve the name with an exclusive create.
         await writeFile(target, '', { flag: 'wx' });
-        written.push(target);
+        createdPaths.push(target);
         await rename(draft, target);
       } catch (error) {
-        for (const own of written) await rm(own, { force: true });
-        const reason = reasonOf(error);
-        return message(reason === 'EEXIST' ? words.isThere : words.cannotWrite, { path, reason });
+        for (const createdPath of createdPaths) await rm(createdPath, { force: true });
+        const reason = errorCodeOrMessage(error);
+        return message(reason === 'EEXIST' ? cliMessages.alreadyExists : cliMessages.cannotWrite, {
+          path,
+          reason,
+        });
       }
     }
     return undefined;

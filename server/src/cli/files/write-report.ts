@@ -12,7 +12,10 @@ export async function writeReport(data: ReportData, file: string, cwd: string): 
   return writePage(page, file, cwd);
 }
 
-/** Fills in the nonce of a page and writes the page to `file`. Returns an error message on failure. */
+/**
+ * Fills in the nonce of a page's Content Security Policy, and writes the page to `file`. Returns an error message on
+ * failure.
+ */
 export async function writePage(page: string, file: string, cwd: string): Promise<Message | undefined> {
   // Derive the nonce from the content, so that the output is reproducible. A static page needs no secret nonce.
   const nonce = createHash('sha256').update(page).digest('base64url').slice(0, 22);
@@ -20,9 +23,9 @@ export async function writePage(page: string, file: string, cwd: string): Promis
 }
 
 /** Returns the relative link from the report to a source file, or undefined for standard input or another drive. */
-function hrefOf(source: string, folder: string): string | undefined {
-  const way = relative(folder, source);
-  if (isAbsolute(way) || source.endsWith('<stdin>')) return undefined;
+function hrefOf(sourcePath: string, reportFolder: string): string | undefined {
+  const relativePath = relative(reportFolder, sourcePath);
+  if (isAbsolute(relativePath) || sourcePath.endsWith('<stdin>')) return undefined;
   // The prefix `./` keeps a name from being read as a URL scheme.
-  return `./${way.split(/[\\/]/).map(encodeURIComponent).join('/')}`;
+  return `./${relativePath.split(/[\\/]/).map(encodeURIComponent).join('/')}`;
 }

@@ -1,17 +1,18 @@
 /**
- * This HTTP client is the only code of Regionwise that uses a network. It sends GET requests to one address, one at a
- * time.
+ * This HTTP client is the only code of Regionwise that uses a network. The `import` command reads PD and Prometheus
+ * with it. It sends GET requests to one address, one at a time.
  */
 
 import type { Agent, IncomingMessage } from 'node:http';
 import { type Arguments, type Message, message, printBytes, type Template } from '#core/base';
-import { reasonOf } from '../../files/read-text';
+import { errorCodeOrMessage } from '../../files/read-text';
 import { readStream } from '../files/bounded';
 import type { Endpoint } from './endpoint';
-import { masked } from './mask';
+import { maskSecrets } from './mask';
 import { messages } from './messages';
 
 export interface Reply {
+  /** The path of the request, with its query. */
   readonly path: string;
   readonly status: number;
   readonly text: string;
@@ -24,7 +25,7 @@ export interface ClientOptions {
   readonly timeoutSeconds: number;
 }
 
-/** The error that aborts reading from a server. `readLive` catches it and returns its problem as a value. */
+/** The error that aborts reading from a server. `readLive` catches it and returns `problem` as an ordinary result. */
 export class LiveError extends Error {
   constructor(readonly problem: Message) {
     super(problem.template.en);
@@ -32,14 +33,18 @@ export class LiveError extends Error {
 }
 
 const retryDelaysMs = [250, 1000];
-const passingStatuses = [429, 502, 503, 504];
-const passingReasons = ['ECONNRESET', 'EPIPE', 'EAI_AGAIN'];
-const replyBytesMost = 64e6;
+const transientStatuses = [429, 502, 503, 504];
+const transientErrorCodes = ['ECONNRESET', 'EPIPE', 'EAI_AGAIN'];
+const maxReplyBytes = 64e6;
+/** The number of characters of a reply that an error message quotes. */
 const excerptLength = 200;
-/** The number of characters that are masked. It is far longer than an excerpt, so that no secret is cut before masking. */
-const maskedLength = 2 ** 20;
+/**
+ * Secrets are masked in this many characters of a reply before the excerpt is cut from it. The number is far larger
+ * than an excerpt, so that no secret is cut in two before masking.
+ */
+const maskingWindowLength = 2 ** 20;
 /** The longest delay that a Node timer supports. */
-const timeoutMsMost = 2 ** 31 - 1;
+const maxTimeoutMs = 2 ** 31 - 1;
 
 /** Returns the message for a system, TLS or HTTP error code. Returns undefined for any other error, which is a bug. */
 export function connectionProblem(code: string): Template | undefined {
@@ -64,15 +69,17 @@ export class Client {
    */
   async get(path: string): Promise<Reply> {
     for (let attempt = 0; ; attempt++) {
+      // The delay is undefined in the last attempt.
       const delayMs = retryDelaysMs[attempt];
       try {
         const reply = await this.send(path);
-        if (delayMs === undefined || !passingStatuses.includes(reply.status)) return reply;
+        if (delayMs === undefined || !transientStatuses.includes(reply.status)) return reply;
       } catch (error) {
-        const reason = reasonOf(error);
+        const reason = errorCodeOrMessage(error);
         const template = error instanceof LiveError ? undefined : connectionProblem(reason);
         if (template === undefined) throw error;
-        if (delayMs === undefined || !passingReasons.includes(reason)) throw this.error(template, { reason });
+        if (delayMs === undefined || !transientErrorCodes.includes(reason))
+          throw this.error(template, { reason });
       }
       await new Promise((resolve) => setTimeout(resolve, delayMs));
     }
@@ -84,18 +91,22 @@ export class Client {
   }
 
   /** Returns the error for a reply that `server` (PD or Prometheus) would not normally send. */
-  unexpected({ path: whole, status, text }: Reply, server: string): LiveError {
-    const { prefix } = this.endpoint;
-    const path = whole.replace(/\?.*/, '');
+  unexpectedReplyError({ path: pathWithQuery, status, text }: Reply, server: string): LiveError {
+    const { variablePrefix } = this.endpoint;
+    const path = pathWithQuery.replace(/\?.*/, '');
     if (status >= 300 && status < 400) return this.error(messages.redirect, { status });
-    if (status === 401 || status === 403) return this.error(messages.denied, { status, prefix });
+    if (status === 401 || status === 403)
+      return this.error(messages.denied, { status, prefix: variablePrefix });
     if (status === 200 || status === 404) return this.error(messages.otherServer, { path, server });
-    return this.error(messages.status, { path, status, text: this.excerpt(text) });
+    return this.error(messages.unexpectedStatus, { path, status, text: this.excerpt(text) });
   }
 
   /** Returns the beginning of a text from the server, with secrets masked. */
   excerpt(text: string): string {
-    return masked(text.trim().slice(0, maskedLength), this.endpoint.secrets).slice(0, excerptLength);
+    return maskSecrets(text.trim().slice(0, maskingWindowLength), this.endpoint.secrets).slice(
+      0,
+      excerptLength,
+    );
   }
 
   close(): void {
@@ -109,7 +120,7 @@ export class Client {
     const http = address.startsWith('https:') ? await import('node:https') : await import('node:http');
     // Use a private agent: environment variables can give Node's global agent a proxy, or disable certificate checks.
     this.agent ??= new http.Agent({ keepAlive: true, maxSockets: 1, rejectUnauthorized: true, ...tls });
-    const signal = AbortSignal.timeout(Math.min(seconds * 1000, timeoutMsMost));
+    const signal = AbortSignal.timeout(Math.min(seconds * 1000, maxTimeoutMs));
     const options = {
       agent: this.agent,
       signal,
@@ -119,8 +130,8 @@ export class Client {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         http.get(address + path, options, resolve).on('error', reject);
       });
-      const body = await readStream(response, replyBytesMost);
-      if (body === undefined) throw this.error(messages.tooLong, { size: printBytes(replyBytesMost) });
+      const body = await readStream(response, maxReplyBytes);
+      if (body === undefined) throw this.error(messages.tooLong, { size: printBytes(maxReplyBytes) });
       return { path, status: response.statusCode ?? 0, text: body.toString() };
     } catch (error) {
       throw signal.aborted ? this.error(messages.timeout, { seconds }) : error;

@@ -4,16 +4,21 @@ import type { Flag } from '../command';
 export const defaultDays = 30;
 export const defaultTimeoutSeconds = 60;
 
-function flag(name: string, placeholder: string, about: Flag['about'], type: Flag['type'] = 'text'): Flag {
+function valueFlag(
+  name: string,
+  placeholder: string,
+  about: Flag['about'],
+  type: Flag['type'] = 'text',
+): Flag {
   return { name, type, placeholder, about };
 }
 
 /** The flags of `import` that read a running cluster. */
 export const liveFlags: readonly Flag[] = [
-  flag('pd', 'URL', tr('read stores, members, settings, rules and Regions from this PD')),
-  flag('prometheus', 'URL', tr('read the peak load, the machines and the growth from this Prometheus')),
-  flag('cluster', 'NAME', tr('the cluster to read, if Prometheus monitors several')),
-  flag(
+  valueFlag('pd', 'URL', tr('read stores, members, settings, rules and Regions from this PD')),
+  valueFlag('prometheus', 'URL', tr('read the peak load, the machines and the growth from this Prometheus')),
+  valueFlag('cluster', 'NAME', tr('the cluster to read, if Prometheus monitors several')),
+  valueFlag(
     'days',
     'N',
     tr('days of history to read from Prometheus (default: {defaultDays})', { defaultDays }),
@@ -24,10 +29,10 @@ export const liveFlags: readonly Flag[] = [
     type: 'switch',
     about: tr('add to the import in the folder of --output, or refresh it, and keep your edits'),
   },
-  flag('cacert', 'FILE', tr('trust only the CAs in this file')),
-  flag('cert', 'FILE', tr('the client certificate')),
-  flag('key', 'FILE', tr('the key of the client certificate')),
-  flag(
+  valueFlag('cacert', 'FILE', tr('trust only the CAs in this file')),
+  valueFlag('cert', 'FILE', tr('the client certificate')),
+  valueFlag('key', 'FILE', tr('the key of the client certificate')),
+  valueFlag(
     'timeout',
     'SECONDS',
     tr('how long to wait for each reply (default: {defaultTimeoutSeconds})', { defaultTimeoutSeconds }),

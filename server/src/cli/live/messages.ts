@@ -1,5 +1,6 @@
 import { tr } from '#core/base';
 
+/** The messages of `import` when it reads a running cluster from PD or Prometheus. */
 export const messages = {
   reading: tr('Reading {address}'),
   badUrl: tr('--{flag} needs an http or https address without a query, like {example}.'),
@@ -27,7 +28,7 @@ export const messages = {
   denied: tr(
     '{address} refused access ({status}). Set {prefix}_TOKEN, or put a user in the address and set {prefix}_PASSWORD.',
   ),
-  status: tr('{address} answered {path} with {status}: {text}'),
+  unexpectedStatus: tr('{address} answered {path} with {status}: {text}'),
   otherServer: tr('{address} does not answer {path} as {server} does. Check the address.'),
   noQuorum: tr(
     'PD at {address} has no leader: most of its members are down or cannot reach one another. Bring them back, or name another member.',
@@ -38,7 +39,7 @@ export const messages = {
   noPlan: tr('Cannot read {path} ({reason}). --update needs the plan of an earlier import.'),
   otherCluster: tr('{path} is of another cluster than this PD. Import into a new folder.'),
   updated: tr('Updated {path}'),
-  stuckPages: tr(
+  repeatedRegions: tr(
     '{address} sent the same Regions again. A proxy before PD may have changed the key in the request.',
   ),
   endlessPages: tr(
@@ -47,10 +48,10 @@ export const messages = {
   tooManyRegions: tr(
     '{address} counts {count} Regions, and an import reads at most {most}. Import the output of `pd-ctl store` and `pd-ctl config show all` instead.',
   ),
-  notAsked: tr(
+  replyExceedsQuery: tr(
     '{address} sent more points or series than the query can give, or points of other times. Check the address, and the proxy before Prometheus.',
   ),
-  afterPartial: tr('{problem} {address} answered with only a part of its data ({reason}).'),
+  problemWithPartialData: tr('{problem} {address} answered with only a part of its data ({reason}).'),
   missingRegions: tr(
     'PD knows no Region for some keys, as just after its start. The list of Regions is incomplete; read it again later.',
   ),

@@ -3,10 +3,10 @@
 import type { Client, Reply } from './client';
 import { messages } from './messages';
 
-export const pdApi = '/pd/api/v1';
+export const pdApiPath = '/pd/api/v1';
 
 /** Returns the JSON of a reply. Throws `LiveError` if PD reports an error, or if `isExpected` rejects the JSON. */
-export function pdJson<Json>(client: Client, reply: Reply, isExpected: (json: Json) => boolean): Json {
+export function parsePdReply<Json>(client: Client, reply: Reply, isExpected: (json: Json) => boolean): Json {
   const { status, text } = reply;
   if (status === 200) {
     try {
@@ -17,5 +17,5 @@ export function pdJson<Json>(client: Client, reply: Reply, isExpected: (json: Js
     }
   } else if (text.includes('ErrNotBootstrapped')) throw client.error(messages.notBootstrapped);
   else if (/ErrRedirectNoLeader|no leader/.test(text)) throw client.error(messages.noQuorum);
-  throw client.unexpected(reply, 'PD');
+  throw client.unexpectedReplyError(reply, 'PD');
 }

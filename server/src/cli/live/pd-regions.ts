@@ -2,7 +2,7 @@
 
 import type { Client } from './client';
 import { messages } from './messages';
-import { pdApi, pdJson } from './pd-api';
+import { parsePdReply, pdApiPath } from './pd-api';
 
 /**
  * The number of Regions per request. PD allows 10,240, but smaller pages hold PD's lock for less time and use less
@@ -10,7 +10,7 @@ import { pdApi, pdJson } from './pd-api';
  */
 const pageSize = 2048;
 /** The maximum number of Regions. Their compressed pages take about 1 GB of memory. */
-const regionsMost = 20_000_000;
+const maxRegions = 20_000_000;
 
 /** The key range of a Region. Keys are in upper-case hexadecimal. */
 interface Region {
@@ -33,67 +33,80 @@ export interface RegionList {
 }
 
 /**
- * Reads all Regions. `counted` is the number of Regions that PD reported beforehand. Pages are compressed in memory,
- * so a million Regions take tens of MB and need no temporary file. Throws `LiveError`.
+ * Reads all Regions. `expectedCount` is the number of Regions that PD reported beforehand, and `onPage` receives the
+ * number read so far. Pages are compressed in memory, so a million Regions take tens of MB and need no temporary
+ * file. Throws `LiveError`.
  */
 export async function readRegions(
   client: Client,
-  counted: number,
+  expectedCount: number,
   onPage: (count: number) => void,
 ): Promise<RegionList> {
-  if (counted > regionsMost)
-    throw client.error(messages.tooManyRegions, { count: counted, most: regionsMost });
-  // Regions may split while they are read, but more than this means that the paging does not end.
-  const most = 2 * counted + 1000;
-  let received = 0;
+  if (expectedCount > maxRegions)
+    throw client.error(messages.tooManyRegions, { count: expectedCount, most: maxRegions });
+  // Regions may split while they are read, so allow more than expected. Beyond this limit, the paging is taken to be
+  // endless.
+  const maxReceived = 2 * expectedCount + 1000;
+  let receivedCount = 0;
   const { deflateRawSync, inflateRawSync } = await import('node:zlib');
-  const packed: Buffer[] = [];
+  const compressedPages: Buffer[] = [];
   let count = 0;
   let isComplete = true;
-  let packedEnd = '';
-  const pack = ({ regions, text }: Page) => {
+  let lastStoredEndKey = '';
+  // Compresses and stores a page. A gap before one of its Regions makes the list incomplete.
+  const storePage = ({ regions, text }: Page) => {
     if (regions.length === 0) return;
     for (const { start_key, end_key } of regions) {
-      isComplete &&= start_key <= packedEnd;
-      packedEnd = end_key;
+      isComplete &&= start_key <= lastStoredEndKey;
+      lastStoredEndKey = end_key;
     }
     // Copy the result, so that zlib's larger buffer can be freed.
-    packed.push(Buffer.from(deflateRawSync((count === 0 ? '' : ',\n') + text, { level: 1 })));
+    compressedPages.push(Buffer.from(deflateRawSync((count === 0 ? '' : ',\n') + text, { level: 1 })));
     count += regions.length;
     onPage(count);
   };
-  let previous = pageOf([]);
-  let key = '';
+  // A page is stored only after the next page has arrived, because the next page may replace some of its Regions.
+  let previousPage = pageOf([]);
+  // The empty key is both the start and the end of the key space.
+  let nextKey = '';
   do {
-    const page = await readPage(client, key);
-    received += page.regions.length;
-    if (received > most) throw client.error(messages.endlessPages, { count: counted, most });
+    const page = await readPage(client, nextKey);
+    receivedCount += page.regions.length;
+    if (receivedCount > maxReceived)
+      throw client.error(messages.endlessPages, { count: expectedCount, most: maxReceived });
     const [first, last] = [page.regions[0], page.regions.at(-1)];
     if (first === undefined || last === undefined) break;
-    const isBehind = first.end_key !== '' && first.end_key <= key;
-    if (isBehind || (last.end_key !== '' && last.end_key <= key)) throw client.error(messages.stuckPages);
+    const endsBeforeRequestedKey = first.end_key !== '' && first.end_key <= nextKey;
+    if (endsBeforeRequestedKey || (last.end_key !== '' && last.end_key <= nextKey))
+      throw client.error(messages.repeatedRegions);
     // The pages are not a snapshot. A Region that merged since the last page replaces the Regions that it now covers.
-    const kept = previous.regions.filter(({ start_key }) => start_key < first.start_key);
-    pack(kept.length === previous.regions.length ? previous : pageOf(kept));
-    previous = page;
-    key = last.end_key;
-  } while (key !== '');
-  pack(previous);
-  function* parts(): Generator<string> {
+    const remainingRegions = previousPage.regions.filter(({ start_key }) => start_key < first.start_key);
+    storePage(
+      remainingRegions.length === previousPage.regions.length ? previousPage : pageOf(remainingRegions),
+    );
+    previousPage = page;
+    nextKey = last.end_key;
+  } while (nextKey !== '');
+  storePage(previousPage);
+  function* jsonChunks(): Generator<string> {
     yield `{"count":${count},"regions":[\n`;
-    for (const page of packed) yield inflateRawSync(page).toString();
+    for (const page of compressedPages) yield inflateRawSync(page).toString();
     yield '\n]}\n';
   }
-  return { count, isComplete: isComplete && count > 0 && key === '', text: { [Symbol.iterator]: parts } };
+  return {
+    count,
+    isComplete: isComplete && count > 0 && nextKey === '',
+    text: { [Symbol.iterator]: jsonChunks },
+  };
 }
 
 async function readPage(client: Client, hexKey: string): Promise<Page> {
   // Send the key as raw bytes, because PD before v8.5 ignores `format=hex`.
   const reply = await client.get(
-    `${pdApi}/regions/key?key=${hexKey.replace(/../g, '%$&')}&limit=${pageSize}`,
+    `${pdApiPath}/regions/key?key=${hexKey.replace(/../g, '%$&')}&limit=${pageSize}`,
   );
   const isHex = (key: unknown) => typeof key === 'string' && key.length % 2 === 0 && /^[0-9A-F]*$/.test(key);
-  const page = pdJson<{ count: number; regions: readonly Region[] | null }>(
+  const page = parsePdReply<{ count: number; regions: readonly Region[] | null }>(
     client,
     reply,
     ({ count, regions }) =>

@@ -5,10 +5,11 @@ import type { DumpKind, ImportedDump, Inventory } from '#core/input';
 import type { Progress } from '../progress';
 import type { Client } from './client';
 import { messages } from './messages';
-import { pdApi, pdJson } from './pd-api';
+import { parsePdReply, pdApiPath } from './pd-api';
 import { readRegions } from './pd-regions';
 
 export interface PdInventory {
+  /** The dumps and facts from which `import` builds its files. */
   readonly inventory: Inventory;
   readonly storeAddresses: readonly string[];
 }
@@ -16,19 +17,21 @@ export interface PdInventory {
 /** Reads the dumps that `--state` takes. Throws `LiveError`. */
 export async function readPd(client: Client, progress: Progress): Promise<PdInventory> {
   const dumps: ImportedDump[] = [];
-  // A dump keeps PD's original text, because PD's ids are too large for JavaScript numbers.
+  // Returns the JSON at an API path. If `kind` is given, also records the reply as a dump. The dump keeps PD's
+  // original text, because PD's ids are too large for JavaScript numbers.
   async function read<Json>(
     path: string,
     isExpected: (json: Json) => boolean,
     kind?: DumpKind,
   ): Promise<Json> {
-    const reply = await client.get(pdApi + path);
-    const json = pdJson(client, reply, isExpected);
+    const reply = await client.get(pdApiPath + path);
+    const json = parsePdReply(client, reply, isExpected);
     if (kind !== undefined) dumps.push({ kind, text: reply.text });
-    progress.reached();
+    progress.report();
     return json;
   }
-  const isList = (json: string[] | null) => json === null || Array.isArray(json);
+  const isListOrNull = (json: string[] | null) => json === null || Array.isArray(json);
+  // The states 0, 1 and 2 are Up, Offline and Tombstone.
   const { stores } = await read<{ stores: { store: { address: string } }[] }>(
     '/stores?state=0&state=1&state=2',
     (json) => json.stores.every(({ store }) => typeof store.address === 'string'),
@@ -39,22 +42,30 @@ export async function readPd(client: Client, progress: Progress): Promise<PdInve
     (json) => Array.isArray(json.members),
     'members',
   );
-  await read('/health', isList, 'health');
+  await read('/health', isListOrNull, 'health');
   await read<object>('/config', (json) => 'replication' in json, 'config');
-  const rules = await client.get(`${pdApi}/config/placement-rule`);
-  // Status 412 means that placement rules are disabled. `--state` understands that reply.
-  if (rules.status !== 412) pdJson(client, rules, isList);
-  dumps.push({ kind: 'rules', text: rules.text });
-  const running = (await read('/schedulers', isList)) ?? [];
-  await read('/schedulers?status=paused', isList, 'paused');
+  const rulesReply = await client.get(`${pdApiPath}/config/placement-rule`);
+  // Status 412 means that placement rules are disabled. `--state` understands that reply, so it is saved too. Any
+  // other reply is validated first.
+  if (rulesReply.status !== 412) parsePdReply(client, rulesReply, isListOrNull);
+  dumps.push({ kind: 'rules', text: rulesReply.text });
+  const runningSchedulers = (await read('/schedulers', isListOrNull)) ?? [];
+  await read('/schedulers?status=paused', isListOrNull, 'paused');
   for (const kind of ['evict-leader', 'grant-leader'] as const) {
-    const name = `${kind}-scheduler`;
-    if (running.includes(name))
-      await read<object>(`/scheduler-config/${name}/list`, (json) => 'store-id-ranges' in json, kind);
+    const schedulerName = `${kind}-scheduler`;
+    if (runningSchedulers.includes(schedulerName))
+      await read<object>(
+        `/scheduler-config/${schedulerName}/list`,
+        (json) => 'store-id-ranges' in json,
+        kind,
+      );
+    // A scheduler that is not running gets a dump without stores.
     else dumps.push({ kind, text: '{"store-id-ranges": {}}\n' });
   }
   const { count } = await read<{ count: number }>('/regions/count', (json) => json.count >= 0);
-  const regions = await readRegions(client, count, (done) => progress.reached(Math.min(1, done / count)));
+  const regions = await readRegions(client, count, (regionsRead) =>
+    progress.report(Math.min(1, regionsRead / count)),
+  );
   if (regions.count > 0) dumps.push({ kind: 'regions', text: regions.text });
   return {
     storeAddresses: stores.map(({ store }) => store.address),

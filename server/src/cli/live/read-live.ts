@@ -5,16 +5,16 @@ import { message, render } from '#core/base';
 import {
   asPartial,
   fitsQuery,
+  type ImportResult,
   type Inventory,
   type MeasureOptions,
   measureCluster,
   queryPath,
-  type Read,
   readPasted,
   readReply,
 } from '#core/input';
 import type { InputFile } from '#core/workspace';
-import { reasonOf } from '../../files/read-text';
+import { errorCodeOrMessage } from '../../files/read-text';
 import type { Call, FlagValues } from '../command';
 import { readAtMost } from '../files/bounded';
 import { Progress } from '../progress';
@@ -27,15 +27,21 @@ import { readPd } from './pd';
 type LiveCall = Pick<Call, 'flags' | 'language' | 'terminal'>;
 
 /** The limit of `--days`: ten years. A longer history would only send many empty queries. */
-const daysMost = 3650;
+const maxDays = 3650;
 /** The size limit of a certificate file. The bundle of all public CAs is about 200 KB. */
-const certificateBytesMost = 8 * 2 ** 20;
+const maxCertificateBytes = 8 * 2 ** 20;
 
-/** Reads the servers of `--pd` and `--prometheus`. Without these flags, returns an empty list and uses no network. */
-export async function readLive(call: LiveCall, files: readonly InputFile[]): Promise<NonNullable<Read>> {
+/**
+ * Reads the servers of `--pd` and `--prometheus`, and returns what they say of the cluster as a list of inventories.
+ * `files` are the other inputs of the import. Without either flag, it returns an empty list and uses no network.
+ */
+export async function readLive(
+  call: LiveCall,
+  files: readonly InputFile[],
+): Promise<NonNullable<ImportResult>> {
   const { flags, language, terminal } = call;
   try {
-    checkFlags(flags);
+    checkFlagDependencies(flags);
     const [pd, prometheus] = (['pd', 'prometheus'] as const).map((flag) => {
       const text = flags.text(flag);
       const endpoint = text === undefined ? undefined : readEndpoint(flag, text, terminal.env);
@@ -44,41 +50,52 @@ export async function readLive(call: LiveCall, files: readonly InputFile[]): Pro
     });
     const tls = await readCertificates(call, [pd, prometheus]);
     const options = { tls, timeoutSeconds: flags.number('timeout') ?? defaultTimeoutSeconds };
-    const visit = async <Result>(
+    const withClient = async <Result>(
       endpoint: Endpoint,
       read: (client: Client, progress: Progress) => Promise<Result>,
     ) => {
       const client = new Client(endpoint, options);
-      const what = render(message(messages.reading, { address: endpoint.address }), language);
-      return read(client, new Progress(what, terminal)).finally(() => client.close());
+      const progressLabel = render(message(messages.reading, { address: endpoint.address }), language);
+      return read(client, new Progress(progressLabel, terminal)).finally(() => client.close());
     };
-    const fromPd = pd && (await visit(pd, readPd));
-    const parts = fromPd === undefined ? [] : [fromPd.inventory];
+    const fromPd = pd && (await withClient(pd, readPd));
+    const inventories = fromPd === undefined ? [] : [fromPd.inventory];
     if (prometheus !== undefined) {
-      const days = Math.min(flags.number('days') ?? defaultDays, daysMost);
-      const listsTidb = fromPd !== undefined && !files.some(hasTidb);
-      const wanted = { cluster: flags.text('cluster'), days, stores: fromPd?.storeAddresses, listsTidb };
-      parts.push(
-        ...(await visit(prometheus, (client, progress) => readPrometheus(client, progress, wanted))),
+      const days = Math.min(flags.number('days') ?? defaultDays, maxDays);
+      // PD does not list the TiDB servers. If no file lists them either, take them from Prometheus.
+      const shouldListTidb = fromPd !== undefined && !files.some(hasTidb);
+      const measureOptions = {
+        cluster: flags.text('cluster'),
+        days,
+        stores: fromPd?.storeAddresses,
+        listsTidb: shouldListTidb,
+      };
+      inventories.push(
+        ...(await withClient(prometheus, (client, progress) =>
+          readPrometheus(client, progress, measureOptions),
+        )),
       );
     }
-    return { ok: true, result: parts };
+    return { ok: true, result: inventories };
   } catch (error) {
     if (error instanceof LiveError) return { ok: false, problem: error.problem };
     throw error;
   }
 }
 
-/** Returns true if a file lists TiDB servers. Pasted output has their SQL ports, which Prometheus lacks. */
+/**
+ * Returns true if a file has pasted output that lists TiDB servers. Such a list is preferred to Prometheus's, because
+ * it has the servers' SQL ports.
+ */
 function hasTidb({ text }: InputFile): boolean {
-  const read = readPasted(text);
+  const pasted = readPasted(text);
   return (
-    read?.ok === true && read.result.some(({ nodes }) => nodes?.some((node) => node.component === 'tidb'))
+    pasted?.ok === true && pasted.result.some(({ nodes }) => nodes?.some((node) => node.component === 'tidb'))
   );
 }
 
 /** The dependencies between flags. Each flag requires at least one of the flags in its list. */
-const needs = [
+const flagDependencies = [
   ['cluster', ['prometheus']],
   ['days', ['prometheus']],
   ['timeout', ['pd', 'prometheus']],
@@ -87,10 +104,10 @@ const needs = [
   ['key', ['cert']],
 ] as const;
 
-function checkFlags(flags: FlagValues): void {
-  for (const [flag, others] of needs) {
-    if (!flags.has(flag) || others.some((other) => flags.has(other))) continue;
-    const other = others.map((name) => `--${name}`).join(' / ');
+function checkFlagDependencies(flags: FlagValues): void {
+  for (const [flag, requiredFlags] of flagDependencies) {
+    if (!flags.has(flag) || requiredFlags.some((other) => flags.has(other))) continue;
+    const other = requiredFlags.map((name) => `--${name}`).join(' / ');
     throw new LiveError(message(messages.needsFlag, { flag, other }));
   }
 }
@@ -105,36 +122,43 @@ async function readCertificates(
     if (path === undefined) continue;
     if (!endpoints.some((endpoint) => endpoint?.address.startsWith('https:')))
       throw new LiveError(message(messages.needsHttps));
-    const read = await readAtMost(resolve(terminal.cwd, path), certificateBytesMost).catch(reasonOf);
-    if (typeof read !== 'object')
-      throw new LiveError(message(messages.unreadableFile, { flag, reason: read ?? 'EFBIG' }));
-    tls[name] = read;
+    const bytesOrErrorCode = await readAtMost(resolve(terminal.cwd, path), maxCertificateBytes).catch(
+      errorCodeOrMessage,
+    );
+    // Undefined means that the file is too large.
+    if (typeof bytesOrErrorCode !== 'object')
+      throw new LiveError(message(messages.unreadableFile, { flag, reason: bytesOrErrorCode ?? 'EFBIG' }));
+    tls[name] = bytesOrErrorCode;
   }
   return tls;
 }
 
+/** Runs the generator `measureCluster`, which yields queries, receives their series, and returns the inventories. */
 async function readPrometheus(
   client: Client,
   progress: Progress,
   options: MeasureOptions,
 ): Promise<readonly Inventory[]> {
-  const work = measureCluster(options);
-  let step = work.next();
-  let partial: string | undefined;
+  const measurement = measureCluster(options);
+  let step = measurement.next();
+  // The first warning in which Prometheus says that a reply has only a part of the data.
+  let partialDataWarning: string | undefined;
   while (step.done !== true) {
     const reply = await client.get(queryPath(step.value));
-    const read = reply.status === 200 ? readReply(reply.text) : undefined;
-    if (read === undefined) throw client.unexpected(reply, 'Prometheus');
-    if (!fitsQuery(read, step.value)) throw client.error(messages.notAsked);
-    partial ??= read.partial;
-    progress.reached();
-    step = work.next(read.series);
+    const parsedReply = reply.status === 200 ? readReply(reply.text) : undefined;
+    if (parsedReply === undefined) throw client.unexpectedReplyError(reply, 'Prometheus');
+    if (!fitsQuery(parsedReply, step.value)) throw client.error(messages.replyExceedsQuery);
+    partialDataWarning ??= parsedReply.partialWarning;
+    progress.report();
+    step = measurement.next(parsedReply.series);
   }
-  const reason = partial === undefined ? undefined : client.excerpt(partial);
+  const warningExcerpt = partialDataWarning === undefined ? undefined : client.excerpt(partialDataWarning);
   if (step.value.ok)
-    return step.value.result.map((part) => (reason === undefined ? part : asPartial(part, reason)));
+    return step.value.result.map((inventory) =>
+      warningExcerpt === undefined ? inventory : asPartial(inventory, warningExcerpt),
+    );
   const { problem } = step.value;
-  throw reason === undefined
+  throw warningExcerpt === undefined
     ? new LiveError(problem)
-    : client.error(messages.afterPartial, { problem, reason });
+    : client.error(messages.problemWithPartialData, { problem, reason: warningExcerpt });
 }

@@ -1,6 +1,6 @@
 /**
- * This module implements `import --update`, which refreshes the plan and the dumps of an earlier import. The topology
- * is not changed.
+ * This module implements `import --update` for a running cluster. It refreshes the plan and the dumps (the subfolder
+ * `state`) of an earlier import. The topology is not changed.
  */
 
 import { lstat, readFile, rename, rm } from 'node:fs/promises';
@@ -9,13 +9,13 @@ import { message, render } from '#core/base';
 import { dumpPath, type Imported, updatePlan } from '#core/generate';
 import { toJson } from '#core/model';
 import { decode } from '../../files/decode';
-import { reasonOf } from '../../files/read-text';
+import { errorCodeOrMessage } from '../../files/read-text';
 import { type Call, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { removeNamed, withDrafts } from '../files/drafts';
+import { removeMatchingFiles, withDrafts } from '../files/drafts';
 import { replaceFile } from '../files/replace';
 import { pathIn } from '../files/spelling';
-import { words } from '../messages';
+import { cliMessages } from '../messages';
 import { printWarnings } from '../output/warnings';
 import { messages } from './messages';
 
@@ -24,8 +24,8 @@ const planName = 'topology.plan.yaml';
 const oldDraftName = /^[a-z-]+\.json\.[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
 /**
- * Updates the import in `folder`. No file is replaced until all new dumps are on the disk. After that point, Ctrl-C
- * waits until all files are replaced.
+ * Updates the import in `folder` with the newly `imported` files. No file is replaced until all new dumps have been
+ * written under temporary names. After that point, Ctrl-C waits until all files are replaced.
  */
 export async function updateFolder(
   call: Call,
@@ -33,54 +33,64 @@ export async function updateFolder(
   imported: Imported,
 ): Promise<ExitCode | Refusal> {
   const { flags, language, terminal } = call;
-  const absoluteOf = (name: string) => resolve(terminal.cwd, folder, name);
+  const absolutePathOf = (name: string) => resolve(terminal.cwd, folder, name);
   const newTextOf = (name: string) => String(imported.files.find((file) => file.path === name)?.text ?? '');
-  const path = pathIn(folder, planName);
-  const oldText = await readFile(absoluteOf(planName)).then(decode, (error: unknown) =>
-    message(messages.noPlan, { path, reason: reasonOf(error) }),
+  const planPath = pathIn(folder, planName);
+  const oldText = await readFile(absolutePathOf(planName)).then(decode, (error: unknown) =>
+    message(messages.noPlan, { path: planPath, reason: errorCodeOrMessage(error) }),
   );
   if (typeof oldText !== 'string') return refuse(oldText);
-  const update = updatePlan(path, oldText, newTextOf(planName));
-  if ('template' in update) return refuse(update);
-  const members = dumpPath('members');
-  const oldMembers = await readFile(absoluteOf(members)).then(decode, () => '');
-  const ids = [oldMembers, newTextOf(members)].flatMap(
+  const planUpdate = updatePlan(planPath, oldText, newTextOf(planName));
+  if ('template' in planUpdate) return refuse(planUpdate);
+  const membersPath = dumpPath('members');
+  const oldMembersText = await readFile(absolutePathOf(membersPath)).then(decode, () => '');
+  const clusterIds = [oldMembersText, newTextOf(membersPath)].flatMap(
     (text) => /"cluster_id":\s*(\d+)/.exec(text)?.[1] ?? [],
   );
-  if (new Set(ids).size > 1) return refuse(message(messages.otherCluster, { path: pathIn(folder, members) }));
+  if (new Set(clusterIds).size > 1)
+    return refuse(message(messages.otherCluster, { path: pathIn(folder, membersPath) }));
 
   const dumps = imported.files.filter((file) => file.path.startsWith('state/'));
-  const staged = dumps.map((dump) => ({ path: pathIn(folder, dump.path), text: dump.text }));
-  const problem = await withDrafts(staged, terminal.cwd, async (drafts) => {
+  const newDumps = dumps.map((dump) => ({ path: pathIn(folder, dump.path), text: dump.text }));
+  const problem = await withDrafts(newDumps, terminal.cwd, async (drafts) => {
     for (const { path, target } of drafts) {
-      const old = await lstat(target).catch(() => undefined);
-      if (old?.isDirectory()) return message(words.cannotWrite, { path, reason: 'EISDIR' });
+      const oldStats = await lstat(target).catch(() => undefined);
+      if (oldStats?.isDirectory()) return message(cliMessages.cannotWrite, { path, reason: 'EISDIR' });
     }
-    const failed = await replaceFile({ path, absolute: absoluteOf(planName), oldText, newText: update.text });
-    if (failed !== undefined) return failed;
+    const replaceProblem = await replaceFile({
+      path: planPath,
+      absolute: absolutePathOf(planName),
+      oldText,
+      newText: planUpdate.text,
+    });
+    if (replaceProblem !== undefined) return replaceProblem;
     try {
-      // Old Regions must not stay beside new stores, even if PD lists none now.
-      if (flags.has('pd')) await rm(absoluteOf(dumpPath('regions')), { force: true });
+      // The new import has no dump of Regions if PD lists none. Remove the old dump first, so that it never stays
+      // beside new stores.
+      if (flags.has('pd')) await rm(absolutePathOf(dumpPath('regions')), { force: true });
       for (const { draft, target } of drafts) await rename(draft, target);
     } catch (error) {
-      return message(words.cannotWrite, { path: pathIn(folder, 'state'), reason: reasonOf(error) });
+      return message(cliMessages.cannotWrite, {
+        path: pathIn(folder, 'state'),
+        reason: errorCodeOrMessage(error),
+      });
     }
-    await removeNamed(absoluteOf('state'), (name) => oldDraftName.test(name));
+    await removeMatchingFiles(absolutePathOf('state'), (name) => oldDraftName.test(name));
     return undefined;
   });
   if (problem !== undefined) return refuse(problem);
 
-  const files = [path, ...dumps.map((dump) => pathIn(folder, dump.path))];
-  const warnings = [...imported.result.warnings, ...update.warnings.map((one) => render(one, language))];
+  const files = [planPath, ...dumps.map((dump) => pathIn(folder, dump.path))];
+  const warnings = [...imported.result.warnings, ...planUpdate.warnings.map((one) => render(one, language))];
   const result = { ...imported.result, files, warnings };
   printWarnings(result, call);
-  const updated = (name: string) => render(message(messages.updated, { path: name }), language);
+  const updatedLine = (name: string) => render(message(messages.updated, { path: name }), language);
   const lines = [
-    updated(path),
-    ...update.changes
+    updatedLine(planPath),
+    ...planUpdate.changes
       .filter(({ before, after }) => before !== after)
       .map(({ key, before, after }) => `  ${key}: ${before === undefined ? '' : `${before} → `}${after}`),
-    ...(dumps.length > 0 ? [updated(pathIn(folder, 'state'))] : []),
+    ...(dumps.length > 0 ? [updatedLine(pathIn(folder, 'state'))] : []),
   ];
   terminal.out(flags.text('format') === 'json' ? toJson(result) : `${lines.join('\n')}\n`);
   return exitCode.clean;

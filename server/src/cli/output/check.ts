@@ -2,10 +2,16 @@ import { escapeMarkdown, type Language, type Severity, translate } from '#core/b
 import { type CheckResult, severities, toJson } from '#core/model';
 import { sarif } from '#core/present';
 import { documented } from '#core/rules';
-import { pageOf } from '../../rule-pages/page-of';
+import { rulePageOf } from '../../rule-pages/page-of';
 import { repository, version } from '../../version';
-import { checkedCount, checkText, countOf, notUnderstoodLines, type Print } from './check-text';
-import { countFiles, countSeverity, words } from './messages';
+import {
+  checkedFileCount,
+  checkText,
+  findingCountOf,
+  notUnderstoodLines,
+  type PrintOptions,
+} from './check-text';
+import { formatFileCount, formatSeverityCount, outputMessages } from './messages';
 import { repeatsLine } from './repeats';
 
 /** The formats of `check`, the default first. */
@@ -18,11 +24,11 @@ export function isCheckFormat(word: string): word is CheckFormat {
 }
 
 /** Formats the result of `check`. `texts` maps each path to its text, for the source excerpts. */
-export function printCheck(
+export function formatCheckResult(
   format: CheckFormat,
   result: CheckResult,
   texts: ReadonlyMap<string, string>,
-  print: Print,
+  print: PrintOptions,
 ): string {
   switch (format) {
     case 'json':
@@ -38,6 +44,7 @@ export function printCheck(
   }
 }
 
+/** Returns the description of Regionwise and of its rules for a SARIF log. */
 function sarifTool(language: Language) {
   return {
     version,
@@ -46,12 +53,13 @@ function sarifTool(language: Language) {
       code: rule.code,
       severity: rule.severity,
       title: translate(rule.title, language),
-      why: pageOf(rule, language).why,
+      why: rulePageOf(rule, language).why,
     })),
   };
 }
 
-const level: Readonly<Record<Severity, string>> = {
+/** The GitHub workflow command for each severity. */
+const githubCommandOf: Readonly<Record<Severity, string>> = {
   error: 'error',
   warning: 'warning',
   information: 'notice',
@@ -69,36 +77,37 @@ function checkGithub(result: CheckResult): string {
             ? `,col=${start.character + 1},endColumn=${Math.max(end.character, start.character + 1)}`
             : '';
         const properties =
-          `file=${property(path)},line=${start.line + 1},endLine=${end.line + 1}` +
-          `${columns},title=${property(code)}`;
-        return `::${level[severity]} ${properties}::${data(message)}\n`;
+          `file=${escapeGithubProperty(path)},line=${start.line + 1},endLine=${end.line + 1}` +
+          `${columns},title=${escapeGithubProperty(code)}`;
+        return `::${githubCommandOf[severity]} ${properties}::${escapeGithubMessage(message)}\n`;
       }),
     )
     .join('');
 }
 
 /** Escapes the message of a workflow command, as GitHub's toolkit does. */
-function data(text: string): string {
+function escapeGithubMessage(text: string): string {
   return text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 }
 
-function property(text: string): string {
-  return data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
+/** Escapes the value of a property of a workflow command, such as `file=`. */
+function escapeGithubProperty(text: string): string {
+  return escapeGithubMessage(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
 }
 
 /** Returns a summary and one table per file, for a comment on a pull request. */
 function checkMarkdown(result: CheckResult, language: Language): string {
   const counts = severities
-    .map((severity) => [severity, countOf(result.summary, severity)] as const)
+    .map((severity) => [severity, findingCountOf(result.summary, severity)] as const)
     .filter(([, count]) => count > 0)
-    .map(([severity, count]) => countSeverity(count, severity, language));
-  const head = counts.length === 0 ? translate(words.clean, language) : counts.join(' · ');
+    .map(([severity, count]) => formatSeverityCount(count, severity, language));
+  const findingsText = counts.length === 0 ? translate(outputMessages.clean, language) : counts.join(' · ');
   const notes = notUnderstoodLines(result, language);
-  const count = checkedCount(result);
+  const fileCount = checkedFileCount(result);
   const summary =
-    notes.length > 0 && count === 0
-      ? translate(words.nothingChecked, language)
-      : `${head} · ${countFiles(count, language)}`;
+    notes.length > 0 && fileCount === 0
+      ? translate(outputMessages.nothingChecked, language)
+      : `${findingsText} · ${formatFileCount(fileCount, language)}`;
   const lines = [`**Regionwise**: ${summary}`];
   if (notes.length > 0) lines.push('', ...notes.map((note) => escapeMarkdown(note)));
   for (const { path, findings } of result.files) {
@@ -106,10 +115,10 @@ function checkMarkdown(result: CheckResult, language: Language): string {
     lines.push('', `### ${escapeMarkdown(path)}`, '', '| | | |', '|---|---|---|');
     for (const finding of findings) {
       const { severity, code, message, range } = finding;
-      const at = `${range.start.line + 1}:${range.start.character + 1}`;
+      const position = `${range.start.line + 1}:${range.start.character + 1}`;
       const repeats = repeatsLine(finding, language);
-      const more = repeats === undefined ? '' : `<br>${escapeMarkdown(repeats)}`;
-      lines.push(`| ${at} | **${severity}** \`${code}\` | ${escapeMarkdown(message)}${more} |`);
+      const repeatsHtml = repeats === undefined ? '' : `<br>${escapeMarkdown(repeats)}`;
+      lines.push(`| ${position} | **${severity}** \`${code}\` | ${escapeMarkdown(message)}${repeatsHtml} |`);
     }
   }
   return `${lines.join('\n')}\n`;

@@ -3,25 +3,27 @@ import { type Language, message, render, sanitizeLine, tr, translate } from '#co
 import type { CollectResult } from '#core/model';
 
 const messages = {
-  head: tr('Dumps of {cluster} for `regionwise … --state {folder}`. These commands only read.'),
-  any: tr('a TiDB cluster'),
-  fill: tr('No file gives these: set them first, such as {name}=….'),
+  header: tr('Dumps of {cluster} for `regionwise … --state {folder}`. These commands only read.'),
+  unnamedCluster: tr('a TiDB cluster'),
+  setVariables: tr('No file gives these: set them first, such as {name}=….'),
 };
 
 /** Returns a POSIX shell script that takes the dumps, with a comment on the purpose of each. */
 export function collectText({ cluster, folder, dumps }: CollectResult, language: Language): string {
-  const about = cluster ?? translate(messages.any, language);
+  const clusterName = cluster ?? translate(messages.unnamedCluster, language);
   const comment = (text: string) => `# ${sanitizeLine(text)}`;
-  const blanks = new Set(dumps.flatMap(({ command }) => command.match(/(?<=\$\{)\w+(?=\})/g) ?? []));
-  const [first = ''] = blanks;
+  // The commands have a `${NAME}` for each value that no file gives. The script stops at its start if such a variable
+  // is not set.
+  const variableNames = new Set(dumps.flatMap(({ command }) => command.match(/(?<=\$\{)\w+(?=\})/g) ?? []));
+  const [exampleName = ''] = variableNames;
   return [
-    comment(render(message(messages.head, { cluster: about, folder }), language)),
+    comment(render(message(messages.header, { cluster: clusterName, folder }), language)),
     'set -eu',
-    ...(blanks.size === 0
+    ...(variableNames.size === 0
       ? []
       : [
-          comment(render(message(messages.fill, { name: first }), language)),
-          ...[...blanks].map((name) => `: "\${${name}:?}"`),
+          comment(render(message(messages.setVariables, { name: exampleName }), language)),
+          ...[...variableNames].map((name) => `: "\${${name}:?}"`),
         ]),
     `mkdir -p ${shellWord(folder)}`,
     ...dumps.flatMap((dump) => [

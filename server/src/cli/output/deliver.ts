@@ -1,12 +1,14 @@
+/** This module writes the result of the `check` command to standard output and to the files of `--output`. */
+
 import { type Message, message } from '#core/base';
 import type { CheckResult } from '#core/model';
 import { type FlagValues, type Refusal, refuse } from '../command';
 import { writeText } from '../files/write-text';
-import { words } from '../messages';
-import { style } from '../style';
+import { cliMessages } from '../messages';
+import { createStyle } from '../style';
 import type { Terminal } from '../terminal';
-import { type CheckFormat, checkFormats, isCheckFormat, printCheck } from './check';
-import type { Print } from './check-text';
+import { type CheckFormat, checkFormats, formatCheckResult, isCheckFormat } from './check';
+import type { PrintOptions } from './check-text';
 
 /** An output file and its format. The file `-` is standard output. */
 export interface Destination {
@@ -18,25 +20,27 @@ export interface Destination {
  * Returns the destinations of `--format` and `--output FORMAT=FILE`. Standard output gets text, unless `--format` or
  * an output to `-` selects another format.
  */
-export function destinations(flags: FlagValues): readonly Destination[] | Refusal {
+export function readDestinations(flags: FlagValues): readonly Destination[] | Refusal {
   const outputs: Destination[] = [];
   for (const value of flags.all('output')) {
     const [format = '', ...rest] = value.split('=');
     const file = rest.join('=');
     if (!isCheckFormat(format) || file === '') {
-      return refuse(message(words.wrongOutput, { value, formats: checkFormats.join(', ') }));
+      return refuse(message(cliMessages.wrongOutput, { value, formats: checkFormats.join(', ') }));
     }
     outputs.push({ format, file });
   }
-  const printed = flags.text('format');
-  if (printed !== undefined && isCheckFormat(printed)) return [{ format: printed, file: '-' }, ...outputs];
+  const stdoutFormat = flags.text('format');
+  if (stdoutFormat !== undefined && isCheckFormat(stdoutFormat))
+    return [{ format: stdoutFormat, file: '-' }, ...outputs];
   return outputs.some(({ file }) => file === '-') ? outputs : [{ format: 'text', file: '-' }, ...outputs];
 }
 
+/** What `deliver` needs besides the result and its destinations. */
 interface Delivery {
   /** The text of each file by its path, for the source excerpts. */
   readonly texts: ReadonlyMap<string, string>;
-  readonly print: Print;
+  readonly print: PrintOptions;
   readonly terminal: Terminal;
   /** Writes to standard output, or to standard error if standard output carries a fixed file or a diff. */
   readonly write: (text: string) => void;
@@ -45,18 +49,23 @@ interface Delivery {
 /** Writes the result to every destination, without colour in files. Returns the errors of the failed writes. */
 export async function deliver(
   result: CheckResult,
-  targets: readonly Destination[],
-  { texts, print, terminal, write: say }: Delivery,
+  destinations: readonly Destination[],
+  { texts, print, terminal, write: writeToTerminal }: Delivery,
 ): Promise<readonly Message[]> {
+  // No file could be read, so there is no result to show.
   if (texts.size === 0) return [];
-  const plain = { ...print, style: style('never', terminal) };
+  const colourlessPrint = { ...print, style: createStyle('never', terminal) };
   const problems: Message[] = [];
-  for (const { format, file } of targets) {
+  for (const { format, file } of destinations) {
     if (file === '-') {
-      say(printCheck(format, result, texts, print));
+      writeToTerminal(formatCheckResult(format, result, texts, print));
       continue;
     }
-    const problem = await writeText(printCheck(format, result, texts, plain), file, terminal.cwd);
+    const problem = await writeText(
+      formatCheckResult(format, result, texts, colourlessPrint),
+      file,
+      terminal.cwd,
+    );
     if (problem !== undefined) problems.push(problem);
   }
   return problems;

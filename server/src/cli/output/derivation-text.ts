@@ -1,13 +1,16 @@
 import { sanitizeLine } from '#core/base';
 import { derivationLines } from '#core/engines';
 import type { Figure } from '#core/model';
-import type { Print } from './check-text';
+import type { PrintOptions } from './check-text';
 
-/** Formats the derivation of each figure, line by line. */
-export function derivationText(figures: readonly Figure[], { style, language }: Print): string {
-  const blocks = figures.map(({ name, scope, derivation, family }) => {
+/**
+ * Formats how each figure of the `size` command is calculated, for `size --explain`. A figure is a named number, such
+ * as `storage.provisioned`.
+ */
+export function derivationText(figures: readonly Figure[], { style, language }: PrintOptions): string {
+  const paragraphs = figures.map(({ name, scope, derivation, family }) => {
     const lines = derivationLines(derivation, language, family).map((line) => `  ${sanitizeLine(line)}`);
     return [style.strong(`${name} · ${scope}`), ...lines].join('\n');
   });
-  return `${blocks.join('\n\n')}\n`;
+  return `${paragraphs.join('\n\n')}\n`;
 }

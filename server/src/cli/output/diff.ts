@@ -1,3 +1,5 @@
+/** This module shows the fixes of a file as a diff, without revealing secrets such as passwords. */
+
 import { formatPatch, OMIT_HEADERS, type StructuredPatch, structuredPatch } from 'diff';
 import { coveredText, sanitizeLine } from '#core/base';
 
@@ -10,33 +12,45 @@ const maxEditLength = 4000;
  */
 export function unifiedDiff(path: string, before: string, after: string): string {
   if (before === after) return '';
-  const shown = (context: number) => {
-    const patch = patchOf(before, after, context);
-    return [patch, covered(patch, path, before, after)].map((one) => formatPatch(one, OMIT_HEADERS));
+  const exactAndMaskedDiff = (contextLines: number) => {
+    const patch = patchOf(before, after, contextLines);
+    return [patch, withSecretsMasked(patch, path, before, after)].map((one) =>
+      formatPatch(one, OMIT_HEADERS),
+    );
   };
-  let [exact, text] = shown(3);
-  for (let context = 2; context > 0 && text !== exact; context--) [exact, text] = shown(context);
-  return `--- ${named(`a/${path}`)}\n+++ ${named(`b/${path}`)}\n${text}`;
+  let [exactDiff, maskedDiff] = exactAndMaskedDiff(3);
+  for (let contextLines = 2; contextLines > 0 && maskedDiff !== exactDiff; contextLines--)
+    [exactDiff, maskedDiff] = exactAndMaskedDiff(contextLines);
+  return `--- ${quoteGitPath(`a/${path}`)}\n+++ ${quoteGitPath(`b/${path}`)}\n${maskedDiff}`;
 }
 
-function patchOf(before: string, after: string, context: number): StructuredPatch {
+function patchOf(before: string, after: string, contextLines: number): StructuredPatch {
   return (
-    structuredPatch('', '', before, after, '', '', { context, maxEditLength }) ?? wholeFile(before, after)
+    structuredPatch('', '', before, after, '', '', { context: contextLines, maxEditLength }) ??
+    wholeFilePatch(before, after)
   );
 }
 
 /** Returns the patch with the secrets in its lines masked. */
-function covered(patch: StructuredPatch, path: string, before: string, after: string): StructuredPatch {
-  const [old = [], fresh = []] = [before, after].map((text) => coveredText(path, text).split('\n'));
+function withSecretsMasked(
+  patch: StructuredPatch,
+  path: string,
+  before: string,
+  after: string,
+): StructuredPatch {
+  const [maskedOldLines = [], maskedNewLines = []] = [before, after].map((text) =>
+    coveredText(path, text).split('\n'),
+  );
   const hunks = patch.hunks.map((hunk) => {
-    let [oldAt, newAt] = [hunk.oldStart - 1, hunk.newStart - 1];
+    let [oldIndex, newIndex] = [hunk.oldStart - 1, hunk.newStart - 1];
     const lines = hunk.lines.map((line) => {
-      if (line.startsWith('-')) return `-${old[oldAt++]}`;
-      if (line.startsWith('+')) return `+${fresh[newAt++]}`;
+      if (line.startsWith('-')) return `-${maskedOldLines[oldIndex++]}`;
+      if (line.startsWith('+')) return `+${maskedNewLines[newIndex++]}`;
       if (!line.startsWith(' ')) return line;
-      // A syntax fix can reveal a secret in an unchanged line, so use whichever version of the line is masked.
-      const [was, is] = [` ${old[oldAt++]}`, ` ${fresh[newAt++]}`];
-      return is === line ? was : is;
+      // A syntax fix can change whether an unchanged line is recognised as a secret, so use whichever version of the
+      // line is masked.
+      const [oldVersion, newVersion] = [` ${maskedOldLines[oldIndex++]}`, ` ${maskedNewLines[newIndex++]}`];
+      return newVersion === line ? oldVersion : newVersion;
     });
     return { ...hunk, lines };
   });
@@ -45,14 +59,14 @@ function covered(patch: StructuredPatch, path: string, before: string, after: st
 
 /** Returns only the removed (`-`) and added (`+`) lines, made safe to print. */
 export function changedLines(path: string, before: string, after: string): string[] {
-  return covered(patchOf(before, after, 0), path, before, after)
+  return withSecretsMasked(patchOf(before, after, 0), path, before, after)
     .hunks.flatMap(({ lines }) => lines)
     .filter((line) => /^[+-]/.test(line))
     .map((line) => sanitizeLine(line.trimEnd()));
 }
 
 /** Returns a patch with one hunk that removes all old lines and adds all new lines. */
-function wholeFile(before: string, after: string): StructuredPatch {
+function wholeFilePatch(before: string, after: string): StructuredPatch {
   const removal = structuredPatch('', '', before, '');
   const [removed] = removal.hunks;
   const [added] = structuredPatch('', '', '', after).hunks;
@@ -62,7 +76,7 @@ function wholeFile(before: string, after: string): StructuredPatch {
 }
 
 /** Quotes a path as git does, with octal escapes, if it has control characters, quotes or backslashes. */
-function named(path: string): string {
+function quoteGitPath(path: string): string {
   if (sanitizeLine(path) === path && !/[\t"\\]/.test(path)) return path;
   const bytes = [...Buffer.from(path)].map((byte) =>
     byte > 0x1f && byte < 0x7f && byte !== 0x22 && byte !== 0x5c

@@ -2,15 +2,15 @@ import type { Style } from '../style';
 
 /** Formats a rule's Markdown page for a terminal: headings become bold, and code fences become faint. */
 export function markdownText(markdown: string, style: Style): string {
-  let fenced = false;
+  let isInCodeBlock = false;
   return markdown
     .split('\n')
     .map((line) => {
       if (line.startsWith('```')) {
-        fenced = !fenced;
+        isInCodeBlock = !isInCodeBlock;
         return style.faint(line);
       }
-      return !fenced && line.startsWith('#') ? style.strong(line) : line;
+      return !isInCodeBlock && line.startsWith('#') ? style.strong(line) : line;
     })
     .join('\n');
 }

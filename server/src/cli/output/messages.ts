@@ -2,14 +2,14 @@ import { formatIn, type Language, type Severity, type Template, tr } from '#core
 
 export const reportTitle = tr('Regionwise report');
 
-export const writtenTo = tr('The report is in {path}: {url}');
+export const reportWrittenMessage = tr('The report is in {path}: {url}');
 
 /** The messages in the printed answers. */
-export const words = {
+export const outputMessages = {
   also: tr('also'),
   moreRelated: tr('further places: {count}'),
   emptyFile: tr('{path} is empty, or has comments only: TiUP and Kubernetes find nothing in it.'),
-  elsewhere: tr('the same in lines {lines}'),
+  sameInLines: tr('the same in lines {lines}'),
   fix: tr('fix'),
   fixed: tr('fixed'),
   nothingFixed: tr('Nothing to fix safely.'),
@@ -18,34 +18,34 @@ export const words = {
   nothingChecked: tr('Nothing was checked.'),
   notUnderstood: tr('{path} was not understood.'),
   moreNotUnderstood: tr('Other files that were not understood: {count}.'),
-  whatIsRead: tr(
+  supportedFormats: tr(
     'Regionwise reads TiUP topologies, TiDB Operator manifests, plans, scenarios and placement rules.\nWithout a topology, it also reads schemas and the output of tiup cluster display, pd-ctl,\nkubectl get and information_schema.',
   ),
   files: tr('in {files}'),
-  foreign: tr('{files} not of a TiDB cluster'),
+  foreignFiles: tr('{files} not of a TiDB cluster'),
   explain: tr('`regionwise explain CODE` says why, with its sources.'),
   warning: tr('warning: '),
 };
 
-type Counted = readonly [one: Template, many: Template];
+type PluralForms = readonly [one: Template, many: Template];
 
-const countedSeverities: Readonly<Record<Severity, Counted>> = {
+const severityForms: Readonly<Record<Severity, PluralForms>> = {
   error: [tr('{count} error'), tr('{count} errors')],
   warning: [tr('{count} warning'), tr('{count} warnings')],
   information: [tr('{count} information'), tr('{count} information')],
   hint: [tr('{count} hint'), tr('{count} hints')],
 };
 
-const countedFiles: Counted = [tr('{count} file'), tr('{count} files')];
+const fileForms: PluralForms = [tr('{count} file'), tr('{count} files')];
 
-function counted(count: number, [one, many]: Counted, language: Language): string {
+function formatCount(count: number, [one, many]: PluralForms, language: Language): string {
   return formatIn(language)(count === 1 ? one : many, { count });
 }
 
-export function countSeverity(count: number, severity: Severity, language: Language): string {
-  return counted(count, countedSeverities[severity], language);
+export function formatSeverityCount(count: number, severity: Severity, language: Language): string {
+  return formatCount(count, severityForms[severity], language);
 }
 
-export function countFiles(count: number, language: Language): string {
-  return counted(count, countedFiles, language);
+export function formatFileCount(count: number, language: Language): string {
+  return formatCount(count, fileForms, language);
 }

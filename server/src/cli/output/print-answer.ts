@@ -1,53 +1,63 @@
+/** This module prints the result of a command, as JSON or as a summary for the terminal. */
+
 import { toJson, type Warned } from '#core/model';
 import type { Summary, SummaryOptions } from '#core/present';
 import type { Call } from '../command';
 import { summaryHead, summaryText } from './summary-text';
 import { printWarnings } from './warnings';
 
-/** The flags that select the cluster. Suggested commands repeat them. */
+/** The flags that select the cluster. The commands that a summary suggests repeat them. */
 const inputFlags = ['state', 'cluster', 'cluster-name', 'cluster-version'];
 
 type Summarize<Result> = (result: Result, options: SummaryOptions) => Summary;
 
-/** Prints an answer as JSON or as its summary, after its warnings. */
+/**
+ * Prints the warnings of an answer, and then the answer as JSON or as a summary. A summary is limited to one screen,
+ * unless `showsAll` is true.
+ */
 export function printAnswer<Result extends Warned>(
   call: Call,
   result: Result,
   summarize: Summarize<Result>,
-  all = call.flags.has('all'),
+  showsAll = call.flags.has('all'),
 ): void {
-  new AnswerPrinter(call, summarize, all).finish(result);
+  new AnswerPrinter(call, summarize, showsAll).finish(result);
 }
 
-/** Prints an answer in two parts: the head of the summary as soon as it is known, and the rest when the work ends. */
+/**
+ * Prints an answer in two parts: the head of the summary (its verdict and main figures) as soon as it is known, and
+ * the rest when the command has finished.
+ */
 export class AnswerPrinter<Result extends Warned> {
-  private head = '';
+  /** The text that `preview` has printed, or an empty string. */
+  private printedHead = '';
 
   constructor(
     private readonly call: Call,
     private readonly summarize: Summarize<Result>,
-    private readonly all = call.flags.has('all'),
+    private readonly showsAll = call.flags.has('all'),
   ) {}
 
   /** Prints the head of the summary. Does nothing for JSON, or after the first call, because the head does not change. */
   preview(result: Result): void {
-    const { call, all } = this;
-    if (call.flags.text('format') === 'json' || this.head !== '') return;
+    const { call, showsAll } = this;
+    if (call.flags.text('format') === 'json' || this.printedHead !== '') return;
     printWarnings(result, call);
-    this.head = summaryHead(this.summaryOf(result), { ...call, all });
-    call.terminal.out(this.head);
+    this.printedHead = summaryHead(this.summaryOf(result), { ...call, all: showsAll });
+    call.terminal.out(this.printedHead);
   }
 
+  /** Prints the rest of the answer. If the final text does not begin with the printed head, prints the whole text. */
   finish(result: Result): void {
-    const { call, all, head } = this;
-    if (head === '') printWarnings(result, call);
+    const { call, showsAll, printedHead } = this;
+    if (printedHead === '') printWarnings(result, call);
     const text =
       call.flags.text('format') === 'json'
         ? toJson(result)
-        : summaryText(this.summaryOf(result), { ...call, all });
+        : summaryText(this.summaryOf(result), { ...call, all: showsAll });
     call.terminal.out(
-      text.startsWith(head)
-        ? text.slice(head.length)
+      text.startsWith(printedHead)
+        ? text.slice(printedHead.length)
         : `
 ${text}`,
     );
@@ -55,7 +65,9 @@ ${text}`,
 
   private summaryOf(result: Result): Summary {
     const { flags, paths, language } = this.call;
-    const named = inputFlags.flatMap((name) => flags.all(name).flatMap((value) => [`--${name}`, value]));
-    return this.summarize(result, { language, input: [...paths, ...named] });
+    const flagArguments = inputFlags.flatMap((name) =>
+      flags.all(name).flatMap((value) => [`--${name}`, value]),
+    );
+    return this.summarize(result, { language, input: [...paths, ...flagArguments] });
   }
 }

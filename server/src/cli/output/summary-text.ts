@@ -1,12 +1,15 @@
-/** This module formats the summary of any answer for a terminal. */
+/**
+ * This module formats the summary of any answer for a terminal. A summary has a head (verdict, main table and
+ * figures), notes, next steps, and sections of details that only `--all` shows.
+ */
 
 import { formatIn, joinList, punctuation, sanitizeLine, tr, translate } from '#core/base';
 import { type NextStep, padEnd, width } from '#core/model';
 import { type ListItem, type Section, type Summary, toValue } from '#core/present';
 import { outcomeLine } from '../text/outcome';
-import { paragraph, screen } from '../text/screen';
+import { screen, wrapParagraph } from '../text/screen';
 import { fittedTable, fullTable } from '../text/summary-table';
-import type { Print } from './check-text';
+import type { PrintOptions } from './check-text';
 
 const messages = {
   next: tr('Next'),
@@ -15,120 +18,136 @@ const messages = {
   steps: tr('{count} more steps'),
   commands: tr('the commands'),
   rest: tr('the rest of this answer'),
-  all: tr('--all shows {contents}.'),
+  allShows: tr('--all shows {contents}.'),
 };
 
+/** Lines that belong together. A blank line separates two blocks. */
 type Block = readonly string[];
 
-/** The number of screen lines for notes. `notesLeast` lines are reserved even if the steps need them. */
-const [notesLeast, notesMost] = [3, 8];
+/** The limits on the screen lines for notes. `minNoteLines` lines are reserved even if the steps need them. */
+const [minNoteLines, maxNoteLines] = [3, 8];
 
 /** The number of lines that a table's rows and the figures below the table share. */
-const bodyLines = 16;
+const tableAndFigureLines = 16;
 
 /** Formats a summary to fit one screen, or in full if `all` is true. Only commands may exceed the screen's width. */
-export function summaryText(summary: Summary, print: Print & { readonly all: boolean }): string {
-  return textOf(print.all ? everything(summary, print) : oneScreen(summary, print));
+export function summaryText(summary: Summary, print: PrintOptions & { readonly all: boolean }): string {
+  return joinBlocks(print.all ? allBlocks(summary, print) : oneScreenBlocks(summary, print));
 }
 
-/** Returns the beginning of `summaryText` up to the main table. Later parts of the result do not change this text. */
+/**
+ * Returns the beginning of `summaryText`, without the comparison table. This text can be printed early, because later
+ * parts of the result do not change it.
+ */
 export function summaryHead(
   { comparison: _, ...summary }: Summary,
-  print: Print & { readonly all: boolean },
+  print: PrintOptions & { readonly all: boolean },
 ): string {
-  return textOf(top(summary, print, print.all));
+  return joinBlocks(headBlocks(summary, print, print.all));
 }
 
-function textOf(blocks: readonly Block[]): string {
-  const shown = blocks.filter((lines) => lines.length > 0);
-  return `${shown.map((lines) => lines.join('\n')).join('\n\n')}\n`;
+function joinBlocks(blocks: readonly Block[]): string {
+  const nonEmptyBlocks = blocks.filter((lines) => lines.length > 0);
+  return `${nonEmptyBlocks.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
-function everything(summary: Summary, print: Print): Block[] {
+function allBlocks(summary: Summary, print: PrintOptions): Block[] {
   return [
-    ...top(summary, print, true),
+    ...headBlocks(summary, print, true),
     noteLines(summary, print, Number.POSITIVE_INFINITY),
-    summary.next.flatMap((step, at) => stepLines(step, at, print)),
+    summary.next.flatMap((step, index) => stepLines(step, index, print)),
     ...summary.sections.map((section) => sectionLines(section, print)),
   ];
 }
 
 /** Fits a summary into one screen. A step's commands are shown all or none, because half of a procedure may do harm. */
-function oneScreen(summary: Summary, print: Print): Block[] {
-  const head = top(summary, print, false);
-  const size = (blocks: readonly Block[]) =>
+function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
+  const head = headBlocks(summary, print, false);
+  // The lines that blocks take, with a blank line after each block that is not empty.
+  const heightOf = (blocks: readonly Block[]) =>
     blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
   // Reserve the last line for the footer, which says what is left out.
-  const room = screen.lines - 1 - size(head);
-  const kept = size([noteLines(summary, print, notesLeast)]);
-  const all = summary.next.map((step, at) => stepLines(step, at, print));
-  const count = summary.next.findIndex(
-    ({ isFallback }, at) => (isFallback && at > 0) || size([all.slice(0, at + 1).flat()]) > room - kept,
+  const freeLines = screen.lines - 1 - heightOf(head);
+  const reservedNoteLines = heightOf([noteLines(summary, print, minNoteLines)]);
+  const linesByStep = summary.next.map((step, index) => stepLines(step, index, print));
+  // The number of steps to show, or -1 for all. The list ends before the first step that does not fit, or before a
+  // fallback step: one that is needed only if the failed nodes never come back.
+  const shownStepCount = summary.next.findIndex(
+    ({ isFallback }, index) =>
+      (isFallback && index > 0) ||
+      heightOf([linesByStep.slice(0, index + 1).flat()]) > freeLines - reservedNoteLines,
   );
-  const [first] = summary.next;
+  const [firstStep] = summary.next;
+  // If not even the first step fits, show its title without its commands.
   const steps =
-    count === 0 && first
-      ? stepLines({ title: first.title, commands: [] }, 0, print).slice(0, room - kept - 1)
-      : all.slice(0, count < 0 ? undefined : count).flat();
-  const notes = noteLines(summary, print, Math.min(notesMost, room - size([steps]) - 1));
-  return [...head, notes, steps, footer(summary, count < 0 ? undefined : count, print)];
+    shownStepCount === 0 && firstStep
+      ? stepLines({ title: firstStep.title, commands: [] }, 0, print).slice(
+          0,
+          freeLines - reservedNoteLines - 1,
+        )
+      : linesByStep.slice(0, shownStepCount < 0 ? undefined : shownStepCount).flat();
+  const notes = noteLines(summary, print, Math.min(maxNoteLines, freeLines - heightOf([steps]) - 1));
+  return [...head, notes, steps, footer(summary, shownStepCount < 0 ? undefined : shownStepCount, print)];
 }
 
-function top(
+/** Returns the head of a summary. `subject` says what the answer is about. `showsAll` lifts all limits on length. */
+function headBlocks(
   { outcome, explanation, subject, diff = [], figures, table, comparison }: Summary,
-  print: Print,
-  isWhole: boolean,
+  print: PrintOptions,
+  showsAll: boolean,
 ): Block[] {
-  const rowsMost = isWhole ? Number.POSITIVE_INFINITY : 12;
+  const maxRows = showsAll ? Number.POSITIVE_INFINITY : 12;
   // Below a table, the figures share the lines that its rows leave.
-  const left = table && Math.floor((bodyLines - Math.min(rowsMost, table.rows.length)) / figures.length);
-  const figureLines = isWhole ? Number.POSITIVE_INFINITY : Math.min(3, left ?? 2);
+  const linesPerFigure =
+    table && Math.floor((tableAndFigureLines - Math.min(maxRows, table.rows.length)) / figures.length);
+  const maxLinesPerFigure = showsAll ? Number.POSITIVE_INFINITY : Math.min(3, linesPerFigure ?? 2);
   const { style, language } = print;
-  const labels = Math.max(0, ...figures.map(({ label }) => width(label)));
-  const lines = figures.flatMap(({ label, text, note, status }) => {
-    const whole = note === undefined ? text : text + punctuation(language).remark(note);
-    const paint = (line: string, at: number) =>
-      at === 0 && line.startsWith(text)
+  const labelWidth = Math.max(0, ...figures.map(({ label }) => width(label)));
+  const figureLines = figures.flatMap(({ label, text, note, status }) => {
+    const textWithNote = note === undefined ? text : text + punctuation(language).remark(note);
+    const paint = (line: string, index: number) =>
+      index === 0 && line.startsWith(text)
         ? style.status(status)(text) + style.faint(line.slice(text.length))
         : style.faint(line);
-    return paragraph(whole, { indent: labels + 4, lines: figureLines }).map(
-      (line, at) => `  ${padEnd(at === 0 ? label : '', labels)}  ${paint(line, at)}`,
+    return wrapParagraph(textWithNote, { indent: labelWidth + 4, lines: maxLinesPerFigure }).map(
+      (line, index) => `  ${padEnd(index === 0 ? label : '', labelWidth)}  ${paint(line, index)}`,
     );
   });
-  const why =
-    explanation === undefined ? [] : paragraph(explanation, { indent: 2, lines: isWhole ? rowsMost : 2 });
-  const about = paragraph(subject.join(' · '), { indent: 2, lines: 1 }).map(
+  const explanationLines =
+    explanation === undefined ? [] : wrapParagraph(explanation, { indent: 2, lines: showsAll ? maxRows : 2 });
+  const subjectLines = wrapParagraph(subject.join(' · '), { indent: 2, lines: 1 }).map(
     (line) => `  ${style.faint(line)}`,
   );
-  const changes = diff.map(({ text, status }) => `  ${style.status(status)(sanitizeLine(text))}`);
+  const diffLines = diff.map(({ text, status }) => `  ${style.status(status)(sanitizeLine(text))}`);
   return [
-    [outcomeLine(outcome, style), ...why.map((line) => `  ${line}`), ...about],
-    changes,
-    table ? fittedTable(table, print, rowsMost) : [],
-    lines,
-    comparison ? fittedTable(comparison, print, rowsMost) : [],
+    [outcomeLine(outcome, style), ...explanationLines.map((line) => `  ${line}`), ...subjectLines],
+    diffLines,
+    table ? fittedTable(table, print, maxRows) : [],
+    figureLines,
+    comparison ? fittedTable(comparison, print, maxRows) : [],
   ];
 }
 
-function noteLines({ notes }: Summary, { style }: Print, most: number): string[] {
+function noteLines({ notes }: Summary, { style }: PrintOptions, maxLines: number): string[] {
   const lines: string[] = [];
   for (const { text, status } of notes)
-    lines.push(...paragraph(text, { lines: most - lines.length }).map(style.status(status)));
+    lines.push(...wrapParagraph(text, { lines: maxLines - lines.length }).map(style.status(status)));
   return lines;
 }
 
 function stepLines(
   { title, setup = [], commands, unless }: NextStep,
-  at: number,
-  { style, language }: Print,
+  index: number,
+  { style, language }: PrintOptions,
 ): string[] {
-  const label = translate(at === 0 ? messages.next : messages.later, language) + punctuation(language).colon;
+  const label =
+    translate(index === 0 ? messages.next : messages.later, language) + punctuation(language).colon;
   const sentences = [title, ...(unless === undefined ? [] : [unless])].join(punctuation(language).sentence);
-  const [first = '', ...rest] = paragraph(label + sentences);
+  const [first = '', ...rest] = wrapParagraph(label + sentences);
   return [
     style.strong(label) + first.slice(label.length),
     ...rest,
-    // The end of a here-document must start its line.
+    // Indent the commands, except those with a here-document, whose closing `EOF` must start its line.
     ...[...setup, ...commands]
       .flatMap((command) =>
         command.split('\n').map((line) => (command.endsWith('\nEOF') ? line : `  ${line}`)),
@@ -137,39 +156,44 @@ function stepLines(
   ];
 }
 
-/** Returns the line that says what `--all` adds. `shown` is the number of steps that fitted, or undefined if all did. */
+/**
+ * Returns the line that says what `--all` adds. `shownStepCount` is the number of steps that fitted, or undefined if
+ * all did.
+ */
 function footer(
   { next, sections }: Summary,
-  shown: number | undefined,
-  { style, language }: Print,
+  shownStepCount: number | undefined,
+  { style, language }: PrintOptions,
 ): string[] {
   const format = formatIn(language);
-  const count = shown === undefined ? 0 : next.length - Math.max(1, shown);
+  const hiddenStepCount = shownStepCount === undefined ? 0 : next.length - Math.max(1, shownStepCount);
   const parts = [
-    ...(shown === 0 ? [format(messages.commands)] : []),
-    ...(count === 0 ? [] : [format(count === 1 ? messages.oneStep : messages.steps, { count })]),
+    ...(shownStepCount === 0 ? [format(messages.commands)] : []),
+    ...(hiddenStepCount === 0
+      ? []
+      : [format(hiddenStepCount === 1 ? messages.oneStep : messages.steps, { count: hiddenStepCount })]),
     ...new Set(sections.flatMap(({ contents }) => contents ?? [])),
   ];
   const contents = joinList(parts, language) || format(messages.rest);
-  const paint = shown === undefined ? style.faint : style.strong;
-  return paragraph(format(messages.all, { contents }), { lines: 1 }).map(paint);
+  const paint = shownStepCount === undefined ? style.faint : style.strong;
+  return wrapParagraph(format(messages.allShows, { contents }), { lines: 1 }).map(paint);
 }
 
-function sectionLines({ title, text, items = [], table }: Section, print: Print): string[] {
+function sectionLines({ title, text, items = [], table }: Section, print: PrintOptions): string[] {
   return [
     print.style.strong(sanitizeLine(title)),
-    ...(text ? paragraph(text, { indent: 2 }).map((line) => `  ${line}`) : []),
+    ...(text ? wrapParagraph(text, { indent: 2 }).map((line) => `  ${line}`) : []),
     ...items.flatMap((item) => itemLines(item, 1, print)),
     ...(table ? fullTable(table, print) : []),
   ];
 }
 
 /** Formats a list item and its children. Items are not wrapped, so that `grep` finds them. */
-function itemLines(item: ListItem, depth: number, print: Print): string[] {
+function itemLines(item: ListItem, depth: number, print: PrintOptions): string[] {
   const { text, status, items = [] } = toValue(item);
   const bullet = status === undefined ? '- ' : '';
   return [
     '  '.repeat(depth) + bullet + print.style.status(status)(sanitizeLine(text)),
-    ...items.flatMap((inner) => itemLines(inner, depth + 1, print)),
+    ...items.flatMap((child) => itemLines(child, depth + 1, print)),
   ];
 }

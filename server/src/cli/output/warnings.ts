@@ -1,7 +1,7 @@
 import { sanitizeLine, translate } from '#core/base';
 import type { Warned } from '#core/model';
 import type { Call } from '../command';
-import { words } from './messages';
+import { outputMessages } from './messages';
 
 /** Prints the warnings about what an answer leaves out, on standard error. The JSON result has them too. */
 export function printWarnings(
@@ -9,6 +9,6 @@ export function printWarnings(
   { terminal, language }: Call,
 ): void {
   for (const warning of warnings) {
-    terminal.err(`regionwise: ${translate(words.warning, language)}${sanitizeLine(warning)}\n`);
+    terminal.err(`regionwise: ${translate(outputMessages.warning, language)}${sanitizeLine(warning)}\n`);
   }
 }

@@ -1,16 +1,18 @@
 import { coveredText, isBinary, type Range, remembered, sanitizeLine } from '#core/base';
 import { padStart, width } from '#core/model';
 
+/** A line of a file with an underline, as printed below a finding. */
 export interface Excerpt {
   /** The source line with its number, such as `  39 | host: a`. */
   readonly source: string;
   /** The blank prefix that is printed before the underline. */
   readonly margin: string;
+  /** The carets (`^`) that mark the finding's range. */
   readonly underline: string;
 }
 
 /** The maximum number of columns shown of a source line. A longer line is clipped around the range. */
-const widest = 160;
+const maxShownColumns = 160;
 
 /** Returns the lines of a file for `excerpt`, with its secrets masked. */
 export function sourceLines(path: string, text: string): string[] {
@@ -19,38 +21,43 @@ export function sourceLines(path: string, text: string): string[] {
 
 /** Returns a source line with carets below the range. For a range over several lines, returns the first line. */
 export function excerpt(lines: readonly string[], range: Range): Excerpt | undefined {
-  const whole = shownLine(lines, range.start.line);
-  if (whole === undefined || areBinary(lines)) return undefined;
-  const from = Math.min(range.start.character, whole.length);
-  const to = range.end.line === range.start.line ? Math.min(range.end.character, whole.length) : whole.length;
-  const { shown, cut } = clip(whole, from);
-  const before = shown.slice(0, from - cut);
-  const marked = shown.slice(from - cut, to - cut);
-  const number = padStart(String(range.start.line + 1), 5);
+  const line = sanitizedLine(lines, range.start.line);
+  if (line === undefined || isBinaryFile(lines)) return undefined;
+  const from = Math.min(range.start.character, line.length);
+  const to = range.end.line === range.start.line ? Math.min(range.end.character, line.length) : line.length;
+  const { visibleText, clippedLength } = clip(line, from);
+  const textBeforeRange = visibleText.slice(0, from - clippedLength);
+  const textInRange = visibleText.slice(from - clippedLength, to - clippedLength);
+  const lineNumber = padStart(String(range.start.line + 1), 5);
   return {
-    source: `${number} | ${shown}`,
+    source: `${lineNumber} | ${visibleText}`,
     // Keep tabs, so that the carets line up with the text at any tab width.
-    margin: `${' '.repeat(number.length)} | ${before.replace(/[^\t]/gu, (at) => ' '.repeat(width(at)))}`,
-    underline: '^'.repeat(Math.max(1, width(marked))),
+    margin: `${' '.repeat(lineNumber.length)} | ${textBeforeRange.replace(/[^\t]/gu, (character) => ' '.repeat(width(character)))}`,
+    underline: '^'.repeat(Math.max(1, width(textInRange))),
   };
 }
 
 /** Returns a sanitised line. The result is cached, because one line can be a whole file with thousands of findings. */
-function shownLine(lines: readonly string[], at: number): string | undefined {
-  const made = shownLines(lines);
-  const line = lines[at];
+function sanitizedLine(lines: readonly string[], index: number): string | undefined {
+  const cache = lineCacheOf(lines);
+  const line = lines[index];
   if (line === undefined) return undefined;
-  const shown = made.get(at) ?? sanitizeLine(line);
-  made.set(at, shown);
-  return shown;
+  const sanitized = cache.get(index) ?? sanitizeLine(line);
+  cache.set(index, sanitized);
+  return sanitized;
 }
 
-const areBinary = remembered((lines: readonly string[]) => isBinary(lines.join('\n')));
+const isBinaryFile = remembered((lines: readonly string[]) => isBinary(lines.join('\n')));
 
-const shownLines = remembered((_: readonly string[]) => new Map<number, string>());
+/** Returns the cache of a file's sanitised lines, by line index. `remembered` keeps one result for each array of lines. */
+const lineCacheOf = remembered((_: readonly string[]) => new Map<number, string>());
 
-function clip(line: string, from: number): { shown: string; cut: number } {
-  if (line.length <= widest) return { shown: line, cut: 0 };
-  const cut = Math.max(0, Math.min(from - 40, line.length - widest));
-  return { shown: line.slice(cut, cut + widest), cut };
+/**
+ * Clips a long line so that it begins about 40 characters before `from`. `clippedLength` is the number of characters
+ * that were removed at the start.
+ */
+function clip(line: string, from: number): { visibleText: string; clippedLength: number } {
+  if (line.length <= maxShownColumns) return { visibleText: line, clippedLength: 0 };
+  const clippedLength = Math.max(0, Math.min(from - 40, line.length - maxShownColumns));
+  return { visibleText: line.slice(clippedLength, clippedLength + maxShownColumns), clippedLength };
 }

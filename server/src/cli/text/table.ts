@@ -2,18 +2,20 @@ import { padEnd, padStart, width } from '#core/model';
 import type { Column } from '#core/present';
 
 /** Formats a table with columns two spaces apart. Cells may contain colour codes and wide characters. */
-export function table(
+export function formatTable(
   columns: readonly Column[],
   rows: readonly (readonly string[])[],
-  paintHead: (text: string) => string,
+  paintHeader: (text: string) => string,
 ): string[] {
-  const widths = columns.map(({ title }, at) =>
-    rows.reduce((widest, row) => Math.max(widest, width(row[at] ?? '')), width(title)),
+  const widths = columns.map(({ title }, column) =>
+    rows.reduce((widest, row) => Math.max(widest, width(row[column] ?? '')), width(title)),
   );
-  const line = (cells: readonly string[]) =>
+  const formatRow = (cells: readonly string[]) =>
     columns
-      .map(({ align }, at) => (align === 'right' ? padStart : padEnd)(cells[at] ?? '', widths[at] ?? 0))
+      .map(({ align }, column) =>
+        (align === 'right' ? padStart : padEnd)(cells[column] ?? '', widths[column] ?? 0),
+      )
       .join('  ')
       .trimEnd();
-  return [paintHead(line(columns.map(({ title }) => title))), ...rows.map(line)];
+  return [paintHeader(formatRow(columns.map(({ title }) => title))), ...rows.map(formatRow)];
 }

@@ -1,60 +1,70 @@
-/** This module asks the questions of *Simulate Failure…* as messages with buttons, which every editor can show. */
+/**
+ * This module asks the questions of *Simulate Failure…* as messages with buttons, which every editor can show. A
+ * *part* is something that can fail, such as a zone, a machine or a process.
+ */
 import { clustersIn, type FailureMenu, type FailurePart, kindsFor } from '../../protocol/failure-menu';
-import { readFailure } from '../../protocol/read-failure';
+import { runFromArguments } from '../../protocol/read-failure';
 import type { Run } from '../../protocol/requests';
 import type { Session } from '../session';
-import { choose, pick, shownMost, titleOf } from './choose';
+import { choiceTitle, chooseItem, chooseTitle, maxChoicesPerPage } from './choose';
 
 /**
- * Asks which part of the cluster, such as a zone or a machine, should fail. If the user picks one part, it is
- * simulated as a crash. Another menu item lets the user choose several parts and the kind of failure.
+ * Asks which part should fail, and returns the parameters for simulating its crash. One menu item lets the user
+ * choose several parts and the kind of failure. Another leads to the list of scenarios, and makes this function
+ * return `'scenarios'`. Returns undefined if the user cancels.
  */
 export async function chooseFailure(
   session: Session,
   menu: FailureMenu,
 ): Promise<Run | 'scenarios' | undefined> {
-  const { words } = menu;
+  const { words: texts } = menu;
   const clusters = clustersIn(menu);
-  const cluster = await choose(session, words.whichCluster, clusters);
+  const cluster = await chooseTitle(session, texts.whichCluster, clusters);
   if (cluster === undefined && clusters.length > 0) return undefined;
   const parts = menu.parts.filter((part) => part.cluster === cluster);
-  const first = await choosePart(session, words.whatFails, parts, [words.several, words.scenarios]);
-  if (first === words.scenarios) return 'scenarios';
-  if (typeof first !== 'string') return first && readFailure(first.path, cluster);
-  const failed = await chooseSeveral(session, words, parts);
-  const kind = failed && (await pick(session, words.how, kindsFor(menu, failed)));
-  const paths = failed?.map(({ path }) => path);
-  return kind && readFailure(paths, cluster, kind.how);
+  const firstChoice = await choosePart(session, texts.whatFails, parts, [texts.several, texts.scenarios]);
+  if (firstChoice === texts.scenarios) return 'scenarios';
+  if (typeof firstChoice !== 'string') return firstChoice && runFromArguments(firstChoice.path, cluster);
+  const failingParts = await chooseSeveral(session, texts, parts);
+  const kind = failingParts && (await chooseItem(session, texts.how, kindsFor(menu, failingParts)));
+  const paths = failingParts?.map(({ path }) => path);
+  return kind && runFromArguments(paths, cluster, kind.how);
 }
 
+/** Asks for one part after another, until the user chooses *Nothing else*. Returns undefined if the user cancels. */
 async function chooseSeveral(
   session: Session,
-  words: FailureMenu['words'],
+  texts: FailureMenu['words'],
   parts: readonly FailurePart[],
 ): Promise<FailurePart[] | undefined> {
-  const failed: FailurePart[] = [];
+  const failingParts: FailurePart[] = [];
   for (;;) {
-    const question = [words.whichParts, ...failed.map(({ label }) => label)].join(' · ');
-    const left = parts.filter((part) => !failed.includes(part));
-    const next = await choosePart(session, question, left, failed.length > 0 ? [words.nothingElse] : []);
-    if (next === undefined) return undefined;
-    if (typeof next === 'string') return failed;
-    failed.push(next);
+    const question = [texts.whichParts, ...failingParts.map(({ label }) => label)].join(' · ');
+    const remainingParts = parts.filter((part) => !failingParts.includes(part));
+    const choice = await choosePart(
+      session,
+      question,
+      remainingParts,
+      failingParts.length > 0 ? [texts.nothingElse] : [],
+    );
+    if (choice === undefined) return undefined;
+    if (typeof choice === 'string') return failingParts;
+    failingParts.push(choice);
   }
 }
 
-/** Asks for a part or for one of `others`. If the list is longer than a screen, the user first chooses a group. */
+/** Asks for a part or for one of `extraItems`. If the list is longer than a screen, the user first chooses a group. */
 async function choosePart(
   session: Session,
   question: string,
   parts: readonly FailurePart[],
-  others: readonly string[],
+  extraItems: readonly string[],
 ): Promise<FailurePart | string | undefined> {
-  const isLong = parts.length + others.length > shownMost;
-  const offered = isLong ? [...new Set(parts.map(({ group }) => group))] : parts.map(titleOf);
-  const picked = await choose(session, question, [...offered, ...others]);
-  if (picked === undefined || others.includes(picked)) return picked;
-  if (!isLong) return parts.find((part) => titleOf(part) === picked);
+  const isLong = parts.length + extraItems.length > maxChoicesPerPage;
+  const offeredTitles = isLong ? [...new Set(parts.map(({ group }) => group))] : parts.map(choiceTitle);
+  const picked = await chooseTitle(session, question, [...offeredTitles, ...extraItems]);
+  if (picked === undefined || extraItems.includes(picked)) return picked;
+  if (!isLong) return parts.find((part) => choiceTitle(part) === picked);
   const inGroup = parts.filter(({ group }) => group === picked);
-  return pick(session, question, inGroup);
+  return chooseItem(session, question, inGroup);
 }

@@ -2,28 +2,30 @@ import type { MessageActionItem } from 'vscode-languageserver';
 import { translate } from '#core/base';
 import type { TopologyQuestion } from '../../protocol/requests';
 import { messages } from '../messages';
-import { languageOfAll, type Session } from '../session';
+import { type Session, sessionLanguage } from '../session';
 
 /** The number of choices that fit a terminal's screen. Further choices are shown after *More…*. */
-export const shownMost = 15;
+export const maxChoicesPerPage = 15;
 
 /**
  * Asks the user to choose a title, and returns undefined if the user cancels. A single title is returned without
  * asking. Rejects if the client cannot show questions.
  */
-export async function choose(
+export async function chooseTitle(
   session: Session,
   question: string,
   titles: readonly string[],
 ): Promise<string | undefined> {
   if (titles.length <= 1) return titles[0];
-  const more = translate(messages.more, languageOfAll(session));
-  for (let from = 0; from < titles.length; from += shownMost) {
-    const shown = titles.slice(from, from + shownMost);
-    const isLast = from + shownMost >= titles.length;
-    const items: MessageActionItem[] = [...shown, ...(isLast ? [] : [more])].map((title) => ({ title }));
+  const moreTitle = translate(messages.more, sessionLanguage(session));
+  for (let pageStart = 0; pageStart < titles.length; pageStart += maxChoicesPerPage) {
+    const pageTitles = titles.slice(pageStart, pageStart + maxChoicesPerPage);
+    const isLastPage = pageStart + maxChoicesPerPage >= titles.length;
+    const items: MessageActionItem[] = [...pageTitles, ...(isLastPage ? [] : [moreTitle])].map((title) => ({
+      title,
+    }));
     const picked = await session.connection.window.showInformationMessage(question, ...items);
-    if (picked?.title !== more) return picked?.title;
+    if (picked?.title !== moreTitle) return picked?.title;
   }
   return undefined;
 }
@@ -34,27 +36,27 @@ interface Choice {
 }
 
 /** Returns the label and the detail of a choice on one line. */
-export function titleOf({ label, detail }: Choice): string {
+export function choiceTitle({ label, detail }: Choice): string {
   return detail === '' ? label : `${label} · ${detail}`;
 }
 
-/** Asks the user to choose among items with a label and a detail. Otherwise behaves like `choose`. */
-export async function pick<T extends Choice>(
+/** Asks the user to choose among items with a label and a detail. Otherwise behaves like `chooseTitle`. */
+export async function chooseItem<T extends Choice>(
   session: Session,
   question: string,
   choices: readonly T[],
 ): Promise<T | undefined> {
-  const titles = choices.map(titleOf);
-  const title = await choose(session, question, titles);
-  return choices.find((_, at) => titles[at] === title);
+  const titles = choices.map(choiceTitle);
+  const title = await chooseTitle(session, question, titles);
+  return choices.find((_, index) => titles[index] === title);
 }
 
 /** Asks a question and returns the chosen value. The suggested choice is listed first. */
-export async function ask(session: Session, { title, choices, suggested }: TopologyQuestion) {
-  const likeliest = [...choices].sort(
+export async function askWithChoices(session: Session, { title, choices, suggested }: TopologyQuestion) {
+  const suggestedFirst = [...choices].sort(
     (one, other) => Number(other.value === suggested) - Number(one.value === suggested),
   );
-  const titles = new Map(likeliest.map((choice) => [titleOf(choice), choice.value]));
-  const picked = await choose(session, title, [...titles.keys()]);
-  return picked === undefined ? undefined : titles.get(picked);
+  const valuesByTitle = new Map(suggestedFirst.map((choice) => [choiceTitle(choice), choice.value]));
+  const picked = await chooseTitle(session, title, [...valuesByTitle.keys()]);
+  return picked === undefined ? undefined : valuesByTitle.get(picked);
 }

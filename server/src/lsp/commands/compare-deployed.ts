@@ -3,12 +3,12 @@ import { tr, translate } from '#core/base';
 import { readDeployed } from '../../protocol/read-deployed';
 import type { Deployed } from '../../protocol/requests';
 import { deployedChoices } from '../documents/deployed';
-import { changePlan } from '../requests/change-plan';
+import { answerChange } from '../requests/change-plan';
 import { languageOf, type Session } from '../session';
-import { pick } from './choose';
+import { chooseItem } from './choose';
 import { showMessage, showNoResult } from './show-message';
 import { fileStem, showPage } from './show-page';
-import { topologyOf } from './topology';
+import { topologyForCommand } from './topology';
 
 const messages = {
   which: tr('Where is the deployed version?'),
@@ -17,21 +17,24 @@ const messages = {
   ),
 };
 
-/** Runs `regionwise.compareDeployed [uri, deployed]`, which opens the change plan as Markdown. */
+/**
+ * Runs `regionwise.compareDeployed [uri, deployed]`. It opens, as Markdown, the steps that lead from the deployed
+ * version of a cluster to the text in the editor.
+ */
 export async function compareDeployed(
   session: Session,
-  [named, given]: readonly unknown[],
+  [uriArgument, deployedArgument]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
-  const document = await topologyOf(session, named);
+  const document = await topologyForCommand(session, uriArgument);
   if (document === undefined) return;
   const { uri, path } = document;
-  const deployed = readDeployed(given) ?? (await chooseDeployed(session, uri));
+  const deployed = readDeployed(deployedArgument) ?? (await chooseDeployed(session, uri));
   if (deployed === undefined) return;
-  const answer = await changePlan(session, { uri, deployed }, token);
+  const answer = await answerChange(session, { uri, deployed }, token);
   if (answer === null) return showNoResult(session, token);
   if ('problem' in answer) return showMessage(session, 'error', answer.problem);
-  // Use a unique name, because the user may have ticked off steps in an earlier plan.
+  // Use a unique name, because the user may have ticked off steps in an earlier file.
   const name = `${fileStem(path)}-change-${crypto.randomUUID().slice(0, 8)}.md`;
   await showPage(session, { name, text: answer.markdown, external: false });
 }
@@ -40,5 +43,5 @@ async function chooseDeployed(session: Session, uri: string): Promise<Deployed |
   const language = languageOf(session, uri);
   const { choices } = await deployedChoices(session, { uri });
   if (choices.length === 0) showMessage(session, 'warning', translate(messages.none, language));
-  return (await pick(session, translate(messages.which, language), choices))?.deployed;
+  return (await chooseItem(session, translate(messages.which, language), choices))?.deployed;
 }

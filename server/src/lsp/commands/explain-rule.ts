@@ -2,20 +2,23 @@ import { translate } from '#core/base';
 import { documented } from '#core/rules';
 import { messages } from '../messages';
 import { explain } from '../requests/explain';
-import { languageOfAll, type Session } from '../session';
-import { choose } from './choose';
+import { type Session, sessionLanguage } from '../session';
+import { chooseTitle } from './choose';
 import { showMessage } from './show-message';
 import { showPage } from './show-page';
 
-const codes = new Set(documented.map(({ code }) => code));
+const documentedCodes = new Set(documented.map(({ code }) => code));
 
-/** Runs `regionwise.explainRule [code]`, which opens a rule's page. Without a code, offers the codes found in open files. */
-export async function explainRule(session: Session, [given]: readonly unknown[]): Promise<void> {
-  const language = languageOfAll(session);
-  const offered = typeof given === 'string' ? [given] : found(session);
-  if (offered.length === 0)
+/**
+ * Runs `regionwise.explainRule [code]`, which opens a rule's page. Without a code, offers those of the open files'
+ * findings.
+ */
+export async function explainRule(session: Session, [codeArgument]: readonly unknown[]): Promise<void> {
+  const language = sessionLanguage(session);
+  const offeredCodes = typeof codeArgument === 'string' ? [codeArgument] : codesInOpenFiles(session);
+  if (offeredCodes.length === 0)
     return showMessage(session, 'information', translate(messages.noFindings, language));
-  const code = await choose(session, translate(messages.whichRule, language), offered);
+  const code = await chooseTitle(session, translate(messages.whichRule, language), offeredCodes);
   if (code === undefined) return;
   const page = await explain(session, { code });
   if (page === null) {
@@ -25,7 +28,7 @@ export async function explainRule(session: Session, [given]: readonly unknown[])
   await showPage(session, { name: `${code.replaceAll('/', '-')}.md`, text: page.markdown, external: false });
 }
 
-function found({ documents }: Session): string[] {
+function codesInOpenFiles({ documents }: Session): string[] {
   const findings = documents.all().flatMap((document) => documents.read(document).findings);
-  return [...new Set(findings.map(({ code }) => code))].filter((code) => codes.has(code)).sort();
+  return [...new Set(findings.map(({ code }) => code))].filter((code) => documentedCodes.has(code)).sort();
 }

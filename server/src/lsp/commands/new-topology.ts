@@ -1,3 +1,8 @@
+/**
+ * This module has the two commands that create the files of a new cluster. Both ask a few questions, and may then
+ * search for designs, of which the user chooses one.
+ */
+
 import type { CancellationToken } from 'vscode-languageserver';
 import { changeBetween, formatIn, translate } from '#core/base';
 import { isEmptyTopologyFile } from '#core/editor';
@@ -8,10 +13,10 @@ import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import { applyChanges, createFile } from '../documents/workspace-edit';
 import { messages } from '../messages';
-import { design as search } from '../requests/design';
-import { newTopology as next } from '../requests/new-topology';
-import { languageOfAll, type Session } from '../session';
-import { ask, pick } from './choose';
+import { answerDesign as searchDesigns } from '../requests/design';
+import { newTopology as nextWizardStep } from '../requests/new-topology';
+import { type Session, sessionLanguage } from '../session';
+import { askWithChoices, chooseItem } from './choose';
 import { showMessage, showNoResult } from './show-message';
 import { fileStem, openFile, showPage } from './show-page';
 
@@ -21,12 +26,14 @@ export async function newTopology(
   [uri]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
-  const document = candidates(session, uri).find((open) => isEmptyTopologyFile(open.path, open.getText()));
+  const document = candidateDocuments(session, uri).find((open) =>
+    isEmptyTopologyFile(open.path, open.getText()),
+  );
   if (document === undefined)
-    return showMessage(session, 'warning', translate(messages.openEmpty, languageOfAll(session)));
+    return showMessage(session, 'warning', translate(messages.openEmpty, sessionLanguage(session)));
   const name = document.path.split('/').at(-1) ?? document.path;
   const chosen = await askForFiles(session, document, { name }, token);
-  if (chosen !== undefined) await write(session, document, chosen, name);
+  if (chosen !== undefined) await writeFiles(session, document, chosen, name);
 }
 
 /** Runs `regionwise.design [uri]`, which shows the designs for a plan and writes the chosen design. */
@@ -35,44 +42,51 @@ export async function design(
   [uri]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
-  const document = candidates(session, uri).find((open) => session.documents.read(open).kind === 'plan');
+  const document = candidateDocuments(session, uri).find(
+    (open) => session.documents.read(open).kind === 'plan',
+  );
   if (document === undefined)
-    return showMessage(session, 'warning', translate(messages.openPlan, languageOfAll(session)));
+    return showMessage(session, 'warning', translate(messages.openPlan, sessionLanguage(session)));
   const chosen = await askForFiles(session, document, { plan: document.uri }, token);
-  if (chosen !== undefined) await write(session, document, chosen);
+  if (chosen !== undefined) await writeFiles(session, document, chosen);
 }
 
-/** The files to write. For a design, `next` tells the user what to do with the files. */
-interface Chosen {
+/** The files to write, the topology first. For a design, `next` tells the user what to do with the files. */
+interface ChosenFiles {
   readonly files: readonly NewFile[];
   readonly next?: string;
 }
 
-function candidates({ documents }: Session, uri: unknown): OpenDocument[] {
+/** Returns the document that the command's argument names, or else all open documents. */
+function candidateDocuments({ documents }: Session, uri: unknown): OpenDocument[] {
   const named = typeof uri === 'string' ? documents.get(uri) : undefined;
   return named === undefined ? documents.all() : [named];
 }
 
+/** Asks questions until the files are known. Returns undefined if the user cancels or a problem was shown. */
 async function askForFiles(
   session: Session,
   document: OpenDocument,
   params: Pick<NewTopologyParams, 'name' | 'plan'>,
   token: CancellationToken,
-): Promise<Chosen | undefined> {
+): Promise<ChosenFiles | undefined> {
   const answers: Record<string, string> = {};
   for (;;) {
-    const step = next(session, { ...params, answers, design: true });
+    const step = nextWizardStep(session, { ...params, answers, design: true });
     if ('files' in step) return step;
+    // A `wish` has the parameters for a search for designs.
     if ('wish' in step) {
       const chosen = await chooseDesign(session, document, step.wish, token);
-      return chosen && { ...chosen, files: await freePaths(session, document, chosen.files, params.name) };
+      return (
+        chosen && { ...chosen, files: await avoidOverwriting(session, document, chosen.files, params.name) }
+      );
     }
     const { question } = step;
     if (question.problem !== undefined) {
       showMessage(session, 'warning', question.problem);
       return undefined;
     }
-    const answer = await ask(session, question);
+    const answer = await askWithChoices(session, question);
     if (answer === undefined) return undefined;
     answers[question.id] = answer;
   }
@@ -85,7 +99,7 @@ async function chooseDesign(
   wish: DesignParams,
   token: CancellationToken,
 ) {
-  const answer = await search(session, wish, token);
+  const answer = await searchDesigns(session, wish, token);
   if (answer === null) return showNoResult(session, token);
   if ('problem' in answer) {
     showMessage(session, 'error', answer.problem);
@@ -94,28 +108,38 @@ async function chooseDesign(
   const text = withNonce(answer.html, crypto.randomUUID());
   await showPage(session, { name: `${fileStem(path)}-designs.html`, text, external: true });
   if (answer.designs.length === 0) showMessage(session, 'warning', answer.summary);
-  const design = await pick(session, translate(messages.whichDesign, languageOfAll(session)), answer.designs);
+  const design = await chooseItem(
+    session,
+    translate(messages.whichDesign, sessionLanguage(session)),
+    answer.designs,
+  );
   return design && { files: design.files, next: answer.next };
 }
 
-function freePaths({ documents }: Session, { uri }: OpenDocument, files: readonly NewFile[], empty?: string) {
+/** Returns the files with paths that overwrite nothing, except for the open file named `emptyFileName`. */
+function avoidOverwriting(
+  { documents }: Session,
+  { uri }: OpenDocument,
+  files: readonly NewFile[],
+  emptyFileName?: string,
+) {
   const exists = async (path: string) => {
-    const beside = resolveUri(uri, path);
-    return beside !== undefined && (await documents.textOf(beside)) !== undefined;
+    const fileUri = resolveUri(uri, path);
+    return fileUri !== undefined && (await documents.textOf(fileUri)) !== undefined;
   };
-  return withFreePaths(files, exists, empty);
+  return withFreePaths(files, exists, emptyFileName);
 }
 
-/** Writes the chosen files and opens the topology. The file named `empty` is written into the open document. */
-async function write(
+/** Writes the chosen files and opens the topology. The file named `emptyFileName` is written into the open document. */
+async function writeFiles(
   session: Session,
   document: OpenDocument,
-  { files, next: step }: Chosen,
-  empty?: string,
+  { files, next: instruction }: ChosenFiles,
+  emptyFileName?: string,
 ) {
-  const language = languageOfAll(session);
+  const language = sessionLanguage(session);
   for (const { name, text } of files) {
-    if (name === empty) {
+    if (name === emptyFileName) {
       if (await applyChanges(session, [changeBetween(document.path, document.getText(), text)])) continue;
       return showMessage(session, 'error', formatIn(language)(messages.notWritten, { path: name }));
     }
@@ -125,7 +149,7 @@ async function write(
   }
   const [topology] = files;
   const uri = topology && resolveUri(document.uri, topology.name);
-  if (topology !== undefined && uri !== undefined && topology.name !== empty)
+  if (topology !== undefined && uri !== undefined && topology.name !== emptyFileName)
     await openFile(session, { uri, path: topology.name, external: false });
-  if (step !== undefined) showMessage(session, 'information', step);
+  if (instruction !== undefined) showMessage(session, 'information', instruction);
 }

@@ -1,7 +1,7 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import type { Session } from '../session';
 import { chooseScenario, simulateAndShow } from './simulate-failure';
-import { topologyOf } from './topology';
+import { topologyForCommand } from './topology';
 
 /**
  * Runs `regionwise.playScenario [uri]`, which simulates a scenario file, or a scenario that the user chooses for a
@@ -12,10 +12,11 @@ export async function runScenario(
   [uri]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
-  const named = typeof uri === 'string' ? session.documents.get(uri) : undefined;
-  const isScenario = named !== undefined && session.documents.read(named).kind === 'scenario';
-  const document = isScenario ? named : await topologyOf(session, uri);
+  const argumentDocument = typeof uri === 'string' ? session.documents.get(uri) : undefined;
+  const isScenario =
+    argumentDocument !== undefined && session.documents.read(argumentDocument).kind === 'scenario';
+  const document = isScenario ? argumentDocument : await topologyForCommand(session, uri);
   if (document === undefined) return;
-  const run = await chooseScenario(session, document);
-  if (run !== undefined) await simulateAndShow(session, document, run, token);
+  const simulationParams = await chooseScenario(session, document);
+  if (simulationParams !== undefined) await simulateAndShow(session, document, simulationParams, token);
 }

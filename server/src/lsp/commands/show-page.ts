@@ -1,9 +1,10 @@
 import { render, translate } from '#core/base';
 import type { WrittenPage } from '../host';
 import { messages } from '../messages';
-import { languageOfAll, type Session } from '../session';
+import { type Session, sessionLanguage } from '../session';
 import { showMessage } from './show-message';
 
+/** A generated HTML or Markdown document, such as a report. */
 export interface Page {
   /** The file name, with its extension. */
   readonly name: string;
@@ -16,7 +17,7 @@ export interface Page {
 export async function showPage(session: Session, { name, text, external }: Page): Promise<void> {
   const { host } = session;
   if (host.writePage === undefined) {
-    showMessage(session, 'error', translate(messages.noFiles, languageOfAll(session)));
+    showMessage(session, 'error', translate(messages.noFiles, sessionLanguage(session)));
     return;
   }
   await openFile(session, { ...(await host.writePage(name, text)), external });
@@ -29,13 +30,13 @@ export async function openFile(
 ): Promise<void> {
   if (session.client.showsDocuments) {
     const params = { uri, external, takeFocus: true };
-    const shown = await session.connection.window.showDocument(params).catch(() => undefined);
-    if (shown?.success) return;
+    const response = await session.connection.window.showDocument(params).catch(() => undefined);
+    if (response?.success) return;
   }
   showMessage(
     session,
     'information',
-    render({ template: messages.pageWritten, args: { path } }, languageOfAll(session)),
+    render({ template: messages.pageWritten, args: { path } }, sessionLanguage(session)),
   );
 }
 

@@ -6,7 +6,7 @@ import { report } from '../requests/report';
 import type { Session } from '../session';
 import { showNoResult } from './show-message';
 import { fileStem, showPage } from './show-page';
-import { topologyOf } from './topology';
+import { topologyForCommand } from './topology';
 
 /** Runs `regionwise.showReport [uri, tab]`, which opens the report of a cluster in the browser. */
 export async function showReport(
@@ -14,7 +14,7 @@ export async function showReport(
   [uri, tab]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
-  const document = await topologyOf(session, uri);
+  const document = await topologyForCommand(session, uri);
   if (document === undefined) return;
   const answer = await report(session, { uri: document.uri, tab: readTab(tab) }, token);
   if (answer === null) return showNoResult(session, token);

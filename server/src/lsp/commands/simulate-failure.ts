@@ -1,29 +1,33 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { formatIn, translate } from '#core/base';
 import { completeRun } from '../../protocol/complete-run';
-import { readFailure } from '../../protocol/read-failure';
+import { runFromArguments } from '../../protocol/read-failure';
 import type { Run } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
 import { failureChoices } from '../requests/failure-choices';
 import { scenarioChoices } from '../requests/scenario-choices';
-import { simulateFailure as play } from '../requests/simulate';
+import { answerSimulate as runSimulation } from '../requests/simulate';
 import { languageOf, type Session } from '../session';
-import { choose, pick } from './choose';
+import { chooseItem, chooseTitle } from './choose';
 import { chooseFailure } from './choose-failure';
 import { showMessage, showNoResult } from './show-message';
 import { showReportPage } from './show-report';
-import { topologyOf } from './topology';
+import { topologyForCommand } from './topology';
 
-/** Runs `regionwise.simulateFailure [uri, fail, cluster]`, which shows the verdict on a failure and opens its report. */
+/**
+ * Runs `regionwise.simulateFailure [uri, fail, cluster]`, which shows the verdict on a failure and opens its report.
+ * `fail` says what fails, as `--fail` does. Without `fail`, the user is asked. A `Run` holds the parameters of one
+ * simulation.
+ */
 export async function simulateFailure(
   session: Session,
   [uri, fail, cluster]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
-  const document = await topologyOf(session, uri);
+  const document = await topologyForCommand(session, uri);
   if (document === undefined) return;
-  const run = readFailure(fail, cluster) ?? (await chooseRun(session, document));
+  const run = runFromArguments(fail, cluster) ?? (await chooseRun(session, document));
   if (run !== undefined) await simulateAndShow(session, document, run, token);
 }
 
@@ -34,7 +38,7 @@ export async function simulateAndShow(
   run: Run,
   token: CancellationToken,
 ): Promise<void> {
-  const answer = await play(session, { uri: document.uri, ...run }, token);
+  const answer = await runSimulation(session, { uri: document.uri, ...run }, token);
   if (answer === null) return showNoResult(session, token);
   if (answer.problem !== undefined) {
     showMessage(session, 'error', answer.problem);
@@ -44,28 +48,33 @@ export async function simulateAndShow(
   await showReportPage(session, document, answer.html);
 }
 
-/** Asks the user for a scenario of the document, and for the part of the cluster that the scenario affects. */
+/** Asks the user for a scenario, then for its variant, such as the zone that fails, and then for any further parameters. */
 export async function chooseScenario(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { scenarios } = await scenarioChoices(session, document);
-  if (scenarios.length === 0) return refuse(session, document, failureChoices(session, document).problem);
-  const scenario = await pick(
+  if (scenarios.length === 0)
+    return warnCannotSimulate(session, document, failureChoices(session, document).problem);
+  const scenario = await chooseItem(
     session,
     translate(messages.whichScenario, languageOf(session, document.uri)),
     scenarios,
   );
-  const picked = scenario && (await pick(session, scenario.label, scenario.runs));
-  return picked && completeRun(picked.run, scenario, ({ title, choices }) => choose(session, title, choices));
+  const variant = scenario && (await chooseItem(session, scenario.label, scenario.runs));
+  return (
+    variant &&
+    completeRun(variant.run, scenario, ({ title, choices }) => chooseTitle(session, title, choices))
+  );
 }
 
 /** Asks the user for a failure. The first list also has an entry that leads to the scenarios. */
 async function chooseRun(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { menu, problem } = failureChoices(session, document);
-  if (menu === undefined) return refuse(session, document, problem);
+  if (menu === undefined) return warnCannotSimulate(session, document, problem);
   const chosen = await chooseFailure(session, menu);
   return chosen === 'scenarios' ? chooseScenario(session, document) : chosen;
 }
 
-function refuse(session: Session, { uri, path }: OpenDocument, problem?: string): undefined {
+/** Warns that nothing can be simulated, with `problem` as the reason if it is known. */
+function warnCannotSimulate(session: Session, { uri, path }: OpenDocument, problem?: string): undefined {
   const format = formatIn(languageOf(session, uri));
   showMessage(session, 'warning', problem ?? format(messages.nothingToSimulate, { path }));
   return undefined;

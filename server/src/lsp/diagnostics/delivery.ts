@@ -1,9 +1,15 @@
+/**
+ * This module gets diagnostics to the client. Either the client requests (*pulls*) them, or the server sends
+ * (*pushes*) them. `client.pullsDiagnostics` says that the client is able to pull, and `session.hasClientPulled` that
+ * it has done so.
+ */
+
 import type { Diagnostic } from 'vscode-languageserver';
 import type { OpenDocument } from '../documents/document';
 import type { Session } from '../session';
-import { warmUp } from '../warm-up';
+import { warmUpOnLongFile } from '../warm-up';
 import { documentDiagnostics } from './document-diagnostics';
-import { firstScreen } from './first-screen';
+import { firstScreenDiagnostics } from './first-screen';
 import { sendStatus } from './status';
 
 /**
@@ -13,58 +19,65 @@ import { sendStatus } from './status';
 const graceMs = 25;
 
 /**
- * Analyses a document and pushes its diagnostics and status. A client that pulls diagnostics is not sent them.
- * Returns the delay in milliseconds after which to call this again with `again` set, or undefined if no work is left.
+ * Analyses a document, sends its status, and pushes its diagnostics unless the client pulls them. Returns the delay
+ * in milliseconds after which to call this again with `isRepeat` set, or undefined if nothing is left to do.
  */
-export function deliver(session: Session, document: OpenDocument, again: boolean): number | undefined {
-  const { client, clientPulls, host, pushed } = session;
-  const isFirst = !again && !pushed.has(document.uri);
-  if (isFirst && !client.pullsDiagnostics && document.kind === undefined) {
-    const screen = firstScreen(session, document);
-    if (screen !== undefined) {
-      send(session, document, screen);
+export function deliverDiagnostics(
+  session: Session,
+  document: OpenDocument,
+  isRepeat: boolean,
+): number | undefined {
+  const { client, hasClientPulled, host, pushedUris } = session;
+  const isFirstDelivery = !isRepeat && !pushedUris.has(document.uri);
+  const isUnanalysed = document.kind === undefined;
+  // For a long file, push the diagnostics of its first lines now, and the rest in the next call.
+  if (isFirstDelivery && !client.pullsDiagnostics && isUnanalysed) {
+    const firstDiagnostics = firstScreenDiagnostics(session, document);
+    if (firstDiagnostics !== undefined) {
+      push(session, document, firstDiagnostics);
       return 0;
     }
   }
-  const shown = documentDiagnostics(session, document);
-  if (clientPulls) {
-    if (again && document.lastGood?.brokenAtMs !== undefined) refresh(session);
-  } else if (isFirst && client.pullsDiagnostics) {
+  const current = documentDiagnostics(session, document);
+  if (hasClientPulled) {
+    // Older diagnostics stay visible for a while after a syntax error. They have expired now, so ask for a new pull.
+    if (isRepeat && document.lastGood?.brokenAtMs !== undefined) refreshPulledDiagnostics(session);
+  } else if (isFirstDelivery && client.pullsDiagnostics) {
     return Math.max(0, document.openedAtMs + graceMs - host.nowMs());
   } else {
-    publish(session, document, shown.diagnostics);
+    pushOrWithdraw(session, document, current.diagnostics);
   }
   sendStatus(session, document);
-  if (document.kind !== 'none') warmUp(session, document);
-  return shown.againAfterMs;
+  if (document.kind !== 'none') warmUpOnLongFile(session, document);
+  return current.expiresInMs;
 }
 
 /** Asks a pulling client to request diagnostics again, because they have changed without an edit. */
-export function refresh(session: Session): void {
-  const { client, connection, clientPulls } = session;
-  if (clientPulls && client.pullsDiagnostics) void connection.languages.diagnostics.refresh();
+export function refreshPulledDiagnostics(session: Session): void {
+  const { client, connection, hasClientPulled } = session;
+  if (hasClientPulled && client.pullsDiagnostics) void connection.languages.diagnostics.refresh();
 }
 
 /** Switches to pull mode, and clears the pushed diagnostics so that the client does not show duplicates. */
 export function startPulling(session: Session): void {
-  if (session.clientPulls) return;
-  session.clientPulls = true;
-  for (const uri of [...session.pushed]) withdraw(session, uri);
+  if (session.hasClientPulled) return;
+  session.hasClientPulled = true;
+  for (const uri of [...session.pushedUris]) withdrawDiagnostics(session, uri);
 }
 
 /** Clears the diagnostics that were pushed for a document. */
-export function withdraw(session: Session, uri: string): void {
-  if (!session.pushed.delete(uri)) return;
+export function withdrawDiagnostics(session: Session, uri: string): void {
+  if (!session.pushedUris.delete(uri)) return;
   void session.connection.sendDiagnostics({ uri, diagnostics: [] });
 }
 
 /** Pushes diagnostics. For a file that Regionwise does not recognise, only clears what was pushed before. */
-function publish(session: Session, document: OpenDocument, diagnostics: readonly Diagnostic[]): void {
-  if (session.documents.read(document).kind === 'none') withdraw(session, document.uri);
-  else send(session, document, diagnostics);
+function pushOrWithdraw(session: Session, document: OpenDocument, diagnostics: readonly Diagnostic[]): void {
+  if (session.documents.read(document).kind === 'none') withdrawDiagnostics(session, document.uri);
+  else push(session, document, diagnostics);
 }
 
-function send(session: Session, { uri, version }: OpenDocument, diagnostics: readonly Diagnostic[]): void {
-  session.pushed.add(uri);
+function push(session: Session, { uri, version }: OpenDocument, diagnostics: readonly Diagnostic[]): void {
+  session.pushedUris.add(uri);
   void session.connection.sendDiagnostics({ uri, version, diagnostics: [...diagnostics] });
 }

@@ -1,34 +1,38 @@
+/** This module computes the diagnostics that the editor shows for a document. */
+
 import type { Diagnostic, Range } from 'vscode-languageserver';
 import { type Finding, type Language, remembered } from '#core/base';
 import { toRange } from '../convert';
-import { carry } from '../documents/carry';
-import type { LastGood, OpenDocument, Reading } from '../documents/document';
+import { moveRangeThroughEdits } from '../documents/carry';
+import type { LastGoodState, OpenDocument, Reading } from '../documents/document';
 import { languageOf, type Session } from '../session';
 import { type DiagnosticContext, toDiagnostic } from './to-diagnostic';
 
 export interface ShownDiagnostics {
   readonly diagnostics: readonly Diagnostic[];
   /** The time after which these diagnostics expire and must be recomputed, or undefined if they do not expire. */
-  readonly againAfterMs: number | undefined;
+  readonly expiresInMs: number | undefined;
 }
 
 /** The time for which earlier findings stay visible while the syntax is broken, as it often is during typing. */
-const heldMs = 2000;
+const keepOldDiagnosticsMs = 2000;
 
 /**
- * Returns the current diagnostics of a document. While the syntax is broken, the new syntax errors are combined with
- * the last good diagnostics. Otherwise many marks would flicker with every quote that the user types.
+ * Returns the current diagnostics of a document. Shortly after the syntax breaks, these are the new syntax errors
+ * plus the diagnostics of the last text that had none. Otherwise the underlines would flicker with every quote that
+ * the user types.
  */
 export function documentDiagnostics(session: Session, document: OpenDocument): ShownDiagnostics {
   const reading = session.documents.read(document);
   const fresh = freshDiagnostics(session, document, reading);
-  const good = document.lastGood;
-  if (good === undefined || !reading.broken) return { diagnostics: fresh, againAfterMs: undefined };
+  const lastGood = document.lastGood;
+  if (lastGood === undefined || !reading.hasSyntaxError)
+    return { diagnostics: fresh, expiresInMs: undefined };
   const nowMs = session.host.nowMs();
-  good.brokenAtMs ??= nowMs;
-  const leftMs = good.brokenAtMs + heldMs - nowMs;
-  if (leftMs <= 0) return { diagnostics: fresh, againAfterMs: undefined };
-  return { diagnostics: held(fresh, good), againAfterMs: leftMs };
+  lastGood.brokenAtMs ??= nowMs;
+  const remainingMs = lastGood.brokenAtMs + keepOldDiagnosticsMs - nowMs;
+  if (remainingMs <= 0) return { diagnostics: fresh, expiresInMs: undefined };
+  return { diagnostics: withLastGoodDiagnostics(fresh, lastGood), expiresInMs: remainingMs };
 }
 
 function freshDiagnostics(session: Session, document: OpenDocument, reading: Reading): readonly Diagnostic[] {
@@ -49,18 +53,22 @@ export function toDiagnostics(
     language: languageOf(session, document.uri),
     uriOf: (path) => (path === document.path ? document.uri : session.documents.uriAt(path)),
   };
-  const shown = shownOf(document);
-  return findings.map((finding) => shown.of(finding, context));
+  const cache = diagnosticCacheOf(document);
+  return findings.map((finding) => cache.of(finding, context));
 }
 
-const shownOf = remembered((_: OpenDocument) => new ShownFindings());
+/** Returns the cache of a document, and creates it on first use. */
+const diagnosticCacheOf = remembered((_: OpenDocument) => new DiagnosticCache());
 
-function held(fresh: readonly Diagnostic[], good: LastGood): Diagnostic[] {
-  const carried = good.diagnostics.flatMap((diagnostic) => {
-    const range = isSyntaxDiagnostic(diagnostic) ? undefined : carry(diagnostic.range, good.changes);
+/** Returns the current syntax errors, and the other diagnostics of `lastGood` at their positions after the later edits. */
+function withLastGoodDiagnostics(fresh: readonly Diagnostic[], lastGood: LastGoodState): Diagnostic[] {
+  const moved = lastGood.diagnostics.flatMap((diagnostic) => {
+    const range = isSyntaxDiagnostic(diagnostic)
+      ? undefined
+      : moveRangeThroughEdits(diagnostic.range, lastGood.changes);
     return range === undefined ? [] : [{ ...diagnostic, range }];
   });
-  return [...fresh.filter(isSyntaxDiagnostic), ...carried];
+  return [...fresh.filter(isSyntaxDiagnostic), ...moved];
 }
 
 /** Returns true for a YAML or JSON syntax diagnostic. These always come from the current text. */
@@ -69,8 +77,8 @@ function isSyntaxDiagnostic({ code }: Diagnostic): boolean {
 }
 
 /** A cache of the diagnostic for each finding. Most findings keep their text and position after a keystroke. */
-class ShownFindings {
-  private readonly known = new WeakMap<
+class DiagnosticCache {
+  private readonly byFinding = new WeakMap<
     Finding,
     { readonly language: Language; readonly shown: Diagnostic }
   >();
@@ -78,20 +86,24 @@ class ShownFindings {
   /** Returns the diagnostic of a finding at its current position. */
   of(finding: Finding, context: DiagnosticContext): Diagnostic {
     const { language, reading } = context;
-    const before = this.known.get(finding);
-    if (before?.language === language && isSame(before.shown.range, toRange(finding.at, reading.lines))) {
-      return before.shown;
+    const cachedEntry = this.byFinding.get(finding);
+    if (
+      cachedEntry?.language === language &&
+      isSameRange(cachedEntry.shown.range, toRange(finding.at, reading.lines))
+    ) {
+      return cachedEntry.shown;
     }
     const shown = toDiagnostic(finding, context);
-    // Cache only if all related places are in the finding's block. A block moves as a whole, but other blocks can
-    // move alone.
+    // Cache the diagnostic only if all its related places are in the finding's block. The diagnostic includes their
+    // ranges, and the check above detects only that the finding itself has moved. Places in the same block move only
+    // with the finding, but a range in another block could become stale.
     if (finding.related.every(({ at }) => at.block === finding.at.block))
-      this.known.set(finding, { language, shown });
+      this.byFinding.set(finding, { language, shown });
     return shown;
   }
 }
 
-function isSame(one: Range, other: Range): boolean {
+function isSameRange(one: Range, other: Range): boolean {
   return (
     one.start.line === other.start.line &&
     one.start.character === other.start.character &&

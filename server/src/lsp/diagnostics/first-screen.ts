@@ -5,34 +5,36 @@ import { type OpenDocument, toReading } from '../documents/document';
 import type { Session } from '../session';
 import { toDiagnostics } from './document-diagnostics';
 
-/** The number of lines in the first screen, with room to scroll, and the number from which a file counts as long. */
+/** The number of lines that are analysed first: one screen, with room to scroll. */
 const screenLines = 200;
-const longLines = 800;
+/** The number of lines from which a file counts as long. */
+const minLinesOfLongFile = 800;
 
 /**
  * Returns the diagnostics of the first lines of a long TiUP topology, so that they appear before the rest is
- * analysed. Rules are skipped, because their findings depend on the whole cluster. Returns undefined for other files.
+ * analysed. Only findings from reading the file are included, because those of rules depend on the whole cluster.
+ * Returns undefined for other files.
  */
-export function firstScreen(session: Session, document: OpenDocument): Diagnostic[] | undefined {
-  const head = headOf(document.getText());
-  if (head === undefined) return undefined;
+export function firstScreenDiagnostics(session: Session, document: OpenDocument): Diagnostic[] | undefined {
+  const beginning = beginningOf(document.getText());
+  if (beginning === undefined) return undefined;
   const reading = toReading(
-    analyse([{ path: document.path, text: head }], { language: 'en', withoutRules: true }),
+    analyse([{ path: document.path, text: beginning }], { language: 'en', withoutRules: true }),
     document.path,
   );
-  if (reading.kind !== 'tiup' || reading.broken) return undefined;
-  const isOfRule = new Set(catalogue.map(({ code }) => code));
-  const findings = reading.findings.filter(({ code }) => !isOfRule.has(code));
+  if (reading.kind !== 'tiup' || reading.hasSyntaxError) return undefined;
+  const ruleCodes = new Set(catalogue.map(({ code }) => code));
+  const findings = reading.findings.filter(({ code }) => !ruleCodes.has(code));
   return toDiagnostics(session, document, reading, findings);
 }
 
 /** Returns true if a text is so long that analysing it causes a noticeable delay. */
 export function isLong(text: string): boolean {
-  return text.split('\n', longLines).length === longLines;
+  return text.split('\n', minLinesOfLongFile).length === minLinesOfLongFile;
 }
 
-/** Returns the first lines of a long text, cut at the end of an item or a section. */
-function headOf(text: string): string | undefined {
+/** Returns the first lines of a long text, cut before a top-level key or a list item. Returns undefined for a short text. */
+function beginningOf(text: string): string | undefined {
   if (!isLong(text)) return undefined;
   const lines = text.split('\n', screenLines + 1);
   let end = screenLines;

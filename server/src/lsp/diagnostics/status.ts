@@ -9,16 +9,18 @@ import { languageOf, type Session } from '../session';
 export function sendStatus(session: Session, document: OpenDocument): void {
   const { uri } = document;
   const { analysis, kind, clusters, findings } = session.documents.read(document);
-  const unread = kind === 'none' ? whyNoTopology(document.path, document.getText()) : undefined;
-  if (kind === 'none' && unread === undefined && !session.statusSent.has(uri)) return;
-  const [plan] = clusters.flatMap((cluster) => analysis.plans.get(cluster)?.path ?? []);
+  const whyUnrecognised = kind === 'none' ? whyNoTopology(document.path, document.getText()) : undefined;
+  // An unrelated file gets no status, except to replace one that was sent earlier.
+  if (kind === 'none' && whyUnrecognised === undefined && !session.statusSent.has(uri)) return;
+  const [planPath] = clusters.flatMap((cluster) => analysis.plans.get(cluster)?.path ?? []);
+  // This is the last verdict that was computed for the document's first cluster, if there is one.
   const survival = lastAnswer(document, 'survival', { cluster: 0 });
   const status: StatusParams = {
     uri,
     kind,
     version: sanitizeLine(clusters[0]?.version.value ?? ''),
-    errors: count(findings, 'error'),
-    warnings: count(findings, 'warning'),
+    errors: countBySeverity(findings, 'error'),
+    warnings: countBySeverity(findings, 'warning'),
     sentence: survival?.sentence ?? '',
     ...(survival && { headline: survival.headline }),
     clusters: clusters.length,
@@ -26,15 +28,17 @@ export function sendStatus(session: Session, document: OpenDocument): void {
       (sum, { instances }) => sum + instances.filter(({ role }) => role === 'tikv').length,
       0,
     ),
-    ...(plan === undefined ? {} : { plan: sanitizeLine(plan.split('/').at(-1) ?? plan) }),
-    ...(unread === undefined ? {} : { unread: translate(unread, languageOf(session, uri)) }),
+    ...(planPath === undefined ? {} : { plan: sanitizeLine(planPath.split('/').at(-1) ?? planPath) }),
+    ...(whyUnrecognised === undefined
+      ? {}
+      : { unread: translate(whyUnrecognised, languageOf(session, uri)) }),
   };
-  const text = JSON.stringify(status);
-  if (session.statusSent.get(uri) === text) return;
-  session.statusSent.set(uri, text);
+  const statusJson = JSON.stringify(status);
+  if (session.statusSent.get(uri) === statusJson) return;
+  session.statusSent.set(uri, statusJson);
   void session.connection.sendNotification(statusNotification, status);
 }
 
-function count(findings: readonly Finding[], severity: Finding['severity']): number {
+function countBySeverity(findings: readonly Finding[], severity: Finding['severity']): number {
   return findings.filter((finding) => finding.severity === severity).length;
 }

@@ -1,11 +1,11 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from 'vscode-languageserver';
 import { type Finding, type Language, render, type Severity } from '#core/base';
-import { forEditor } from '../../report/sentences';
+import { withoutCommandLineAdvice } from '../../report/sentences';
 import type { Client } from '../client';
 import { toRange } from '../convert';
 import type { Reading } from '../documents/document';
 import { DiagnosticSeverity, DiagnosticTag } from '../protocol-values';
-import { rulePage } from '../rule-page';
+import { rulePageUrlOf } from '../rule-page';
 
 export interface DiagnosticContext {
   readonly reading: Reading;
@@ -24,26 +24,28 @@ const severities: Readonly<Record<Severity, DiagnosticSeverity>> = {
 
 const tags = { deprecated: DiagnosticTag.Deprecated, unnecessary: DiagnosticTag.Unnecessary } as const;
 
+/** Converts a finding to an LSP diagnostic in the user's language. */
 export function toDiagnostic(finding: Finding, context: DiagnosticContext): Diagnostic {
   const { client, language, reading } = context;
-  const related = client.hasRelatedInformation ? relatedOf(finding, context) : [];
-  const page = rulePage(finding.code, client);
-  // A client can show the titles at once. It gets an edit only from `textDocument/codeAction`, which checks it first.
+  const related = client.hasRelatedInformation ? relatedInformationOf(finding, context) : [];
+  const rulePageUrl = rulePageUrlOf(finding.code, client);
+  // Send only the titles of the fixes, so that a client can list them at once. The client gets a fix's edit from
+  // `textDocument/codeAction`, which checks the edit first.
   const fixes = finding.fixes.map(({ title }) => ({ title: render(title, language) }));
   return {
     range: toRange(finding.at, reading.lines),
     severity: severities[finding.severity],
     code: finding.code,
-    ...(page === undefined ? {} : { codeDescription: { href: page } }),
+    ...(rulePageUrl === undefined ? {} : { codeDescription: { href: rulePageUrl } }),
     source: 'regionwise',
-    message: forEditor(render(finding.message, language)),
+    message: withoutCommandLineAdvice(render(finding.message, language)),
     ...(finding.tags === undefined ? {} : { tags: finding.tags.map((tag) => tags[tag]) }),
     ...(related.length === 0 ? {} : { relatedInformation: related }),
     ...(fixes.length === 0 ? {} : { data: { fixes } }),
   };
 }
 
-function relatedOf(finding: Finding, context: DiagnosticContext): DiagnosticRelatedInformation[] {
+function relatedInformationOf(finding: Finding, context: DiagnosticContext): DiagnosticRelatedInformation[] {
   return finding.related.flatMap(({ at, message }) => {
     const uri = context.uriOf(at.block.path);
     const lines = context.reading.analysis.lines.get(at.block.path);

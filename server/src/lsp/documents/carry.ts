@@ -5,7 +5,10 @@ import { isBefore } from '../convert';
  * Moves a range of an older text through the LSP changes made since, so that the older text need not be kept. Returns
  * undefined if a change overlaps the range or replaces the whole text.
  */
-export function carry(range: Range, changes: readonly TextDocumentContentChangeEvent[]): Range | undefined {
+export function moveRangeThroughEdits(
+  range: Range,
+  changes: readonly TextDocumentContentChangeEvent[],
+): Range | undefined {
   let { start, end } = range;
   for (const change of changes) {
     if (!('range' in change)) return undefined;
@@ -19,10 +22,13 @@ export function carry(range: Range, changes: readonly TextDocumentContentChangeE
 
 /** Returns a position after an edit. `position` must be at or after the end of the replaced range. */
 function shift(position: Position, replaced: Range, text: string): Position {
-  const added = text.split(/\r\n|\r|\n/);
-  const last = added[added.length - 1] ?? '';
-  const line = position.line + added.length - 1 - (replaced.end.line - replaced.start.line);
+  const insertedLines = text.split(/\r\n|\r|\n/);
+  const lastInsertedLine = insertedLines[insertedLines.length - 1] ?? '';
+  const line = position.line + insertedLines.length - 1 - (replaced.end.line - replaced.start.line);
   if (position.line !== replaced.end.line) return { line, character: position.character };
-  const head = added.length === 1 ? replaced.start.character : 0;
-  return { line, character: head + last.length + position.character - replaced.end.character };
+  const insertStartCharacter = insertedLines.length === 1 ? replaced.start.character : 0;
+  return {
+    line,
+    character: insertStartCharacter + lastInsertedLine.length + position.character - replaced.end.character,
+  };
 }

@@ -1,4 +1,7 @@
-/** This module finds and reads the deployed version of a document's cluster. */
+/**
+ * This module finds and reads the deployed version of a document's cluster. That is a git revision, a file such as
+ * TiUP's `meta.yaml`, or a folder of PD's dumps. In a `Deployed`, the field `at` has the revision or the URI.
+ */
 
 import { message, type Result, type Template, tr, translate } from '#core/base';
 import { type InputFile, resolvePath, toReadWith } from '#core/workspace';
@@ -22,19 +25,25 @@ const messages = {
   noDumps: tr('{path} has no dumps. Save the output of `pd-ctl store` there as store.json.'),
 };
 
-/** Answers `regionwise/deployed` with those that exist of: the last choice, git's `HEAD`, `meta.yaml` and `state`. */
+/**
+ * Answers `regionwise/deployed` with the versions that can be read. The candidates are the user's last choice, git's
+ * `HEAD`, and the file `meta.yaml` and the folder `state` beside the document.
+ */
 export async function deployedChoices(session: Session, { uri }: ChangeParams): Promise<DeployedAnswer> {
   const document = session.documents.get(uri);
   if (document === undefined) return { choices: [] };
-  const usual: readonly Deployed[] = [
+  const defaultCandidates: readonly Deployed[] = [
     { kind: 'revision', at: 'HEAD' },
     { kind: 'file', at: `${folderUri(uri)}meta.yaml` },
     { kind: 'dumps', at: `${folderUri(uri)}state` },
   ];
   const choices = [];
-  for (const deployed of new Map([document.deployed, ...usual].map((one) => [one.at, one])).values()) {
+  const distinctCandidates = new Map(
+    [document.deployed, ...defaultCandidates].map((candidate) => [candidate.at, candidate]),
+  ).values();
+  for (const deployed of distinctCandidates) {
     if (deployed.at === uri || !(await readDeployedFiles(session, document, deployed)).ok) continue;
-    const detail = usual.includes(deployed)
+    const detail = defaultCandidates.includes(deployed)
       ? translate(messages[deployed.kind], languageOf(session, uri))
       : '';
     choices.push({ label: deployedName(session, deployed), detail, deployed });
@@ -53,41 +62,44 @@ export async function readDeployedFiles(
   document: OpenDocument,
   { kind, at }: Deployed,
 ): Promise<Result<DeployedFiles>> {
-  if (kind === 'revision') return inRevision(session, document, at);
+  if (kind === 'revision') return readFromGit(session, document, at);
   if (kind === 'dumps') return withDumps(session, document, at.replace(/\/?$/, '/'));
-  const files = await session.documents.borrow(at, async ({ inputs }) => inputs);
-  return files === undefined ? refuse(messages.unreadable, session, at) : { ok: true, result: { files } };
+  const files = await session.documents.withDocument(at, async ({ inputFiles }) => inputFiles);
+  return files === undefined
+    ? problemWith(messages.unreadable, session, at)
+    : { ok: true, result: { files } };
 }
 
 /** A cache of the texts last read from git for each document, by content hash. */
-const committed = new WeakMap<OpenDocument, ReadonlyMap<string, string>>();
+const gitTextCache = new WeakMap<OpenDocument, ReadonlyMap<string, string>>();
 
-async function inRevision(
+/** Reads the document and the related files of its folder as they are in a git revision. */
+async function readFromGit(
   { host, isTrusted }: Session,
   document: OpenDocument,
-  at: string,
+  revision: string,
 ): Promise<Result<DeployedFiles>> {
   const { uri, path } = document;
   if (host.gitIn === undefined || !isTrusted || !uri.startsWith('file:'))
     return { ok: false, problem: message(messages.noGit) };
-  const nameOf = (file: string) => file.slice(file.lastIndexOf('/') + 1);
+  const baseName = (file: string) => file.slice(file.lastIndexOf('/') + 1);
   try {
     const git = host.gitIn(folderUri(uri));
-    const entry = await git.entry(at, nameOf(path));
+    const entry = await git.entry(revision, baseName(path));
     const texts = new Map<string, string>();
-    const folder: InputFile[] = [];
+    const folderFiles: InputFile[] = [];
     for (const file of toReadWith(entry.path, entry.files)) {
-      const text = committed.get(document)?.get(file.id) ?? decodeText(await git.bytes(file.id)).text;
+      const text = gitTextCache.get(document)?.get(file.id) ?? decodeText(await git.readBlob(file.id)).text;
       texts.set(file.id, text);
-      folder.push({ path: resolvePath(path, nameOf(file.path)), text });
+      folderFiles.push({ path: resolvePath(path, baseName(file.path)), text });
     }
-    committed.set(document, texts);
-    return { ok: true, result: { folder } };
+    gitTextCache.set(document, texts);
+    return { ok: true, result: { folder: folderFiles } };
   } catch (error) {
     return {
       ok: false,
       problem: message(messages.notInGit, {
-        at,
+        at: revision,
         reason: error instanceof Error ? error.message : String(error),
       }),
     };
@@ -95,26 +107,28 @@ async function inRevision(
 }
 
 /**
- * Returns the document's files with the dumps of `folder`. The large dump of Regions is skipped: a change plan does
- * not use it.
+ * Returns the document's files with their dumps replaced by those in `folder`. The large dump of Regions is skipped,
+ * because planning a change does not need it.
  */
 async function withDumps(
   session: Session,
-  { inputs }: OpenDocument,
+  { inputFiles }: OpenDocument,
   folder: string,
 ): Promise<Result<DeployedFiles>> {
   const listed = (await folderLister(session)?.(folder).catch(() => undefined)) ?? [];
   const names = listed.filter((name) => /^(?!regions?\.).*\.json$/i.test(name)).sort();
-  if (names.length === 0) return refuse(messages.noDumps, session, folder);
-  const files = inputs.filter(({ state }) => state !== true);
+  if (names.length === 0) return problemWith(messages.noDumps, session, folder);
+  const files = inputFiles.filter(({ state: isDump }) => isDump !== true);
   for (const uri of names.map((name) => folder + encodeURIComponent(name))) {
     const text = await session.documents.textOf(uri);
-    if (text === undefined) return refuse(messages.unreadable, session, uri);
+    if (text === undefined) return problemWith(messages.unreadable, session, uri);
+    // `state` marks the file as a dump. `companion` means that it is read only for the document, and gets no
+    // findings.
     files.push({ path: session.documents.pathOf(uri), text, state: true, companion: true });
   }
   return { ok: true, result: { files, isFromDumps: true } };
 }
 
-function refuse(template: Template, { documents }: Session, uri: string): Result<never> {
+function problemWith(template: Template, { documents }: Session, uri: string): Result<never> {
   return { ok: false, problem: message(template, { path: documents.pathOf(uri) }) };
 }

@@ -1,8 +1,19 @@
+/**
+ * This module has the server's model of one open document. A document is analysed together with its *related files*,
+ * such as its plan and its dumps. The *worker* is the thread that computes slow results, such as verdicts.
+ */
+
 import type { CodeLens, Diagnostic, Position, TextDocumentContentChangeEvent } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { type FileChange, type Finding, LineIndex, message } from '#core/base';
 import { type Analysis, analyse, fixAll } from '#core/check';
-import { type Cluster, type DocumentKind, isDescribedIn, mayBeOurs, scriptCodes } from '#core/input';
+import {
+  type Cluster,
+  type DocumentKind,
+  isDescribedIn,
+  mayBeOurs,
+  scenarioTopologyCodes,
+} from '#core/input';
 import {
   type AnalysedFile,
   type Governed,
@@ -13,26 +24,29 @@ import {
 } from '#core/workspace';
 import type { Deployed } from '../../protocol/requests';
 import { messages } from '../messages';
-import type { CompanionFile } from './companions';
+import type { RelatedFile } from './related-files';
 
 /** The analysis of one version of a document, with caches of the results derived from it. */
 export interface Reading {
   readonly analysis: Analysis;
   readonly kind: DocumentKind;
-  /** The clusters that the document describes, alone or with other files. Clusters only in companion files are excluded. */
+  /**
+   * The clusters that the document describes, alone or with other files. Those described only by related files are
+   * excluded.
+   */
   readonly clusters: readonly Cluster[];
   readonly findings: readonly Finding[];
   readonly lines: LineIndex;
   /** True if the text has a syntax error, as it often does during typing. Parts of the file may then be unread. */
-  readonly broken: boolean;
+  readonly hasSyntaxError: boolean;
   diagnostics?: readonly Diagnostic[];
   lenses?: readonly CodeLens[];
-  /** A cache of the worker's answers for this reading, by question. */
+  /** A cache of the worker's answers for this reading, by job and parameters. */
   answers?: Map<string, Promise<unknown>>;
 }
 
 /** The diagnostics and lenses of the last version without a syntax error, and the edits made since. */
-export interface LastGood {
+export interface LastGoodState {
   readonly diagnostics: readonly Diagnostic[];
   readonly lenses: readonly CodeLens[];
   readonly changes: readonly TextDocumentContentChangeEvent[];
@@ -42,36 +56,42 @@ export interface LastGood {
 
 /** The inputs of a reading other than the texts of its files. */
 export interface ReadingContext {
-  /** The settings that apply to the document and to the topologies that it names, by path, nearest first. */
+  /**
+   * The settings files that apply to the document and to the topologies that it names. The key is the path of the
+   * document or topology, and the nearest settings file comes first.
+   */
   readonly governed: ReadonlyMap<string, readonly Governed[]>;
   /** The current date, such as `2027-06-30`. */
   readonly today: string;
 }
 
-interface Made {
+/** A reading with the inputs from which it was computed. */
+interface CachedReading {
   readonly revision: number;
+  /** Identifies the date and the revisions of the related files. */
   readonly key: string;
   readonly reading: Reading;
   readonly files: readonly InputFile[];
   readonly today: string;
+  /** A cache for `fixAllChanges`. */
   fixed?: readonly FileChange[];
 }
 
 /** The counter that gives every version of every document a unique revision number. */
-let revisions = 0;
+let revisionCounter = 0;
 
 /** An open document: its text, which is synchronised with the editor, and its latest reading, which is computed lazily. */
 export class OpenDocument {
-  /** The worker's most recent answer to each question. An answer may belong to an older text. */
+  /** The worker's most recent answers, by job and parameters. An answer may belong to an older text. */
   readonly lastAnswers = new Map<string, unknown>();
-  lastGood: LastGood | undefined;
-  /** The deployed version that the change lenses compare the document with. */
+  lastGood: LastGoodState | undefined;
+  /** The deployed version of the cluster. Lenses show how the document differs from it. */
   deployed: Deployed = { kind: 'revision', at: 'HEAD' };
   /** The host's time of the last edit. Opening the document does not count as an edit. */
   editedAtMs = Number.NEGATIVE_INFINITY;
   private text: TextDocument;
-  private latestRevision = ++revisions;
-  private made: Made | undefined;
+  private latestRevision = ++revisionCounter;
+  private readingCache: CachedReading | undefined;
 
   constructor(
     readonly uri: string,
@@ -85,7 +105,7 @@ export class OpenDocument {
   }
 
   /** Returns a copy of the document with another path. */
-  under(path: string): OpenDocument {
+  withPath(path: string): OpenDocument {
     const { uri, languageId, version } = this.text;
     return new OpenDocument(uri, path, languageId, version, this.getText(), this.openedAtMs);
   }
@@ -101,23 +121,23 @@ export class OpenDocument {
   }
 
   /** The reading of the current text, or undefined if it has not been computed yet. */
-  get current(): Reading | undefined {
-    return this.made?.revision === this.revision ? this.made.reading : undefined;
+  get currentReading(): Reading | undefined {
+    return this.readingCache?.revision === this.revision ? this.readingCache.reading : undefined;
   }
 
   /** The most recent reading, possibly of an older text. Undefined before the first reading. */
-  get latest(): Reading | undefined {
-    return this.made?.reading;
+  get latestReading(): Reading | undefined {
+    return this.readingCache?.reading;
   }
 
   /** The document's own file in the most recent reading. */
   get file(): AnalysedFile | undefined {
-    return this.made?.reading.analysis.files.find(({ path }) => path === this.path);
+    return this.readingCache?.reading.analysis.files.find(({ path }) => path === this.path);
   }
 
   /** The kind of the document in the most recent reading. */
   get kind(): DocumentKind | undefined {
-    return this.made?.reading.kind;
+    return this.readingCache?.reading.kind;
   }
 
   getText(): string {
@@ -143,86 +163,91 @@ export class OpenDocument {
   }
 
   /**
-   * Returns the reading of the current text with its companion files. The result is cached. A new reading invalidates
-   * the places of older readings, because reused blocks are moved.
+   * Returns the reading of the current text with its related files. The result is cached. A new reading reuses
+   * unchanged blocks of the previous one and updates their offsets, so the places of older readings become invalid.
    */
-  reading(beside: readonly CompanionFile[], { governed, today }: ReadingContext): Reading {
-    const key = [today, ...beside.map(({ uri, revision }) => `${revision} ${uri}`)].join('\n');
-    if (this.made?.revision === this.revision && this.made.key === key) return this.made.reading;
+  reading(relatedFiles: readonly RelatedFile[], { governed, today }: ReadingContext): Reading {
+    const key = [today, ...relatedFiles.map(({ uri, revision }) => `${revision} ${uri}`)].join('\n');
+    if (this.readingCache?.revision === this.revision && this.readingCache.key === key)
+      return this.readingCache.reading;
     // Sort by path, as the command line does, so that the findings do not depend on which file is open.
     const files: InputFile[] = [
       { path: this.path, text: this.getText(), governed: governed.get(this.path) ?? [] },
-      ...beside.flatMap((file) => {
+      ...relatedFiles.flatMap((file) => {
         const text = file.getText();
         if (text === undefined) return [];
         const { encoding, unreadable } = file;
-        const state = isDumpName(file.path) ? { state: true as const } : {};
+        // The core recognises a dump by the flag `state`, and a related file by the flag `companion`.
+        const dumpFlag = isDumpName(file.path) ? { state: true as const } : {};
         return [
           {
             path: file.path,
             text,
             companion: true as const,
             governed: governed.get(file.path) ?? [],
-            ...state,
+            ...dumpFlag,
             ...(encoding && { encoding }),
             ...(unreadable && { unreadable }),
           },
         ];
       }),
     ].sort((one, other) => (one.path < other.path ? -1 : 1));
-    const absent = new Set(beside.flatMap((file) => (file.getText() === undefined ? [file.path] : [])));
-    const previous = this.made?.reading.analysis;
-    // An unrelated file is only scanned for keywords and never parsed, however long it is.
-    const worth = mayBeOurs(this.path, this.getText()) ? files : [];
-    const analysis = analyse(worth, {
+    const absentPaths = new Set(
+      relatedFiles.flatMap((file) => (file.getText() === undefined ? [file.path] : [])),
+    );
+    const previous = this.readingCache?.reading.analysis;
+    // A file that lacks the keywords of all our formats is never parsed, however long it is.
+    const filesToAnalyse = mayBeOurs(this.path, this.getText()) ? files : [];
+    const analysis = analyse(filesToAnalyse, {
       language: 'en',
       today,
       ...(previous === undefined ? {} : { previous }),
     });
-    const reading = toReading(analysis, this.path, absent);
-    this.made = { revision: this.revision, key, reading, files: worth, today };
+    const reading = toReading(analysis, this.path, absentPaths);
+    this.readingCache = { revision: this.revision, key, reading, files: filesToAnalyse, today };
     return reading;
   }
 
   /** The files of the most recent reading, including the document itself. */
-  get inputs(): readonly InputFile[] {
-    return this.made?.files ?? [];
+  get inputFiles(): readonly InputFile[] {
+    return this.readingCache?.files ?? [];
   }
 
   /** The date of the most recent reading, such as `2027-06-30`. */
   get today(): string {
-    return this.made?.today ?? '';
+    return this.readingCache?.today ?? '';
   }
 
   /**
    * Returns the changes that `check --fix` would make to the texts of the most recent reading. They include the fixes
    * that only become possible after other fixes.
    */
-  fixedAll(): readonly FileChange[] {
-    const { made } = this;
-    if (made === undefined) return [];
-    made.fixed ??= fixAll(made.files, { language: 'en', today: made.today }).changes;
-    return made.fixed;
+  fixAllChanges(): readonly FileChange[] {
+    const { readingCache } = this;
+    if (readingCache === undefined) return [];
+    readingCache.fixed ??= fixAll(readingCache.files, { language: 'en', today: readingCache.today }).changes;
+    return readingCache.fixed;
   }
 
   /** Discards the cached reading. Call this when an input other than the text has changed. */
-  forget(): void {
-    this.made = undefined;
+  discardReading(): void {
+    this.readingCache = undefined;
     this.lastGood = undefined;
   }
 
+  /** Applies the editor's changes to the text. */
   apply(changes: TextDocumentContentChangeEvent[], version: number, nowMs: number): void {
     this.editedAtMs = nowMs;
     this.text = TextDocument.update(this.text, changes, version);
-    this.latestRevision = ++revisions;
+    this.latestRevision = ++revisionCounter;
   }
 }
 
-/** Returns the reading of the file at `path` from an analysis. `absent` has the paths that are known not to exist. */
+/** Returns the reading of the file at `path` from an analysis. `absentPaths` has the paths that are known not to exist. */
 export function toReading(
   analysis: Analysis,
   path: string,
-  absent: ReadonlySet<string> = new Set(),
+  absentPaths: ReadonlySet<string> = new Set(),
 ): Reading {
   const file = analysis.files.find((candidate) => candidate.path === path);
   return {
@@ -230,15 +255,15 @@ export function toReading(
     kind: file?.read.kind ?? 'none',
     clusters: analysis.clusters.filter((cluster) => isDescribedIn(cluster, path)),
     findings: (analysis.byFile.get(path) ?? []).map((finding) =>
-      baseNotOpen(finding, path, analysis, absent),
+      withOpenFileHint(finding, path, analysis, absentPaths),
     ),
     lines: analysis.lines.get(path) ?? new LineIndex(''),
-    broken: file !== undefined && isBroken(file),
+    hasSyntaxError: file !== undefined && fileHasSyntaxError(file),
   };
 }
 
 /** Returns true if a file has a YAML or JSON syntax error. */
-export function isBroken({ parsed }: AnalysedFile): boolean {
+export function fileHasSyntaxError({ parsed }: AnalysedFile): boolean {
   return parsed.problems.some(({ code }) => code === 'yaml/syntax' || code === 'json/syntax');
 }
 
@@ -247,20 +272,21 @@ export function isBroken({ parsed }: AnalysedFile): boolean {
  * applies to the base of a scale-out file and to the topology of a scenario. It is needed because a server without
  * file access sees only the open documents.
  */
-function baseNotOpen(
+function withOpenFileHint(
   finding: Finding,
   path: string,
   analysis: Analysis,
-  absent: ReadonlySet<string>,
+  absentPaths: ReadonlySet<string>,
 ): Finding {
   const { args } = finding.message;
-  const isOfScenario = finding.code === scriptCodes.noFile.code && isLocalYaml(String(args.file));
-  if (!isOfScenario && finding.code !== 'regionwise/base-not-found') return finding;
-  const base = resolvePath(path, String(isOfScenario ? args.file : args.base));
-  if (absent.has(base) || analysis.files.some((file) => file.path === base)) return finding;
+  const isScenarioTopologyMissing =
+    finding.code === scenarioTopologyCodes.noFile.code && isLocalYaml(String(args.file));
+  if (!isScenarioTopologyMissing && finding.code !== 'regionwise/base-not-found') return finding;
+  const namedPath = resolvePath(path, String(isScenarioTopologyMissing ? args.file : args.base));
+  if (absentPaths.has(namedPath) || analysis.files.some((file) => file.path === namedPath)) return finding;
   return {
     ...finding,
     severity: 'information',
-    message: message(isOfScenario ? messages.topologyNotOpen : messages.baseNotOpen, args),
+    message: message(isScenarioTopologyMissing ? messages.topologyNotOpen : messages.baseNotOpen, args),
   };
 }

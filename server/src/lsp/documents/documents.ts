@@ -2,26 +2,30 @@ import type { WorkspaceFoldersChangeEvent } from 'vscode-languageserver';
 import { isSettings } from '#core/input';
 import { type AnalysedFile, type InputFile, isDumpName, isPlanName, sameFolder } from '#core/workspace';
 import { toPath } from '../convert';
-import type { CompanionFile, Companions } from './companions';
 import { OpenDocument, type Reading } from './document';
-import { type SettingsOver, settingsOver } from './folder-settings';
-import { type Folders, folderUri } from './folders';
+import { type SettingsCandidate, settingsCandidatesOf } from './folder-settings';
+import { type FolderListingCache, folderUri } from './folders';
 import { type Neighbour, namedTopologies, neighboursOf } from './neighbours';
 import { changeOpenFolders, type OpenFolders } from './open-folders';
+import type { RelatedFile, RelatedFileCache } from './related-files';
 import { Siblings } from './siblings';
 
-/** The open documents and their companion files. The text in the editor takes precedence over the file on the disk. */
+/**
+ * The open documents and their *related files*, which are the files analysed together with them: plans, dumps,
+ * settings, other manifests, and the base of a scale-out file, which is the topology that it extends. A `Neighbour` is
+ * a candidate for a related file. The text in the editor takes precedence over the file on the disk.
+ */
 export class Documents {
   private readonly byUri = new Map<string, OpenDocument>();
   /** The closed files that are treated as documents for the duration of a request. */
-  private readonly borrowed = new Set<OpenDocument>();
+  private readonly temporaryDocuments = new Set<OpenDocument>();
   private readonly siblings = new Siblings();
 
   constructor(
-    readonly companions: Companions,
-    private readonly inFolders: Folders,
+    readonly relatedFiles: RelatedFileCache,
+    private readonly folderListings: FolderListingCache,
     /** The workspace folders. Paths are relative to them, and the search for settings stops at them. */
-    private folders: OpenFolders,
+    private workspaceFolders: OpenFolders,
     private readonly today: () => string,
   ) {}
 
@@ -35,16 +39,16 @@ export class Documents {
 
   /** Returns the path by which the core and the messages name a document. */
   pathOf(uri: string): string {
-    return toPath(uri, this.folders);
+    return toPath(uri, this.workspaceFolders);
   }
 
   /** Handles added or removed workspace folders. Every document is recreated, because its path may have changed. */
   changeFolders(change: WorkspaceFoldersChangeEvent): void {
-    this.folders = changeOpenFolders(this.folders, change);
-    const all = this.all();
+    this.workspaceFolders = changeOpenFolders(this.workspaceFolders, change);
+    const documents = this.all();
     this.byUri.clear();
-    this.forgetOthers();
-    for (const document of all) this.add(document.under(this.pathOf(document.uri)));
+    this.dropUnusedFiles();
+    for (const document of documents) this.add(document.withPath(this.pathOf(document.uri)));
   }
 
   get(uri: string): OpenDocument | undefined {
@@ -59,66 +63,72 @@ export class Documents {
     return [...this.byUri.values()];
   }
 
-  /** Returns the open document with this core path. */
-  at(path: string): OpenDocument | undefined {
+  /** Returns the open document with this path, as `pathOf` returns it. */
+  atPath(path: string): OpenDocument | undefined {
     return this.all().find((document) => document.path === path);
   }
 
-  /** Returns the URI for the path of an open document or a companion file. */
+  /** Returns the URI for the path of an open document or a related file. */
   uriAt(path: string): string | undefined {
-    return (this.at(path) ?? this.companions.at(path))?.uri;
+    return (this.atPath(path) ?? this.relatedFiles.atPath(path))?.uri;
   }
 
-  /** Returns the current reading of a document, and starts reading any companion files that it lacks. */
+  /** Returns the current reading of a document, and starts reading any related files that it lacks. */
   read(document: OpenDocument): Reading {
-    const before = document.latest;
-    const reading = this.readBeside(document);
-    if (reading === before) return reading;
-    if (isOurs(document)) this.learnNeighbours(document);
+    const previousReading = document.latestReading;
+    const reading = this.readWithAvailableFiles(document);
+    if (reading === previousReading) return reading;
+    if (isRecognised(document)) this.loadNeighbours(document);
     // Read again, because the kind of the document and the base that it names are known only now.
-    return this.readBeside(document);
+    return this.readWithAvailableFiles(document);
   }
 
   /**
-   * Returns the reading once all companion files have been read. The loop is needed because one file may name the
-   * next: a scenario names its topology, and the topology names its base.
+   * Returns the reading once all related files have been read. The loop is needed because one file may name the next:
+   * a scenario names its topology, and the topology names its base.
    */
-  async settled(document: OpenDocument): Promise<Reading> {
-    while (this.awaitsFiles(document)) await Promise.all(this.waitsOf(document));
+  async readWhenLoaded(document: OpenDocument): Promise<Reading> {
+    while (this.startLoading(document)) await Promise.all(this.pendingLoads(document));
     return this.read(document);
   }
 
   /** Starts reading the files that a document lacks. Returns true if any of its files is still being read. */
-  awaitsFiles(document: OpenDocument): boolean {
+  startLoading(document: OpenDocument): boolean {
     this.read(document);
-    return this.waitsOf(document).length > 0;
+    return this.pendingLoads(document).length > 0;
   }
 
-  private waitsOf(document: OpenDocument): Promise<void>[] {
-    if (!this.inFolders.isListing && !this.companions.isReading) return [];
+  /** Returns promises for the unfinished folder listings and file reads that a document needs. */
+  private pendingLoads(document: OpenDocument): Promise<void>[] {
+    if (!this.folderListings.isListing && !this.relatedFiles.isReading) return [];
     return [
-      ...[document, ...this.topologies(document)].map(({ uri }) => this.inFolders.waitFor(uri)),
-      ...this.neighbours(document).map(({ uri }) => this.companions.waitFor(uri)),
+      ...[document, ...this.topologies(document)].map(({ uri }) => this.folderListings.waitFor(uri)),
+      ...this.neighbours(document).map(({ uri }) => this.relatedFiles.waitFor(uri)),
     ].filter((wait) => wait !== undefined);
   }
 
-  /** Starts rereading the closed files that an edit may change: the cluster's files except dumps, and a missing plan. */
-  readAgain(document: OpenDocument): void {
+  /**
+   * Starts rereading the closed files that an edit may change. These are the cluster's files except dumps, and the
+   * plan that an edit would create.
+   */
+  rereadEditableFiles(document: OpenDocument): void {
     this.read(document);
-    if (!isOurs(document)) return;
-    const used = new Set(document.inputs.map(({ path }) => path));
+    if (!isRecognised(document)) return;
+    const inputPaths = new Set(document.inputFiles.map(({ path }) => path));
     for (const neighbour of this.neighbours(document)) {
-      const { path, keeps } = neighbour;
-      const mayBeEdited = used.has(path) ? !isDumpName(path) : isPlanName(path) && keeps === undefined;
-      if (mayBeEdited && this.at(path) === undefined) this.companions.read(neighbour);
+      const { path, isRelevant } = neighbour;
+      const isFromFolderListing = isRelevant !== undefined;
+      // A neighbour that is not an input yet can be edited only if it is the plan that is expected by its name.
+      const mayBeEdited = inputPaths.has(path) ? !isDumpName(path) : isPlanName(path) && !isFromFolderListing;
+      if (mayBeEdited && this.atPath(path) === undefined) this.relatedFiles.read(neighbour);
     }
   }
 
   /** Returns the current content of a file, from the editor if the file is open. */
   async fileAt(uri: string): Promise<InputFile | undefined> {
     const path = this.pathOf(uri);
-    const text = this.at(path)?.getText();
-    return text === undefined ? this.companions.fileAt(uri, path) : { path, text };
+    const text = this.atPath(path)?.getText();
+    return text === undefined ? this.relatedFiles.fileAt(uri, path) : { path, text };
   }
 
   /** Returns the current text of a file, or undefined if the file is missing or cannot be read. */
@@ -128,36 +138,39 @@ export class Documents {
   }
 
   /** Calls `use` with a file as a document, even if the file is not open. Returns undefined if the file does not exist. */
-  async borrow<T>(uri: string, use: (document: OpenDocument) => Promise<T>): Promise<T | undefined> {
+  async withDocument<T>(uri: string, use: (document: OpenDocument) => Promise<T>): Promise<T | undefined> {
     const path = this.pathOf(uri);
     const text = await this.textOf(uri);
     if (text === undefined) return undefined;
-    const document = this.at(path) ?? new OpenDocument(uri, path, 'yaml', 0, text, 0);
-    if (!this.has(document)) this.borrowed.add(document);
+    const document = this.atPath(path) ?? new OpenDocument(uri, path, 'yaml', 0, text, 0);
+    if (!this.has(document)) this.temporaryDocuments.add(document);
     try {
-      await this.settled(document);
+      await this.readWhenLoaded(document);
       return await use(document);
     } finally {
       // Drop the files that were read only for this document, because no watcher keeps them up to date.
-      if (this.borrowed.delete(document)) this.forgetOthers();
+      if (this.temporaryDocuments.delete(document)) this.dropUnusedFiles();
     }
   }
 
-  private readBeside(document: OpenDocument): Reading {
-    const settings = [document, ...this.topologies(document)].map(
+  /** Analyses a document with those of its settings files and related files that are already available. */
+  private readWithAvailableFiles(document: OpenDocument): Reading {
+    const settingsByPath = [document, ...this.topologies(document)].map(
       (one) => [one.path, this.settingsOf(one)] as const,
     );
+    // The settings files that apply to each path. `by` is the settings file, and `within` is the path relative to that
+    // file's folder.
     const governed = new Map(
-      settings.map(([path, all]) => [
+      settingsByPath.map(([path, settingsFiles]) => [
         path,
-        all.map(({ over: { within }, file }) => ({ by: file.path, within })),
+        settingsFiles.map(({ candidate: { within }, file }) => ({ by: file.path, within })),
       ]),
     );
-    const beside = [
-      ...this.beside(document),
-      ...new Set(settings.flatMap(([, all]) => all.map(({ file }) => file))),
+    const relatedFiles = [
+      ...this.availableRelatedFiles(document),
+      ...new Set(settingsByPath.flatMap(([, settingsFiles]) => settingsFiles.map(({ file }) => file))),
     ];
-    return document.reading(beside, { governed, today: this.today() });
+    return document.reading(relatedFiles, { governed, today: this.today() });
   }
 
   /** Returns the other open documents whose reading may depend on this file. */
@@ -169,102 +182,119 @@ export class Documents {
     );
   }
 
-  /** Returns the candidate companion files of a document. Some of them may not exist. */
+  /** Returns the candidate related files of a document. Some of them may not exist. */
   neighbours(document: OpenDocument): Neighbour[] {
     const { uri, path, file } = document;
     const topologies = this.topologies(document);
-    const all = [
+    const candidates = [
       ...topologies,
       ...neighboursOf(uri, path, file?.parsed.directives ?? []),
       ...topologies.flatMap((one) =>
         neighboursOf(one.uri, one.path, this.analysed(one)?.parsed.directives ?? []),
       ),
-      ...[document, ...topologies].flatMap((one) => settingsOver(one.uri, one.path, this.folders)),
-      ...[document, ...topologies].flatMap((one) => this.inFolders.siblings(one.uri)),
+      ...[document, ...topologies].flatMap((one) =>
+        settingsCandidatesOf(one.uri, one.path, this.workspaceFolders),
+      ),
+      ...[document, ...topologies].flatMap((one) => this.folderListings.siblings(one.uri)),
     ];
-    const first = new Map<string, Neighbour>();
-    for (const one of all) if (!first.has(one.uri)) first.set(one.uri, one);
-    return [...first.values()].filter((one) => one.path !== path || isSettings(path));
+    // Remove duplicates, and the document itself unless it is a settings file.
+    const firstByUri = new Map<string, Neighbour>();
+    for (const one of candidates) if (!firstByUri.has(one.uri)) firstByUri.set(one.uri, one);
+    return [...firstByUri.values()].filter((one) => one.path !== path || isSettings(path));
   }
 
-  /** Returns the topologies that a scenario names. Their companion files also belong to the scenario. */
+  /**
+   * Returns the topologies that a scenario names. The related files of these topologies also belong to the scenario.
+   */
   private topologies({ uri, file }: OpenDocument): Neighbour[] {
     const scenario = file?.read.scenario;
     return scenario === undefined ? [] : namedTopologies(uri, scenario);
   }
 
   private analysed({ uri, path }: Neighbour): AnalysedFile | undefined {
-    const file = this.at(path) ?? this.companions.get(uri);
+    const file = this.atPath(path) ?? this.relatedFiles.get(uri);
     return file && this.siblings.analysed(file);
   }
 
   /** Drops the cached files and folders that no open document needs any more. */
-  forgetOthers(): void {
-    const all = [...this.all(), ...this.borrowed];
-    const open = all.flatMap((document) => [document, ...this.topologies(document)]).map(({ uri }) => uri);
-    const wanted = all.flatMap((document) => this.neighbours(document).map(({ uri }) => uri));
-    this.companions.keepOnly(new Set(wanted));
-    this.inFolders.keepOnly(open);
-    this.siblings.keepOnly(new Set([...open, ...wanted]));
+  dropUnusedFiles(): void {
+    const documents = [...this.all(), ...this.temporaryDocuments];
+    const documentUris = documents
+      .flatMap((document) => [document, ...this.topologies(document)])
+      .map(({ uri }) => uri);
+    const neighbourUris = documents.flatMap((document) => this.neighbours(document).map(({ uri }) => uri));
+    this.relatedFiles.keepOnly(new Set(neighbourUris));
+    this.folderListings.keepOnly(documentUris);
+    this.siblings.keepOnly(new Set([...documentUris, ...neighbourUris]));
   }
 
-  /** Starts reading the companion files of the documents in a folder that has just been listed. */
-  learnFolder(folder: string): void {
-    const here = [...this.all(), ...this.borrowed].filter(
+  /** Starts reading the related files of the documents in a folder that has just been listed. */
+  loadAfterListing(folder: string): void {
+    const documentsInFolder = [...this.all(), ...this.temporaryDocuments].filter(
       (document) =>
-        isOurs(document) &&
+        isRecognised(document) &&
         [document, ...this.topologies(document)].some(({ uri }) => folderUri(uri) === folder),
     );
-    for (const document of here) this.learnNeighbours(document);
+    for (const document of documentsInFolder) this.loadNeighbours(document);
   }
 
-  /** Starts listing the document's folders and reading its closed companion files. */
-  private learnNeighbours(document: OpenDocument): void {
-    for (const one of [document, ...this.topologies(document)]) this.inFolders.learn(one);
+  /** Starts listing the document's folders and reading its closed related files. */
+  private loadNeighbours(document: OpenDocument): void {
+    for (const one of [document, ...this.topologies(document)]) this.folderListings.ensureListed(one);
     for (const neighbour of this.neighbours(document)) {
-      if (this.at(neighbour.path) === undefined) this.companions.learn(neighbour);
+      if (this.atPath(neighbour.path) === undefined) this.relatedFiles.ensureRead(neighbour);
     }
   }
 
-  private beside(document: OpenDocument): CompanionFile[] {
-    const fixed: CompanionFile[] = [];
-    const candidates: CompanionFile[] = [];
-    for (const { uri, path, named, keeps } of this.neighbours(document)) {
-      const file = isSettings(path) ? undefined : (this.at(path) ?? this.companions.get(uri));
+  /**
+   * Returns the available related files of a document, except settings. A file that the document names or that has a
+   * conventional name is always included. Any other file in the folder is included only if it belongs to the same
+   * cluster.
+   */
+  private availableRelatedFiles(document: OpenDocument): RelatedFile[] {
+    const alwaysIncluded: RelatedFile[] = [];
+    const candidates: RelatedFile[] = [];
+    for (const { uri, path, named, isRelevant } of this.neighbours(document)) {
+      const file = isSettings(path) ? undefined : (this.atPath(path) ?? this.relatedFiles.get(uri));
+      // A missing file has no text. It is kept only if the document refers to it (`named`), so that it is reported.
       if (file === undefined || (!named && file.getText() === undefined)) continue;
-      if (keeps === undefined) fixed.push(file);
+      // Only a file that was found by listing the folder has a test of relevance.
+      if (isRelevant === undefined) alwaysIncluded.push(file);
       else candidates.push(file);
     }
     // Include the open documents of the folder, because they may not have been saved yet.
-    const open = this.all().filter(
+    const openInFolder = this.all().filter(
       (other) =>
         other !== document &&
-        isOurs(other) &&
+        isRecognised(other) &&
         !isSettings(other.path) &&
-        !fixed.includes(other) &&
+        !alwaysIncluded.includes(other) &&
         !candidates.includes(other) &&
         sameFolder(document.path, other.path),
     );
-    const own = document.file;
-    if (own === undefined) return [...fixed, ...open];
-    const named = this.topologies(document).flatMap((one) => this.analysed(one) ?? []);
-    return [...fixed, ...this.siblings.of([own, ...named], [...candidates, ...open])];
+    const documentFile = document.file;
+    if (documentFile === undefined) return [...alwaysIncluded, ...openInFolder];
+    const namedTopologyFiles = this.topologies(document).flatMap((one) => this.analysed(one) ?? []);
+    return [
+      ...alwaysIncluded,
+      ...this.siblings.belongingTo([documentFile, ...namedTopologyFiles], [...candidates, ...openInFolder]),
+    ];
   }
 
   /** Returns the existing settings files that apply to a document, nearest first, and at most one per folder. */
-  private settingsOf({
-    uri,
-    path,
-  }: Pick<Neighbour, 'uri' | 'path'>): { readonly over: SettingsOver; readonly file: CompanionFile }[] {
-    const found = settingsOver(uri, path, this.folders).flatMap((over) => {
-      const file = this.at(over.path) ?? this.companions.get(over.uri);
-      return file?.getText() === undefined ? [] : [{ over, file }];
+  private settingsOf({ uri, path }: Pick<Neighbour, 'uri' | 'path'>): {
+    readonly candidate: SettingsCandidate;
+    readonly file: RelatedFile;
+  }[] {
+    const existing = settingsCandidatesOf(uri, path, this.workspaceFolders).flatMap((candidate) => {
+      const file = this.atPath(candidate.path) ?? this.relatedFiles.get(candidate.uri);
+      return file?.getText() === undefined ? [] : [{ candidate, file }];
     });
-    const nearest = new Map([...found].reverse().map((one) => [one.over.folder, one] as const));
-    return found.filter((one) => nearest.get(one.over.folder) === one);
+    const firstByFolder = new Map([...existing].reverse().map((one) => [one.candidate.folder, one] as const));
+    return existing.filter((one) => firstByFolder.get(one.candidate.folder) === one);
   }
 }
 
-function isOurs({ kind }: OpenDocument): boolean {
+function isRecognised({ kind }: OpenDocument): boolean {
   return kind !== undefined && kind !== 'none';
 }

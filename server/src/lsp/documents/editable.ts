@@ -14,6 +14,7 @@ export function whyNotEditable({ files }: Analysis, paths: readonly string[]): M
   for (const { path, parsed, encoding, unreadable } of files) {
     if (!paths.includes(path)) continue;
     if (unreadable !== undefined) return unreadable;
+    // `encoding` is set only for a file that was not read as UTF-8. U+FFFD and NUL are signs of a wrong decoding.
     if (encoding !== undefined || parsed.text.includes('\ufffd') || parsed.text.includes('\0'))
       return message(notUtf8, { path });
   }

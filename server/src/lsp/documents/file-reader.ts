@@ -1,3 +1,8 @@
+/**
+ * This module decides who accesses the files that are not open in the editor. That is either the client, through
+ * requests, or the *host*, which is the server's own runtime, such as Node.
+ */
+
 import {
   type ListFolderAnswer,
   type ListFolderParams,
@@ -8,17 +13,17 @@ import {
 } from '../../protocol/files';
 import { DidChangeWatchedFilesNotification } from '../protocol-values';
 import type { Session } from '../session';
-import type { ReadFile } from './companions';
 import type { ListFolder } from './folders';
+import type { ReadFile } from './related-files';
 import type { WatchFolder } from './watchers';
 
-type Ends = Pick<Session, 'client' | 'connection' | 'host'>;
+type FileAccess = Pick<Session, 'client' | 'connection' | 'host'>;
 
 /** Returns a function that reads closed files: through the client if it supports that, and otherwise through the host. */
-export function fileReader({ client, connection, host }: Ends): ReadFile | undefined {
+export function fileReader({ client, connection, host }: FileAccess): ReadFile | undefined {
   if (!client.readsFiles) return host.readFile;
-  return async (uri, bytesMost) => {
-    const params: ReadFileParams = { uri, bytesMost };
+  return async (uri, maxBytes) => {
+    const params: ReadFileParams = { uri, bytesMost: maxBytes };
     const answer = await connection.sendRequest<ReadFileAnswer>(readFileRequest, params);
     if (answer === null) return undefined;
     if ('unreadable' in answer) return answer;
@@ -28,10 +33,10 @@ export function fileReader({ client, connection, host }: Ends): ReadFile | undef
 }
 
 /**
- * Returns a function that lists folders: through the client if it supports that, or the host if the host reads the
- * files.
+ * Returns a function that lists folders. It asks the client if the client supports that. Otherwise it uses the host,
+ * but only if the host also reads the files.
  */
-export function folderLister({ client, connection, host }: Ends): ListFolder | undefined {
+export function folderLister({ client, connection, host }: FileAccess): ListFolder | undefined {
   if (!client.listsFolders) return client.readsFiles ? undefined : host.listFolder;
   return async (uri) => {
     const params: ListFolderParams = { uri };
@@ -42,11 +47,11 @@ export function folderLister({ client, connection, host }: Ends): ListFolder | u
 }
 
 /**
- * Returns a function that watches a folder, through the same side (client or host) that reads the files. A client
- * reports changes with `workspace/didChangeWatchedFiles`. Outside its workspace, it needs a pattern that names the
- * folder.
+ * Returns a function that watches a folder, through the same side (client or host) that reads the files. A client is
+ * sent a pattern that names the folder, so that it also watches outside its workspace. It then reports changes with
+ * `workspace/didChangeWatchedFiles`.
  */
-export function folderWatcher({ client, connection, host }: Ends): WatchFolder | undefined {
+export function folderWatcher({ client, connection, host }: FileAccess): WatchFolder | undefined {
   if (!client.readsFiles) return host.watchFolder;
   if (!client.watchesFolders) return undefined;
   return (baseUri) => {

@@ -1,37 +1,44 @@
 import { resolvePath } from '#core/workspace';
 import { type Neighbour, resolveUri } from './neighbours';
 
-/** A settings file that may apply to a document. `within` is the document's path, relative to the settings' folder. */
-export interface SettingsOver extends Neighbour {
+/** A settings file that may apply to a document. */
+export interface SettingsCandidate extends Neighbour {
+  /** The folder of the settings file, relative to the document's folder: empty, `../`, `../../` and so on. */
   readonly folder: string;
+  /** The document's path, relative to the folder of the settings file. */
   readonly within: string;
 }
 
 /** The names of a settings file. If both exist, the first is used. */
-const names = ['.regionwise.yaml', '.regionwise.yml'];
+const settingsNames = ['.regionwise.yaml', '.regionwise.yml'];
 
 /**
  * Returns the candidate settings files of a document, nearest first, from its folder up to the workspace folder.
  * Outside the workspace, only the document's own folder is searched.
  */
-export function settingsOver(uri: string, path: string, folders: readonly string[]): SettingsOver[] {
+export function settingsCandidatesOf(
+  uri: string,
+  path: string,
+  folders: readonly string[],
+): SettingsCandidate[] {
   if (uri.startsWith('untitled:')) return [];
-  const root = folders.find((folder) => uri.startsWith(`${folder}/`));
-  const below =
-    root === undefined
+  const workspaceFolder = folders.find((folder) => uri.startsWith(`${folder}/`));
+  // These are the segments of the document's path below the workspace folder, less one. Each allows one step upwards.
+  const nestedSegments =
+    workspaceFolder === undefined
       ? []
       : uri
-          .slice(root.length + 1)
+          .slice(workspaceFolder.length + 1)
           .split('/')
           .slice(1);
-  const steps = ['', ...below.map((_, at) => '../'.repeat(at + 1))];
-  const parts = path.split('/');
-  return steps.flatMap((folder, up) =>
-    names.flatMap((name) => {
-      const settings = resolveUri(uri, folder + name);
-      if (settings === undefined || settings === uri) return [];
-      const within = parts.slice(-up - 1).join('/');
-      return [{ uri: settings, path: resolvePath(path, folder + name), named: false, folder, within }];
+  const relativeFolders = ['', ...nestedSegments.map((_, index) => '../'.repeat(index + 1))];
+  const pathSegments = path.split('/');
+  return relativeFolders.flatMap((folder, stepsUp) =>
+    settingsNames.flatMap((name) => {
+      const settingsUri = resolveUri(uri, folder + name);
+      if (settingsUri === undefined || settingsUri === uri) return [];
+      const within = pathSegments.slice(-stepsUp - 1).join('/');
+      return [{ uri: settingsUri, path: resolvePath(path, folder + name), named: false, folder, within }];
     }),
   );
 }

@@ -1,4 +1,4 @@
-import { isWorthReading, mayBelong, neighboursMost, resolvePath } from '#core/workspace';
+import { isWorthReading, maxRelatedFiles, mayBelong, resolvePath } from '#core/workspace';
 import type { Host } from '../host';
 import { waitWithTimeout } from '../read-timeout';
 import { type Neighbour, resolveUri } from './neighbours';
@@ -8,17 +8,22 @@ export type ListFolder = (uri: string) => Promise<readonly string[] | undefined>
 
 interface Listing {
   /** A file in the folder. The URIs and paths of the other files are resolved against it. */
-  readonly from: Pick<Neighbour, 'uri' | 'path'>;
+  readonly anchorFile: Pick<Neighbour, 'uri' | 'path'>;
   readonly files: readonly Neighbour[];
 }
 
 /**
- * A cache of the listings of the folders of open documents, whose other files may describe the same clusters. A
- * folder is listed when it is first needed, and again when a new file appears in it.
+ * A cache of the listings of the folders that contain open documents. It is needed because other files in such a
+ * folder may describe the same clusters. A folder is listed when it is first needed, and again when a new file
+ * appears in it.
  */
-export class Folders {
+export class FolderListingCache {
   /** The listings, by the URI of the folder. */
-  private readonly known = new Map<string, Listing>();
+  private readonly listings = new Map<string, Listing>();
+  /**
+   * The latest unfinished listing of each folder. The promise `wait` resolves when the listing ends or times out.
+   * After a timeout, the entry has no `wait`.
+   */
   private readonly pending = new Map<
     string,
     { readonly listing: Promise<void>; readonly wait?: Promise<void> }
@@ -27,40 +32,43 @@ export class Folders {
   constructor(
     private readonly host: Host,
     private readonly listFolder: ListFolder | undefined,
-    /** Called after a folder has been listed, with its URI and the number of files skipped because of the limit. */
-    private readonly listed: (folder: string, leftOut: number) => void,
+    /**
+     * Called after a folder has been listed, with its URI and the number of files skipped because the folder has too
+     * many.
+     */
+    private readonly onListed: (folder: string, skippedCount: number) => void,
   ) {}
 
   /** Returns the other files in the folder of a document, from the cache. */
   siblings(uri: string): Neighbour[] {
-    const files = this.known.get(folderUri(uri))?.files ?? [];
+    const files = this.listings.get(folderUri(uri))?.files ?? [];
     return files.filter((file) => file.uri !== uri);
   }
 
   /** Lists the folder of a document, bypassing the cache. Returns an empty list if the folder cannot be listed. */
-  async namesBeside(uri: string): Promise<readonly string[]> {
+  async fileNamesBeside(uri: string): Promise<readonly string[]> {
     if (uri.startsWith('untitled:') || this.listFolder === undefined) return [];
     return (await this.listFolder(folderUri(uri)).catch(() => undefined)) ?? [];
   }
 
   /** Starts listing the folder of a document, unless the folder is cached or already being listed. */
-  learn({ uri, path }: Listing['from']): void {
+  ensureListed({ uri, path }: Listing['anchorFile']): void {
     const folder = folderUri(uri);
-    if (uri.startsWith('untitled:') || this.known.has(folder) || this.pending.has(folder)) return;
+    if (uri.startsWith('untitled:') || this.listings.has(folder) || this.pending.has(folder)) return;
     this.list(folder, { uri, path });
   }
 
   /** Lists a cached folder again if its listing lacks this file. */
-  learnFile(uri: string): void {
-    const listing = this.known.get(folderUri(uri));
+  relistIfNew(uri: string): void {
+    const listing = this.listings.get(folderUri(uri));
     const isNew = listing?.files.every((file) => file.uri !== uri);
-    if (listing !== undefined && isNew) this.list(folderUri(uri), listing.from);
+    if (listing !== undefined && isNew) this.list(folderUri(uri), listing.anchorFile);
   }
 
   /** Drops the folders that contain none of these documents. */
   keepOnly(uris: readonly string[]): void {
-    const wanted = new Set(uris.map(folderUri));
-    for (const folder of this.known.keys()) if (!wanted.has(folder)) this.known.delete(folder);
+    const neededFolders = new Set(uris.map(folderUri));
+    for (const folder of this.listings.keys()) if (!neededFolders.has(folder)) this.listings.delete(folder);
   }
 
   get isListing(): boolean {
@@ -72,7 +80,7 @@ export class Folders {
     return this.pending.get(folderUri(uri))?.wait;
   }
 
-  private list(folder: string, from: Listing['from']): void {
+  private list(folder: string, anchorFile: Listing['anchorFile']): void {
     const { listFolder } = this;
     if (listFolder === undefined) return;
     const listing: Promise<void> = listFolder(folder)
@@ -80,10 +88,10 @@ export class Folders {
       .then((names = []) => {
         if (this.pending.get(folder)?.listing !== listing) return;
         this.pending.delete(folder);
-        const wanted = names.filter(mayBelong).sort();
-        const files = wanted.slice(0, neighboursMost).flatMap((name) => siblingOf(from, name));
-        this.known.set(folder, { from, files });
-        this.listed(folder, wanted.length - files.length);
+        const relevantNames = names.filter(mayBelong).sort();
+        const files = relevantNames.slice(0, maxRelatedFiles).flatMap((name) => siblingOf(anchorFile, name));
+        this.listings.set(folder, { anchorFile, files });
+        this.onListed(folder, relevantNames.length - files.length);
       });
     const wait = waitWithTimeout(this.host, listing, () => {
       if (this.pending.get(folder)?.listing === listing) this.pending.set(folder, { listing });
@@ -96,9 +104,10 @@ export function folderUri(uri: string): string {
   return uri.replace(/[^/]*$/, '');
 }
 
-function siblingOf({ uri, path }: Listing['from'], name: string): Neighbour[] {
+/** Returns the file called `name` in the folder of the given file, or an empty list if its URI would be invalid. */
+function siblingOf({ uri, path }: Listing['anchorFile'], name: string): Neighbour[] {
   const sibling = resolveUri(uri, name);
   if (sibling === undefined) return [];
-  const keeps = (text: string) => isWorthReading(name, text);
-  return [{ uri: sibling, path: resolvePath(path, name), named: false, keeps }];
+  const isRelevant = (text: string) => isWorthReading(name, text);
+  return [{ uri: sibling, path: resolvePath(path, name), named: false, isRelevant }];
 }

@@ -1,8 +1,13 @@
+/** This module finds the URIs of the files that belong to a document. */
+
 import { cached, type Directive } from '#core/base';
 import type { Scenario } from '#core/input';
-import { neighboursOf as byName, resolvePath, topologiesOf } from '#core/workspace';
+import { neighboursOf as neighbourNamesOf, resolvePath, topologiesOf } from '#core/workspace';
 
-/** A file that may belong to a document, such as its plan, its base or a dump. The file need not exist. */
+/**
+ * A file that may belong to a document, such as its plan, a dump, or the topology that a scale-out file extends. The
+ * file need not exist.
+ */
 export interface Neighbour {
   readonly uri: string;
   /** The path by which the core refers to the file. */
@@ -10,36 +15,44 @@ export interface Neighbour {
   /** True if the document refers to the file by name, so that a missing file is reported. */
   readonly named: boolean;
   /** Set for a file found by listing the folder. If it returns false for the text, the file is treated as missing. */
-  readonly keeps?: (text: string) => boolean;
+  readonly isRelevant?: (text: string) => boolean;
 }
 
-/** Returns the files that belong to a document by name. An untitled document has none. */
+/**
+ * Returns the files that belong to a document by their names, or that its `# regionwise:` comments (`directives`)
+ * name. An untitled document has none.
+ */
 export function neighboursOf(uri: string, path: string, directives: readonly Directive[]): Neighbour[] {
-  return located(uri, path, byName(path, directives));
+  return resolveNeighbours(uri, path, neighbourNamesOf(path, directives));
 }
 
 /** Returns the topologies that a scenario names, with their URIs. */
 export function namedTopologies(uri: string, scenario: Scenario): Neighbour[] {
-  return located(
+  return resolveNeighbours(
     uri,
     scenario.path,
     topologiesOf(scenario).map((name) => ({ name, named: true })),
   );
 }
 
-function located(uri: string, path: string, names: ReturnType<typeof byName>): Neighbour[] {
+/** Resolves file names against the URI and the path of a document. */
+function resolveNeighbours(
+  uri: string,
+  path: string,
+  names: ReturnType<typeof neighbourNamesOf>,
+): Neighbour[] {
   if (uri.startsWith('untitled:')) return [];
   return names.flatMap(({ name, named }) => {
-    const beside = resolveUri(uri, name);
-    return beside === undefined ? [] : [{ uri: beside, path: resolvePath(path, name), named }];
+    const neighbourUri = resolveUri(uri, name);
+    return neighbourUri === undefined ? [] : [{ uri: neighbourUri, path: resolvePath(path, name), named }];
   });
 }
 
 /** Resolves a relative path against a document's URI. Returns undefined if the result is not a valid URI. */
 export function resolveUri(uri: string, relative: string): string | undefined {
-  if (resolved.size > resolvedMost) resolved.clear();
+  if (resolvedUriCache.size > maxCachedUris) resolvedUriCache.clear();
   const encoded = relative.split(/[/\\]/).map(encodeURIComponent).join('/');
-  return cached(resolved, `${uri} ${encoded}`, () => {
+  return cached(resolvedUriCache, `${uri} ${encoded}`, () => {
     try {
       return new URL(encoded, uri).href;
     } catch {
@@ -49,5 +62,5 @@ export function resolveUri(uri: string, relative: string): string | undefined {
 }
 
 /** A cache for `resolveUri`, because every keystroke resolves the same few paths. */
-const resolved = new Map<string, string | undefined>();
-const resolvedMost = 1000;
+const resolvedUriCache = new Map<string, string | undefined>();
+const maxCachedUris = 1000;

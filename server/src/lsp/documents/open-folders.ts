@@ -5,19 +5,19 @@ export type OpenFolders = readonly string[];
 
 export function readOpenFolders({ workspaceFolders, rootUri }: InitializeParams): OpenFolders {
   const uris = workspaceFolders?.map(({ uri }) => uri) ?? [rootUri ?? ''];
-  return uris.filter((uri) => uri !== '').map(withoutSlash);
+  return uris.filter((uri) => uri !== '').map(withoutTrailingSlash);
 }
 
 export function changeOpenFolders(
   folders: OpenFolders,
   { added, removed }: WorkspaceFoldersChangeEvent,
 ): OpenFolders {
-  const gone = removed.map(({ uri }) => withoutSlash(uri));
-  return [...new Set([...folders, ...added.map(({ uri }) => withoutSlash(uri))])].filter(
-    (folder) => !gone.includes(folder),
+  const removedUris = removed.map(({ uri }) => withoutTrailingSlash(uri));
+  return [...new Set([...folders, ...added.map(({ uri }) => withoutTrailingSlash(uri))])].filter(
+    (folder) => !removedUris.includes(folder),
   );
 }
 
-function withoutSlash(uri: string): string {
+function withoutTrailingSlash(uri: string): string {
   return uri.replace(/\/$/, '');
 }

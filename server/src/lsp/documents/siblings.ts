@@ -1,35 +1,38 @@
-import { type AnalysedFile, analyseFile, belonging } from '#core/workspace';
-import type { CompanionFile } from './companions';
+import { type AnalysedFile, analyseFile, relatedByContent } from '#core/workspace';
+import type { RelatedFile } from './related-files';
 
 /** Decides which files of a folder belong to a document. The analysis of each text is cached. */
 export class Siblings {
-  private readonly read = new Map<
+  private readonly analysisCache = new Map<
     string,
-    { readonly revision: CompanionFile['revision']; readonly file: AnalysedFile }
+    { readonly revision: RelatedFile['revision']; readonly file: AnalysedFile }
   >();
 
   /**
-   * Returns those `files` that belong to `own`, which has the document and the topologies that it names. The
-   * document's previous reading is enough, because a keystroke rarely changes which cluster it describes.
+   * Returns those `files` that belong to the same cluster as one of `anchors`. The anchors are the document and, for
+   * a scenario, the topologies that it names. They may come from an older text, because a keystroke rarely changes
+   * the cluster.
    */
-  of(own: readonly AnalysedFile[], files: readonly CompanionFile[]): CompanionFile[] {
+  belongingTo(anchors: readonly AnalysedFile[], files: readonly RelatedFile[]): RelatedFile[] {
     const analysed = files.flatMap((file) => this.analysed(file) ?? []);
-    const theirs = new Set(own.flatMap((one) => belonging(one, analysed)).map(({ path }) => path));
-    return files.filter(({ path }) => theirs.has(path));
+    const belongingPaths = new Set(
+      anchors.flatMap((one) => relatedByContent(one, analysed)).map(({ path }) => path),
+    );
+    return files.filter(({ path }) => belongingPaths.has(path));
   }
 
   keepOnly(uris: ReadonlySet<string>): void {
-    for (const uri of this.read.keys()) if (!uris.has(uri)) this.read.delete(uri);
+    for (const uri of this.analysisCache.keys()) if (!uris.has(uri)) this.analysisCache.delete(uri);
   }
 
   /** Returns the cached analysis of a file, or undefined if the file does not exist. */
-  analysed(file: CompanionFile): AnalysedFile | undefined {
+  analysed(file: RelatedFile): AnalysedFile | undefined {
     const text = file.getText();
     if (text === undefined) return undefined;
-    const before = this.read.get(file.uri);
-    if (before?.revision === file.revision) return before.file;
-    const now = analyseFile(file.path, text, before?.file);
-    this.read.set(file.uri, { revision: file.revision, file: now });
-    return now;
+    const cachedEntry = this.analysisCache.get(file.uri);
+    if (cachedEntry?.revision === file.revision) return cachedEntry.file;
+    const analysedFile = analyseFile(file.path, text, cachedEntry?.file);
+    this.analysisCache.set(file.uri, { revision: file.revision, file: analysedFile });
+    return analysedFile;
   }
 }

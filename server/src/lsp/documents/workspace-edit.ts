@@ -1,10 +1,10 @@
-/** This module converts checked file changes into LSP workspace edits. */
+/** This module converts the core's file changes into LSP workspace edits. */
 
 import type { CreateFile, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
 
 import { type FileChange, LineIndex } from '#core/base';
 import { toRange } from '../convert';
-import { planUriAt, textAt } from '../requests/new-plan';
+import { knownTextAt, planUriAt } from '../requests/new-plan';
 import type { Session } from '../session';
 
 type Operation = CreateFile | { textDocument: { uri: string; version: number | null }; edits: TextEdit[] };
@@ -16,8 +16,9 @@ function textEditsOf({ before, edits }: FileChange): TextEdit[] {
 }
 
 /**
- * Returns the changes as versioned document edits, and creates a plan that does not exist yet. Returns undefined if a
- * file has no URI, such as the plan of an untitled document. `uriOf` supplies the URIs of additional files.
+ * Returns the changes as versioned document edits, with an operation that creates each missing file. Only a plan can
+ * be missing. Returns undefined if a file has no URI, such as the plan of an untitled document. `uriOf` supplies the
+ * URIs of files that the session does not know.
  */
 export function documentChangesOf(
   session: Session,
@@ -29,7 +30,7 @@ export function documentChangesOf(
     const { path, before } = change;
     const uri = uriOf?.(path) ?? session.documents.uriAt(path) ?? planUriAt(session, path);
     if (uri === undefined) return undefined;
-    if (before === '' && textAt(session, path) === undefined) operations.push(creation(uri));
+    if (before === '' && knownTextAt(session, path) === undefined) operations.push(createFileOperation(uri));
     const version = session.documents.get(uri)?.version ?? null;
     operations.push({ textDocument: { uri, version }, edits: textEditsOf(change) });
   }
@@ -45,10 +46,13 @@ export function toWorkspaceEdit(
   const { createsFiles, hasVersionedEdits } = session.client;
   const documentChanges = documentChangesOf(session, changes, uriOf);
   if (documentChanges === undefined) return undefined;
-  const edited = documentChanges.filter((one) => 'edits' in one);
-  if (edited.length < documentChanges.length) return createsFiles ? { documentChanges } : undefined;
+  const documentEdits = documentChanges.filter((one) => 'edits' in one);
+  const needsNewFile = documentEdits.length < documentChanges.length;
+  if (needsNewFile) return createsFiles ? { documentChanges } : undefined;
   if (hasVersionedEdits) return { documentChanges };
-  return { changes: Object.fromEntries(edited.map(({ textDocument, edits }) => [textDocument.uri, edits])) };
+  return {
+    changes: Object.fromEntries(documentEdits.map(({ textDocument, edits }) => [textDocument.uri, edits])),
+  };
 }
 
 /** Asks the client to make the changes, and returns whether it did. */
@@ -70,11 +74,11 @@ export async function createFile(
   };
   return (
     client.createsFiles &&
-    (await connection.workspace.applyEdit({ documentChanges: [creation(uri), content] })).applied
+    (await connection.workspace.applyEdit({ documentChanges: [createFileOperation(uri), content] })).applied
   );
 }
 
 /** Returns the operation that creates a file. The client refuses the whole edit if the file exists. */
-function creation(uri: string): CreateFile {
+function createFileOperation(uri: string): CreateFile {
   return { kind: 'create', uri, options: { overwrite: false, ignoreIfExists: false } };
 }

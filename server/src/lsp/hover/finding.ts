@@ -1,34 +1,33 @@
 import type { Position } from 'vscode-languageserver';
 import { type Described, type Language, translate } from '#core/base';
 import { describedBy } from '#core/rules';
-import { pageOf } from '../../rule-pages/page-of';
+import { rulePageOf } from '../../rule-pages/page-of';
 import type { Client } from '../client';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
-import { rulePage } from '../rule-page';
+import { rulePageUrlOf } from '../rule-page';
 import { languageOf, type Session } from '../session';
 
 /** Returns the explanation of each finding under the cursor. The editor already shows the messages. */
 export function findingHover(session: Session, document: OpenDocument, position: Position): string[] {
   const { findings, lines } = session.documents.read(document);
-  const at = { start: position, end: position };
-  const here = findings.filter((finding) => touches(toRange(finding.at, lines), at));
+  const cursor = { start: position, end: position };
+  const findingsAtCursor = findings.filter((finding) => touches(toRange(finding.at, lines), cursor));
   const language = languageOf(session, document.uri);
-  return [...new Set(here.map(({ code }) => code))].flatMap((code) => {
+  return [...new Set(findingsAtCursor.map(({ code }) => code))].flatMap((code) => {
     const rule = describedBy(code);
-    return rule === undefined ? [] : [reason(rule, session.client, language)];
+    return rule === undefined ? [] : [ruleSummary(rule, session.client, language)];
   });
 }
 
 /** Returns a rule's title, the first paragraph of its explanation, its sources, and a link to the full page. */
-function reason(rule: Described, client: Client, language: Language): string {
-  const page = pageOf(rule, language);
+function ruleSummary(rule: Described, client: Client, language: Language): string {
+  const page = rulePageOf(rule, language);
   const title = `**${translate(rule.title, language)}** · \`${rule.code}\``;
   const sources = page.sources.map((source) => `${translate(messages.source, language)}: ${source}`);
-  const [label, address] = [translate(messages.ruleLink, language), rulePage(rule.code, client)];
-  const link =
-    address === undefined ? `${label}: \`regionwise explain ${rule.code}\`` : `[${label}](${address})`;
-  const [why = ''] = page.why.split('\n\n');
-  return [title, why, sources.join('  \n'), link].join('\n\n');
+  const [label, url] = [translate(messages.ruleLink, language), rulePageUrlOf(rule.code, client)];
+  const link = url === undefined ? `${label}: \`regionwise explain ${rule.code}\`` : `[${label}](${url})`;
+  const [firstParagraph = ''] = page.why.split('\n\n');
+  return [title, firstParagraph, sources.join('  \n'), link].join('\n\n');
 }

@@ -1,3 +1,5 @@
+/** This module builds the hover from independent parts, each of which explains one kind of thing under the cursor. */
+
 import type { CancellationToken, Hover, HoverParams, Position } from 'vscode-languageserver';
 import { absolute, type Place, sanitize, translate } from '#core/base';
 import {
@@ -12,21 +14,24 @@ import { type Cluster, type Instance, isIn, type Section } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
-import { forEditor } from '../../report/sentences';
+import { withoutCommandLineAdvice } from '../../report/sentences';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle } from '../idle-answer';
 import { verdictLines } from '../lenses/cluster-row';
-import { sizedIn, sizeRows } from '../lenses/sizing';
+import { clustersWithSectionsIn, sectionFigures } from '../lenses/sizing';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { findingHover } from './finding';
-import { plain } from './markdown';
-import { ownFileHover } from './own-file';
+import { asLiteralMarkdown } from './markdown';
+import { planOrScenarioHover } from './own-file';
 import { settingHover } from './setting';
 import { takeDownHover } from './take-down';
 
-/** A function that returns Markdown sections for a hover, or an empty list if it does not apply. */
+/**
+ * A function that returns Markdown texts for a hover, or an empty list if it does not apply. `simulated` has the
+ * nodes that are down in the simulations that the editor shows.
+ */
 type HoverPart = (
   session: Session,
   document: OpenDocument,
@@ -36,15 +41,15 @@ type HoverPart = (
 ) => string[] | Promise<string[]>;
 
 /** The parts of a hover, in display order. */
-const parts: readonly HoverPart[] = [
+const hoverParts: readonly HoverPart[] = [
   findingHover,
   takeDownHover,
   settingHover,
   topologyHoverPart,
   sizingHover,
   survivalHover,
-  placeHover,
-  ownFileHover,
+  storeRestrictionHover,
+  planOrScenarioHover,
   policyHover,
 ];
 
@@ -56,11 +61,15 @@ export async function hover(
 ): Promise<Hover | null> {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return null;
-  const text = await Promise.all(parts.map((part) => part(session, document, position, token, simulated)));
-  const whole = sanitize(text.flat().join('\n\n---\n\n'));
-  // Other editors start the server as `regionwise lsp`, so their users can run the commands that the text mentions.
-  const value = session.client.runsCommands ? forEditor(whole) : whole;
-  return value === '' ? null : { contents: { kind: 'markdown', value } };
+  const partTexts = await Promise.all(
+    hoverParts.map((part) => part(session, document, position, token, simulated)),
+  );
+  const fullMarkdown = sanitize(partTexts.flat().join('\n\n---\n\n'));
+  // Remove the sentences about the command line if the client runs the commands itself. Such a client is our
+  // extension, whose users may not have the command line. Other editors start the server as `regionwise lsp`, so their
+  // users do have it.
+  const markdown = session.client.runsCommands ? withoutCommandLineAdvice(fullMarkdown) : fullMarkdown;
+  return markdown === '' ? null : { contents: { kind: 'markdown', value: markdown } };
 }
 
 /** Explains a key, host, label or version of a topology: its meaning, its effective value, and what changing it requires. */
@@ -82,11 +91,14 @@ function policyHover(session: Session, document: OpenDocument, position: Positio
     return from <= offset && offset <= to;
   });
   if (policy === undefined) return [];
-  const [head, ...lines] = policySummary(policy, languageOf(session, document.uri));
-  return head === undefined ? [] : [[head, '', ...lines.map((line) => `- ${line}`)].join('\n')];
+  const [heading, ...lines] = policySummary(policy, languageOf(session, document.uri));
+  return heading === undefined ? [] : [[heading, '', ...lines.map((line) => `- ${line}`)].join('\n')];
 }
 
-/** Shows the summary and derivation of the verdict on its line, unless a section with its own hover starts on that line. */
+/**
+ * Shows the summary and the derivation of a cluster's verdict, on the line that has the verdict's lens. Shows nothing
+ * if a section such as `tikv_servers` starts on that line, because the section has its own hover.
+ */
 async function survivalHover(
   session: Session,
   document: OpenDocument,
@@ -94,66 +106,73 @@ async function survivalHover(
   token: CancellationToken,
 ): Promise<string[]> {
   const reading = session.documents.read(document);
-  const here = verdictLines(reading, document.path).find((one) => one.line === line);
+  const verdictLine = verdictLines(reading, document.path).find((candidate) => candidate.line === line);
   const isOnLine = ({ key }: Section) =>
     isIn(key, document.path) && toRange(key, reading.lines).start.line === line;
-  if (here === undefined || here.cluster.sections.some(isOnLine)) return [];
-  const survival = await answerWhenIdle(session, document, 'survival', { cluster: here.index }, token);
+  if (verdictLine === undefined || verdictLine.cluster.sections.some(isOnLine)) return [];
+  const survival = await answerWhenIdle(session, document, 'survival', { cluster: verdictLine.index }, token);
   return survival === undefined
     ? []
     : [[survival.markdown, ...reportLink(session, document, 'failures')].join('\n\n')];
 }
 
 /** Shows, on the host or a label of a store, what keeps PD from placing copies on that store. */
-function placeHover(session: Session, document: OpenDocument, position: Position): string[] {
+function storeRestrictionHover(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis, clusters } = session.documents.read(document);
   const offset = document.offsetAt(position);
   for (const cluster of clusters) {
     const store = cluster.instances.find(
       ({ role, ...instance }) =>
         (role === 'tikv' || role === 'tiflash') &&
-        namesOf(instance).some((place) => isIn(place, document.path) && holds(place, offset)),
+        hostAndLabelPlaces(instance).some(
+          (place) => isIn(place, document.path) && containsOffset(place, offset),
+        ),
     );
     if (store === undefined) continue;
     const language = languageOf(session, document.uri);
-    return storeRestrictions(cluster, analysis.plans.get(cluster), store, language).map(plain);
+    return storeRestrictions(cluster, analysis.plans.get(cluster), store, language).map(asLiteralMarkdown);
   }
   return [];
 }
 
 /** Returns the places of the host and of the keys and values of the labels. */
-function namesOf({ host, labels }: Pick<Instance, 'host' | 'labels'>): readonly Place[] {
+function hostAndLabelPlaces({ host, labels }: Pick<Instance, 'host' | 'labels'>): readonly Place[] {
   const places = labels.flatMap(({ keyAt, valueAt }) => [keyAt, valueAt]);
   return host?.at === undefined ? places : [host.at, ...places];
 }
 
-function holds(place: Place, offset: number): boolean {
+function containsOffset(place: Place, offset: number): boolean {
   const { from, to } = absolute(place);
   return from <= offset && offset <= to;
 }
 
 /** Explains the figures of the lenses above a line. On a memory setting, shows the memory budget of the machine. */
 function sizingHover(session: Session, document: OpenDocument, position: Position): string[] {
-  const paragraphs = [sectionParagraphs, settingParagraphs].flatMap((of) => of(session, document, position));
+  const paragraphs = [sectionParagraphs, settingParagraphs].flatMap((paragraphsOf) =>
+    paragraphsOf(session, document, position),
+  );
   return paragraphs.length === 0
     ? []
     : [[...paragraphs, ...reportLink(session, document, 'capacity')].join('\n\n')];
 }
 
+/** Explains the sizing figures of the sections that start on the cursor's line. */
 function sectionParagraphs(session: Session, document: OpenDocument, { line }: Position): string[] {
   const { analysis, lines } = session.documents.read(document);
   const language = languageOf(session, document.uri);
-  const isHere = (place: Place) => isIn(place, document.path) && toRange(place, lines).start.line === line;
-  const hasRow = ({ sections, kubernetes }: Cluster) =>
-    kubernetes?.prometheus?.some(({ section }) => isHere(section.key)) ||
-    sections.some(({ key }) => isHere(key));
-  return sizedIn(analysis, document.path)
-    .filter(hasRow)
-    .flatMap((cluster) => sizeRows(analysis, cluster, document, language))
-    .filter(({ section }) => isHere(section.key))
+  const isOnCursorLine = (place: Place) =>
+    isIn(place, document.path) && toRange(place, lines).start.line === line;
+  const hasSectionOnLine = ({ sections, kubernetes }: Cluster) =>
+    kubernetes?.prometheus?.some(({ section }) => isOnCursorLine(section.key)) ||
+    sections.some(({ key }) => isOnCursorLine(key));
+  return clustersWithSectionsIn(analysis, document.path)
+    .filter(hasSectionOnLine)
+    .flatMap((cluster) => sectionFigures(analysis, cluster, document, language))
+    .filter(({ section }) => isOnCursorLine(section.key))
     .flatMap(({ figures }) => figureParagraphs(figures, language));
 }
 
+/** Shows the memory budget if the cursor is on a memory setting of a cluster that can be modelled. */
 function settingParagraphs(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis } = session.documents.read(document);
   const offset = document.offsetAt(position);
@@ -166,7 +185,7 @@ function settingParagraphs(session: Session, document: OpenDocument, position: P
 function reportLink(session: Session, { uri }: OpenDocument, tab: 'capacity' | 'failures'): string[] {
   if (!session.client.runsCommands) return [];
   const title = tab === 'capacity' ? messages.openCapacity : messages.openFailures;
-  // Escape parentheses, because one in the file's name would end the Markdown link.
+  // Escape parentheses, because a parenthesis in the file's name would end the Markdown link.
   const args = encodeURIComponent(JSON.stringify([uri, tab]))
     .replaceAll('(', '%28')
     .replaceAll(')', '%29');

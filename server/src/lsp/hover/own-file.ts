@@ -1,3 +1,5 @@
+/** This module builds the hover for Regionwise's own formats: plans and scenarios. */
+
 import type { CancellationToken, Position } from 'vscode-languageserver';
 import { sizeFigures } from '#core/answers';
 import { formatIn, render } from '#core/base';
@@ -6,23 +8,24 @@ import { type JudgedObjective, judgedObjectives } from '#core/input';
 import type { ObjectiveCost } from '#core/model';
 import { describeCluster } from '#core/model';
 import type { OpenDocument } from '../documents/document';
-import { ownFileOf } from '../documents/own-file';
+import { planOrScenarioSupport } from '../documents/own-file';
 import { answerWhenIdle } from '../idle-answer';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
-import { subjectsOf } from '../work/subjects';
-import { plain } from './markdown';
+import { clustersOfDocument } from '../work/document-clusters';
+import { asLiteralMarkdown } from './markdown';
 
 /** The longest time that a hover waits for a design search. The search continues, and a later hover shows its result. */
-const costPatienceMs = 1000;
+const maxCostWaitMs = 1000;
 
+/** The objectives of a plan for which the extra cost can be computed. */
 const costedObjectives: readonly ObjectiveCost['objective'][] = ['survive', 'p99', 'rto', 'restore'];
 
 /**
  * Explains a key of a plan or a scenario, with its value in every unit. For a plan, also shows the effect on the
  * cluster.
  */
-export async function ownFileHover(
+export async function planOrScenarioHover(
   session: Session,
   document: OpenDocument,
   position: Position,
@@ -32,57 +35,67 @@ export async function ownFileHover(
   const file = analysis.files.find(({ path }) => path === document.path);
   if (file === undefined) return [];
   const language = languageOf(session, document.uri);
-  const hover = ownFileOf(document)?.hover(file.parsed, document.offsetAt(position), language);
+  const hover = planOrScenarioSupport(document)?.hover(file.parsed, document.offsetAt(position), language);
   if (hover === undefined) return [];
-  const [title = '', ...meaning] = hover.lines;
-  const answers = await Promise.all([inCluster, costOf].map((ask) => ask(session, document, hover, token)));
-  return [[title, ...answers.flat(), ...meaning].join('\n\n')];
+  const [title = '', ...meaning] = hover.paragraphs;
+  const effectParagraphs = await Promise.all(
+    [clusterEffectParagraphs, objectiveCostParagraphs].map((paragraphsOf) =>
+      paragraphsOf(session, document, hover, token),
+    ),
+  );
+  return [[title, ...effectParagraphs.flat(), ...meaning].join('\n\n')];
 }
 
-/** Returns the cost that an objective adds to the cheapest design. */
-async function costOf(
+/**
+ * Returns the cost that an objective adds to the cheapest design, or an empty list if the hovered key is not among
+ * `costedObjectives`.
+ */
+async function objectiveCostParagraphs(
   session: Session,
   document: OpenDocument,
-  { of }: Hover,
+  { schemaKey: hoveredKey }: Hover,
   token: CancellationToken,
 ): Promise<string[]> {
-  const objective = costedObjectives.find((name) => of?.key === `objectives.${name}`);
+  const objective = costedObjectives.find((name) => hoveredKey?.key === `objectives.${name}`);
   if (objective === undefined) return [];
   const costs = await Promise.race([
     answerWhenIdle(session, document, 'costs', {}, token),
-    new Promise<undefined>((resume) => session.host.after(costPatienceMs, () => resume(undefined))),
+    new Promise<undefined>((resume) => session.host.after(maxCostWaitMs, () => resume(undefined))),
   ]);
   const cost = costs?.find((one) => one.objective === objective)?.text;
   const format = formatIn(languageOf(session, document.uri));
-  return cost === undefined ? [] : [plain(format(messages.costInDesign, { cost }))];
+  return cost === undefined ? [] : [asLiteralMarkdown(format(messages.costInDesign, { cost }))];
 }
 
-async function inCluster(
+/** Returns what a plan's key means for its cluster: the verdict if the key is an objective, and its effect on sizing. */
+async function clusterEffectParagraphs(
   session: Session,
   document: OpenDocument,
-  { of }: Hover,
+  { schemaKey: hoveredKey }: Hover,
   token: CancellationToken,
 ): Promise<string[]> {
   const { analysis } = session.documents.read(document);
-  const [cluster] = document.kind === 'plan' ? subjectsOf(analysis, document.path) : [];
-  if (of === undefined || cluster === undefined) return [];
-  const objective = judgedObjectives.find((name) => of.key === `objectives.${name}`);
-  const judged = objective === undefined ? [] : await judgedAs(session, document, objective, token);
+  const [cluster] = document.kind === 'plan' ? clustersOfDocument(analysis, document.path) : [];
+  if (hoveredKey === undefined || cluster === undefined) return [];
+  const objective = judgedObjectives.find((name) => hoveredKey.key === `objectives.${name}`);
+  const verdictParagraphs =
+    objective === undefined ? [] : await objectiveVerdictParagraphs(session, document, objective, token);
   const language = languageOf(session, document.uri);
   const size = sizeFigures(describeCluster(cluster, analysis.plans.get(cluster)), {
     language,
     today: analysis.today,
   });
   return [
-    ...judged,
-    ...(size.ok ? planValueHover(of, cluster, size.result, language) : [render(size.problem, language)]).map(
-      escaped,
-    ),
+    ...verdictParagraphs,
+    ...(size.ok
+      ? planValueHover(hoveredKey, cluster, size.result, language)
+      : [render(size.problem, language)]
+    ).map(escapeKeepingBullets),
   ];
 }
 
 /** Returns the full sentence of the verdict that the objective's lens abbreviates. */
-async function judgedAs(
+async function objectiveVerdictParagraphs(
   session: Session,
   document: OpenDocument,
   question: JudgedObjective,
@@ -93,9 +106,11 @@ async function judgedAs(
 }
 
 /** Escapes a text for Markdown, but keeps its list bullets. */
-function escaped(text: string): string {
+function escapeKeepingBullets(text: string): string {
   return text
     .split('\n')
-    .map((line) => (line.startsWith('- ') ? `- ${plain(line.slice(2))}` : plain(line)))
+    .map((line) =>
+      line.startsWith('- ') ? `- ${asLiteralMarkdown(line.slice(2))}` : asLiteralMarkdown(line),
+    )
     .join('\n');
 }

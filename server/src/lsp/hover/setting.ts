@@ -7,30 +7,31 @@ import type { OpenDocument } from '../documents/document';
 import { messages, originTexts } from '../messages';
 import { languageOf, type Session } from '../session';
 
-interface SettingText {
+interface ReplicationSetting {
   readonly meaning: Template;
-  readonly inForce: (replication: Replication) => Sourced<unknown>;
+  /** Returns the setting's effective value with its origin. */
+  readonly effectiveValue: (replication: Replication) => Sourced<unknown>;
 }
 
 /** PD's replication settings that survival depends on, by the last part of their key. */
-const settings: Readonly<Record<string, SettingText>> = {
+const settings: Readonly<Record<string, ReplicationSetting>> = {
   'max-replicas': {
     meaning: tr(
       'Number of copies that PD keeps of each Region. A Region serves while a majority of them is up: 3 copies survive the loss of one, 5 of two. An even number survives no more than the odd number below it.',
     ),
-    inForce: (replication) => replication.maxReplicas,
+    effectiveValue: (replication) => replication.maxReplicas,
   },
   'location-labels': {
     meaning: tr(
       'The keys of the failure domains, coarse to fine. PD spreads the copies of a Region over different values of the first key where it can, then of the next. PD knows only the levels named here; each store must carry a label for each of them.',
     ),
-    inForce: (replication) => replication.locationLabels,
+    effectiveValue: (replication) => replication.locationLabels,
   },
   'isolation-level': {
     meaning: tr(
       'The level on which two copies of a Region must never share a failure domain: one of the location labels. When a domain of that level is lost and no other is free, PD does not restore its copies. Empty: best effort.',
     ),
-    inForce: (replication) => replication.isolationLevel,
+    effectiveValue: (replication) => replication.isolationLevel,
   },
 };
 
@@ -42,13 +43,14 @@ export function settingHover(session: Session, document: OpenDocument, position:
   const cluster = clusterAt(clusters, lines, position, document.path);
   if (setting === undefined || cluster === undefined) return [];
   const language = languageOf(session, document.uri);
-  const value = setting.inForce(cluster.replication);
+  const effectiveValue = setting.effectiveValue(cluster.replication);
   return [
-    `**${name}** — ${translate(setting.meaning, language)}\n\n${inForce(value, document, analysis, language)}`,
+    `**${name}** — ${translate(setting.meaning, language)}\n\n${effectiveValueSentence(effectiveValue, document, analysis, language)}`,
   ];
 }
 
-function inForce(
+/** Returns the sentence that gives a setting's effective value and says where it comes from. */
+function effectiveValueSentence(
   sourced: Sourced<unknown>,
   document: OpenDocument,
   analysis: Analysis,
@@ -58,11 +60,11 @@ function inForce(
   const path = at?.block.path ?? document.path;
   const lines = analysis.lines.get(path);
   const line = at === undefined || lines === undefined ? '?' : toRange(at, lines).start.line + 1;
-  const isElsewhere = path !== document.path && sourced.origin === 'file';
-  const template = isElsewhere ? messages.lineElsewhere : originTexts[sourced.origin];
+  const isInOtherFile = path !== document.path && sourced.origin === 'file';
+  const template = isInOtherFile ? messages.lineElsewhere : originTexts[sourced.origin];
   const origin = render({ template, args: { line, file: path.split('/').at(-1) ?? path } }, language);
-  const list = Array.isArray(sourced.value) ? sourced.value.join(', ') : String(sourced.value);
-  const value = list === '' ? translate(messages.none, language) : codeSpan(list);
+  const valueText = Array.isArray(sourced.value) ? sourced.value.join(', ') : String(sourced.value);
+  const value = valueText === '' ? translate(messages.none, language) : codeSpan(valueText);
   return render({ template: messages.inForce, args: { value, origin } }, language);
 }
 
@@ -73,11 +75,11 @@ function clusterAt(
   { line }: Position,
   path: string,
 ): Cluster | undefined {
-  const holds = ({ place }: Cluster) => {
+  const containsLine = ({ place }: Cluster) => {
     const { start, end } = toRange(place, lines);
     return isIn(place, path) && start.line <= line && line <= end.line;
   };
-  return clusters.find(holds) ?? clusters[0];
+  return clusters.find(containsLine) ?? clusters[0];
 }
 
 function wordAt(line: string, character: number): string {

@@ -5,14 +5,14 @@ import type { SimulatedDown } from '../../protocol/clusters';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle } from '../idle-answer';
-import { runsOn } from '../requests/clusters';
+import { simulationsOfCluster } from '../requests/clusters';
 import { languageOf, type Session } from '../session';
-import { subjectsOf } from '../work/subjects';
-import { plain } from './markdown';
+import { clustersOfDocument } from '../work/document-clusters';
+import { asLiteralMarkdown } from './markdown';
 
 /**
- * Shows, on a machine's address, whether it can be taken down now. Nodes down in the files or in `simulated` count as
- * down.
+ * Shows, on a machine's address, whether the machine can be taken down now. A node counts as already down if the
+ * files say so, or if it is down in `simulated`, the simulations that the editor shows.
  */
 export async function takeDownHover(
   session: Session,
@@ -21,20 +21,30 @@ export async function takeDownHover(
   token: CancellationToken,
   simulated: readonly SimulatedDown[],
 ): Promise<string[]> {
-  const { analysis, lines, broken } = session.documents.read(document);
-  if (broken) return [];
-  const isHere = ({ host }: Instance) =>
+  const { analysis, lines, hasSyntaxError } = session.documents.read(document);
+  if (hasSyntaxError) return [];
+  const isHostAtCursor = ({ host }: Instance) =>
     host?.at !== undefined &&
     isIn(host.at, document.path) &&
     touches(toRange(host.at, lines), { start: position, end: position });
-  for (const [index, cluster] of subjectsOf(analysis, document.path).entries()) {
-    const instance = cluster.instances.find(isHere);
+  for (const [index, cluster] of clustersOfDocument(analysis, document.path).entries()) {
+    const instance = cluster.instances.find(isHostAtCursor);
     if (instance === undefined) continue;
-    const fail = runsOn(session, cluster, simulated).flatMap((run) => run.fail ?? []);
-    const answers = await answerWhenIdle(session, document, 'takeDowns', { cluster: index, fail }, token);
-    const found = answers?.get(instance.id);
-    if (found === undefined) return [];
-    const [answer, ...notes] = takeDownLines(found, languageOf(session, document.uri)).map(plain);
+    const simulatedFailures = simulationsOfCluster(session, cluster, simulated).flatMap(
+      (run) => run.fail ?? [],
+    );
+    const answers = await answerWhenIdle(
+      session,
+      document,
+      'takeDowns',
+      { cluster: index, fail: simulatedFailures },
+      token,
+    );
+    const takeDown = answers?.get(instance.id);
+    if (takeDown === undefined) return [];
+    const [answer, ...notes] = takeDownLines(takeDown, languageOf(session, document.uri)).map(
+      asLiteralMarkdown,
+    );
     return [`**${answer}**\n\n${notes.join(' ')}`];
   }
   return [];

@@ -1,4 +1,8 @@
-/** This module adds a lens to each section that differs from the deployed version. A click opens the change plan. */
+/**
+ * This module adds a lens to each section, such as `tikv_servers`, that differs from the deployed version. A click
+ * opens the steps for rolling out the change. A *phrase* describes one difference, such as `+2 TiKV`. The *price tag*
+ * lists the effects of the whole change, such as `+1,900 USD a month`.
+ */
 import type { Phrase } from '#core/answers';
 import { asMap, formatIn, groupBy, punctuation } from '#core/base';
 import { findPath, isIn } from '#core/input';
@@ -9,77 +13,94 @@ import { deployedName, readDeployedFiles } from '../documents/deployed';
 import type { OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
-import { type ChangeWords, noChange } from '../work/change';
-import { lineColumns } from './lens-line';
+import { type ChangeLensTexts, noChange } from '../work/change';
+import { maxLensLineColumns } from './lens-line';
 import { type LensRow, linesBetween } from './lens-rows';
 
 /** The debounce delay between an edit and the comparison. */
 const pauseMs = 400;
 
+/** The state of the comparison of one document with its deployed version. */
 interface Comparison {
   /** The number of the latest request. Only that request starts a comparison. */
-  round: number;
-  /** The queue of comparisons. They run one after another, so that repeated requests do not keep cancelling them. */
-  underWay: Promise<void>;
+  requestNumber: number;
+  /**
+   * Resolves when the last queued comparison has finished. Comparisons run one after another, so that repeated
+   * requests do not keep cancelling the running one.
+   */
+  queue: Promise<void>;
   /** The serialised inputs of the last comparison. */
   basis: string;
   deployed: Deployed;
-  words: ChangeWords;
+  /** The result of the last comparison. */
+  words: ChangeLensTexts;
 }
 
 const comparisons = new WeakMap<OpenDocument, Comparison>();
 
-/** Returns the lens rows from the last finished comparison, so that the other lenses never wait for git. */
+/** Returns the lenses from the last finished comparison, so that the other lenses never wait for git. */
 export function changeRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { words = noChange, deployed = document.deployed } = comparisons.get(document) ?? {};
   const { phrases, priceTag } = words;
   const language = languageOf(session, document.uri);
   const format = formatIn(language);
-  const placed = phrases.flatMap((phrase) => {
+  const phrasesWithLines = phrases.flatMap((phrase) => {
     const lines = linesOf(phrase, document, reading);
     return lines === undefined ? [] : [{ lines, ...phrase }];
   });
-  // The cost of the whole change is shown once: on the TiKV section if it changes, or else on the first changed
-  // section.
-  const tagged = placed.find(({ role }) => role === 'tikv') ?? placed[0];
+  // The price tag is shown once: on the TiKV section if that section changes, or else on the first changed section.
+  const phraseWithPriceTag = phrasesWithLines.find(({ role }) => role === 'tikv') ?? phrasesWithLines[0];
   const { comma } = punctuation(language);
-  return [...groupBy(placed, ({ lines }) => lines.first).values()].map((own) => {
+  return [...groupBy(phrasesWithLines, ({ lines }) => lines.first).values()].map((sectionPhrases) => {
     const name = deployedName(session, deployed).split('/').at(-1);
-    const texts = own.map(({ text }) => text).join(' · ');
-    const count = format(own.length === 1 ? messages.oneChange : messages.changes, { count: own.length });
-    const plain = [`Δ ${name}: ${texts}`, `Δ ${texts}`, `Δ ${name}: ${count}`, `Δ ${count}`, 'Δ'];
-    const shorts = own.map(({ short }) => short).join(' · ');
-    const parts = own.some((one) => one === tagged) ? priceTag : [];
-    const tags = parts.map((_, at) => parts.slice(0, parts.length - at).join(comma));
-    const priced = tags.flatMap((tag) =>
-      [`${name}: ${texts}`, `${name}: ${shorts}`, shorts, count].map((change) =>
-        own.length === phrases.length
+    const texts = sectionPhrases.map(({ text }) => text).join(' · ');
+    const count = format(sectionPhrases.length === 1 ? messages.oneChange : messages.changes, {
+      count: sectionPhrases.length,
+    });
+    // The lists of titles go from longest to shortest. The first one that fits is shown.
+    const unpricedTitles = [`Δ ${name}: ${texts}`, `Δ ${texts}`, `Δ ${name}: ${count}`, `Δ ${count}`, 'Δ'];
+    const shortTexts = sectionPhrases.map(({ short }) => short).join(' · ');
+    const effects = sectionPhrases.some((phrase) => phrase === phraseWithPriceTag) ? priceTag : [];
+    // These are ever shorter forms of the price tag, each with one effect fewer.
+    const tags = effects.map((_, dropped) => effects.slice(0, effects.length - dropped).join(comma));
+    // If other sections change too, the title says that the price tag is for the whole change.
+    const pricedTitles = tags.flatMap((tag) =>
+      [`${name}: ${texts}`, `${name}: ${shortTexts}`, shortTexts, count].map((change) =>
+        sectionPhrases.length === phrases.length
           ? `Δ ${change}${comma}${tag}`
           : format(messages.changeInAll, { change, tag }),
       ),
     );
-    const fitting = priced.find((title) => width(title) <= lineColumns);
+    const fittingPricedTitle = pricedTitles.find((title) => width(title) <= maxLensLineColumns);
     const titles =
-      fitting === undefined ? plain : [fitting, ...plain.filter((title) => width(title) < width(fitting))];
+      fittingPricedTitle === undefined
+        ? unpricedTitles
+        : [fittingPricedTitle, ...unpricedTitles.filter((title) => width(title) < width(fittingPricedTitle))];
     const command = { command: commands.compareDeployed, arguments: [document.uri, deployed] };
-    return { lines: own[0].lines, lenses: [{ titles, command }] };
+    return { lines: sectionPhrases[0].lines, lenses: [{ titles, command }] };
   });
 }
 
-/** Returns the lines for a change's lens: its section, or the whole file if it has none. Undefined if in another file. */
+/**
+ * Returns the lines above which a phrase's lens may appear: those of its section, or the whole file if it has no
+ * section. Returns undefined if the section is in another file.
+ */
 function linesOf(
   { role, isShared }: Phrase,
   document: OpenDocument,
   { clusters, lines }: Reading,
 ): LensRow['lines'] | undefined {
-  const sections = clusters.flatMap((cluster) => cluster.sections.filter((one) => one.role === role));
-  const shared = isShared
+  const sections = clusters.flatMap((cluster) =>
+    cluster.sections.filter((candidate) => candidate.role === role),
+  );
+  // A shared phrase is about `server_configs`, and not about the section of its role.
+  const serverConfigs = isShared
     ? findPath(asMap(document.file?.parsed.documents[0]?.root), 'server_configs')?.pair
     : undefined;
-  const own = shared
-    ? { key: shared.key, place: shared }
+  const section = serverConfigs
+    ? { key: serverConfigs.key, place: serverConfigs }
     : sections.find(({ key }) => isIn(key, document.path));
-  if (own !== undefined) return linesBetween(toRange(own.key, lines), toRange(own.place, lines));
+  if (section !== undefined) return linesBetween(toRange(section.key, lines), toRange(section.place, lines));
   return sections.length === 0
     ? { first: 0, last: document.positionAt(Number.MAX_SAFE_INTEGER).line }
     : undefined;
@@ -88,47 +109,51 @@ function linesOf(
 /** Schedules a comparison for when typing has paused, and refreshes the lenses if the result has changed. */
 export function compareSoon(session: Session, document: OpenDocument): void {
   const comparison = comparisons.get(document) ?? {
-    round: 0,
-    underWay: Promise.resolve(),
+    requestNumber: 0,
+    queue: Promise.resolve(),
     basis: '',
     deployed: document.deployed,
     words: noChange,
   };
   comparisons.set(document, comparison);
-  const round = ++comparison.round;
+  const requestNumber = ++comparison.requestNumber;
   const { revision, deployed } = document;
   const isCurrent = () =>
     document.revision === revision && document.deployed === deployed && session.documents.has(document);
   session.host.after(pauseMs, () => {
-    comparison.underWay = comparison.underWay
+    comparison.queue = comparison.queue
       .then(async () => {
-        if (comparison.round === round && isCurrent())
+        if (comparison.requestNumber === requestNumber && isCurrent())
           await compare(session, document, comparison, isCurrent);
       })
-      .catch((fault: unknown) => session.log.report('difference', fault));
+      .catch((error: unknown) => session.log.report('difference', error));
   });
 }
 
+/** Compares the document with its deployed version, unless neither has changed, and refreshes the lenses if needed. */
 async function compare(
   session: Session,
   document: OpenDocument,
   comparison: Comparison,
   isCurrent: () => boolean,
 ): Promise<void> {
-  const { deployed, path, uri, inputs: wanted } = document;
-  const today = await readDeployedFiles(session, document, deployed);
-  const asked = today.ok
-    ? { path, language: languageOf(session, uri), today: today.result, wanted }
+  const { deployed, path, uri, inputFiles: editorFiles } = document;
+  const deployedFiles = await readDeployedFiles(session, document, deployed);
+  // `today` and `wanted` are the two sides of the change: the deployed files, and the files in the editor.
+  const jobParams = deployedFiles.ok
+    ? { path, language: languageOf(session, uri), today: deployedFiles.result, wanted: editorFiles }
     : undefined;
-  const basis = JSON.stringify([deployed, asked]);
-  if (!isCurrent() || basis === comparison.basis) return;
+  const inputsKey = JSON.stringify([deployed, jobParams]);
+  if (!isCurrent() || inputsKey === comparison.basis) return;
   const words =
-    asked === undefined ? noChange : await session.longWork.do({ work: 'difference', asked, document });
+    jobParams === undefined
+      ? noChange
+      : await session.jobRunner.run({ job: 'difference', params: jobParams, document });
   if (words === undefined || !isCurrent()) return;
-  const isSame =
+  const isResultUnchanged =
     deployed === comparison.deployed && JSON.stringify(words) === JSON.stringify(comparison.words);
-  Object.assign(comparison, { basis, deployed, words });
-  if (isSame) return;
-  delete document.current?.lenses;
+  Object.assign(comparison, { basis: inputsKey, deployed, words });
+  if (isResultUnchanged) return;
+  delete document.currentReading?.lenses;
   if (session.client.refreshesCodeLenses) await session.connection.sendRequest('workspace/codeLens/refresh');
 }

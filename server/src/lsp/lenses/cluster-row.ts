@@ -1,4 +1,4 @@
-/** This module builds the lenses on the first line of a cluster: its verdict, its actions and its cost. */
+/** This module builds the row of lenses above the first line of a cluster: its verdict, its commands and its cost. */
 import { translate } from '#core/base';
 import { costLens } from '#core/editor';
 import { type Cluster, isIn } from '#core/input';
@@ -8,13 +8,13 @@ import { commands, type ReportPlace } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
-import { missingKeys } from '../requests/plan-questions';
+import { missingPlanKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
 import type { LensText } from './lens-line';
 import type { LensRow } from './lens-rows';
 import type { VerdictSlot } from './verdict-lens';
 
-/** The columns reserved for each verdict lens, whatever other lenses share the line. */
+/** The columns reserved for each verdict lens, for a cluster with one such lens and for a cluster with two. */
 const verdictColumns = { alone: 30, paired: 22 };
 
 /**
@@ -25,32 +25,37 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
   const { uri, path } = document;
   const { analysis } = reading;
   const language = languageOf(session, uri);
-  const lens = (titles: readonly string[], command: string, ...more: string[]): LensText => ({
+  const commandLens = (
+    titles: readonly string[],
+    command: string,
+    ...extraArguments: string[]
+  ): LensText => ({
     titles,
-    command: { command, arguments: [uri, ...more] },
+    command: { command, arguments: [uri, ...extraArguments] },
   });
-  const spare = (title: string, place: ReportPlace) => ({
-    ...lens([title], commands.showReport, place),
+  // This makes a lens that only opens the report, and so may be cut off if the editor is narrow.
+  const reportLens = (title: string, reportTarget: ReportPlace) => ({
+    ...commandLens([title], commands.showReport, reportTarget),
     isSpare: true as const,
   });
-  const sizeTitles = [messages.sizeCluster, messages.size].map((words) => translate(words, language));
+  const sizeTitles = [messages.sizeCluster, messages.size].map((template) => translate(template, language));
   return verdictLines(reading, path).map(({ cluster, index, line }) => {
     const plan = analysis.plans.get(cluster);
-    const isAnswered = unanswerable(cluster, analysis) === undefined;
-    const cost = isAnswered ? costLens(cluster, plan, language) : undefined;
-    const workload = isAnswered ? describeCluster(cluster, plan).demand.subject.workload : undefined;
-    const halves: readonly VerdictSlot[] =
+    const canBeModelled = unanswerable(cluster, analysis) === undefined;
+    const cost = canBeModelled ? costLens(cluster, plan, language) : undefined;
+    const workload = canBeModelled ? describeCluster(cluster, plan).demand.subject.workload : undefined;
+    const verdictSlots: readonly VerdictSlot[] =
       workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];
-    const columns = halves.length === 1 ? verdictColumns.alone : verdictColumns.paired;
-    const lacksFacts = index === 0 && missingKeys(session, document, reading).length > 0;
+    const columns = verdictSlots.length === 1 ? verdictColumns.alone : verdictColumns.paired;
+    const lacksFacts = index === 0 && missingPlanKeys(session, document, reading).length > 0;
     return {
       lines: { first: line, last: line },
       lenses: [
-        ...halves.map((half) => ({ data: { uri, cluster: index, half }, columns })),
-        lens([translate(messages.simulate, language)], commands.simulateFailure),
-        ...(lacksFacts ? [lens(sizeTitles, commands.sizeCluster)] : []),
-        spare(translate(messages.openReport, language), 'overview'),
-        ...(cost === undefined ? [] : [spare(cost, 'bill')]),
+        ...verdictSlots.map((slot) => ({ data: { uri, cluster: index, half: slot }, columns })),
+        commandLens([translate(messages.simulate, language)], commands.simulateFailure),
+        ...(lacksFacts ? [commandLens(sizeTitles, commands.sizeCluster)] : []),
+        reportLens(translate(messages.openReport, language), 'overview'),
+        ...(cost === undefined ? [] : [reportLens(cost, 'bill')]),
       ],
     };
   });
@@ -63,13 +68,23 @@ export interface VerdictLine {
   readonly line: number;
 }
 
-/** Returns the verdict's line for each cluster with stores: line 0 for a file's first cluster, or else where it begins. */
+/**
+ * Returns the line of the verdict lens for each whole cluster with TiKV. It is line 0 for a file's first cluster, and
+ * otherwise the line where the cluster begins.
+ */
 export function verdictLines({ clusters, lines }: Reading, path: string): VerdictLine[] {
-  const begins = clusters.flatMap((cluster, index) => {
+  const startLines = clusters.flatMap((cluster, index) => {
     const { fragment, sections, place } = cluster;
-    const own = sections.find(({ key }) => isIn(key, path));
-    if (fragment || own === undefined || !sections.some(({ role }) => role === 'tikv')) return [];
-    return [{ cluster, index, line: toRange(isIn(place, path) ? place : own.place, lines).start.line }];
+    const firstSectionInFile = sections.find(({ key }) => isIn(key, path));
+    if (fragment || firstSectionInFile === undefined || !sections.some(({ role }) => role === 'tikv'))
+      return [];
+    return [
+      {
+        cluster,
+        index,
+        line: toRange(isIn(place, path) ? place : firstSectionInFile.place, lines).start.line,
+      },
+    ];
   });
-  return begins.map((one) => (one.index === 0 ? { ...one, line: 0 } : one));
+  return startLines.map((one) => (one.index === 0 ? { ...one, line: 0 } : one));
 }

@@ -1,28 +1,40 @@
-import type { CancellationToken, CodeLens, CodeLensParams } from 'vscode-languageserver';
-import { translate } from '#core/base';
+/**
+ * This module answers the requests for lenses. A lens with a slow title, such as a verdict, is first sent
+ * *unresolved*, with only its `LensData`. The client then asks for its title with `codeLens/resolve`.
+ */
+
+import type { CancellationToken, CodeLens, CodeLensParams, Command } from 'vscode-languageserver';
+import { tr, translate } from '#core/base';
 import { hasOnlyComments, isEmptyTopologyFile } from '#core/editor';
+import { statusMarks } from '#core/model';
 import { isScenarioName } from '#core/workspace';
 import { commands } from '../../protocol/requests';
-import { carry } from '../documents/carry';
-import type { LastGood, OpenDocument, Reading } from '../documents/document';
+import { moveRangeThroughEdits } from '../documents/carry';
+import type { LastGoodState, OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
+import { clustersOfDocument } from '../work/document-clusters';
 import type { PlanQuestion } from '../work/plan';
-import { subjectsOf } from '../work/subjects';
 import { changeRows, compareSoon } from './change-lens';
 import { clusterRows } from './cluster-row';
 import { designLenses } from './design-lens';
 import { fitLenses, type LensDraft } from './lens-line';
 import { placeRows } from './lens-rows';
-import { planLenses, resolvePlanLens } from './plan-lens';
-import { sizingRows } from './sizing';
+import { planCommand, planLenses } from './plan-lens';
+import { sizingLensRows } from './sizing';
 import { fitVerdict, lensVerdict, type VerdictSlot } from './verdict-lens';
+
+const syntaxError = tr('The file has a syntax error');
 
 /** The data of an unresolved lens. */
 interface LensData {
   readonly uri: string;
   /** The index of the cluster among the document's clusters. */
   readonly cluster: number;
+  /**
+   * The verdict that the lens shows: the cluster's only verdict (`alone`), or one of two verdicts (`worst` or
+   * `other`).
+   */
   readonly half?: VerdictSlot;
   /** For a lens in a plan, the question that the lens answers. */
   readonly plan?: PlanQuestion;
@@ -31,8 +43,9 @@ interface LensData {
 }
 
 /**
- * Answers `textDocument/codeLens` with the cluster's verdict, and with the needs and the changes of each section.
- * While the text has a syntax error, the previous lenses are kept, because a disappearing lens makes the text jump.
+ * Answers `textDocument/codeLens` with the cluster's verdict. A section such as `tikv_servers` gets its sizing
+ * figures and its differences from the deployed version. While the text has a syntax error, the previous lenses are
+ * kept, because a disappearing lens makes the text jump.
  */
 export function codeLenses(session: Session, { textDocument }: CodeLensParams): CodeLens[] {
   const document = session.documents.get(textDocument.uri);
@@ -44,10 +57,10 @@ export function codeLenses(session: Session, { textDocument }: CodeLensParams): 
   if (isScenarioName(document.path) && hasOnlyComments(document.getText()))
     return [topLens(session, document, 'newScenario')];
   if (reading.kind === 'scenario') return [topLens(session, document, 'playScenario')];
-  const good = document.lastGood;
-  if (reading.broken && good !== undefined) return keptLenses(good);
+  const lastGood = document.lastGood;
+  if (reading.hasSyntaxError && lastGood !== undefined) return lastGoodLenses(lastGood);
   if (reading.clusters.length > 0) compareSoon(session, document);
-  reading.lenses ??= fitLenses(readingLenses(session, document, reading));
+  reading.lenses ??= fitLenses(lensDraftsOf(session, document, reading));
   return [...reading.lenses];
 }
 
@@ -60,12 +73,27 @@ export async function resolveCodeLens(
   const data = readData(lens.data);
   const document = data && session.documents.get(data.uri);
   if (document === undefined || data === undefined) return lens;
-  if (data.plan !== undefined)
-    return resolvePlanLens(session, document, lens, { question: data.plan, room: data.room }, token);
-  const verdict = await lensVerdict(session, document, data.cluster, token);
-  if (verdict === undefined) return lens;
-  const { title, tab } = fitVerdict(verdict, data.half ?? 'alone', data.room);
-  return { ...lens, command: { title, command: commands.showReport, arguments: [data.uri, tab] } };
+  const command = await (data.plan === undefined
+    ? verdictCommand(session, document, data, token)
+    : planCommand(session, document, { question: data.plan, room: data.room }, token));
+  if (command !== undefined) return { ...lens, command };
+  if (!session.documents.read(document).hasSyntaxError) return lens;
+  // A file that was opened with a syntax error has no earlier answer. VS Code would show "no commands" for its
+  // lenses, so name the error instead. The second of two verdict lenses does not repeat it.
+  const title = `${statusMarks.unknown} ${translate(syntaxError, languageOf(session, data.uri))}`;
+  return { ...lens, command: { title: data.half === 'other' ? '…' : title, command: '' } };
+}
+
+async function verdictCommand(
+  session: Session,
+  document: OpenDocument,
+  { uri, cluster, half: slot = 'alone', room: maxColumns }: LensData,
+  token: CancellationToken,
+): Promise<Command | undefined> {
+  const verdict = await lensVerdict(session, document, cluster, token);
+  if (verdict === undefined) return undefined;
+  const { title, tab } = fitVerdict(verdict, slot, maxColumns);
+  return { title, command: commands.showReport, arguments: [uri, tab] };
 }
 
 /** Returns a command lens above the first line, for a scenario or an empty file. */
@@ -83,17 +111,19 @@ function topLens(
 }
 
 /** Returns the current lenses, or else the last good lenses at their positions after the later edits. */
-export function lensesNow(document: OpenDocument, reading: Reading): readonly CodeLens[] {
-  return reading.lenses ?? (document.lastGood === undefined ? [] : keptLenses(document.lastGood));
+export function currentOrLastGoodLenses(document: OpenDocument, reading: Reading): readonly CodeLens[] {
+  return reading.lenses ?? (document.lastGood === undefined ? [] : lastGoodLenses(document.lastGood));
 }
 
-function readingLenses(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
+function lensDraftsOf(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
   if (reading.kind === 'plan') {
-    const hasTopology = subjectsOf(reading.analysis, document.path).length > 0;
+    const hasTopology = clustersOfDocument(reading.analysis, document.path).length > 0;
     return hasTopology ? planLenses(document, reading) : designLenses(session, document, reading);
   }
-  if (reading.clusters.length === 0) return placeRows(sizingRows(session, document, reading));
-  return placeRows([clusterRows, sizingRows, changeRows].flatMap((rows) => rows(session, document, reading)));
+  if (reading.clusters.length === 0) return placeRows(sizingLensRows(session, document, reading));
+  return placeRows(
+    [clusterRows, sizingLensRows, changeRows].flatMap((rowsOf) => rowsOf(session, document, reading)),
+  );
 }
 
 /** Casts the data that the client sent back. Any object with a `uri` is assumed to come from this server. */
@@ -101,10 +131,12 @@ function readData(data: unknown): LensData | undefined {
   return typeof data === 'object' && data !== null && 'uri' in data ? (data as LensData) : undefined;
 }
 
-function keptLenses(good: LastGood): CodeLens[] {
-  return good.lenses.flatMap((lens) => {
+/** Returns the lenses of the last text without a syntax error, at their positions after the later edits. */
+function lastGoodLenses(lastGood: LastGoodState): CodeLens[] {
+  return lastGood.lenses.flatMap((lens) => {
     // A lens on the first line stays there, whatever is typed on that line.
-    const range = lens.range.end.line === 0 ? lens.range : carry(lens.range, good.changes);
+    const range =
+      lens.range.end.line === 0 ? lens.range : moveRangeThroughEdits(lens.range, lastGood.changes);
     return range === undefined ? [] : [{ ...lens, range }];
   });
 }

@@ -14,18 +14,22 @@ export function designLenses(session: Session, document: OpenDocument, reading: 
   const command = { command: commands.design, arguments: [uri] };
   const root = asMap(file?.parsed.documents[0]?.root);
   const objectives = root && find(root, 'objectives');
-  const own = asMap(objectives?.value);
-  const costs = (lastAnswer(document, 'costs', {}) ?? []).flatMap(({ objective, text, share }) => {
-    const key = own && find(own, objective)?.key;
-    const short = `${objective}: +${printShare(Math.max(0, share), 'rough').text}`;
-    return key === undefined
-      ? []
-      : [{ range: toRange(key, reading.lines), titles: [text, short, ''], command }];
-  });
+  const objectivesMap = asMap(objectives?.value);
+  const costLenses = (lastAnswer(document, 'costs', {}) ?? []).flatMap(
+    ({ objective, text, share: relativeExtraCost }) => {
+      const key = objectivesMap && find(objectivesMap, objective)?.key;
+      const shortTitle = `${objective}: +${printShare(Math.max(0, relativeExtraCost), 'rough').text}`;
+      // The longest title that fits is shown. The empty title allows the lens to be dropped.
+      return key === undefined
+        ? []
+        : [{ range: toRange(key, reading.lines), titles: [text, shortTitle, ''], command }];
+    },
+  );
+  // Compute the costs of the current text in the background. The lenses are refreshed if the costs have changed.
   refreshLensesWith(session, document, 'costs', []);
   const start = { line: 0, character: 0 };
   return [
     { range: { start, end: start }, titles: [translate(messages.design, languageOf(session, uri))], command },
-    ...costs,
+    ...costLenses,
   ];
 }

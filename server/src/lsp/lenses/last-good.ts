@@ -1,23 +1,29 @@
 import type { TextDocumentContentChangeEvent } from 'vscode-languageserver';
 import type { OpenDocument } from '../documents/document';
-import { lensesNow } from './code-lens';
+import { currentOrLastGoodLenses } from './code-lens';
 
 /** The maximum number of edits to remember. After more edits with a syntax error, the last good state is dropped. */
-const changesKept = 500;
+const maxRememberedChanges = 500;
 
 /**
- * Records the last good diagnostics and lenses. Call this before applying an edit, which invalidates the reading's
- * places.
+ * Records the diagnostics and lenses of the last text without a syntax error, with the edits made since. They are
+ * shown while the syntax is broken. Call this before applying an edit, which invalidates the reading's places.
  */
-export function keepGood(document: OpenDocument, changes: readonly TextDocumentContentChangeEvent[]): void {
-  const reading = document.current;
-  if (reading !== undefined && !reading.broken) {
-    const lenses = lensesNow(document, reading);
+export function recordLastGood(
+  document: OpenDocument,
+  changes: readonly TextDocumentContentChangeEvent[],
+): void {
+  const reading = document.currentReading;
+  if (reading !== undefined && !reading.hasSyntaxError) {
+    const lenses = currentOrLastGoodLenses(document, reading);
     document.lastGood = { diagnostics: reading.diagnostics ?? [], lenses, changes, brokenAtMs: undefined };
     return;
   }
-  const good = document.lastGood;
-  if (good === undefined) return;
-  const all = [...good.changes, ...changes];
-  document.lastGood = all.length > changesKept ? undefined : { ...good, changes: all };
+  const lastGood = document.lastGood;
+  if (lastGood === undefined) return;
+  const changesSinceLastGood = [...lastGood.changes, ...changes];
+  document.lastGood =
+    changesSinceLastGood.length > maxRememberedChanges
+      ? undefined
+      : { ...lastGood, changes: changesSinceLastGood };
 }

@@ -11,14 +11,16 @@ export interface LensRow {
 
 /** Places each row on the first free line of its range. If no line is free, the row shares its first line. */
 export function placeRows(rows: readonly LensRow[]): LensDraft[] {
-  const taken = new Set<number>();
+  const takenLines = new Set<number>();
   return rows.flatMap(({ lines: { first, last }, lenses }) => {
     let line = first;
-    while (taken.has(line)) line += 1;
+    while (takenLines.has(line)) line += 1;
     const start = { line: line <= last ? line : first, character: 0 };
-    taken.add(start.line);
+    takenLines.add(start.line);
     return lenses.map((lens) => ({
       ...lens,
+      // A lens may carry a note that the client draws on the row's preferred line. `linesAbove` is the distance from
+      // the lens up to that line.
       ...('note' in lens && { note: { ...lens.note, linesAbove: start.line - first } }),
       range: { start, end: start },
     }));

@@ -1,4 +1,6 @@
-import type { CancellationToken, CodeLens } from 'vscode-languageserver';
+/** This module builds the lenses of a plan that has a topology. */
+
+import type { CancellationToken, Command } from 'vscode-languageserver';
 import { asMap, find, type Place } from '#core/base';
 import { type JudgedObjective, judgedObjectives, type Plan } from '#core/input';
 import { commands } from '../../protocol/requests';
@@ -6,17 +8,22 @@ import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { answerWhenIdle } from '../idle-answer';
 import type { Session } from '../session';
+import { clustersOfDocument } from '../work/document-clusters';
 import type { PlanQuestion } from '../work/plan';
-import { subjectsOf } from '../work/subjects';
 import { fitTitle, type LensDraft } from './lens-line';
 
-/** Returns the unresolved lenses of a plan: one above `workload` for what it needs, and one for each objective's verdict. */
+/**
+ * Returns the lenses of a plan without their titles, which `codeLens/resolve` adds. The lens above `workload` says
+ * what the workload needs, and each objective has a lens with its verdict.
+ */
 export function planLenses(document: OpenDocument, reading: Reading): LensDraft[] {
-  const [cluster] = subjectsOf(reading.analysis, document.path);
+  const [cluster] = clustersOfDocument(reading.analysis, document.path);
   const plan = cluster && reading.analysis.plans.get(cluster);
   const root = asMap(document.file?.parsed.documents[0]?.root);
   if (plan === undefined || root === undefined || cluster?.fragment === true) return [];
-  const above = (key: Place | undefined, question: PlanQuestion): LensDraft[] =>
+  // `data` is what `codeLens/resolve` receives, and its `cluster` is an index into the document's clusters. `columns`
+  // is the width that the lens reserves for its title.
+  const lensAbove = (key: Place | undefined, question: PlanQuestion): LensDraft[] =>
     key === undefined
       ? []
       : [
@@ -27,10 +34,12 @@ export function planLenses(document: OpenDocument, reading: Reading): LensDraft[
           },
         ];
   const objectives = find(root, 'objectives');
-  const own = asMap(objectives?.value);
+  const objectivesMap = asMap(objectives?.value);
   return [
-    ...above(find(root, 'workload')?.key, 'needs'),
-    ...objectivesIn(plan).flatMap((name) => above((own && find(own, name)?.key) ?? objectives?.key, name)),
+    ...lensAbove(find(root, 'workload')?.key, 'needs'),
+    ...objectivesIn(plan).flatMap((name) =>
+      lensAbove((objectivesMap && find(objectivesMap, name)?.key) ?? objectives?.key, name),
+    ),
   ];
 }
 
@@ -40,25 +49,25 @@ function objectivesIn({ objectives }: Plan): JudgedObjective[] {
   );
 }
 
-/** Gives a plan's lens its title. A click simulates the failure that was judged, or opens the topology's report. */
-export async function resolvePlanLens(
+/**
+ * Returns the title and the command of a plan's lens. `room` is the maximum width of the title in columns. If the
+ * verdict is about one failure, a click simulates it. Otherwise a click opens the topology's report.
+ */
+export async function planCommand(
   session: Session,
   document: OpenDocument,
-  lens: CodeLens,
   { question, room }: { readonly question: PlanQuestion; readonly room: number },
   token: CancellationToken,
-): Promise<CodeLens> {
+): Promise<Command | undefined> {
   const { analysis } = session.documents.read(document);
-  const [cluster] = subjectsOf(analysis, document.path);
-  const topology = cluster && session.documents.uriAt(cluster.path);
-  if (topology === undefined) return lens;
+  const [cluster] = clustersOfDocument(analysis, document.path);
+  const topologyUri = cluster && session.documents.uriAt(cluster.path);
+  if (topologyUri === undefined) return undefined;
   const answer = await answerWhenIdle(session, document, 'plan', { question, cluster: 0 }, token);
-  if (answer === undefined) return lens;
+  if (answer === undefined) return undefined;
   const { titles, tab, fail } = answer;
   const title = fitTitle(titles, room);
-  const command =
-    fail === undefined
-      ? { title, command: commands.showReport, arguments: [topology, tab] }
-      : { title, command: commands.simulateFailure, arguments: [topology, fail] };
-  return { ...lens, command };
+  return fail === undefined
+    ? { title, command: commands.showReport, arguments: [topologyUri, tab] }
+    : { title, command: commands.simulateFailure, arguments: [topologyUri, fail] };
 }

@@ -1,3 +1,8 @@
+/**
+ * This module builds the sizing lenses. Each section of a topology, such as `tikv_servers`, gets one row of them. A
+ * *safe count* is the number of nodes that is enough in most futures.
+ */
+
 import type { Language } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type SizeRow, sizeLenses } from '#core/editor';
@@ -11,24 +16,27 @@ import { lastAnswer, refreshLensesWith } from '../idle-answer';
 import { languageOf, type Session } from '../session';
 import { type LensRow, linesBetween } from './lens-rows';
 
-/** Returns the row of each section. Its first lens carries the note for the section's line. A click opens the tab *Capacity*. */
-export function sizingRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
+/**
+ * Returns the row of each section. A click opens the report's tab *Capacity*. The first lens of a row also carries
+ * the section's warning (`note`), which the client draws after the section's key.
+ */
+export function sizingLensRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { uri, path } = document;
   const { analysis, lines } = reading;
   const command = { command: commands.showReport, arguments: [uri, 'capacity'] };
-  const clusters = sizedIn(analysis, path);
+  const clusters = clustersWithSectionsIn(analysis, path);
   if (clusters.some((cluster) => analysis.plans.has(cluster)))
     refreshLensesWith(session, document, 'safeCounts', {});
   return clusters.flatMap((cluster) => {
-    // While the plan has a syntax error, the rows stay in place but show no ticks.
+    // While the plan or a dump cannot be read, the rows stay in place but show `?` instead of ticks.
     const mark = statusMarks[unreadFiles(cluster, analysis).length === 0 ? 'ok' : 'unknown'];
-    return sizeRows(analysis, cluster, document, languageOf(session, uri)).map(
+    return sectionFigures(analysis, cluster, document, languageOf(session, uri)).map(
       ({ section, figures, note }) => ({
         lines: linesBetween(toRange(section.key, lines), toRange(section.place, lines)),
-        lenses: figures.map(({ titles }, at) => ({
+        lenses: figures.map(({ titles }, index) => ({
           titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
           command,
-          ...(at === 0 && note && { note: { ...note, linesAbove: 0 } }),
+          ...(index === 0 && note && { note: { ...note, linesAbove: 0 } }),
         })),
       }),
     );
@@ -36,7 +44,7 @@ export function sizingRows(session: Session, document: OpenDocument, reading: Re
 }
 
 /** Returns the clusters that have sections in a file. A TidbMonitor may be in a separate file. */
-export function sizedIn({ clusters }: Analysis, path: string): Cluster[] {
+export function clustersWithSectionsIn({ clusters }: Analysis, path: string): Cluster[] {
   return clusters.filter(
     (cluster) =>
       isDescribedIn(cluster, path) ||
@@ -45,10 +53,11 @@ export function sizedIn({ clusters }: Analysis, path: string): Cluster[] {
 }
 
 /**
- * Returns the sizing rows of the sections in a file, or none for a template. They take only milliseconds, so they are
- * computed on this thread. Only the safe counts come from the worker.
+ * Returns the sizing figures of the sections in a file, or none for a cluster that cannot be modelled. They take only
+ * milliseconds, so they are computed here. Only the safe counts are slow, and come from the worker thread's last
+ * answer.
  */
-export function sizeRows(
+export function sectionFigures(
   analysis: Analysis,
   cluster: Cluster,
   document: OpenDocument,

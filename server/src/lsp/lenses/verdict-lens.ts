@@ -8,7 +8,10 @@ import type { Session } from '../session';
 import type { Verdict } from '../work/verdict';
 import { fitTitle } from './lens-line';
 
-/** Identifies a verdict lens: the only one, or the worse or the other of two lenses that share their width. */
+/**
+ * Says which verdict a lens shows. A cluster has either one verdict lens (`alone`), or one for survival and one for
+ * capacity. Of those two, `worst` has the worse verdict and `other` has the remaining one.
+ */
 export type VerdictSlot = 'alone' | 'worst' | 'other';
 
 /** The time to wait for the final verdict. A cached simulation arrives within this time, so the lens does not flicker. */
@@ -21,42 +24,45 @@ const graceMs = 20;
 export async function lensVerdict(
   session: Session,
   document: OpenDocument,
-  cluster: number,
+  clusterIndex: number,
   token: CancellationToken,
 ): Promise<Verdict | undefined> {
   const { client, connection, documents, host, log } = session;
-  const first = await answerWhenIdle(session, document, 'verdict', { cluster }, token);
-  if (first === undefined) return undefined;
-  const final = answerWhenIdle(session, document, 'survival', { cluster }, token);
-  const grace = client.refreshesCodeLenses
+  const preliminary = await answerWhenIdle(session, document, 'verdict', { cluster: clusterIndex }, token);
+  if (preliminary === undefined) return undefined;
+  const finalPromise = answerWhenIdle(session, document, 'survival', { cluster: clusterIndex }, token);
+  const timeouts = client.refreshesCodeLenses
     ? [new Promise<undefined>((end) => host.after(graceMs, () => end(undefined)))]
     : [];
-  const shown = (first.isPending && (await Promise.race([final, ...grace]))) || first;
-  final
-    .then(async (found) => {
-      if (found === undefined || !documents.has(document)) return;
+  // `isPending` means that the verdict still lacks a simulation.
+  const displayed =
+    (preliminary.isPending && (await Promise.race([finalPromise, ...timeouts]))) || preliminary;
+  finalPromise
+    .then(async (finalVerdict) => {
+      if (finalVerdict === undefined || !documents.has(document)) return;
       sendStatus(session, document);
-      if (shown.isPending && found.titles[0] !== shown.titles[0])
+      if (displayed.isPending && finalVerdict.titles[0] !== displayed.titles[0])
         await connection.sendRequest('workspace/codeLens/refresh');
     })
-    .catch((fault: unknown) => log.report('survival', fault));
-  return shown;
+    .catch((error: unknown) => log.report('survival', error));
+  return displayed;
 }
 
 /**
- * Returns the title and the tab of one lens. `room` is the columns per lens. The worse verdict has priority for the
- * space.
+ * Returns the title of one lens and the report's tab that it opens. `titles` has a verdict's alternative titles, from
+ * the longest to the shortest. Two lenses share their combined width: the worse verdict gets the longest title that
+ * leaves room for the other verdict's shortest.
  */
 export function fitVerdict(
   verdict: Verdict,
-  half: VerdictSlot,
-  room: number,
+  slot: VerdictSlot,
+  columnsPerLens: number,
 ): { title: string; tab: ReportTab } {
   // `other` may be missing, because the user may have removed the workload since the lens was created.
   const { titles, tab, other = { titles: ['…'], tab } } = verdict;
-  if (half === 'alone') return { title: fitTitle(titles, room), tab };
-  const title = fitTitle(titles, 2 * room - width(other.titles.at(-1) ?? ''));
-  return half === 'worst'
+  if (slot === 'alone') return { title: fitTitle(titles, columnsPerLens), tab };
+  const title = fitTitle(titles, 2 * columnsPerLens - width(other.titles.at(-1) ?? ''));
+  return slot === 'worst'
     ? { title, tab }
-    : { title: fitTitle(other.titles, 2 * room - width(title)), tab: other.tab };
+    : { title: fitTitle(other.titles, 2 * columnsPerLens - width(title)), tab: other.tab };
 }

@@ -1,3 +1,8 @@
+/**
+ * This module offers the editor's code actions. A *safe* fix is one that "fix all" may apply without asking. An
+ * action may be sent without its edit, which the client then fetches with `codeAction/resolve`.
+ */
+
 import type { CodeAction, CodeActionParams, Diagnostic, Range } from 'vscode-languageserver';
 import {
   checkEdits,
@@ -22,18 +27,21 @@ import { ruleAction } from './rule-action';
 /** The code action kind that applies all safe fixes of a file. "Fix all on save" requests this kind. */
 export const fixAllKind = `${CodeActionKind.SourceFixAll}.regionwise`;
 
-/** The data of an unresolved action, from which `codeAction/resolve` finds its fixes again. */
-interface Reference {
+/** The data of an action without an edit, from which `codeAction/resolve` finds its fixes again. */
+interface FixReference {
   readonly uri: string;
   readonly revision: number;
   /** The indexes of one finding and of its fix. If both this and `offeredAt` are absent, all safe fixes are meant. */
   readonly chosen?: { readonly finding: number; readonly fix: number };
-  /** The range at which a fix of a distant finding was offered. The action's title identifies the fix. */
+  /**
+   * Set for a fix that was offered away from its finding: the range at which it was offered. The action's title
+   * identifies the fix.
+   */
   readonly offeredAt?: Range;
 }
 
 /** The maximum number of edits sent with an action. Larger edits are sent only after the user chooses the action. */
-const editsSentMost = 20;
+const maxInlineEdits = 20;
 
 /** Answers `textDocument/codeAction` with the fixes at the cursor, the actions that fill the plan, and "fix all". */
 export async function codeActions(session: Session, params: CodeActionParams): Promise<CodeAction[]> {
@@ -41,11 +49,14 @@ export async function codeActions(session: Session, params: CodeActionParams): P
   if (document === undefined) return [];
   const { only } = params.context;
   const wants = (kind: string) => only?.some((wanted) => isWithin(kind, wanted)) ?? true;
-  const here = wants(CodeActionKind.QuickFix) ? atCursor(session, document, params) : [];
+  const cursorActions = wants(CodeActionKind.QuickFix) ? actionsAtCursor(session, document, params) : [];
   // If the client does not filter by kind, as on every cursor move, offer "fix all" only beside a quick fix.
-  const all = wants(fixAllKind) && (only !== undefined || here.length > 0) ? fixAll(session, document) : [];
-  const plan = wants(CodeActionKind.Refactor) ? planActions(session, document, params) : [];
-  return [...here, ...plan, ...all];
+  const fixAllActions =
+    wants(fixAllKind) && (only !== undefined || cursorActions.length > 0)
+      ? fixAllAction(session, document)
+      : [];
+  const planFillingActions = wants(CodeActionKind.Refactor) ? planActions(session, document, params) : [];
+  return [...cursorActions, ...planFillingActions, ...fixAllActions];
 }
 
 /** Answers `codeAction/resolve` by adding the edit to an action that was sent without one. */
@@ -62,10 +73,10 @@ export function resolveCodeAction(session: Session, action: CodeAction): CodeAct
 function changesOf(
   session: Session,
   document: OpenDocument,
-  { chosen, offeredAt }: Reference,
+  { chosen, offeredAt }: FixReference,
   title: string,
 ) {
-  if (chosen === undefined && offeredAt === undefined) return document.fixedAll();
+  if (chosen === undefined && offeredAt === undefined) return document.fixAllChanges();
   const { findings } = session.documents.read(document);
   const candidates =
     offeredAt === undefined
@@ -73,23 +84,25 @@ function changesOf(
           (_, index) => index === chosen?.fix,
         )
       : offeredFixes(session, document, offeredAt);
-  const meant = candidates.find(({ fix }) => render(fix.title, languageOf(session, document.uri)) === title);
-  return meant && checked(session, document, meant);
+  const matchingFix = candidates.find(
+    ({ fix }) => render(fix.title, languageOf(session, document.uri)) === title,
+  );
+  return matchingFix && checkedChanges(session, document, matchingFix);
 }
 
-/** Returns the changes of a fix, or undefined if it has none or its check refuses them. */
-function checked({ documents }: Session, document: OpenDocument, chosen: ChosenFix) {
+/** Returns the changes of a fix, or undefined if it has none or `checkFixes` refuses them. */
+function checkedChanges({ documents }: Session, document: OpenDocument, chosen: ChosenFix) {
   const changes = checkFixes([chosen], documents.read(document).analysis);
   return changes.ok && changes.result.length > 0 ? changes.result : undefined;
 }
 
 /**
- * Returns the workspace edit, or undefined if the client cannot apply it or it could damage another file. The current
- * document is exempt from that check, because the user sees it before saving.
+ * Returns the workspace edit. Returns undefined if the client cannot apply it, or if saving another file could damage
+ * that file's encoding. The current document is exempt, because the user sees it before saving.
  */
 function editOf(session: Session, document: OpenDocument, changes: readonly FileChange[]) {
-  const others = changes.map(({ path }) => path).filter((path) => path !== document.path);
-  const refusal = whyNotEditable(session.documents.read(document).analysis, others);
+  const otherPaths = changes.map(({ path }) => path).filter((path) => path !== document.path);
+  const refusal = whyNotEditable(session.documents.read(document).analysis, otherPaths);
   return refusal === undefined ? toWorkspaceEdit(session, changes) : undefined;
 }
 
@@ -101,37 +114,42 @@ function quickFix(
   session: Session,
   document: OpenDocument,
   chosen: ChosenFix,
-  data: Reference,
+  data: FixReference,
 ): CodeAction[] {
-  const changes = checked(session, document, chosen) ?? [];
+  const changes = checkedChanges(session, document, chosen) ?? [];
   const edit = changes.length === 0 ? undefined : editOf(session, document, changes);
   if (edit === undefined) return [];
-  const isLazy =
+  const defersEdit =
     session.client.resolvesCodeActionEdits &&
     changes.some(
       ({ path, before, edits }) =>
-        edits.length > editsSentMost || (before !== '' && session.documents.at(path) === undefined),
+        edits.length > maxInlineEdits ||
+        // An empty `before` means a new file, which cannot have conflicts.
+        (before !== '' && session.documents.atPath(path) === undefined),
     );
   const title = render(chosen.fix.title, languageOf(session, document.uri));
-  return [{ title, kind: CodeActionKind.QuickFix, ...(isLazy ? { data } : { edit }) }];
+  return [{ title, kind: CodeActionKind.QuickFix, ...(defersEdit ? { data } : { edit }) }];
 }
 
-function atCursor(session: Session, document: OpenDocument, params: CodeActionParams): CodeAction[] {
+/** Returns the actions at the cursor: fixes first, then those that silence a finding, then those that explain its rule. */
+function actionsAtCursor(session: Session, document: OpenDocument, params: CodeActionParams): CodeAction[] {
   const { findings, lines } = session.documents.read(document);
-  const found = findings.flatMap((finding, index) => {
+  const findingsAtCursor = findings.flatMap((finding, index) => {
     const range = toRange(finding.at, lines);
     if (!touches(range, params.range)) return [];
-    return [{ finding, index, range, diagnostics: shownAs(finding, range, params) }];
+    return [{ finding, index, range, diagnostics: clientDiagnosticsOf(finding, range, params) }];
   });
   return withoutRepeats([
-    ...found.flatMap(({ finding, index, diagnostics }) =>
+    ...findingsAtCursor.flatMap(({ finding, index, diagnostics }) =>
       quickFixes(session, document, finding, index, diagnostics),
     ),
     ...fixesFromElsewhere(session, document, params),
-    ...found.flatMap(({ finding, range, diagnostics }) =>
+    ...findingsAtCursor.flatMap(({ finding, range, diagnostics }) =>
       suppressActions(session, document, finding, range, diagnostics),
     ),
-    ...found.flatMap(({ finding, diagnostics }) => ruleAction(session, document, finding, diagnostics)),
+    ...findingsAtCursor.flatMap(({ finding, diagnostics }) =>
+      ruleAction(session, document, finding, diagnostics),
+    ),
   ]);
 }
 
@@ -141,22 +159,26 @@ function fixesFromElsewhere(
   document: OpenDocument,
   { range }: CodeActionParams,
 ): CodeAction[] {
-  const data: Reference = { uri: document.uri, revision: document.revision, offeredAt: range };
+  const data: FixReference = { uri: document.uri, revision: document.revision, offeredAt: range };
   return offeredFixes(session, document, range).flatMap((chosen) =>
     quickFix(session, document, chosen, data),
   );
 }
 
+/** Returns the fixes that ask, through `alsoAt`, to be offered in this range as well as at their finding. */
 function offeredFixes(session: Session, document: OpenDocument, range: Range): ChosenFix[] {
   const reading = session.documents.read(document);
-  const isHere = (at: Place) => at.block.path === document.path && touches(toRange(at, reading.lines), range);
-  const offered = (finding: Finding) => fixesOf([finding]).filter(({ fix }) => fix.alsoAt?.some(isHere));
+  const isInRange = (at: Place) =>
+    at.block.path === document.path && touches(toRange(at, reading.lines), range);
+  const fixesInRange = (finding: Finding) =>
+    fixesOf([finding]).filter(({ fix }) => fix.alsoAt?.some(isInRange));
   const paths = new Set(
-    reading.analysis.unsorted.flatMap((one) => offered(one).map(() => one.at.block.path)),
+    reading.analysis.allFindings.flatMap((one) => fixesInRange(one).map(() => one.at.block.path)),
   );
   if (paths.size === 0) return [];
-  // Use the final findings, so that a finding that is silenced in its own file offers no fix.
-  return [...withFindingsOf(paths, reading.analysis).byFile.values()].flat().flatMap(offered);
+  // `unsorted` also has the findings that a comment silences, and those must offer no fix. So take the findings from
+  // `byFile`.
+  return [...withFindingsOf(paths, reading.analysis).byFile.values()].flat().flatMap(fixesInRange);
 }
 
 /** Merges identical actions and their diagnostics. Findings of one rule at one place offer the same actions. */
@@ -172,9 +194,9 @@ function withoutRepeats(actions: readonly CodeAction[]): CodeAction[] {
 }
 
 /** Returns the client's diagnostics that correspond to a finding, so that the client can link them to the fix. */
-function shownAs(finding: Finding, range: Range, params: CodeActionParams): Diagnostic[] {
+function clientDiagnosticsOf(finding: Finding, range: Range, params: CodeActionParams): Diagnostic[] {
   return params.context.diagnostics.filter(
-    (shown) => shown.code === finding.code && touches(shown.range, range),
+    (diagnostic) => diagnostic.code === finding.code && touches(diagnostic.range, range),
   );
 }
 
@@ -186,17 +208,17 @@ function quickFixes(
   index: number,
   diagnostics: Diagnostic[],
 ): CodeAction[] {
-  const preferred = finding.fixes.findIndex((fix) => fix.safe);
-  return finding.fixes.flatMap((fix, position) => {
+  const preferredIndex = finding.fixes.findIndex((fix) => fix.safe);
+  return finding.fixes.flatMap((fix, fixIndex) => {
     const data = {
       uri: document.uri,
       revision: document.revision,
-      chosen: { finding: index, fix: position },
+      chosen: { finding: index, fix: fixIndex },
     };
     return quickFix(session, document, { finding, fix }, data).map((action) => ({
       ...action,
       diagnostics,
-      ...(position === preferred ? { isPreferred: true } : {}),
+      ...(fixIndex === preferredIndex ? { isPreferred: true } : {}),
     }));
   });
 }
@@ -205,15 +227,15 @@ function quickFixes(
  * Returns the "fix all" action. Its title counts the current safe fixes, but it also applies any that those fixes
  * reveal.
  */
-function fixAll(session: Session, document: OpenDocument): CodeAction[] {
+function fixAllAction(session: Session, document: OpenDocument): CodeAction[] {
   const reading = session.documents.read(document);
   const count = safeFixes(reading.findings, reading.analysis).length;
   if (count === 0) return [];
   const language = languageOf(session, document.uri);
   const title = render({ template: messages.fixAll, args: { count } }, language);
-  const data: Reference = { uri: document.uri, revision: document.revision };
+  const data: FixReference = { uri: document.uri, revision: document.revision };
   if (session.client.resolvesCodeActionEdits) return [{ title, kind: fixAllKind, data }];
-  const edit = editOf(session, document, document.fixedAll());
+  const edit = editOf(session, document, document.fixAllChanges());
   return edit === undefined ? [] : [{ title, kind: fixAllKind, edit }];
 }
 
@@ -222,10 +244,10 @@ function isWithin(kind: string, only: string): boolean {
   return only === '' || kind === only || kind.startsWith(`${only}.`);
 }
 
-/** Casts the data that the client sent back, if it has the shape of a `Reference`. */
-function readReference(data: unknown): Reference | undefined {
-  const isOurs = typeof data === 'object' && data !== null && 'uri' in data && 'revision' in data;
-  return isOurs ? (data as Reference) : undefined;
+/** Casts the data that the client sent back, if it has the shape of a `FixReference`. */
+function readReference(data: unknown): FixReference | undefined {
+  const hasExpectedShape = typeof data === 'object' && data !== null && 'uri' in data && 'revision' in data;
+  return hasExpectedShape ? (data as FixReference) : undefined;
 }
 
 /**
@@ -241,21 +263,25 @@ function suppressActions(
 ): CodeAction[] {
   if (code.startsWith('yaml/') || /\.jsonc?$/i.test(document.path)) return [];
   const indent = /^ */.exec(document.lineText(range.start.line))?.[0] ?? '';
-  const sign = isSql(document.path) ? '--' : '#';
+  const commentPrefix = isSql(document.path) ? '--' : '#';
   const action = (template: Template, line: number, comment: string): CodeAction[] => {
     const { analysis, lines } = session.documents.read(document);
     const from = lines.offset({ line, character: 0 });
     const at = { block: { path: document.path, text: document.getText(), start: 0 }, from, to: from };
-    const checked = checkEdits(
+    const checkResult = checkEdits(
       [{ at, newText: comment + document.lineEnd }],
       analysis.files.map(({ parsed }) => parsed),
     );
-    const edit = checked.ok ? toWorkspaceEdit(session, checked.result) : undefined;
+    const edit = checkResult.ok ? toWorkspaceEdit(session, checkResult.result) : undefined;
     const title = render({ template, args: { code } }, languageOf(session, document.uri));
     return edit === undefined ? [] : [{ title, kind: CodeActionKind.QuickFix, diagnostics, edit }];
   };
   return [
-    ...action(messages.suppress, range.start.line, `${indent}${sign} regionwise-disable-next-line ${code}`),
-    ...action(messages.suppressFile, 0, `${sign} regionwise-disable-file ${code}`),
+    ...action(
+      messages.suppress,
+      range.start.line,
+      `${indent}${commentPrefix} regionwise-disable-next-line ${code}`,
+    ),
+    ...action(messages.suppressFile, 0, `${commentPrefix} regionwise-disable-file ${code}`),
   ];
 }

@@ -1,22 +1,25 @@
+/** This module converts a completion of the core to an LSP item, using only the features that the client supports. */
+
 import type { CompletionItem } from 'vscode-languageserver';
 import { type Language, sanitizeLine } from '#core/base';
 import { type Completion, withoutTabStops } from '#core/editor';
 import type { CompletionClient } from '../client';
 import type { OpenDocument } from '../documents/document';
 import { CompletionItemKind, CompletionItemTag, InsertTextFormat, InsertTextMode } from '../protocol-values';
-import { type EditRange, rangeOf } from './completion-range';
-import { dataOf } from './completion-resolve';
+import { type EditRange, editRangeOf } from './completion-range';
+import { completionDataOf } from './completion-resolve';
 
-const kinds: Readonly<Record<Completion['kind'], CompletionItemKind>> = {
+const itemKinds: Readonly<Record<Completion['kind'], CompletionItemKind>> = {
   key: CompletionItemKind.Property,
   value: CompletionItemKind.Value,
   snippet: CompletionItemKind.Snippet,
 };
 
 /** The maximum combined length of a label and its details. VS Code truncates both if they are longer. */
-const besideMost = 48;
+const maxLabelAndDetailLength = 48;
 
-interface Target {
+/** The context of an item: its index in the list, and what applies to the whole list. */
+interface ItemContext {
   readonly index: number;
   readonly client: CompletionClient;
   readonly language: Language;
@@ -27,20 +30,21 @@ interface Target {
 export function toCompletionItem(
   document: OpenDocument,
   completion: Completion,
-  { index, client, language, range }: Target,
+  { index, client, language, range: defaultRange }: ItemContext,
 ): CompletionItem {
   const { kind, detail, documentation, deprecated } = completion;
   const label = sanitizeLine(completion.label);
   const isSnippet = completion.isSnippet === true && client.hasSnippets;
   const newText = textFor(document, completion, isSnippet, client);
-  const data = client.sharesData ? undefined : dataOf(completion, language);
+  // The data lets `completionItem/resolve` add documentation. It is omitted if the list carries it for all items.
+  const data = client.sharesData ? undefined : completionDataOf(completion, language);
   return {
     label,
-    kind: kinds[kind],
+    kind: itemKinds[kind],
     sortText: String(index).padStart(4, '0'),
-    ...(range === undefined ? editOf(rangeOf(document, completion, client), newText) : {}),
-    ...(range === undefined || newText === label ? {} : { textEditText: newText }),
-    // Filter by the snippet's key, because the user types the key without the leading dash.
+    ...(defaultRange === undefined ? editOf(editRangeOf(document, completion, client), newText) : {}),
+    ...(defaultRange === undefined || newText === label ? {} : { textEditText: newText }),
+    // A label such as `- host` inserts a list item. Filter without the dash, because the user types only the key.
     ...(label.startsWith('- ') ? { filterText: label.slice(2) } : {}),
     ...(isSnippet ? { insertTextFormat: InsertTextFormat.Snippet } : {}),
     ...(newText.includes('\n') && client.adjustsIndentation
@@ -48,7 +52,9 @@ export function toCompletionItem(
       : {}),
     ...(detail === '' ? {} : { detail }),
     // Show the details beside a snippet's label, because a snippet inserts more than its label shows.
-    ...(kind === 'snippet' && client.hasLabelDetails && label.length + detail.length <= besideMost
+    ...(kind === 'snippet' &&
+    client.hasLabelDetails &&
+    label.length + detail.length <= maxLabelAndDetailLength
       ? { labelDetails: { description: detail } }
       : {}),
     ...(documentation === '' ? {} : { documentation: { kind: 'markdown', value: documentation } }),
@@ -61,6 +67,7 @@ function editOf(range: EditRange, newText: string): Pick<CompletionItem, 'textEd
   return { textEdit: 'start' in range ? { range, newText } : { ...range, newText } };
 }
 
+/** Returns the text to insert, with the document's indentation and line endings. */
 function textFor(
   document: OpenDocument,
   { newText, from, isSnippet }: Completion,

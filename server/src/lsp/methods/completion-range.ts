@@ -10,7 +10,7 @@ import type { OpenDocument } from '../documents/document';
 export type EditRange = NonNullable<NonNullable<CompletionList['itemDefaults']>['editRange']>;
 
 /** Returns the range that all completions share, or undefined if their ranges differ. */
-export function completionRange(
+export function sharedEditRange(
   document: OpenDocument,
   completions: readonly Completion[],
   client: CompletionClient,
@@ -20,17 +20,18 @@ export function completionRange(
   const isShared = completions.every(
     ({ from, to, end }) => from === first.from && to === first.to && end === first.end,
   );
-  return isShared ? rangeOf(document, first, client) : undefined;
+  return isShared ? editRangeOf(document, first, client) : undefined;
 }
 
-export function rangeOf(
+/** Returns the range of one completion. `to` is the cursor's offset, and `end` is the end of the word at the cursor. */
+export function editRangeOf(
   document: OpenDocument,
   { from, to, end = to }: Completion,
   { replacesWords }: CompletionClient,
 ): EditRange {
-  const range = (until: number): Range => ({
+  const rangeUntil = (until: number): Range => ({
     start: document.positionAt(from),
     end: document.positionAt(until),
   });
-  return replacesWords && end !== to ? { insert: range(to), replace: range(end) } : range(end);
+  return replacesWords && end !== to ? { insert: rangeUntil(to), replace: rangeUntil(end) } : rangeUntil(end);
 }

@@ -5,8 +5,8 @@ import { type ConfigComponent, configHelp } from '#core/input';
 import type { Session } from '../session';
 
 /**
- * The data from which `completionItem/resolve` builds an item's documentation. It is built lazily, because a
- * component has hundreds of keys. The full key is `prefix` followed by the item's label.
+ * The data from which `completionItem/resolve` builds the documentation of a configuration key. The documentation is
+ * built lazily, because a component has hundreds of keys. The full key is `prefix` followed by the item's label.
  */
 export interface CompletionData {
   readonly component: ConfigComponent;
@@ -16,7 +16,10 @@ export interface CompletionData {
 }
 
 /** Returns the data of a completion, or undefined if the completion is not a configuration key. */
-export function dataOf({ label, config }: Completion, language: Language): CompletionData | undefined {
+export function completionDataOf(
+  { label, config }: Completion,
+  language: Language,
+): CompletionData | undefined {
   if (config === undefined) return undefined;
   const { component, key, version } = config;
   return { component, prefix: key.slice(0, key.length - label.length), version, language };
@@ -27,12 +30,13 @@ export function resolveCompletion(_: Session, item: CompletionItem): CompletionI
   const data = readData(item.data);
   const help = data && configHelp(data.component, `${data.prefix}${item.label}`, data.version);
   if (data === undefined || help === undefined) return item;
-  const value = configParagraphs(help, data.version, data.language).join('\n\n');
-  return { ...item, documentation: { kind: 'markdown', value } };
+  const markdown = configParagraphs(help, data.version, data.language).join('\n\n');
+  return { ...item, documentation: { kind: 'markdown', value: markdown } };
 }
 
 /** Casts the data that the client sent back, if it has the expected shape. */
 function readData(data: unknown): CompletionData | undefined {
-  const isOurs = typeof data === 'object' && data !== null && 'component' in data && 'prefix' in data;
-  return isOurs ? (data as CompletionData) : undefined;
+  const hasExpectedShape =
+    typeof data === 'object' && data !== null && 'component' in data && 'prefix' in data;
+  return hasExpectedShape ? (data as CompletionData) : undefined;
 }

@@ -5,16 +5,16 @@ import {
   commentCompletions,
   contextAt,
   looksLikeNewTopology,
+  starterTopologyCompletions,
   topologyCompletions,
-  wholeTopologies,
 } from '#core/editor';
 import type { OpenDocument } from '../documents/document';
-import { ownFileOf } from '../documents/own-file';
+import { planOrScenarioSupport } from '../documents/own-file';
 import { languageOf, type Session } from '../session';
-import { subjectsOf } from '../work/subjects';
+import { clustersOfDocument } from '../work/document-clusters';
 import { toCompletionItem } from './completion-item';
-import { completionRange } from './completion-range';
-import { type CompletionData, dataOf } from './completion-resolve';
+import { sharedEditRange } from './completion-range';
+import { type CompletionData, completionDataOf } from './completion-resolve';
 
 /** The characters that trigger completion. For example, a colon triggers values, and a dash triggers an item's fields. */
 export const completionTriggers = [' ', ':', '-', '{', '[', '"', '.'];
@@ -28,45 +28,51 @@ export function completions(
   if (document === undefined) return null;
   const offset = document.offsetAt(position);
   const language = languageOf(session, document.uri);
-  const all = completionsAt(session, document, offset, language);
-  const found = firstOf(all, document.getText());
+  const allCompletions = completionsAt(session, document, offset, language);
+  const offered = limitValues(allCompletions, document.getText());
   const { completion: client } = session.client;
-  const shared = client.sharesRange ? completionRange(document, found, client) : undefined;
-  const items: CompletionItem[] = found.map((completion, index) =>
-    toCompletionItem(document, completion, { index, client, language, range: shared }),
+  const sharedRange = client.sharesRange ? sharedEditRange(document, offered, client) : undefined;
+  const items: CompletionItem[] = offered.map((completion, index) =>
+    toCompletionItem(document, completion, { index, client, language, range: sharedRange }),
   );
-  const data = client.sharesData ? sharedData(found, language) : undefined;
+  const data = client.sharesData ? sharedData(offered, language) : undefined;
   const itemDefaults = {
-    ...(shared === undefined ? {} : { editRange: shared }),
+    ...(sharedRange === undefined ? {} : { editRange: sharedRange }),
     ...(data === undefined ? {} : { data }),
   };
   return {
-    isIncomplete: found.length < all.length,
-    ...(shared === undefined && data === undefined ? {} : { itemDefaults }),
+    isIncomplete: offered.length < allCompletions.length,
+    ...(sharedRange === undefined && data === undefined ? {} : { itemDefaults }),
     items,
   };
 }
 
 /** The maximum number of values in a list, such as the machines of a large cluster. Further typing narrows the list. */
-const valuesMost = 300;
+const maxValues = 300;
 
 /** Limits a long list of values to the first ones that match the typed text. A list with keys is never shortened. */
-function firstOf(all: Completion[], text: string): Completion[] {
-  if (all.length <= valuesMost || !all.every(({ kind }) => kind === 'value')) return all;
-  return all.filter(({ label, from, to }) => holdsInOrder(label, text.slice(from, to))).slice(0, valuesMost);
+function limitValues(candidates: Completion[], text: string): Completion[] {
+  if (candidates.length <= maxValues || !candidates.every(({ kind }) => kind === 'value')) return candidates;
+  return candidates
+    .filter(({ label, from, to }) => isSubsequence(label, text.slice(from, to)))
+    .slice(0, maxValues);
 }
 
 /** Returns true if `word` is a subsequence of `label`, ignoring case. Editors filter in the same way. */
-function holdsInOrder(label: string, word: string): boolean {
-  const [lower, wanted] = [label.toLowerCase(), word.toLowerCase()];
-  let at = 0;
-  for (const character of wanted) {
-    at = lower.indexOf(character, at) + 1;
-    if (at === 0) return false;
+function isSubsequence(label: string, word: string): boolean {
+  const [lowerLabel, lowerWord] = [label.toLowerCase(), word.toLowerCase()];
+  let searchFrom = 0;
+  for (const character of lowerWord) {
+    searchFrom = lowerLabel.indexOf(character, searchFrom) + 1;
+    if (searchFrom === 0) return false;
   }
   return true;
 }
 
+/**
+ * Returns the completions for a plan, a scenario or a topology. A nearly empty file is also offered whole example
+ * topologies.
+ */
 function completionsAt(
   session: Session,
   document: OpenDocument,
@@ -75,18 +81,23 @@ function completionsAt(
 ): Completion[] {
   const { analysis } = session.documents.read(document);
   const text = document.getText();
-  const own = ownFileOf(document);
-  if (own !== undefined) return own.completions(text, offset, subjectsOf(analysis, document.path), language);
-  const whole = document.kind === 'none' ? wholeTopologies(document.path, text, offset, language) : [];
-  if (document.kind === 'none' && !looksLikeNewTopology(document.path, text)) return whole;
+  const formatSupport = planOrScenarioSupport(document);
+  if (formatSupport !== undefined)
+    return formatSupport.completions(text, offset, clustersOfDocument(analysis, document.path), language);
+  const exampleTopologies =
+    document.kind === 'none' ? starterTopologyCompletions(document.path, text, offset, language) : [];
+  if (document.kind === 'none' && !looksLikeNewTopology(document.path, text)) return exampleTopologies;
   const comments = commentCompletions(analysis, document.path, offset, language);
   if (comments.length > 0) return comments;
   const context = contextAt(analysis, document.path, text, offset, language);
-  return context === undefined ? whole : [...whole, ...topologyCompletions(context)];
+  return context === undefined ? exampleTopologies : [...exampleTopologies, ...topologyCompletions(context)];
 }
 
-/** Returns the default data of a list. All keys in one list have the same component and the same parent key. */
-function sharedData(found: readonly Completion[], language: Language): CompletionData | undefined {
-  const first = found.find(({ config }) => config !== undefined);
-  return first === undefined ? undefined : dataOf(first, language);
+/**
+ * Returns the `data` value that the items of a list share by default. It is taken from the first configuration key,
+ * because all such keys in one list have the same component and the same parent key.
+ */
+function sharedData(offered: readonly Completion[], language: Language): CompletionData | undefined {
+  const first = offered.find(({ config }) => config !== undefined);
+  return first === undefined ? undefined : completionDataOf(first, language);
 }

@@ -1,6 +1,6 @@
 import type { DocumentHighlight, DocumentHighlightParams } from 'vscode-languageserver';
 import type { Session } from '../session';
-import { readScope } from './name-scope';
+import { analysisScope } from './name-scope';
 import { nameUses, toLocations } from './name-uses';
 
 /** Answers `textDocument/documentHighlight` with the uses, in this file, of the name under the cursor. */
@@ -10,9 +10,9 @@ export function documentHighlights(
 ): DocumentHighlight[] {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return [];
-  const scope = readScope(session, document);
+  const scope = analysisScope(session, document);
   const uses = nameUses(scope, document, position);
   if (uses === undefined) return [];
-  const here = toLocations(scope, uses.all).filter(({ uri }) => uri === document.uri);
-  return here.map(({ range }) => ({ range }));
+  const locationsInFile = toLocations(scope, uses.all).filter(({ uri }) => uri === document.uri);
+  return locationsInFile.map(({ range }) => ({ range }));
 }

@@ -1,11 +1,11 @@
 import type { DocumentSymbol, DocumentSymbolParams, SymbolInformation } from 'vscode-languageserver';
 import { absolute, type LineIndex, type Place, sanitizeLine } from '#core/base';
 import { type Cluster, type Instance, isIn, type Section } from '#core/input';
-import { hull, toRange } from '../convert';
+import { enclosingRange, toRange } from '../convert';
 import { SymbolKind } from '../protocol-values';
 import type { Session } from '../session';
 
-/** Answers `textDocument/documentSymbol` with a tree of sections, instances and location labels. */
+/** Answers `textDocument/documentSymbol` with a tree of sections (such as `tikv_servers`), instances and location labels. */
 export function documentSymbols(
   session: Session,
   { textDocument }: DocumentSymbolParams,
@@ -17,32 +17,42 @@ export function documentSymbols(
   return session.client.hasHierarchicalSymbols ? symbols : flatten(symbols, textDocument.uri);
 }
 
+/**
+ * Returns a symbol for each section of a cluster in this file. An instance belongs to the last section that starts
+ * before it.
+ */
 function clusterSymbols(cluster: Cluster, path: string, lines: LineIndex): DocumentSymbol[] {
   const sections = cluster.sections
     .filter(({ key }) => isIn(key, path))
     .map((section) => ({
       section,
-      // Use the start of the whole section, because an object of TiDB Operator 2 begins above its name.
+      // Use the start of the whole section, not of its key. For TiDB Operator v2, a section is a manifest, and its key
+      // is the object's name further down.
       from: absolute(section.place).from,
+      // The section's instances, grouped by their range in the file.
       instances: new Map<string, Instance[]>(),
     }))
     .sort((one, other) => one.from - other.from);
   for (const instance of cluster.instances) {
     if (!isIn(instance.place, path)) continue;
     const { from, to } = absolute(instance.place);
-    const home = sections.findLast((candidate) => candidate.from <= from);
-    if (home === undefined) continue;
-    const key = `${from}-${to}`;
-    home.instances.set(key, [...(home.instances.get(key) ?? []), instance]);
+    const enclosingSection = sections.findLast((candidate) => candidate.from <= from);
+    if (enclosingSection === undefined) continue;
+    const rangeKey = `${from}-${to}`;
+    enclosingSection.instances.set(rangeKey, [...(enclosingSection.instances.get(rangeKey) ?? []), instance]);
   }
   return sections.map(({ section, instances }) => sectionSymbol(section, [...instances.values()], lines));
 }
 
 /** Returns the symbol of a section. Instances that share one place, as on Kubernetes, become a single child. */
-function sectionSymbol(section: Section, places: readonly Instance[][], lines: LineIndex): DocumentSymbol {
-  const children = places.flatMap((instances) => instanceSymbol(instances, lines));
-  const count = places.reduce((sum, instances) => sum + instances.length, 0);
-  return nested(
+function sectionSymbol(
+  section: Section,
+  instanceGroups: readonly Instance[][],
+  lines: LineIndex,
+): DocumentSymbol {
+  const children = instanceGroups.flatMap((instances) => instanceSymbol(instances, lines));
+  const count = instanceGroups.reduce((sum, instances) => sum + instances.length, 0);
+  return makeSymbol(
     {
       name: section.name,
       detail: String(count),
@@ -55,42 +65,49 @@ function sectionSymbol(section: Section, places: readonly Instance[][], lines: L
   );
 }
 
-function instanceSymbol([first, ...more]: readonly Instance[], lines: LineIndex): DocumentSymbol[] {
+/** Returns one symbol for instances that share a place. Its children are the labels that are written in the same block. */
+function instanceSymbol([first, ...others]: readonly Instance[], lines: LineIndex): DocumentSymbol[] {
   if (first === undefined) return [];
-  const name = more.length === 0 ? first.id : `${first.id} … ${more[more.length - 1]?.id ?? ''}`;
+  const name = others.length === 0 ? first.id : `${first.id} … ${others[others.length - 1]?.id ?? ''}`;
   const labels = first.labels
     .filter(({ keyAt }) => keyAt.block === first.place.block)
     .map(({ key, value, keyAt, valueAt }) =>
-      nested({ name: key || '""', detail: value, kind: SymbolKind.Key, at: keyAt, over: valueAt }, [], lines),
+      makeSymbol(
+        { name: key || '""', detail: value, kind: SymbolKind.Key, at: keyAt, over: valueAt },
+        [],
+        lines,
+      ),
     );
   const detail = first.name?.origin === 'file' ? first.name.value : first.role;
   return [
-    nested({ name, detail, kind: SymbolKind.Object, at: first.head, over: first.place }, labels, lines),
+    makeSymbol({ name, detail, kind: SymbolKind.Object, at: first.head, over: first.place }, labels, lines),
   ];
 }
 
-interface Named {
+interface SymbolSpec {
   readonly name: string;
   readonly detail: string;
   readonly kind: SymbolKind;
+  /** The place that the editor selects when the user picks the symbol. */
   readonly at: Place;
+  /** The place that the symbol covers. */
   readonly over: Place;
 }
 
 /** Returns a symbol whose range contains its name and all its children, as LSP requires. */
-function nested(
-  { name, detail, kind, at, over }: Named,
+function makeSymbol(
+  { name, detail, kind, at, over }: SymbolSpec,
   children: DocumentSymbol[],
   lines: LineIndex,
 ): DocumentSymbol {
   const selectionRange = toRange(at, lines);
-  const parts = [toRange(over, lines), ...children.map((child) => child.range)];
+  const coveredRanges = [toRange(over, lines), ...children.map((child) => child.range)];
   const [shownName, shownDetail] = [sanitizeLine(name), sanitizeLine(detail)];
   return {
     name: shownName,
     detail: shownDetail,
     kind,
-    range: parts.reduce(hull, selectionRange),
+    range: coveredRanges.reduce(enclosingRange, selectionRange),
     selectionRange,
     children,
   };

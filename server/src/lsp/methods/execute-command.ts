@@ -12,11 +12,11 @@ import { showReport } from '../commands/show-report';
 import { simulateFailure } from '../commands/simulate-failure';
 import { sizeCluster } from '../commands/size-cluster';
 import { messages } from '../messages';
-import { languageOfAll, type Session } from '../session';
+import { type Session, sessionLanguage } from '../session';
 
-type Run = (session: Session, args: readonly unknown[], token: CancellationToken) => Promise<void>;
+type CommandHandler = (session: Session, args: readonly unknown[], token: CancellationToken) => Promise<void>;
 
-const runs: Readonly<Record<(typeof commands)[keyof typeof commands], Run>> = {
+const commandHandlers: Readonly<Record<(typeof commands)[keyof typeof commands], CommandHandler>> = {
   [commands.showReport]: showReport,
   [commands.simulateFailure]: simulateFailure,
   [commands.playScenario]: runScenario,
@@ -36,14 +36,14 @@ export async function executeCommand(
   token: CancellationToken,
 ): Promise<null> {
   try {
-    if (isOurs(command)) await runs[command](session, args, token);
-  } catch (fault) {
-    showMessage(session, 'error', translate(messages.commandFailed, languageOfAll(session)));
-    throw fault;
+    if (isKnownCommand(command)) await commandHandlers[command](session, args, token);
+  } catch (error) {
+    showMessage(session, 'error', translate(messages.commandFailed, sessionLanguage(session)));
+    throw error;
   }
   return null;
 }
 
-function isOurs(command: string): command is keyof typeof runs {
-  return Object.hasOwn(runs, command);
+function isKnownCommand(command: string): command is keyof typeof commandHandlers {
+  return Object.hasOwn(commandHandlers, command);
 }

@@ -13,7 +13,9 @@ export function inlayHints(session: Session, { textDocument, range }: InlayHintP
   return clusters
     .flatMap((cluster) => shareHints(cluster, analysis.plans.get(cluster), language))
     .flatMap(({ at, label }) => {
-      const place = isIn(at, document.path) ? toRange(at, lines) : undefined;
-      return place && touches(place, range) ? [{ position: place.end, label, paddingLeft: true }] : [];
+      const hintRange = isIn(at, document.path) ? toRange(at, lines) : undefined;
+      return hintRange && touches(hintRange, range)
+        ? [{ position: hintRange.end, label, paddingLeft: true }]
+        : [];
     });
 }

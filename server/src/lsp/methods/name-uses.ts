@@ -5,10 +5,11 @@ import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import type { NameScope } from './name-scope';
 
+/** The occurrences of one name, which is a host, a label's key or value, or a PD member. */
 export interface NameUses {
   /** The use under the cursor. */
-  readonly here: NameUse;
-  /** All uses of the name in the cluster, including `here`. */
+  readonly atCursor: NameUse;
+  /** All uses of the name in the cluster, including the one under the cursor. */
   readonly all: readonly NameUse[];
   readonly cluster: Cluster;
 }
@@ -21,11 +22,14 @@ export function nameUses(
 ): NameUses | undefined {
   const lines = analysis.lines.get(path);
   if (lines === undefined) return undefined;
-  const at = { start: position, end: position };
+  const cursor = { start: position, end: position };
   for (const cluster of analysis.clusters) {
-    const names = namesAround(cluster, analysis);
-    const here = names.find((use) => use.at.block.path === path && touches(toRange(use.at, lines), at));
-    if (here !== undefined) return { here, all: names.filter((use) => sameName(use, here)), cluster };
+    const usesInCluster = namesAround(cluster, analysis);
+    const atCursor = usesInCluster.find(
+      (use) => use.at.block.path === path && touches(toRange(use.at, lines), cursor),
+    );
+    if (atCursor !== undefined)
+      return { atCursor, all: usesInCluster.filter((use) => sameName(use, atCursor)), cluster };
   }
   return undefined;
 }

@@ -9,9 +9,10 @@ import { toWorkspaceEdit } from '../documents/workspace-edit';
 import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
 import { planFileOf } from '../requests/new-plan';
-import { missingKeys } from '../requests/plan-questions';
+import { missingPlanKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
 
+/** The title of the action that asks for one key of the plan. */
 const keyTitles: Readonly<Record<SizingKey, Template>> = {
   'workload.data': tr('Enter the amount of data…'),
   'workload.qps': tr('Enter the peak QPS…'),
@@ -20,8 +21,9 @@ const keyTitles: Readonly<Record<SizingKey, Template>> = {
 };
 
 /**
- * Returns the actions that fill the plan, on a section's line or if the client requests refactorings. The actions ask
- * all open questions, ask one question, or create a plan to fill in by hand.
+ * Returns the code actions that fill the plan. They are offered on the key of a section such as `tikv_servers`, and
+ * anywhere if the client explicitly requests refactorings. An action asks the user for all missing keys, asks for one
+ * key, or creates a plan to fill in by hand.
  */
 export function planActions(
   session: Session,
@@ -30,27 +32,31 @@ export function planActions(
 ): CodeAction[] {
   const { uri, path } = document;
   const reading = session.documents.read(document);
-  const file = planFileOf(session, document, reading);
-  const isOnSection = file?.cluster.sections.some(
+  const planFile = planFileOf(session, document, reading);
+  const isOnSection = planFile?.cluster.sections.some(
     ({ key }) => isIn(key, path) && touches(toRange(key, reading.lines), range),
   );
-  if (file === undefined || (!isOnSection && context.only === undefined)) return [];
+  if (planFile === undefined || (!isOnSection && context.only === undefined)) return [];
   const language = languageOf(session, uri);
   const kind = CodeActionKind.Refactor;
-  const running = (template: Template, command: string, ...rest: string[]): CodeAction => {
+  const commandAction = (template: Template, command: string, ...extraArguments: string[]): CodeAction => {
     const title = translate(template, language);
-    return { title, kind, command: { title, command, arguments: [uri, ...rest] } };
+    return { title, kind, command: { title, command, arguments: [uri, ...extraArguments] } };
   };
   const { runsCommands, createsFiles } = session.client;
-  const canWrite = runsCommands || createsFiles || file.text !== undefined;
-  const keys = canWrite ? missingKeys(session, document, reading) : [];
+  const planExists = planFile.text !== undefined;
+  const canWrite = runsCommands || createsFiles || planExists;
+  const keysToAsk = canWrite ? missingPlanKeys(session, document, reading) : [];
   const actions = [
-    ...(keys.length === 0 ? [] : [running(messages.sizeCluster, commands.sizeCluster)]),
-    ...(runsCommands ? keys.map((key) => running(keyTitles[key], commands.sizeCluster, key)) : []),
+    ...(keysToAsk.length === 0 ? [] : [commandAction(messages.sizeCluster, commands.sizeCluster)]),
+    ...(runsCommands ? keysToAsk.map((key) => commandAction(keyTitles[key], commands.sizeCluster, key)) : []),
   ];
-  if (file.text !== undefined || !canWrite) return actions;
-  if (runsCommands) return [...actions, running(messages.createPlan, commands.createPlan)];
-  const edit = toWorkspaceEdit(session, [changeBetween(file.path, '', planDraft(file.cluster, language))]);
+  if (planExists || !canWrite) return actions;
+  if (runsCommands) return [...actions, commandAction(messages.createPlan, commands.createPlan)];
+  // This client runs no commands, so the action creates the plan with a workspace edit.
+  const edit = toWorkspaceEdit(session, [
+    changeBetween(planFile.path, '', planDraft(planFile.cluster, language)),
+  ]);
   return edit === undefined
     ? actions
     : [...actions, { title: translate(messages.createPlan, language), kind, edit }];

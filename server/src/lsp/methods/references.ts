@@ -10,6 +10,6 @@ export async function references(session: Session, params: ReferenceParams): Pro
   const scope = await folderScope(session, document);
   const uses = nameUses(scope, document, params.position);
   const { includeDeclaration } = params.context;
-  const asked = uses?.all.filter(({ defines }) => includeDeclaration || !defines) ?? [];
-  return toLocations(scope, asked);
+  const requestedUses = uses?.all.filter(({ defines }) => includeDeclaration || !defines) ?? [];
+  return toLocations(scope, requestedUses);
 }

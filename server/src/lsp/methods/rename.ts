@@ -7,7 +7,7 @@ import type {
 } from 'vscode-languageserver';
 import { checkEdits, type Edit, type Message, message, render } from '#core/base';
 import { renameRefusal } from '#core/editor';
-import { isNameFor, nameWithin, renamedText } from '#core/workspace';
+import { isValidNameFor, nameWithin, renamedText } from '#core/workspace';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
@@ -15,38 +15,38 @@ import { toWorkspaceEdit } from '../documents/workspace-edit';
 import { messages } from '../messages';
 import { LSPErrorCodes, ResponseError } from '../protocol-values';
 import { languageOf, type Session } from '../session';
-import { folderScope, type NameScope, scopeMost } from './name-scope';
+import { folderScope, maxScopeFiles, type NameScope } from './name-scope';
 import { type NameUses, nameUses } from './name-uses';
 
-type Refused = ResponseError<void>;
+type RenameError = ResponseError<void>;
 
 /** Answers `textDocument/prepareRename` with the name under the cursor, or with the reason why it cannot be renamed. */
 export async function prepareRename(
   session: Session,
   { textDocument, position }: PrepareRenameParams,
-): Promise<{ range: Range; placeholder: string } | Refused | null> {
+): Promise<{ range: Range; placeholder: string } | RenameError | null> {
   const document = session.documents.get(textDocument.uri);
-  const found = document && (await renamable(session, document, position));
-  if (document === undefined || found === undefined) return null;
-  if ('problem' in found) return refuse(session, document, found.problem);
-  const { scope, uses } = found;
-  const within = nameWithin(uses.here);
+  const target = document && (await findRenameTarget(session, document, position));
+  if (document === undefined || target === undefined) return null;
+  if ('problem' in target) return refuse(session, document, target.problem);
+  const { scope, uses } = target;
+  const namePlace = nameWithin(uses.atCursor);
   const lines = scope.analysis.lines.get(document.path);
-  if (within === undefined || lines === undefined) return null;
-  return { range: toRange(within, lines), placeholder: uses.here.name };
+  if (namePlace === undefined || lines === undefined) return null;
+  return { range: toRange(namePlace, lines), placeholder: uses.atCursor.name };
 }
 
 /** Answers `textDocument/rename`. Renames all uses or none, and refuses an invalid new name with the reason. */
 export async function rename(
   session: Session,
   { textDocument, position, newName }: RenameParams,
-): Promise<WorkspaceEdit | Refused | null> {
+): Promise<WorkspaceEdit | RenameError | null> {
   const document = session.documents.get(textDocument.uri);
-  const found = document && (await renamable(session, document, position));
-  if (document === undefined || found === undefined) return null;
-  if ('problem' in found) return refuse(session, document, found.problem);
-  const { scope, uses } = found;
-  if (!isNameFor(uses.here.kind, newName)) {
+  const target = document && (await findRenameTarget(session, document, position));
+  if (document === undefined || target === undefined) return null;
+  if ('problem' in target) return refuse(session, document, target.problem);
+  const { scope, uses } = target;
+  if (!isValidNameFor(uses.atCursor.kind, newName)) {
     return refuse(session, document, message(messages.badName, { name: newName }));
   }
   const edits: Edit[] = [];
@@ -63,7 +63,7 @@ export async function rename(
   return toWorkspaceEdit(session, checked.result, scope.uriOf) ?? null;
 }
 
-interface Renamable {
+interface RenameTarget {
   readonly scope: NameScope;
   readonly uses: NameUses;
 }
@@ -72,23 +72,24 @@ interface Renamable {
  * Returns the uses of the name at a position, or the reason why they cannot all be renamed. Undefined if there is no
  * name.
  */
-async function renamable(
+async function findRenameTarget(
   session: Session,
   document: OpenDocument,
   position: Position,
-): Promise<Renamable | { readonly problem: Message } | undefined> {
+): Promise<RenameTarget | { readonly problem: Message } | undefined> {
   const scope = await folderScope(session, document);
   const uses = nameUses(scope, document, position);
   if (uses === undefined) return undefined;
-  const others = uses.all.map(({ at }) => at.block.path).filter((path) => path !== document.path);
+  const otherPaths = uses.all.map(({ at }) => at.block.path).filter((path) => path !== document.path);
   const refusal =
-    whyNotEditable(scope.analysis, others) ??
-    renameRefusal(uses.here, uses.all, uses.cluster, scope.analysis);
+    whyNotEditable(scope.analysis, otherPaths) ??
+    renameRefusal(uses.atCursor, uses.all, uses.cluster, scope.analysis);
   if (refusal !== undefined) return { problem: refusal };
-  if (scope.leftOut > 0) return { problem: message(messages.folderTooLarge, { most: scopeMost }) };
+  if (scope.skippedFileCount > 0)
+    return { problem: message(messages.folderTooLarge, { most: maxScopeFiles }) };
   return { scope, uses };
 }
 
-function refuse(session: Session, document: OpenDocument, why: Message): Refused {
+function refuse(session: Session, document: OpenDocument, why: Message): RenameError {
   return new ResponseError<void>(LSPErrorCodes.RequestFailed, render(why, languageOf(session, document.uri)));
 }

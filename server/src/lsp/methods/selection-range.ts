@@ -4,7 +4,7 @@ import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import type { Session } from '../session';
 
-/** Answers `textDocument/selectionRange`. The selection grows from token to pair, instance, section and file. */
+/** Answers `textDocument/selectionRange`. The selection grows from token to key-value pair, instance, section and file. */
 export function selectionRanges(
   session: Session,
   { textDocument, positions }: SelectionRangeParams,
@@ -16,26 +16,27 @@ export function selectionRanges(
   if (file === undefined || document.kind === 'none') return null;
   return positions.map((position) => {
     const places = placesAround(file.parsed, document.offsetAt(position));
-    return nested([wholeOf(document), ...places.map((place) => toRange(place, lines))], {
+    return chainRanges([wholeDocumentRange(document), ...places.map((place) => toRange(place, lines))], {
       start: position,
       end: position,
     });
   });
 }
 
-function wholeOf(document: OpenDocument): Range {
+function wholeDocumentRange(document: OpenDocument): Range {
   const end = document.positionAt(document.getText().length);
   return { start: { line: 0, character: 0 }, end };
 }
 
 /** Chains ranges, outermost first. Skips duplicates and ranges outside their parent, because LSP requires nesting. */
-function nested(ranges: readonly Range[], empty: Range): SelectionRange {
-  let around: SelectionRange | undefined;
+function chainRanges(ranges: readonly Range[], fallback: Range): SelectionRange {
+  let innermost: SelectionRange | undefined;
   for (const range of ranges) {
-    if (around !== undefined && (isSame(range, around.range) || !isWithin(range, around.range))) continue;
-    around = around === undefined ? { range } : { range, parent: around };
+    if (innermost !== undefined && (isSame(range, innermost.range) || !isWithin(range, innermost.range)))
+      continue;
+    innermost = innermost === undefined ? { range } : { range, parent: innermost };
   }
-  return around ?? { range: empty };
+  return innermost ?? { range: fallback };
 }
 
 function isSame(one: Range, other: Range): boolean {
@@ -43,8 +44,8 @@ function isSame(one: Range, other: Range): boolean {
 }
 
 function isWithin(inner: Range, outer: Range): boolean {
-  const startsIn = comparePositions(outer.start, inner.start) <= 0;
-  return startsIn && comparePositions(inner.end, outer.end) <= 0;
+  const startsInside = comparePositions(outer.start, inner.start) <= 0;
+  return startsInside && comparePositions(inner.end, outer.end) <= 0;
 }
 
 function comparePositions(one: Range['start'], other: Range['start']): number {

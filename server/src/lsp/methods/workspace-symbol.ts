@@ -5,24 +5,24 @@ import { SymbolKind } from '../protocol-values';
 import type { Session } from '../session';
 
 /** The maximum number of symbols in an answer. Further typing narrows the list. */
-const symbolsMost = 200;
+const maxSymbols = 200;
 
 /** Answers `workspace/symbol` with the instances of the open topologies, matched by address, name or component. */
 export function workspaceSymbols(session: Session, { query }: WorkspaceSymbolParams): SymbolInformation[] {
-  const wanted = query.toLowerCase();
-  const found: SymbolInformation[] = [];
+  const lowerQuery = query.toLowerCase();
+  const symbols: SymbolInformation[] = [];
   for (const document of session.documents.all()) {
     const { clusters, lines } = session.documents.read(document);
-    for (const { instances, name: cluster } of clusters) {
-      const containerName = sanitizeLine(cluster);
-      for (const { id, role, name, head } of instances) {
-        if (found.length === symbolsMost) return found;
+    for (const { instances, name: clusterName } of clusters) {
+      const containerName = sanitizeLine(clusterName);
+      for (const { id, role, name, head: instancePlace } of instances) {
+        if (symbols.length === maxSymbols) return symbols;
         const title = sanitizeLine([id, role, name?.value ?? ''].filter((part) => part !== '').join(' '));
-        if (head.block.path !== document.path || !title.toLowerCase().includes(wanted)) continue;
-        const location = { uri: document.uri, range: toRange(head, lines) };
-        found.push({ name: title, kind: SymbolKind.Object, location, containerName });
+        if (instancePlace.block.path !== document.path || !title.toLowerCase().includes(lowerQuery)) continue;
+        const location = { uri: document.uri, range: toRange(instancePlace, lines) };
+        symbols.push({ name: title, kind: SymbolKind.Object, location, containerName });
       }
     }
   }
-  return found;
+  return symbols;
 }

@@ -1,6 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { render, tr, translate } from '#core/base';
-import { changeDocument, changeSummary, changeWords } from '#core/present';
+import { changeDocument, changeHeadings, changeSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { readDeployed } from '../../protocol/read-deployed';
 import type { ChangeAnswer } from '../../protocol/requests';
@@ -11,12 +11,15 @@ import { compareSoon } from '../lenses/change-lens';
 import { progressTexts } from '../messages';
 import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
-import { filesOf } from './report';
+import { fileUrisByPath } from './report';
 
-const beforeEdit = tr('before Apply');
+const beforeApplyLabel = tr('before Apply');
 
-/** Answers `regionwise/change` with the plan from the deployed version to the editor's text. Returns null if cancelled. */
-export async function changePlan(
+/**
+ * Answers `regionwise/change` with the steps from the deployed version to the editor's text. If `params.rollout` is
+ * set, the steps cover only the edit that the *Apply* button of *What if* has made. Returns null if cancelled.
+ */
+export async function answerChange(
   session: Session,
   params: RolloutParams,
   token: CancellationToken,
@@ -27,57 +30,69 @@ export async function changePlan(
   const language = languageOf(session, uri);
   const deployed = readDeployed(params.deployed) ?? document.deployed;
   const { rollout } = params;
-  const side = (which: 'before' | 'after') => withEdited(document.inputs, rollout?.edited ?? [], which);
-  const today = rollout
-    ? ({ ok: true, result: { files: side('before') } } as const)
+  const filesAt = (which: 'before' | 'after') =>
+    withEdited(document.inputFiles, rollout?.edited ?? [], which);
+  const startFiles = rollout
+    ? ({ ok: true, result: { files: filesAt('before') } } as const)
     : await readDeployedFiles(session, document, deployed);
-  if (!today.ok) return { problem: render(today.problem, language) };
+  if (!startFiles.ok) return { problem: render(startFiles.problem, language) };
   if (token.isCancellationRequested) return null;
-  const asked = {
+  // `today` has the files before the change, and `wanted` has the files after it.
+  const jobParams = {
     path,
     language,
-    today: today.result,
-    wanted: side('after'),
+    today: startFiles.result,
+    wanted: filesAt('after'),
     ...(rollout && { cluster: rollout.cluster }),
   };
   const planned = await withProgress(
     session,
     { title: translate(progressTexts.change, language), params, token },
-    (stop, onShare) => session.longWork.do({ work: 'change', asked, document, token: stop, onShare }),
+    (jobToken, onProgress) =>
+      session.jobRunner.run({
+        job: 'change',
+        params: jobParams,
+        document,
+        token: jobToken,
+        onProgress,
+      }),
   );
   if (planned === undefined || 'problem' in planned) return planned ?? null;
+  // From now on, the document's lenses compare with this deployed version.
   if (rollout === undefined) document.deployed = deployed;
   compareSoon(session, document);
   const result = {
     ...planned,
     ...(rollout?.warnings && { warnings: [...rollout.warnings, ...(planned.warnings ?? [])] }),
-    from: rollout ? translate(beforeEdit, language) : deployedName(session, deployed),
+    from: rollout ? translate(beforeApplyLabel, language) : deployedName(session, deployed),
   };
-  const files = filesOf(session, document);
+  const urisByPath = fileUrisByPath(session, document);
   return {
     ok: result.ok,
     summary: result.summary,
-    title: `${translate(changeWords.title, language)} · ${path.split('/').at(-1)}`,
+    title: `${translate(changeHeadings.title, language)} · ${path.split('/').at(-1)}`,
     html: changePage(result, language, params.offersUndo),
     markdown: changeDocument(
       result,
       changeSummary(result, language),
       language,
-      (file) => files[file] ?? file,
+      (file) => urisByPath[file] ?? file,
     ),
-    files,
+    files: urisByPath,
   };
 }
 
 /**
- * Returns the files before or after an edit. The server's own texts may not include that edit yet, or may include
- * later ones.
+ * Returns the files as they are before or after an edit. The edit's own texts are used, because the server's texts
+ * may not include that edit yet, or may include later ones. A null text means that the file does not exist.
  */
 function withEdited(
   files: readonly InputFile[],
   edited: readonly EditedFile[],
   side: 'before' | 'after',
 ): InputFile[] {
+  // A file that is not among `files` is marked as `companion`, which here means that it is read only because another
+  // file needs it.
   const changed = edited.flatMap(({ path, [side]: text }) =>
     text === null
       ? []

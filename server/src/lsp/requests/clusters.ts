@@ -1,3 +1,8 @@
+/**
+ * This module lists the clusters of a file for the editor's side bar. On request, each cluster has a *tree*: the rows
+ * for its verdict, its failure domains and its scenarios.
+ */
+
 import type { CancellationToken } from 'vscode-languageserver';
 import { type Language, sanitizeLine, tr, translate } from '#core/base';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
@@ -13,11 +18,11 @@ import type {
 } from '../../protocol/clusters';
 import type { OpenDocument } from '../documents/document';
 import { languageOf, type Session } from '../session';
-import { isWanted } from '../work/failure';
-import { filesOf } from './report';
-import { filesBeside } from './scenario-choices';
+import { matchesIdOrName } from '../work/failure';
+import { fileUrisByPath } from './report';
+import { scenarioFileChoices } from './scenario-choices';
 
-const broken = tr('The file has a syntax error');
+const syntaxErrorText = tr('The file has a syntax error');
 
 export const noClusters: ClustersAnswer = { clusters: [], files: {} };
 
@@ -29,8 +34,8 @@ export async function clusters(
 ): Promise<ClustersAnswer> {
   const { documents, settings } = session;
   // Fetch the settings of a closed file, because they choose the language.
-  if (documents.get(params.uri) === undefined) await settings.learn(params.uri);
-  const answer = await documents.borrow(params.uri, (document) =>
+  if (documents.get(params.uri) === undefined) await settings.fetch(params.uri);
+  const answer = await documents.withDocument(params.uri, (document) =>
     clustersOf(session, document, params, token),
   );
   return answer ?? noClusters;
@@ -39,58 +44,62 @@ export async function clusters(
 async function clustersOf(
   session: Session,
   document: OpenDocument,
-  { withTrees = false, simulated = [], judged: known, judgesScenarios = false }: ClustersParams,
+  { withTrees = false, simulated = [], judged: earlierVerdicts, judgesScenarios = false }: ClustersParams,
   token: CancellationToken,
 ): Promise<ClustersAnswer> {
-  const { documents, longWork } = session;
+  const { documents, jobRunner } = session;
   const { uri, path } = document;
   const reading = documents.read(document);
   const language = languageOf(session, uri);
-  const files = Object.fromEntries(
-    document.inputs.map((file) => [file.path, documents.uriAt(file.path) ?? uri]),
+  const urisByPath = Object.fromEntries(
+    document.inputFiles.map((file) => [file.path, documents.uriAt(file.path) ?? uri]),
   );
-  const judged = { ...known };
+  const scenarioVerdicts = { ...earlierVerdicts };
   let hasUnjudged = false;
 
+  // This builds the tree of one cluster. It also adds to `urisByPath` and `scenarioVerdicts`, and may set
+  // `hasUnjudged`.
   const treeOf = async (cluster: Cluster, index: number): Promise<TreeRow | undefined> => {
-    if (reading.broken) return brokenRow(cluster, translate(broken, language));
+    if (reading.hasSyntaxError) return syntaxErrorRow(cluster, translate(syntaxErrorText, language));
     const scenarios = [];
-    for (const { label, detail, runs } of await filesBeside(session, document, [cluster])) {
-      const [own, ownUri] = [resolvePath(path, label), runs[0]?.run.scenario ?? uri];
-      files[own] = ownUri;
+    for (const { label, detail, runs } of await scenarioFileChoices(session, document, [cluster])) {
+      const [scenarioPath, scenarioUri] = [resolvePath(path, label), runs[0]?.run.scenario ?? uri];
+      urisByPath[scenarioPath] = scenarioUri;
       const verdict =
-        judged[own] ?? (judgesScenarios ? await judge(session, ownUri, language, token) : undefined);
+        scenarioVerdicts[scenarioPath] ??
+        (judgesScenarios ? await judgeScenario(session, scenarioUri, language, token) : undefined);
       if (verdict === undefined) hasUnjudged = true;
-      else judged[own] = verdict;
-      Object.assign(files, verdict?.files);
-      scenarios.push({ path: own, detail, ...verdict });
+      else scenarioVerdicts[scenarioPath] = verdict;
+      Object.assign(urisByPath, verdict?.files);
+      scenarios.push({ path: scenarioPath, detail, ...verdict });
     }
-    const shown = runsOn(session, cluster, simulated);
-    const down = shown.flatMap((run) => run.down);
+    const displayedRuns = simulationsOfCluster(session, cluster, simulated);
+    const downIds = displayedRuns.flatMap((run) => run.down);
     if (token.isCancellationRequested) return undefined;
-    const about = { path, language, cluster: index };
-    const fail = shown.flatMap((run) => run.fail ?? []);
-    const takeDowns = await longWork.do({
-      work: 'takeDowns',
-      asked: { ...about, fail },
+    const commonParams = { path, language, cluster: index };
+    const failedPaths = displayedRuns.flatMap((run) => run.fail ?? []);
+    // Find out which machines can be taken down now, given the simulated failures.
+    const takeDowns = await jobRunner.run({
+      job: 'takeDowns',
+      params: { ...commonParams, fail: failedPaths },
       document,
       purpose: 'tree',
       token,
     });
     if (token.isCancellationRequested) return undefined;
-    const asked = { ...about, down, scenarios, takeDowns };
-    const row = await longWork.do({ work: 'tree', asked, document, token });
-    const caption = shown[0]?.caption;
+    const jobParams = { ...commonParams, down: downIds, scenarios, takeDowns };
+    const row = await jobRunner.run({ job: 'tree', params: jobParams, document, token });
+    const caption = displayedRuns[0]?.caption;
     return row && caption
       ? { ...row, status: caption.status, detail: caption.text, verdict: caption.lens, isSimulated: true }
       : row;
   };
 
-  const found: WorkspaceCluster[] = [];
+  const listedClusters: WorkspaceCluster[] = [];
   for (const [index, cluster] of reading.clusters.entries()) {
     if (cluster.fragment || cluster.kind === 'tiup-scale-out' || cluster.path !== path) continue;
     const tree = withTrees ? await treeOf(cluster, index) : undefined;
-    found.push({
+    listedClusters.push({
       uri,
       ...(reading.clusters.length > 1 && { cluster: clusterId(cluster) }),
       name: sanitizeLine(cluster.name),
@@ -99,43 +108,62 @@ async function clustersOf(
       ...(tree && { tree }),
     });
   }
-  return { clusters: found, files, ...(withTrees && { judged, hasUnjudged }) };
+  return {
+    clusters: listedClusters,
+    files: urisByPath,
+    ...(withTrees && { judged: scenarioVerdicts, hasUnjudged }),
+  };
 }
 
-/** Returns the currently displayed simulations that apply to this cluster. */
-export function runsOn(
+/** Returns those of the editor's displayed simulations that apply to this cluster. */
+export function simulationsOfCluster(
   { documents }: Session,
   cluster: Cluster,
   simulated: readonly SimulatedDown[],
 ): SimulatedDown[] {
   return simulated.filter(
-    (run) => isDescribedIn(cluster, documents.pathOf(run.uri)) && isWanted(cluster, run.cluster),
+    (run) => isDescribedIn(cluster, documents.pathOf(run.uri)) && matchesIdOrName(cluster, run.cluster),
   );
 }
 
-/** Simulates a scenario and returns its verdict, or undefined if cancelled. A scenario that cannot be simulated fails. */
-async function judge(
+/**
+ * Simulates a scenario and returns its verdict, or undefined if cancelled. A scenario that cannot be simulated counts
+ * as failed.
+ */
+async function judgeScenario(
   session: Session,
-  scenario: string,
+  scenarioUri: string,
   language: Language,
   token: CancellationToken,
 ): Promise<JudgedScenarios[string] | undefined> {
   if (token.isCancellationRequested) return undefined;
-  return session.documents.borrow(scenario, async (document) => {
+  return session.documents.withDocument(scenarioUri, async (document) => {
     if (token.isCancellationRequested) return undefined;
+    // A job uses the document's latest reading, so bring that up to date.
     session.documents.read(document);
-    const files = filesOf(session, document);
-    const asked = { scenario, path: document.path, language };
-    const answer = await session.longWork.do({ work: 'failure', asked, document, purpose: 'tree', token });
+    const urisByPath = fileUrisByPath(session, document);
+    const jobParams = { scenario: scenarioUri, path: document.path, language };
+    const answer = await session.jobRunner.run({
+      job: 'failure',
+      params: jobParams,
+      document,
+      purpose: 'tree',
+      token,
+    });
     if (answer === undefined) return undefined;
-    if ('problem' in answer) return { passes: false, verdict: answer.problem, files };
+    if ('problem' in answer) return { passes: false, verdict: answer.problem, files: urisByPath };
     const { verdict, outcome, expect }: SimulateResult = JSON.parse(answer.played);
-    return { passes: verdict.ok, hasExpectations: expect.length > 0, verdict: outcome.headline, files };
+    return {
+      passes: verdict.ok,
+      hasExpectations: expect.length > 0,
+      verdict: outcome.headline,
+      files: urisByPath,
+    };
   });
 }
 
 /** Returns the row of a cluster whose file has a syntax error. It has no verdict, because parts may be unread. */
-function brokenRow({ name, path }: Cluster, detail: string): TreeRow {
+function syntaxErrorRow({ name, path }: Cluster, detail: string): TreeRow {
   const at = { path, line: 0, character: 0 };
   return { kind: 'cluster', label: sanitizeLine(name), detail, status: 'unknown', at, children: [] };
 }

@@ -9,8 +9,13 @@ export async function expectations(
   { documents }: Session,
   { uri }: ScenariosParams,
 ): Promise<ExpectationsAnswer> {
-  const whole = (await documents.textOf(uri)) ?? '';
-  const lines = new LineIndex(whole);
-  const found = analyseFile(documents.pathOf(uri), whole).read.scenario?.expectations ?? [];
-  return { expectations: found.map(({ text, place }) => ({ text, line: toRange(place, lines).start.line })) };
+  const fileText = (await documents.textOf(uri)) ?? '';
+  const lines = new LineIndex(fileText);
+  const scenarioExpectations = analyseFile(documents.pathOf(uri), fileText).read.scenario?.expectations ?? [];
+  return {
+    expectations: scenarioExpectations.map(({ text, place }) => ({
+      text,
+      line: toRange(place, lines).start.line,
+    })),
+  };
 }

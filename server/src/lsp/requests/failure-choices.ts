@@ -1,3 +1,8 @@
+/**
+ * This module builds the menu of *Simulate Failure…*. A *part* is something that can fail, such as a zone, a machine
+ * or a process.
+ */
+
 import { type Language, sanitizeLine, type Template, tr, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type Cluster, clusterId } from '#core/input';
@@ -5,8 +10,8 @@ import type { FailureMenu, MenuAnswer, MenuParams, MenuWord } from '../../protoc
 import type { FailureChoice, Run } from '../../protocol/requests';
 import { languageOf, type Session } from '../session';
 import { downParts } from '../work/down-parts';
-import { isWanted } from '../work/failure';
-import { partOnly } from '../work/part-only';
+import { matchesIdOrName } from '../work/failure';
+import { fragmentOnlyProblem } from '../work/part-only';
 import { failureKinds } from './failure-kinds';
 import { domainsIn, failureParts, roleCounts } from './failure-parts';
 
@@ -27,29 +32,42 @@ const messages: Readonly<Record<MenuWord, Template>> = {
 };
 
 /** Answers `regionwise/domains` with the failure domains of a document's clusters, coarse to fine, and their menu. */
-export function failureChoices(session: Session, { uri, shown }: MenuParams): MenuAnswer {
+export function failureChoices(session: Session, { uri, shown: displayedRun }: MenuParams): MenuAnswer {
   const document = session.documents.get(uri);
   if (document === undefined) return { domains: [] };
   const { clusters, analysis } = session.documents.read(document);
   const language = languageOf(session, uri);
   const domains = domainsOf(clusters);
-  const problem = partOnly(clusters, language);
+  const problem = fragmentOnlyProblem(clusters, language);
   if (problem !== undefined) return { domains, problem };
   if (domains.length === 0) return { domains };
-  const down = shown === undefined ? [] : partsDown(clusters, analysis, shown);
+  const down = displayedRun === undefined ? [] : partsDown(clusters, analysis, displayedRun);
   return { domains, menu: { ...menuOf(clusters, language), down } };
 }
 
 /**
- * Returns the failed parts of a run, in the first cluster that has any. Parts that are no longer in the files are
- * dropped.
+ * Returns the parts that are down in the simulation that the editor displays. They come from the first cluster that
+ * has any. Parts that are no longer in the files are dropped.
  */
-function partsDown(clusters: readonly Cluster[], { plans }: Analysis, shown: Run): FailureMenu['down'] {
-  for (const cluster of clusters.filter((one) => !one.fragment && isWanted(one, shown.cluster))) {
-    const parts = downParts(cluster, plans.get(cluster), shown).filter(({ ids }) => ids.length > 0);
-    const own = clusters.filter(({ fragment }) => !fragment).length > 1 && { cluster: clusterId(cluster) };
+function partsDown(
+  clusters: readonly Cluster[],
+  { plans }: Analysis,
+  displayedRun: Run,
+): FailureMenu['down'] {
+  for (const cluster of clusters.filter(
+    (one) => !one.fragment && matchesIdOrName(one, displayedRun.cluster),
+  )) {
+    const parts = downParts(cluster, plans.get(cluster), displayedRun).filter(({ ids }) => ids.length > 0);
+    const clusterField = clusters.filter(({ fragment }) => !fragment).length > 1 && {
+      cluster: clusterId(cluster),
+    };
     if (parts.length > 0)
-      return parts.map(({ path, name, ids }) => ({ path, label: sanitizeLine(name), nodes: ids, ...own }));
+      return parts.map(({ path, name, ids }) => ({
+        path,
+        label: sanitizeLine(name),
+        nodes: ids,
+        ...clusterField,
+      }));
   }
   return [];
 }
@@ -67,10 +85,10 @@ function domainsOf(clusters: readonly Cluster[]): FailureChoice[] {
 }
 
 function menuOf(clusters: readonly Cluster[], language: Language): Omit<FailureMenu, 'down'> {
-  const whole = clusters.filter(({ fragment }) => !fragment);
+  const wholeClusters = clusters.filter(({ fragment }) => !fragment);
   const words = Object.entries(messages).map(([word, template]) => [word, translate(template, language)]);
   return {
-    parts: failureParts(whole, language),
+    parts: failureParts(wholeClusters, language),
     kinds: failureKinds(language),
     words: Object.fromEntries(words),
   };

@@ -1,4 +1,8 @@
-/** This module lists the parts of a cluster that can fail, each once and with a readable name. */
+/**
+ * This module lists the *parts* of a cluster that can fail, each once and with a readable name. A part is a failure
+ * domain, such as a zone, a machine or a process, or it is TiFlash's bucket on S3. Its `path` is its name in the
+ * syntax of `--fail`.
+ */
 import {
   formatIn,
   groupBy,
@@ -40,10 +44,10 @@ const shownRoles: readonly Role[] = [
 const processLevels = ['store', 'pd', 'tidb', 'tiflash', 'tiproxy'];
 
 /**
- * For each known location label, the word before a domain's name and the heading of its group. Other labels use their
- * key.
+ * For each known location label: the word before a domain's name, and the menu's heading for such domains. Other
+ * labels use their key for both.
  */
-const places: ReadonlyMap<string, readonly [one: Template, all: Template]> = new Map([
+const locationTexts: ReadonlyMap<string, readonly [prefix: Template, heading: Template]> = new Map([
   ['region', [trAs('before its name', 'Region'), trAs('cloud', 'Regions')]],
   ['zone', [trAs('before its name', 'Zone'), tr('Zones')]],
   ['az', [trAs('before its name', 'Zone'), tr('Zones')]],
@@ -53,17 +57,18 @@ const places: ReadonlyMap<string, readonly [one: Template, all: Template]> = new
   ['host', [trAs('before its name', 'Host'), tr('Hosts')]],
 ]);
 
-const groups = {
+const groupHeadings = {
   machines: tr('Machines'),
   pods: trAs('each', 'Pods'),
   processes: tr('Processes on shared machines'),
 };
 
-const reallyDown = tr('down in the real cluster');
+const downInRealCluster = tr('down in the real cluster');
 
-const bucket = { group: tr('Object storage'), detail: tr('TiFlash’s bucket') };
+const bucketTexts = { group: tr('Object storage'), detail: tr('TiFlash’s bucket') };
 
-type Named = Pick<FailurePart, 'label' | 'group'> & {
+/** A failure domain with its display name and the heading under which it is listed. */
+type NamedDomain = Pick<FailurePart, 'label' | 'group'> & {
   readonly domain: DomainChoice;
   /** The enclosing failure domains of a machine, such as its zone. */
   readonly within?: string | undefined;
@@ -86,14 +91,14 @@ export function roleCounts(nodes: readonly Node[]): string[] {
 export function failureParts(clusters: readonly Cluster[], language: Language): FailurePart[] {
   return clusters.flatMap((cluster) => {
     const domains = domainsIn(cluster).filter(({ nodes }) => roleCounts(nodes).length > 0);
-    const named = groupBy(nameEachOnce(domains, language), ({ group }) => group);
-    const own = clusters.length > 1 && { cluster: clusterId(cluster) };
-    const parts = [...named.values()].flat().map(({ domain: { path, nodes }, label, group, within }) => ({
+    const byGroup = groupBy(nameEachOnce(domains, language), ({ group }) => group);
+    const clusterField = clusters.length > 1 && { cluster: clusterId(cluster) };
+    const parts = [...byGroup.values()].flat().map(({ domain: { path, nodes }, label, group, within }) => ({
       path,
       label: sanitizeLine(label),
       detail: sanitizeLine(
         [
-          ...(nodes.every(({ isDown }) => isDown) ? [translate(reallyDown, language)] : []),
+          ...(nodes.every(({ isDown }) => isDown) ? [translate(downInRealCluster, language)] : []),
           ...roleCounts(nodes),
           ...(within === undefined ? [] : [within]),
         ].join(' · '),
@@ -101,15 +106,15 @@ export function failureParts(clusters: readonly Cluster[], language: Language): 
       group: sanitizeLine(group),
       nodes: nodes.map(({ id }) => id),
       hasStores: nodes.some(({ role }) => role === 'tikv' || role === 'tiflash'),
-      ...own,
+      ...clusterField,
     }));
-    return hasBucket(cluster.instances) ? [...parts, { ...bucketPart(language), ...own }] : parts;
+    return hasBucket(cluster.instances) ? [...parts, { ...bucketPart(language), ...clusterField }] : parts;
   });
 }
 
 function bucketPart(language: Language): FailurePart {
   const format = formatIn(language);
-  const [detail, group] = [format(bucket.detail), format(bucket.group)];
+  const [detail, group] = [format(bucketTexts.detail), format(bucketTexts.group)];
   return {
     path: bucketPath,
     label: partName(bucketPath),
@@ -125,43 +130,56 @@ function bucketPart(language: Language): FailurePart {
  * Merges the machine-level and process-level domains that have the same nodes. A zone is not merged with its only
  * machine, because nodes of unknown location may be in the zone but not on the machine.
  */
-function nameEachOnce(domains: readonly DomainChoice[], language: Language): Named[] {
-  const isSmall = ({ level }: DomainChoice) => isMachineLevel(level) || processLevels.includes(level);
-  const alike = groupBy(domains, (domain) =>
-    isSmall(domain) ? JSON.stringify(domain.nodes.map(({ id }) => id)) : domain.path,
+function nameEachOnce(domains: readonly DomainChoice[], language: Language): NamedDomain[] {
+  const isMachineOrProcess = ({ level }: DomainChoice) =>
+    isMachineLevel(level) || processLevels.includes(level);
+  const equalDomainGroups = groupBy(domains, (domain) =>
+    isMachineOrProcess(domain) ? JSON.stringify(domain.nodes.map(({ id }) => id)) : domain.path,
   );
-  return [...alike.values()].flatMap((same) => name(same, language) ?? []);
+  return [...equalDomainGroups.values()].flatMap(
+    (equalDomains) => nameEqualDomains(equalDomains, language) ?? [],
+  );
 }
 
 /** Returns one named part for domains that have the same nodes. */
-function name(same: readonly DomainChoice[], language: Language): Named | undefined {
+function nameEqualDomains(
+  equalDomains: readonly DomainChoice[],
+  language: Language,
+): NamedDomain | undefined {
   const format = formatIn(language);
-  const [first] = same;
+  const [first] = equalDomains;
   const [node] = first?.nodes ?? [];
   if (first === undefined || node === undefined) return undefined;
-  const alone = same.find(({ level }) => processLevels.includes(level));
-  const isMachine = same.some(({ level }) => level === 'machine');
-  if (!isMachine && alone !== undefined) {
+  const processDomain = equalDomains.find(({ level }) => processLevels.includes(level));
+  const isMachine = equalDomains.some(({ level }) => level === 'machine');
+  if (!isMachine && processDomain !== undefined) {
     const label = `${roleName(node.role)} ${node.name}`;
-    return { domain: alone, label, group: format(groups.processes) };
+    return { domain: processDomain, label, group: format(groupHeadings.processes) };
   }
-  if (!isMachine) return placeName(first, language);
+  if (!isMachine) return nameLocationDomain(first, language);
   const { machineName, address } = node;
+  // Split a name such as `h1 (z1)` into the host and its enclosing domains.
   const [, host = machineName, within] = /^(.*?)(?: \((.*)\))?$/s.exec(partName(first.path)) ?? [];
-  const hasOwnName = host.toLowerCase() !== machineName.toLowerCase();
+  const hasDistinctHostLabel = host.toLowerCase() !== machineName.toLowerCase();
   return {
-    domain: address === undefined && !hasOwnName ? (alone ?? first) : first,
-    label: hasOwnName ? `${host} (${machineName})` : machineName,
-    group: format(address === undefined ? groups.pods : groups.machines),
+    // A node without an address is a Pod. Use the Pod's process as the domain, unless its host label differs from its
+    // machine name.
+    domain: address === undefined && !hasDistinctHostLabel ? (processDomain ?? first) : first,
+    label: hasDistinctHostLabel ? `${host} (${machineName})` : machineName,
+    group: format(address === undefined ? groupHeadings.pods : groupHeadings.machines),
     within,
   };
 }
 
-function placeName(domain: DomainChoice, language: Language): Named {
+/**
+ * Names a domain of a location label, such as `Zone z1`. The level is not repeated if the name starts with it, as in
+ * `zone-a`.
+ */
+function nameLocationDomain(domain: DomainChoice, language: Language): NamedDomain {
   const level = levelName(domain.level);
-  const [one, all] = places.get(level.toLowerCase()) ?? [];
-  const name = partName(domain.path);
-  const hasLevel = name.toLowerCase().startsWith(level.toLowerCase());
-  const label = hasLevel ? name : `${translate(one, language) ?? level} ${name}`;
-  return { domain, label, group: translate(all, language) ?? level };
+  const [prefix, heading] = locationTexts.get(level.toLowerCase()) ?? [];
+  const domainName = partName(domain.path);
+  const startsWithLevel = domainName.toLowerCase().startsWith(level.toLowerCase());
+  const label = startsWithLevel ? domainName : `${translate(prefix, language) ?? level} ${domainName}`;
+  return { domain, label, group: translate(heading, language) ?? level };
 }

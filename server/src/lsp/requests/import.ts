@@ -4,34 +4,36 @@ import { addToImport, type EarlierImport, importedPaths, importFiles } from '#co
 import { isPlanName } from '#core/workspace';
 import type { ImportAnswer, ImportParams } from '../../protocol/import';
 import { importPage, importTitle } from '../../report/import-page';
-import { forEditor } from '../../report/sentences';
+import { withoutCommandLineAdvice } from '../../report/sentences';
 import { resolveUri } from '../documents/neighbours';
-import { languageOfAll, type Session } from '../session';
+import { type Session, sessionLanguage } from '../session';
 
-/** The name of pasted text. It replaces a file name, also inside sentences. */
-const source = tr('pasted text');
+/** The name of pasted text. Messages use it where they would use a file name. */
+const pastedTextName = tr('pasted text');
 
 /**
- * Answers `regionwise/import` with the files that `regionwise import` would create for a text, or change in an open
- * cluster.
+ * Answers `regionwise/import` with the files that `regionwise import` would create for a pasted text. If `into` is
+ * the URI of an earlier import of the same cluster, answers with the changes to its files instead. With `quiet`,
+ * unrecognised text gives null instead of a problem.
  */
 export async function importText(
   session: Session,
   { text, quiet, into }: ImportParams,
 ): Promise<ImportAnswer | null> {
   if (quiet === true && pastedIn({ path: 'pasted.yaml', text }) === undefined) return null;
-  const language = languageOfAll(session);
-  const pasted = [{ path: translate(source, language), text }];
+  const language = sessionLanguage(session);
+  const pasted = [{ path: translate(pastedTextName, language), text }];
   const earlier = into === undefined ? undefined : await earlierImport(session, into);
-  const added = earlier && addToImport(earlier, pasted, { language });
-  const isAddition = added !== undefined && (added.ok || added.isUnrelated !== true);
-  const answer = isAddition ? added : importFiles(pasted, { language });
-  if (!answer.ok) return { problem: forEditor(render(answer.problem, language)) };
+  const addition = earlier && addToImport(earlier, pasted, { language });
+  // Text that does not belong to the earlier import (`isUnrelated`) is imported on its own.
+  const isAddition = addition !== undefined && (addition.ok || addition.isUnrelated !== true);
+  const answer = isAddition ? addition : importFiles(pasted, { language });
+  if (!answer.ok) return { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
   const { result } = answer.result;
-  const old = new Map(isAddition ? earlier?.files.map((file) => [file.path, file.text]) : []);
+  const previousTexts = new Map(isAddition ? earlier?.files.map((file) => [file.path, file.text]) : []);
   return {
     files: wholeFiles(answer.result).map(({ path, text }) => {
-      const before = old.get(path);
+      const before = previousTexts.get(path);
       return { name: path, text, ...(before !== undefined && { before }) };
     }),
     ...(isAddition && { isAddition }),

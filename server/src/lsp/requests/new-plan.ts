@@ -1,3 +1,5 @@
+/** This module locates the plan file of a document's cluster, and drafts one if it is missing. */
+
 import { planDraft } from '#core/generate';
 import { type Cluster, isDescribedIn, withPlanKey } from '#core/input';
 import { planPath, unanswerable } from '#core/workspace';
@@ -6,44 +8,50 @@ import type { OpenDocument, Reading } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import { languageOf, type Session } from '../session';
 
-/** Answers `regionwise/newPlan` with the URI of the cluster's plan, and with a draft text if the plan does not exist. */
+/**
+ * Answers `regionwise/newPlan` with the URI of the cluster's plan, and with a draft text if the plan does not exist.
+ * If `key` is given, `focus` has the plan's text with that key, and the offset at which to type its value.
+ */
 export function newPlan(session: Session, { uri, key }: NewPlanParams): NewPlanAnswer | null {
   const document = session.documents.get(uri);
   if (document === undefined) return null;
   const file = planFileOf(session, document, session.documents.read(document));
   if (file === undefined) return null;
-  const { cluster, uri: target, text: existing } = file;
-  const text = existing ?? planDraft(cluster, languageOf(session, uri));
+  const { cluster, uri: planFileUri, text: existingText } = file;
+  const text = existingText ?? planDraft(cluster, languageOf(session, uri));
   const focus = typeof key === 'string' ? withPlanKey(text, key) : undefined;
   return {
-    uri: target,
-    ...(existing === undefined ? { text } : {}),
+    uri: planFileUri,
+    ...(existingText === undefined ? { text } : {}),
     ...(focus === undefined ? {} : { focus }),
   };
 }
 
 /** Returns a document's cluster and its plan file. `text` is undefined if the plan does not exist yet. */
 export function planFileOf(session: Session, document: OpenDocument, reading: Reading) {
-  const cluster = plannable(reading);
+  const cluster = firstPlannableCluster(reading);
   if (cluster === undefined) return undefined;
-  // A cluster in several manifests may have its plan beside another of them.
+  // Prefer the path of the plan that the analysis found. If several manifests describe the cluster, it may be beside
+  // any of them.
   const plan = reading.analysis.plans.get(cluster);
   const topology = isDescribedIn(cluster, document.path) ? document.path : cluster.path;
   const path = plan?.path ?? planPath(topology);
   const uri = session.documents.uriAt(path) ?? planUriAt(session, path);
-  return uri === undefined ? undefined : { cluster, plan, topology, path, uri, text: textAt(session, path) };
+  return uri === undefined
+    ? undefined
+    : { cluster, plan, topology, path, uri, text: knownTextAt(session, path) };
 }
 
 export type PlanFile = NonNullable<ReturnType<typeof planFileOf>>;
 
 /** Returns the URI for a new plan at `path`, beside its topology. */
-export function planUriAt({ documents, companions }: Session, path: string): string | undefined {
-  const topology = [...documents.all(), ...companions.all()].find((file) => planPath(file.path) === path);
+export function planUriAt({ documents, relatedFiles }: Session, path: string): string | undefined {
+  const topology = [...documents.all(), ...relatedFiles.all()].find((file) => planPath(file.path) === path);
   return topology && planUri(topology);
 }
 
-/** Returns the first cluster that can have a plan: one that is complete and not an unfilled template. */
-function plannable({ analysis, clusters }: Reading): Cluster | undefined {
+/** Returns the first cluster that can have a plan: one that is whole and can be modelled, unlike an unfilled template. */
+function firstPlannableCluster({ analysis, clusters }: Reading): Cluster | undefined {
   return clusters.find((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined);
 }
 
@@ -53,7 +61,7 @@ function planUri({ uri, path }: Pick<OpenDocument, 'uri' | 'path'>): string | un
   return resolveUri(uri, planPath(path.split('/').at(-1) ?? path));
 }
 
-/** Returns the text of an open document or a companion file, or undefined if there is no such file. */
-export function textAt({ documents, companions }: Session, path: string): string | undefined {
-  return (documents.at(path) ?? companions.at(path))?.getText();
+/** Returns the text of an open document or a related file, or undefined if there is no such file. */
+export function knownTextAt({ documents, relatedFiles }: Session, path: string): string | undefined {
+  return (documents.atPath(path) ?? relatedFiles.atPath(path))?.getText();
 }

@@ -1,7 +1,7 @@
 import { sanitizeLine } from '#core/base';
 import { hasOnlyComments } from '#core/editor';
 import { type ScenarioDraft, scenarioDrafts } from '#core/generate';
-import { isScenarioName, neighboursMost, unanswerable } from '#core/workspace';
+import { isScenarioName, maxRelatedFiles, unanswerable } from '#core/workspace';
 import type { NewScenarioAnswer, ScenariosParams } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
@@ -11,18 +11,21 @@ import { languageOf, type Session } from '../session';
 export async function newScenario(session: Session, { uri }: ScenariosParams): Promise<NewScenarioAnswer> {
   const document = session.documents.get(uri);
   if (document === undefined || uri.startsWith('untitled:')) return { drafts: [] };
-  const names = await session.folders.namesBeside(uri);
-  const own = await draftsOf(session, document);
-  const drafts = own.length > 0 ? own : await draftsBeside(session, uri, names);
-  const fills = isScenarioName(document.path) && hasOnlyComments(document.getText());
+  const namesInFolder = await session.folderListings.fileNamesBeside(uri);
+  const documentDrafts = await draftsOf(session, document);
+  const drafts = documentDrafts.length > 0 ? documentDrafts : await draftsBeside(session, uri, namesInFolder);
+  const isEmptyScenarioFile = isScenarioName(document.path) && hasOnlyComments(document.getText());
   return {
     drafts: drafts.flatMap(({ name, title, text, file }) => {
-      const target = fills ? uri : resolveUri(uri, freeName(name, names));
-      return target === undefined ? [] : [{ label: title, detail: sanitizeLine(file), uri: target, text }];
+      const targetUri = isEmptyScenarioFile ? uri : resolveUri(uri, freeScenarioName(name, namesInFolder));
+      return targetUri === undefined
+        ? []
+        : [{ label: title, detail: sanitizeLine(file), uri: targetUri, text }];
     }),
   };
 }
 
+/** A proposed scenario. `file` is the file name of the topology that it runs on. */
 type Draft = ScenarioDraft & { readonly file: string };
 
 async function draftsOf(session: Session, document: OpenDocument): Promise<Draft[]> {
@@ -40,21 +43,28 @@ async function draftsOf(session: Session, document: OpenDocument): Promise<Draft
   );
 }
 
-async function draftsBeside(session: Session, uri: string, names: readonly string[]): Promise<Draft[]> {
-  const candidates = names.filter((name) => /(?<!\.plan|\.scenario)\.ya?ml$/i.test(name)).sort();
+/** Returns the drafts for all topologies in the folder of `uri`. */
+async function draftsBeside(
+  session: Session,
+  uri: string,
+  namesInFolder: readonly string[],
+): Promise<Draft[]> {
+  const candidates = namesInFolder.filter((name) => /(?<!\.plan|\.scenario)\.ya?ml$/i.test(name)).sort();
   const drafts: Draft[] = [];
-  for (const name of candidates.slice(0, neighboursMost)) {
-    const other = resolveUri(uri, name);
-    const found = other && (await session.documents.borrow(other, (document) => draftsOf(session, document)));
-    if (found) drafts.push(...found);
+  for (const name of candidates.slice(0, maxRelatedFiles)) {
+    const candidateUri = resolveUri(uri, name);
+    const fileDrafts =
+      candidateUri &&
+      (await session.documents.withDocument(candidateUri, (document) => draftsOf(session, document)));
+    if (fileDrafts) drafts.push(...fileDrafts);
   }
   return drafts;
 }
 
-/** Returns a scenario file name that is not in `taken`. */
-export function freeName(stem: string, taken: readonly string[]): string {
+/** Returns a scenario file name that is not in `takenNames`. */
+export function freeScenarioName(stem: string, takenNames: readonly string[]): string {
   for (let number = 1; ; number += 1) {
     const name = `${stem}${number === 1 ? '' : `-${number}`}.scenario.yaml`;
-    if (!taken.some((other) => other.toLowerCase() === name.toLowerCase())) return name;
+    if (!takenNames.some((other) => other.toLowerCase() === name.toLowerCase())) return name;
   }
 }

@@ -1,17 +1,21 @@
 import { askWorkload, beginCluster } from '#core/generate';
 import type { WizardAnswer } from '../../protocol/design';
 import type { NewTopologyParams } from '../../protocol/requests';
-import { languageOfAll, type Session } from '../session';
+import { type Session, sessionLanguage } from '../session';
 
-/** Answers `regionwise/newTopology` with the next question about a new cluster, or with the result of the answers. */
+/**
+ * Answers `regionwise/newTopology` with the next question about a new cluster, or with its files once all are
+ * answered. With `design`, the questions are about the workload, and the result may be a `wish`: the parameters for a
+ * search for designs.
+ */
 export function newTopology(session: Session, params: NewTopologyParams): WizardAnswer {
-  const { answers, name, taken, design, plan: uri } = params;
+  const { answers, name, taken: takenFileNames, design, plan: planUri } = params;
   const options = {
-    language: languageOfAll(session),
+    language: sessionLanguage(session),
     ...(name === undefined ? {} : { name }),
-    ...(taken === undefined ? {} : { taken }),
+    ...(takenFileNames === undefined ? {} : { taken: takenFileNames }),
   };
   if (design !== true) return beginCluster(answers, options);
-  const next = askWorkload(answers, { ...options, hasPlan: uri !== undefined });
-  return 'wish' in next && uri !== undefined ? { wish: { ...next.wish, uri } } : next;
+  const step = askWorkload(answers, { ...options, hasPlan: planUri !== undefined });
+  return 'wish' in step && planUri !== undefined ? { wish: { ...step.wish, uri: planUri } } : step;
 }

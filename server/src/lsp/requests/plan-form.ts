@@ -7,15 +7,26 @@ import { formTitle, planFormPage } from '../../report/plan-form';
 import { answerWhenIdle } from '../idle-answer';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
-import { subjectsOf } from '../work/subjects';
+import { clustersOfDocument } from '../work/document-clusters';
 import { editAnswer } from './actions/target';
 import { planFileOf } from './new-plan';
 import { writablePlan } from './plan-questions';
 
-/** Answers `regionwise/planForm` with the form for a cluster's plan, and the edit that writes the form's inputs. */
+/**
+ * Answers `regionwise/planForm` with the form for a cluster's plan, and the edit that writes the form's inputs. The
+ * inputs are always written into `base`, the plan's text when the form was opened, so that a cleared input leaves no
+ * trace.
+ */
 export async function planForm(
   session: Session,
-  { uri, cluster: id, inputs = {}, base: given, keys = [], onlyForm }: PlanFormParams,
+  {
+    uri,
+    cluster: wantedClusterId,
+    inputs = {},
+    base: baseFromClient,
+    keys: highlightedKeys = [],
+    onlyForm,
+  }: PlanFormParams,
   token: CancellationToken,
 ): Promise<PlanFormAnswer> {
   const language = languageOf(session, uri);
@@ -24,35 +35,44 @@ export async function planForm(
   if (document === undefined) return { message: format(messages.saveWhole) };
   const reading = session.documents.read(document);
   const { analysis } = reading;
-  // The report of a scenario shows a cluster of another file.
-  const all = [...reading.clusters, ...analysis.clusters];
-  const about = { ...reading, clusters: all.filter((one) => id === undefined || clusterId(one) === id) };
-  const plan = writablePlan(planFileOf(session, document, about), about, language);
+  // Also search the clusters of the other analysed files, because a scenario's report shows the cluster of its
+  // topology.
+  const allClusters = [...reading.clusters, ...analysis.clusters];
+  const clusterReading = {
+    ...reading,
+    clusters: allClusters.filter(
+      (one) => wantedClusterId === undefined || clusterId(one) === wantedClusterId,
+    ),
+  };
+  const plan = writablePlan(planFileOf(session, document, clusterReading), clusterReading, language);
   if ('message' in plan) return plan;
-  const { file, before } = plan;
+  const { file, before: currentText } = plan;
   const { cluster, path } = file;
-  const base = given ?? plan.text;
+  const base = baseFromClient ?? plan.text;
   const answers = Object.fromEntries(Object.entries(inputs).map(([name, value]) => [name, String(value)]));
   const options = { plan: { path, text: base }, answers, language };
-  const { fields, text } = answerForm(cluster, analysis, document.inputs, options);
+  const { fields, text: textWithInputs } = answerForm(cluster, analysis, document.inputFiles, options);
   // Do not create a plan until the form has a value.
-  const written = before === undefined && text === base ? '' : text;
+  const resultingText = currentText === undefined && textWithInputs === base ? '' : textWithInputs;
   const target = { session, document, reading, cluster, language };
   const edit =
-    written === (before ?? '') ? undefined : editAnswer(target, [changeBetween(path, before ?? '', text)]);
+    resultingText === (currentText ?? '')
+      ? undefined
+      : editAnswer(target, [changeBetween(path, currentText ?? '', textWithInputs)]);
   if (edit !== undefined && 'message' in edit) return edit;
-  const index = subjectsOf(analysis, document.path).indexOf(cluster);
+  const clusterIndex = clustersOfDocument(analysis, document.path).indexOf(cluster);
+  // With a pending edit, the verdict would be outdated. The client applies the edit and asks again.
   const verdict =
     edit || onlyForm
       ? undefined
-      : await answerWhenIdle(session, document, 'survival', { cluster: index }, token);
+      : await answerWhenIdle(session, document, 'survival', { cluster: clusterIndex }, token);
   const title = format(formTitle, { name: cluster.name });
   return {
     title,
-    html: planFormPage({ title, fields, keys, verdict, language }),
-    plan: { uri: file.uri, text: before ?? '' },
+    html: planFormPage({ title, fields, highlightedKeys, verdict, language }),
+    plan: { uri: file.uri, text: currentText ?? '' },
     base,
-    written,
+    written: resultingText,
     ...(edit && 'edit' in edit && { edit }),
     refused: fields.flatMap((field) => (field.problem === undefined ? [] : field.id)),
   };

@@ -1,3 +1,8 @@
+/**
+ * This module fills a cluster's plan through questions. Each request carries all answers so far, and gets the next
+ * question, the edit that writes the answers, or a message that there is nothing to write.
+ */
+
 import { changeBetween, formatIn, type Language, LineIndex, render, tr, translate } from '#core/base';
 import { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
 import { isBrokenPlan } from '#core/input';
@@ -11,7 +16,7 @@ import type {
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
-import { messages as common } from '../messages';
+import { messages as commonMessages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { type PlanFile, planFileOf } from './new-plan';
 
@@ -31,25 +36,27 @@ type PlanStep = Exclude<PlanQuestionsAnswer, PlanEdit> | PlanChange;
 
 /** Answers `regionwise/planQuestions` with the next question about a document's cluster, or the edit of its plan. */
 export function planQuestions(session: Session, params: PlanQuestionsParams): PlanQuestionsAnswer {
-  const next = planStep(session, params);
-  if (!('change' in next)) return next;
-  const { uri, isNew, change } = next;
+  const step = planStep(session, params);
+  if (!('change' in step)) return step;
+  const { uri, isNew, change } = step;
   const [{ at, newText }] = change.edits;
   return { uri, isNew, edit: { range: toRange(at, new LineIndex(change.before)), newText } };
 }
 
-/** Returns the next question, or the change of the plan in the core's form, before conversion to an LSP edit. */
+/**
+ * Returns the next question, or the change of the plan as a `PlanChange`, which is not yet converted to an LSP edit.
+ */
 export function planStep(session: Session, { uri, answers = {}, keys }: PlanQuestionsParams): PlanStep {
   const document = session.documents.get(uri);
   const language = languageOf(session, uri);
-  if (document === undefined) return { message: translate(common.saveWhole, language) };
+  if (document === undefined) return { message: translate(commonMessages.saveWhole, language) };
   const reading = session.documents.read(document);
   return nextPlanStep(planFileOf(session, document, reading), reading, { answers, keys, language });
 }
 
 /**
- * Returns the text that answers are written into, or the reason why the plan cannot be written. `before` is the
- * plan's current text, and is undefined if there is no plan yet.
+ * Returns the `text` that answers are written into, or the reason why the plan cannot be written. `before` is the
+ * plan's current text. If there is no plan yet, `before` is undefined and `text` is only a heading.
  */
 export function writablePlan(
   file: PlanFile | undefined,
@@ -57,12 +64,13 @@ export function writablePlan(
   language: Language,
 ): PlanUnchanged | { readonly file: PlanFile; readonly before: string | undefined; readonly text: string } {
   const format = formatIn(language);
+  // Without a plan file, the reason may be an unread file that blocks all answers on the cluster (`refusingFile`).
   const refusal =
     file === undefined
       ? cluster && refusingFile(cluster, analysis)?.reason
       : whyNotEditable(analysis, [file.path]);
   if (refusal !== undefined) return { message: render(refusal, language) };
-  if (file === undefined) return { message: format(common.saveWhole) };
+  if (file === undefined) return { message: format(commonMessages.saveWhole) };
   // Remove a byte order mark, because editors do not count it in a document's positions.
   const before = file.text?.replace(/^\ufeff/, '');
   if (before !== undefined && isBrokenPlan(before))
@@ -73,29 +81,33 @@ export function writablePlan(
 
 /** Returns the next question or the change for a plan file that has already been looked up. */
 export function nextPlanStep(
-  found: PlanFile | undefined,
+  planFile: PlanFile | undefined,
   reading: Reading,
   { answers, keys, language }: Omit<AskOptions, 'text'>,
 ): PlanStep {
   const format = formatIn(language);
-  const plan = writablePlan(found, reading, language);
+  const plan = writablePlan(planFile, reading, language);
   if ('message' in plan) return plan;
   const { file, before, text } = plan;
-  const next = askPlan(file, { text, answers, keys, language });
-  if ('question' in next) return next;
-  if (next.text !== text)
+  const step = askPlan(file, { text, answers, keys, language });
+  if ('question' in step) return step;
+  if (step.text !== text)
     return {
       uri: file.uri,
       isNew: before === undefined,
-      change: changeBetween(file.path, before ?? '', next.text),
+      change: changeBetween(file.path, before ?? '', step.text),
     };
-  const isUnanswered = Object.values(answers).includes('unknown');
-  return { message: format(isUnanswered ? messages.unanswered : messages.complete, { path: file.path }) };
+  // The user skips a question with the answer `unknown`.
+  const hasSkippedQuestion = Object.values(answers).includes('unknown');
+  return {
+    message: format(hasSkippedQuestion ? messages.unanswered : messages.complete, { path: file.path }),
+  };
 }
 
 /** Returns the plan keys that sizing still needs. Returns an empty list if the cluster cannot have a plan. */
-export function missingKeys(session: Session, document: OpenDocument, reading: Reading): SizingKey[] {
+export function missingPlanKeys(session: Session, document: OpenDocument, reading: Reading): SizingKey[] {
   const file = planFileOf(session, document, reading);
+  // A plan file that exists but cannot be read must be corrected first, so nothing is asked.
   if (file === undefined || (file.plan === undefined && isBrokenPlan(file.text ?? ''))) return [];
   return missingSizingKeys(file);
 }

@@ -6,8 +6,8 @@ import type { OpenDocument } from '../documents/document';
 import { progressTexts } from '../messages';
 import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
-import type { ReportAsked, ReportMade } from '../work/report';
-import type { OnShare } from '../work/slices';
+import type { BuiltReport, ReportJobParams } from '../work/report';
+import type { OnProgress } from '../work/slices';
 
 /** Answers `regionwise/report` with the report of a document's clusters as one page, or null if there is none. */
 export async function report(
@@ -18,50 +18,57 @@ export async function report(
   const document = session.documents.get(params.uri);
   if (document === undefined) return null;
   const title = translate(progressTexts.report, languageOf(session, document.uri));
-  const made = await withProgress(session, { title, params, token }, (...waiting) =>
-    makeReport(session, document, waiting, { tab: readTab(params.tab) }),
+  const builtReport = await withProgress(session, { title, params, token }, (...jobControl) =>
+    makeReport(session, document, jobControl, { tab: readTab(params.tab) }),
   );
-  return made === undefined ? null : pageOf(made, filesOf(session, document));
+  return builtReport === undefined ? null : toReportPage(builtReport, fileUrisByPath(session, document));
 }
 
-/** Converts a finished report to the answer for the client. `files` comes from `filesOf`. */
-export function pageOf(
-  { title, html, paths, broken }: ReportMade,
-  files: Readonly<Record<string, string>>,
+/** Converts a finished report to the answer for the client. `urisByPath` comes from `fileUrisByPath`. */
+export function toReportPage(
+  { title, html, paths, broken }: BuiltReport,
+  urisByPath: Readonly<Record<string, string>>,
 ): ReportPage {
   return {
     title,
     html,
-    files,
-    sources: paths.flatMap((path) => files[path] ?? []),
+    files: urisByPath,
+    sources: paths.flatMap((path) => urisByPath[path] ?? []),
     ...(broken && { broken }),
   };
 }
 
 /** The cancellation token and the progress callback of a request. */
-export type Waiting = readonly [token: CancellationToken, onShare: OnShare];
+export type JobControl = readonly [token: CancellationToken, onShare: OnProgress];
 
-/** Builds the report of the current text, optionally with simulations. Returns undefined for an unrecognised file. */
+/**
+ * Builds the report of the current text. `options` may choose a tab and add simulations. Returns undefined for an
+ * unrecognised file.
+ */
 export async function makeReport(
   session: Session,
   document: OpenDocument,
-  [token, onShare]: Waiting,
-  runs: Partial<Omit<ReportAsked, 'path' | 'links'>> = {},
-): Promise<ReportMade | undefined> {
+  [token, onProgress]: JobControl,
+  options: Partial<Omit<ReportJobParams, 'path' | 'links'>> = {},
+): Promise<BuiltReport | undefined> {
   if (session.documents.read(document).kind === 'none') return undefined;
   const { path, uri } = document;
-  const asked = {
+  const jobParams = {
     path,
     language: languageOf(session, uri),
-    // A page that the server opens itself is shown in a browser, so it must link to the files by their URIs.
-    ...(session.client.runsCommands ? {} : { links: filesOf(session, document) }),
-    ...runs,
+    // Give the page the URIs of the files if the client does not run the commands itself. Such a client has no view
+    // for the page, so the server opens it in a browser, where links need URIs.
+    ...(session.client.runsCommands ? {} : { links: fileUrisByPath(session, document) }),
+    ...options,
   };
-  return session.longWork.do({ work: 'report', asked, document, token, onShare });
+  return session.jobRunner.run({ job: 'report', params: jobParams, document, token, onProgress });
 }
 
 /** Returns the URI of each file that a page may link to, by path. */
-export function filesOf({ documents }: Session, own: OpenDocument): Readonly<Record<string, string>> {
-  const all = [...documents.companions.all(), ...documents.all(), own];
-  return Object.fromEntries(all.map(({ path, uri }) => [path, uri]));
+export function fileUrisByPath(
+  { documents }: Session,
+  document: OpenDocument,
+): Readonly<Record<string, string>> {
+  const knownFiles = [...documents.relatedFiles.all(), ...documents.all(), document];
+  return Object.fromEntries(knownFiles.map(({ path, uri }) => [path, uri]));
 }

@@ -12,26 +12,37 @@ const messages = {
   clear: tr('Clear'),
 };
 
-/** The maximum number of failed parts that are named. Above this, only their number is shown. */
-const namedMost = 3;
+/**
+ * The maximum number of failed parts, such as zones or machines, that a caption names. If more parts fail, the
+ * caption shows only their number.
+ */
+const maxNamedParts = 3;
 
-/** Matches a capital letter that only starts a sentence, unlike those of `PD`, `TiKV` and `Regions`. */
+/**
+ * Matches a first letter that is a capital only because it starts the sentence. It does not match in `PD`, `TiKV` or
+ * `Regions`.
+ */
 const firstCapital = /^(?!Region)[A-Z](?=[a-z]*\b)/;
 
-/** Returns a one-line summary of a simulation, for the lens and the side bar. */
+/** Returns a one-line summary of a simulation, for the lens and the side bar. `run` has the simulation's parameters. */
 export function captionOf(
   run: Run,
   { outcome, failedNames }: SimulateResult,
   language: Language,
 ): RunCaption {
   const format = formatIn(language);
-  const { status, headline, short = headline } = outcome;
+  const { status, headline, short: shortHeadline = headline } = outcome;
   const count = failedNames.length;
-  const parts = count > namedMost ? format(messages.many, { count }) : joinList(failedNames, language);
-  const name = sanitizeLine(run.fail === undefined ? runName(run) : parts);
-  const verdict = short.replace(firstCapital, (letter) => letter.toLowerCase());
-  const isNamed = count > 0 && run.fail !== undefined && failedNames.every((part) => short.includes(part));
-  const what = isNamed ? verdict : format(takesDown(run) ? messages.down : messages.other, { name, verdict });
-  const text = sanitizeLine(format(messages.simulated, { what }));
+  const partsText =
+    count > maxNamedParts ? format(messages.many, { count }) : joinList(failedNames, language);
+  // `run.fail` says what fails, as `--fail` does. A run that has it is named after the failed parts.
+  const name = sanitizeLine(run.fail === undefined ? runName(run) : partsText);
+  const verdict = shortHeadline.replace(firstCapital, (letter) => letter.toLowerCase());
+  const verdictNamesAllParts =
+    count > 0 && run.fail !== undefined && failedNames.every((part) => shortHeadline.includes(part));
+  const summary = verdictNamesAllParts
+    ? verdict
+    : format(takesDown(run) ? messages.down : messages.other, { name, verdict });
+  const text = sanitizeLine(format(messages.simulated, { what: summary }));
   return { name, status, text, lens: `${statusMarks[status]} ${text}`, clear: format(messages.clear) };
 }

@@ -7,7 +7,7 @@ import type { Run } from '../../protocol/requests';
 import { failedParts, takesDown } from '../../protocol/run-name';
 import type { SaveScenarioAnswer, SaveScenarioParams } from '../../protocol/save-scenario';
 import { languageOf, type Session } from '../session';
-import { freeName } from './new-scenario';
+import { freeScenarioName } from './new-scenario';
 
 const messages = {
   unsaved: tr('A scenario names the file of its topology. Save the topology first.'),
@@ -15,7 +15,10 @@ const messages = {
   notFirst: tr('A scenario runs on the first cluster of a file. Move this cluster to a file of its own.'),
 };
 
-/** A scenario passes only if service returns. If it would not, the saved scenario restores the parts after this time. */
+/**
+ * The duration of the failure in a saved scenario, if the cluster would not recover by itself. A scenario passes only
+ * if service returns, so in that case the failed nodes are brought back after this time.
+ */
 const outageMs = 3_600_000;
 
 /** Answers `regionwise/saveScenario` with a scenario that repeats a failure and expects its outcome. Null if cancelled. */
@@ -30,26 +33,30 @@ export async function saveScenario(
     return { problem: translate(messages.unsaved, language) };
   if (!takesDown(run)) return { problem: translate(messages.nothingDown, language) };
   const { path } = document;
-  const first = session.documents.read(document).clusters.find(({ fragment }) => !fragment);
+  const firstCluster = session.documents.read(document).clusters.find(({ fragment }) => !fragment);
 
-  const simulate = async (what: Run): Promise<SimulateResult | { problem: string } | null> => {
-    const asked = { ...what, path, language };
-    const answer = await session.longWork.do({ work: 'failure', asked, document, token });
+  const simulate = async (runToSimulate: Run): Promise<SimulateResult | { problem: string } | null> => {
+    const jobParams = { ...runToSimulate, path, language };
+    const answer = await session.jobRunner.run({ job: 'failure', params: jobParams, document, token });
     if (answer === undefined || 'problem' in answer) return answer ?? null;
-    const isFirst = first !== undefined && answer.cluster === clusterId(first);
-    return isFirst ? JSON.parse(answer.played) : { problem: translate(messages.notFirst, language) };
+    const ranOnFirstCluster = firstCluster !== undefined && answer.cluster === clusterId(firstCluster);
+    // `played` is the simulation's result as JSON text.
+    return ranOnFirstCluster
+      ? JSON.parse(answer.played)
+      : { problem: translate(messages.notFirst, language) };
   };
-  const shown = await simulate(run);
-  if (shown === null || 'problem' in shown) return shown;
-  const isHealAdded = run.healsMs === undefined && !serves(shown);
-  const result = isHealAdded ? await simulate({ ...run, healsMs: outageMs }) : shown;
+  const originalResult = await simulate(run);
+  if (originalResult === null || 'problem' in originalResult) return originalResult;
+  const isHealAdded = run.healsMs === undefined && !endsInService(originalResult);
+  const result = isHealAdded ? await simulate({ ...run, healsMs: outageMs }) : originalResult;
   if (result === null || 'problem' in result) return result;
 
   const failure = { parts: failedParts(run), how: run.how, writes: run.writes, isHealAdded, result };
   const { name, text } = failureDraft(failure, path.slice(path.lastIndexOf('/') + 1), language);
-  return { name: freeName(name, await session.folders.namesBeside(uri)), text };
+  return { name: freeScenarioName(name, await session.folderListings.fileNamesBeside(uri)), text };
 }
 
-function serves({ client, unavailable }: SimulateResult): boolean {
+/** Returns true if, at the end of a simulation, clients have recovered and no data is unavailable. */
+function endsInService({ client, unavailable }: SimulateResult): boolean {
   return client.recoveredMs !== null && (unavailable.at(-1)?.share ?? 0) === 0;
 }

@@ -1,7 +1,7 @@
 import { type Language, sanitizeLine, tr, translate } from '#core/base';
 import { scenarioIn } from '#core/check';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
-import { isScenarioName, neighboursMost, resolvePath, sameFolder } from '#core/workspace';
+import { isScenarioName, maxRelatedFiles, resolvePath, sameFolder } from '#core/workspace';
 import type { Run, ScenarioChoice, ScenariosAnswer, ScenariosParams } from '../../protocol/requests';
 import { roleName } from '../../report/role-names';
 import type { OpenDocument } from '../documents/document';
@@ -9,7 +9,7 @@ import { resolveUri } from '../documents/neighbours';
 import { languageOf, type Session } from '../session';
 import { failureKinds } from './failure-kinds';
 import { failureParts } from './failure-parts';
-import { writeChoices } from './write-choices';
+import { writeScenarioChoices } from './write-choices';
 
 const labels = {
   restart: tr('Rolling restart of TiKV'),
@@ -17,80 +17,100 @@ const labels = {
 };
 
 /**
- * Answers `regionwise/scenarios` with a topology's scenario files, then the built-in ones. A scenario offers only
- * itself.
+ * Answers `regionwise/scenarios` with a topology's scenario files, then the built-in scenarios. For a scenario file,
+ * the only choice is that file. Each choice has `runs`, which are its variants, such as one per zone.
  */
 export async function scenarioChoices(session: Session, { uri }: ScenariosParams): Promise<ScenariosAnswer> {
   const document = session.documents.get(uri);
   if (document === undefined) return { scenarios: [] };
   const { kind, clusters, analysis } = session.documents.read(document);
   if (kind === 'scenario') return { scenarios: [fileChoice(uri, document.path, document.getText())] };
-  const whole = clusters.filter(({ fragment }) => !fragment);
-  if (whole.length === 0) return { scenarios: [] };
+  const wholeClusters = clusters.filter(({ fragment }) => !fragment);
+  if (wholeClusters.length === 0) return { scenarios: [] };
   const language = languageOf(session, uri);
-  const written = writeChoices(whole, (cluster) => analysis.plans.get(cluster), language);
-  const scenarios = [...(await filesBeside(session, document, whole)), ...written, ...usual(whole, language)];
+  const writeScenarios = writeScenarioChoices(
+    wholeClusters,
+    (cluster) => analysis.plans.get(cluster),
+    language,
+  );
+  const scenarios = [
+    ...(await scenarioFileChoices(session, document, wholeClusters)),
+    ...writeScenarios,
+    ...failureAndOperationChoices(wholeClusters, language),
+  ];
   return { scenarios: scenarios.filter(({ runs }) => runs.length > 0) };
 }
 
 /** Returns the scenario files in a document's folder that name one of these clusters. */
-export async function filesBeside(
-  { documents, folders }: Session,
-  own: OpenDocument,
+export async function scenarioFileChoices(
+  { documents, folderListings }: Session,
+  document: OpenDocument,
   clusters: readonly Cluster[],
 ): Promise<ScenarioChoice[]> {
-  const saved = (await folders.namesBeside(own.uri)).filter(isScenarioName).slice(0, neighboursMost);
-  const open = documents.all().filter(({ path }) => isScenarioName(path) && sameFolder(path, own.path));
-  const names = [...new Set([...saved, ...open.map(({ path }) => nameOf(path))])].sort();
+  const namesOnDisk = (await folderListings.fileNamesBeside(document.uri))
+    .filter(isScenarioName)
+    .slice(0, maxRelatedFiles);
+  const openScenarios = documents
+    .all()
+    .filter(({ path }) => isScenarioName(path) && sameFolder(path, document.path));
+  const names = [...new Set([...namesOnDisk, ...openScenarios.map(({ path }) => baseName(path))])].sort();
   const choices = names.map(async (name) => {
-    const [uri, path] = [resolveUri(own.uri, name), resolvePath(own.path, name)];
+    const [uri, path] = [resolveUri(document.uri, name), resolvePath(document.path, name)];
     if (uri === undefined) return [];
     const text = (await documents.textOf(uri)) ?? '';
-    const named = scenarioIn({ path, text })?.topology?.value;
-    const isOurs =
-      named !== undefined && clusters.some((cluster) => isDescribedIn(cluster, resolvePath(path, named)));
-    return isOurs ? [fileChoice(uri, path, text)] : [];
+    const topologyName = scenarioIn({ path, text })?.topology?.value;
+    const namesOneOfClusters =
+      topologyName !== undefined &&
+      clusters.some((cluster) => isDescribedIn(cluster, resolvePath(path, topologyName)));
+    return namesOneOfClusters ? [fileChoice(uri, path, text)] : [];
   });
   return (await Promise.all(choices)).flat();
 }
 
-/** Returns the choice for a scenario file. A comment on its first line is the description, unless it is a directive. */
+/**
+ * Returns the choice for a scenario file. A comment on its first line is the description, unless it is an instruction
+ * to a tool, such as `# regionwise: …`.
+ */
 function fileChoice(scenario: string, path: string, text: string): ScenarioChoice {
-  const label = sanitizeLine(nameOf(path));
+  const label = sanitizeLine(baseName(path));
   const detail = sanitizeLine(/^# (?![a-z-]+:)(.*)/.exec(text)?.[1] ?? '');
   return { label, detail, runs: [{ label, detail, run: { scenario } }] };
 }
 
-function nameOf(path: string): string {
+function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-function usual(clusters: readonly Cluster[], language: Language): ScenarioChoice[] {
+/** Returns the built-in scenarios for each kind of failure, for a rolling restart and for a scale-in. */
+function failureAndOperationChoices(clusters: readonly Cluster[], language: Language): ScenarioChoice[] {
   const choice = (kind: keyof typeof labels, runs: ScenarioChoice['runs']) => ({
     label: translate(labels[kind], language),
     detail: '',
     runs,
   });
-  const offer = (label: string, detail: string, run: Run, cluster: string | undefined) =>
+  const variant = (label: string, detail: string, run: Run, cluster: string | undefined) =>
     cluster === undefined
       ? { label, detail, run }
       : { label, detail: `${cluster} · ${detail}`, run: { ...run, cluster } };
-  const idOf = (cluster: Cluster) => (clusters.length > 1 ? clusterId(cluster) : undefined);
+  const idIfSeveral = (cluster: Cluster) => (clusters.length > 1 ? clusterId(cluster) : undefined);
+  // A part is something that can fail. TiFlash's S3 bucket can only crash, and a disk fault needs a part with stores.
   const parts = failureParts(clusters, language);
   const failures = failureKinds(language).map(({ how, label, needsStores }) => ({
     label: `${label}…`,
     detail: '',
     runs: parts
       .filter(({ hasStores, isBucket }) => (isBucket ? how === 'crash' : hasStores || !needsStores))
-      .map((part) => offer(part.label, part.detail, { fail: part.path, how }, part.cluster)),
+      .map((part) => variant(part.label, part.detail, { fail: part.path, how }, part.cluster)),
   }));
   const restarts = clusters.map((cluster) =>
-    offer(cluster.name, 'TiKV', { operation: 'restart' }, idOf(cluster)),
+    variant(cluster.name, 'TiKV', { operation: 'restart' }, idIfSeveral(cluster)),
   );
   const stores = clusters.flatMap((cluster) =>
     cluster.instances
       .filter(({ role }) => role === 'tikv' || role === 'tiflash')
-      .map(({ id, role }) => offer(id, roleName(role), { operation: 'scaleIn', store: id }, idOf(cluster))),
+      .map(({ id, role }) =>
+        variant(id, roleName(role), { operation: 'scaleIn', store: id }, idIfSeveral(cluster)),
+      ),
   );
   return [...failures, choice('restart', restarts), choice('scaleIn', stores)];
 }

@@ -1,6 +1,12 @@
+/**
+ * This module simulates for the editor. A `Run` holds the parameters of one simulation. The answer has the verdict,
+ * the report, and *outcome lines*: short texts that the editor draws after the lines of instances and of a scenario's
+ * expectations.
+ */
+
 import type { CancellationToken } from 'vscode-languageserver';
 import { asMap, find, joinList, type Language, message, punctuation, render } from '#core/base';
-import { scenarioMarks } from '#core/editor';
+import { scenarioAnnotations } from '#core/editor';
 import { formatOutcome, partNames, type SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
 import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../../protocol/requests';
@@ -11,20 +17,23 @@ import { messages, progressTexts } from '../messages';
 import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
 import type { SimulatedAnswer } from '../work/failure';
-import type { ReportMade } from '../work/report';
-import { filesOf, makeReport, pageOf, type Waiting } from './report';
+import type { BuiltReport } from '../work/report';
+import { fileUrisByPath, type JobControl, makeReport, toReportPage } from './report';
 import { captionOf } from './run-caption';
 
-const nothing: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
+const emptyAnswer: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
 
 /** The fraction of the progress bar that the simulation takes. The report takes the rest. */
 const simulationShare = 0.8;
 
-/** The maximum number of times the report is built while the user keeps typing. After that, the lines have no outcomes. */
-const reportTries = 3;
+/**
+ * The maximum number of times the report is built while the user keeps typing. After that, the instances get no
+ * outcome lines.
+ */
+const maxReportTries = 3;
 
 /** Answers `regionwise/simulate` by simulating a failure, an operation or a scenario, and building a report with it. */
-export async function simulateFailure(
+export async function answerSimulate(
   session: Session,
   params: SimulateParams,
   token: CancellationToken,
@@ -32,110 +41,136 @@ export async function simulateFailure(
   const { uri, fail, scenario } = params;
   if (scenario === undefined && session.documents.get(uri) === undefined) return null;
   // Fetch the settings of a closed file, because they choose the language.
-  if (session.documents.get(uri) === undefined) await session.settings.learn(uri);
+  if (session.documents.get(uri) === undefined) await session.settings.fetch(uri);
   const language = languageOf(session, uri);
-  const note =
+  const progressMessage =
     fail === undefined
       ? message(progressTexts.run, { name: runName(params) })
       : message(progressTexts.failure, { fail: joinList(partNames(runName({ fail })), language) });
-  const title = render(note, language);
-  const answer = await withProgress(session, { title, params, token }, (...waiting) =>
-    onDocument(session, uri, params, (document) => simulateAndReport(session, document, params, waiting)),
+  const title = render(progressMessage, language);
+  const answer = await withProgress(session, { title, params, token }, (...jobControl) =>
+    withRunDocument(session, uri, params, (document) =>
+      simulateAndReport(session, document, params, jobControl),
+    ),
   );
   return answer === undefined ? notFound(session, uri, params) : answer;
 }
 
 function notFound(session: Session, uri: string, run: Run): SimulateAnswer {
   return {
-    ...nothing,
+    ...emptyAnswer,
     problem: render(message(messages.notFound, { name: runName(run) }), languageOf(session, uri)),
   };
 }
 
 /** Calls `use` with the document to simulate. A scenario is read as its own document, because it names its files. */
-async function onDocument<T>(
+async function withRunDocument<T>(
   { documents }: Session,
   uri: string,
   { scenario }: Run,
   use: (document: OpenDocument) => Promise<T>,
 ): Promise<T | undefined> {
   const open = scenario === undefined ? documents.get(uri) : undefined;
-  return open === undefined ? documents.borrow(scenario ?? uri, use) : use(open);
+  return open === undefined ? documents.withDocument(scenario ?? uri, use) : use(open);
 }
 
+/** Runs the simulation, then the one to compare it with, if any, and builds the report. Returns null if cancelled. */
 async function simulateAndReport(
   session: Session,
   document: OpenDocument,
-  { uri, withoutReport = false, workDoneToken: _, ...shown }: SimulateParams,
-  [token, onShare]: Waiting,
+  { uri, withoutReport = false, workDoneToken: _, ...requestedRuns }: SimulateParams,
+  [token, onProgress]: JobControl,
 ): Promise<SimulateAnswer | null> {
-  const { compared, ...run } = shown;
+  const { compared: comparedRun, ...run } = requestedRuns;
   const language = languageOf(session, uri);
-  const share = withoutReport ? 1 : simulationShare / (compared === undefined ? 1 : 2);
-  const play = async (on: OpenDocument, what: Run, from: number): Promise<SimulatedAnswer | null> => {
-    session.documents.read(on);
-    const asked = { ...what, path: on.path, language };
+  const progressPerRun = withoutReport ? 1 : simulationShare / (comparedRun === undefined ? 1 : 2);
+  const simulate = async (
+    runDocument: OpenDocument,
+    runToSimulate: Run,
+    progressStart: number,
+  ): Promise<SimulatedAnswer | null> => {
+    // A job uses the document's latest reading, so bring that up to date.
+    session.documents.read(runDocument);
+    const jobParams = { ...runToSimulate, path: runDocument.path, language };
     const purpose = withoutReport ? 'verdict' : 'report';
-    const onPlayed = (done: number, headline?: string) => onShare(from + share * done, headline);
+    const onRunProgress = (fraction: number, headline?: string) =>
+      onProgress(progressStart + progressPerRun * fraction, headline);
     if (token.isCancellationRequested) return null;
     return (
-      (await session.longWork.do({
-        work: 'failure',
-        asked,
-        document: on,
+      (await session.jobRunner.run({
+        job: 'failure',
+        params: jobParams,
+        document: runDocument,
         purpose,
         token,
-        onShare: onPlayed,
+        onProgress: onRunProgress,
       })) ?? null
     );
   };
   const simulatedRevision = document.revision;
-  const answer = await play(document, run, 0);
+  const answer = await simulate(document, run, 0);
   if (answer === null) return null;
-  if ('problem' in answer) return { ...nothing, problem: answer.problem };
+  if ('problem' in answer) return { ...emptyAnswer, problem: answer.problem };
   const result: SimulateResult = JSON.parse(answer.played);
   const verdict = {
     summary: summaryLine(result, language),
     caption: captionOf(run, result, language),
     ...(run.scenario === undefined && !withoutReport ? {} : verdictOf(session, result)),
   };
-  if (withoutReport) return { ...nothing, ...verdict };
-  const other = compared && (await onDocument(session, uri, compared, (on) => play(on, compared, share)));
-  if (other === null) return null;
-  if (other === undefined && compared !== undefined) return notFound(session, uri, compared);
-  if (other !== undefined && 'problem' in other) return { ...nothing, problem: other.problem };
-  const runs = {
+  if (withoutReport) return { ...emptyAnswer, ...verdict };
+  const comparedAnswer =
+    comparedRun &&
+    (await withRunDocument(session, uri, comparedRun, (runDocument) =>
+      simulate(runDocument, comparedRun, progressPerRun),
+    ));
+  if (comparedAnswer === null) return null;
+  if (comparedAnswer === undefined && comparedRun !== undefined) return notFound(session, uri, comparedRun);
+  if (comparedAnswer !== undefined && 'problem' in comparedAnswer)
+    return { ...emptyAnswer, problem: comparedAnswer.problem };
+  const reportOptions = {
     played: answer.played,
     simulatedIn: answer.cluster,
-    shown,
+    shown: requestedRuns,
     language,
-    ...(other && { compared: other.played }),
+    ...(comparedAnswer && { compared: comparedAnswer.played }),
   };
-  const onMade = (share: number) => onShare(simulationShare + (1 - simulationShare) * share);
-  let made: ReportMade | undefined;
-  let revision: number;
+  const onReportProgress = (fraction: number) =>
+    onProgress(simulationShare + (1 - simulationShare) * fraction);
+  let builtReport: BuiltReport | undefined;
+  let reportRevision: number;
   let tries = 0;
   // Rebuild the report if the document changes meanwhile, so that the outcomes refer to the current lines.
   do {
-    revision = document.revision;
-    made = await makeReport(session, document, [token, onMade], runs);
-  } while (made !== undefined && document.revision !== revision && ++tries < reportTries);
-  if (made === undefined) return null;
-  const { failure } = made;
-  if (failure === undefined) return nothing;
+    reportRevision = document.revision;
+    builtReport = await makeReport(session, document, [token, onReportProgress], reportOptions);
+  } while (builtReport !== undefined && document.revision !== reportRevision && ++tries < maxReportTries);
+  if (builtReport === undefined) return null;
+  const { failure } = builtReport;
+  if (failure === undefined) return emptyAnswer;
   const { sentence, ok, lines } = failure;
-  const files = filesOf(session, document);
-  const stated = (document.revision === revision ? lines : []).flatMap(({ path, ...line }): OutcomeLine[] => {
-    const elsewhere = files[path];
-    if (path === document.path) return [line];
-    return elsewhere === undefined ? [] : [{ ...line, uri: elsewhere }];
-  });
-  const isScenario = run.scenario !== undefined && document.revision === simulatedRevision;
-  const marks = isScenario ? scenarioMarks(result, eventsLine(session, document), language) : [];
-  const own = marks.map((mark) => ({ ...mark, uri: document.uri }));
-  return { ...verdict, ...pageOf(made, files), sentence, ok, lines: [...stated, ...own] };
+  const urisByPath = fileUrisByPath(session, document);
+  const instanceLines = (document.revision === reportRevision ? lines : []).flatMap(
+    ({ path, ...line }): OutcomeLine[] => {
+      const otherUri = urisByPath[path];
+      if (path === document.path) return [line];
+      return otherUri === undefined ? [] : [{ ...line, uri: otherUri }];
+    },
+  );
+  const isUneditedScenario = run.scenario !== undefined && document.revision === simulatedRevision;
+  const annotations = isUneditedScenario
+    ? scenarioAnnotations(result, eventsLine(session, document), language)
+    : [];
+  const scenarioLines = annotations.map((annotation) => ({ ...annotation, uri: document.uri }));
+  return {
+    ...verdict,
+    ...toReportPage(builtReport, urisByPath),
+    sentence,
+    ok,
+    lines: [...instanceLines, ...scenarioLines],
+  };
 }
 
+/** Returns the line of a scenario's `events` key, where its verdict is drawn. */
 function eventsLine({ documents }: Session, scenario: OpenDocument): number {
   const { lines } = documents.read(scenario);
   const root = asMap(scenario.file?.parsed.documents[0]?.root);
@@ -149,6 +184,7 @@ function summaryLine(result: SimulateResult, language: Language): string {
   return [formatOutcome(outcome), ...figures.map(({ label, text }) => label + colon + text)].join(' · ');
 }
 
+/** Returns the fields of the answer that say whether a simulation passed. */
 function verdictOf(
   { documents }: Session,
   { verdict, expect, path }: SimulateResult,

@@ -1,17 +1,19 @@
 import type { TopologyAnswer, TopologyParams } from '../../protocol/topology';
 import { namedTopologies } from '../documents/neighbours';
 import type { Session } from '../session';
-import { subjectsOf } from '../work/subjects';
+import { clustersOfDocument } from '../work/document-clusters';
 
 /** Answers `regionwise/topology` with the file of the cluster that a document belongs to. */
-export function topology({ documents }: Session, { uri }: TopologyParams): TopologyAnswer {
+export function findTopology({ documents }: Session, { uri }: TopologyParams): TopologyAnswer {
   const document = documents.get(uri);
   if (document === undefined) return null;
   const { clusters, analysis } = documents.read(document);
   if (clusters.length > 0) return { uri };
+  // The document describes no cluster itself. For a scenario, use the first topology that it names. For any other
+  // file, such as a plan, use the file of the cluster that it belongs to.
   const scenario = document.file?.read.scenario;
   const path = (scenario && namedTopologies(uri, scenario)[0]?.path) ?? document.path;
-  const [cluster] = subjectsOf(analysis, path);
-  const found = cluster && documents.uriAt(scenario === undefined ? cluster.path : path);
-  return found === undefined ? null : { uri: found };
+  const [cluster] = clustersOfDocument(analysis, path);
+  const topologyUri = cluster && documents.uriAt(scenario === undefined ? cluster.path : path);
+  return topologyUri === undefined ? null : { uri: topologyUri };
 }

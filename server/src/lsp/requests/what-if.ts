@@ -4,7 +4,7 @@ import { type Wanted, whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import { filesAbout, planPath, unanswerable } from '#core/workspace';
 import type { WantedValues, WhatIfAnswer, WhatIfParams } from '../../protocol/what-if';
-import { isBroken, type Reading } from '../documents/document';
+import { fileHasSyntaxError, type Reading } from '../documents/document';
 import { languageOf, type Session } from '../session';
 
 const messages = {
@@ -15,12 +15,13 @@ const messages = {
 };
 
 /**
- * Answers `regionwise/whatIf` with the *Capacity* tab for other values. Returns null if cancelled or the document is
- * closed.
+ * Answers `regionwise/whatIf` with the report's *Capacity* tab as it would be with other values. `form` is the id of
+ * the page's element that has the controls. If `stage` is set, only a part of the answer is computed, which is
+ * faster. Returns null if the request is cancelled, or if the document is closed.
  */
 export async function whatIf(
   session: Session,
-  { uri, cluster: id, wanted: values = {}, form = 'what-if', stage }: WhatIfParams,
+  { uri, cluster: wantedClusterId, wanted: values = {}, form = 'what-if', stage }: WhatIfParams,
   token: CancellationToken,
 ): Promise<WhatIfAnswer | null> {
   const document = session.documents.get(uri);
@@ -29,39 +30,46 @@ export async function whatIf(
   const reading = session.documents.read(document);
   if (token.isCancellationRequested) return null;
   const clusters = [...reading.clusters, ...reading.analysis.clusters];
-  const found = clusters.find((one) => id === undefined || clusterId(one) === id);
-  const trial = readTrial(reading, found, values, language);
-  if ('problem' in trial) return trial;
-  const { cluster, wanted } = trial;
-  const asked = { path: cluster.path, language, cluster: clusterId(cluster), wanted, form, stage };
-  const html = await session.longWork.do({ work: 'whatIf', asked, document, token });
+  const requestedCluster = clusters.find(
+    (candidate) => wantedClusterId === undefined || clusterId(candidate) === wantedClusterId,
+  );
+  const validated = validateWhatIf(reading, requestedCluster, values, language);
+  if ('problem' in validated) return validated;
+  const { cluster, wanted } = validated;
+  const jobParams = { path: cluster.path, language, cluster: clusterId(cluster), wanted, form, stage };
+  const html = await session.jobRunner.run({ job: 'whatIf', params: jobParams, document, token });
   return html === undefined ? null : { html };
 }
 
-/** Validates the cluster and the values to try. Refuses a file with a syntax error, which may describe a partial cluster. */
-export function readTrial(
+/**
+ * Validates the cluster and the values to try. Refuses a file with a syntax error, because only a part of it may have
+ * been read.
+ */
+export function validateWhatIf(
   { analysis }: Reading,
   cluster: Cluster | undefined,
   values: WantedValues,
   language: Language,
 ): { readonly cluster: Cluster; readonly wanted: Wanted } | { readonly problem: string } {
   const format = formatIn(language);
-  const paths = cluster && [...filesAbout(cluster, analysis), planPath(cluster.path)];
-  const broken = analysis.files.find(
-    (file) => isBroken(file) && (paths?.includes(file.path) ?? !file.companion),
+  const clusterPaths = cluster && [...filesAbout(cluster, analysis), planPath(cluster.path)];
+  // If the cluster no longer exists, its files are unknown. Only the document itself is checked then, and not its
+  // related files, which are marked as `companion`.
+  const brokenFile = analysis.files.find(
+    (file) => fileHasSyntaxError(file) && (clusterPaths?.includes(file.path) ?? !file.companion),
   );
-  if (broken !== undefined)
+  if (brokenFile !== undefined)
     return {
-      problem: format(messages.broken, { file: broken.path.slice(broken.path.lastIndexOf('/') + 1) }),
+      problem: format(messages.broken, { file: brokenFile.path.slice(brokenFile.path.lastIndexOf('/') + 1) }),
     };
   if (cluster === undefined || cluster.fragment) return { problem: format(messages.gone) };
   const refusal = unanswerable(cluster, analysis);
   if (refusal !== undefined) return { problem: render(refusal, language) };
   const wanted: Record<string, number> = {};
-  for (const [name, given] of Object.entries(values)) {
+  for (const [name, rawValue] of Object.entries(values)) {
     if (!whatIfKeys.some((key) => key === name))
       return { problem: format(messages.noName, { name, names: whatIfKeys.join(', ') }) };
-    const value = typeof given === 'string' && given.trim() !== '' ? Number(given) : given;
+    const value = typeof rawValue === 'string' && rawValue.trim() !== '' ? Number(rawValue) : rawValue;
     if (typeof value !== 'number' || !Number.isFinite(value) || value < 0)
       return { problem: format(messages.noNumber, { name }) };
     wanted[name] = value;

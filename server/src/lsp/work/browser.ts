@@ -13,14 +13,20 @@ declare const MessageChannel: new () => {
   readonly port2: { postMessage(message: null): void };
 };
 
-/** Runs the worker's program in a nested web worker, for a server that runs in a browser. */
+/**
+ * Runs the program that handles slow jobs. In a browser the server is itself a web worker, and this is a second one
+ * that it starts.
+ */
 export function work(Program: typeof WorkerProgram): void {
   const host = { defer: deferByMessage(), nowMs: () => performance.now() };
   const program = new Program(host, (message) => self.postMessage(message));
-  self.onmessage = ({ data }) => program.hear(data);
+  self.onmessage = ({ data }) => program.handleMessage(data);
 }
 
-/** Returns a `defer` function that uses a message channel, because browsers delay each nested timer by 4 ms. */
+/**
+ * Returns a function that runs a task in a later turn of the event loop. It uses a message channel, because browsers
+ * delay each nested timer by 4 ms.
+ */
 function deferByMessage(): (task: () => void) => void {
   const tasks: (() => void)[] = [];
   const { port1, port2 } = new MessageChannel();

@@ -1,18 +1,26 @@
+/**
+ * This module has the background jobs that compare the two *sides* of a change: the deployed cluster (`today`) and
+ * the cluster in the editor (`wanted`).
+ */
+
 import { differenceOf, type Phrase, phrasesOf } from '#core/answers';
 import { render, rendered } from '#core/base';
 import type { Analysis } from '#core/check';
-import { type ChangeFiles, changing, openBoth, priceTag } from '#core/commands';
+import { type ChangeFiles, changing, openBothSides, priceTag } from '#core/commands';
 import { type ChangeResult, describeCluster } from '#core/model';
 import { type InputFile, withNeighbours } from '#core/workspace';
-import { forEditor } from '../../report/sentences';
-import type { Asked } from './asked';
+import { withoutCommandLineAdvice } from '../../report/sentences';
+import type { JobParams } from './job-params';
 
-/** The deployed version: either its files, or the document's folder at a git revision. */
+/**
+ * The files of the deployed cluster. `files` has exactly these files. `folder` has all candidate files of the
+ * document's folder at a git revision, from which the document and its related files are picked.
+ */
 export type DeployedFiles =
   | { readonly files: readonly InputFile[]; readonly isFromDumps?: true }
   | { readonly folder: readonly InputFile[] };
 
-export interface ChangeAsked extends Asked {
+export interface ChangeJobParams extends JobParams {
   readonly today: DeployedFiles;
   readonly wanted: readonly InputFile[];
   /** The name of the cluster, if the files have several. */
@@ -22,44 +30,53 @@ export interface ChangeAsked extends Asked {
 /** Returns the result of `regionwise change`, or the problem that prevents it. */
 export function* change(
   _: Analysis,
-  asked: ChangeAsked,
+  params: ChangeJobParams,
 ): Generator<unknown, ChangeResult | { readonly problem: string }> {
-  const { language, cluster } = asked;
-  const answer = yield* changing(sidesOf(asked), { language, ...(cluster !== undefined && { cluster }) });
-  return answer.ok ? answer.result : { problem: forEditor(render(answer.problem, language)) };
+  const { language, cluster } = params;
+  const answer = yield* changing(sidesOf(params), { language, ...(cluster !== undefined && { cluster }) });
+  return answer.ok ? answer.result : { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
 }
 
 /** The texts that the lenses show for a change. */
-export interface ChangeWords {
+export interface ChangeLensTexts {
+  /** One phrase for each difference, such as `+2 TiKV`. */
   readonly phrases: readonly Phrase[];
-  /** The cost of the whole change, and how much longer the cluster's capacity lasts. */
+  /** The effects of the whole change, such as `+1,900 USD a month` and `lasts 9 months longer`. */
   readonly priceTag: readonly string[];
 }
 
-export const noChange: ChangeWords = { phrases: [], priceTag: [] };
+export const noChange: ChangeLensTexts = { phrases: [], priceTag: [] };
 
 /**
- * Returns the summary of a change, without simulating it. Returns no change if the two sides cannot be compared, or
- * if the files are the same as in git. In that case a difference from the dumps is drift, which findings report.
+ * Returns the summary of a change, without simulating it. Returns `noChange` if the two sides cannot be compared or
+ * do not differ.
  */
-export function* difference(_: Analysis, asked: ChangeAsked): Generator<unknown, ChangeWords> {
-  const { today, wanted, language } = asked;
-  const written = wanted.filter(({ state }) => state !== true);
-  const hasDumps = 'folder' in today && written.length < wanted.length;
-  const edited = hasDumps ? yield* compared({ ...asked, wanted: written }) : undefined;
-  const found = hasDumps && edited === undefined ? undefined : yield* compared(asked);
-  if (found === undefined) return noChange;
-  // Each side uses its own plan, as in *What if*, because a plan's measurements belong to that side's nodes.
-  const { sides, today: old, wanted: now } = (edited ?? found).both;
-  const before = describeCluster(sides.today.cluster, old.plan ?? now.plan);
-  const after = describeCluster(sides.wanted.cluster, now.plan ?? old.plan);
-  return { phrases: found.phrases, priceTag: yield* priceTag(before, after, language) };
+export function* difference(_: Analysis, params: ChangeJobParams): Generator<unknown, ChangeLensTexts> {
+  const { today, wanted, language } = params;
+  // Against a version in git, the files are first compared without the dumps. If they are equal, any difference comes
+  // from the dumps. That is drift and not an edit, so it is left to the findings.
+  const wantedWithoutDumps = wanted.filter(({ state: isDump }) => isDump !== true);
+  const comparesGitWithDumps = 'folder' in today && wantedWithoutDumps.length < wanted.length;
+  const comparisonWithoutDumps = comparesGitWithDumps
+    ? yield* compareSides({ ...params, wanted: wantedWithoutDumps })
+    : undefined;
+  const comparison =
+    comparesGitWithDumps && comparisonWithoutDumps === undefined ? undefined : yield* compareSides(params);
+  if (comparison === undefined) return noChange;
+  // Each side uses its own plan if it has one, because a plan's measurements belong to that side's nodes.
+  const { sides, today: deployedSide, wanted: wantedSide } = (comparisonWithoutDumps ?? comparison).both;
+  const before = describeCluster(sides.today.cluster, deployedSide.plan ?? wantedSide.plan);
+  const after = describeCluster(sides.wanted.cluster, wantedSide.plan ?? deployedSide.plan);
+  return { phrases: comparison.phrases, priceTag: yield* priceTag(before, after, language) };
 }
 
-/** Compares the two sides. Returns undefined if they cannot be read or do not differ. */
-function* compared(asked: ChangeAsked) {
-  const { language } = asked;
-  const opened = openBoth(sidesOf(asked), { language });
+/**
+ * Compares the two sides. Returns them as `both`, with a phrase for each difference. Returns undefined if they cannot
+ * be read or do not differ.
+ */
+function* compareSides(params: ChangeJobParams) {
+  const { language } = params;
+  const opened = openBothSides(sidesOf(params), { language });
   if (!opened.ok) return undefined;
   yield;
   const both = opened.result;
@@ -70,7 +87,7 @@ function* compared(asked: ChangeAsked) {
   return phrases.length === 0 ? undefined : { both, phrases };
 }
 
-function sidesOf({ path, today, wanted }: ChangeAsked): ChangeFiles {
+function sidesOf({ path, today, wanted }: ChangeJobParams): ChangeFiles {
   return 'files' in today
     ? { today: today.files, wanted, isFromDumps: today.isFromDumps === true }
     : { today: withNeighbours(path, today.folder), wanted };

@@ -1,3 +1,5 @@
+/** This module has the background jobs that search for designs. */
+
 import { mapProgress, Preview, render, tr, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { answerPlan, costingObjectives, type Designed, designing, type Platform } from '#core/generate';
@@ -6,14 +8,16 @@ import type { InputFile } from '#core/workspace';
 import type { DesignAnswer, DesignPage } from '../../protocol/design';
 import { designWords } from '../../report/design/names';
 import { designPage, designsTitle, liveDesignPage } from '../../report/design/page';
-import type { Asked } from './asked';
+import type { JobParams } from './job-params';
 import { PartialAnswer } from './partial-answer';
 
-export interface DesignAsked extends Asked {
+export interface DesignJobParams extends JobParams {
   readonly platform: Platform | undefined;
-  /** The values of the form, as in `DesignParams`. */
+  /** The values that the user has changed in the page's form of the plan. Undefined if the page has no form. */
   readonly inputs: Readonly<Record<string, string>> | undefined;
+  /** True to return the form without a search. */
   readonly onlyForm: boolean;
+  /** True to report a preliminary page whenever the search yields an early result. */
   readonly wantsPartial: boolean;
 }
 
@@ -22,8 +26,8 @@ const nextStep = tr(
 );
 
 /** Returns the result of `regionwise design` for a plan, as a page and the files of each design. */
-export function* design(analysis: Analysis, asked: DesignAsked): Generator<unknown, DesignAnswer> {
-  const { path, language, platform, inputs } = asked;
+export function* design(analysis: Analysis, params: DesignJobParams): Generator<unknown, DesignAnswer> {
+  const { path, language, platform, inputs } = params;
   const plan = planAt(analysis, path);
   const form = inputs && answerPlan(plan, inputs, { language, platform });
   const pageOf = (designed?: Designed, problem?: string): DesignPage => ({
@@ -33,12 +37,13 @@ export function* design(analysis: Analysis, asked: DesignAsked): Generator<unkno
         ? designPage(designed, { language })
         : liveDesignPage(form?.fields ?? [], designed, language, problem),
     summary: designed?.result.summary ?? '',
-    designs: designed === undefined ? [] : designsOf(designed, asked),
+    designs: designed === undefined ? [] : designsOf(designed, params),
     next: translate(nextStep, language),
   });
-  if (form !== undefined && (asked.onlyForm || form.options === undefined)) return pageOf();
+  // A form with an invalid value has no `options`, so there is nothing to search for.
+  if (form !== undefined && (params.onlyForm || form.options === undefined)) return pageOf();
   const answer = yield* mapProgress(designing(plan, { language, platform, ...form?.options }), (step) =>
-    step instanceof Preview && asked.wantsPartial
+    step instanceof Preview && params.wantsPartial
       ? new PartialAnswer(pageOf({ result: step.result, files: [] }))
       : step,
   );
@@ -47,19 +52,26 @@ export function* design(analysis: Analysis, asked: DesignAsked): Generator<unkno
   return form === undefined ? { problem } : pageOf(undefined, problem);
 }
 
-function designsOf({ result, files }: Designed, { language }: Asked): DesignPage['designs'] {
-  return shownDesigns(result).map((one) => {
-    const { name, cost, survives, holds } = designWords(one, result, language);
+function designsOf({ result, files }: Designed, { language }: JobParams): DesignPage['designs'] {
+  return shownDesigns(result).map((shownDesign) => {
+    const { name, cost, survives, holds } = designWords(shownDesign, result, language);
     return {
       label: name,
+      // `survives` names the largest failure that the design survives. `holds` says how likely its nodes are enough.
       detail: [cost, survives, holds].join(' · '),
-      files: (files[result.designs.indexOf(one)] ?? []).map(({ path, text }) => ({ name: path, text })),
+      files: (files[result.designs.indexOf(shownDesign)] ?? []).map(({ path, text }) => ({
+        name: path,
+        text,
+      })),
     };
   });
 }
 
 /** Returns the cost that each objective adds to the cheapest design. Empty if the plan has an error or no design. */
-export function* costs(analysis: Analysis, { path, language }: Asked): Generator<unknown, ObjectiveCost[]> {
+export function* costs(
+  analysis: Analysis,
+  { path, language }: JobParams,
+): Generator<unknown, ObjectiveCost[]> {
   const answer = yield* costingObjectives(planAt(analysis, path), { language });
   return answer.ok ? answer.result : [];
 }

@@ -1,23 +1,28 @@
+/**
+ * This module has the background job that runs a simulation. A `Run` holds the parameters of one simulation. The job
+ * turns them into a `Script`, the list of timed steps that the simulator executes.
+ */
+
 import { simulatingScript } from '#core/answers';
 import { type Language, message, type Result, render } from '#core/base';
 import { type Analysis, runnableScenario } from '#core/check';
 import { simulatingOn } from '#core/commands';
-import { bulkLoad, bulkLoadLines, growthLines, missingKey } from '#core/generate';
+import { bulkLoad, bulkLoadLines, growthLines, missingKeyForWrites } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
 import { type Description, describeCluster, type SimulateResult, toJson } from '#core/model';
 import { failureScript, failureWords, operationScript, type Script, scenarioScript } from '#core/simulator';
 import { analyseFile, unanswerable } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
-import { forEditor } from '../../report/sentences';
+import { withoutCommandLineAdvice } from '../../report/sentences';
 import { messages } from '../messages';
-import type { Asked } from './asked';
-import { basisOf } from './basis';
+import { answerCacheKey } from './cache-key';
+import { clustersOfDocument } from './document-clusters';
+import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
-import { partOnly } from './part-only';
-import { subjectsOf } from './subjects';
+import { fragmentOnlyProblem } from './part-only';
 
 /** The parameters of a simulation. If `scenario` is set, `path` is the scenario file. */
-export interface FailureAsked extends Asked, Run {}
+export interface SimulationJobParams extends JobParams, Run {}
 
 /** A simulation's result or problem. `played` is the text that `regionwise simulate --format json` prints. */
 export type FailureAnswer = { readonly played: string } | { readonly problem: string };
@@ -27,27 +32,32 @@ export type SimulatedAnswer =
   | { readonly played: string; readonly cluster: string }
   | { readonly problem: string };
 
-const answers = new LruCache<FailureAnswer>(4);
+const simulationCache = new LruCache<FailureAnswer>(4);
 
-/** Simulates a run on the named cluster, or on the first that has its domain. Undefined if the document has no cluster. */
+/**
+ * Simulates on the cluster that the parameters name, or else on the first cluster that can run the simulation. If no
+ * cluster can, returns the first problem. Returns undefined if the document has no cluster.
+ */
 export function* failure(
   analysis: Analysis,
-  { path, cluster: wanted, ...request }: FailureAsked,
+  { path, cluster: clusterIdOrName, ...request }: SimulationJobParams,
 ): Generator<unknown, SimulatedAnswer | undefined> {
   const { language } = request;
-  if (request.scenario !== undefined) return yield* scenario(analysis, path, language, request.seed);
-  const clusters = subjectsOf(analysis, path).filter((cluster) => isWanted(cluster, wanted));
-  const problem = partOnly(clusters, language);
+  if (request.scenario !== undefined) return yield* simulateScenario(analysis, path, language, request.seed);
+  const clusters = clustersOfDocument(analysis, path).filter((cluster) =>
+    matchesIdOrName(cluster, clusterIdOrName),
+  );
+  const problem = fragmentOnlyProblem(clusters, language);
   if (problem !== undefined) return { problem };
-  let refused: SimulatedAnswer | undefined;
+  let firstProblem: SimulatedAnswer | undefined;
   for (const cluster of clusters.filter(({ fragment }) => !fragment)) {
-    const template = unanswerable(cluster, analysis);
-    if (template !== undefined) {
-      refused ??= { problem: forEditor(render(template, language)) };
+    const whyUnanswerable = unanswerable(cluster, analysis);
+    if (whyUnanswerable !== undefined) {
+      firstProblem ??= { problem: withoutCommandLineAdvice(render(whyUnanswerable, language)) };
       continue;
     }
     const plan = analysis.plans.get(cluster);
-    const answer = yield* answers.answer(basisOf(cluster, plan, request), function* () {
+    const answer = yield* simulationCache.getOrCompute(answerCacheKey(cluster, plan, request), function* () {
       const steps = function* () {
         const script = scriptOf(describeCluster(cluster, plan), plan, request);
         return script.ok ? yield* simulatingScript(script.result, language) : script;
@@ -55,47 +65,52 @@ export function* failure(
       return toAnswer(yield* simulatingOn(analysis, cluster, language, steps()), language);
     });
     if ('played' in answer) return { ...answer, cluster: clusterId(cluster) };
-    refused ??= answer;
+    firstProblem ??= answer;
   }
-  return refused;
+  return firstProblem;
 }
 
-function* scenario(
+/** Simulates a scenario file on the topology that it names. */
+function* simulateScenario(
   analysis: Analysis,
   path: string,
   language: Language,
   seed: number | undefined,
 ): Generator<unknown, SimulatedAnswer> {
-  const found = runnableScenario(analysis, path);
-  if (!found.ok) return { problem: render(found.problem, language) };
-  const { script, cluster } = found.result;
-  const basis = JSON.stringify([
+  const runnable = runnableScenario(analysis, path);
+  if (!runnable.ok) return { problem: render(runnable.problem, language) };
+  const { script, cluster } = runnable.result;
+  const cacheKey = JSON.stringify([
     path,
     language,
     seed,
     analysis.files.map((file) => [file.path, file.parsed.text]),
   ]);
-  const answer = yield* answers.answer(basis, function* () {
+  const answer = yield* simulationCache.getOrCompute(cacheKey, function* () {
     const steps = simulatingScript({ ...script, seed: seed ?? script.seed }, language);
     return toAnswer(yield* simulatingOn(analysis, cluster, language, steps), language);
   });
   return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;
 }
 
-function scriptOf(cluster: Description, plan: Plan | undefined, run: Run): Result<Script> {
-  const { operation, how: word = 'crash', seed = 1, ...rest } = run;
-  const key = operation === 'growth' ? missingKey(plan, 'growth') : run.writes && missingKey(plan, 'load');
-  if (key) return { ok: false, problem: message(messages.needsKey, { key }) };
-  if (operation === 'growth' || operation === 'write') return writesScript(cluster, run);
+/** Returns the script for a failure or an operation, or the reason why it cannot run. */
+function scriptOf(description: Description, plan: Plan | undefined, run: Run): Result<Script> {
+  const { operation, how: kindName = 'crash', seed = 1, ...rest } = run;
+  const missingPlanKey =
+    operation === 'growth'
+      ? missingKeyForWrites(plan, 'growth')
+      : run.writes && missingKeyForWrites(plan, 'load');
+  if (missingPlanKey) return { ok: false, problem: message(messages.needsKey, { key: missingPlanKey }) };
+  if (operation === 'growth' || operation === 'write') return writesScript(description, run);
   if (operation === 'restart' || operation === 'scaleIn')
-    return operationScript(cluster, { ...rest, operation, seed });
-  const how = failureWords.find((known) => known === word);
+    return operationScript(description, { ...rest, operation, seed });
+  const how = failureWords.find((known) => known === kindName);
   if (how === undefined)
     return {
       ok: false,
-      problem: message(messages.unknownHow, { how: word, known: failureWords.join(', ') }),
+      problem: message(messages.unknownHow, { how: kindName, known: failureWords.join(', ') }),
     };
-  return failureScript(cluster, { ...rest, fail: [run.fail ?? []].flat().join(','), how, seed });
+  return failureScript(description, { ...rest, fail: [run.fail ?? []].flat().join(','), how, seed });
 }
 
 function toAnswer(simulated: Result<SimulateResult>, language: Language): FailureAnswer {
@@ -104,21 +119,31 @@ function toAnswer(simulated: Result<SimulateResult>, language: Language): Failur
     : { problem: render(simulated.problem, language) };
 }
 
-/** Returns true if `wanted` is undefined, or is the id or the name of the cluster. */
-export function isWanted(cluster: Cluster, wanted: string | undefined): boolean {
-  return wanted === undefined || wanted === clusterId(cluster) || wanted === cluster.name;
+/** Returns true if `clusterIdOrName` is undefined, or is the id or the name of the cluster. */
+export function matchesIdOrName(cluster: Cluster, clusterIdOrName: string | undefined): boolean {
+  return (
+    clusterIdOrName === undefined ||
+    clusterIdOrName === clusterId(cluster) ||
+    clusterIdOrName === cluster.name
+  );
 }
 
-/** Returns the script of a growth or a bulk load. It is parsed as a scenario, so errors have the same text as in a file. */
-function writesScript(cluster: Description, run: Run): Result<Script> {
+/**
+ * Returns the script for a year of growth or a bulk load. It builds the text of a scenario file and parses it, so
+ * that errors have the same wording as for a user's own file.
+ */
+function writesScript(description: Description, run: Run): Result<Script> {
   const { operation, table, rate = bulkLoad.rate, duration = bulkLoad.duration, seed = 1 } = run;
   const lines = operation === 'growth' ? growthLines : bulkLoadLines({ table, rate, duration });
   const { read } = analyseFile('run.scenario.yaml', ['topology: topology.yaml', ...lines, ''].join('\n'));
-  const made =
-    read.scenario && scenarioScript(read.scenario, cluster, { targets: new Map(), lineOf: () => 0 });
-  const error = [...read.findings, ...(made?.findings ?? [])].find(({ severity }) => severity === 'error');
-  if (error !== undefined || made === undefined)
+  const compiled =
+    read.scenario && scenarioScript(read.scenario, description, { targets: new Map(), lineOf: () => 0 });
+  const error = [...read.findings, ...(compiled?.findings ?? [])].find(
+    ({ severity }) => severity === 'error',
+  );
+  if (error !== undefined || compiled === undefined)
     return { ok: false, problem: error?.message ?? message(messages.notFound, { name: operation ?? '' }) };
-  const { file: _, steps, ...script } = made.script;
+  // Drop the name and the line numbers of the generated file, because the user never sees that file.
+  const { file: _, steps, ...script } = compiled.script;
   return { ok: true, result: { ...script, seed, steps: steps.map(({ line: _, ...step }) => step) } };
 }

@@ -3,9 +3,9 @@ import type { Analysis } from '#core/check';
 import type { Cluster } from '#core/input';
 import { statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
-import { refusingFile, unanswerable, unfilled, unreadHeadline } from '#core/workspace';
+import { refusingFile, templateRefusal, unanswerable, unreadHeadline } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
-import { forEditor } from '../../report/sentences';
+import { withoutCommandLineAdvice } from '../../report/sentences';
 import { messages } from '../messages';
 
 /** An answer in the form that a lens and its hover show. */
@@ -18,21 +18,21 @@ export interface LensAnswer {
 }
 
 /**
- * Returns the placeholder answer if a file is unreadable, or if the cluster is a template or too large. Otherwise
- * undefined.
+ * Returns an answer that says why a cluster cannot be judged: a file is unreadable, or the cluster is an unfilled
+ * template or too large. Returns undefined if it can be judged.
  */
-export function refusalOf(
+export function refusalLensAnswer(
   cluster: Cluster,
   analysis: Analysis,
   language: Language,
 ): (LensAnswer & { readonly sentence: string }) | undefined {
   const problem = unanswerable(cluster, analysis);
   if (problem === undefined) return undefined;
-  const sentence = forEditor(render(problem, language));
-  const unread = refusingFile(cluster, analysis);
+  const sentence = withoutCommandLineAdvice(render(problem, language));
+  const unreadableFile = refusingFile(cluster, analysis);
   const title =
-    unread === undefined
-      ? translate(unfilled(cluster, analysis) ? messages.notFilledIn : messages.tooLarge, language)
-      : `${statusMarks.unknown} ${render(unreadHeadline(unread), language)}`;
+    unreadableFile === undefined
+      ? translate(templateRefusal(cluster, analysis) ? messages.notFilledIn : messages.tooLarge, language)
+      : `${statusMarks.unknown} ${render(unreadHeadline(unreadableFile), language)}`;
   return { titles: [title, '?'], markdown: inlineMarkdown(sentence), tab: 'overview', sentence };
 }

@@ -6,27 +6,29 @@ import { type AnswerOutcome, describeCluster, resolveFailure, statusMarks } from
 import { unanswerable } from '#core/workspace';
 import type { LossVerdict } from '../../protocol/loss-verdict';
 import { failedParts } from '../../protocol/run-name';
-import { type FailureAsked, isWanted } from './failure';
-import { subjectsOf } from './subjects';
+import { clustersOfDocument } from './document-clusters';
+import { matchesIdOrName, type SimulationJobParams } from './failure';
 
-/** Returns the judge's verdict on a crash, for the first cluster that has its parts. */
-// biome-ignore lint/correctness/useYield: Every work is a generator, and this one has a single step.
+/** Returns the verdict on a crash without simulating it, for the first cluster that has the failing domains. */
+// biome-ignore lint/correctness/useYield: Every background job is a generator, and this one has a single step.
 export function* lossVerdict(
   analysis: Analysis,
-  asked: FailureAsked,
+  params: SimulationJobParams,
 ): Generator<unknown, LossVerdict | undefined> {
-  const { path, language } = asked;
-  for (const cluster of subjectsOf(analysis, path)) {
-    if (cluster.fragment || !isWanted(cluster, asked.cluster) || unanswerable(cluster, analysis)) continue;
+  const { path, language } = params;
+  for (const cluster of clustersOfDocument(analysis, path)) {
+    if (cluster.fragment || !matchesIdOrName(cluster, params.cluster) || unanswerable(cluster, analysis))
+      continue;
     const plan = analysis.plans.get(cluster);
-    const described = describeCluster(cluster, plan);
-    const domains = resolveFailure(described, failedParts(asked).join(','));
-    const judged = domains.ok ? lossOutcome(described, domains.result) : undefined;
-    if (judged === undefined) continue;
-    const outcome = rendered<AnswerOutcome>(judged, language);
+    const description = describeCluster(cluster, plan);
+    const domains = resolveFailure(description, failedParts(params).join(','));
+    const unrenderedOutcome = domains.ok ? lossOutcome(description, domains.result) : undefined;
+    if (unrenderedOutcome === undefined) continue;
+    const outcome = rendered<AnswerOutcome>(unrenderedOutcome, language);
     const { status, headline } = withErrors({ outcome }, cluster, analysis, language).outcome;
-    const isPending = status === 'ok' && plan?.objectives.rto !== undefined;
-    return isPending
+    // Only a simulation can check the objective for the recovery time (`rto`), so a tick would be premature.
+    const needsSimulation = status === 'ok' && plan?.objectives.rto !== undefined;
+    return needsSimulation
       ? { status: 'unknown', mark: '…', headline }
       : { status, mark: statusMarks[status], headline };
   }

@@ -1,36 +1,40 @@
-/** A least-recently-used cache of an engine's answers. The key (`basis`) covers all inputs of an answer. */
+/** A least-recently-used cache for answers that generators compute. A key must cover all inputs of its answer. */
 export class LruCache<T> {
-  private readonly kept = new Map<string, T>();
-  private readonly underWay = new Map<string, Promise<void>>();
+  private readonly answers = new Map<string, T>();
+  private readonly computations = new Map<string, Promise<void>>();
 
-  constructor(private readonly most: number) {}
+  constructor(private readonly maxSize: number) {}
 
-  /** Returns the cached answer for `basis`, or computes it with `make`. Concurrent callers wait for the same computation. */
-  *answer(basis: string, make: () => Generator<unknown, T>): Generator<unknown, T> {
+  /**
+   * Returns the cached answer for `key`, or computes it with `compute`. If another caller is already computing that
+   * answer, this generator yields a promise that resolves when the other caller ends. The code that drives the
+   * generator must await the promise.
+   */
+  *getOrCompute(key: string, compute: () => Generator<unknown, T>): Generator<unknown, T> {
     for (;;) {
-      const known = this.kept.get(basis);
-      if (known !== undefined) return this.keep(basis, known);
-      const making = this.underWay.get(basis);
-      if (making === undefined) break;
-      yield making;
+      const cachedAnswer = this.answers.get(key);
+      if (cachedAnswer !== undefined) return this.storeAsNewest(key, cachedAnswer);
+      const computation = this.computations.get(key);
+      if (computation === undefined) break;
+      yield computation;
     }
-    let end = (): void => {};
-    this.underWay.set(basis, new Promise((resolve) => (end = resolve)));
+    let markFinished = (): void => {};
+    this.computations.set(key, new Promise((resolve) => (markFinished = resolve)));
     try {
-      return this.keep(basis, yield* make());
+      return this.storeAsNewest(key, yield* compute());
     } finally {
       // If this computation was cancelled, one of the waiting callers starts it again.
-      this.underWay.delete(basis);
-      end();
+      this.computations.delete(key);
+      markFinished();
     }
   }
 
-  private keep(basis: string, answer: T): T {
-    this.kept.delete(basis);
-    this.kept.set(basis, answer);
-    for (const oldest of this.kept.keys()) {
-      if (this.kept.size <= this.most) break;
-      this.kept.delete(oldest);
+  private storeAsNewest(key: string, answer: T): T {
+    this.answers.delete(key);
+    this.answers.set(key, answer);
+    for (const oldest of this.answers.keys()) {
+      if (this.answers.size <= this.maxSize) break;
+      this.answers.delete(oldest);
     }
     return answer;
   }

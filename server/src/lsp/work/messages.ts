@@ -1,5 +1,7 @@
+/** This module defines the messages between the language server and its *worker*, the thread that runs slow jobs. */
+
 import type { InputFile } from '#core/workspace';
-import type { AskedOf, Work } from './works';
+import type { JobName, JobParamsOf } from './jobs';
 
 /**
  * The marker that makes the server's bundle run as the worker. It is an argument in Node, and the URL's fragment in a
@@ -7,24 +9,29 @@ import type { AskedOf, Work } from './works';
  */
 export const workerName = 'regionwise-worker';
 
-/** A file of a question. `text` is omitted if it equals the text last sent for this path. */
+/** A file that a job needs. `text` is omitted if it equals the text last sent for this path. */
 export type SentFile = Omit<InputFile, 'text' | 'whole'> & { readonly text?: string };
 
-/** A question to the worker. It includes the files, because the worker has no file access. */
-export interface Question {
-  /** The id that the server chooses. Every reply to the question repeats it. */
+/** A request to run a job. It includes the files, because the worker has no file access. */
+export interface JobMessage {
+  /** The id that the server chooses. Every reply to the request repeats it. */
   readonly id: number;
-  readonly work: Work;
-  readonly asked: AskedOf<Work>;
+  readonly job: JobName;
+  readonly params: JobParamsOf<JobName>;
   readonly files: readonly SentFile[];
   /** The current date, such as `2027-06-30`. */
   readonly today: string;
 }
 
-export type ToWorker = Question | { readonly id: number; readonly isGivenUp: true };
+/** A request to run a job, or the cancellation (`isGivenUp`) of an earlier request. */
+export type ToWorker = JobMessage | { readonly id: number; readonly isGivenUp: true };
 
+/**
+ * A message from the worker. `partial` is a job's incomplete answer, `answer` its final one, and `fault` the error
+ * that it threw.
+ */
 export type FromWorker =
-  /** The worker has started and accepts questions. */
+  /** The worker has started and accepts jobs. */
   | { readonly isReady: true }
   /** A progress report. `share` is the completed fraction, from 0 to 1. */
   | { readonly id: number; readonly share: number; readonly headline?: string | undefined }

@@ -14,7 +14,7 @@ const messages = {
 };
 
 /** Returns the reason why no failure can be simulated if all clusters are fragments, and otherwise undefined. */
-export function partOnly(clusters: readonly Cluster[], language: Language): string | undefined {
+export function fragmentOnlyProblem(clusters: readonly Cluster[], language: Language): string | undefined {
   const [first] = clusters;
   if (first === undefined || clusters.some(({ fragment }) => !fragment)) return undefined;
   const { kind, path, missing } = first;

@@ -1,4 +1,4 @@
-/** A value that a work yields to report an incomplete answer before it finishes. */
+/** A value that a background job yields to report an incomplete answer before it finishes. */
 export class PartialAnswer {
   constructor(readonly answer: unknown) {}
 }

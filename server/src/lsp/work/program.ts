@@ -1,32 +1,30 @@
 import { type Analysis, analyse } from '#core/check';
 import type { InputFile } from '#core/workspace';
 import type { Host } from '../host';
-import type { FromWorker, Question, ToWorker } from './messages';
-import { valueInSlices } from './slices';
-import { type AskedOf, type Work, works } from './works';
+import { type JobName, type JobParamsOf, jobs } from './jobs';
+import type { FromWorker, JobMessage, ToWorker } from './messages';
+import { runInSlices } from './slices';
 
-/** A cached analysis, with its texts and a key (`basis`) for its other inputs. */
-interface Reading {
-  readonly basis: string;
+/** A cached analysis with its inputs: the texts of the files, and a key for everything else. */
+interface CachedAnalysis {
+  readonly key: string;
   readonly texts: readonly string[];
   readonly analysis: Analysis;
 }
 
 /**
- * The program that runs in the worker. It interleaves all questions in time slices, so that a short question does not
- * wait for a long one, and a cancelled question stops promptly.
+ * The program that runs in the worker, the server's thread for slow jobs. It interleaves all jobs in time slices, so
+ * that a short job does not wait for a long one, and a cancelled job stops promptly.
  */
 export class WorkerProgram {
-  /** The ids of the questions that are neither answered nor cancelled. */
-  private readonly wanted = new Set<number>();
-  /** The texts and the analysis of the last question. The next question may omit unchanged texts. */
+  /** The ids of the jobs that are neither answered nor cancelled. */
+  private readonly activeIds = new Set<number>();
+  /** The texts of the last job's files, by path. The next job's message may omit unchanged texts. */
   private texts: ReadonlyMap<string, string> = new Map();
+  /** The most recent analysis, whose unchanged blocks the next one reuses. */
   private previous: Analysis | undefined;
-  /**
-   * The last analysis with rules and the last without. They are reused if no file has changed, as after a click in a
-   * report.
-   */
-  private readonly kept = new Map<boolean, Reading>();
+  /** The last analysis that ran the rules (key `true`) and the last that did not. They are reused if no file has changed. */
+  private readonly analysisCache = new Map<boolean, CachedAnalysis>();
 
   constructor(
     private readonly host: Pick<Host, 'defer' | 'nowMs'>,
@@ -35,64 +33,69 @@ export class WorkerProgram {
     post({ isReady: true });
   }
 
-  hear(message: ToWorker): void {
-    if ('isGivenUp' in message) this.wanted.delete(message.id);
-    else void this.answer(message);
+  handleMessage(message: ToWorker): void {
+    if ('isGivenUp' in message) this.activeIds.delete(message.id);
+    else void this.runJob(message);
   }
 
-  private async answer(question: Question): Promise<void> {
-    const { id, work, asked } = question;
-    this.wanted.add(id);
+  private async runJob(jobMessage: JobMessage): Promise<void> {
+    const { id, job, params } = jobMessage;
+    this.activeIds.add(id);
     try {
-      const steps = start(work, this.read(question), asked);
-      const isGivenUp = () => !this.wanted.has(id);
-      const answer = await valueInSlices(
+      const steps = startJob(job, this.analysisFor(jobMessage), params);
+      const isCancelled = () => !this.activeIds.has(id);
+      const answer = await runInSlices(
         this.host,
         steps,
-        isGivenUp,
+        isCancelled,
         (share, headline) => this.post({ id, share, headline }),
         (partial) => this.post({ id, partial }),
       );
-      if (!isGivenUp()) this.post({ id, answer });
-    } catch (failure) {
+      if (!isCancelled()) this.post({ id, answer });
+    } catch (error) {
       this.post({
         id,
-        fault: failure instanceof Error ? (failure.stack ?? failure.message) : String(failure),
+        fault: error instanceof Error ? (error.stack ?? error.message) : String(error),
       });
     } finally {
-      this.wanted.delete(id);
+      this.activeIds.delete(id);
     }
   }
 
-  private read({ files, work, today }: Question): Analysis {
-    const whole = files.map(
+  /** Returns the analysis of a job's files. */
+  private analysisFor({ files, job, today }: JobMessage): Analysis {
+    const inputFiles = files.map(
       (file): InputFile => ({ ...file, text: file.text ?? this.texts.get(file.path) ?? '' }),
     );
-    this.texts = new Map(whole.map(({ path, text }) => [path, text]));
-    // Only a report shows findings, so other work skips the rules.
-    const withRules = work === 'report';
-    const basis = JSON.stringify([today, files.map(({ text: _, ...file }) => file)]);
-    const kept = this.kept.get(withRules);
-    if (kept?.basis === basis && whole.every(({ text }, at) => text === kept.texts[at])) return kept.analysis;
+    this.texts = new Map(inputFiles.map(({ path, text }) => [path, text]));
+    // Only a report shows findings, so other jobs skip the rules.
+    const withRules = job === 'report';
+    const key = JSON.stringify([today, files.map(({ text: _, ...file }) => file)]);
+    const cachedEntry = this.analysisCache.get(withRules);
+    if (cachedEntry?.key === key && inputFiles.every(({ text }, index) => text === cachedEntry.texts[index]))
+      return cachedEntry.analysis;
     const { previous } = this;
-    const analysis = analyse(whole, {
+    const analysis = analyse(inputFiles, {
       language: 'en',
       today,
       ...(previous === undefined ? {} : { previous }),
       ...(withRules ? {} : { withoutRules: true as const }),
     });
-    this.kept.set(withRules, { basis, texts: whole.map(({ text }) => text), analysis });
+    this.analysisCache.set(withRules, { key, texts: inputFiles.map(({ text }) => text), analysis });
     this.previous = analysis;
     return analysis;
   }
 }
 
-/** Starts the work with this name, and returns its generator. */
-export function start<W extends Work>(
-  work: W,
+/** Starts the job with this name, and returns its generator. */
+export function startJob<W extends JobName>(
+  job: W,
   analysis: Analysis,
-  asked: AskedOf<W>,
+  params: JobParamsOf<W>,
 ): Generator<unknown, unknown> {
-  const begin = works[work] as (analysis: Analysis, asked: AskedOf<W>) => Generator<unknown, unknown>;
-  return begin(analysis, asked);
+  const jobFunction = jobs[job] as (
+    analysis: Analysis,
+    params: JobParamsOf<W>,
+  ) => Generator<unknown, unknown>;
+  return jobFunction(analysis, params);
 }

@@ -1,10 +1,12 @@
+/** This module has the background job that builds the report page, optionally with finished simulations in it. */
+
 import { firstSyntaxError, type Language, remembered, render, syntaxRefusal, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
 import type { ReportData, SimulateResult } from '#core/model';
-import { filesAbout, planPath, withJoining } from '#core/workspace';
+import { filesAbout, planPath, withScenarioInstances } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
 import { takesDown } from '../../protocol/run-name';
@@ -12,18 +14,18 @@ import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
 import { messages } from '../messages';
-import type { Asked } from './asked';
 import { downParts } from './down-parts';
+import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
 
-export interface ReportAsked extends Asked {
-  /** The simulation to show in the report, as the JSON text of a `FailureAnswer`. */
+export interface ReportJobParams extends JobParams {
+  /** The result of the simulation to show in the report, as the JSON text of a `SimulateResult`. */
   readonly played?: string;
   /** The id of the simulated cluster. */
   readonly simulatedIn?: string;
   /** A second simulation to show for comparison, in the same form as `played`. */
   readonly compared?: string;
-  /** The parameters of the requested simulations. */
+  /** The parameters with which these simulations were requested. */
   readonly shown?: Shown;
   readonly tab?: ReportTab | undefined;
   /** The URI of each linked file by path, for a standalone page. */
@@ -31,60 +33,80 @@ export interface ReportAsked extends Asked {
 }
 
 /** A finished report page. With a simulation, `failure` has the outcome for each instance. */
-export interface ReportMade {
+export interface BuiltReport {
   readonly title: string;
   readonly html: string;
   /** The paths of the files of the page's clusters. */
   readonly paths: readonly string[];
+  /** The first of these files that has a syntax error, if any. */
   readonly broken: BrokenFile | undefined;
   readonly failure?: {
     readonly sentence: string;
     readonly ok: boolean;
-    /** The outcome for the instance on each line. Lines are counted from 0 within their file. */
+    /**
+     * The outcome of each instance, which the editor draws after the instance's line. Lines are counted from 0 within
+     * their file.
+     */
     readonly lines: readonly (OutcomeLine & { readonly path: string })[];
   };
 }
 
 /**
- * A cache of the report's data, which does not depend on the simulation. The key is the title, which differs by
- * language.
+ * Returns the cache of an analysis's report data. The data does not depend on any simulation. The cache key is the
+ * report's title, which differs by language.
  */
-const reportsOf = remembered((_: Analysis) => new LruCache<ReportData>(1));
+const reportCacheOf = remembered((_: Analysis) => new LruCache<ReportData>(1));
 
 /** Builds the report of a document's clusters as one page. */
 export function* report(
   analysis: Analysis,
-  { path, language, played, simulatedIn, compared, shown, tab, links }: ReportAsked,
-): Generator<unknown, ReportMade> {
+  {
+    path,
+    language,
+    played: resultJson,
+    simulatedIn: simulatedClusterId,
+    compared: comparedJson,
+    shown: requestedRuns,
+    tab,
+    links,
+  }: ReportJobParams,
+): Generator<unknown, BuiltReport> {
   const title = `${translate(messages.report, language)} · ${path.split('/').at(-1)}`;
-  const data = yield* reportsOf(analysis).answer(title, () =>
+  const data = yield* reportCacheOf(analysis).getOrCompute(title, () =>
     reporting({ ...analysis, language }, { title, madeBy: { version } }),
   );
   const options = { tab, ...(links && { hrefOf: (file: string) => links[file] }) };
   const shownClusters = analysis.clusters.filter((one) =>
     data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),
   );
-  // Add the plan's path explicitly, because an entirely unreadable plan is not joined with its cluster.
+  // Add the plan's path explicitly, because `filesAbout` omits a plan that could not be read at all.
   const paths = [
     ...new Set(shownClusters.flatMap((one) => [...filesAbout(one, analysis), planPath(one.path)])),
   ];
-  const about = { title, paths, broken: brokenFile(analysis, [path, ...paths], language) };
-  if (played === undefined) return { ...about, html: reportPage(data, options) };
-  const result: SimulateResult = JSON.parse(played);
-  const cluster = analysis.clusters.find((one) => clusterId(one) === simulatedIn && one.path === result.path);
-  if (cluster === undefined) return { ...about, html: reportPage(data, options) };
-  const other: SimulateResult | undefined = compared === undefined ? undefined : JSON.parse(compared);
+  const pageInfo = { title, paths, broken: brokenFile(analysis, [path, ...paths], language) };
+  if (resultJson === undefined) return { ...pageInfo, html: reportPage(data, options) };
+  const result: SimulateResult = JSON.parse(resultJson);
+  const cluster = analysis.clusters.find(
+    (one) => clusterId(one) === simulatedClusterId && one.path === result.path,
+  );
+  if (cluster === undefined) return { ...pageInfo, html: reportPage(data, options) };
+  const comparedResult: SimulateResult | undefined =
+    comparedJson === undefined ? undefined : JSON.parse(comparedJson);
   const clusters = data.clusters.map((one) =>
-    one.id === simulatedIn && filesOf(cluster).includes(one.path)
-      ? { ...one, simulations: [result], ...(other && { compared: other }) }
+    one.id === simulatedClusterId && filesOf(cluster).includes(one.path)
+      ? { ...one, simulations: [result], ...(comparedResult && { compared: comparedResult }) }
       : one,
   );
   const { sentence, ok } = result.verdict;
-  const down = shown && takesDown(shown) ? downParts(cluster, analysis.plans.get(cluster), shown) : undefined;
+  // If the simulation stops processes, tell the page which parts of the cluster are down.
+  const down =
+    requestedRuns && takesDown(requestedRuns)
+      ? downParts(cluster, analysis.plans.get(cluster), requestedRuns)
+      : undefined;
   return {
-    ...about,
-    html: reportPage({ ...data, clusters }, { ...options, down }, shown),
-    failure: { sentence, ok, lines: linesOf(analysis, cluster, result, language) },
+    ...pageInfo,
+    html: reportPage({ ...data, clusters }, { ...options, down }, requestedRuns),
+    failure: { sentence, ok, lines: instanceOutcomeLines(analysis, cluster, result, language) },
   };
 }
 
@@ -93,39 +115,42 @@ function brokenFile(
   paths: readonly string[],
   language: Language,
 ): BrokenFile | undefined {
-  const own = files.filter(({ path }) => paths.includes(path));
-  const [error, refusal] = [firstSyntaxError(own), syntaxRefusal(own)];
+  const clusterFiles = files.filter(({ path }) => paths.includes(path));
+  const [error, refusal] = [firstSyntaxError(clusterFiles), syntaxRefusal(clusterFiles)];
   return error && refusal && { sentence: render(refusal, language), path: error.path, line: error.line - 1 };
 }
 
-function linesOf(
+/** Returns the outcome of each instance with its line. It includes the instances that a scenario adds. */
+function instanceOutcomeLines(
   analysis: Analysis,
   cluster: Cluster,
   result: SimulateResult,
   language: Language,
-): NonNullable<ReportMade['failure']>['lines'] {
+): NonNullable<BuiltReport['failure']>['lines'] {
   const { files, lines } = analysis;
   const scenario = files.find(({ path }) => path === result.scenario)?.read.scenario;
-  const { instances } = scenario === undefined ? cluster : withJoining(cluster, scenario, analysis);
-  return outcomeLines(result, instances, language).flatMap(({ head, state, text, detail, down }) => {
-    const { path } = head.block;
-    const index = lines.get(path);
-    return index === undefined
-      ? []
-      : [
-          {
-            path,
-            line: toRange(head, index).start.line,
-            text,
-            hover: detail,
-            state,
-            down: down.filter(isVisible),
-          },
-        ];
-  });
+  const { instances } = scenario === undefined ? cluster : withScenarioInstances(cluster, scenario, analysis);
+  return outcomeLines(result, instances, language).flatMap(
+    ({ head: instancePlace, state, text, detail, down }) => {
+      const { path } = instancePlace.block;
+      const lineIndex = lines.get(path);
+      return lineIndex === undefined
+        ? []
+        : [
+            {
+              path,
+              line: toRange(instancePlace, lineIndex).start.line,
+              text,
+              hover: detail,
+              state,
+              down: down.filter(isPrintable),
+            },
+          ];
+    },
+  );
 }
 
 /** Returns false for an id with control characters. Such an id is not sent, so the side bar does not mark that node. */
-function isVisible(id: string): boolean {
+function isPrintable(id: string): boolean {
   return !/\p{C}/u.test(id);
 }

@@ -1,27 +1,31 @@
 import type { Analysis } from '#core/check';
 import { type LensSafeCount, lensSafeCounts } from '#core/editor';
 import { unanswerable } from '#core/workspace';
-import type { Asked } from './asked';
-import { basisOf } from './basis';
+import { answerCacheKey } from './cache-key';
+import { clustersOfDocument } from './document-clusters';
+import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
-import { subjectsOf } from './subjects';
 
-const counted = new LruCache<LensSafeCount[]>(8);
+const safeCountCache = new LruCache<LensSafeCount[]>(8);
 
-/** Returns the safe node counts that differ from the mid estimates, by the name of their cluster. */
+/**
+ * Returns the safe counts of each cluster, by the cluster's name. A safe count is a number of nodes of one component
+ * that is enough in most futures. A safe count is listed only if it exceeds the count for the middle outlook.
+ */
 export function* safeCounts(
   analysis: Analysis,
-  { path }: Asked,
+  { path }: JobParams,
 ): Generator<unknown, Record<string, LensSafeCount[]>> {
-  const found: [string, LensSafeCount[]][] = [];
-  for (const cluster of subjectsOf(analysis, path)) {
+  const countsByCluster: [string, LensSafeCount[]][] = [];
+  for (const cluster of clustersOfDocument(analysis, path)) {
     const plan = analysis.plans.get(cluster);
     if (cluster.fragment || unanswerable(cluster, analysis) !== undefined) continue;
-    const own = yield* counted.answer(basisOf(cluster, plan, {}), function* () {
+    const counts = yield* safeCountCache.getOrCompute(answerCacheKey(cluster, plan, {}), function* () {
+      // Let other jobs run before this slow step.
       yield;
       return lensSafeCounts(cluster, plan);
     });
-    if (own.length > 0) found.push([cluster.name, own]);
+    if (counts.length > 0) countsByCluster.push([cluster.name, counts]);
   }
-  return Object.fromEntries(found);
+  return Object.fromEntries(countsByCluster);
 }

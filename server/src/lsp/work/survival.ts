@@ -5,49 +5,59 @@ import { type Derivation, derivationOf } from '#core/editor';
 import { describeCluster, formatOutcome, partName, type SurviveResult } from '#core/model';
 import { inlineMarkdown, summaryMarkdown, surviveSummary } from '#core/present';
 import { messages } from '../messages';
-import { basisOf } from './basis';
-import { type LensAnswer, refusalOf } from './lens-answer';
+import { answerCacheKey } from './cache-key';
+import { clustersOfDocument } from './document-clusters';
+import { type LensAnswer, refusalLensAnswer } from './lens-answer';
 import { LruCache } from './lru-cache';
-import { subjectsOf } from './subjects';
-import { type Verdict, type VerdictAsked, verdict } from './verdict';
+import { type Verdict, type VerdictJobParams, verdict } from './verdict';
 
 /** The final verdict on a cluster, with the details of what it survives. */
 export interface Survival extends Verdict, LensAnswer {
-  /** The full verdict sentence of `survive`. */
+  /** The full verdict sentence of the `survive` command. */
   readonly sentence: string;
 }
 
-const survivals = new LruCache<{ readonly result: SurviveResult; readonly derivation: Derivation }>(8);
+const survivalCache = new LruCache<{ readonly result: SurviveResult; readonly derivation: Derivation }>(8);
 
-/** Returns the final verdict with the hover of its lens. This is too slow for the lens's first title. */
-export function* survival(analysis: Analysis, asked: VerdictAsked): Generator<unknown, Survival | undefined> {
-  const { path, language } = asked;
-  const cluster = subjectsOf(analysis, path)[asked.cluster];
-  const overall = yield* verdict(analysis, asked, 'simulation');
+/**
+ * Returns the final verdict, which includes any simulation, and the hover text of its lens. This is slow, so the lens
+ * first shows a quicker verdict.
+ */
+export function* survival(
+  analysis: Analysis,
+  params: VerdictJobParams,
+): Generator<unknown, Survival | undefined> {
+  const { path, language } = params;
+  const cluster = clustersOfDocument(analysis, path)[params.cluster];
+  const overall = yield* verdict(analysis, params, 'simulation');
   if (cluster === undefined || overall === undefined) return undefined;
-  const refusal = refusalOf(cluster, analysis, language);
+  const refusal = refusalLensAnswer(cluster, analysis, language);
   if (refusal !== undefined) return { ...overall, ...refusal };
   const plan = analysis.plans.get(cluster);
-  const found = yield* survivals.answer(basisOf(cluster, plan, { language }), function* () {
-    const described = describeCluster(cluster, plan);
-    const result = yield* surviving(described, { language });
-    return { result, derivation: derivationOf(described, result, language) };
-  });
-  const result = withErrors({ ...found.result, path: cluster.path }, cluster, analysis, language);
-  const whole = surviveSummary(result, { language });
-  // Drop the steps with shell commands. A hover links to the report instead.
-  const next = whole.next.filter(({ commands }) => commands.length === 0);
+  const computed = yield* survivalCache.getOrCompute(
+    answerCacheKey(cluster, plan, { language }),
+    function* () {
+      const description = describeCluster(cluster, plan);
+      const result = yield* surviving(description, { language });
+      return { result, derivation: derivationOf(description, result, language) };
+    },
+  );
+  const result = withErrors({ ...computed.result, path: cluster.path }, cluster, analysis, language);
+  const summary = surviveSummary(result, { language });
+  // Drop the next steps that have shell commands. A hover links to the report instead.
+  const nextSteps = summary.next.filter(({ commands }) => commands.length === 0);
+  // The overall verdict may be about something other than survival, such as capacity. Its headline then comes first.
   const paragraphs = [
     ...(overall.headline === formatOutcome(result.outcome)
       ? []
       : [`**${inlineMarkdown(overall.headline)}**`]),
-    summaryMarkdown({ ...whole, next }, { language }),
-    ...exampleMarkdown(found.derivation, language),
+    summaryMarkdown({ ...summary, next: nextSteps }, { language }),
+    ...exampleMarkdown(computed.derivation, language),
   ];
   return { ...overall, sentence: result.verdict, markdown: paragraphs.join('\n\n') };
 }
 
-/** Returns the step-by-step derivation of one example failure. */
+/** Returns a numbered list that explains how the copies are placed, and then what one example failure does to them. */
 function exampleMarkdown({ placement, example }: Derivation, language: Language): string[] {
   if (placement.length === 0) return [];
   const format = formatIn(language);
@@ -57,6 +67,6 @@ function exampleMarkdown({ placement, example }: Derivation, language: Language)
   const steps = [...placement, ...(example?.steps ?? [])];
   return [
     `**${inlineMarkdown(title)}**`,
-    steps.map((step, at) => `${at + 1}. ${inlineMarkdown(step)}`).join('\n'),
+    steps.map((step, index) => `${index + 1}. ${inlineMarkdown(step)}`).join('\n'),
   ];
 }

@@ -2,32 +2,35 @@ import { judgingTakeDowns, type TakeDown } from '#core/answers';
 import type { Analysis } from '#core/check';
 import { describeCluster, resolveFailure } from '#core/model';
 import { unanswerable, unreadParts } from '#core/workspace';
-import { basisOf } from './basis';
+import { answerCacheKey } from './cache-key';
+import { clustersOfDocument } from './document-clusters';
 import { LruCache } from './lru-cache';
-import { subjectsOf } from './subjects';
-import type { VerdictAsked } from './verdict';
+import type { VerdictJobParams } from './verdict';
 
-export interface TakeDownsAsked extends VerdictAsked {
-  /** The parts that are down in the displayed simulation, in the syntax of `--fail`. */
+export interface TakeDownsJobParams extends VerdictJobParams {
+  /** The failure domains that are down in the simulation that the editor displays, in the syntax of `--fail`. */
   readonly fail: readonly string[];
 }
 
-type Answers = ReadonlyMap<string, TakeDown>;
+type TakeDownsByNodeId = ReadonlyMap<string, TakeDown>;
 
-const judged = new LruCache<Answers>(8);
+const takeDownCache = new LruCache<TakeDownsByNodeId>(8);
 
 /** Returns whether each machine can be taken down now, by node id. Returns an empty map if a file was not fully read. */
-export function* takeDowns(analysis: Analysis, asked: TakeDownsAsked): Generator<unknown, Answers> {
-  const { path, language, fail } = asked;
-  const cluster = subjectsOf(analysis, path)[asked.cluster];
+export function* takeDowns(
+  analysis: Analysis,
+  params: TakeDownsJobParams,
+): Generator<unknown, TakeDownsByNodeId> {
+  const { path, language, fail } = params;
+  const cluster = clustersOfDocument(analysis, path)[params.cluster];
   if (cluster === undefined || cluster.fragment || cluster.kind === 'tiup-scale-out') return new Map();
   if (unanswerable(cluster, analysis) !== undefined || unreadParts(cluster, analysis).length > 0)
     return new Map();
   const plan = analysis.plans.get(cluster);
-  return yield* judged.answer(basisOf(cluster, plan, { language, fail }), () => {
-    const described = describeCluster(cluster, plan);
-    const found = fail.map((part) => resolveFailure(described, part));
-    const simulated = found.flatMap((domains) => (domains.ok ? domains.result : []));
-    return judgingTakeDowns(described, simulated, language);
+  return yield* takeDownCache.getOrCompute(answerCacheKey(cluster, plan, { language, fail }), () => {
+    const description = describeCluster(cluster, plan);
+    const resolvedFailures = fail.map((failurePath) => resolveFailure(description, failurePath));
+    const downDomains = resolvedFailures.flatMap((domains) => (domains.ok ? domains.result : []));
+    return judgingTakeDowns(description, downDomains, language);
   });
 }

@@ -6,35 +6,42 @@ import { formatOutcome, statusMarks } from '#core/model';
 import { unanswerable } from '#core/workspace';
 import type { TreeRow } from '../../protocol/clusters';
 import { toRange } from '../convert';
-import { subjectsOf } from './subjects';
-import { type VerdictAsked, verdict } from './verdict';
+import { clustersOfDocument } from './document-clusters';
+import { type VerdictJobParams, verdict } from './verdict';
 
-export interface TreeAsked extends VerdictAsked, Pick<TreeOptions, 'down' | 'scenarios' | 'takeDowns'> {}
+export interface TreeJobParams
+  extends VerdictJobParams,
+    Pick<TreeOptions, 'down' | 'scenarios' | 'takeDowns'> {}
 
-/** Returns the side bar's row for a cluster, with its overall verdict. Its children are the second verdict and its parts. */
-export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, TreeRow | undefined> {
-  const { path } = asked;
+/**
+ * Returns the side bar's row for a cluster, with its overall verdict, which is the worse of survival and capacity.
+ * The first child row has the other of these two verdicts. The rest are the cluster's failure domains and scenarios.
+ */
+export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unknown, TreeRow | undefined> {
+  const { path } = params;
   const { plans, lines } = analysis;
-  const cluster = subjectsOf(analysis, path)[asked.cluster];
-  const index = lines.get(path);
-  if (cluster === undefined || index === undefined) return undefined;
-  // Read the places before the first `yield`, because a later question may move them.
-  const start = isIn(cluster.place, path) ? toRange(cluster.place, index).start : { line: 0, character: 0 };
+  const cluster = clustersOfDocument(analysis, path)[params.cluster];
+  const lineIndex = lines.get(path);
+  if (cluster === undefined || lineIndex === undefined) return undefined;
+  // Read the places before the first `yield`. Another job may then analyse a newer text, which changes their offsets.
+  const start = isIn(cluster.place, path)
+    ? toRange(cluster.place, lineIndex).start
+    : { line: 0, character: 0 };
   const children = unanswerable(cluster, analysis)
     ? []
-    : clusterTree(cluster, plans.get(cluster), { ...asked, lines });
-  const overall = yield* verdict(analysis, asked, 'simulation');
+    : clusterTree(cluster, plans.get(cluster), { ...params, lines });
+  const overall = yield* verdict(analysis, params, 'simulation');
   if (overall === undefined) return undefined;
-  const { status, titles, headline, other } = overall;
-  const second: TreeRow[] = other
+  const { status, titles, headline, other: otherVerdict } = overall;
+  const otherVerdictRows: TreeRow[] = otherVerdict
     ? [
         {
           kind: 'verdict',
-          label: other.short ?? other.headline,
+          label: otherVerdict.short ?? otherVerdict.headline,
           detail: '',
-          status: other.status,
-          verdict: formatOutcome(other),
-          tab: other.tab,
+          status: otherVerdict.status,
+          verdict: formatOutcome(otherVerdict),
+          tab: otherVerdict.tab,
           children: [],
         },
       ]
@@ -46,6 +53,6 @@ export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, 
     status,
     verdict: headline,
     at: { path, ...start },
-    children: [...second, ...children],
+    children: [...otherVerdictRows, ...children],
   };
 }

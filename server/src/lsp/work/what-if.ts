@@ -5,35 +5,52 @@ import type { Wanted } from '#core/generate';
 import { clusterId } from '#core/input';
 import type { WhatIfStage } from '../../protocol/what-if';
 import { barsPart, whatIfParts } from '../../report/capacity/what-if';
-import type { Asked } from './asked';
+import type { JobParams } from './job-params';
 
-export interface WhatIfAsked extends Asked {
+export interface WhatIfJobParams extends JobParams {
   /** The id of a cluster in the file at `path`. */
   readonly cluster: string;
+  /** The values to try, by control name. */
   readonly wanted: Wanted;
+  /** The id of the page's element that has the controls. */
   readonly form: string;
+  /**
+   * If set, only a quick part is computed: `bars` has only the budget bars, and `verdict` omits the slow safe node
+   * counts.
+   */
   readonly stage: WhatIfStage | undefined;
 }
 
-/** A cache for the most recent cluster. Its files do not change while a slider is dragged, so "before" is computed once. */
-let last: { readonly basis: readonly unknown[]; readonly trial: WhatIf } | undefined;
+/**
+ * A cache for the most recent cluster. Its files do not change while a slider is dragged, so its present state is
+ * computed once.
+ */
+let trialCache: { readonly inputs: readonly unknown[]; readonly trial: WhatIf } | undefined;
 
-/** Returns the markup of the *Capacity* tab's parts for other values, or undefined if the files lack the cluster. */
+/**
+ * Returns the HTML of the parts of the report's *Capacity* tab as they would be with other values. Returns undefined
+ * if the files lack the cluster.
+ */
 export function* whatIf(
   analysis: Analysis,
-  { path, language, cluster: id, wanted, form, stage }: WhatIfAsked,
+  { path, language, cluster: id, wanted, form, stage }: WhatIfJobParams,
 ): Generator<unknown, string | undefined> {
   const { today, files, clusters } = analysis;
-  const cluster = clusters.find((one) => one.path === path && clusterId(one) === id);
+  const cluster = clusters.find((candidate) => candidate.path === path && clusterId(candidate) === id);
   if (cluster === undefined) return undefined;
-  const basis = [path, id, language, today, ...files.map(({ parsed }) => parsed)];
-  if (last?.basis.length !== basis.length || last.basis.some((part, at) => part !== basis[at]))
-    last = { basis, trial: new WhatIf(analysis, cluster, { language, today }) };
-  const { trial } = last;
+  const inputs = [path, id, language, today, ...files.map(({ parsed }) => parsed)];
+  if (
+    trialCache?.inputs.length !== inputs.length ||
+    trialCache.inputs.some((input, index) => input !== inputs[index])
+  )
+    trialCache = { inputs, trial: new WhatIf(analysis, cluster, { language, today }) };
+  const { trial } = trialCache;
   const view = { id: form, language, cluster: id };
   const budgets = stage === 'bars' ? yield* trial.budgeting(wanted) : undefined;
   if (budgets?.ok) return barsPart(budgets.result, view).text;
-  const compared = budgets ?? (yield* trial.comparing(wanted, stage === undefined));
-  const result = compared.ok ? compared.result : render(compared.problem, language);
+  const withSafeCounts = stage === undefined;
+  // If `budgets` is set here, it holds a problem, which is shown instead of the comparison.
+  const comparison = budgets ?? (yield* trial.comparing(wanted, withSafeCounts));
+  const result = comparison.ok ? comparison.result : render(comparison.problem, language);
   return whatIfParts(trial.controls(), result, view).text;
 }

@@ -1,34 +1,45 @@
 /**
- * This module draws the assumptions of an answer as chips: buttons that ask for the real value. A saved page has no
- * chips.
+ * This module draws the assumptions of an answer as chips: buttons that ask for the real value. A page that is saved
+ * as a file has no chips, because only an editor can write the value into the plan.
  */
 
 import { tr, translate } from '#core/base';
 import type { RankedChips } from '#core/generate';
 import type { Chip } from '#core/model';
-import { actButton, type View } from '../links';
+import { actionButton, type View } from '../links';
 import { html, type Markup } from '../markup';
 
 const messages = {
   assumed: tr('Assumed:'),
-  confirm: tr('Confirm the zones by subnet'),
-  answer: tr('Add to the plan…'),
+  confirmZones: tr('Confirm the zones by subnet'),
+  addToPlan: tr('Add to the plan…'),
 };
 
 /** The number of chips that fit in one row. */
-const shownMost = 3;
+const maxChipsInRow = 3;
 
-/** Returns the row of an answer's most important chips, and the row of the rest for the collapsed assumptions section. */
+/**
+ * Returns two rows of chips. `shown` has the most important ones, and `folded` has the rest, for the collapsed
+ * section of assumptions.
+ */
 export function chipRows(view: View): Record<'shown' | 'folded', Markup | undefined> {
-  const { needed = [], turning = [], others = [] }: Partial<RankedChips> = view.chips ?? {};
-  const all = [...needed, ...turning, ...others];
-  return { shown: chipRow(all.slice(0, shownMost), view), folded: chipRow(all.slice(shownMost), view) };
+  // The groups are in order of importance: chips that the verdict needs, chips that could change it, and the rest.
+  const { needed = [], decisive = [], others = [] }: Partial<RankedChips> = view.chips ?? {};
+  const chipsByImportance = [...needed, ...decisive, ...others];
+  return {
+    shown: chipRow(chipsByImportance.slice(0, maxChipsInRow), view),
+    folded: chipRow(chipsByImportance.slice(maxChipsInRow), view),
+  };
 }
 
+/**
+ * Returns a row of chips. A chip with `isGuess` offers the zones that were guessed from the subnets. A click confirms
+ * them instead of asking for a value.
+ */
 function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
   const buttons = chips.flatMap(
     ({ key, label, question, isGuess }) =>
-      actButton(
+      actionButton(
         isGuess ? { kind: 'zones' } : { kind: 'ask', keys: [key] },
         html`<span title="${question}">${label} <span aria-hidden="true">✎</span></span>`,
         view,
@@ -41,17 +52,21 @@ function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
     : html`<p class="acts assumptions" role="group" aria-label="${title}"><small>${title}</small>${buttons}</p>`;
 }
 
-/** Returns the button of a next step that asks for `keys` of the plan, or undefined if no chip covers any of them. */
+/**
+ * Returns the button for a suggested next step that needs the values of `keys` in the plan. Returns undefined if no
+ * chip asks for any of them.
+ */
 export function askStepButton(keys: readonly string[], view: View): Markup | undefined {
   const chips = Object.values<readonly Chip[]>({ ...view.chips }).flat();
-  const open = chips.filter(({ settles }) => settles.some((key) => keys.includes(key)));
-  if (open.some(({ isGuess }) => isGuess))
-    return actButton({ kind: 'zones' }, translate(messages.confirm, view.language), view);
-  return open.length === 0
+  // `settles` has the keys that the answer to a chip's question provides.
+  const matchingChips = chips.filter(({ settles }) => settles.some((key) => keys.includes(key)));
+  if (matchingChips.some(({ isGuess }) => isGuess))
+    return actionButton({ kind: 'zones' }, translate(messages.confirmZones, view.language), view);
+  return matchingChips.length === 0
     ? undefined
-    : actButton(
-        { kind: 'ask', keys: open.map(({ key }) => key) },
-        translate(messages.answer, view.language),
+    : actionButton(
+        { kind: 'ask', keys: matchingChips.map(({ key }) => key) },
+        translate(messages.addToPlan, view.language),
         view,
       );
 }

@@ -1,14 +1,24 @@
-/** This module adds the chips and the action button of an answer to the view of its tab. */
+/**
+ * This module completes the `View` of a tab, which is the context that the tab is drawn with. It adds the chips and
+ * the action button of the tab's answer.
+ */
 
-import { tr, translate } from '#core/base';
+import { formatIn, sum, tr } from '#core/base';
 import { rankChips } from '#core/generate';
 import type { ClusterReport, SimulateResult } from '#core/model';
-import { actButton, type View } from '../links';
+import { horizonMonthsOf } from '#core/present';
+import { actionButton, type View } from '../links';
 import { editsDigest } from './fix-digest';
 
-const addNodes = tr('Add to topology');
+const messages = {
+  add: tr('Add to topology'),
+  addAll: tr('Add all {count} nodes for {months} months'),
+};
 
-/** Returns the view of the *Failures* tab, with the chips for `run`, or else for the verdict of `survive`. */
+/**
+ * Returns the view of the *Failures* tab. Its chips are those of the simulation `run`, or else those of the `survive`
+ * command's verdict.
+ */
 export function failuresView({ chips = [], survive }: ClusterReport, view: View, run?: SimulateResult): View {
   const conditions = (run ?? survive)?.outcome.conditions ?? [];
   return {
@@ -17,14 +27,20 @@ export function failuresView({ chips = [], survive }: ClusterReport, view: View,
   };
 }
 
-export function capacityView({ chips = [], size, order }: ClusterReport, view: View): View {
+/** Returns the view of the *Capacity* tab, with its chips and the button that adds the missing nodes to the topology. */
+export function capacityView({ chips = [], size, order: addNodesEdit }: ClusterReport, view: View): View {
   if (size === undefined) return view;
-  const measured = size.measureNext.map(({ key }) => key);
-  // With several additions, use the order's own title: the headline names only the first, but the button adds all.
-  const label = order && size.additions.length > 1 ? order.title : translate(addNodes, view.language);
+  const keysToMeasure = size.measureNext.map(({ key }) => key);
+  // The headline names only the nodes that are due first, but the button also adds those that are due later. If there
+  // are such nodes, the label says so.
+  const hasSeveralDueMonths = new Set(size.additions.map(({ month }) => month)).size > 1;
+  const label = formatIn(view.language)(hasSeveralDueMonths ? messages.addAll : messages.add, {
+    count: sum(size.additions.map(({ more: addedCount }) => addedCount)),
+    months: horizonMonthsOf(size),
+  });
   return {
     ...view,
-    chips: rankChips(chips, size.outcome.conditions, ['capacity'], measured),
-    button: order && actButton({ kind: 'order', digest: editsDigest(order) }, label, view),
+    chips: rankChips(chips, size.outcome.conditions, ['capacity'], keysToMeasure),
+    button: addNodesEdit && actionButton({ kind: 'order', digest: editsDigest(addNodesEdit) }, label, view),
   };
 }

@@ -1,22 +1,25 @@
 import { on } from '../../protocol/page-events';
 
-/**
- * Makes the arrow keys, Home and End move the focus among the `part` elements of each `group`. Calls `onMove` after a
- * move.
- */
-export function connectArrowKeys(group: string, part: string, onMove?: (part: HTMLElement) => void): void {
-  const partsBeside = (one: Element) => [...(one.closest(group)?.querySelectorAll<HTMLElement>(part) ?? [])];
-  on('keydown', `${group} ${part}`, (current, event) => {
-    const parts = partsBeside(current);
-    const at = parts.indexOf(current);
-    const [before, after] = [parts.at(at - 1), parts[(at + 1) % parts.length]];
+/** Makes the arrow keys, Home and End move the focus among the items of each group. Calls `onMove` after a move. */
+export function connectArrowKeys(
+  groupSelector: string,
+  itemSelector: string,
+  onMove?: (item: HTMLElement) => void,
+): void {
+  const itemsInGroupOf = (one: Element) => [
+    ...(one.closest(groupSelector)?.querySelectorAll<HTMLElement>(itemSelector) ?? []),
+  ];
+  on('keydown', `${groupSelector} ${itemSelector}`, (current, event) => {
+    const items = itemsInGroupOf(current);
+    const index = items.indexOf(current);
+    const [before, after] = [items.at(index - 1), items[(index + 1) % items.length]];
     const next = {
       ArrowLeft: before,
       ArrowUp: before,
       ArrowRight: after,
       ArrowDown: after,
-      Home: parts[0],
-      End: parts.at(-1),
+      Home: items[0],
+      End: items.at(-1),
     }[event.key];
     if (next === undefined) return;
     event.preventDefault();
@@ -24,8 +27,8 @@ export function connectArrowKeys(group: string, part: string, onMove?: (part: HT
     onMove?.(next);
   });
   // Keep only the focused element in the tab order, so that the group is a single tab stop.
-  on('focusin', `${group} ${part}`, (current) => {
-    for (const other of partsBeside(current)) if (other.tabIndex === 0) other.tabIndex = -1;
+  on('focusin', `${groupSelector} ${itemSelector}`, (current) => {
+    for (const other of itemsInGroupOf(current)) if (other.tabIndex === 0) other.tabIndex = -1;
     current.tabIndex = 0;
   });
 }

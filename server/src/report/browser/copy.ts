@@ -1,33 +1,40 @@
 import { on } from '../../protocol/page-events';
-import { fieldLacking } from './names';
+import { unfilledFieldOf } from './names';
 
-const confirmMs = 1500;
+const confirmationMs = 1500;
 
-/** Makes a button copy its `data-text`, or else the command before it. If copying is refused, the command stays selected. */
+/**
+ * Makes each copy button copy its `data-text`, or else the command before it. The button then briefly shows the label
+ * in `data-copied`. If the browser refuses to copy, the command stays selected.
+ */
 export function connectCopy(): void {
   on('click', '[data-copied]', (button) => {
     const { textContent: label } = button;
-    const { copied = '', text } = button.dataset;
+    const { copied: copiedLabel = '', text } = button.dataset;
     const source = text === undefined ? button.previousElementSibling : button;
     if (source === null) return;
-    // Do not copy a command with an unfilled name, because it would fail or act on another cluster.
-    const field = fieldLacking(source);
-    field?.setAttribute('aria-invalid', 'true');
-    if (field !== undefined) return field.focus();
+    // A command may contain a variable such as the cluster's name, which the user types into a field. Do not copy it
+    // while that field is empty or invalid, because it would fail or act on another cluster.
+    const unfilledField = unfilledFieldOf(source);
+    unfilledField?.setAttribute('aria-invalid', 'true');
+    if (unfilledField !== undefined) return unfilledField.focus();
     getSelection()?.selectAllChildren(source);
-    const putText = (event: ClipboardEvent) => {
+    const overrideClipboardText = (event: ClipboardEvent) => {
       if (text === undefined) return;
       event.clipboardData?.setData('text/plain', text);
       event.preventDefault();
     };
-    document.addEventListener('copy', putText);
-    // `navigator.clipboard` is refused in a sandboxed frame, such as the playground's.
+    document.addEventListener('copy', overrideClipboardText);
+    // Use `execCommand`, because `navigator.clipboard` is refused in a sandboxed frame, such as the playground's.
     const isCopied = document.execCommand('copy');
-    document.removeEventListener('copy', putText);
+    document.removeEventListener('copy', overrideClipboardText);
     if (!isCopied) return;
     getSelection()?.removeAllRanges();
-    if (label === copied) return;
-    button.textContent = copied;
-    setTimeout(() => button.textContent === copied && button.replaceChildren(label ?? ''), confirmMs);
+    if (label === copiedLabel) return;
+    button.textContent = copiedLabel;
+    setTimeout(
+      () => button.textContent === copiedLabel && button.replaceChildren(label ?? ''),
+      confirmationMs,
+    );
   });
 }

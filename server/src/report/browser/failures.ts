@@ -1,55 +1,68 @@
+/**
+ * This script lets the user click a part of a cluster's drawing, such as a zone or a store, to see what its failure
+ * does. A clickable part has `data-fail` (its failure domain), `data-nodes` (the nodes that fail with it) and
+ * `data-answer` (the index of its text in the popup).
+ */
+
 import { on, prepare } from '../../protocol/page-events';
 import { connectArrowKeys } from './arrow-keys';
 
+/** The distance between a part and its popup. */
 const gapPx = 6;
 
-const chosenPart = '[data-fail][aria-expanded]';
+const chosenPartSelector = '[data-fail][aria-expanded]';
 
-/** Makes a click on a part of the drawing open a popup with the effect of its failure. An editor handles `live` drawings. */
+/**
+ * Makes a click on a part open the popup. Drawings with the class `live` are skipped, because an editor handles their
+ * clicks.
+ */
 export function connectFailures(): void {
   document.addEventListener('click', ({ target }) => {
     if (!(target instanceof Element) || target.closest('.popup')) return;
-    const before = document.querySelector<HTMLElement>(chosenPart);
+    const previousPart = document.querySelector<HTMLElement>(chosenPartSelector);
     const part = target.closest<HTMLElement>('.topology:not(.live) [data-fail]');
-    if (before !== null) choose(before, false);
-    if (part !== null && part !== before) choose(part, true);
+    if (previousPart !== null) setChosen(previousPart, false);
+    if (part !== null && part !== previousPart) setChosen(part, true);
   });
   on('keydown', '.topology', (drawing, { key }) => {
-    const chosen = drawing.querySelector<HTMLElement>(chosenPart);
+    const chosen = drawing.querySelector<HTMLElement>(chosenPartSelector);
     if (key !== 'Escape' || chosen === null) return;
     chosen.focus();
-    choose(chosen, false);
+    setChosen(chosen, false);
   });
   connectArrowKeys('.topology', '[data-fail]');
+  // Make one part of each drawing reachable with the Tab key.
   prepare('.topology', (drawing) => {
     const parts = [...drawing.querySelectorAll('[data-fail]')];
     (parts.find((part) => part === document.activeElement) ?? parts[0])?.setAttribute('tabindex', '0');
   });
 }
 
-function choose(part: HTMLElement, isChosen: boolean): void {
+/** Highlights the nodes that fail with a part and opens its popup, or undoes both if `isChosen` is false. */
+function setChosen(part: HTMLElement, isChosen: boolean): void {
   const drawing = part.closest<HTMLElement>('.topology');
   const popup = drawing?.querySelector<HTMLElement>('.popup');
   const title = popup?.querySelector('b');
   if (!drawing || !popup || !title) return;
-  const { nodes, answer, fail = '' } = part.dataset;
-  const falling = new Set(isChosen ? nodes?.split(' ') : []);
+  const { nodes, answer: answerIndex, fail: domain = '' } = part.dataset;
+  const failingNodes = new Set(isChosen ? nodes?.split(' ') : []);
   for (const node of drawing.querySelectorAll<HTMLElement>('[data-node]'))
-    node.classList.toggle('falls', falling.has(node.dataset.node ?? ''));
+    node.classList.toggle('falls', failingNodes.has(node.dataset.node ?? ''));
   drawing.classList.toggle('choosing', isChosen);
   popup.hidden = !isChosen;
   part.ariaExpanded = isChosen ? 'true' : null;
   if (!isChosen) return;
   title.textContent = (title.dataset.title ?? '').replace('{domain}', () => part.title);
-  for (const [at, one] of popup.querySelectorAll('dl').entries()) one.hidden = at !== Number(answer);
-  popup.querySelector('[data-simulate]')?.setAttribute('data-simulate', fail);
-  place(popup, part, drawing);
+  for (const [index, answerElement] of popup.querySelectorAll('dl').entries())
+    answerElement.hidden = index !== Number(answerIndex);
+  popup.querySelector('[data-simulate]')?.setAttribute('data-simulate', domain);
+  positionPopup(popup, part, drawing);
 }
 
 /** Positions the popup above the part, so that the failed nodes stay visible, or below the part if there is no room. */
-function place(popup: HTMLElement, part: HTMLElement, drawing: HTMLElement): void {
-  const [at, frame] = [part.getBoundingClientRect(), drawing.getBoundingClientRect()];
-  const above = at.top - popup.offsetHeight - gapPx;
-  popup.style.top = `${(above < 0 ? at.bottom + gapPx : above) - frame.top}px`;
-  popup.style.left = `${Math.max(0, Math.min(at.left - frame.left - 2 * gapPx, frame.width - popup.offsetWidth))}px`;
+function positionPopup(popup: HTMLElement, part: HTMLElement, drawing: HTMLElement): void {
+  const [partBox, drawingBox] = [part.getBoundingClientRect(), drawing.getBoundingClientRect()];
+  const topIfAbove = partBox.top - popup.offsetHeight - gapPx;
+  popup.style.top = `${(topIfAbove < 0 ? partBox.bottom + gapPx : topIfAbove) - drawingBox.top}px`;
+  popup.style.left = `${Math.max(0, Math.min(partBox.left - drawingBox.left - 2 * gapPx, drawingBox.width - popup.offsetWidth))}px`;
 }

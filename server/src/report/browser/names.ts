@@ -1,33 +1,46 @@
+/**
+ * This script fills names into the shell commands on a page. A command contains variables such as `${CLUSTER}`, and
+ * the page has an input field (`data-variable`) for each of them.
+ */
+
 import { on, prepare, swapEvent } from '../../protocol/page-events';
 
 /** The original text of each command, before names are filled in. */
-let originals = new WeakMap<Element, string>();
+let originalCommands = new WeakMap<Element, string>();
 
-/** The names that the user has typed, by cluster and variable. They are kept even if a newer answer lacks the field. */
-const typed = new Map<string, string>();
+/**
+ * The values that the user has typed, by cluster and variable. They are kept even if an update of the page removes
+ * the field.
+ */
+const typedValues = new Map<string, string>();
 
 /** Makes each name field fill its shell variable into all commands of its cluster. */
 export function connectNames(): void {
   on('input', '[data-variable]', (field) => {
-    if (field instanceof HTMLInputElement) typed.set(keyOf(field), field.value);
-    fill(scopeOf(field));
+    if (field instanceof HTMLInputElement) typedValues.set(keyOf(field), field.value);
+    fillCommands(clusterElementOf(field));
   });
+  // An update of the page may have changed the commands.
   document.addEventListener(swapEvent, () => {
-    originals = new WeakMap();
+    originalCommands = new WeakMap();
   });
-  prepare('.names', (fields) => fill(scopeOf(fields)));
+  // `prepare` calls the function for each matching element, now and after each update of the page.
+  prepare('.names', (fields) => fillCommands(clusterElementOf(fields)));
 }
 
-/** Returns the field of a variable that a command still lacks, or undefined if the command is complete. */
-export function fieldLacking(command: Element): HTMLElement | undefined {
-  const part = command.closest('.panel') ?? document.body;
-  return [...part.querySelectorAll<HTMLElement>('[data-variable]')].find(
+/**
+ * Returns the input field of a variable that the command still contains, or undefined if all variables are filled in.
+ * The command contains a variable if substituting that variable changes the command's text.
+ */
+export function unfilledFieldOf(command: Element): HTMLElement | undefined {
+  const panel = command.closest('.panel') ?? document.body;
+  return [...panel.querySelectorAll<HTMLElement>('[data-variable]')].find(
     ({ dataset }) =>
       withValues(command.textContent ?? '', new Map([[dataset.variable, '']])) !== command.textContent,
   );
 }
 
-function scopeOf(element: Element): Element {
+function clusterElementOf(element: Element): Element {
   return element.closest('.cluster') ?? document.body;
 }
 
@@ -35,34 +48,39 @@ function keyOf(field: HTMLElement): string {
   return `${field.closest('.cluster')?.id} ${field.dataset.variable}`;
 }
 
-function fill(scope: Element): void {
+function fillCommands(clusterElement: Element): void {
   const values = new Map<string | undefined, string>();
-  const lacking: string[] = [];
-  for (const field of scope.querySelectorAll<HTMLInputElement>('[data-variable]')) {
+  const hiddenLinePrefixes: string[] = [];
+  for (const field of clusterElement.querySelectorAll<HTMLInputElement>('[data-variable]')) {
     const { variable } = field.dataset;
-    const text = typed.get(keyOf(field)) ?? '';
+    const text = typedValues.get(keyOf(field)) ?? '';
     if (field.value !== text) field.value = text;
     const value = text.trim();
     // Accept only a plain word, because other characters could have a meaning in a shell.
     const isWord = /^\w[\w.-]*$/.test(value);
     field.setAttribute('aria-invalid', `${value !== '' && !isWord}`);
+    // A version gets its leading `v` if the user left it out.
     if (isWord) values.set(variable, variable === 'VERSION' ? value.replace(/^(?=\d)/, 'v') : value);
-    else lacking.push(`export ${variable}=`);
+    else hiddenLinePrefixes.push(`export ${variable}=`);
   }
-  for (const code of scope.querySelectorAll('.command code')) {
-    const original = originals.get(code) ?? code.textContent ?? '';
-    originals.set(code, original);
+  for (const code of clusterElement.querySelectorAll('.command code')) {
+    const original = originalCommands.get(code) ?? code.textContent ?? '';
+    originalCommands.set(code, original);
     // Hide the `export` line of a variable while its field is empty, because that line would fail.
-    const lines = original.split('\n').filter((line) => !lacking.some((start) => line.startsWith(start)));
+    const lines = original
+      .split('\n')
+      .filter((line) => !hiddenLinePrefixes.some((prefix) => line.startsWith(prefix)));
     code.textContent = withValues(lines.join('\n'), values);
     code.parentElement?.toggleAttribute('hidden', lines.length === 0);
   }
 }
 
+/** Replaces `${NAME}` and `${NAME:?message}` with the value of each variable in `values`. */
 function withValues(command: string, values: ReadonlyMap<string | undefined, string>): string {
-  // Skip a here-document with a quoted delimiter, because a shell expands no variables in it.
+  // The pattern's first alternative matches a here-document with a quoted delimiter. That text stays unchanged,
+  // because a shell expands no variables in it.
   return command.replace(
     /<<'EOF'.*|(?<!\\)\$\{(\w+)(?::\?[^}]*)?\}/gs,
-    (whole, name: string | undefined) => values.get(name) ?? whole,
+    (match, name: string | undefined) => values.get(name) ?? match,
   );
 }

@@ -1,40 +1,43 @@
+/** This script switches between the tabs of a cluster, and between the clusters of a report. */
+
 import { on, swapEvent } from '../../protocol/page-events';
 import { connectArrowKeys } from './arrow-keys';
 
 /** The id of the open panel, or of the cluster list. */
-let current = '';
+let openId = '';
 
 /** Makes the tabs, and the links to a tab or to the cluster list, switch the visible panel. */
 export function connectTabs(): void {
-  const first = document.querySelector('.cluster.open .panel.open, #clusters.open')?.id ?? '';
-  current = first;
-  const openTab = (tab: Element) => turnTo(tab.getAttribute('aria-controls') ?? '');
+  const initialId = document.querySelector('.cluster.open .panel.open, #clusters.open')?.id ?? '';
+  openId = initialId;
+  const openTab = (tab: Element) => navigateTo(tab.getAttribute('aria-controls') ?? '');
   connectArrowKeys('[role=tablist]', '[role=tab]', openTab);
   on('click', '[role=tab]', openTab);
   // A page in a frame has no address bar, so it does not use the history.
-  const hasAddress = window === top;
+  const hasAddressBar = window === top;
   on('click', 'a[href^="#"]', (link, event) => {
     const hash = link.getAttribute('href') ?? '';
     event.preventDefault();
     event.stopPropagation();
-    if (hasAddress) history.pushState(null, '', hash);
-    turnTo(hash.slice(1));
+    if (hasAddressBar) history.pushState(null, '', hash);
+    navigateTo(hash.slice(1));
     document.querySelector<HTMLElement>('.cluster.open :is([aria-selected=true], .clusters a)')?.focus();
   });
-  addEventListener('popstate', () => turnTo(location.hash.slice(1) || first));
-  document.addEventListener(swapEvent, () => open(current));
-  if (hasAddress) turnTo(location.hash.slice(1));
+  addEventListener('popstate', () => navigateTo(location.hash.slice(1) || initialId));
+  // Open the same panel again after an update of the page.
+  document.addEventListener(swapEvent, () => showPanel(openId));
+  if (hasAddressBar) navigateTo(location.hash.slice(1));
 }
 
-function turnTo(id: string): void {
-  if (!open(id)) return;
-  current = id;
+function navigateTo(id: string): void {
+  if (!showPanel(id)) return;
+  openId = id;
   scrollTo(0, 0);
   document.dispatchEvent(new Event('tabchange'));
 }
 
 /** Shows the panel or the cluster list with this id. Returns false if there is none. */
-function open(id: string): boolean {
+function showPanel(id: string): boolean {
   const target = document.getElementById(id);
   const cluster = target?.closest('.cluster');
   if (!target?.matches('.panel, #clusters') || !cluster) return false;

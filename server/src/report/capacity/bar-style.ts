@@ -1,4 +1,12 @@
-/** The styles of the budget bars. A label that does not fit its segment wraps to a hidden second line. */
+/**
+ * The styles of the bars that show what fills a disk or a memory. `.gauge` is the bar, and each `div` in it is a
+ * segment. A label that does not fit its segment wraps to a hidden second line. These classes colour the segments:
+ * - `shade-main`: the data or the block cache.
+ * - `shade-rest`: other use.
+ * - `shade-repair`: the room for a repair.
+ * - `shade-may-take`: free space below the budget's limit.
+ * - `shade-kept`: the reserve and the system's part.
+ */
 export const barStyle = `
 .budget h4 { margin: 12px 0 4px; }
 .budget h4 small { font-size: 13px; }

@@ -1,6 +1,6 @@
 /**
- * This module draws the bars of TiKV's disk and memory, and a collapsed section with their derivation and the other
- * bars.
+ * This module draws the main bars of the *Capacity* tab, which show TiKV's disk and memory budgets. It also draws a
+ * collapsed section with their calculation and the other bars.
  */
 
 import { formatIn, type Language, punctuation, tr, translate } from '#core/base';
@@ -8,15 +8,15 @@ import type { Budget, QuickSizeResult } from '#core/model';
 import {
   budgetScope,
   budgetTitle,
-  isSized,
+  isMainPartKnown,
   namedParts,
   type SummaryFigure,
   sizeLines,
-  tightest,
+  tightestBudgetOf,
 } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { fold } from '../summary';
+import { collapsedSection } from '../summary';
 import { budgetBar } from './bars';
 
 const messages = {
@@ -25,63 +25,73 @@ const messages = {
   sentence: tr('{text}.'),
 };
 
-/** The maximum number of bars in the collapsed section. The table of parts lists all budgets. */
-const foldedMost = 24;
+/** The maximum number of bars in the collapsed section. A table elsewhere in the tab lists all budgets. */
+const maxCollapsedBars = 24;
 
 /** Returns the bars of the TiKV disk and of the TiKV machine that have the least room. */
 export function mainBars(budgets: readonly Budget[], language: Language): Markup {
   return html`${mainBudgets(budgets).map((budget) => budgetBar(budget, language))}`;
 }
 
-/** Returns a collapsed section with the side effects of *Apply*, the derivation of the main bars, and the other bars. */
-export function detailsFold(
+/**
+ * Returns a collapsed section with `notes`, the calculation of the main bars, and the other bars. Bars with a problem
+ * come first. The notes are the side effects of writing the *What if* values into the files.
+ */
+export function calculationSection(
   size: QuickSizeResult | null,
   notes: readonly string[],
   { id, language }: View,
 ): Markup | undefined {
-  const items = [...notes, ...(size ? derivations(size, language) : [])].map(
+  const items = [...notes, ...(size ? calculationTexts(size, language) : [])].map(
     (text) => html`<li>${prose(text)}</li>`,
   );
   const budgets = size?.budgetsToday ?? [];
-  const main = mainBudgets(budgets);
-  const others = budgets
-    .filter((budget) => isSized(budget) && !main.includes(budget))
+  const budgetsOfMainBars = mainBudgets(budgets);
+  const otherBars = budgets
+    .filter((budget) => isMainPartKnown(budget) && !budgetsOfMainBars.includes(budget))
     .sort((a, b) => Number(a.status === 'ok') - Number(b.status === 'ok'))
-    .slice(0, foldedMost)
+    .slice(0, maxCollapsedBars)
     .map((budget) => budgetBar(budget, language, budgetScope(budget, language)));
-  if (items.length + others.length === 0) return undefined;
-  return fold(
+  if (items.length + otherBars.length === 0) return undefined;
+  return collapsedSection(
     `${id}-calculation`,
     translate(messages.details, language),
     undefined,
-    html`<ul class="items">${items}</ul>${others}`,
+    html`<ul class="items">${items}</ul>${otherBars}`,
   );
 }
 
-function derivations(size: QuickSizeResult, language: Language): string[] {
+/** Returns the text that explains each main budget, and the figures for storage, S3 and hot data. */
+function calculationTexts(size: QuickSizeResult, language: Language): string[] {
   const format = formatIn(language);
-  const main = mainBudgets(size.budgetsToday);
+  const budgetsOfMainBars = mainBudgets(size.budgetsToday);
   const { storage, s3, hot, memory } = sizeLines(size, language);
   const line = (label: string, text: string) => format(messages.line, { label, text });
-  const note = (of?: SummaryFigure) =>
-    of?.note
-      ? [format(messages.sentence, { text: of.note.replace(/^./, (first) => first.toUpperCase()) })]
+  const noteSentences = (figure?: SummaryFigure) =>
+    figure?.note
+      ? [format(messages.sentence, { text: figure.note.replace(/^./, (first) => first.toUpperCase()) })]
       : [];
   return [
-    ...main.map((budget) => {
+    ...budgetsOfMainBars.map((budget) => {
       const parts = namedParts(budget, language).map(({ label, text }) => `${label} ${text}`);
       const title = `${budgetTitle(budget, language)} · ${budgetScope(budget, language)}`;
       return [
         line(title, parts.join(punctuation(language).comma)),
-        ...(budget.resource === 'memory' ? note(memory) : []),
+        ...(budget.resource === 'memory' ? noteSentences(memory) : []),
       ];
     }),
-    ...[storage, s3, hot].flatMap((one) => (one ? [[line(one.label, one.text), ...note(one)]] : [])),
+    ...[storage, s3, hot].flatMap((figure) =>
+      figure ? [[line(figure.label, figure.text), ...noteSentences(figure)]] : [],
+    ),
   ].map((sentences) => sentences.join(punctuation(language).sentence));
 }
 
+/**
+ * Returns TiKV's disk budget and memory budget with the least room. A budget is left out if its largest part is
+ * unknown.
+ */
 function mainBudgets(budgets: readonly Budget[]): Budget[] {
   return (['disk', 'memory'] as const)
-    .flatMap((what) => tightest(budgets, what, 'tikv') ?? [])
-    .filter(isSized);
+    .flatMap((resource) => tightestBudgetOf(budgets, resource, 'tikv') ?? [])
+    .filter(isMainPartKnown);
 }

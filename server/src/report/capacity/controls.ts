@@ -14,12 +14,12 @@ const messages = {
   less: tr('Decrease: {label}'),
   more: tr('Increase: {label}'),
   was: tr('{text}, was {present}'),
-  folded: trAs('controls', '{count} more'),
+  moreControls: trAs('controls', '{count} more'),
   refusal: tr('{label}: {reason}'),
 };
 
 /** The steppers (pairs of − and +) that are always visible below the sliders. The other steppers are collapsed. */
-const shownKeys: readonly string[] = ['tikv', 'disk'];
+const visibleStepperKeys: readonly string[] = ['tikv', 'disk'];
 
 /** Returns the *Reset* and *Apply* buttons. The page's script enables them. */
 export function controlButtons({ id, language, cluster }: View): Markup {
@@ -28,56 +28,65 @@ export function controlButtons({ id, language, cluster }: View): Markup {
 <button type="button" class="act apply" id="${id}-apply" data-apply data-cluster="${cluster}" title="${format(messages.applyHint)}" aria-disabled="true">${format(messages.apply)}</button></div>`;
 }
 
-/** Returns sliders for the workload and steppers for the rest. The collapsed section explains any disabled control. */
+/**
+ * Returns sliders for the workload and steppers for the other controls. The collapsed section also has the `refusal`
+ * of each disabled control, which is the reason why its value cannot be changed.
+ */
 export function controlPanel(controls: readonly WhatIfControl[], view: View): Markup {
   const { id, language } = view;
   const format = formatIn(language);
-  const isSlider = ({ key }: WhatIfControl) => workloadKeys.some((one) => one === key);
+  const isSlider = ({ key }: WhatIfControl) => workloadKeys.some((workloadKey) => workloadKey === key);
   const sliders = controls.filter(isSlider).map((control) => slider(control, view));
-  const steppers = (isShown: boolean) =>
+  const steppersWhere = (isVisible: boolean) =>
     controls
-      .filter((one) => !isSlider(one) && shownKeys.includes(one.key) === isShown)
-      .map((one) => stepper(one, view));
+      .filter((control) => !isSlider(control) && visibleStepperKeys.includes(control.key) === isVisible)
+      .map((control) => stepper(control, view));
   const refusals = controls.map(
     ({ key, label, refusal }) =>
       refusal &&
       html`<p class="note" id="${id}-${key}-refusal">${prose(format(messages.refusal, { label, reason: refusal }))}</p>`,
   );
-  const folded = steppers(false);
-  const more =
+  const collapsedSteppers = steppersWhere(false);
+  const moreSection =
     controls.length === 0
       ? undefined
-      : html`<details id="${id}-more"><summary>${format(messages.folded, { count: folded.length })}</summary><div class="steppers">${folded}</div>${refusals}</details>`;
-  return html`<div class="controls" role="group" aria-label="${format(messages.title)}" data-was="${translate(messages.was, language)}"><div class="sliders">${sliders}</div><div class="steppers">${steppers(true)}</div>${more}</div>`;
+      : html`<details id="${id}-more"><summary>${format(messages.moreControls, { count: collapsedSteppers.length })}</summary><div class="steppers">${collapsedSteppers}</div>${refusals}</details>`;
+  return html`<div class="controls" role="group" aria-label="${format(messages.title)}" data-was="${translate(messages.was, language)}"><div class="sliders">${sliders}</div><div class="steppers">${steppersWhere(true)}</div>${moreSection}</div>`;
 }
 
 function slider(control: WhatIfControl, { id }: View): Markup {
   const { key, label, steps, start, presentText, refusal, limit } = control;
-  // The page allows no style attribute, so an SVG places the mark.
-  const mark =
+  // Mark the most that the present nodes can carry. The page allows no style attribute, so an SVG positions the
+  // marker.
+  const limitMarker =
     limit &&
     html`<svg class="limit" role="img" aria-label="${limit.text}"><title>${limit.text}</title><rect x="${(100 * limit.at).toFixed(1)}%" width="3" height="100%"/></svg>`;
-  const refused = refusal && html` disabled aria-describedby="${id}-${key}-refusal"`;
-  return html`<div class="slider" title="${refusal}" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label><span class="reading" aria-hidden="true">${reading(control)}</span>
-<input type="range" id="${id}-${key}" max="${Math.max(0, steps.length - 1)}" value="${start}" aria-valuetext="${presentText}"${refused}>${mark}</div>`;
+  const disabledAttributes = refusal && html` disabled aria-describedby="${id}-${key}-refusal"`;
+  return html`<div class="slider" title="${refusal}" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label><span class="reading" aria-hidden="true">${displayedValue(control)}</span>
+<input type="range" id="${id}-${key}" max="${Math.max(0, steps.length - 1)}" value="${start}" aria-valuetext="${presentText}"${disabledAttributes}>${limitMarker}</div>`;
 }
 
 function stepper(control: WhatIfControl, { id, language }: View): Markup {
   const { key, label, refusal } = control;
   const format = formatIn(language);
-  const refused = refusal && html` aria-disabled="true" aria-describedby="${id}-${key}-refusal"`;
-  const button = (way: 'less' | 'more') =>
-    html`<button type="button" id="${id}-${key}-${way}" data-step="${way === 'less' ? -1 : 1}" aria-label="${format(messages[way], { label })}"${refused}>${way === 'less' ? '−' : '+'}</button>`;
-  return html`<div class="stepper" title="${refusal}" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label>${button('less')}<output class="reading" id="${id}-${key}">${reading(control)}</output>${button('more')}</div>`;
+  const disabledAttributes = refusal && html` aria-disabled="true" aria-describedby="${id}-${key}-refusal"`;
+  const button = (direction: 'less' | 'more') =>
+    html`<button type="button" id="${id}-${key}-${direction}" data-step="${direction === 'less' ? -1 : 1}" aria-label="${format(messages[direction], { label })}"${disabledAttributes}>${direction === 'less' ? '−' : '+'}</button>`;
+  return html`<div class="stepper" title="${refusal}" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label>${button('less')}<output class="reading" id="${id}-${key}">${displayedValue(control)}</output>${button('more')}</div>`;
 }
 
+/** Returns the attribute `data-control`, which passes a control's steps and present value to the page's script. */
 function dataAttribute(control: WhatIfControl): Markup {
   const { key: name, steps, start, present, presentText } = control;
-  const data: Control = { name, steps, start, present, presentText, shown: reading(control) };
+  const data: Control = { name, steps, start, present, presentText, shown: displayedValue(control) };
   return html`data-control="${JSON.stringify(data)}"`;
 }
 
-/** Returns the text shown for a control's value: `?` if it is unknown. If the nodes differ, the text is a range. */
-function reading({ present, presentText }: WhatIfControl): string {
+/**
+ * Returns the text shown for a control's value, or `?` if the value is unknown. `present` is null in two cases: the
+ * value is unknown, or it differs between the nodes. In the second case `presentText` is a range with digits, and is
+ * shown.
+ */
+function displayedValue({ present, presentText }: WhatIfControl): string {
   return present === null && !/\d/.test(presentText) ? '?' : presentText;
 }

@@ -1,4 +1,7 @@
-/** This module draws the use of the limiting resource over time, against its limit. */
+/**
+ * This module draws the use of the limiting resource over time, against its limit. In *What if*, the chart compares
+ * the values that the user tries with the values in the files.
+ */
 
 import { monthName } from '#core/answers';
 import { formatIn, type Language, printShare, render, tr, translate } from '#core/base';
@@ -12,7 +15,11 @@ const messages = {
   files: tr('the files'),
 };
 
-const looks = {
+/**
+ * The CSS classes of the lines: the present nodes, their range of uncertainty, the cluster with the ordered nodes,
+ * and the values in the files.
+ */
+const seriesClasses = {
   present: 'information',
   range: 'information band',
   ordered: 'ok dashed',
@@ -20,48 +27,62 @@ const looks = {
 };
 
 /**
- * Returns the chart with its title, or undefined without growth. Adds the curve of `files` if it shows the same
- * resource.
+ * Returns the chart with its title, or undefined without growth. `filesSize` is the sizing with the values in the
+ * files, if `size` is for tried values. Its curve is added if it shows the same resource.
  */
-export function limitPicture(
+export function limitChartBlock(
   size: QuickSizeResult,
-  files: QuickSizeResult | null,
+  filesSize: QuickSizeResult | null,
   language: Language,
 ): Markup | undefined {
   const { curve } = size;
   if (curve === null) return undefined;
-  const before = files?.curve?.title === curve.title ? files.curve : undefined;
-  const present = nodesOf(size, 'present', language);
-  const old = files && nodesOf(files, 'present', language);
-  const other =
-    old === present ? translate(messages.files, language) : (old ?? nodesOf(size, 'needed', language));
-  const chart = limitChart(curve, language, files ? { before } : undefined);
+  const filesCurve = filesSize?.curve?.title === curve.title ? filesSize.curve : undefined;
+  const presentLabel = nodeCountLabel(size, 'present', language);
+  const filesLabel = filesSize && nodeCountLabel(filesSize, 'present', language);
+  // Label the second line. It shows the values in the files if there is a `filesSize`, and otherwise the needed
+  // nodes. The label is a count of nodes, or "the files" if both lines would have the same count.
+  const secondLineLabel =
+    filesLabel === presentLabel
+      ? translate(messages.files, language)
+      : (filesLabel ?? nodeCountLabel(size, 'needed', language));
+  const chart = limitChart(curve, language, filesSize ? { before: filesCurve } : undefined);
   if (chart === undefined) return undefined;
   const series = chart.series.map((one) =>
-    one.look === looks.range ? one : { ...one, label: one.look === looks.present ? present : other },
+    one.cssClasses === seriesClasses.range
+      ? one
+      : { ...one, label: one.cssClasses === seriesClasses.present ? presentLabel : secondLineLabel },
   );
   return html`<h4>${curve.title}</h4>${lineChart({ ...chart, series })}`;
 }
 
-function nodesOf({ curve, needs }: QuickSizeResult, which: 'present' | 'needed', language: Language): string {
+/** Returns a label such as `6 TiKV`, with the present or the needed count of the curve's component. */
+function nodeCountLabel(
+  { curve, needs }: QuickSizeResult,
+  which: 'present' | 'needed',
+  language: Language,
+): string {
   const need = needs.find(({ component }) => component === curve?.component);
   const count = (which === 'present' ? need?.present : need?.count.mid) ?? 0;
   return formatIn(language)(messages.nodes, { count, name: curve ? componentNames[curve.component] : '' });
 }
 
-/** Returns the data of the chart. With `whatIf`, the curve of the files replaces the curve with the ordered nodes. */
+/**
+ * Returns the data of the chart. `whatIf.before` is the curve for the values in the files. With `whatIf`, the chart
+ * shows that curve instead of the curve with the ordered nodes.
+ */
 export function limitChart(
   curve: LimitCurve,
   language: Language,
   whatIf?: { readonly before: LimitCurve | undefined },
 ): Chart | undefined {
   const format = formatIn(language);
-  const { limit, month: reached } = curve;
-  const before = whatIf?.before;
-  const all = [...curve.points, ...(before?.points ?? [])];
+  const { limit, month: limitMonth } = curve;
+  const filesCurve = whatIf?.before;
+  const allPoints = [...curve.points, ...(filesCurve?.points ?? [])];
   // Use the time range of the tried values, so that their line spans the whole width.
-  const months = curve.points.at(-1)?.month || (before?.points.at(-1)?.month ?? 0);
-  const old = before && upTo(before, months);
+  const months = curve.points.at(-1)?.month || (filesCurve?.points.at(-1)?.month ?? 0);
+  const filesLine = filesCurve && lineUpTo(filesCurve, months);
   // A single point means that the tried values have no growth although the files do, so draw a flat line.
   const points =
     curve.points.length === 1
@@ -69,57 +90,66 @@ export function limitChart(
       : curve.points;
   const last = points.at(-1);
   if (last === undefined || months === 0) return undefined;
-  const line = (y: (point: LimitCurve['points'][number]) => number) =>
+  const lineOf = (y: (point: LimitCurve['points'][number]) => number) =>
     points.map((point) => ({ x: point.month / months, y: y(point) }));
-  const band = [...line(({ use }) => use.low), ...line(({ use }) => use.high).reverse()];
+  const band = [...lineOf(({ use }) => use.low), ...lineOf(({ use }) => use.high).reverse()];
   const series: Series[] = [
-    ...(points.some(({ use }) => use.low < use.high) ? [{ look: looks.range, points: band }] : []),
-    ...(old && old.length > 1 ? [{ look: looks.before, points: old }] : []),
+    ...(points.some(({ use }) => use.low < use.high)
+      ? [{ cssClasses: seriesClasses.range, points: band }]
+      : []),
+    ...(filesLine && filesLine.length > 1 ? [{ cssClasses: seriesClasses.before, points: filesLine }] : []),
     ...(last.ordered === undefined || whatIf
       ? []
-      : [{ look: looks.ordered, points: line(({ ordered = 0 }) => ordered) }]),
-    { look: looks.present, points: line(({ use }) => use.mid) },
+      : [{ cssClasses: seriesClasses.ordered, points: lineOf(({ ordered = 0 }) => ordered) }]),
+    { cssClasses: seriesClasses.present, points: lineOf(({ use }) => use.mid) },
   ];
   const tick = (month: number) => ({
     x: month / months,
     label:
       month === 0
         ? format(messages.now)
-        : render(monthName(all.find((point) => point.month === month) ?? { month, date: null }), language),
+        : render(
+            monthName(allPoints.find((point) => point.month === month) ?? { month, date: null }),
+            language,
+          ),
   });
   return {
     label: curve.sentence,
     series,
-    ticks: [reached ?? [], 0, before?.month ?? [], months]
+    ticks: [limitMonth ?? [], 0, filesCurve?.month ?? [], months]
       .flat()
       .filter((month) => month <= months)
       .map(tick),
-    // Cap the axis, because values far above the limit would flatten the lines.
-    yMost: Math.max(
+    // End the axis a little above the limit or today's use, or at the final use up to 100 %, whichever is highest.
+    // Values far above the limit are clipped, because they would flatten the lines.
+    yMax: Math.max(
       limit * 1.1,
       Math.min(1, last.use.high),
-      ...all.filter(({ month }) => month === 0).map(({ use }) => use.mid * 1.1),
+      ...allPoints.filter(({ month }) => month === 0).map(({ use }) => use.mid * 1.1),
     ),
-    isCut: true,
+    isClipped: true,
     heightPx: 100,
-    yLabel: (share) => render(printShare(share), language),
+    yLabel: (fraction) => render(printShare(fraction), language),
     limits: [
       {
         y: limit,
         label: render(printShare(limit), language),
-        look: 'failed',
-        isLeft: true,
+        cssClasses: 'failed',
+        hasLabelOnLeft: true,
       },
     ],
   };
 }
 
-/** Returns the mid estimate of a curve, scaled to an axis of `months` months and cut at the end of the axis. */
-function upTo({ points, sequel = [] }: LimitCurve, months: number): Point[] {
+/**
+ * Returns the middle estimate of a curve, scaled to an axis of `months` months and cut at the end of the axis.
+ * `sequel` continues the curve after its last point.
+ */
+function lineUpTo({ points, sequel = [] }: LimitCurve, months: number): Point[] {
   const uses = [...points.map(({ month, use }) => ({ month, use: use.mid })), ...sequel];
   const line = uses.map(({ month, use }) => ({ x: month / months, y: use }));
-  const inside = line.filter(({ x }) => x <= 1);
-  const [from, to] = [inside.at(-1), line[inside.length]];
-  if (from === undefined || to === undefined) return inside;
-  return [...inside, { x: 1, y: from.y + ((to.y - from.y) * (1 - from.x)) / (to.x - from.x) }];
+  const pointsOnAxis = line.filter(({ x }) => x <= 1);
+  const [from, to] = [pointsOnAxis.at(-1), line[pointsOnAxis.length]];
+  if (from === undefined || to === undefined) return pointsOnAxis;
+  return [...pointsOnAxis, { x: 1, y: from.y + ((to.y - from.y) * (1 - from.x)) / (to.x - from.x) }];
 }

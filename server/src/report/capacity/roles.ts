@@ -1,25 +1,41 @@
-/** This module draws the table of roles in the *Capacity* tab. */
+/**
+ * This module draws the table in the *Capacity* tab that has a row for each component, with the nodes that it has and
+ * needs.
+ */
 
 import type { QuickSizeResult } from '#core/model';
-import { roleTable, toValue } from '#core/present';
+import { leftColumn, roleTable, toValue } from '#core/present';
 import type { View } from '../links';
 import type { Markup } from '../markup';
 import { tableBlock } from '../summary';
 
 /** The components that have a row only if they have a problem. */
-const quiet: readonly string[] = ['pd', 'monitoring'];
+const hiddenUnlessProblem: readonly string[] = ['pd', 'monitoring'];
 
+/** The index of the column with the number of needed nodes. */
 const needsColumn = 2;
 
-/** Returns the table with mid estimates instead of ranges. An ellipsis marks a need whose safe count is still pending. */
+/**
+ * Returns the table, with middle estimates instead of ranges. An ellipsis after a needed count shows that its
+ * calculation is not finished (`safeCount` is still missing).
+ */
 export function rolesTable(size: QuickSizeResult, view: View): Markup {
   const needs = size.needs.map((need) => ({ ...need, count: { mid: need.count.mid } }));
-  const { columns, rows, components } = roleTable({ ...size, needs }, view.language);
-  const shown = components.flatMap((component, at) => {
-    const row = (rows[at] ?? []).map(toValue);
-    if (quiet.includes(component) && row.every(({ status }) => status === undefined)) return [];
+  // Drop the budgets whose disk or memory size is unknown, for which the table would show the minimum that is needed.
+  // Keep them for TiKV, where that minimum decides what to buy.
+  const budgetsToday = size.budgetsToday.filter(
+    ({ totalBytes, components }) => totalBytes !== null || components.includes('tikv'),
+  );
+  const { columns, rows, components } = roleTable({ ...size, needs, budgetsToday }, view.language);
+  const visibleRows = components.flatMap((component, index) => {
+    const row = (rows[index] ?? []).map(toValue);
+    if (hiddenUnlessProblem.includes(component) && row.every(({ status }) => status === undefined)) return [];
     const isPending = needs.some((need) => need.component === component && need.safeCount === undefined);
     return [row.map((cell, column) => (isPending && column === needsColumn ? { ...cell, note: '…' } : cell))];
   });
-  return tableBlock({ columns, rows: shown }, view, 'answer');
+  return tableBlock(
+    { columns: columns.map(({ title }) => leftColumn(title)), rows: visibleRows },
+    view,
+    'answer',
+  );
 }

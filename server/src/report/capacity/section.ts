@@ -1,4 +1,7 @@
-/** This module draws the *Capacity* tab: the parts that react to the controls, then the next step and the caveats. */
+/**
+ * This module draws the *Capacity* tab: the parts that react to the controls of *What if*, then the next steps and
+ * the caveats.
+ */
 
 import { tr, translate } from '#core/base';
 import { filesHeadline } from '#core/commands';
@@ -7,28 +10,37 @@ import { sizeSummary } from '#core/present';
 import { chipRows } from '../acts/chips';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
-import { fold, nextSteps, sectionFolds, tableBlock, value } from '../summary';
+import { collapsedSection, collapsedSections, nextSteps, tableBlock, valueMarkup } from '../summary';
 import { capacityFrame } from './what-if';
 
 const messages = {
   caveats: tr('Caveats'),
-  files: tr('These are about the files, not about the tried values.'),
+  aboutFilesOnly: tr('These are about the files, not about the tried values.'),
 };
 
-export function capacitySection(size: SizeResult, { input, noSpare }: ClusterReport, view: View): Markup {
+/** Returns the tab for a cluster that the `size` command could size. */
+export function capacitySection(
+  size: SizeResult,
+  { input: commandArguments, noSpare: noSpareStoreWarning }: ClusterReport,
+  view: View,
+): Markup {
   const { language, button } = view;
-  const { table, notes, next, sections } = sizeSummary(size, { language, input });
+  const { table, notes, next, sections } = sizeSummary(size, { language, input: commandArguments });
   const { status } = size.outcome;
-  // Show the steps only if there is a problem, and the chips only if the verdict is unknown. Otherwise collapse them.
+  // The next steps are visible only if there is a problem, and the chips only if the verdict is unknown. Otherwise
+  // they go into the collapsed section of caveats.
   const steps = html`${nextSteps(next, view)}${button && html`<p class="acts">${button}</p>`}`;
   const chips = chipRows(view).shown;
-  const items = notes.map((note) => html`<li>${value(note, view)}</li>`);
-  const caveats = html`<p class="note of-files">${translate(messages.files, language)}</p><ul class="items">${items}</ul>${status === 'unknown' ? undefined : chips}${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${sectionFolds(sections, view)}`;
-  return html`<div class="capacity">${capacityFrame(filesHeadline({ size, noSpare }, language), size, view)}
-${status === 'unknown' ? chips : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${fold(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
+  const noteItems = notes.map((note) => html`<li>${valueMarkup(note, view)}</li>`);
+  const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'unknown' ? undefined : chips}${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(sections, view)}`;
+  return html`<div class="capacity">${capacityFrame(filesHeadline({ size, noSpare: noSpareStoreWarning }, language), size, view)}
+${status === 'unknown' ? chips : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
 }
 
-/** Returns the tab for a complete cluster that `size` refuses. The controls remain, because other values may work. */
+/**
+ * Returns the tab for a complete cluster that the `size` command refuses. The controls remain, because other values
+ * may work.
+ */
 export function unsizedSection(outcome: Headline, view: View): Markup {
   return html`<div class="capacity">${capacityFrame({ ...outcome, about: '' }, null, view)}</div>`;
 }

@@ -1,4 +1,12 @@
-/** The styles of *What if*. The page's script sets `--from` and `--to`, the positions of a slider's old and new value. */
+/**
+ * The styles of *What if*. The page's script sets `--from` and `--to`, the positions of a slider's old and new value.
+ * `.reading` is the displayed value of a control, and a `.stepper` is a pair of − and + buttons. A control is
+ * `.moved` if the user has changed it, and `.unset` if the files give no single value. The `.tried-` classes are the
+ * parts of the result, and `.tried` is present while the values differ from the files. Only then is the note
+ * `.of-files` shown, and the next steps for the files (`.files-steps`) are hidden. A `data-part` element is replaced
+ * on each change, and is `inert` if it could not be updated. `data-kept=outdated` marks a form whose result is out of
+ * date, and `data-stale=files` marks a page whose files have changed.
+ */
 export const whatIfStyle = `
 .capacity { display: flow-root; container-type: inline-size; overflow-anchor: none; }
 .what-if > header { display: flow-root; min-height: 82px; padding-bottom: 10px; }

@@ -1,6 +1,7 @@
 /**
- * This module draws the parts of the *Capacity* tab that react to the controls. A report draws them with the values
- * of the files, and `regionwise/whatIf` draws them with other values.
+ * This module draws the parts of the *Capacity* tab that react to the controls of *What if*. A report draws them with
+ * the values of the files. The request `regionwise/whatIf` draws them with the values that the user tries, and the
+ * editor swaps them into the page.
  */
 
 import { formatIn, type Language, tr, translate } from '#core/base';
@@ -9,10 +10,10 @@ import type { WhatIfControl } from '#core/generate';
 import type { Budget, QuickSizeResult } from '#core/model';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { headline, statusSign } from '../summary';
-import { detailsFold, mainBars } from './budgets';
+import { statusSign, verdictHeading } from '../summary';
+import { calculationSection, mainBars } from './budgets';
 import { controlButtons, controlPanel } from './controls';
-import { limitPicture } from './curve';
+import { limitChartBlock } from './curve';
 import { rolesTable } from './roles';
 
 const messages = {
@@ -22,28 +23,38 @@ const messages = {
   more: tr('Further new errors and warnings: {count}.'),
 };
 
-/** The maximum number of new findings shown. More would push the bars off the screen. */
-const findingsMost = 3;
+/** The maximum number of new findings shown. More would push the bars of the budgets off the screen. */
+const maxShownFindings = 3;
 
-/** The parts below the controls, from top to bottom. */
+/**
+ * The parts below the controls, from top to bottom. `roles` is the table of components, and `folds` is the collapsed
+ * calculation.
+ */
 const resultNames = ['findings', 'roles', 'bars', 'curve', 'folds'] as const;
 type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>;
 
-/** Returns the parts with the values of the files. A saved page has no controls, because they need an editor. */
+/**
+ * Returns the parts with the values of the files. A page that is saved as a file has no controls, because they need
+ * an editor.
+ */
 export function capacityFrame(verdict: CapacityHeadline, size: QuickSizeResult | null, view: View): Markup {
-  const own = { ...view, id: `${view.id}-what-if` };
-  const results = resultParts(pictures(size, null, [], own), own);
-  const status = statusPart(verdict, own);
-  if (view.hrefOf !== undefined) return html`${status}${results}`;
-  return html`<div class="what-if" id="${own.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(own)}${status}</header>${controlsPart([], own)}${results}</div>`;
+  const whatIfView = { ...view, id: `${view.id}-what-if` };
+  const results = resultParts(sizingResults(size, null, [], whatIfView), whatIfView);
+  const status = statusPart(verdict, whatIfView);
+  const isSavedPage = view.hrefOf !== undefined;
+  if (isSavedPage) return html`${status}${results}`;
+  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${controlsPart([], whatIfView)}${results}</div>`;
 }
 
-/** Returns only the bars, as the answer for the stage `bars`. */
+/** Returns only the bars, which the editor can request before the slower parts are ready. */
 export function barsPart(budgets: readonly Budget[], view: View): Markup {
   return resultPart('bars', mainBars(budgets, view.language), view);
 }
 
-/** Returns all parts for the tried values. A string `result` is an error: the old results then stay, marked as stale. */
+/**
+ * Returns all parts for the tried values. If `result` is a string, it is an error message. The old results then stay,
+ * marked as stale.
+ */
 export function whatIfParts(
   controls: readonly WhatIfControl[],
   result: WhatIfResult | string,
@@ -60,31 +71,32 @@ export function whatIfParts(
   }
   const { isChanged, before, after, budgets, verdict, notes } = result;
   const results = {
-    ...pictures(after.size, isChanged ? before.size : null, notes, view),
+    ...sizingResults(after.size, isChanged ? before.size : null, notes, view),
     findings: newFindings(result, language),
     bars: mainBars(budgets, language),
   };
   return html`${statusPart(verdict, view, isChanged)}${controlsPart(controls, view)}${resultParts(results, view)}`;
 }
 
-function pictures(
+/** Returns the result parts for a sizing. `filesSize` is the sizing with the values of the files, for comparison. */
+function sizingResults(
   size: QuickSizeResult | null,
-  files: QuickSizeResult | null,
+  filesSize: QuickSizeResult | null,
   notes: readonly string[],
   view: View,
 ): Results {
-  const folds = detailsFold(size, notes, view);
+  const folds = calculationSection(size, notes, view);
   if (size === null) return { folds };
   return {
     roles: rolesTable(size, view),
     bars: mainBars(size.budgetsToday, view.language),
-    curve: limitPicture(size, files, view.language),
+    curve: limitChartBlock(size, filesSize, view.language),
     folds,
   };
 }
 
 function statusPart(verdict: CapacityHeadline, { id }: View, isTried = false): Markup {
-  return html`<div id="${id}-status" role="status" data-part="status">${headline(verdict)}<p class="about${isTried ? ' tried' : ''}">${prose(verdict.about)}</p></div>`;
+  return html`<div id="${id}-status" role="status" data-part="status">${verdictHeading(verdict)}<p class="about${isTried ? ' tried' : ''}">${prose(verdict.about)}</p></div>`;
 }
 
 function controlsPart(controls: readonly WhatIfControl[], view: View): Markup {
@@ -103,12 +115,12 @@ function resultPart(name: keyof Results, content: Markup | undefined, { id }: Vi
 function newFindings({ findings, caveat }: WhatIfResult, language: Language): Markup {
   const format = formatIn(language);
   const lines = findings
-    .slice(0, findingsMost)
+    .slice(0, maxShownFindings)
     .map(({ severity, message }) =>
       severity === 'error'
         ? html`<p>${statusSign('failed')}<span>${prose(format(messages.error, { message }))}</span></p>`
         : html`<p>${statusSign('warning')}<span>${prose(format(messages.warning, { message }))}</span></p>`,
     );
-  const count = findings.length - lines.length;
-  return html`${caveat && html`<p class="note">${prose(caveat)}</p>`}${lines}${count > 0 ? html`<p class="note">${format(messages.more, { count })}</p>` : undefined}`;
+  const hiddenCount = findings.length - lines.length;
+  return html`${caveat && html`<p class="note">${prose(caveat)}</p>`}${lines}${hiddenCount > 0 ? html`<p class="note">${format(messages.more, { count: hiddenCount })}</p>` : undefined}`;
 }

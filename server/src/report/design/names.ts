@@ -3,24 +3,30 @@
 import { formatIn, type Language, render, sum, tr } from '#core/base';
 import { costMessage } from '#core/generate';
 import type { Design, DesignResult } from '#core/model';
-import { designTitle, factsOf } from '#core/present';
+import { designComparisonFigures, designTitle } from '#core/present';
 
-const machines = tr('{count} machines');
+const machineCountMessage = tr('{count} machines');
 
-/** Returns the texts for a design. Without prices, `cost` is the number of machines, which is clearer than relative cost. */
+/**
+ * Returns the texts for a design. `survives` names the largest failure that it survives, and `holds` says how likely
+ * it is that its nodes are enough until the horizon. Without prices, `cost` is the number of machines, which is
+ * clearer than a relative cost.
+ */
 export function designWords(
   design: Design,
   result: DesignResult,
   language: Language,
 ): Record<'name' | 'cost' | 'survives' | 'holds', string> {
   const format = formatIn(language);
-  const { survives, holds } = factsOf(design, format, result.horizon);
+  const { survives, holds } = designComparisonFigures(design, format, result.horizon);
   return {
     name: designTitle(design, result, format),
     cost:
       design.costUnit === 'USD'
         ? render(costMessage(design.costPerMonth, design.costUnit), language)
-        : format(machines, { count: sum(design.nodes.map((one) => one.machines ?? one.count)) }),
+        : format(machineCountMessage, {
+            count: sum(design.nodes.map((group) => group.machines ?? group.count)),
+          }),
     survives: `${survives.label} ${survives.text}`,
     holds: `${holds.label} ${holds.text}`,
   };

@@ -1,15 +1,20 @@
 /**
- * This module draws the designs for a plan side by side, the recommended one first. In an editor, each design has a
- * button, and a form of the plan is shown beside the designs.
+ * This module draws the designs for a plan side by side as cards, the recommended one first. In an editor, the page
+ * is live: each design has a button, and a form beside the designs edits the plan.
  */
 
 import { formatIn, type Language, printShare, tr, translate } from '#core/base';
 import { analyse } from '#core/check';
-import { type AnswerField, type Designed, relativeCosts } from '#core/generate';
+import { type AnswerField, type Designed, relativeCostsNote } from '#core/generate';
 import { componentNames, type Design, shownDesigns, topologyOf } from '#core/model';
-import { type DesignSummaryOptions, designSummary, factsOf, machineSize } from '#core/present';
+import {
+  type DesignSummaryOptions,
+  designComparisonFigures,
+  designSummary,
+  machineSize,
+} from '#core/present';
 import type { InputFile } from '#core/workspace';
-import { drawing } from '../drawing';
+import { drawCluster } from '../drawing';
 import { formStyle, liveParts } from '../form';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
@@ -23,15 +28,19 @@ export const designsTitle = tr('Designs');
 
 const messages = {
   write: tr('Write this design'),
-  more: tr('costs {share} more'),
-  less: tr('costs {share} less'),
+  costsMore: tr('costs {share} more'),
+  costsLess: tr('costs {share} less'),
   order: tr('What to buy: {name}'),
   answers: tr('Your answers'),
   searching: tr('Searching for designs…'),
   searchingMore: tr('Searching for other designs…'),
-  refused: tr('Correct “{label}” to see the designs.'),
+  invalidField: tr('Correct “{label}” to see the designs.'),
 };
 
+/**
+ * The styles of the page. `.leading` is the first design, `--design` is a design's colour, and `.doubt` is a sentence
+ * on why the verdict is not a tick. The cards also shrink the cluster drawing, whose `.card` is a zone.
+ */
 const style = `
 main { max-width: 1440px; }
 .cheapest { --design: var(--purple); }
@@ -75,14 +84,17 @@ ${plotStyle}`;
 
 type Options = Pick<DesignSummaryOptions, 'language'> & Partial<DesignSummaryOptions>;
 
-/** Returns the whole page, with `{{nonce}}` unfilled. Without `input`, as in an editor, the page shows no commands. */
+/**
+ * Returns the whole page, with the placeholder `{{nonce}}` still to be filled in. `options.input` has the arguments
+ * of the command line. Without it, as in an editor, the page shows no commands.
+ */
 export function designPage(designed: Designed, options: Options): string {
   return pageOf(designsBlock(designed, options, false), style, options.language, options.input !== undefined);
 }
 
 /**
- * Returns the page with the form of the plan. `designed` has no files while the search runs. It is undefined before
- * the search, and if there is a `problem`.
+ * Returns the live page, with the form of the plan. `designed` has no files while the search runs. It is undefined
+ * before the search, and if there is a `problem`.
  */
 export function liveDesignPage(
   fields: readonly AnswerField[],
@@ -91,30 +103,30 @@ export function liveDesignPage(
   problem?: string,
 ): string {
   const format = formatIn(language);
-  const refused = fields.find(({ problem }) => problem !== undefined);
-  const isWhole = designed !== undefined && designed.files.length === designed.result.designs.length;
-  const status = refused
-    ? format(messages.refused, { label: refused.title })
-    : isWhole
+  const invalidField = fields.find(({ problem }) => problem !== undefined);
+  const isSearchFinished = designed !== undefined && designed.files.length === designed.result.designs.length;
+  const status = invalidField
+    ? format(messages.invalidField, { label: invalidField.title })
+    : isSearchFinished
       ? designed.result.outcome.headline
       : format(designed ? messages.searchingMore : messages.searching);
   const parts = liveParts({
     title: format(messages.answers),
     fields,
-    busy: format(messages.searching),
-    // The headline is already visible, so this copy is only for screen readers.
-    status: html`<span class="${isWhole ? 'unseen' : ''}">${prose(problem ?? status)}</span>`,
+    busyText: format(messages.searching),
+    // After the search, the status repeats the visible headline, so it is kept only for screen readers.
+    status: html`<span class="${isSearchFinished ? 'unseen' : ''}">${prose(problem ?? status)}</span>`,
     result: designed && designsBlock(designed, { language }, true),
   });
   return pageOf(parts, style + formStyle, language);
 }
 
-function pageOf(content: Markup, own: string, language: Language, isSaved = false): string {
+function pageOf(content: Markup, extraStyle: string, language: Language, isSaved = false): string {
   const title = translate(designsTitle, language);
   return wholePage(
     title,
     language,
-    pageStyle + own,
+    pageStyle + extraStyle,
     html`<main><h1 class="unseen">${title}</h1>${content}</main>`,
     isSaved,
   );
@@ -125,64 +137,81 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const { language, input } = options;
   const view = { id: 'design', language };
   const designs = shownDesigns(result);
-  const [leading] = designs;
+  const [firstDesign] = designs;
   // The cards replace the comparison table.
   const { table, comparison, ...summary } = designSummary(result, { ...options, input: input ?? [] });
-  const onCards = designs.flatMap(({ risks }) => risks);
-  // If the verdict is not a tick, show the reason and the advice before the buttons.
-  const isInDoubt = leading !== undefined && result.outcome.status !== 'ok';
-  const doubts = isInDoubt ? [...result.notes.slice(0, 1), ...result.instead] : [];
-  // A live page has a switch for prices, which replaces the note on how to get them.
-  const elsewhere = [...onCards, ...doubts, ...(isLive ? [translate(relativeCosts, language)] : [])];
-  const shown = {
+  const risksOnCards = designs.flatMap(({ risks }) => risks);
+  // If the verdict is not a tick, show the reason (the first note) and the advice (`instead`) before the buttons.
+  const needsExplanation = firstDesign !== undefined && result.outcome.status !== 'ok';
+  const explanations = needsExplanation ? [...result.notes.slice(0, 1), ...result.instead] : [];
+  // Leave out the notes that the page shows in another form. A live page has a switch for prices, which replaces the
+  // note on relative costs.
+  const redundantNotes = [
+    ...risksOnCards,
+    ...explanations,
+    ...(isLive ? [translate(relativeCostsNote, language)] : []),
+  ];
+  const visibleSummary = {
     ...summary,
     // Pad the list, because `summaryBlock` drops its first and last entries.
     subject: ['', ...summary.subject, ''],
-    notes: summary.notes.filter(({ text }) => !elsewhere.includes(text)),
+    notes: summary.notes.filter(({ text }) => !redundantNotes.includes(text)),
     next: summary.next.filter(({ commands }) => input !== undefined || commands.length === 0),
   };
   const heading = html`<h2 class="unseen">${result.summary}</h2>`;
-  if (leading === undefined) return html`${heading}${summaryBlock(shown, view)}`;
-  const cards = html`<div class="designs">${designs.map((design, at) => card(design, at, designed, view, isLive))}</div>`;
-  const { name } = designWords(leading, result, language);
-  const order =
+  if (firstDesign === undefined) return html`${heading}${summaryBlock(visibleSummary, view)}`;
+  const cards = html`<div class="designs">${designs.map((design, index) => designCard(design, index, designed, view, isLive))}</div>`;
+  const { name } = designWords(firstDesign, result, language);
+  const orderTable =
     table &&
     html`<h3>${formatIn(language)(messages.order, { name })}</h3>${tableBlock(table, view, 'answer')}`;
-  const lead = html`${doubts.filter((text) => !onCards.includes(text)).map((text) => html`<p class="doubt">${prose(text)}</p>`)}${cards}`;
-  return html`${heading}${summaryBlock(shown, view, html`${order}${designPlot(result, language)}`, lead)}`;
+  const explanationsAndCards = html`${explanations.filter((text) => !risksOnCards.includes(text)).map((text) => html`<p class="doubt">${prose(text)}</p>`)}${cards}`;
+  return html`${heading}${summaryBlock(visibleSummary, view, html`${orderTable}${designPlot(result, language)}`, explanationsAndCards)}`;
 }
 
-/** Returns the card of a design. `at` is its index. Outside a live page, the button is hidden until an editor shows it. */
-function card(design: Design, at: number, { result, files }: Designed, view: View, isLive: boolean): Markup {
+/**
+ * Returns the card of a design. `index` is its position on the page. Outside a live page, the button is hidden until
+ * an editor shows it.
+ */
+function designCard(
+  design: Design,
+  index: number,
+  { result, files }: Designed,
+  view: View,
+  isLive: boolean,
+): Markup {
   const { language } = view;
   const format = formatIn(language);
   const { name, cost } = designWords(design, result, language);
-  const own = files[result.designs.indexOf(design)];
-  const [leading = design] = shownDesigns(result);
-  const more = Math.round(100 * (design.costPerMonth / leading.costPerMonth - 1) || 0) / 100;
+  const designFiles = files[result.designs.indexOf(design)];
+  const [firstDesign = design] = shownDesigns(result);
+  // The cost relative to the first design, rounded to whole percent. It is negative if this design is cheaper.
+  const extraCostFraction = Math.round(100 * (design.costPerMonth / firstDesign.costPerMonth - 1) || 0) / 100;
   const difference =
-    more === 0
+    extraCostFraction === 0
       ? undefined
-      : html`<small>${format(more > 0 ? messages.more : messages.less, { share: printShare(Math.abs(more)) })}</small>`;
+      : html`<small>${format(extraCostFraction > 0 ? messages.costsMore : messages.costsLess, { share: printShare(Math.abs(extraCostFraction)) })}</small>`;
+  // Each component gets a table row with its number of nodes and the size of its machines.
   const nodes = design.nodes.map(
     (one) =>
       html`<tr><th scope="row">${one.count} ${componentNames[one.component]}</th><td>${one.machines ? `${one.machines} × ` : ''}${prose(machineSize(one, format))}</td></tr>`,
   );
-  const { holds, survives, limit } = factsOf(design, format, result.horizon);
+  const { holds, survives, limit } = designComparisonFigures(design, format, result.horizon);
   const facts = [holds, survives, limit].map(
     ({ label, text }) => html`<div><dt>${label}</dt> <dd>${prose(text)}</dd></div>`,
   );
   const risks = design.risks.map(
     (risk) => html`<li>${statusSign('warning')}<span>${prose(risk)}</span></li>`,
   );
-  const state = !isLive ? html` hidden` : own === undefined ? html` disabled` : undefined;
-  return html`<section class="design ${at === 0 ? 'leading' : design.name}" aria-label="${name}">
+  // On a live page, the button is disabled until the design's files are ready.
+  const buttonAttribute = !isLive ? html` hidden` : designFiles === undefined ? html` disabled` : undefined;
+  return html`<section class="design ${index === 0 ? 'leading' : design.name}" aria-label="${name}">
 <header><h3>${name}</h3><p class="cost">${cost}</p>${difference}</header>
-<div><button type="button" class="write" id="write-${design.name}" data-design="${at}"${state}>${format(messages.write)}</button></div>
+<div><button type="button" class="write" id="write-${design.name}" data-design="${index}"${buttonAttribute}>${format(messages.write)}</button></div>
 <dl>${facts}</dl>
 <ul class="risks">${risks}</ul>
 <table><tbody>${nodes}</tbody></table>
-<div>${own && clusterDrawing(own, { ...view, id: `${view.id}-${at + 1}` })}</div></section>`;
+<div>${designFiles && clusterDrawing(designFiles, { ...view, id: `${view.id}-${index + 1}` })}</div></section>`;
 }
 
 /** Returns the drawing of a design. It is built from the design's files, so it shows exactly what will be written. */
@@ -190,5 +219,5 @@ function clusterDrawing(files: readonly InputFile[], view: View): Markup | undef
   const { clusters, lines } = analyse(files, { language: view.language, withoutRules: true });
   const [cluster] = clusters;
   const look = { caption: 'squares', fillOf: () => undefined } as const;
-  return cluster && drawing(topologyOf(cluster, lines), [], look, { ...view, cluster: view.id });
+  return cluster && drawCluster(topologyOf(cluster, lines), [], look, { ...view, cluster: view.id });
 }

@@ -13,8 +13,13 @@ const messages = {
   relative: tr('relative cost →'),
 };
 
-const levels = ['none', 'store', 'host', 'zone', 'region'];
+/** The largest failure that a design can survive, from the weakest to the strongest. */
+const survivalLevels = ['none', 'store', 'host', 'zone', 'region'];
 
+/**
+ * The styles of the plot. `.dot` is the row of one design, `.stem` is the line from the axis to its circle, and
+ * `--design` is its colour.
+ */
 export const plotStyle = `
 .plot { display: grid; grid-template-columns: fit-content(42%) minmax(0, 1fr); column-gap: 14px; margin-right: 20px; font-size: 12.5px; }
 .plot p { align-self: center; text-align: right; line-height: 1.3; }
@@ -34,31 +39,36 @@ export const plotStyle = `
 }
 `;
 
+/** Returns the plot, or undefined if there are fewer than two designs. */
 export function designPlot(result: DesignResult, language: Language): Markup | undefined {
   const { designs } = result;
   const [first, second] = designs;
   if (first === undefined || second === undefined) return undefined;
   const ticks = roundTicks(Math.max(...designs.map(({ costPerMonth }) => costPerMonth)));
-  const share = (cost: number) => cost / (ticks.at(-1) || 1);
-  const x = (cost: number) => `${(100 * share(cost)).toFixed(1)}%`;
-  const grid = ticks.slice(1).map((tick) => html`<line x1="${x(tick)}" x2="${x(tick)}" y2="100%"/>`);
+  const fractionOfAxis = (cost: number) => cost / (ticks.at(-1) || 1);
+  const percentOfAxis = (cost: number) => `${(100 * fractionOfAxis(cost)).toFixed(1)}%`;
+  const grid = ticks
+    .slice(1)
+    .map((tick) => html`<line x1="${percentOfAxis(tick)}" x2="${percentOfAxis(tick)}" y2="100%"/>`);
   const row = (design: Design) => {
     const { name, cost, survives, holds } = designWords(design, result, language);
-    const at = x(design.costPerMonth);
-    const side = share(design.costPerMonth) > 0.5 ? html`dx="-12" text-anchor="end"` : html`dx="12"`;
-    return html`<p>${survives}<small>${holds}</small></p><svg class="dot ${design.name === result.recommended ? 'leading' : design.name}" width="100%" height="44" role="img" aria-label="${name} · ${cost}">${grid}<line class="stem" x2="${at}" y1="50%" y2="50%"/><circle cx="${at}" cy="50%" r="6"/><text x="${at}" y="50%" dy="4" ${side}>${name} · ${cost}</text></svg>`;
+    const dotX = percentOfAxis(design.costPerMonth);
+    const labelAlignment =
+      fractionOfAxis(design.costPerMonth) > 0.5 ? html`dx="-12" text-anchor="end"` : html`dx="12"`;
+    return html`<p>${survives}<small>${holds}</small></p><svg class="dot ${design.name === result.recommended ? 'leading' : design.name}" width="100%" height="44" role="img" aria-label="${name} · ${cost}">${grid}<line class="stem" x2="${dotX}" y1="50%" y2="50%"/><circle cx="${dotX}" cy="50%" r="6"/><text x="${dotX}" y="50%" dy="4" ${labelAlignment}>${name} · ${cost}</text></svg>`;
   };
   const labels = ticks.map(
-    (tick) => html`<text x="${x(tick)}" y="16" text-anchor="middle">${printNumber(tick)}</text>`,
+    (tick) => html`<text x="${percentOfAxis(tick)}" y="16" text-anchor="middle">${printNumber(tick)}</text>`,
   );
   return html`<h3>${translate(messages.title, language)}</h3><figure class="plot"><p><small>${translate(messages.safer, language)}</small></p><span></span>${designs.toSorted(saferFirst).map(row)}<span></span><svg class="axis" width="100%" height="38" aria-hidden="true">${labels}<text x="100%" y="33" text-anchor="end">${translate(messages[first.costUnit], language)}</text></svg></figure>`;
 }
 
 /**
- * Orders designs by the failure level that they survive, then by replicas, then by the fraction of futures that they
- * meet.
+ * Orders designs by the failure level that they survive, then by replicas, then by the fraction of futures in which
+ * their nodes are enough. An unlisted level counts as `host`.
  */
 function saferFirst(a: Design, b: Design): number {
-  const level = ({ survives }: Design) => levels.indexOf(levels.includes(survives) ? survives : 'host');
-  return level(b) - level(a) || b.replicas - a.replicas || b.holds - a.holds;
+  const rankOf = ({ survives }: Design) =>
+    survivalLevels.indexOf(survivalLevels.includes(survives) ? survives : 'host');
+  return rankOf(b) - rankOf(a) || b.replicas - a.replicas || b.holds - a.holds;
 }

@@ -1,9 +1,12 @@
-/** This module builds the lead, which is the top of the overview: the overall verdict, one reason, and an action button. */
+/**
+ * This module builds the lead, which is the top of the overview: the overall verdict, one sentence that gives its
+ * reason, and an action button.
+ */
 
-import { dateAfter, reasons } from '#core/answers';
+import { dateAfter, orderReasons } from '#core/answers';
 import { render, tr, translate } from '#core/base';
 import type { ClusterReport, Headline } from '#core/model';
-import { leadsWithOrder, surviveSummary } from '#core/present';
+import { isHeadlineAboutNodeCount, surviveSummary } from '#core/present';
 import type { ReportTab } from '../../protocol/requests';
 import { askStepButton } from '../acts/chips';
 import { capacityView, failuresView } from '../acts/views';
@@ -17,7 +20,7 @@ const messages = {
 };
 
 /** The headline of each tab except the overview. */
-export type Outcomes = Readonly<Record<Exclude<ReportTab, 'overview'>, Headline>>;
+export type TabHeadlines = Readonly<Record<Exclude<ReportTab, 'overview'>, Headline>>;
 
 export interface Lead {
   readonly outcome: Headline;
@@ -26,36 +29,39 @@ export interface Lead {
 }
 
 /**
- * Returns the lead. Its reason is a current outage, or else an error in the files, or else the answer behind the
- * verdict.
+ * Returns the lead. Its reason is a current outage (`survive.now`), or else an error in the files, or else a sentence
+ * from the answer that decided the verdict.
  */
-export function leadOf(cluster: ClusterReport, outcomes: Outcomes, view: View): Lead {
+export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: View): Lead {
   const { language } = view;
   const { overall, survive, size, input } = cluster;
   const outcome = overall ?? outcomes.failures;
   if (survive?.now !== undefined)
     return {
       outcome,
-      reason: survive.now.sentence,
+      reason: outcome.headline.startsWith(survive.now.sentence) ? undefined : survive.now.sentence,
       button: tabLink('failures', translate(messages.recover, language), view),
     };
-  const [worst] = worstFirst([cluster.file, ...cluster.otherFiles]);
-  if (worst?.finding.severity === 'error') {
-    const { path, finding } = worst;
+  const [worstFinding] = worstFirst([cluster.file, ...cluster.otherFiles]);
+  if (worstFinding?.finding.severity === 'error') {
+    const { path, finding } = worstFinding;
     const [fix] = finding.fixes;
     const [reason] = sentencesOf(finding.message);
     return { outcome, reason, button: fix && fixButton(path, finding, fix, view) };
   }
-  const [due] = size?.additions ?? [];
-  const need = size?.needs.find(({ component }) => component === due?.component);
-  if (due && need && isLedByOrder(cluster)) {
-    const [reason = ''] = reasons(need, dateAfter(due.date ?? undefined, -due.month) ?? undefined);
+  const [firstAddition] = size?.additions ?? [];
+  const order = size?.needs.find(({ component }) => component === firstAddition?.component);
+  if (firstAddition && order && isVerdictToAddNodes(cluster)) {
+    // Work out the date of month 0: the addition is due on its `date`, which is `month` months later.
+    const startDate = dateAfter(firstAddition.date ?? undefined, -firstAddition.month) ?? undefined;
+    const [reason = ''] = orderReasons(order, startDate);
     return {
       outcome: { status: outcome.status, headline: outcome.short ?? outcome.headline },
       reason: render(reason, language),
       button: capacityView(cluster, view).button,
     };
   }
+  // If survival is unknown, the first suggested step says which facts are missing.
   if (outcome.status === 'unknown' && overall?.topic === 'failures' && survive !== undefined) {
     const [{ title = '', keys = [] } = {}] = surviveSummary(survive, { language, input }).next;
     return {
@@ -69,17 +75,22 @@ export function leadOf(cluster: ClusterReport, outcomes: Outcomes, view: View): 
       outcome,
       reason: survive?.outcome.assumes ?? (size?.outcome.status === 'ok' ? size.answer : undefined),
     };
-  const objective = cluster.objectives?.find((one) => one.headline === outcome.headline);
-  const whole = objective?.sentence ?? (overall?.topic === 'failures' ? survive?.verdict : undefined);
-  return { outcome, reason: sentencesOf(whole ?? '').find((one) => !one.startsWith(outcome.headline)) };
+  // For any other verdict, the reason is the first sentence of its explanation that does not repeat the headline.
+  const objective = cluster.objectives?.find((candidate) => candidate.headline === outcome.headline);
+  const fullExplanation =
+    objective?.sentence ?? (overall?.topic === 'failures' ? survive?.verdict : undefined);
+  return {
+    outcome,
+    reason: sentencesOf(fullExplanation ?? '').find((sentence) => !sentence.startsWith(outcome.headline)),
+  };
 }
 
-/** Returns true if the overall verdict is the recommendation of `size` to add nodes. */
-export function isLedByOrder({ overall, size }: ClusterReport): boolean {
+/** Returns true if the overall verdict is the recommendation of the `size` command to add nodes. */
+export function isVerdictToAddNodes({ overall, size }: ClusterReport): boolean {
   return (
     size !== undefined &&
     size.additions.length > 0 &&
     size.outcome.headline === overall?.headline &&
-    leadsWithOrder(size.outcome)
+    isHeadlineAboutNodeCount(size.outcome)
   );
 }

@@ -21,11 +21,17 @@ import {
   type SizeResult,
   statusMarks,
 } from '#core/model';
-import { componentName, leadsWithOrder, left, right, serviceCosts } from '#core/present';
-import { actButton, tabLink, type View } from '../links';
+import {
+  componentName,
+  isHeadlineAboutNodeCount,
+  leftColumn,
+  rightColumn,
+  serviceCosts,
+} from '#core/present';
+import { actionButton, tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { tableBlock } from '../summary';
-import { isLedByOrder, type Outcomes } from './lead';
+import { isVerdictToAddNodes, type TabHeadlines } from './lead';
 
 const messages = {
   survival: tr('Survival'),
@@ -38,12 +44,12 @@ const messages = {
   bill: tr('Bill'),
   noGoal: tr('The plan sets no goal for the downtime'),
   unjudged: tr('Not judged until the files are corrected'),
-  takes: tr('Takes up to {most}'),
-  takesMore: tr('Takes up to {most}. Today: {today}'),
+  carriesUpTo: tr('Takes up to {most}'),
+  carriesUpToWithToday: tr('Takes up to {most}. Today: {today}'),
   noLoad: tr('The plan has no data size and no QPS'),
   size: tr('Size this cluster…'),
   price: tr('{cost} {currency} a month'),
-  ordered: tr('{price}. With {nodes}: {cost}'),
+  priceWithOrder: tr('{price}. With {nodes}: {cost}'),
   more: tr('{more} more {name}'),
   noPrices: tr('The plan lacks prices'),
   prices: tr('Add prices…'),
@@ -51,50 +57,69 @@ const messages = {
   perMonth: tr('{currency} a month'),
 };
 
+/**
+ * The objectives of the plan that belong to the row *Recovery*: the longest downtime, the largest data loss and the
+ * restore time.
+ */
 const recoveryKeys = ['rto', 'rpo', 'restore'];
 
-/** Returns the rows. An incomplete cluster or a template has only the row *Files*. */
-export function answerRows(cluster: ClusterReport, outcomes: Outcomes, view: View): Markup {
+/** Returns the rows. A fragment, or a file that still has placeholders, has only the row *Files*. */
+export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view: View): Markup {
   const { language } = view;
   const { survive, size, objectives = [] } = cluster;
-  const row = (label: Template, tab: keyof Outcomes, answer: Headline | Template, action?: Template) => {
+  const row = (label: Template, tab: keyof TabHeadlines, answer: Headline | Template, action?: Template) => {
     const name = translate(label, language);
-    // A saved report can neither simulate nor try other values.
-    const words =
-      action && view.hrefOf === undefined
-        ? translate(action, language)
-        : html`<span class="unseen">${name}</span>`;
-    return html`<div class="answer-row">${cells(name, answer, language)}${tabLink(tab, html`${words} ›`, view, 'onward')}</div>`;
+    // Only an editor can simulate or try other values, so the link in a saved page does not name the action.
+    const isInEditor = view.hrefOf === undefined;
+    const linkText =
+      action && isInEditor ? translate(action, language) : html`<span class="unseen">${name}</span>`;
+    return html`<div class="answer-row">${cells(name, answer, language)}${tabLink(tab, html`${linkText} ›`, view, 'onward')}</div>`;
   };
-  const files = row(messages.files, 'findings', outcomes.findings);
-  if (survive === undefined) return html`<div class="answer-rows">${files}</div>`;
-  const ofCapacity = objectives.filter(
+  const filesRow = row(messages.files, 'findings', outcomes.findings);
+  if (survive === undefined) return html`<div class="answer-rows">${filesRow}</div>`;
+  const capacityObjectives = objectives.filter(
     ({ key, topic }) => topic === 'capacity' && !recoveryKeys.includes(key),
   );
-  const ofSurvival = objectives.filter(({ key, topic }) => topic === 'failures' && key === 'survive');
-  const [goal, ...otherGoals] = recoveryKeys.flatMap((key) => objectives.filter((one) => one.key === key));
-  const found = goal && worst(goal, otherGoals);
+  const survivalObjectives = objectives.filter(({ key, topic }) => topic === 'failures' && key === 'survive');
+  const [firstRecoveryObjective, ...otherRecoveryObjectives] = recoveryKeys.flatMap((key) =>
+    objectives.filter((one) => one.key === key),
+  );
+  const recoveryObjective =
+    firstRecoveryObjective && worstOf(firstRecoveryObjective, otherRecoveryObjectives);
   const hasFaultyFiles = survive.outcome.conditions.some(({ what }) => what === 'files');
-  const withoutGoal = hasFaultyFiles ? messages.unjudged : messages.noGoal;
-  const recovery = found?.status === 'ok' ? { ...found, headline: found.sentence } : (found ?? withoutGoal);
-  const capacity = worst(size ? headroom(cluster, size, language) : outcomes.capacity, ofCapacity);
-  // With errors in the files, the headline of `size` may only repeat the failure of the row *Survival*. Do not show
-  // it twice.
-  const isEcho =
-    hasFaultyFiles && survive.outcome.status === 'failed' && size && !leadsWithOrder(size.outcome);
-  const isUnasked = size && isEnough(size.needs) === undefined && (capacity.status === 'unknown' || isEcho);
-  const asking = (label: Template, text: Template, button: Template, keys?: readonly string[]) =>
-    html`<div class="answer-row">${cells(translate(label, language), text, language)}${actButton({ kind: 'ask', ...(keys && { keys }) }, translate(button, language), view)}</div>`;
+  const noRecoveryAnswer = hasFaultyFiles ? messages.unjudged : messages.noGoal;
+  const recovery =
+    recoveryObjective?.status === 'ok'
+      ? { ...recoveryObjective, headline: recoveryObjective.sentence }
+      : (recoveryObjective ?? noRecoveryAnswer);
+  const capacity = worstOf(
+    size ? headroomHeadline(cluster, size, language) : outcomes.capacity,
+    capacityObjectives,
+  );
+  // With errors in the files, the headline of the `size` command may only repeat the failure of the row *Survival*.
+  // Do not show it twice.
+  const repeatsSurvivalFailure =
+    hasFaultyFiles && survive.outcome.status === 'failed' && size && !isHeadlineAboutNodeCount(size.outcome);
+  const lacksWorkload =
+    size && isEnough(size.needs) === undefined && (capacity.status === 'unknown' || repeatsSurvivalFailure);
+  // Returns a row without an answer, with a button that asks the user for the missing values.
+  const questionRow = (label: Template, text: Template, button: Template, keys?: readonly string[]) =>
+    html`<div class="answer-row">${cells(translate(label, language), text, language)}${actionButton({ kind: 'ask', ...(keys && { keys }) }, translate(button, language), view)}</div>`;
   const rows = [
-    row(messages.survival, 'failures', worst(outcomes.failures, ofSurvival), messages.simulate),
-    row(messages.recovery, found?.key === 'restore' ? 'capacity' : 'failures', recovery),
-    isUnasked
-      ? asking(messages.capacity, messages.noLoad, messages.size)
-      : row(messages.capacity, 'capacity', isEcho ? messages.unjudged : capacity, messages.whatIf),
-    files,
+    row(messages.survival, 'failures', worstOf(outcomes.failures, survivalObjectives), messages.simulate),
+    row(messages.recovery, recoveryObjective?.key === 'restore' ? 'capacity' : 'failures', recovery),
+    lacksWorkload
+      ? questionRow(messages.capacity, messages.noLoad, messages.size)
+      : row(
+          messages.capacity,
+          'capacity',
+          repeatsSurvivalFailure ? messages.unjudged : capacity,
+          messages.whatIf,
+        ),
+    filesRow,
     size &&
       (size.costPerMonth === null
-        ? asking(messages.cost, messages.noPrices, messages.prices, ['prices'])
+        ? questionRow(messages.cost, messages.noPrices, messages.prices, ['prices'])
         : costRow(size, size.costPerMonth, view)),
   ];
   return html`<div class="answer-rows">${rows}</div>`;
@@ -109,37 +134,48 @@ function cells(name: string, answer: Headline | Template, language: Language): M
   return html`<span>${name}</span> ${text} `;
 }
 
-function worst<One extends Headline>(first: One, others: readonly One[]): One {
-  return others.reduce((found, one) => (isWorse(one.status, found.status) ? one : found), first);
+function worstOf<Answer extends Headline>(first: Answer, others: readonly Answer[]): Answer {
+  return others.reduce(
+    (worstSoFar, one) => (isWorse(one.status, worstSoFar.status) ? one : worstSoFar),
+    first,
+  );
 }
 
 /**
- * Returns the capacity row: the largest data size and QPS that the nodes can carry, with the status of the sizing.
- * Returns the sizing's own headline if it reports a problem that the top of the page does not show.
+ * Returns the answer of the capacity row: the largest data size and QPS that the nodes can carry, with the status of
+ * the sizing. Returns the sizing's own headline if it reports a problem that the top of the page does not show.
  */
-function headroom(
+function headroomHeadline(
   cluster: ClusterReport,
   { outcome, additions, headroom: { data, qps } }: SizeResult,
   language: Language,
 ): Headline {
   const format = formatIn(language);
-  const amounts = (bytes?: number | null, queries?: number | null) =>
+  const amountsText = (bytes?: number | null, queries?: number | null) =>
     joinList(
       [...(bytes ? [printBytes(bytes)] : []), ...(queries ? [`${printNumber(queries)} QPS`] : [])],
       language,
     );
   const rounded = (value = 0) => Number(value.toPrecision(2));
-  const [most, today] = [
-    amounts(rounded(data?.most.mid), rounded(qps?.most.mid)),
-    amounts(data?.today, qps?.today),
+  const [maxText, todayText] = [
+    amountsText(rounded(data?.most.mid), rounded(qps?.most.mid)),
+    amountsText(data?.today, qps?.today),
   ];
-  const isLimit = additions.every(
+  // The two maxima explain an order only if it is for the components that set those maxima.
+  const ordersOnlyLimitingComponents = additions.every(
     ({ component }) => component === data?.component || component === qps?.component,
   );
-  if (most === '' || !(outcome.status === 'ok' || (isLedByOrder(cluster) && isLimit))) return outcome;
+  if (
+    maxText === '' ||
+    !(outcome.status === 'ok' || (isVerdictToAddNodes(cluster) && ordersOnlyLimitingComponents))
+  )
+    return outcome;
   return {
     status: outcome.status,
-    headline: format(today === '' ? messages.takes : messages.takesMore, { most, today }),
+    headline: format(todayText === '' ? messages.carriesUpTo : messages.carriesUpToWithToday, {
+      most: maxText,
+      today: todayText,
+    }),
   };
 }
 
@@ -149,17 +185,21 @@ function costRow(size: SizeResult, total: number, view: View): Markup {
   const format = formatIn(language);
   const { currency = 'USD' } = size;
   const price = format(messages.price, { cost: printNumber(total), currency });
-  const after = priceAfterOrder(size);
-  const nodes = size.needs.flatMap(({ component, present, count, short }) =>
-    short === null
+  const costAfterOrder = priceAfterOrder(size);
+  const addedNodes = size.needs.flatMap(({ component, present, count, short: shortage }) =>
+    shortage === null
       ? []
       : format(messages.more, { more: count.mid - present, name: componentNames[component] }),
   );
   const text =
-    after === undefined
+    costAfterOrder === undefined
       ? price
-      : format(messages.ordered, { price, nodes: joinList(nodes, language), cost: printNumber(after) });
-  const machines = size.needs.flatMap(({ component, present }) =>
+      : format(messages.priceWithOrder, {
+          price,
+          nodes: joinList(addedNodes, language),
+          cost: printNumber(costAfterOrder),
+        });
+  const machineRows = size.needs.flatMap(({ component, present }) =>
     size.bill
       .filter(({ what, costPerMonth }) => what === component && costPerMonth.mid > 0)
       .map(({ costPerMonth }) => [
@@ -167,13 +207,13 @@ function costRow(size: SizeResult, total: number, view: View): Markup {
         printNumber(costPerMonth.mid),
       ]),
   );
-  const services = serviceCosts(size, format).map(({ name, range, cost }) => [
+  const serviceRows = serviceCosts(size, format).map(({ name, range, cost }) => [
     range === '' ? name : name + punctuation(language).remark(range),
     cost,
   ]);
   const bill = {
-    columns: [left(format(messages.item)), right(format(messages.perMonth, { currency }))],
-    rows: [...machines, ...services],
+    columns: [leftColumn(format(messages.item)), rightColumn(format(messages.perMonth, { currency }))],
+    rows: [...machineRows, ...serviceRows],
   };
   return html`<details id="${id}-bill"><summary class="answer-row"><span>${format(messages.cost)}</span> <span>${prose(text)}</span> <span class="onward">${format(messages.bill)} ›</span></summary><div>${tableBlock(bill, view)}</div></details>`;
 }

@@ -9,30 +9,33 @@ import { copyButton } from '../command';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { purchaseRequest } from '../purchase-request';
-import { headline } from '../summary';
-import { leadOf, type Outcomes } from './lead';
+import { verdictHeading } from '../summary';
+import { leadOf, type TabHeadlines } from './lead';
 import { answerRows } from './rows';
 
-const copyRequest = tr('Copy the purchase request');
+const copyRequestLabel = tr('Copy the purchase request');
 
 export function overviewSection(
   cluster: ClusterReport,
-  outcomes: Outcomes,
+  outcomes: TabHeadlines,
   drawing: Markup,
   view: View,
 ): Markup {
   const { language } = view;
   const { survive, chips = [] } = cluster;
+  // Ignore the sizing if the load is unknown, in which case `isEnough` returns undefined.
   const size = cluster.size && isEnough(cluster.size.needs) !== undefined ? cluster.size : undefined;
   const { outcome, reason, button } = leadOf(cluster, outcomes, view);
-  const ranked = rankChips(
+  // Chips rank higher if they settle a condition of a verdict, or a plan key that sizing advises to measure next.
+  const rankedChips = rankChips(
     chips,
     [survive, size].flatMap((answer) => answer?.outcome.conditions ?? []),
     size ? ['capacity'] : [],
     size?.measureNext.map(({ key }) => key),
   );
-  const request =
-    size && copyButton(purchaseRequest(size, chips, language), translate(copyRequest, language), language);
-  return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${headline(outcome)}${reason && html`<p class="about">${prose(reason)}</p>`}
-${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: ranked }).shown}${request && html`<p class="acts">${request}</p>`}</div>`;
+  const copyRequestButton =
+    size &&
+    copyButton(purchaseRequest(size, chips, language), translate(copyRequestLabel, language), language);
+  return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(reason)}</p>`}
+${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && html`<p class="acts">${copyRequestButton}</p>`}</div>`;
 }

@@ -1,4 +1,7 @@
-/** The styles of the overview's rows. A row's link covers the whole row. */
+/**
+ * The styles of the overview's rows. `.onward` is the link at the end of a row, and its clickable area covers the
+ * whole row. `.act` is an action button, or a link that looks like one.
+ */
 export const overviewStyle = `
 .answer-rows { margin: 18px 0; }
 .answer-row { position: relative; display: grid; grid-template-columns: 104px 1fr auto; gap: 0 12px; align-items: baseline; padding: 9px 4px; border-top: 1px solid var(--line); font-size: 14px; }

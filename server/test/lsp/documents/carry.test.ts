@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { carry } from '#server/lsp/documents/carry';
+import { moveRangeThroughEdits } from '#server/lsp/documents/carry';
 import { runs } from '../../../../tools/mocha/runs';
 
 const text = fc
@@ -28,7 +28,7 @@ describe('carrying a range through edits', () => {
           TextDocument.update(document, [{ range: where, text: change.text }], index + 2);
           return { range: where, text: change.text };
         });
-        const carried = carry(range, made);
+        const carried = moveRangeThroughEdits(range, made);
         if (Number.isNaN(from)) assert.equal(carried, undefined);
         else assert.deepEqual(carried, { start: document.positionAt(from), end: document.positionAt(to) });
       }),
@@ -38,7 +38,7 @@ describe('carrying a range through edits', () => {
 
   it('gives up if the whole text is replaced', () => {
     const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } };
-    assert.equal(carry(range, [{ text: 'new' }]), undefined);
+    assert.equal(moveRangeThroughEdits(range, [{ text: 'new' }]), undefined);
   });
 });
 

@@ -50,6 +50,14 @@ describe('language server: the lenses of a plan', () => {
     assert.deepEqual(await lenses(uri), [needs, survives, '  rto: ✕ Recovery takes up to 37 s (goal 5 s)']);
   });
 
+  it('name the syntax error of a plan that was never read without one', async () => {
+    const uri = open('workload: { data: 1 TB }\nobjectives: { survive: zone }\nhardware: [\n', healthy);
+    assert.deepEqual(await lenses(uri), [
+      'workload: ? The file has a syntax error',
+      'objectives: ? The file has a syntax error',
+    ]);
+  });
+
   it('say what is missing', async () => {
     const plan =
       'workload: { data: 90 TB, qps: 900000 }\nobjectives: { survive: zone, headroom: 20 %, rpo: 0, p99: 5 ms }\nhardware: { default: { disk: 1 TB } }\n';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { OpenDocument } from '#server/lsp/documents/document';
 import type { Host } from '#server/lsp/host';
-import { LongWork } from '#server/lsp/work/long-work';
+import { JobRunner } from '#server/lsp/work/job-runner';
 import { workerName } from '#server/lsp/work/messages';
 import { topology } from '../../../../tools/bench/topologies';
 import { serverBundle } from '../language-client';
@@ -14,7 +14,7 @@ class Place {
   readonly workers: Worker[] = [];
   readonly later: (() => void)[] = [];
   readonly lost: string[] = [];
-  readonly work: LongWork;
+  readonly work: JobRunner;
 
   constructor(startThread: Host['startThread'] = (...told) => this.start(...told)) {
     const host: Host = {
@@ -24,10 +24,10 @@ class Place {
       today: () => '2027-06-30',
       startThread,
     };
-    const onLoss = (why: string, orders: readonly { readonly work: string }[]) => {
-      this.lost.push(`${orders.map(({ work }) => work).join(', ')}: ${why}`);
+    const onLoss = (why: string, orders: readonly { readonly job: string }[]) => {
+      this.lost.push(`${orders.map(({ job }) => job).join(', ')}: ${why}`);
     };
-    this.work = new LongWork(host, onLoss);
+    this.work = new JobRunner(host, onLoss);
   }
 
   private start(...[hear, onEnd]: Parameters<NonNullable<Host['startThread']>>) {
@@ -48,7 +48,7 @@ class Place {
     const document = new OpenDocument('file:///topology.yaml', 'topology.yaml', 'yaml', 1, text, 0);
     document.reading([], { governed: new Map(), today: '2027-06-30' });
     const asked = { path: document.path, language: 'en', fail, seed: 1 } as const;
-    return this.work.do({ work: 'failure', asked, document });
+    return this.work.run({ job: 'failure', params: asked, document });
   }
 }
 

@@ -1,5 +1,5 @@
 /** Filters of stores and of Regions: whether they let one pass. */
-import { isolationTupleFilter } from '#core/engines/placement/filter/isolation';
+import { takenLocationsFilter } from '#core/engines/placement/filter/isolation';
 import { type LocationPolicy, locationFloorFilter } from '#core/engines/placement/filter/location';
 import * as regions from '#core/engines/placement/filter/region-filter';
 import { ruleFitFilter, ruleLeaderFitFilter } from '#core/engines/placement/filter/rule-fit';
@@ -12,7 +12,7 @@ import {
   storageThresholdFilter,
 } from '#core/engines/placement/filter/simple';
 import type { StoreFilter } from '#core/engines/placement/filter/store-filter';
-import { type StateUse, storeStateFilter } from '#core/engines/placement/filter/store-state';
+import { type StateFilterOptions, storeStateFilter } from '#core/engines/placement/filter/store-state';
 import { fitRegion } from '#core/engines/placement/fit/fit-region';
 import type { ClusterView } from '#core/engines/placement/model/cluster-view';
 import type { Region } from '#core/engines/placement/model/region';
@@ -28,7 +28,7 @@ interface FilterCase extends PdCase {
   readonly clusterRegionCount?: number;
 }
 
-interface Params extends StateUse {
+interface Params extends StateFilterOptions {
   readonly constraints?: readonly ConstraintJson[];
   readonly constraint?: ConstraintJson;
   readonly constraintSet?: readonly (readonly string[])[] | null;
@@ -52,7 +52,7 @@ const storeFilters: Readonly<Record<string, Maker>> = {
   'special-use': (_, { constraint }) => constraintRefusingFilter(oneConstraint(constraint)),
   engine: (_, { constraint }) => engineFilter(oneConstraint(constraint)),
   isolation: (_, { constraintSet, locationLabels }) =>
-    isolationTupleFilter(locationLabels ?? [], constraintSet ?? []),
+    takenLocationsFilter(locationLabels ?? [], constraintSet ?? []),
   'distinct-score': (view, { policy, labels, otherStores, sourceScore }) =>
     locationFloorFilter(
       policy ?? 'safeguard',

@@ -6,8 +6,8 @@ import type { RuleRole } from '#core/engines/placement/model/rule';
 import type { SplitPolicy } from '#core/engines/placement/model/step';
 import {
   createAddPeer,
-  createDemoteLearnerAndRemovePeer,
   createDemoteVoter,
+  createDemoteVoterAndRemovePeer,
   createLeaveJointState,
   createMoveLeader,
   createMovePeer,
@@ -19,7 +19,7 @@ import {
   createScatterRegion,
   createTransferLeader,
   createWitnessPeer,
-  type Order,
+  type OperatorRequest,
 } from '#core/engines/placement/operator/build';
 import type { BuildResult } from '#core/engines/placement/operator/build-result';
 import { buildOperator } from '#core/engines/placement/operator/builder';
@@ -78,7 +78,7 @@ const peer = (json: PeerJson | undefined) => loadPeer(json ?? blankPeer);
 const roles = (json: Readonly<Record<string, RuleRole>> | null | undefined) =>
   new Map(Object.entries(json ?? {}).map(([store, role]) => [Number(store), role] as const));
 
-type Call = (order: Order, args: Arguments) => BuildResult;
+type Call = (order: OperatorRequest, args: Arguments) => BuildResult;
 
 const calls: Readonly<Record<string, Call>> = {
   CreateAddPeerOperator: (order, args) => createAddPeer(order, peer(args.peer)),
@@ -87,7 +87,7 @@ const calls: Readonly<Record<string, Call>> = {
   CreatePromoteLearnerOperatorAndRemovePeer: (order, { toPromote, toRemove }) =>
     createPromoteLearnerAndRemovePeer(order, peer(toPromote), peer(toRemove).storeId),
   CreateDemoteLearnerOperatorAndRemovePeer: (order, { toDemote, toRemove }) =>
-    createDemoteLearnerAndRemovePeer(order, peer(toDemote), peer(toRemove).storeId),
+    createDemoteVoterAndRemovePeer(order, peer(toDemote), peer(toRemove).storeId),
   CreateRemovePeerOperator: (order, args) => createRemovePeer(order, args.storeID ?? 0),
   CreateMovePeerOperator: (order, args) => createMovePeer(order, args.oldStore ?? 0, peer(args.peer)),
   CreateMoveLeaderOperator: (order, args) => createMoveLeader(order, args.oldStore ?? 0, peer(args.peer)),
@@ -105,11 +105,14 @@ const calls: Readonly<Record<string, Call>> = {
   'Builder.Build': (order, args) => buildWhole(order, args),
 };
 
-function witnessOrder(order: Order): Order {
+function witnessOrder(order: OperatorRequest): OperatorRequest {
   return { ...order, kinds: ['witness'] };
 }
 
-function scatter(order: Order, { targetPeers, targetLeader, skipLimitCheck }: Arguments): BuildResult {
+function scatter(
+  order: OperatorRequest,
+  { targetPeers, targetLeader, skipLimitCheck }: Arguments,
+): BuildResult {
   const peers = Object.values(targetPeers ?? {}).map((found: PeerJson | MetaPeer) =>
     'store_id' in found
       ? {
@@ -124,7 +127,10 @@ function scatter(order: Order, { targetPeers, targetLeader, skipLimitCheck }: Ar
 }
 
 /** PD's builder right before it builds, with whatever the calls before had made of it. */
-function buildWhole({ view, region, description, kinds = [] }: Order, args: Arguments): BuildResult {
+function buildWhole(
+  { view, region, description, kinds = [] }: OperatorRequest,
+  args: Arguments,
+): BuildResult {
   const { schedule } = view.config;
   const joint = { ...schedule, enableJointConsensus: args.useJointConsensus ?? true };
   const target = Object.values(args.targetPeers ?? {}).map((found) => loadPeer(found as PeerJson));
@@ -176,7 +182,7 @@ export const operatorBuild: Judge = (testCase) => {
   const call = calls[fn];
   if (call === undefined && fn !== 'CreateMergeRegionOperator')
     return different('fn', 'one that is known', fn);
-  const order: Order = {
+  const order: OperatorRequest = {
     view: loadView(testCase),
     region: regionOf(testCase as BuildCase),
     description: descriptionOf(testCase),
@@ -186,7 +192,7 @@ export const operatorBuild: Judge = (testCase) => {
   return verdictOf(call(order, args), (expectAnyOf ?? [expect]) as readonly JsonObject[]);
 };
 
-function mergeVerdict(order: Order, { target }: Arguments, expect: JsonObject): Verdict {
+function mergeVerdict(order: OperatorRequest, { target }: Arguments, expect: JsonObject): Verdict {
   const result = createMergeRegion(order, loadRegion(target ?? emptyRegion));
   const got = result.ok ? [operatorJson(result.source), operatorJson(result.target)] : null;
   const wanted = expect.ops ?? expect.op;

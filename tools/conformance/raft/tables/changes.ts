@@ -1,6 +1,16 @@
 /** Tables about membership changes. */
-import { changedSimply, enteredJoint, leftJoint, restored } from '#core/engines/raft/membership/changer';
-import { ChangeType, isLeaveJoint, jointEntry, Transition } from '#core/engines/raft/membership/conf-change';
+import {
+  applySimpleChange,
+  enterJointConfiguration,
+  leaveJointConfiguration,
+  restoreConfiguration,
+} from '#core/engines/raft/membership/changer';
+import {
+  ChangeType,
+  isLeaveJoint,
+  jointOptionsOf,
+  Transition,
+} from '#core/engines/raft/membership/conf-change';
 import {
   type Configuration,
   type ConfState,
@@ -41,7 +51,7 @@ export const changeTables: Tables = {
   changer_sequences: runSequence,
 
   confstate_restore_roundtrip: ({ confState }: { confState: ConfState }) => {
-    const configuration = restored(confState);
+    const configuration = restoreConfiguration(confState);
     return outcome(
       ordered(confState),
       typeof configuration === 'string' ? configuration : ordered(configuration),
@@ -54,7 +64,7 @@ export const changeTables: Tables = {
   is_leave_joint: (row: ChangeRow & { expect: boolean }) => outcome(row.expect, isLeaveJoint(changeOf(row))),
 
   enter_joint_mode: (row: ChangeRow & { expect: unknown }) =>
-    outcome(row.expect, jointEntry(changeOf(row)) ?? null),
+    outcome(row.expect, jointOptionsOf(changeOf(row)) ?? null),
 };
 
 function ordered({ voters, learners, votersOutgoing, learnersNext, autoLeave }: ConfState): ConfState {
@@ -70,13 +80,13 @@ function runSequence({ steps }: { steps: readonly Step[] }): Outcome {
   const got = steps.map(({ op, lastIndex, changes = [], autoLeave = false }) => {
     const list = changes.map((change) => ({ type: changeTypes[change.op], id: change.id }));
     const next = {
-      simple: () => changedSimply(configuration, list),
-      enterJoint: () => enteredJoint(configuration, autoLeave, list),
-      leaveJoint: () => leftJoint(configuration),
+      simple: () => applySimpleChange(configuration, list),
+      enterJoint: () => enterJointConfiguration(configuration, autoLeave, list),
+      leaveJoint: () => leaveJointConfiguration(configuration),
     }[op]();
     if (typeof next === 'string') return { error: refusalTexts[next] };
     configuration = next.configuration;
-    tracker.adopt(configuration, Math.max(lastIndex, 1), next.fresh);
+    tracker.adopt(configuration, Math.max(lastIndex, 1), next.addedIds);
     return { config: plain(configuration), progress: progressOf(tracker) };
   });
   return outcome(

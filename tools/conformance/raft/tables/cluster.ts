@@ -6,7 +6,7 @@ import type { HardState } from '#core/engines/raft/log/storage';
 import { type Message, type MessageType, newMessage } from '#core/engines/raft/message';
 import type { RaftNode } from '#core/engines/raft/node';
 import { etcdSettings, type Settings } from '#core/engines/raft/settings';
-import { step, stepChecked } from '#core/engines/raft/step';
+import { step, stepTrusted } from '#core/engines/raft/step';
 import { messageTypeName } from '../describe';
 
 export interface NewNode {
@@ -40,7 +40,7 @@ export function drain(node: RaftNode): Message[] {
   for (let { outbox } = node; outbox !== null; outbox = node.outbox) {
     node.outbox = null;
     for (const message of [...outbox.messages, ...outbox.afterAppend]) {
-      if (message.to === node.id) stepChecked(node, message);
+      if (message.to === node.id) stepTrusted(node, message);
       else leaving.push(message);
     }
   }

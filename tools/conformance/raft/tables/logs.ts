@@ -1,5 +1,5 @@
 /** Tables about the log and its storage. */
-import { noMatch, overCommitted, RaftLog } from '#core/engines/raft/log/log';
+import { noMatch, overwritesCommitted, RaftLog } from '#core/engines/raft/log/log';
 import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
 import { compacted, unavailable } from '#core/engines/raft/log/storage';
 import { etcdSettings } from '#core/engines/raft/settings';
@@ -218,7 +218,7 @@ function maybeAppend(
 ): Outcome {
   const log = logOf(setup);
   const last = log.maybeAppend(row.prev.index, row.prev.term, row.leaderCommit, entriesOf(row.entries));
-  if (last === overCommitted) return outcome(row.expectPanic, true);
+  if (last === overwritesCommitted) return outcome(row.expectPanic, true);
   const accepted = last !== noMatch;
   const appended = accepted ? (log.slice(row.prev.index + 1, last + 1, unlimited) ?? []) : [];
   return outcome(

@@ -1,6 +1,6 @@
 /** Tables about a single node that is put into a state and gets a message. */
 
-import { beat, propose } from '#core/engines/raft/commands';
+import { propose, sendHeartbeats } from '#core/engines/raft/commands';
 import { maybeCommit } from '#core/engines/raft/commit';
 import { type Message, MessageType, none } from '#core/engines/raft/message';
 import { Leadership, type RaftNode } from '#core/engines/raft/node';
@@ -12,7 +12,7 @@ import {
   becomeLeader,
   becomePreCandidate,
 } from '#core/engines/raft/roles/become';
-import { stepChecked } from '#core/engines/raft/step';
+import { stepTrusted } from '#core/engines/raft/step';
 import { tick } from '#core/engines/raft/tick';
 import { ProgressState } from '#core/engines/raft/tracker/progress';
 import { drain, messageWith, newNode } from './cluster';
@@ -93,7 +93,7 @@ function vote(row: VoteRow, setup: LogSetup): Outcome {
     row.type === 'MsgVote'
       ? [MessageType.Vote, MessageType.VoteResp]
       : [MessageType.PreVote, MessageType.PreVoteResp];
-  stepChecked(node, messageWith(type, 2, 1, { term, logTerm, index }));
+  stepTrusted(node, messageWith(type, 2, 1, { term, logTerm, index }));
   const answer = answerOf(node);
   return outcome([answerType, row.expectReject], [answer?.type, answer?.reject]);
 }
@@ -166,7 +166,7 @@ export const nodeTables: Tables = {
     const node = nodeOf({ entries: [] });
     become(node, row.state);
     const got = [MessageType.Vote, MessageType.App].map((type) => {
-      stepChecked(node, messageWith(type, 2, 1, { term: 3, logTerm: 3 }));
+      stepTrusted(node, messageWith(type, 2, 1, { term: 3, logTerm: 3 }));
       return [Role[node.role], node.term, node.log.lastIndex, node.lead];
     });
     const wanted = [row.expectState, row.expectTerm, row.expectLastIndex];
@@ -197,7 +197,7 @@ export const nodeTables: Tables = {
     become(node, 'Leader');
     node.outbox = null;
     const { index, reject } = row;
-    stepChecked(node, messageWith(MessageType.AppResp, 2, 1, { term: 1, index, reject, rejectHint: index }));
+    stepTrusted(node, messageWith(MessageType.AppResp, 2, 1, { term: 1, index, reject, rejectHint: index }));
     const peer = node.leadership?.get(2);
     const messages = drain(node);
     return outcome(
@@ -210,7 +210,7 @@ export const nodeTables: Tables = {
     const node = nodeOf({ entries: [] });
     become(node, row.state);
     drain(node);
-    beat(node);
+    sendHeartbeats(node);
     const heartbeats = drain(node).filter(({ type }) => type === MessageType.Heartbeat);
     return outcome(row.expectHeartbeats, heartbeats.length);
   },
@@ -284,10 +284,10 @@ function fastRejection(row: RejectionRow): Outcome {
     storage.compact(row.followerCompact);
   }
   drain(leader);
-  beat(leader);
+  sendHeartbeats(leader);
   const exchange = (from: RaftNode, to: RaftNode): Message | undefined => {
     const message = drain(from).find((one) => one.to === to.id);
-    if (message !== undefined) stepChecked(to, message);
+    if (message !== undefined) stepTrusted(to, message);
     return message;
   };
   exchange(leader, follower);

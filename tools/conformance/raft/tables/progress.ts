@@ -25,7 +25,7 @@ function progressOf(parts: Parts): Progress {
   progress.pendingSnapshot = parts.pendingSnapshot ?? 0;
   progress.recentActive = parts.recentActive ?? false;
   progress.flowPaused = parts.flowPaused ?? false;
-  for (const index of parts.inflight ?? []) progress.track(index, 0);
+  for (const index of parts.inflight ?? []) progress.addInflight(index, 0);
   return progress;
 }
 
@@ -88,7 +88,7 @@ export const progressTables: Tables = {
   }) => {
     const progress = progressOf({});
     const got = row.steps.map(({ add = [], freeLE }) => {
-      for (const index of add) progress.track(index, 100 + index);
+      for (const index of add) progress.addInflight(index, 100 + index);
       if (freeLE !== undefined) progress.freeTo(freeLE);
       return [progress.inflightCount, progress.inflightBytes];
     });
@@ -110,7 +110,7 @@ function fillTwice(row: {
   const limits = { maxInflightMessages: row.size, maxInflightBytes: row.maxBytes };
   const fill = (from: number, most: number): number => {
     let index = from;
-    for (; index < most && !progress.isWindowFull(limits); index++) progress.track(index, 100 + index);
+    for (; index < most && !progress.isWindowFull(limits); index++) progress.addInflight(index, 100 + index);
     return progress.isWindowFull(limits) ? index : -1;
   };
   const most = row.fullAt + row.againAt + 1;

@@ -1,12 +1,12 @@
 /** Scripts of several steps on a small cluster. */
 import {
-  beat,
   forgetLeader,
   proposeConfChange,
   proposeEntries,
+  sendHeartbeats,
   transferLeader,
 } from '#core/engines/raft/commands';
-import { applied } from '#core/engines/raft/durable';
+import { recordApplied } from '#core/engines/raft/durable';
 import { normalEntry, payloadBytesOf } from '#core/engines/raft/log/entry';
 import { Transition } from '#core/engines/raft/membership/conf-change';
 import { type Message, MessageType } from '#core/engines/raft/message';
@@ -132,7 +132,7 @@ function act(cluster: Cluster, one: Action): void {
       campaign(cluster.node(one.node));
       return;
     case 'beat':
-      beat(cluster.node(one.node));
+      sendHeartbeats(cluster.node(one.node));
       return;
     case 'forgetLeader':
       forgetLeader(cluster.node(one.node));
@@ -179,7 +179,7 @@ function act(cluster: Cluster, one: Action): void {
 function markApplied(node: RaftNode): void {
   const { log } = node;
   const entries = log.slice(log.applied + 1, log.committed + 1, Number.POSITIVE_INFINITY) ?? [];
-  applied(node, log.committed, 0, payloadBytesOf(entries));
+  recordApplied(node, log.committed, 0, payloadBytesOf(entries));
 }
 
 function sendMessage(

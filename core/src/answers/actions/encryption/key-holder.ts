@@ -9,12 +9,13 @@ export interface KeyHolder {
   readonly encryption: Encryption;
   /**
    * Returns `state` with `key` written into `table` of this holder's configuration, or undefined if the configuration
-   * cannot be edited. `reached` is a state in which the servers can read the key.
+   * cannot be edited. `keyedState` is a later state in which the servers use that key. Their access to the key, such
+   * as a mounted volume, is copied from there.
    */
   readonly withKey: (
     state: ClusterState,
     table: KeyTable,
     key: MasterKey,
-    reached: ClusterState,
+    keyedState: ClusterState,
   ) => ClusterState | undefined;
 }

@@ -6,12 +6,15 @@ import { asObject, valueAt } from '../../../base/text/json/value';
 import { parseTomlText } from '../../../base/text/toml/toml';
 import { configValues } from '../../../input/formats/operator/config/config';
 import type { ClusterState } from '../action';
-import { mergePatch, withValue } from '../kubectl-objects';
+import { mergePatch, withValueAt } from '../kubectl-objects';
 import type { KeyHolder } from './key-holder';
-import { below, type Encryption, encryptionPrefix, type MasterKey } from './master-key';
+import { type Encryption, encryptionPrefix, entriesUnder, type MasterKey } from './master-key';
 
-/** Each row has an object's kind, the path of the map with `replicas`, and the nested paths of the Pod and its config. */
-const places = [
+/**
+ * Where TiDB Operator's objects describe the Pods that store data. A row has the object's kind and three paths, each
+ * relative to the one before: to the map with `replicas`, to the Pod's fields, and to the configuration.
+ */
+const podLayouts = [
   ['tidbcluster', ['spec', 'tikv'], [], ['config']],
   ['tidbcluster', ['spec', 'tiflash'], [], ['config', 'proxy']],
   ['tikvgroup', ['spec'], ['template', 'spec'], ['config']],
@@ -29,52 +32,70 @@ const accessFields = [
   'serviceAccount',
 ];
 
+/**
+ * Returns one `KeyHolder` for each set of TiKV or TiFlash Pods that is not empty. A holder has the encryption settings
+ * that the Pods share, and a function that writes a master key into them.
+ */
 export function podHolders({ objects }: ClusterState): KeyHolder[] {
   return [...objects].flatMap(([name, object]) =>
-    places.flatMap(([kind, set, pod, config]): KeyHolder[] => {
-      if (!name.startsWith(`${kind} `) || !valueAt(object, [...set, 'replicas'])) return [];
-      const path = [...set, ...pod, ...config];
-      const withKey: KeyHolder['withKey'] = (state, table, key, reached) => {
-        const old = state.objects.get(name);
-        const edited = withTable(valueAt(old, path), encryptionPrefix + table, key);
-        if (edited === undefined) return undefined;
-        const kept = accessFields.reduce(
-          (all, field) => {
-            const value = valueAt(reached.objects.get(name), [...set, ...pod, field]);
-            return value === undefined ? all : withValue(all, [...set, ...pod, field], value);
+    podLayouts.flatMap(([kind, setPath, podPath, configPath]): KeyHolder[] => {
+      if (!name.startsWith(`${kind} `) || !valueAt(object, [...setPath, 'replicas'])) return [];
+      const path = [...setPath, ...podPath, ...configPath];
+      const withKey: KeyHolder['withKey'] = (state, table, key, keyedState) => {
+        const oldObject = state.objects.get(name);
+        const editedConfig = withTable(valueAt(oldObject, path), encryptionPrefix + table, key);
+        if (editedConfig === undefined) return undefined;
+        // `keyedState` is a later state in which the servers use the key. Copy from it the fields that give the Pods
+        // access to the key.
+        const editedObject = accessFields.reduce(
+          (partial, field) => {
+            const value = valueAt(keyedState.objects.get(name), [...setPath, ...podPath, field]);
+            return value === undefined
+              ? partial
+              : withValueAt(partial, [...setPath, ...podPath, field], value);
           },
-          withValue(old, path, edited),
+          withValueAt(oldObject, path, editedConfig),
         );
-        return { ...state, objects: new Map(state.objects).set(name, asObject(kept) ?? {}) };
+        return { ...state, objects: new Map(state.objects).set(name, asObject(editedObject) ?? {}) };
       };
       return [
-        { id: [name, ...set.slice(1)].join(' > '), encryption: encryptionIn(valueAt(object, path)), withKey },
+        {
+          id: [name, ...setPath.slice(1)].join(' > '),
+          encryption: encryptionIn(valueAt(object, path)),
+          withKey,
+        },
       ];
     }),
   );
 }
 
+/** Returns the encryption settings of a configuration, which is a map or TOML text. */
 function encryptionIn(config: Json | undefined): Encryption {
-  if (typeof config !== 'string') return below(leavesOf(config, ''), encryptionPrefix);
+  if (typeof config !== 'string') return entriesUnder(leavesOf(config, ''), encryptionPrefix);
   const values = config.includes('encryption') ? configValues(parseTomlText(config).root) : [];
-  return below(
+  return entriesUnder(
     [...values].map(([key, value]) => [key, String(value)]),
     encryptionPrefix,
   );
 }
 
+/** Returns the scalar values by their dotted paths. `path` is the prefix so far, with a trailing dot. */
 function leavesOf(value: Json | undefined, path: string): (readonly [string, string])[] {
   const object = asObject(value);
   if (object === undefined) return [[path.slice(0, -1), String(value)]];
   return Object.entries(object).flatMap(([key, inner]) => leavesOf(inner, `${path}${key}.`));
 }
 
-/** Returns `config` with `table` replaced by `key`. Returns undefined for TOML that has the table in an inline table. */
+/**
+ * Returns `config` with the table at the dotted path `table` replaced by the fields of `key`. `config` is a map or
+ * TOML text. Returns undefined if the TOML nests that table in an inline table, which cannot be edited.
+ */
 function withTable(config: Json | undefined, table: string, key: MasterKey): Json | undefined {
+  // In a map, a merge patch with null removes the old table, and then the key's fields are set one by one.
   if (Object.keys(asObject(config) ?? {}).length > 0)
     return [...key].reduce(
-      (all, [field, value]) => withValue(all, `${table}.${field}`.split('.'), value),
-      mergePatch(config, withValue({}, table.split('.'), null)),
+      (partial, [field, value]) => withValueAt(partial, `${table}.${field}`.split('.'), value),
+      mergePatch(config, withValueAt({}, table.split('.'), null)),
     );
   return withTomlTable(typeof config === 'string' ? config : '', table, key);
 }

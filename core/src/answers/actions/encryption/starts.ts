@@ -1,12 +1,16 @@
-/** Checks that servers can open their encrypted data with the configuration that an action or a rollback leaves. */
+/**
+ * Checks that servers can open their encrypted data with the configuration that an action or a rollback leaves. A
+ * holder is a store or a set of Pods with one configuration.
+ */
 
 import { message, type Template, tr } from '../../../base/messages/message';
-import type { Applied, ClusterState } from '../action';
+import type { ActionResult, ClusterState } from '../action';
 import type { KeyHolder } from './key-holder';
 import { keyAfterStart, keyInUse, type MasterKey, noKey, obstacleToStart } from './master-key';
 import { podHolders } from './pod-holders';
 import { tiupHolders } from './tiup-holders';
 
+/** The refusal for each result of `obstacleToStart`. */
 const refusals = {
   'previous-master-key': {
     reason: tr(
@@ -48,26 +52,27 @@ function neededKeys(state: ClusterState): Map<string, MasterKey> {
 }
 
 /**
- * Returns `after` with the keys that the data needs once the holders selected by `restarts` have started. Returns a
- * refusal if any holder could not start, selected or not: the deployer writes the files of all holders, and they may
- * restart at any time.
+ * Returns `after` with the keys that the data needs once the holders selected by `isRestarted` have started. Returns
+ * a refusal if any holder could not start, selected or not: TiUP or TiDB Operator writes the files of all holders,
+ * and any holder may restart at any time.
  */
-export function started(
+export function checkEncryptedStart(
   before: ClusterState,
   after: ClusterState,
-  restarts: (id: string) => boolean,
-): Applied {
-  const needed = neededKeys(before);
+  isRestarted: (id: string) => boolean,
+): ActionResult {
+  const neededById = neededKeys(before);
   const masterKeys = new Map<string, MasterKey>();
   for (const { id, encryption } of holdersOf(after)) {
-    const key = needed.get(id) ?? noKey;
+    const key = neededById.get(id) ?? noKey;
     const obstacle = obstacleToStart(encryption, key);
     if (obstacle !== undefined) {
       const { reason, instead } = refusals[obstacle];
       return { refusal: message(reason, { node: id }), instead };
     }
+    // Record a key only if the holder has encryption settings, or its data already needs a key.
     if (encryption.size > 0 || key.size > 0)
-      masterKeys.set(id, restarts(id) || !needed.has(id) ? keyAfterStart(encryption, key) : key);
+      masterKeys.set(id, isRestarted(id) || !neededById.has(id) ? keyAfterStart(encryption, key) : key);
   }
   return {
     state: masterKeys.size === 0 && after.masterKeys === undefined ? after : { ...after, masterKeys },
@@ -75,20 +80,22 @@ export function started(
 }
 
 /**
- * Returns the state closest to `old` with which the servers of `reached` can start. The result keeps the key after
- * encryption was enabled, and swaps the two keys after a rotation. Returns `old` itself if no key blocks a start, and
- * undefined if no key helps.
+ * Returns the state to roll back to from `reached`. It is `old` plus the master keys that the data needs by now: if
+ * encryption was enabled, its master key stays, and if the key was rotated, `master-key` and `previous-master-key`
+ * swap. Returns `old` itself if the servers start with it, and undefined if no key makes them start.
  */
-export function withKeysKept(old: ClusterState, reached: ClusterState): ClusterState | undefined {
-  const needed = neededKeys(reached);
-  const blocked = (state: ClusterState) =>
+export function rollbackStateWithKeys(old: ClusterState, reached: ClusterState): ClusterState | undefined {
+  const neededById = neededKeys(reached);
+  const blockedHolders = (state: ClusterState) =>
     holdersOf(state).flatMap((holder) => {
-      const key = needed.get(holder.id) ?? noKey;
+      const key = neededById.get(holder.id) ?? noKey;
       const obstacle = obstacleToStart(holder.encryption, key);
       return obstacle === undefined ? [] : [{ holder, key, obstacle }];
     });
   let state: ClusterState | undefined = old;
-  for (const { holder, key, obstacle } of blocked(old))
+  // Write the needed key into each holder that would not start. The obstacle's name is the configuration table that
+  // must hold the key. No key helps with `exposed`, where the data keys are stored without a master key.
+  for (const { holder, key, obstacle } of blockedHolders(old))
     state = obstacle === 'exposed' ? undefined : state && holder.withKey(state, obstacle, key, reached);
-  return state === undefined || state === old || blocked(state).length === 0 ? state : undefined;
+  return state === undefined || state === old || blockedHolders(state).length === 0 ? state : undefined;
 }

@@ -3,11 +3,12 @@
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import type { Json } from '../../../base/text/json/value';
 import { valueAt } from '../../../base/text/json/value';
-import type { Need } from '../../../input/schemas/changes/change-class';
+import type { RestartPrerequisite } from '../../../input/schemas/changes/change-class';
 import type { ManifestChange } from '../difference/manifests';
 import type { SettingChange } from '../difference/settings';
 
-const needs: Readonly<Record<Need, Template>> = {
+/** The prerequisite for each `templateByNeed` value that the catalogue of settings can give a key. */
+const templateByNeed: Readonly<Record<RestartPrerequisite, Template>> = {
   certificates: tr(
     'The files that {keys} names are on every node, and both ends of each connection trust the old and the new certificates.',
   ),
@@ -16,6 +17,7 @@ const needs: Readonly<Record<Need, Template>> = {
   ),
 };
 
+/** The prerequisites of TLS for SQL clients, by the version of TiDB Operator. */
 const secrets = {
   v1: tr(
     'The Secrets {name}-tidb-server-secret and {name}-tidb-client-secret exist, or those that tlsClientSecretName names. A Pod does not start without its Secret. PD mounts the client’s, so it restarts too.',
@@ -39,23 +41,28 @@ export function prerequisites(
   settings: readonly SettingChange[],
   manifests: readonly ManifestChange[],
 ): Message[] {
-  const files = Object.entries(needs).flatMap(([need, template]) => {
+  const fileConditions = Object.entries(templateByNeed).flatMap(([need, template]) => {
     const keys = new Set(
-      settings.flatMap(({ way, key, after }) => (way?.needs === need && after ? key : [])),
+      settings.flatMap(({ changeClass: way, key, after }) => (way?.needs === need && after ? key : [])),
     );
     return keys.size === 0 ? [] : message(template, { keys: [...keys].join(', ') });
   });
-  const mounted = manifests.flatMap((change) =>
+  const secretConditions = manifests.flatMap((change) =>
     clientTls
       .filter(([path]) => writtenAt(change, path) === true)
       .map(([, template]) =>
         message(template, { name: change.manifest.name, role: change.sets[0]?.role ?? 'tidb' }),
       ),
   );
-  return [...files, ...mounted];
+  return [...fileConditions, ...secretConditions];
 }
 
-/** Returns the value that a change writes at `wanted` below `spec`, also if the change writes a whole enclosing map. */
-function writtenAt({ path, value }: ManifestChange, wanted: readonly string[]): Json | undefined {
-  return path.every((key, at) => key === wanted[at]) ? valueAt(value, wanted.slice(path.length)) : undefined;
+/**
+ * Returns the value that a change writes to the field at `fieldPath` below `spec`. The change may write that field
+ * alone, or a whole map that contains it.
+ */
+function writtenAt({ path, value }: ManifestChange, fieldPath: readonly string[]): Json | undefined {
+  return path.every((key, index) => key === fieldPath[index])
+    ? valueAt(value, fieldPath.slice(path.length))
+    : undefined;
 }

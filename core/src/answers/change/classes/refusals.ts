@@ -1,13 +1,14 @@
 /**
- * Refuses the changes that the class of a setting or field forbids, and lists the changed keys without a class. A
- * class says how a value can change in a running cluster.
+ * Refuses the changes that cannot be made to a running cluster, and lists the changed keys for which it is unknown
+ * whether they can. Both follow from a key's change class, which says how its value can change: online, by a restart,
+ * by a special procedure, or never.
  */
 
 import { type Template, tr } from '../../../base/messages/message';
-import type { Dependence } from '../../../input/schemas/changes/change-class';
-import { dependenceWords, procedureWords } from '../../../input/schemas/changes/words';
+import type { ImmutabilityReason } from '../../../input/schemas/changes/change-class';
+import { immutabilityExplanations, procedureExplanations } from '../../../input/schemas/changes/words';
 import type { Difference } from '../difference/difference';
-import { isPersisted, type SettingChange } from '../difference/settings';
+import { isPersistedByPd, type SettingChange } from '../difference/settings';
 import { isOfApiSwitch } from '../procedures/api-version';
 import type { Phase, RefusalKind } from '../runbook';
 
@@ -19,7 +20,8 @@ const newNodes = tr(
   'Keep it as it is. To change it, scale out new nodes with the new value, then scale in the old ones.',
 );
 
-const waysOut: Readonly<Record<Dependence, Template>> = {
+/** What to do instead, for each reason why a value can never change. */
+const alternatives: Readonly<Record<ImmutabilityReason, Template>> = {
   bootstrap: newCluster,
   format: newCluster,
   files: newNodes,
@@ -32,47 +34,70 @@ const waysOut: Readonly<Record<Dependence, Template>> = {
   ),
 };
 
-function because(dependence: Dependence): RefusalKind {
-  return { reason: dependenceWords[dependence], instead: waysOut[dependence] };
+function refusalFor(reason: ImmutabilityReason): RefusalKind {
+  return { reason: immutabilityExplanations[reason], instead: alternatives[reason] };
 }
 
 /** Returns true if only a node's own files or identity forbid the change, so a new node may have the new value. */
-function bindsOnlyItsNode({ way }: SettingChange): boolean {
-  return way?.how === 'never' && ['files', 'blobs', 'identity'].includes(way.because);
+function bindsOnlyItsNode({ changeClass }: SettingChange): boolean {
+  return changeClass?.how === 'never' && ['files', 'blobs', 'identity'].includes(changeClass.because);
 }
 
-/** Returns the changed settings of the nodes that stay, and those in which new nodes would differ from their old peers. */
-function judgedSettings({ before, settings, inherited, switchesTiflash }: Difference): SettingChange[] {
-  const hasPeers = ({ role }: SettingChange) =>
-    before.instances.some((one) => one.role === role) && !(role === 'tiflash' && switchesTiflash);
-  return [...settings, ...inherited.filter((one) => hasPeers(one) && !bindsOnlyItsNode(one))];
+/**
+ * Returns the changed settings of the nodes that stay. It adds the shared settings that only new nodes get
+ * (`inherited`), if these nodes would then differ from old nodes of the same role. Old TiFlash nodes do not count if
+ * all of them are replaced (`switchesTiflash`).
+ */
+function settingsToCheck({ before, settings, inherited, switchesTiflash }: Difference): SettingChange[] {
+  const hasOldNodesOfRole = ({ role }: SettingChange) =>
+    before.instances.some((instance) => instance.role === role) && !(role === 'tiflash' && switchesTiflash);
+  return [
+    ...settings,
+    ...inherited.filter((setting) => hasOldNodesOfRole(setting) && !bindsOnlyItsNode(setting)),
+  ];
 }
 
-/** Refuses settings and fields by their class. Procedures other than the API version are judged in `procedures`. */
-export const refuseByClass: Phase = (book) => {
-  for (const setting of judgedSettings(book.difference)) {
-    const { way, key, at } = setting;
-    if (isOfApiSwitch(setting, book.difference)) continue;
-    if (way?.how === 'never') book.refuse(because(way.because), key, {}, at);
-    if (way?.how === 'procedure' && way.procedure === 'api-version')
-      book.refuse({ reason: procedureWords[way.procedure], instead: newCluster }, key, {}, at);
+/**
+ * Refuses settings and fields by their change class. Of the special procedures, only an unsupported switch of TiKV's
+ * API version is refused here. The folder `procedures` handles the others.
+ */
+export const refuseByClass: Phase = (runbook) => {
+  for (const setting of settingsToCheck(runbook.difference)) {
+    const { changeClass, key, at } = setting;
+    if (isOfApiSwitch(setting, runbook.difference)) continue;
+    if (changeClass?.how === 'never') runbook.refuse(refusalFor(changeClass.because), key, {}, at);
+    if (changeClass?.how === 'procedure' && changeClass.procedure === 'api-version')
+      runbook.refuse(
+        { reason: procedureExplanations[changeClass.procedure], instead: newCluster },
+        key,
+        {},
+        at,
+      );
   }
-  // Fields that TiUP itself refuses, and `pd_mode`, are refused elsewhere.
-  for (const { way, name, instance, isEditable, at } of book.difference.fields) {
-    if (way?.how === 'never' && isEditable && instance !== undefined)
-      book.refuse(because(way.because), name, {}, at);
+  // Fields that TiUP itself refuses, and cluster-wide fields such as `pd_mode`, are refused in impossible.ts.
+  for (const { changeClass, name, instance, isEditable, at } of runbook.difference.fields) {
+    if (changeClass?.how === 'never' && isEditable && instance !== undefined)
+      runbook.refuse(refusalFor(changeClass.because), name, {}, at);
   }
-  for (const { way, what, path, at } of book.difference.manifests) {
-    if (way?.how === 'never' && what === 'unknown') book.refuse(because(way.because), path.join('.'), {}, at);
+  // A manifest's `way` is its change class. `unknown` marks a change for which no safe procedure is known.
+  for (const { way, what, path, at } of runbook.difference.manifests) {
+    if (way?.how === 'never' && what === 'unknown')
+      runbook.refuse(refusalFor(way.because), path.join('.'), {}, at);
   }
 };
 
-/** Returns the changed keys for which the catalogue does not say how they can change. */
+/** Returns the changed keys for which the catalogue of settings does not say whether the change is safe. */
 export function unclassifiedKeys(difference: Difference): string[] {
-  // A move to another bucket replaces all TiFlash nodes. A bucket change that remains here affects only some nodes.
-  const isOpen = ({ way }: SettingChange) =>
-    way === undefined || (way.how === 'procedure' && way.procedure === 'tiflash-bucket');
-  const unknown = judgedSettings(difference).filter((one) => isOpen(one) && !isPersisted(one));
+  // A change of TiFlash's S3 bucket counts as unclassified. If all of TiFlash moves to another bucket, its nodes are
+  // replaced and no changed setting is listed. A listed change therefore affects only some nodes, and no procedure is
+  // known for that.
+  const isUnclassified = ({ changeClass }: SettingChange) =>
+    changeClass === undefined ||
+    (changeClass.how === 'procedure' && changeClass.procedure === 'tiflash-bucket');
+  // The settings that PD persists need no class, because pd-ctl sets them online.
+  const settings = settingsToCheck(difference).filter(
+    (setting) => isUnclassified(setting) && !isPersistedByPd(setting),
+  );
   const fields = difference.fields.filter(({ isDoubtful }) => isDoubtful);
-  return [...new Set([...unknown.map(({ key }) => key), ...fields.map(({ name }) => name)])];
+  return [...new Set([...settings.map(({ key }) => key), ...fields.map(({ name }) => name)])];
 }

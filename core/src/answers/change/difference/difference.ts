@@ -1,16 +1,19 @@
 /** Compares today's cluster with the wanted cluster: instances, settings, fields, manifests and placement. */
 
-/** The differences between today's cluster and the wanted cluster. They need no simulation, so lenses can show them. */
 import { groupBy } from '../../../base/collections/maps';
 import { isTombstone } from '../../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sameLabels } from '../../../input/formats/pd/apply';
 import { type ManifestChange, manifestChanges } from './manifests';
 import { type PlacementChanges, placementChanges } from './placement';
-import { movedPlace } from './s3-place';
-import { type Kept, type SettingChange, settingChanges } from './settings';
+import { s3LocationMove } from './s3-location';
+import { type InstancePair, type SettingChange, settingChanges } from './settings';
 import { clashes, deployedAs, type FieldChange, fieldChanges } from './tiup-fields';
 
+/**
+ * The differences between today's cluster (`before`) and the wanted cluster (`after`). They need no simulation, so
+ * lenses can show them.
+ */
 export interface Difference {
   readonly before: Cluster;
   readonly after: Cluster;
@@ -18,15 +21,20 @@ export interface Difference {
   /** The instances to remove. A store that appears only in a dump is never removed, because no edit asks for that. */
   readonly removed: readonly Instance[];
   /** Pairs in which the old instance must leave before the new one starts: they share an address, port or directory. */
-  readonly redeployed: readonly Kept[];
+  readonly redeployed: readonly InstancePair[];
   /** The instances that stay, as the wanted cluster describes them. */
   readonly kept: readonly Instance[];
+  /** The stores that stay and get other labels. */
   readonly relabelled: readonly Instance[];
-  /** True if TiFlash changes its architecture or its S3 location. All old TiFlash nodes are then replaced. */
+  /**
+   * True if TiFlash changes its architecture (local disks or S3) or its S3 location. All old TiFlash nodes are then
+   * replaced.
+   */
   readonly switchesTiflash: boolean;
   readonly settings: readonly SettingChange[];
   /** Changed shared settings that affect no instance that stays. The new instances start with these values. */
   readonly inherited: readonly SettingChange[];
+  /** The changed fields of a TiUP topology, such as ports and directories. */
   readonly fields: readonly FieldChange[];
   readonly manifests: readonly ManifestChange[];
   readonly placement: PlacementChanges;
@@ -34,38 +42,47 @@ export interface Difference {
 
 /** Compares two clusters. Instances match by role and address. The dumps of `today` take precedence over its file. */
 export function differenceOf(today: Cluster, after: Cluster): Difference {
+  // `absent` are the instances that only the file has, and `unlisted` those that only a dump has.
   const { absent, unlisted } = today.running ?? {};
-  // The deployer lists a Tombstone store until it is pruned.
+  // An absent instance is not deployed, unless it is a Tombstone store, which the deployer lists until it is pruned.
   const isDeployed = (one: Instance) => !absent?.has(one) || isTombstone(today, one);
   const before = absent?.size ? { ...today, instances: today.instances.filter(isDeployed) } : today;
-  const kinds = [before, after]
+  const usesS3BySide = [before, after]
     .map(({ instances }) => instances.find(({ role }) => role === 'tiflash'))
     .map((one) => one && isInS3(one));
   const switchesTiflash =
-    (kinds.includes(true) && kinds.includes(false)) || movedPlace(before, after) !== undefined;
-  const staying = before.instances.filter(({ role }) => role !== 'tiflash' || !switchesTiflash);
-  const pairs = pairsOf(staying, after.instances);
+    (usesS3BySide.includes(true) && usesS3BySide.includes(false)) ||
+    s3LocationMove(before, after) !== undefined;
+  const reusable = before.instances.filter(({ role }) => role !== 'tiflash' || !switchesTiflash);
+  const pairs = pairsOf(reusable, after.instances);
   const fields = fieldChanges(before, after, pairs);
-  const fixed = new Set(fields.flatMap(({ isEditable, instance }) => (isEditable ? [] : [instance])));
-  // A store that appears only in a dump has no known settings to compare.
+  const withImmutableChange = new Set(
+    fields.flatMap(({ isEditable, instance }) => (isEditable ? [] : [instance])),
+  );
+  // A changed TiFlash mode needs a redeployment. An instance without a YAML `node` appears only in a dump, so its
+  // mode and its settings are unknown and are not compared.
   const kept = pairs.filter(
-    ([was, now]) => !fixed.has(now) && (was.node === undefined || was.tiflashMode === now.tiflashMode),
+    ([was, now]) =>
+      !withImmutableChange.has(now) && (was.node === undefined || was.tiflashMode === now.tiflashMode),
   );
   const redeployed = [
     ...pairs.filter((pair) => !kept.includes(pair)),
-    ...clashing(before, after, staying, new Set(pairs.flat())),
+    ...clashingPairs(before, after, reusable, new Set(pairs.flat())),
   ];
   const paired = new Set([...kept, ...redeployed].flat());
   const compared = kept.filter(([was]) => was.node !== undefined);
-  const stays = new Set(compared.map(([, now]) => now));
-  const fresh = after.instances.filter((one) => !stays.has(one));
-  const felt = settingChanges(before, after, compared);
-  const written = new Map(pairsOf(before.instances, (today.running?.written ?? before).instances));
-  const shared = settingChanges(
+  const comparedInstances = new Set(compared.map(([, now]) => now));
+  const otherInstances = after.instances.filter((one) => !comparedInstances.has(one));
+  const keptChanges = settingChanges(before, after, compared);
+  // Maps each of today's instances to the same instance as its file describes it, without the dumps' corrections.
+  const asInFile = new Map(pairsOf(before.instances, (today.running?.written ?? before).instances));
+  // Find the changes of shared settings that affect only the instances that were not compared above. Each of those is
+  // paired with itself, so that its own settings cannot differ.
+  const sharedChanges = settingChanges(
     before,
     after,
-    fresh.map((one) => [one, one]),
-  ).filter(({ section, key }) => !felt.some((one) => one.section === section && one.key === key));
+    otherInstances.map((one) => [one, one]),
+  ).filter(({ section, key }) => !keptChanges.some((one) => one.section === section && one.key === key));
   return {
     before,
     after,
@@ -73,10 +90,14 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
     removed: before.instances.filter((one) => !paired.has(one) && !unlisted?.has(one)),
     redeployed,
     kept: kept.map(([, now]) => now),
-    relabelled: kept.flatMap(([was, now]) => (isRelabelled(written.get(was) ?? was, now) ? [now] : [])),
+    relabelled: kept.flatMap(([was, now]) => (isRelabelled(asInFile.get(was) ?? was, now) ? [now] : [])),
     switchesTiflash,
-    settings: [...felt, ...shared.filter(({ known }) => known?.persisted === true)],
-    inherited: shared.filter(({ known }) => known?.persisted !== true),
+    // A setting that PD persists is in force for the whole cluster, even if no PD member stays.
+    settings: [
+      ...keptChanges,
+      ...sharedChanges.filter(({ catalogueEntry: known }) => known?.persisted === true),
+    ],
+    inherited: sharedChanges.filter(({ catalogueEntry: known }) => known?.persisted !== true),
     fields,
     manifests: manifestChanges(before, after),
     placement: placementChanges(before, after),
@@ -84,15 +105,15 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
 }
 
 /** Pairs old and new instances by identity. If a file lists an address twice by mistake, duplicates pair up in order. */
-function pairsOf(before: readonly Instance[], after: readonly Instance[]): Kept[] {
+function pairsOf(before: readonly Instance[], after: readonly Instance[]): InstancePair[] {
   const old = groupBy(before, identityOf);
-  const seen = new Map<string, number>();
-  return after.flatMap((now): Kept[] => {
+  const countByIdentity = new Map<string, number>();
+  return after.flatMap((now): InstancePair[] => {
     const identity = identityOf(now);
-    const count = seen.get(identity) ?? 0;
-    seen.set(identity, count + 1);
-    const twins = old.get(identity);
-    return twins === undefined ? [] : [[twins[count] ?? twins[0], now]];
+    const count = countByIdentity.get(identity) ?? 0;
+    countByIdentity.set(identity, count + 1);
+    const oldMatches = old.get(identity);
+    return oldMatches === undefined ? [] : [[oldMatches[count] ?? oldMatches[0], now]];
   });
 }
 
@@ -113,17 +134,18 @@ function isRelabelled(was: Instance, now: Instance): boolean {
   );
 }
 
-function clashing(
+/** Pairs each unpaired new instance with an unpaired old instance whose name, port or directory it needs. */
+function clashingPairs(
   before: Cluster,
   after: Cluster,
   old: readonly Instance[],
   paired: ReadonlySet<Instance>,
-): Kept[] {
-  const free = new Set(old.filter((one) => !paired.has(one)));
-  return after.instances.flatMap((now): Kept[] => {
+): InstancePair[] {
+  const unpairedOld = new Set(old.filter((one) => !paired.has(one)));
+  return after.instances.flatMap((now): InstancePair[] => {
     const was = paired.has(now)
       ? undefined
-      : [...free].find((one) => clashes(deployedAs(before, one), deployedAs(after, now)));
-    return was !== undefined && free.delete(was) ? [[was, now]] : [];
+      : [...unpairedOld].find((one) => clashes(deployedAs(before, one), deployedAs(after, now)));
+    return was !== undefined && unpairedOld.delete(was) ? [[was, now]] : [];
   });
 }

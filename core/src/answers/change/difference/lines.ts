@@ -10,66 +10,74 @@ import { storedTopologyOf } from '../../actions/stored-topology';
 import type { Difference } from './difference';
 
 /** The maximum length of a value in a line, in characters. The steps show longer values in full. */
-const valueMost = 60;
+const maxValueLength = 60;
 
 /** Returns the lines for added nodes, then removed nodes, then changed values. The value of a secret is omitted. */
 export function differenceLines(difference: Difference): DiffLine[] {
   const { before, after, added, removed, redeployed, settings } = difference;
-  const node = (sign: DiffLine['sign'], { role, id }: Instance): DiffLine => ({
+  const nodeLine = (sign: DiffLine['sign'], { role, id }: Instance): DiffLine => ({
     sign,
     subject: `${role} ${id}`,
   });
   const [from, to] = [before.version.value, after.version.value];
   const lines = [
-    ...[...added, ...redeployed.map(([, now]) => now)].map((one) => node('+', one)),
-    ...[...removed, ...redeployed.map(([old]) => old)].map((one) => node('-', one)),
-    ...(from === to ? [] : [changed('', 'version', from, to)]),
+    ...[...added, ...redeployed.map(([, now]) => now)].map((one) => nodeLine('+', one)),
+    ...[...removed, ...redeployed.map(([old]) => old)].map((one) => nodeLine('-', one)),
+    ...(from === to ? [] : [changedLine('', 'version', from, to)]),
     ...labelLines(difference),
     ...[...settings, ...difference.inherited].map((one) =>
-      changed(one.section, one.key, one.before, one.after),
+      changedLine(one.section, one.key, one.before, one.after),
     ),
     ...fieldLines(difference),
     ...manifestLines(difference),
     ...placementLines(difference),
   ];
+  // Equal lines are printed once.
   return [...groupBy(lines, (line) => JSON.stringify(line)).values()].map(([line]) => line);
 }
 
-function changed(owner: string, key: string, from: string | undefined, to: string | undefined): DiffLine {
+/** Returns the line for a changed value. `owner` names the section, instance or object that has the key. */
+function changedLine(owner: string, key: string, from: string | undefined, to: string | undefined): DiffLine {
   const subject = `${owner} ${key}`.trim();
-  const isHidden = (value = '') => value.length > valueMost || holdsSecret(key, value);
+  const isHidden = (value = '') => value.length > maxValueLength || holdsSecret(key, value);
   if (isHidden(from) || isHidden(to)) return { sign: '~', subject };
   return { sign: '~', subject, from: from ?? null, to: to ?? null };
 }
 
 function labelLines({ before, relabelled }: Difference): DiffLine[] {
   const old = new Map(before.instances.map((one) => [one.id, one]));
-  const text = (one: Instance | undefined) =>
+  const labelsText = (one: Instance | undefined) =>
     one?.labels.map(({ key, value }) => `${key}=${value}`).join(',') || undefined;
   return relabelled.map((one) =>
-    changed(`${one.role} ${one.id}`, 'labels', text(old.get(one.id)), text(one)),
+    changedLine(`${one.role} ${one.id}`, 'labels', labelsText(old.get(one.id)), labelsText(one)),
   );
 }
 
 function fieldLines({ before, fields }: Difference): DiffLine[] {
-  const { maps } = storedTopologyOf(before);
-  return fields.map(({ owner, instance, name, written }) =>
-    changed(instance ? `${instance.role} ${owner}` : owner, name, maps.get(owner)?.get(name), written),
+  const { maps: oldValuesByOwner } = storedTopologyOf(before);
+  return fields.map(({ owner, instance, name, newYaml: written }) =>
+    changedLine(
+      instance ? `${instance.role} ${owner}` : owner,
+      name,
+      oldValuesByOwner.get(owner)?.get(name),
+      written,
+    ),
   );
 }
 
 /** Returns the lines for changed manifest fields. Replicas, versions and settings are printed by other functions. */
 function manifestLines({ manifests, settings }: Difference): DiffLine[] {
-  const isPlain = (value: Json | undefined) => value === null || typeof value !== 'object';
+  const isScalar = (value: Json | undefined) => value === null || typeof value !== 'object';
   const text = (value: Json | undefined) =>
     value === null || value === undefined ? undefined : String(value);
   return manifests.flatMap(({ manifest: { kind, name }, path, what, old, value, sets }): DiffLine[] => {
+    // An empty path means that the whole object is created, or deleted if the value is null.
     if (path.length === 0) return [{ sign: value === null ? '-' : '+', subject: `${kind} ${name}` }];
     const hasSettings = settings.some(({ role }) => sets.some((set) => set.role === role));
     if (what === 'replicas' || path.join() === 'version' || (what === 'config' && hasSettings)) return [];
     const key = path.join('.');
-    return isPlain(old) && isPlain(value) && what !== 'config'
-      ? [changed(name, key, text(old), text(value))]
+    return isScalar(old) && isScalar(value) && what !== 'config'
+      ? [changedLine(name, key, text(old), text(value))]
       : [{ sign: '~', subject: `${name} ${key}` }];
   });
 }

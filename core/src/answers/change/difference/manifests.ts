@@ -7,10 +7,15 @@ import { asMap, find, mapAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { claimsRequestedStorage } from '../../../input/formats/operator/resources';
-import { leaves, objectChanges, storedObject } from '../../../input/formats/operator/update/stored-object';
+import {
+  changedLeaves,
+  objectChanges,
+  storedObject,
+} from '../../../input/formats/operator/update/stored-object';
 import { type OperatorClass, operatorClass } from '../../../input/schemas/changes/operator-fields';
-import { type ObjectName, type Objects, objectKey } from '../../actions/kubectl-objects';
+import { type KubernetesObjects, type ObjectName, objectKey } from '../../actions/kubectl-objects';
 
+/** One Kubernetes object, with the sets of Pods that it defines. */
 export interface Manifest extends ObjectName {
   readonly root: MapNode;
   readonly sets: readonly PodSet[];
@@ -25,22 +30,22 @@ export interface ManifestChange {
   readonly value: Json;
   readonly old?: Json | undefined;
   /**
-   * The kind of change.
-   * `set`: written before the first Pod of a component or group is created, or after the last Pod is deleted.
-   * `pods`: any other change that restarts the Pods. `quiet`: nothing restarts.
-   * `unknown`: no safe procedure is known, so no step writes the change.
+   * The kind of change. `replicas`, `version`, `volumes` and `config` name the field that changes. `set` is a change
+   * to a set of Pods that is being created or emptied, so it is written before the first Pod exists or after the last
+   * one is gone. `pods` is any other change that restarts the Pods. `quiet` restarts nothing. `unknown` has no known
+   * safe procedure, so no step writes it.
    */
   readonly what: 'set' | 'replicas' | 'version' | 'volumes' | 'config' | 'pods' | 'quiet' | 'unknown';
-  /** The class of the field, which says how it can change. Undefined for a whole object and for a monitor. */
+  /** How the field can change according to TiDB Operator. Undefined for a whole object and for a monitor. */
   readonly way?: OperatorClass | undefined;
-  /** True if a volume in a list changes its StorageClass, or a volume names its class for the first time. */
+  /** True if a volume in a list changes its StorageClass, or a volume names a StorageClass for the first time. */
   readonly changesClass?: boolean;
   /** The sets of Pods that the change affects. */
   readonly sets: readonly PodSet[];
   readonly at: Place | undefined;
 }
 
-const meanings: Readonly<Record<OperatorClass['how'], ManifestChange['what']>> = {
+const kindByClass: Readonly<Record<OperatorClass['how'], ManifestChange['what']>> = {
   replicas: 'replicas',
   version: 'version',
   volumes: 'volumes',
@@ -55,11 +60,15 @@ const meanings: Readonly<Record<OperatorClass['how'], ManifestChange['what']>> =
 /** Matches the volume fields of a TidbMonitor or a similar object. Its other fields restart nothing in the cluster. */
 const monitorVolumes = /(?:^|\.)(?:persistent|storage\w*)$/;
 
+/**
+ * Returns the Kubernetes objects of a cluster. An object gets `isNamesake` if an earlier object in another namespace
+ * has the same kind and name.
+ */
 export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest[] {
   if (kubernetes === undefined) return [];
   const { podSets, monitors = [] } = kubernetes;
   const roots = new Set([root, ...parts.map((part) => part.root)].flatMap((node) => asMap(node) ?? []));
-  const all = [...roots, ...monitors].map((map): Manifest => {
+  const manifests = [...roots, ...monitors].map((map): Manifest => {
     const metadata = mapAt(map, 'metadata');
     const namespace = textAt(metadata, 'namespace');
     return {
@@ -70,14 +79,16 @@ export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest
       sets: podSets.filter(({ spec }) => spec === mapAt(map, 'spec')),
     };
   });
-  return all.map((one) =>
-    counterpart(one, all)?.namespace === one.namespace ? one : { ...one, isNamesake: true },
+  return manifests.map((manifest) =>
+    counterpart(manifest, manifests)?.namespace === manifest.namespace
+      ? manifest
+      : { ...manifest, isNamesake: true },
   );
 }
 
 /** Returns the Kubernetes objects of a cluster as JSON. */
-export function objectsIn(cluster: Cluster): Objects {
-  return new Map(manifestsOf(cluster).map((one) => [objectKey(one), storedObject(one.root)]));
+export function objectsIn(cluster: Cluster): KubernetesObjects {
+  return new Map(manifestsOf(cluster).map((manifest) => [objectKey(manifest), storedObject(manifest.root)]));
 }
 
 /** Returns the manifest in `others` that describes the same object. */
@@ -92,21 +103,24 @@ export function fullPath({ path }: Pick<ManifestChange, 'path'>): readonly strin
 
 export function manifestChanges(before: Cluster, after: Cluster): ManifestChange[] {
   const [old, wanted] = [manifestsOf(before), manifestsOf(after)];
-  const whole = (manifest: Manifest, value: Json): ManifestChange => ({
+  const wholeObjectChange = (manifest: Manifest, value: Json): ManifestChange => ({
     ...{ manifest, path: [], value, sets: manifest.sets },
-    // Running groups already have a Cluster object, and its contents are unknown.
+    // A Cluster object that only the new files have is an `unknown` change. In TiDB Operator v2, running groups
+    // already have such an object, and its present contents are not known.
     what: manifest.kind === 'cluster' ? 'unknown' : hasPods(manifest.sets) ? 'set' : 'quiet',
     at: value === null ? undefined : manifest.root,
   });
   return [
     ...wanted.flatMap((manifest) => {
-      const was = counterpart(manifest, old);
-      return was === undefined ? [whole(manifest, storedObject(manifest.root))] : changesOf(was, manifest);
+      const oldManifest = counterpart(manifest, old);
+      return oldManifest === undefined
+        ? [wholeObjectChange(manifest, storedObject(manifest.root))]
+        : changesOf(oldManifest, manifest);
     }),
     // A missing Cluster object is not a deletion: it may be in a file that was not given.
     ...old
-      .filter((one) => one.kind !== 'cluster' && counterpart(one, wanted) === undefined)
-      .map((one) => whole(one, null)),
+      .filter((manifest) => manifest.kind !== 'cluster' && counterpart(manifest, wanted) === undefined)
+      .map((manifest) => wholeObjectChange(manifest, null)),
   ];
 }
 
@@ -114,43 +128,67 @@ function hasPods(sets: readonly PodSet[]): boolean {
   return sets.some(({ instances }) => instances.length > 0);
 }
 
-function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
-  const before = storedObject(was.root);
+/** Returns the changed fields of an object that both clusters have, each with its kind and the Pods that it affects. */
+function changesOf(oldManifest: Manifest, manifest: Manifest): ManifestChange[] {
+  const before = storedObject(oldManifest.root);
   const isMonitor = !/(?:cluster|group)$/.test(manifest.kind);
-  return objectChanges(before, storedObject(manifest.root)).map(([full, value]) => {
-    const path = full[0] === 'spec' ? full.slice(1) : full;
-    const named = ({ sets }: Manifest) => sets.filter(({ name }) => name === `spec.${path[0]}`);
-    const own = value === null && path.length === 1 ? named(was) : named(manifest);
-    const sets = own.length > 0 ? own : manifest.sets;
-    const below = (own.length > 0 ? path.slice(1) : path).join('.').replace(/^template\.spec\./, '');
-    const old = valueAt(before, full);
-    const pairs =
+  return objectChanges(before, storedObject(manifest.root)).map(([pathFromRoot, value]) => {
+    const path = pathFromRoot[0] === 'spec' ? pathFromRoot.slice(1) : pathFromRoot;
+    const setsAtPath = ({ sets }: Manifest) => sets.filter(({ name }) => name === `spec.${path[0]}`);
+    // The sets of the component that the path starts with, such as `tikv`. Empty for a field of the whole object. A
+    // deleted component is found only in the old manifest.
+    const componentSets =
+      value === null && path.length === 1 ? setsAtPath(oldManifest) : setsAtPath(manifest);
+    const sets = componentSets.length > 0 ? componentSets : manifest.sets;
+    const fieldPath = (componentSets.length > 0 ? path.slice(1) : path)
+      .join('.')
+      .replace(/^template\.spec\./, '');
+    const old = valueAt(before, pathFromRoot);
+    const changesByItem =
       Array.isArray(old) && Array.isArray(value)
-        ? value.map((item, index) => leaves(old[index], item, [], undefined))
+        ? value.map((item, index) => changedLeaves(old[index], item, [], undefined))
         : [];
-    const isClass = pairs.flat().map(([[key]]) => key === 'storageClassName');
-    const changesClass = isClass.includes(true) || (path.at(-1) === 'storageClassName' && old === undefined);
-    const isQuiet = (changesClass && !isClass.includes(false)) || isDroppedStorage(own, below, old, value);
-    const usual = isQuiet ? 'quiet' : meaningOf(below, old, value);
-    const [had, has] = [was, manifest].map((one) => hasPods(own.length > 0 ? named(one) : one.sets));
-    const isIdle = sets.length === 1 && !(had && has) && usual !== 'quiet';
-    const idle = had || has ? (usual === 'replicas' ? usual : 'set') : 'quiet';
+    // For each changed value in the items of a list, whether its key is `storageClassName`.
+    const isStorageClassByChange = changesByItem.flat().map(([[key]]) => key === 'storageClassName');
+    const changesClass =
+      isStorageClassByChange.includes(true) || (path.at(-1) === 'storageClassName' && old === undefined);
+    // Nothing restarts if only a StorageClass changes, or only a `storage` value that TiDB Operator ignores.
+    const isQuiet =
+      (changesClass && !isStorageClassByChange.includes(false)) ||
+      isIgnoredStorage(componentSets, fieldPath, old, value);
+    const kindWithPods = isQuiet ? 'quiet' : kindOfChange(fieldPath, old, value);
+    const [hadPodsBefore, hasPodsAfter] = [oldManifest, manifest].map((side) =>
+      hasPods(componentSets.length > 0 ? setsAtPath(side) : side.sets),
+    );
+    // A set that has no Pods before or after the change needs no rolling restart.
+    const affectsEmptySet = sets.length === 1 && !(hadPodsBefore && hasPodsAfter) && kindWithPods !== 'quiet';
+    const kindForEmptySet =
+      hadPodsBefore || hasPodsAfter ? (kindWithPods === 'replicas' ? kindWithPods : 'set') : 'quiet';
     return {
       manifest,
       path,
       value,
       old,
       changesClass,
-      way: isMonitor ? undefined : operatorClass(below),
-      what: isMonitor ? (monitorVolumes.test(below) ? 'unknown' : 'quiet') : isIdle ? idle : usual,
+      way: isMonitor ? undefined : operatorClass(fieldPath),
+      what: isMonitor
+        ? monitorVolumes.test(fieldPath)
+          ? 'unknown'
+          : 'quiet'
+        : affectsEmptySet
+          ? kindForEmptySet
+          : kindWithPods,
       sets,
-      at: full.reduce<YamlNode | undefined>((node, key) => find(asMap(node), key)?.value, manifest.root),
+      at: pathFromRoot.reduce<YamlNode | undefined>(
+        (node, key) => find(asMap(node), key)?.value,
+        manifest.root,
+      ),
     };
   });
 }
 
 /** Returns true if the only change is a `storage` value that TiDB Operator v1 ignores, like TiDB's `requests.storage`. */
-function isDroppedStorage(
+function isIgnoredStorage(
   [set]: readonly PodSet[],
   path: string,
   old: Json | undefined,
@@ -159,20 +197,22 @@ function isDroppedStorage(
   const [kind, key] = path.split('.');
   if (set === undefined || (kind !== 'requests' && kind !== 'limits')) return false;
   // `limits.storage` is in the environment of TiKV and TiFlash, whose Pods restart when it changes.
-  const isRead =
+  const isUsedByOperator =
     kind === 'requests' ? claimsRequestedStorage(set.role) : ['tikv', 'tiflash'].includes(set.role);
   const keys =
-    key === undefined ? leaves(old ?? {}, value ?? {}, [], undefined).map(([[first]]) => first) : [key];
-  return !isRead && keys.every((one) => one === 'storage');
+    key === undefined
+      ? changedLeaves(old ?? {}, value ?? {}, [], undefined).map(([[first]]) => first)
+      : [key];
+  return !isUsedByOperator && keys.every((changedKey) => changedKey === 'storage');
 }
 
 /** Classifies a changed field. A map that is added or removed whole takes the most severe kind among its fields. */
-function meaningOf(path: string, old: Json | undefined, value: Json): ManifestChange['what'] {
-  const own = meanings[operatorClass(path)?.how ?? 'manual'];
-  const inside = /^(?:server|overlay(?:\.pod)?)$/.test(path)
-    ? leaves(old ?? {}, value ?? {}, [], undefined).map(([[key = ''], inner]) =>
-        meaningOf(`${path}.${key}`, valueAt(old, [key]), inner),
+function kindOfChange(path: string, old: Json | undefined, value: Json): ManifestChange['what'] {
+  const fieldKind = kindByClass[operatorClass(path)?.how ?? 'manual'];
+  const kinds = /^(?:server|overlay(?:\.pod)?)$/.test(path)
+    ? changedLeaves(old ?? {}, value ?? {}, [], undefined).map(([[key = ''], inner]) =>
+        kindOfChange(`${path}.${key}`, valueAt(old, [key]), inner),
       )
-    : [own];
-  return inside.find((one) => one === 'unknown') ?? inside.find((one) => one !== 'quiet') ?? 'quiet';
+    : [fieldKind];
+  return kinds.find((kind) => kind === 'unknown') ?? kinds.find((kind) => kind !== 'quiet') ?? 'quiet';
 }

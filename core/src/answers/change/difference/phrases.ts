@@ -1,4 +1,7 @@
-/** Summarises a difference in phrases like "adds 2 TiKV in z2", for a plan's summary and the lenses of changed sections. */
+/**
+ * Summarises a difference in phrases like "adds 2 TiKV in z2". They appear in the summary of `change`, and in the
+ * lenses of changed sections.
+ */
 
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
@@ -14,12 +17,12 @@ const messages = {
   redeploys: tr('redeploys {nodes}'),
   relabels: tr('relabels {nodes}'),
   changes: tr('changes {keys} of {role}'),
-  changesAll: tr('changes {keys}'),
+  changesClusterWide: tr('changes {keys}'),
   several: tr('{count} settings'),
   version: tr('goes from {from} to {to}'),
   placement: tr('changes placement rules or policies'),
   counted: tr('{count} {role}'),
-  placed: tr('{count} {role} in {places}'),
+  countedWithLocations: tr('{count} {role} in {places}'),
 };
 
 export interface Phrase {
@@ -32,39 +35,49 @@ export interface Phrase {
   readonly short: Words;
 }
 
-/** Returns a phrase like `2 TiKV in z2`. All instances have the same role. */
+/**
+ * Returns a phrase like `2 TiKV in z2`. All instances have the same role. The phrase names their locations on the top
+ * level if there are at most three. It names none if the cluster has only one level, because that level would just
+ * name the machines.
+ */
 export function countedNodes({ after }: Difference, instances: readonly Instance[]): Message {
-  const [top, finer] = after.replication.locationLabels.value;
-  const places = [...new Set(instances.map(({ labels }) => labels.find(({ key }) => key === top)?.value))];
-  const isPlaced = finer !== undefined && places.length <= 3 && !places.includes(undefined);
-  return message(isPlaced ? messages.placed : messages.counted, {
+  const [topLevel, secondLevel] = after.replication.locationLabels.value;
+  const locations = [
+    ...new Set(instances.map(({ labels }) => labels.find(({ key }) => key === topLevel)?.value)),
+  ];
+  const namesLocations = secondLevel !== undefined && locations.length <= 3 && !locations.includes(undefined);
+  return message(namesLocations ? messages.countedWithLocations : messages.counted, {
     count: instances.length,
     role: roleName(instances[0]?.role ?? 'other'),
-    places: places.join('/'),
+    places: locations.join('/'),
   });
 }
 
+/** Returns the phrases about the whole cluster, followed by the phrases about each role. */
 export function phrasesOf(difference: Difference): Unrendered<Phrase>[] {
   const { before, after, placement, fields, manifests } = difference;
-  const keys = new Set([
+  // The changed keys that belong to no single instance and to no single set of Pods.
+  const clusterWideKeys = new Set([
     ...fields.flatMap(({ instance, name }) => (instance === undefined ? [name] : [])),
     ...manifests.flatMap(({ what, sets, path, manifest }) =>
       what !== 'version' && sets.length !== 1 ? (path[0] ?? objectKey(manifest)) : [],
     ),
   ]);
   const [from, to] = [before.version.value, after.version.value];
-  const whole = [
+  const clusterWide = [
     ...(from === to ? [] : [message(messages.version, { from, to })]),
     ...(changesPlacement(placement) ? [message(messages.placement)] : []),
-    ...(keys.size === 0 ? [] : [message(messages.changesAll, { keys: named(keys) })]),
+    ...(clusterWideKeys.size === 0
+      ? []
+      : [message(messages.changesClusterWide, { keys: keysOrCount(clusterWideKeys) })]),
   ];
   const roles = new Set([...after.instances, ...before.instances].map(({ role }) => role));
   return [
-    ...whole.map((message) => ({ role: undefined, isShared: false, ...wordsOf(message) })),
+    ...clusterWide.map((message) => ({ role: undefined, isShared: false, ...wordsOf(message) })),
     ...[...roles].flatMap((role) =>
       messagesOf(difference, role).map((message) => ({
         role,
-        isShared: message.template === messages.changes && areShared(difference, role),
+        isShared: message.template === messages.changes && areAllChangesShared(difference, role),
         ...wordsOf(message),
       })),
     ),
@@ -75,42 +88,52 @@ function wordsOf({ template, args }: Message): Pick<Unrendered<Phrase>, 'text' |
   return { text: message(template, args), short: message(template.short ?? template, args) };
 }
 
-function named(keys: ReadonlySet<string>): Message | string {
+function keysOrCount(keys: ReadonlySet<string>): Message | string {
   return keys.size > 2 ? message(messages.several, { count: keys.size }) : [...keys].join(', ');
 }
 
-function areShared({ settings, fields }: Difference, role: Role): boolean {
+/** Returns true if all changes of a role are in `server_configs`, and none is on a single instance. */
+function areAllChangesShared({ settings, fields }: Difference, role: Role): boolean {
   return (
-    settings.every((one) => one.role !== role || !one.isOwn) &&
+    settings.every((setting) => setting.role !== role || !setting.isOnInstance) &&
     fields.every(({ instance }) => instance?.role !== role)
   );
 }
 
 function messagesOf(difference: Difference, role: Role): Message[] {
   const { added, removed, redeployed, relabelled, settings, fields, manifests } = difference;
-  const about = (template: Template, instances: readonly Instance[]) => {
-    const own = instances.filter((instance) => instance.role === role);
-    return own.length === 0
+  const nodesMessage = (template: Template, instances: readonly Instance[]) => {
+    const ofRole = instances.filter((instance) => instance.role === role);
+    return ofRole.length === 0
       ? []
-      : [message(template, { nodes: countedNodes(difference, own), few: `${own.length} ${roleName(role)}` })];
+      : [
+          message(template, {
+            nodes: countedNodes(difference, ofRole),
+            few: `${ofRole.length} ${roleName(role)}`,
+          }),
+        ];
   };
   const isUpgrade = difference.before.version.value !== difference.after.version.value;
-  const kinds = ['volumes', 'pods', 'quiet', 'unknown', ...(isUpgrade ? [] : ['version'])];
+  // The kinds of manifest changes that no other phrase covers. `pods` restarts the Pods, and `quiet` restarts
+  // nothing. A role's version is left out if the whole cluster is upgraded, because the upgrade has its own phrase.
+  const listedKinds = ['volumes', 'pods', 'quiet', 'unknown', ...(isUpgrade ? [] : ['version'])];
   const keys = new Set([
-    ...settings.flatMap((one) => (one.role === role ? [one.key] : [])),
+    ...settings.flatMap((setting) => (setting.role === role ? [setting.key] : [])),
     ...fields.flatMap(({ instance, name }) => (instance?.role === role ? [name] : [])),
     ...manifests.flatMap(({ what, sets, path }) =>
-      kinds.includes(what) && sets.length === 1 && sets[0]?.role === role ? path.slice(-1) : [],
+      listedKinds.includes(what) && sets.length === 1 && sets[0]?.role === role ? path.slice(-1) : [],
     ),
   ]);
   return [
-    ...about(messages.adds, added),
-    ...about(messages.removes, removed),
-    ...about(
+    ...nodesMessage(messages.adds, added),
+    ...nodesMessage(messages.removes, removed),
+    ...nodesMessage(
       messages.redeploys,
-      redeployed.map(([, now]) => now),
+      redeployed.map(([, replacement]) => replacement),
     ),
-    ...about(messages.relabels, relabelled),
-    ...(keys.size === 0 ? [] : [message(messages.changes, { keys: named(keys), role: roleName(role) })]),
+    ...nodesMessage(messages.relabels, relabelled),
+    ...(keys.size === 0
+      ? []
+      : [message(messages.changes, { keys: keysOrCount(keys), role: roleName(role) })]),
   ];
 }

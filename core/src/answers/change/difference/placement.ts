@@ -5,7 +5,8 @@ import type { Rule } from '../../../engines/placement/model/rule';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PlacementPolicy, PolicyTarget, RuleFile } from '../../../input/cluster/placement';
 
-export interface Attached {
+/** A table, partition, database or range with its placement policy. `policy` is undefined if the target has none. */
+export interface PolicyAssignment {
   readonly target: PolicyTarget;
   readonly policy: string | undefined;
   readonly at: Place | undefined;
@@ -16,35 +17,40 @@ export interface PlacementChanges {
   readonly policies: readonly { readonly policy: PlacementPolicy; readonly isNew: boolean }[];
   readonly droppedPolicies: readonly string[];
   /** The tables, partitions, databases and ranges whose policy is changed or removed. */
-  readonly attached: readonly Attached[];
+  readonly attached: readonly PolicyAssignment[];
   /** The rule files that contain a new or changed rule or group. */
   readonly ruleFiles: readonly RuleFile[];
   readonly droppedRules: readonly Rule[];
 }
 
 export function placementChanges(before: Cluster, after: Cluster): PlacementChanges {
-  const [was, is] = [policiesOf(before), policiesOf(after)];
-  const content = (policy: PlacementPolicy | undefined) =>
+  const [oldPolicies, newPolicies] = [policiesOf(before), policiesOf(after)];
+  const rulesText = (policy: PlacementPolicy | undefined) =>
     JSON.stringify(policy?.rules.map(({ rule }) => rule));
-  const isQualified = [before, after]
+  // If any table is named without its database, all tables are compared by their bare names.
+  const allTablesNameDatabase = [before, after]
     .flatMap(({ placement }) => placement?.attachments ?? [])
     .every(({ target }) => target?.kind !== 'TABLE' || target.name.includes('.'));
-  const [hadPolicy, hasPolicy] = [attachments(before, isQualified), attachments(after, isQualified)];
-  const written = ({ placement }: Cluster) =>
+  const [oldAssignments, newAssignments] = [
+    attachments(before, allTablesNameDatabase),
+    attachments(after, allTablesNameDatabase),
+  ];
+  // The user's rule files, as opposed to dumps.
+  const ownRuleFiles = ({ placement }: Cluster) =>
     placement?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
 
-  const inForce = new Set(written(before).flatMap(itemsOf));
+  const oldItems = new Set(ownRuleFiles(before).flatMap(itemsOf));
   const rulesIn = (cluster: Cluster) =>
-    written(cluster).flatMap(({ rules }) => rules.map(({ rule }) => rule));
+    ownRuleFiles(cluster).flatMap(({ rules }) => rules.map(({ rule }) => rule));
   return {
-    policies: [...is]
-      .filter(([name, policy]) => content(policy) !== content(was.get(name)))
-      .map(([name, policy]) => ({ policy, isNew: !was.has(name) })),
-    droppedPolicies: [...was.keys()].filter((name) => !is.has(name)),
-    attached: [...new Map([...hadPolicy, ...hasPolicy])]
-      .filter(([key]) => hadPolicy.get(key)?.policy !== hasPolicy.get(key)?.policy)
-      .map(([key, { target }]) => hasPolicy.get(key) ?? { target, policy: undefined, at: undefined }),
-    ruleFiles: written(after).filter((file) => itemsOf(file).some((item) => !inForce.has(item))),
+    policies: [...newPolicies]
+      .filter(([name, policy]) => rulesText(policy) !== rulesText(oldPolicies.get(name)))
+      .map(([name, policy]) => ({ policy, isNew: !oldPolicies.has(name) })),
+    droppedPolicies: [...oldPolicies.keys()].filter((name) => !newPolicies.has(name)),
+    attached: [...new Map([...oldAssignments, ...newAssignments])]
+      .filter(([key]) => oldAssignments.get(key)?.policy !== newAssignments.get(key)?.policy)
+      .map(([key, { target }]) => newAssignments.get(key) ?? { target, policy: undefined, at: undefined }),
+    ruleFiles: ownRuleFiles(after).filter((file) => itemsOf(file).some((item) => !oldItems.has(item))),
     droppedRules: rulesIn(before).filter(
       ({ groupId, id }) => !rulesIn(after).some((rule) => rule.groupId === groupId && rule.id === id),
     ),
@@ -59,18 +65,22 @@ function policiesOf({ placement }: Cluster): Map<string, PlacementPolicy> {
   return new Map(placement?.policies.map((policy) => [policy.name.toLowerCase(), policy]));
 }
 
-/** Returns the last policy attached to each target. A table's key includes its database only if `isQualified` is true. */
-function attachments({ placement }: Cluster, isQualified: boolean): Map<string, Attached> {
+/**
+ * Returns the last policy attached to each target. A table's key includes its database only if
+ * `allTablesNameDatabase` is true.
+ */
+function attachments({ placement }: Cluster, allTablesNameDatabase: boolean): Map<string, PolicyAssignment> {
   return new Map(
-    placement?.attachments.flatMap(({ target, policy }): [string, Attached][] => {
+    placement?.attachments.flatMap(({ target, policy }): [string, PolicyAssignment][] => {
       if (target === undefined) return [];
-      const name = isQualified ? target.name : target.name.split('.').at(-1);
+      const name = allTablesNameDatabase ? target.name : target.name.split('.').at(-1);
       const key = JSON.stringify([target.kind, name, target.partition]).toLowerCase();
       return [[key, { target, policy: policy?.text.toLowerCase(), at: policy?.at }]];
     }),
   );
 }
 
+/** Returns each rule and each rule group of a file as comparable text. */
 function itemsOf({ rules, groups }: RuleFile): string[] {
   return [
     ...rules.map(({ rule }) => JSON.stringify(rule)),

@@ -19,42 +19,47 @@ export interface SettingChange {
   /** The name of the setting's map below `server_configs`, such as `tikv` or `tiflash-learner`. */
   readonly section: string;
   readonly key: string;
-  /** The catalogue's entry for the setting. */
-  readonly known: ConfigKey | undefined;
+  /** What the catalogue of all known settings says about the key. */
+  readonly catalogueEntry: ConfigKey | undefined;
   /** How this change can be applied, given its direction and today's defaults. Undefined if that is unknown. */
-  readonly way: SettingClass | undefined;
+  readonly changeClass: SettingClass | undefined;
   /** The old and new values as pd-ctl and SQL accept them. Undefined if the file relies on the default. */
   readonly before: string | undefined;
   readonly after: string | undefined;
   /** True if PD's dump already has the new value. */
   readonly isInForce: boolean;
   /** The new value as YAML. */
-  readonly written: string | undefined;
+  readonly newYaml: string | undefined;
   /** True if the setting is written on the instances rather than in the shared map. */
-  readonly isOwn: boolean;
+  readonly isOnInstance: boolean;
   /** The affected instances of the wanted cluster. */
   readonly instances: Instance[];
   readonly at: Place | undefined;
 }
 
 /** An instance in today's cluster, paired with the same instance in the wanted cluster. */
-export type Kept = readonly [before: Instance, after: Instance];
+export type InstancePair = readonly [before: Instance, after: Instance];
 
+/** A setting that applies to an instance, either from the instance's own configuration or from the shared map. */
 interface Entry extends ConfigEntry {
-  readonly isOwn: boolean;
+  readonly isOnInstance: boolean;
 }
 
 /** Returns one change for each key and new value. For a setting that PD persists, a dump supplies the old value. */
-export function settingChanges(before: Cluster, after: Cluster, kept: readonly Kept[]): SettingChange[] {
+export function settingChanges(
+  before: Cluster,
+  after: Cluster,
+  kept: readonly InstancePair[],
+): SettingChange[] {
   const changes = new Map<string, SettingChange>();
   for (const pair of kept) {
     const [, instance] = pair;
-    const found = [
+    const instanceChanges = [
       ...changesIn(before, after, pair, 'config'),
       ...(instance.role === 'tiflash' ? changesIn(before, after, pair, 'learnerConfig') : []),
     ];
-    for (const change of found) {
-      const identity = [change.section, change.key, change.after, change.isOwn].join('\n');
+    for (const change of instanceChanges) {
+      const identity = [change.section, change.key, change.after, change.isOnInstance].join('\n');
       if (!changes.has(identity)) changes.set(identity, change);
       changes.get(identity)?.instances.push(instance);
     }
@@ -62,57 +67,80 @@ export function settingChanges(before: Cluster, after: Cluster, kept: readonly K
   return [...changes.values()];
 }
 
+/**
+ * Returns the changed settings in one configuration of an instance. TiFlash has a second one, for its proxy
+ * (`tiflash-learner`).
+ */
 function changesIn(
   before: Cluster,
   after: Cluster,
-  [old, now]: Kept,
-  map: 'config' | 'learnerConfig',
+  [oldInstance, wantedInstance]: InstancePair,
+  configField: 'config' | 'learnerConfig',
 ): SettingChange[] {
-  const { role } = now;
-  const component: ConfigComponent | undefined = map === 'config' ? componentOfRole(role) : 'tiflash-learner';
+  const { role } = wantedInstance;
+  const component: ConfigComponent | undefined =
+    configField === 'config' ? componentOfRole(role) : 'tiflash-learner';
+  // The name of the shared map below `server_configs` is the `configKey` of the instance's TiUP section. It falls
+  // back to the component, and then to the role.
   const section =
-    (map === 'config' ? serverSections.find(({ name }) => name === now.section)?.configKey : undefined) ??
+    (configField === 'config'
+      ? serverSections.find(({ name }) => name === wantedInstance.section)?.configKey
+      : undefined) ??
     component ??
     role;
-  const [was, is] = [entriesOf(before, section, old[map]), entriesOf(after, section, now[map])];
-  return [...new Map([...was, ...is])].flatMap(([key, entry]): SettingChange[] => {
+  const [oldEntries, newEntries] = [
+    entriesOf(before, section, oldInstance[configField]),
+    entriesOf(after, section, wantedInstance[configField]),
+  ];
+  return [...new Map([...oldEntries, ...newEntries])].flatMap(([key, entry]): SettingChange[] => {
     // The labels of an instance on a machine are compared separately, as its location.
-    if (now.host !== undefined && /^server\.labels\b/.test(key)) return [];
-    const known = component && configKey(component, key);
-    const running =
-      known?.persisted === true ? findPath(before.running?.state.config, key)?.value : undefined;
-    const wanted = is.get(key);
-    const texts = { before: textOf(running ?? was.get(key)?.value), after: textOf(wanted?.value) };
-    const config = component && { component, map: entry.map, ...configContextOf(after, component) };
-    // A value that differs only in the dump is drift, not a requested change.
-    if (isSame({ ...texts, before: textOf(was.get(key)?.value) }, known, config)) return [];
+    if (wantedInstance.host !== undefined && /^server\.labels\b/.test(key)) return [];
+    const catalogueEntry = component && configKey(component, key);
+    const dumpedValue =
+      catalogueEntry?.persisted === true ? findPath(before.running?.state.config, key)?.value : undefined;
+    const newEntry = newEntries.get(key);
+    const texts = {
+      before: textOf(dumpedValue ?? oldEntries.get(key)?.value),
+      after: textOf(newEntry?.value),
+    };
+    const configContext = component && { component, map: entry.map, ...configContextOf(after, component) };
+    // If both files agree, the user asks for no change, even if the dump has another value.
+    if (isSame({ ...texts, before: textOf(oldEntries.get(key)?.value) }, catalogueEntry, configContext))
+      return [];
     return [
       {
         role,
         section,
         key,
-        known,
-        way: component && classOfChange(component, key, texts, configContextOf(before, component).version),
+        catalogueEntry,
+        changeClass:
+          component && classOfChange(component, key, texts, configContextOf(before, component).version),
         ...texts,
-        isInForce: isSame(texts, known, config),
-        written: wanted && quotedInFlow(wanted.value),
-        isOwn: entry.isOwn || was.get(key)?.isOwn === true,
+        isInForce: isSame(texts, catalogueEntry, configContext),
+        newYaml: newEntry && quotedInFlow(newEntry.value),
+        isOnInstance: entry.isOnInstance || oldEntries.get(key)?.isOnInstance === true,
         instances: [],
-        at: wanted?.pair,
+        at: newEntry?.pair,
       },
     ];
   });
 }
 
-function entriesOf(cluster: Cluster, section: string, own: YamlNode | undefined): Map<string, Entry> {
-  const leaves = [sharedConfig(cluster, section), asMap(own)].flatMap((map, at) =>
+/** Returns an instance's settings by key. Its own configuration overrides the shared map. */
+function entriesOf(
+  cluster: Cluster,
+  section: string,
+  instanceConfig: YamlNode | undefined,
+): Map<string, Entry> {
+  const leaves = [sharedConfig(cluster, section), asMap(instanceConfig)].flatMap((map, index) =>
     (map === undefined ? [] : configEntries(map))
       .filter(({ value }) => value !== undefined && value.kind !== 'map')
-      .map((entry) => [entry.key, { ...entry, isOwn: at === 1 }] as const),
+      .map((entry) => [entry.key, { ...entry, isOnInstance: index === 1 }] as const),
   );
   return new Map(leaves);
 }
 
+/** Returns a value as text. A list that contains maps is written as YAML on one line. */
 function textOf(node: YamlNode | undefined): string | undefined {
   return asSequence(node)?.items.some((item) => asMap(item) !== undefined)
     ? quotedInFlow(node)
@@ -122,29 +150,37 @@ function textOf(node: YamlNode | undefined): string | undefined {
 /** Returns true if two values mean the same: `1h` equals `60m`, and an explicit default equals an absent value. */
 function isSame(
   texts: Pick<SettingChange, 'before' | 'after'>,
-  known: ConfigKey | undefined,
-  config: ConfigMap | undefined,
+  catalogueEntry: ConfigKey | undefined,
+  configContext: ConfigMap | undefined,
 ): boolean {
   if (texts.before === texts.after) return true;
-  if (known === undefined || config === undefined) return false;
+  if (catalogueEntry === undefined || configContext === undefined) return false;
   // Defaults depend on the version. If the version is a guess, trust only PD's persisted defaults, which rarely
   // change.
-  const usual = config.guessed && !known.persisted ? undefined : known.fallback(config.version)?.toString();
-  const [one, other] = [texts.before ?? usual, texts.after ?? usual];
-  if (one === undefined || other === undefined) return false;
-  const meaning = (text: string) =>
-    amountOfText(text, known, config) ?? (/^(?:true|false)$/i.test(text) ? text.toLowerCase() : text);
-  return meaning(one) === meaning(other);
+  const defaultText =
+    configContext.guessed && !catalogueEntry.persisted
+      ? undefined
+      : catalogueEntry.fallback(configContext.version)?.toString();
+  const [oldText, newText] = [texts.before ?? defaultText, texts.after ?? defaultText];
+  if (oldText === undefined || newText === undefined) return false;
+  const normalized = (text: string) =>
+    amountOfText(text, catalogueEntry, configContext) ??
+    (/^(?:true|false)$/i.test(text) ? text.toLowerCase() : text);
+  return normalized(oldText) === normalized(newText);
 }
 
 /** Matches the settings that PD persists but that `config set` does not accept. */
-export const notPlain = /^(?:label-property|schedule\.schedulers|schedule\.store-limit(?:\.|$))/;
+export const notSettableByPdCtl = /^(?:label-property|schedule\.schedulers|schedule\.store-limit(?:\.|$))/;
 
-export function isPersisted({ role, key, known }: SettingChange): boolean {
-  return role === 'pd' && (known?.persisted === true || notPlain.test(key));
+/** Returns true for a setting that PD stores itself. PD reads such a setting from its file only at its first start. */
+export function isPersistedByPd({ role, key, catalogueEntry }: SettingChange): boolean {
+  return role === 'pd' && (catalogueEntry?.persisted === true || notSettableByPdCtl.test(key));
 }
 
-/** Returns the written value, or else the default. PD derives `max-merge-region-keys` from the size if it is 0. */
+/**
+ * Returns the value that the file states, or else the default. `max-merge-region-keys` has no fixed default, so it
+ * falls back to 0, which tells PD to derive it from `max-merge-region-size`.
+ */
 export function valueInForce(
   version: string,
   change: SettingChange,
@@ -152,7 +188,7 @@ export function valueInForce(
 ): string | undefined {
   return (
     change[side] ??
-    change.known?.fallback(version)?.toString() ??
+    change.catalogueEntry?.fallback(version)?.toString() ??
     (change.key === 'schedule.max-merge-region-keys' ? '0' : undefined)
   );
 }

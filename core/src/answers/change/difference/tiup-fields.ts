@@ -7,8 +7,8 @@ import { sameJson } from '../../../base/text/json/value';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import { asMap, find, mapAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
-import { plain, plainMap } from '../../../input/formats/tiup/decode';
-import type { EffectiveInstance, Values } from '../../../input/formats/tiup/effective';
+import { decodeUntyped, decodeUntypedMap } from '../../../input/formats/tiup/decode';
+import type { EffectiveInstance, TiupFieldValues } from '../../../input/formats/tiup/effective';
 import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
 import { isEditable } from '../../../input/formats/tiup/immutable-fields';
 import { topologyOf } from '../../../input/formats/tiup/of-cluster';
@@ -20,29 +20,32 @@ import {
   global,
   monitored,
 } from '../../../input/schemas/tiup/map-sections';
-import type { Kept } from './settings';
+import type { InstancePair } from './settings';
 
 export interface FieldChange {
-  /** `global`, or the id of an instance. */
+  /** What has the field: a cluster-wide section such as `global`, or the id of an instance. */
   readonly owner: string;
   readonly instance: Instance | undefined;
   readonly name: string;
   /** The new value as YAML. Undefined if the field is deleted. */
-  readonly written: string | undefined;
+  readonly newYaml: string | undefined;
   /** True if `tiup cluster edit-config` accepts the change. */
   readonly isEditable: boolean;
-  readonly way: FieldClass | undefined;
+  /** How the field can change in a running cluster: online, by a restart, or never. */
+  readonly changeClass: FieldClass | undefined;
   /** True if the harm of the change depends on facts that no file shows. */
   readonly isDoubtful?: boolean;
   readonly at: Place | undefined;
 }
 
-interface Level {
-  readonly values: Values;
+/** A section or an instance in one of the two files: its values with defaults, and its YAML node. */
+interface SectionState {
+  readonly values: TiupFieldValues;
   readonly node: MapNode | undefined;
 }
 
-const deployed = remembered((cluster: Cluster) => {
+/** Returns the topology with absolute directories, and with an index of its instances by YAML node. */
+const deployedTopology = remembered((cluster: Cluster) => {
   const topology = expandRelativeDirs(topologyOf(cluster));
   return { ...topology, byNode: new Map(topology.instances.map((instance) => [instance.node, instance])) };
 });
@@ -52,96 +55,104 @@ export function deployedAs(cluster: Cluster, { node }: Instance): EffectiveInsta
   const map = asMap(node);
   return map === undefined || cluster.kubernetes !== undefined
     ? undefined
-    : deployed(cluster).byNode.get(map);
+    : deployedTopology(cluster).byNode.get(map);
 }
 
-export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kept[]): FieldChange[] {
+export function fieldChanges(before: Cluster, after: Cluster, kept: readonly InstancePair[]): FieldChange[] {
   if (after.kubernetes !== undefined) return [];
-  const isMeta = before.kind === 'tiup-meta' && after.kind !== 'tiup-meta';
-  const ofCluster = (section: MapSection, valuesOf: (cluster: Cluster) => Values) => {
-    const levelOf = (cluster: Cluster) => ({
+  const isOldFileMeta = before.kind === 'tiup-meta' && after.kind !== 'tiup-meta';
+  const sectionChanges = (section: MapSection, valuesOf: (cluster: Cluster) => TiupFieldValues) => {
+    const stateIn = (cluster: Cluster) => ({
       values: valuesOf(cluster),
       node: mapAt(asMap(cluster.root), section.name),
     });
-    const changes = changesOf(section, levelOf(before), levelOf(after), isMeta);
+    const changes = changesOf(section, stateIn(before), stateIn(after), isOldFileMeta);
     return changes.map((change) => ({ ...change, owner: section.name, instance: undefined }));
   };
-  const shared = [
-    ...ofCluster(global, (cluster) => deployed(cluster).global),
-    ...ofCluster(monitored, (cluster) => deployed(cluster).monitored),
-    ...ofCluster(componentVersions, (cluster) => deployed(cluster).componentVersions),
-    ...ofCluster(componentSources, sourcesOf),
+  const clusterWide = [
+    ...sectionChanges(global, (cluster) => deployedTopology(cluster).global),
+    ...sectionChanges(monitored, (cluster) => deployedTopology(cluster).monitored),
+    ...sectionChanges(componentVersions, (cluster) => deployedTopology(cluster).componentVersions),
+    ...sectionChanges(componentSources, sourcesOf),
   ];
-  const own = kept.flatMap(([old, instance]) => {
-    const [was, is] = [deployedAs(before, old), deployedAs(after, instance)];
-    const changes = was === undefined || is === undefined ? [] : changesOf(is.section, was, is, isMeta);
+  const instanceChanges = kept.flatMap(([old, instance]) => {
+    const [oldDeployed, newDeployed] = [deployedAs(before, old), deployedAs(after, instance)];
+    const changes =
+      oldDeployed === undefined || newDeployed === undefined
+        ? []
+        : changesOf(newDeployed.section, oldDeployed, newDeployed, isOldFileMeta);
     return changes.map((change) => ({
       ...change,
       isEditable:
-        change.isEditable || keepsDirectories(change.name, asWritten(before, was), asWritten(after, is)),
+        change.isEditable ||
+        keepsDirectories(change.name, asWritten(before, oldDeployed), asWritten(after, newDeployed)),
       owner: instance.id,
       instance,
     }));
   });
-  // TiFlash has not used this port since v7.1.
+  // Ignore a change of TiFlash's `http_port` from v7.1 on, because TiFlash no longer uses that port.
   const isUsed = ({ name, instance }: FieldChange) =>
     name !== 'http_port' || instance?.role !== 'tiflash' || !atLeast(after.version.value, 'v7.1.0');
-  return [...shared, ...own.filter(isUsed)];
+  return [...clusterWide, ...instanceChanges.filter(isUsed)];
 }
 
-function sourcesOf({ root }: Cluster): Values {
-  const sources = Object.entries(plainMap(mapAt(asMap(root), componentSources.name)));
+/** Returns the values of the section `component_sources` as strings. */
+function sourcesOf({ root }: Cluster): TiupFieldValues {
+  const sources = Object.entries(decodeUntypedMap(mapAt(asMap(root), componentSources.name)));
   return Object.fromEntries(sources.map(([key, value]) => [key, String(value)]));
 }
 
+/** Returns the same instance before its directories are made absolute. */
 function asWritten(cluster: Cluster, instance: EffectiveInstance | undefined): EffectiveInstance | undefined {
   return topologyOf(cluster).instances.find(({ node }) => node === instance?.node);
 }
 
 /**
- * Returns true if `edit-config` accepts a change to TiFlash's directories. It compares them before they are made
- * absolute, so a space after a comma is no change.
+ * Returns true if `edit-config` accepts a change to TiFlash's list of directories, which may only grow at its end
+ * (`expandable`). TiUP compares the lists before it makes them absolute, so a space after a comma is no change.
  */
 function keepsDirectories(
   name: string,
-  was: EffectiveInstance | undefined,
-  is: EffectiveInstance | undefined,
+  old: EffectiveInstance | undefined,
+  now: EffectiveInstance | undefined,
 ): boolean {
-  const field = is?.section.fields.find((one) => one.name === name);
-  return field?.mutability === 'expandable' && isEditable(field, was?.values[name], is?.values[name]);
+  const field = now?.section.fields.find((one) => one.name === name);
+  return field?.mutability === 'expandable' && isEditable(field, old?.values[name], now?.values[name]);
 }
 
 /**
- * Returns the changed fields of a section. `isMeta` is true if the old file is TiUP's own, which also has detected
- * and derived values. Only the fields in the new file count then.
+ * Returns the changed fields of a section. `isOldFileMeta` is true if the old file is TiUP's own meta.yaml, which
+ * also has detected and derived values. Only the fields in the new file count then.
  */
 function changesOf(
   section: MapSection,
-  was: Level,
-  is: Level,
-  isMeta: boolean,
+  oldState: SectionState,
+  newState: SectionState,
+  isOldFileMeta: boolean,
 ): Omit<FieldChange, 'owner' | 'instance'>[] {
   return section.fields.flatMap((field) => {
     const { name } = field;
-    const [old, now] = [find(was.node, name), find(is.node, name)];
-    const [before, after] = [was.values[name], is.values[name]];
-    const isScalar = (before ?? after) !== undefined || (old ?? now)?.value?.kind === 'scalar';
+    const [oldPair, newPair] = [find(oldState.node, name), find(newState.node, name)];
+    const [before, after] = [oldState.values[name], newState.values[name]];
+    const isScalar = (before ?? after) !== undefined || (oldPair ?? newPair)?.value?.kind === 'scalar';
     const isSame = isScalar
       ? (before || '') === (after || '')
-      : sameJson(plain(old?.value), plain(now?.value));
-    const isLeftOut = now === undefined && (isMeta || (old === undefined && name !== 'data_dir'));
-    if (isSame || isLeftOut || name === 'config' || name === 'learner_config') return [];
+      : sameJson(decodeUntyped(oldPair?.value), decodeUntyped(newPair?.value));
+    // A field that neither file writes differs only by what it inherits, so it is skipped, except for `data_dir`.
+    const isSkipped =
+      newPair === undefined && (isOldFileMeta || (oldPair === undefined && name !== 'data_dir'));
+    if (isSame || isSkipped || name === 'config' || name === 'learner_config') return [];
     return [
       {
         name,
-        written: now && quotedInFlow(now.value),
+        newYaml: newPair && quotedInFlow(newPair.value),
         isEditable: isEditable(field, before, after),
-        way: fieldClass(section.name, field),
+        changeClass: fieldClass(section.name, field),
         isDoubtful: isDoubtfulField(section.name, name, {
           before: before ? `${before}` : undefined,
           after: after ? `${after}` : undefined,
         }),
-        at: now,
+        at: newPair,
       },
     ];
   });
@@ -152,7 +163,7 @@ export function clashes(old: EffectiveInstance | undefined, now: EffectiveInstan
   if (old === undefined || now === undefined) return false;
   if (old.section === now.section && old.values.name && old.values.name === now.values.name) return true;
   if (old.host !== now.host) return false;
-  const taken = ({ section, values }: EffectiveInstance) =>
+  const portsAndDirectories = ({ section, values }: EffectiveInstance) =>
     [...section.ports, 'data_dir', 'deploy_dir'].flatMap((name) => values[name] || []);
-  return taken(old).some((value) => taken(now).includes(value));
+  return portsAndDirectories(old).some((value) => portsAndDirectories(now).includes(value));
 }

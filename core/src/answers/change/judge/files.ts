@@ -1,4 +1,4 @@
-/** Runs `check` on the topology or the manifests that are stored in an intermediate state of a change. */
+/** Runs `check` on the topology or the manifests as the deployer would have them between two steps of a change. */
 
 import { cached } from '../../../base/collections/maps';
 import { once } from '../../../base/collections/remembered';
@@ -16,7 +16,10 @@ import { type Flaw, harms } from './flaw';
 
 /** The readers and rules of `check`. They are passed in because this layer cannot import them. */
 export interface Checker {
-  /** Reads a topology or manifests into a cluster on the machines of both plans. Manifests state their own version. */
+  /**
+   * Parses a topology or manifests into a cluster, with the hardware from today's and the wanted plan. `version`
+   * applies only to a topology, because manifests state their own.
+   */
   readonly read: (text: string, version: string) => Cluster | undefined;
   /** Returns the errors of a cluster, and the warnings that a step must not introduce. */
   readonly findings: (cluster: Cluster) => readonly Finding[];
@@ -25,7 +28,7 @@ export interface Checker {
 const noPump = tr('TiDB does not start with binlog.enable while there is no Pump.');
 
 /** Matches the rule families whose errors mirror the validation in TiUP and in the servers. */
-const validation = /^(?:tiup|config)\//;
+const validationCodes = /^(?:tiup|config)\//;
 
 /** Returns the topology or the manifests of a state as the text of a file. */
 export function storedText({ cluster, topology, objects }: ClusterState): string {
@@ -34,34 +37,40 @@ export function storedText({ cluster, topology, objects }: ClusterState): string
     : topologyText(topology);
 }
 
-/** Returns two functions of a state: `flawsOf` lists the new flaws of its files, `nodesOf` the ids of its serving nodes. */
+/**
+ * Returns two functions that take a state. `flawsOf` lists the flaws of the state's files that neither the start nor
+ * the end of the change has. `nodesOf` returns the ids of the state's nodes, without those that are leaving.
+ */
 export function filesJudge({ sides, start }: Runbook, { read, findings }: Checker) {
   const { isKubernetes } = start.cluster;
-  const known = new Map<string, { cluster: () => Cluster | undefined; flaws: () => Flaw[] }>();
-  const stored = (state: ClusterState) => {
+  const analysisCache = new Map<string, { cluster: () => Cluster | undefined; flaws: () => Flaw[] }>();
+  const analysisOf = (state: ClusterState) => {
     const [text, version] = [storedText(state), state.cluster.version];
-    return cached(known, version + text, () => {
+    return cached(analysisCache, version + text, () => {
       const cluster = once(() => read(text, version));
       return { cluster, flaws: once(() => flawsIn(cluster())) };
     });
   };
   const flawsIn = (cluster: Cluster | undefined) =>
     cluster === undefined ? [] : [...findings(cluster).map(flawOf), ...binlogFlaws(cluster)];
-  const first = once(() => stored(start));
-  const atEnds = once(() => [...first().flaws(), ...flawsIn(sides.wanted.cluster)]);
+  const startAnalysis = once(() => analysisOf(start));
+  const flawsAtEnds = once(() => [...startAnalysis().flaws(), ...flawsIn(sides.wanted.cluster)]);
+  // A flaw is new unless today's or the wanted cluster has the same flaw at least as badly. `harms` lists the
+  // severities, mildest first, and `share` is the percentage of memory that oversized block caches take.
   const isNew = ({ key, harm, share = 0 }: Flaw) =>
-    !atEnds().some(
-      (one) => one.key === key && harms.indexOf(one.harm) >= harms.indexOf(harm) && (one.share ?? 0) >= share,
+    !flawsAtEnds().some(
+      (known) =>
+        known.key === key && harms.indexOf(known.harm) >= harms.indexOf(harm) && (known.share ?? 0) >= share,
     );
   return {
     flawsOf: (state: ClusterState): Flaw[] => {
-      const files = stored(state);
-      return files === first() ? [] : files.flaws().filter(isNew);
+      const analysis = analysisOf(state);
+      return analysis === startAnalysis() ? [] : analysis.flaws().filter(isNew);
     },
     nodesOf: (state: ClusterState): Set<string> => {
       const { servers, leaving } = state.topology;
-      const all = isKubernetes ? (stored(state).cluster()?.instances ?? []) : [...servers.values()];
-      return new Set(all.flatMap(({ id }) => (leaving.has(id) ? [] : id)));
+      const instances = isKubernetes ? (analysisOf(state).cluster()?.instances ?? []) : [...servers.values()];
+      return new Set(instances.flatMap(({ id }) => (leaving.has(id) ? [] : id)));
     },
   };
 }
@@ -70,7 +79,7 @@ function flawOf({ code, severity, message: why }: Finding): Flaw {
   const { key, share } = why.args;
   return {
     key: typeof key === 'string' ? `${code} ${key}` : code,
-    harm: severity !== 'error' ? 'warning' : validation.test(code) ? 'refused' : 'error',
+    harm: severity !== 'error' ? 'warning' : validationCodes.test(code) ? 'refused' : 'error',
     why,
     ...(typeof share === 'number' && { share }),
   };
@@ -78,10 +87,10 @@ function flawOf({ code, severity, message: why }: Finding): Flaw {
 
 /** Reports binlog without a Pump. `check` has no such rule, since a finished topology may use a Pump deployed separately. */
 function binlogFlaws(cluster: Cluster): Flaw[] {
-  const writes = componentMaps(cluster, 'tidb').some((map) =>
+  const writesBinlog = componentMaps(cluster, 'tidb').some((map) =>
     booleanOf(asScalar(findPath(map, 'binlog.enable')?.value)?.text),
   );
-  return writes && cluster.instances.every(({ role }) => role !== 'pump')
+  return writesBinlog && cluster.instances.every(({ role }) => role !== 'pump')
     ? [{ key: 'binlog.enable', harm: 'refused', why: message(noPump) }]
     : [];
 }

@@ -6,9 +6,12 @@ import type { Message } from '../../../base/messages/message';
 export interface Flaw {
   /** Identifies the flaw across states: a rule's code, or a text like `survive zone`. */
   readonly key: string;
-  /** The severity. `refused`: the deployer or a server rejects the state. `objective`: a failure is no longer survived. */
+  /**
+   * The severity. `warning` and `error` are findings of `check`. `objective` means that a failure is no longer
+   * survived. `refused` means that the deployment tool or a server rejects the state.
+   */
   readonly harm: (typeof harms)[number];
-  /** The percentage of memory that the block caches take, if that is the flaw. */
+  /** The percentage of a machine's memory that the block caches take. Set only if the flaw is that they take too much. */
   readonly share?: number;
   /** The explanation, in whole sentences. */
   readonly why: Message;
@@ -17,7 +20,8 @@ export interface Flaw {
 /** The severities of a flaw, mildest first. */
 export const harms = ['warning', 'objective', 'error', 'refused'] as const;
 
-export interface PassingFlaw extends Flaw {
+/** A flaw with the steps during which it exists. */
+export interface TemporaryFlaw extends Flaw {
   /** The numbers of the step that introduces the flaw and of the step that ends it. */
   readonly from: number;
   readonly to: number;

@@ -1,4 +1,4 @@
-/** Searches for an order of the tasks in which no intermediate state has a flaw. */
+/** Searches for a sequence of the steps of a change in which no intermediate state has a flaw. */
 
 import { render } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
@@ -7,60 +7,68 @@ import type { Phase, Runbook } from '../runbook';
 import { type Flaw, harms } from './flaw';
 import type { StateJudge } from './state';
 
-/** A group of steps that the search keeps together. */
+/** A group of steps that the search keeps together. `run` writes the steps into the runbook. */
 export interface Task {
   readonly name: string;
   readonly run: Phase;
   /** The names of the tasks that must come before this task. */
   readonly follows?: readonly string[];
   /**
-   * The same work as smaller tasks. They cost more restarts, so they are used only if the whole task fits nowhere
-   * safely.
+   * The same steps divided into smaller tasks. These cost more restarts, so they are used only if the whole task fits
+   * nowhere safely.
    */
   readonly parts?: readonly Task[];
 }
 
+/** Why a task cannot run next: it would cause a flaw, or it is refused. */
 type Obstacle = Pick<Flaw, 'key' | 'harm'>;
 
-interface Blocked {
+interface BlockedTask {
   readonly task: Task;
   readonly obstacles: readonly Obstacle[];
 }
 
-/** The maximum number of tasks that a round tries after its first dead end. Without it, all orders might be tried. */
-const backtracksMost = 32;
+/**
+ * The maximum number of tasks that one search tries after its first dead end. Without this limit, the search might
+ * try every order of the tasks.
+ */
+const maxBacktracks = 32;
 
 /**
- * Writes the steps of the tasks, in the given order if that is safe. If no order is safe, the search first splits a
- * task and then accepts the mildest obstacle. An obstacle is accepted for one task only, so the next task must end
- * it.
+ * Writes the steps of the tasks, in the given order if that is safe, and otherwise in an order that a search finds.
+ * If the search fails, one blocked task is split into its parts, and the search is repeated. If no blocked task has
+ * parts, the obstacles of the least harmful one are accepted instead. An obstacle is accepted for that task only, so
+ * it blocks the next task unless that task removes it.
  */
-export function* writingInOrder(book: Runbook, tasks: readonly Task[], judge: StateJudge): Steps<void> {
-  const goBack = book.checkpoint();
-  const size = () => book.steps.length + book.refusals.length + book.risks.length;
-  const [steps, refusals] = [book.steps.length, book.refusals.length];
-  const idle = tasks.filter(({ run }) => {
-    const before = size();
-    run(book);
-    return size() === before;
+export function* writingInOrder(runbook: Runbook, tasks: readonly Task[], judge: StateJudge): Steps<void> {
+  const restoreCheckpoint = runbook.checkpoint();
+  const entryCount = () => runbook.steps.length + runbook.refusals.length + runbook.risks.length;
+  const [stepCount, refusalCount] = [runbook.steps.length, runbook.refusals.length];
+  // This runs all tasks in the given order, which is the first attempt. It also finds the tasks that write nothing.
+  const emptyTasks = tasks.filter(({ run }) => {
+    const before = entryCount();
+    run(runbook);
+    return entryCount() === before;
   });
-  let open = tasks.filter((task) => !idle.includes(task));
-  const hasChoice = open.length > 1 || open[0]?.parts !== undefined;
-  if (!hasChoice || obstaclesSince(book, judge, steps, refusals, true).length === 0) return;
+  let pending = tasks.filter((task) => !emptyTasks.includes(task));
+  const hasChoice = pending.length > 1 || pending[0]?.parts !== undefined;
+  if (!hasChoice || obstaclesSince(runbook, judge, stepCount, refusalCount, true).length === 0) return;
+  // The accepted obstacles, each as `task name: obstacle key`.
   const accepted = new Set<string>();
   for (;;) {
-    goBack();
-    const blocked = yield* searching(book, open, judge, accepted);
-    const [mildest] = blocked.toSorted((a, b) => harmOf(a) - harmOf(b));
+    restoreCheckpoint();
+    const blocked = yield* searching(runbook, pending, judge, accepted);
+    const [mildest] = blocked.toSorted((a, b) => worstHarmRank(a) - worstHarmRank(b));
     if (mildest === undefined) break;
-    const whole = blocked.find(({ task }) => task.parts !== undefined)?.task;
-    if (whole?.parts !== undefined) open = open.toSpliced(open.indexOf(whole), 1, ...whole.parts);
+    const splittable = blocked.find(({ task }) => task.parts !== undefined)?.task;
+    if (splittable?.parts !== undefined)
+      pending = pending.toSpliced(pending.indexOf(splittable), 1, ...splittable.parts);
     else for (const { key } of mildest.obstacles) accepted.add(`${mildest.task.name}: ${key}`);
   }
-  for (const { run } of idle) run(book);
+  for (const { run } of emptyTasks) run(runbook);
 }
 
-function harmOf({ obstacles }: Blocked): number {
+function worstHarmRank({ obstacles }: BlockedTask): number {
   return Math.max(...obstacles.map(({ harm }) => harms.indexOf(harm)));
 }
 
@@ -69,74 +77,79 @@ function harmOf({ obstacles }: Blocked): number {
  * that is closest to the goal.
  */
 function* searching(
-  book: Runbook,
+  runbook: Runbook,
   tasks: readonly Task[],
   judge: StateJudge,
   accepted: ReadonlySet<string>,
-): Steps<readonly Blocked[]> {
-  // A set of tasks produces the same state in any order.
-  const visited = new Set<string>();
-  let deadEnd: { readonly open: number; readonly blocked: readonly Blocked[] } | undefined;
+): Steps<readonly BlockedTask[]> {
+  // The sets of remaining tasks that have led to a dead end. The finished tasks produce the same state in any order,
+  // so no set is tried twice.
+  const failedSets = new Set<string>();
+  let deadEnd: { readonly pendingCount: number; readonly blocked: readonly BlockedTask[] } | undefined;
   let backtracks = 0;
-  function* descending(open: readonly Task[]): Steps<boolean> {
-    if (open.length === 0) return true;
-    const goBack = book.checkpoint();
-    const [steps, refusals] = [book.steps.length, book.refusals.length];
-    const blocked: Blocked[] = [];
-    for (const task of open.filter(({ follows }) => open.every(({ name }) => !follows?.includes(name)))) {
-      const rest = open.filter((one) => one !== task);
-      const left = rest.map(({ name }) => name).join();
-      if (visited.has(left)) continue;
-      if (deadEnd !== undefined && ++backtracks > backtracksMost) return false;
-      task.run(book);
-      const obstacles = obstaclesSince(book, judge, steps, refusals, rest.length === 0).filter(
+  /** Writes the pending tasks in some order without obstacles. Returns false if it finds no such order. */
+  function* writingRest(pending: readonly Task[]): Steps<boolean> {
+    if (pending.length === 0) return true;
+    const restoreCheckpoint = runbook.checkpoint();
+    const [stepCount, refusalCount] = [runbook.steps.length, runbook.refusals.length];
+    const blocked: BlockedTask[] = [];
+    const ready = pending.filter(({ follows }) => pending.every(({ name }) => !follows?.includes(name)));
+    for (const task of ready) {
+      const rest = pending.filter((other) => other !== task);
+      const restKey = rest.map(({ name }) => name).join();
+      if (failedSets.has(restKey)) continue;
+      if (deadEnd !== undefined && ++backtracks > maxBacktracks) return false;
+      task.run(runbook);
+      const obstacles = obstaclesSince(runbook, judge, stepCount, refusalCount, rest.length === 0).filter(
         ({ key }) => !accepted.has(`${task.name}: ${key}`),
       );
       yield;
       if (obstacles.length > 0) blocked.push({ task, obstacles });
-      else if (yield* descending(rest)) return true;
-      else visited.add(left);
-      goBack();
+      else if (yield* writingRest(rest)) return true;
+      else failedSets.add(restKey);
+      restoreCheckpoint();
     }
-    if (open.length < (deadEnd?.open ?? Number.POSITIVE_INFINITY)) deadEnd = { open: open.length, blocked };
+    if (pending.length < (deadEnd?.pendingCount ?? Number.POSITIVE_INFINITY))
+      deadEnd = { pendingCount: pending.length, blocked };
     return false;
   }
-  return (yield* descending(tasks)) ? [] : (deadEnd?.blocked ?? []);
+  return (yield* writingRest(tasks)) ? [] : (deadEnd?.blocked ?? []);
 }
 
 /**
- * Returns the obstacles added since the runbook had `steps` steps and `refusals` refusals. If `isLast` is true, the
- * final state is the wanted cluster and is not judged.
+ * Returns the obstacles added since the runbook had `stepCount` steps and `refusalCount` refusals. If `isLast` is
+ * true, the final state is the wanted cluster and is not judged.
  */
 function obstaclesSince(
-  book: Runbook,
+  runbook: Runbook,
   judge: StateJudge,
-  steps: number,
-  refusals: number,
+  stepCount: number,
+  refusalCount: number,
   isLast: boolean,
 ): Obstacle[] {
-  const refused = book.refusals.slice(refusals);
+  const refused = runbook.refusals.slice(refusalCount);
   // A refused action is not applied, so the later states are meaningless.
   if (refused.length > 0)
     return refused.map(({ reason }) => ({ key: render(reason, 'en'), harm: 'refused' }));
   return [
-    ...book.states.slice(steps, isLast ? -1 : undefined).flatMap(judge),
-    ...(restartsOnlyTidb(book, steps) ? [{ key: 'only TiDB', harm: 'error' } as const] : []),
+    ...runbook.states.slice(stepCount, isLast ? -1 : undefined).flatMap(judge),
+    ...(restartsSoleTidb(runbook, stepCount) ? [{ key: 'only TiDB', harm: 'error' } as const] : []),
   ];
 }
 
 /**
- * Returns true if a step at or after `from` restarts the only TiDB server, although the start or the end of the
- * change has several. The simulation reports the downtime.
+ * Returns true if a step at or after `fromIndex` restarts the only TiDB server, although the start or the end of the
+ * change has several. The search avoids such a restart, but does not report it as a flaw. If no order avoids it, the
+ * simulation reports the downtime.
  */
-function restartsOnlyTidb({ steps, sides }: Runbook, from: number): boolean {
-  const count = (nodes: readonly Node[]) => nodes.filter(({ role }) => role === 'tidb').length;
-  let servers = count(sides.today.description.nodes);
-  if (Math.max(servers, count(sides.wanted.description.nodes)) < 2) return false;
-  return steps.some(({ operations = [] }, at) =>
+function restartsSoleTidb({ steps, sides }: Runbook, fromIndex: number): boolean {
+  const tidbCount = (nodes: readonly Node[]) => nodes.filter(({ role }) => role === 'tidb').length;
+  let servers = tidbCount(sides.today.description.nodes);
+  if (Math.max(servers, tidbCount(sides.wanted.description.nodes)) < 2) return false;
+  return steps.some(({ operations = [] }, index) =>
     operations.some(({ what, nodes, joins, leaves }) => {
-      servers += count(joins) - count(leaves);
-      return at >= from && what === 'restart' && count(nodes) > 0 && servers < 2;
+      servers += tidbCount(joins) - tidbCount(leaves);
+      return index >= fromIndex && what === 'restart' && tidbCount(nodes) > 0 && servers < 2;
     }),
   );
 }

@@ -1,4 +1,4 @@
-/** Judges one intermediate state of a change with `check`, including its budgets, and with `survive`. */
+/** Judges one intermediate state of a change as the `check` and `survive` commands would. */
 
 import { rememberedPair } from '../../../base/collections/remembered';
 import { message, tr } from '../../../base/messages/message';
@@ -13,38 +13,48 @@ import { survivalJudge } from './survival';
 
 export type StateJudge = (state: ClusterState) => readonly Flaw[];
 
-/** Returns a judge that finds the flaws that neither end has. It also serves rollbacks, and caches equal states. */
-export const stateJudge = rememberedPair((book: Runbook, checker: Checker): StateJudge => {
-  const files = filesJudge(book, checker);
-  const survival = survivalJudge(book);
+/**
+ * Returns a function that lists the flaws of a state. It leaves out what is already wrong at the start or at the end
+ * of the change. The function is shared with the rollbacks, so that they reuse its cached results for equal states.
+ */
+export const stateJudge = rememberedPair((runbook: Runbook, checker: Checker): StateJudge => {
+  const files = filesJudge(runbook, checker);
+  const survivalFlawsOf = survivalJudge(runbook);
   return (state) => {
-    const ids = files.nodesOf(state);
-    const lost = survival(state, ids);
-    // The rules on PD's majority would repeat a failure that is no longer survived.
+    const servingIds = files.nodesOf(state);
+    const survivalFlaws = survivalFlawsOf(state, servingIds);
+    // If the state no longer survives a failure, drop the `pd/` findings about PD's majority, which would only repeat
+    // that.
     return [
-      ...files.flawsOf(state).filter(({ key }) => lost.length === 0 || !key.startsWith('pd/')),
-      ...labelFlaws(book.sides, state.cluster, ids),
-      ...lost,
+      ...files.flawsOf(state).filter(({ key }) => survivalFlaws.length === 0 || !key.startsWith('pd/')),
+      ...labelFlaws(runbook.sides, state.cluster, servingIds),
+      ...survivalFlaws,
     ];
   };
 });
 
-const missing = tr(
+const missingLabel = tr(
   '{store} has no label {level}, so PD cannot keep its copies apart from others on that level.',
 );
 
 /**
- * Returns a flaw if a store lacks a location label that PD requires in this state, which no stored file shows. `ids`
- * are the serving nodes. Pods are skipped, because they get their labels from their Nodes.
+ * Returns a flaw if a store lacks one of PD's location labels in this state, and no store does on either side of the
+ * change. `check` cannot find this flaw, because pd-ctl changes PD's labels without changing the files. Pods are
+ * skipped, because they get their labels from their Kubernetes Nodes.
  */
-function labelFlaws({ today, wanted }: Sides, cluster: Description, ids: ReadonlySet<string>): Flaw[] {
-  const [first] = cluster.isKubernetes ? [] : gapsIn(cluster).filter(({ store }) => ids.has(store));
-  if (first === undefined || [today, wanted].some(({ description }) => gapsIn(description).length > 0))
+function labelFlaws({ today, wanted }: Sides, cluster: Description, servingIds: ReadonlySet<string>): Flaw[] {
+  const [first] = cluster.isKubernetes
+    ? []
+    : missingLabelsIn(cluster).filter(({ store }) => servingIds.has(store));
+  if (
+    first === undefined ||
+    [today, wanted].some(({ description }) => missingLabelsIn(description).length > 0)
+  )
     return [];
-  return [{ key: 'labels/missing-level', harm: 'warning', why: message(missing, first) }];
+  return [{ key: 'labels/missing-level', harm: 'warning', why: message(missingLabel, first) }];
 }
 
-function gapsIn({ stores, view }: Description): { store: string; level: string }[] {
+function missingLabelsIn({ stores, view }: Description): { store: string; level: string }[] {
   return stores
     .filter(({ node }) => node.role === 'tikv')
     .flatMap(({ node, store }) =>

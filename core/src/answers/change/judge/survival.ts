@@ -10,47 +10,52 @@ import type { ClusterState } from '../../actions/action';
 import { survivalClasses } from '../../judge/data-classes';
 import { safetyQuestion } from '../../survive/question';
 import { answeringSafety } from '../../survive/survive';
-import { endOf } from '../end';
+import { describeEndOfChange } from '../end';
 import { followRules, partsOf, takeWantedPolicies, withParts } from '../parts';
 import type { Runbook } from '../runbook';
 import { sqlEntries } from '../state';
 import type { Flaw } from './flaw';
 
-const sentence = tr('{why}');
+const whyOnly = tr('{why}');
 
-/** Returns a function that lists the survival flaws of a state. Its `ids` are the nodes that serve in that state. */
-export function survivalJudge(book: Runbook): (state: ClusterState, ids: ReadonlySet<string>) => Flaw[] {
-  const { sides } = book;
-  const ends = () => [sides.today.description, endOf(book)];
-  const endFacts = once(() => ends().map(factsOf));
-  const safety = (cluster: Description, level: string) => {
-    const asked = safetyQuestion(cluster, { require: level });
-    return asked.ok ? toEnd(answeringSafety(cluster, asked.result)) : undefined;
+/**
+ * Returns a function that lists the survival flaws of a state. That function also takes the ids of the nodes that
+ * serve in the state.
+ */
+export function survivalJudge(runbook: Runbook): (state: ClusterState, ids: ReadonlySet<string>) => Flaw[] {
+  const { sides } = runbook;
+  const startAndEnd = () => [sides.today.description, describeEndOfChange(runbook)];
+  const endInputs = once(() => startAndEnd().map(survivalInputsOf));
+  const survivalAt = (cluster: Description, level: string) => {
+    const question = safetyQuestion(cluster, { require: level });
+    return question.ok ? toEnd(answeringSafety(cluster, question.result)) : undefined;
   };
   const { plan, description } = sides.wanted;
-  const names = new Set([plan?.objectives.survive?.value, description.levels[0], 'host']);
-  const levels = [...names]
+  const levelNames = new Set([plan?.objectives.survive?.value, description.levels[0], 'host']);
+  const levels = [...levelNames]
     .filter((level) => level !== undefined)
     .map((level) => ({
       level,
-      isKept: once(() => ends().every((end) => safety(end, level)?.answer === 'safe')),
+      isKept: once(() => startAndEnd().every((end) => survivalAt(end, level)?.answer === 'safe')),
     }));
-  const lostIn = (cluster: Description) =>
-    levels.flatMap(({ level, isKept }): Flaw[] => {
-      const found = safety(cluster, level);
-      if (found === undefined || found.answer === 'safe' || !isKept()) return [];
-      const why = message(sentence, { why: found.sentence });
+  const flawsIn = (cluster: Description) =>
+    levels.flatMap(({ level, isKept: isSurvivedAtEnds }): Flaw[] => {
+      const result = survivalAt(cluster, level);
+      if (result === undefined || result.answer === 'safe' || !isSurvivedAtEnds()) return [];
+      const why = message(whyOnly, { why: result.sentence });
       return [{ key: `survive ${level}`, harm: 'objective', why }];
     });
-  const known = new Map<string, Flaw[]>();
+  const flawsCache = new Map<string, Flaw[]>();
   return (state, ids) => {
-    const cluster = describeState(book, state, ids);
-    const { quorums, servers } = factsOf(cluster);
-    const covered = endFacts().filter(
+    const cluster = describeState(runbook, state, ids);
+    const { quorums, servers } = survivalInputsOf(cluster);
+    // A state needs no evaluation if it has the quorums and all servers of an end, and its extra servers do no harm.
+    const containedEnds = endInputs().filter(
       (end) => end.quorums === quorums && end.servers.every((one) => servers.includes(one)),
     );
-    if (covered.some((end) => end.servers.length === servers.length || keepsCopiesApart(cluster))) return [];
-    return cached(known, `${quorums} ${servers}`, () => lostIn(cluster));
+    if (containedEnds.some((end) => end.servers.length === servers.length || keepsCopiesApart(cluster)))
+      return [];
+    return cached(flawsCache, `${quorums} ${servers}`, () => flawsIn(cluster));
   };
 }
 
@@ -65,8 +70,14 @@ function keepsCopiesApart(cluster: Description): boolean {
   );
 }
 
-/** Returns the inputs of `survive` as text: PD's members and the rules, and the TiDB servers and labelled stores. */
-function factsOf(cluster: Description): { readonly quorums: string; readonly servers: readonly string[] } {
+/**
+ * Returns the inputs of the `survive` command as comparable text. `quorums` has PD's members and the placement rules.
+ * `servers` has the TiDB servers, and the TiKV stores with their labels.
+ */
+function survivalInputsOf(cluster: Description): {
+  readonly quorums: string;
+  readonly servers: readonly string[];
+} {
   const idsOf = (role: string) => cluster.nodes.flatMap((node) => (node.role === role ? node.id : []));
   const rules = survivalClasses(cluster).map((one) =>
     JSON.stringify(one.rules, [
@@ -87,22 +98,23 @@ function factsOf(cluster: Description): { readonly quorums: string; readonly ser
 }
 
 /** Describes the cluster with the nodes of a state, and with its data under the rules that PD has in that state. */
-function describeState(book: Runbook, state: ClusterState, ids: ReadonlySet<string>): Description {
-  const { sides, start, difference } = book;
+function describeState(runbook: Runbook, state: ClusterState, ids: ReadonlySet<string>): Description {
+  const { sides, start, difference } = runbook;
   const { cluster, dead, sql } = state;
   const wanted = sides.wanted.description;
   // New labels may rename the locations, and all nodes must use the same names.
   const isRelabelled = difference.relabelled.some(({ id }) => labelsIn(state, id) !== labelsIn(start, id));
-  const placed = new Map(isRelabelled ? wanted.nodes.map((node) => [node.id, node]) : []);
+  const relabelledNodes = new Map(isRelabelled ? wanted.nodes.map((node) => [node.id, node]) : []);
   const nodes = new Map(
     cluster.nodes
       .filter(({ id }) => ids.has(id))
-      .map((node) => [node.id, { ...(placed.get(node.id) ?? node), isDown: dead.has(node.id) }]),
+      .map((node) => [node.id, { ...(relabelledNodes.get(node.id) ?? node), isDown: dead.has(node.id) }]),
   );
   const stores = cluster.stores.flatMap((one) => {
     const node = nodes.get(one.node.id);
     return node === undefined ? [] : [{ ...one, node }];
   });
+  // A part is a share of the data that has the same placement rules. Each part gets the rules of this state.
   const parts = partsOf(sides);
   const hasNewPolicies = [...sqlEntries(difference.after), ...start.sql].some(
     ([name]) => sql.get(name) !== start.sql.get(name),

@@ -1,4 +1,7 @@
-/** Computes what PD needs, besides the restart, when the labels of stores change. */
+/**
+ * Handles changed store labels. A restart gives a store its new labels, but PD must also drop the old labels. Until
+ * all stores are relabelled, placement rules must match both the old and the new values.
+ */
 
 import { message, tr } from '../../../base/messages/message';
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
@@ -17,13 +20,13 @@ const namedByPolicy: RefusalKind = {
   instead: tr('Make it three changes: add a second label, let the policy name that one, then rename.'),
 };
 
-const reverted = tr(
+const labelsReverted = tr(
   'The restart gives {names} the labels of the file again, and PD may then move data. To keep PD’s labels, write them into the new file.',
 );
 
 /** Returns each relabelled store as PD has it, together with its new labels. */
 function relabelledStores({ cluster, difference }: Runbook) {
-  const wanted = new Map(difference.relabelled.map((one) => [one.id, storeLabels(one)]));
+  const wanted = new Map(difference.relabelled.map((instance) => [instance.id, storeLabels(instance)]));
   return cluster.stores.flatMap((described) => {
     const labels = wanted.get(described.node.id);
     return labels === undefined ? [] : [{ described, labels }];
@@ -32,57 +35,75 @@ function relabelledStores({ cluster, difference }: Runbook) {
 
 /** Returns the labels that PD has for a store and that the old file lacks. Somebody set these labels with pd-ctl. */
 export function unwrittenLabels({ start, sides }: Runbook, id: string): StoreLabel[] {
-  const written = sides.today.cluster.running?.written.instances.find((one) => one.id === id);
-  const held = start.cluster.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
-  return written === undefined
+  // `running.written` is the cluster as its files describe it, without the dumps.
+  const fileInstance = sides.today.cluster.running?.written.instances.find((instance) => instance.id === id);
+  const pdLabels = start.cluster.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
+  return fileInstance === undefined
     ? []
-    : held.filter(({ key }) => labelValueIn(storeLabels(written), key) === '');
+    : pdLabels.filter(({ key }) => labelValueIn(storeLabels(fileInstance), key) === '');
 }
 
 /** Returns the actions that delete the labels that the files drop. Otherwise PD would keep them. */
-export function staleLabels(book: Runbook): Action[] {
-  return relabelledStores(book).flatMap(({ described, labels }) => {
-    const unwritten = unwrittenLabels(book, described.node.id);
-    const rest = [...labels, ...unwritten.filter(({ key }) => labelValueIn(labels, key) === '')];
+export function deleteStaleLabels(runbook: Runbook): Action[] {
+  return relabelledStores(runbook).flatMap(({ described, labels }) => {
+    const unwritten = unwrittenLabels(runbook, described.node.id);
+    const remainingLabels = [...labels, ...unwritten.filter(({ key }) => labelValueIn(labels, key) === '')];
     return described.store.labels
-      .filter(({ key }) => !key.startsWith(engineKey) && labelValueIn(rest, key) === '')
-      .map(({ key }) => deleteLabel(storeNameOf(described, book.state.topology), key, rest));
+      .filter(({ key }) => !key.startsWith(engineKey) && labelValueIn(remainingLabels, key) === '')
+      .map(({ key }) => deleteLabel(storeNameOf(described, runbook.state.topology), key, remainingLabels));
   });
 }
 
 /** Adds a risk if a restart reverts labels that were changed in PD. A starting store reports the labels of its file. */
-export const revertedLabels: Phase = (book) => {
-  const { start, steps, sides, risks } = book;
+export const addRevertedLabelsRisk: Phase = (runbook) => {
+  const { start, steps, sides, risks } = runbook;
   const restarted = new Set(
     steps.flatMap(({ operations = [] }) => operations.flatMap(({ nodes }) => nodes.map(({ id }) => id))),
   );
-  const written = new Map(sides.today.cluster.running?.written.instances.map((one) => [one.id, one]));
+  const fileInstances = new Map(
+    sides.today.cluster.running?.written.instances.map((instance) => [instance.id, instance]),
+  );
   const drifted = start.cluster.stores.flatMap(({ node, store }) => {
-    const own = written.get(node.id);
+    const fileInstance = fileInstances.get(node.id);
     const differs = ({ key, value }: StoreLabel) => labelValueIn(store.labels, key) !== value;
-    return own?.host !== undefined && restarted.has(node.id) && storeLabels(own).some(differs) ? [node] : [];
+    return fileInstance?.host !== undefined &&
+      restarted.has(node.id) &&
+      storeLabels(fileInstance).some(differs)
+      ? [node]
+      : [];
   });
-  if (drifted.length > 0) risks.push(message(reverted, { names: book.names(drifted) }));
+  if (drifted.length > 0) risks.push(message(labelsReverted, { names: runbook.names(drifted) }));
 };
 
-/** Returns the rules that name a renamed label value, extended to match both names. Refuses a policy that names one. */
-export function widenedRules(book: Runbook): Rule[] {
-  const stores = relabelledStores(book);
+/**
+ * Returns the rules that name a renamed label value, extended to match both the old and the new value. Refuses the
+ * change if a policy names such a value.
+ */
+export function widenedRules(runbook: Runbook): Rule[] {
+  const stores = relabelledStores(runbook);
   const isGone = (key: string, value: string) =>
-    book.sides.wanted.description.stores.every(({ store }) => labelValueIn(store.labels, key) !== value);
-  const newNames = ({ key, values }: LabelConstraint) =>
+    runbook.sides.wanted.description.stores.every(({ store }) => labelValueIn(store.labels, key) !== value);
+  // Returns the new values that a constraint must also list. A value counts as renamed if the constraint lists it, a
+  // relabelled store replaces it, and no store of the wanted cluster keeps it.
+  const renamedValues = ({ key, values }: LabelConstraint) =>
     stores.flatMap(({ described, labels }) => {
-      const [old, name] = [labelValueIn(described.store.labels, key), labelValueIn(labels, key)];
-      return values.includes(old) && name !== '' && !values.includes(name) && isGone(key, old) ? name : [];
+      const [oldValue, newValue] = [labelValueIn(described.store.labels, key), labelValueIn(labels, key)];
+      return values.includes(oldValue) &&
+        newValue !== '' &&
+        !values.includes(newValue) &&
+        isGone(key, oldValue)
+        ? newValue
+        : [];
     });
-  const isAffected = ({ labelConstraints }: Rule) => labelConstraints.some((one) => newNames(one).length > 0);
-  for (const { name, rules } of book.difference.before.placement?.policies ?? [])
-    if (rules.some(({ rule }) => isAffected(rule))) book.refuse(namedByPolicy, name);
-  return (book.cluster.rules?.rules ?? []).filter(isAffected).map((rule) => ({
+  const isAffected = ({ labelConstraints }: Rule) =>
+    labelConstraints.some((constraint) => renamedValues(constraint).length > 0);
+  for (const { name, rules } of runbook.difference.before.placement?.policies ?? [])
+    if (rules.some(({ rule }) => isAffected(rule))) runbook.refuse(namedByPolicy, name);
+  return (runbook.cluster.rules?.rules ?? []).filter(isAffected).map((rule) => ({
     ...rule,
-    labelConstraints: rule.labelConstraints.map((one) => ({
-      ...one,
-      values: [...new Set([...one.values, ...newNames(one)])],
+    labelConstraints: rule.labelConstraints.map((constraint) => ({
+      ...constraint,
+      values: [...new Set([...constraint.values, ...renamedValues(constraint)])],
     })),
   }));
 }

@@ -5,13 +5,13 @@ import { coveredValue } from '../../../base/secrets/in-tree';
 import { withSetting } from '../../../model/description/with-setting';
 import type { Action } from '../../actions/action';
 import { setPdSetting } from '../../actions/pd-settings';
-import { listed } from '../../conditions/name-lists';
+import { abbreviatedList } from '../../conditions/name-lists';
 import type { Difference } from '../difference/difference';
 import type { SettingChange } from '../difference/settings';
-import { isPersisted, notPlain, valueInForce } from '../difference/settings';
+import { isPersistedByPd, notSettableByPdCtl, valueInForce } from '../difference/settings';
 import type { RefusalKind, Runbook, StepKind } from '../runbook';
 
-export const pdSetting: StepKind = {
+export const setInPdStep: StepKind = {
   title: tr('Set {keys} in PD'),
   before: [],
   waitFor: tr('pd-ctl config show has the new value.'),
@@ -20,7 +20,7 @@ export const pdSetting: StepKind = {
   minutes: 1,
 };
 
-const recording: StepKind = {
+const recordStep: StepKind = {
   title: tr('Write PD’s new settings into the deployed topology'),
   before: [],
   waitFor: tr('The change is saved, and all PD members are Up.'),
@@ -29,12 +29,12 @@ const recording: StepKind = {
   minutes: 1,
 };
 
-const refused = {
+const refusals = {
   noDefault: {
     reason: tr('The default of {subject} is unknown, so it cannot be set back.'),
     instead: tr('Write the value that you want into the new file.'),
   },
-  notPlain: {
+  notSettable: {
     reason: tr(
       '{subject} has no effect in the file of a running cluster, and pd-ctl config set does not take it.',
     ),
@@ -42,30 +42,31 @@ const refused = {
   },
 } satisfies Record<string, RefusalKind>;
 
-/** Matches the settings that move copies. The phase `placement` decides when they change. */
-const placing = /^replication\.(?:max-replicas|location-labels|isolation-level|strictly-match-label)$/;
+/** Matches the settings that make PD move copies. Their steps are written in placement.ts. */
+const placementKeys = /^replication\.(?:max-replicas|location-labels|isolation-level|strictly-match-label)$/;
 
 /** Adds one step that applies `changes` in order. A rollback restores only the changes in `restored`. */
 export function setInPd(
-  book: Runbook,
+  runbook: Runbook,
   kind: StepKind,
   changes: readonly SettingChange[],
   restored = changes,
 ): void {
   const commands = changes.flatMap((change): Action[] => {
-    const text = valueInForce(book.cluster.version, change, 'after');
-    if (text === undefined) book.refuse(refused.noDefault, change.key, {}, change.at);
+    const text = valueInForce(runbook.cluster.version, change, 'after');
+    if (text === undefined) runbook.refuse(refusals.noDefault, change.key, {}, change.at);
     if (text === undefined || change.isInForce) return [];
     const action = setPdSetting(change.key, text);
     return [restored.includes(change) ? action : { ...action, undo: () => [] }];
   });
   if (commands.length === 0) return;
-  const old = restored
-    .map(({ key }) => `${key} = ${coveredValue(key, book.state.pdSettings.get(key) ?? '?') || "''"}`)
+  // The old values for the rollback text, with secrets masked.
+  const oldValues = restored
+    .map(({ key }) => `${key} = ${coveredValue(key, runbook.state.pdSettings.get(key) ?? '?') || "''"}`)
     .join(', ');
-  book.add({
+  runbook.add({
     kind,
-    args: { keys: listed(changes.map(({ key }) => key)), old },
+    args: { keys: abbreviatedList(changes.map(({ key }) => key)), old: oldValues },
     commands,
     configures: 'set',
     at: changes.map(({ at }) => at),
@@ -73,41 +74,52 @@ export function setInPd(
 }
 
 /** Adds a step for the settings that PD persists and that move no copies. */
-export function pdSettings(book: Runbook, settings: readonly SettingChange[]): void {
+export function addPdSettingsStep(runbook: Runbook, settings: readonly SettingChange[]): void {
   const changes = settings.filter(
-    (one) => isPersisted(one) && !placing.test(one.key) && !one.key.startsWith('replication-mode.'),
+    (change) =>
+      isPersistedByPd(change) &&
+      !placementKeys.test(change.key) &&
+      !change.key.startsWith('replication-mode.'),
   );
-  for (const { key, at } of changes) if (notPlain.test(key)) book.refuse(refused.notPlain, key, {}, at);
-  // PD validates after each value. A value that it refuses now may be valid after the others, so it comes last.
-  const isRefused = (one: SettingChange) =>
-    Number(!withSetting(book.cluster, one.key, valueInForce(book.cluster.version, one, 'after') ?? '').ok);
+  for (const { key, at } of changes)
+    if (notSettableByPdCtl.test(key)) runbook.refuse(refusals.notSettable, key, {}, at);
+  // Set last the values that PD would refuse now. PD validates after each value, so such a value may be valid once
+  // the other values are set.
+  const refusedRank = (change: SettingChange) =>
+    Number(
+      !withSetting(runbook.cluster, change.key, valueInForce(runbook.cluster.version, change, 'after') ?? '')
+        .ok,
+    );
   setInPd(
-    book,
-    pdSetting,
-    changes.filter(({ key }) => !notPlain.test(key)).sort((a, b) => isRefused(a) - isRefused(b)),
+    runbook,
+    setInPdStep,
+    changes
+      .filter(({ key }) => !notSettableByPdCtl.test(key))
+      .sort((a, b) => refusedRank(a) - refusedRank(b)),
   );
 }
 
 /** Adds a step that writes the changed settings that PD persists into the deployed files. */
-export function recordPdSettings(book: Runbook, difference: Difference): void {
-  const { deployer, cluster } = book;
-  const ofPd = difference.settings.filter(({ role }) => role === 'pd');
-  const settings = ofPd.filter(isPersisted);
-  // A manifest has all of PD's settings in one value, which the step for PD's other settings has already written.
-  if (settings.length === 0 || (cluster.isKubernetes && settings.length < ofPd.length)) return;
+export function recordPdSettings(runbook: Runbook, difference: Difference): void {
+  const { deployer, cluster } = runbook;
+  const allPdSettings = difference.settings.filter(({ role }) => role === 'pd');
+  const persisted = allPdSettings.filter(isPersistedByPd);
+  // On Kubernetes, skip the step if other PD settings change too. A manifest has all of PD's settings in one value,
+  // and the step for those other settings has already written that value.
+  if (persisted.length === 0 || (cluster.isKubernetes && persisted.length < allPdSettings.length)) return;
   const manifests = difference.manifests.filter(
     ({ what, sets }) => what === 'config' && sets[0]?.role === 'pd',
   );
   const restarted = difference.after.instances.filter(
-    (one) => one.role === 'pd' && deployer.restartsOnEdit(one),
+    (instance) => instance.role === 'pd' && deployer.restartsOnEdit(instance),
   );
-  const commands = deployer.edit({ settings, manifests }, []);
+  const commands = deployer.edit({ settings: persisted, manifests }, []);
   if (commands.length > 0)
-    book.add({
-      kind: recording,
+    runbook.add({
+      kind: recordStep,
       args: {},
       commands,
-      operations: book.restart(restarted),
-      at: settings.map(({ at }) => at),
+      operations: runbook.restart(restarted),
+      at: persisted.map(({ at }) => at),
     });
 }

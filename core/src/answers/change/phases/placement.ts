@@ -13,21 +13,21 @@ import { changesPlacement } from '../difference/placement';
 import { valueInForce } from '../difference/settings';
 import { takeWantedPolicies } from '../parts';
 import { allHealthy, type Draft, type Phase, type Runbook, type StepKind } from '../runbook';
-import { staleLabels, widenedRules } from './labels';
-import { pdSetting } from './pd-settings';
+import { deleteStaleLabels, widenedRules } from './labels';
+import { setInPdStep } from './pd-settings';
 import { ruleCommands } from './rule-commands';
-import { leave, redeploy } from './scale-in';
-import { join } from './scale-out';
-import { restarting } from './server-settings';
+import { addScaleInSteps, redeploy } from './scale-in';
+import { addScaleOutSteps } from './scale-out';
+import { restartStep } from './server-settings';
 
-const relabelling: StepKind = {
-  ...restarting,
+const relabelStep: StepKind = {
+  ...restartStep,
   title: tr('Change the labels of {nodes}'),
   waitFor: tr('pd-ctl store shows the new labels.'),
   ifSkipped: tr('PD takes stores without a label to be in one place, and cannot keep copies apart by it.'),
 };
 
-const ruling: StepKind = {
+const rulesStep: StepKind = {
   title: tr('Change the placement rules and policies'),
   before: [allHealthy, tr('You have saved today’s rules (pd-ctl config placement-rules rule-bundle load).')],
   waitFor: tr('pd-ctl config placement-rules show has the new rules.'),
@@ -36,13 +36,13 @@ const ruling: StepKind = {
   minutes: 2,
 };
 
-const widening: StepKind = {
-  ...ruling,
+const widenRulesStep: StepKind = {
+  ...rulesStep,
   title: tr('Let the rules match both the old and the new labels'),
   ifSkipped: tr('A relabelled store matches no rule, and PD moves its data and leaders away.'),
 };
 
-const unlabelling: StepKind = {
+const deleteLabelsStep: StepKind = {
   title: tr('Delete the old labels in PD'),
   before: [],
   waitFor: tr('pd-ctl store shows only the new labels.'),
@@ -53,7 +53,7 @@ const unlabelling: StepKind = {
   minutes: 1,
 };
 
-const settled = tr(
+const nothingLeftToMove = tr(
   'PD has nothing left to move: pd-ctl operator show, region check miss-peer and region check extra-peer are empty.',
 );
 
@@ -65,112 +65,142 @@ const risks = {
 };
 
 /** A function that adds one step. If `waits` is true, the step lasts until PD has moved all data. */
-type Move = (waits: boolean) => void;
+type AddStep = (waits: boolean) => void;
 
-export const placement: Phase = (book) => {
-  const { added, removed, relabelled, settings } = book.difference;
-  const [joining = [], leaving = []] = [added, removed].map((all) =>
-    all.filter(({ role }) => role === 'tikv'),
+export const placementPhase: Phase = (runbook) => {
+  const { added, removed, relabelled, settings } = runbook.difference;
+  const [joining = [], leaving = []] = [added, removed].map((instances) =>
+    instances.filter(({ role }) => role === 'tikv'),
   );
-  const now = book.cluster.view.config.replication;
-  const wanted = (name: string) => {
+  const current = runbook.cluster.view.config.replication;
+  // Returns the new value of a replication setting, or undefined if it does not change.
+  const changedValue = (name: string) => {
     const change = settings.find(({ role, key }) => role === 'pd' && key === `replication.${name}`);
-    return change && (valueInForce(book.cluster.version, change, 'after') ?? '');
+    return change && (valueInForce(runbook.cluster.version, change, 'after') ?? '');
   };
-  const set = (name: string, text: string | undefined, old: unknown): Move[] =>
+  const settingSteps = (name: string, text: string | undefined, old: unknown): AddStep[] =>
     text === undefined || text === String(old)
       ? []
-      : [(waits) => setReplication(book, name, text, String(old), waits)];
-  const [levels, isolation] = [wanted('location-labels'), wanted('isolation-level')];
+      : [(waits) => setReplication(runbook, name, text, String(old), waits)];
+  const [levels, isolation] = [changedValue('location-labels'), changedValue('isolation-level')];
   // Clear the old isolation level first: it may no longer be a label, or may forbid the copies' new locations.
-  const lifts =
+  const clearsIsolation =
     isolation === '' ||
-    (isolation !== undefined && levels?.split(',').includes(now.isolationLevel) === false);
-  // With strictly-match-label, a store does not start while its labels differ from PD's location labels.
-  const loosens =
-    now.strictlyMatchLabel && (levels !== undefined || wanted('strictly-match-label') === 'false');
-  const stale = staleLabels(book);
+    (isolation !== undefined && levels?.split(',').includes(current.isolationLevel) === false);
+  // With strictly-match-label, a store does not start while its labels differ from PD's location labels. So the
+  // setting is off while they change, and is restored at the end.
+  const suspendsStrictLabels =
+    current.strictlyMatchLabel && (levels !== undefined || changedValue('strictly-match-label') === 'false');
+  const labelDeletions = deleteStaleLabels(runbook);
   // An isolation level needs a location for each copy. So lower the replicas before setting it, and raise them after.
-  const isolating = set('isolation-level', isolation, lifts ? '' : now.isolationLevel);
-  const counting = set('max-replicas', wanted('max-replicas'), now.maxReplicas);
-  const moves: Move[] = [
-    ...(loosens ? set('strictly-match-label', 'false', true) : []),
-    ...(lifts ? set('isolation-level', '', now.isolationLevel) : []),
-    ...(relabelled.length === 0 ? [] : [(waits: boolean) => relabel(book, waits)]),
-    ...set('location-labels', levels, now.locationLabels),
-    ...(joining.length === 0 ? [] : [(waits: boolean) => join(book, joining, waits)]),
-    ...(Number(wanted('max-replicas')) < now.maxReplicas
-      ? [...counting, ...isolating]
-      : [...isolating, ...counting]),
-    ...(changesPlacement(book.difference.placement) ? [(waits: boolean) => changeRules(book, waits)] : []),
-    ...(stale.length === 0
+  const isolationSteps = settingSteps(
+    'isolation-level',
+    isolation,
+    clearsIsolation ? '' : current.isolationLevel,
+  );
+  const replicaSteps = settingSteps('max-replicas', changedValue('max-replicas'), current.maxReplicas);
+  const stepAdders: AddStep[] = [
+    ...(suspendsStrictLabels ? settingSteps('strictly-match-label', 'false', true) : []),
+    ...(clearsIsolation ? settingSteps('isolation-level', '', current.isolationLevel) : []),
+    ...(relabelled.length === 0 ? [] : [(waits: boolean) => relabel(runbook, waits)]),
+    ...settingSteps('location-labels', levels, current.locationLabels),
+    ...(joining.length === 0 ? [] : [(waits: boolean) => addScaleOutSteps(runbook, joining, waits)]),
+    ...(Number(changedValue('max-replicas')) < current.maxReplicas
+      ? [...replicaSteps, ...isolationSteps]
+      : [...isolationSteps, ...replicaSteps]),
+    ...(changesPlacement(runbook.difference.placement)
+      ? [(waits: boolean) => changeRules(runbook, waits)]
+      : []),
+    ...(labelDeletions.length === 0
       ? []
-      : [(waits: boolean) => add(book, { kind: unlabelling, args: {}, commands: stale }, waits)]),
+      : [
+          (waits: boolean) =>
+            addConfiguringStep(
+              runbook,
+              { kind: deleteLabelsStep, args: {}, commands: labelDeletions },
+              waits,
+            ),
+        ]),
   ];
-  const drains = book.nodesOf(leaving).length > 0;
-  for (const move of moves) move(move === moves.at(-1) && !drains);
-  book.isMoving = moves.length > 0 && drains;
+  // If old stores leave, their scale-in waits for the data. Otherwise the last of these steps does.
+  const removesStores = runbook.nodesOf(leaving).length > 0;
+  for (const addStep of stepAdders) addStep(addStep === stepAdders.at(-1) && !removesStores);
+  runbook.hasPendingMoves = stepAdders.length > 0 && removesStores;
   // The old stores leave last, because they provide room while other stores are redeployed.
-  redeploy(book);
-  leave(book, leaving);
-  const strict = wanted('strictly-match-label') ?? `${now.strictlyMatchLabel}`;
-  for (const move of set('strictly-match-label', strict, now.strictlyMatchLabel && !loosens)) move(false);
+  redeploy(runbook);
+  addScaleInSteps(runbook, leaving);
+  const strict = changedValue('strictly-match-label') ?? `${current.strictlyMatchLabel}`;
+  for (const addStep of settingSteps(
+    'strictly-match-label',
+    strict,
+    current.strictlyMatchLabel && !suspendsStrictLabels,
+  ))
+    addStep(false);
 };
 
-function add(book: Runbook, draft: Draft, waits: boolean): void {
-  book.add({
+/** Adds a step that changes PD's configuration. If `waits` is true, the step lasts until PD has moved all data. */
+function addConfiguringStep(runbook: Runbook, draft: Draft, waits: boolean): void {
+  runbook.add({
     ...draft,
     configures: waits ? 'apply' : 'set',
-    kind: waits ? { ...draft.kind, waitFor: settled } : draft.kind,
+    kind: waits ? { ...draft.kind, waitFor: nothingLeftToMove } : draft.kind,
   });
 }
 
-function takeWantedLabels(book: Runbook): void {
-  const wanted = new Map(
-    book.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.labels]),
+/** Gives the stores in the runbook's current state their wanted labels. */
+function takeWantedLabels(runbook: Runbook): void {
+  const changedValue = new Map(
+    runbook.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.labels]),
   );
-  book.cluster = withFigures(book.cluster, ({ node, store }) => ({
-    labels: wanted.get(node.id) ?? store.labels,
+  runbook.cluster = withFigures(runbook.cluster, ({ node, store }) => ({
+    labels: changedValue.get(node.id) ?? store.labels,
   }));
 }
 
 /** Adds the steps that change store labels. A store reports its labels when it starts, so the file must be edited. */
-function relabel(book: Runbook, waits: boolean): void {
-  const { relabelled } = book.difference;
-  const widened = widenedRules(book);
-  if (widened.length > 0) add(book, { kind: widening, args: {}, commands: [saveRules(widened)] }, false);
+function relabel(runbook: Runbook, waits: boolean): void {
+  const { relabelled } = runbook.difference;
+  const widened = widenedRules(runbook);
+  if (widened.length > 0)
+    addConfiguringStep(runbook, { kind: widenRulesStep, args: {}, commands: [saveRules(widened)] }, false);
   const isMixed = new Set(relabelled.map(({ role }) => role)).size > 1;
-  const args = { nodes: isMixed ? 'TiKV, TiFlash' : countedNodes(book.difference, relabelled) };
-  const commands = [...book.deployer.edit({ relabelled }, relabelled), pdCommand('store')];
+  const args = { nodes: isMixed ? 'TiKV, TiFlash' : countedNodes(runbook.difference, relabelled) };
+  const commands = [...runbook.deployer.edit({ relabelled }, relabelled), pdCommand('store')];
+  // The step points at the first line of each relabelled instance.
   const at = relabelled.map(({ head }) => head);
-  add(book, { kind: relabelling, args, commands, operations: book.restart(relabelled), at }, waits);
+  addConfiguringStep(
+    runbook,
+    { kind: relabelStep, args, commands, operations: runbook.restart(relabelled), at },
+    waits,
+  );
 }
 
 /** Adds a step for a replication setting. PD copies it into its default rule, and leaves the rules of policies alone. */
-function setReplication(book: Runbook, name: string, text: string, old: string, waits: boolean): void {
+function setReplication(runbook: Runbook, name: string, text: string, old: string, waits: boolean): void {
   const key = `replication.${name}`;
 
   const commands = [setPdSetting(key, text)];
-  // TiDB Operator copies the labels that PD requires from the Nodes.
-  if (name === 'location-labels' && book.cluster.isKubernetes) takeWantedLabels(book);
-  const was = book.state.pdSettings.has(key) ? old || "''" : '?';
-  const args = { keys: `${name} = ${text || "''"}`, old: `${name} = ${was}` };
-  const at = book.difference.settings.filter((one) => one.key === key).map((one) => one.at);
-  add(book, { kind: { ...pdSetting, before: [allHealthy] }, args, commands, at }, waits);
+  // On Kubernetes this also relabels the stores, because TiDB Operator copies PD's location labels from the Nodes.
+  if (name === 'location-labels' && runbook.cluster.isKubernetes) takeWantedLabels(runbook);
+  const oldText = runbook.state.pdSettings.has(key) ? old || "''" : '?';
+  const args = { keys: `${name} = ${text || "''"}`, old: `${name} = ${oldText}` };
+  const at = runbook.difference.settings.filter((one) => one.key === key).map((one) => one.at);
+  addConfiguringStep(runbook, { kind: { ...setInPdStep, before: [allHealthy] }, args, commands, at }, waits);
 }
 
-function changeRules(book: Runbook, waits: boolean): void {
-  const { policies, ruleFiles, attached } = book.difference.placement;
+function changeRules(runbook: Runbook, waits: boolean): void {
+  const { policies, ruleFiles, attached } = runbook.difference.placement;
   for (const { kind, name, partition } of attached.map(({ target }) => target)) {
-    if (kind === 'DATABASE') book.risks.push(message(risks.database, { name }));
-    else if (kind === 'RANGE' || partition !== undefined) book.risks.push(message(risks.unsized, { name }));
+    if (kind === 'DATABASE') runbook.risks.push(message(risks.database, { name }));
+    else if (kind === 'RANGE' || partition !== undefined)
+      runbook.risks.push(message(risks.unsized, { name }));
   }
-  takeWantedPolicies(book.parts);
+  takeWantedPolicies(runbook.parts);
   const at = [
     ...policies.map(({ policy }) => policy.at),
     ...attached.map((one) => one.at),
     ...ruleFiles.map(({ rules }) => rules[0]?.at),
   ];
-  const commands = ruleCommands(book);
-  if (commands.length > 0) add(book, { kind: ruling, args: {}, commands, at }, waits);
+  const commands = ruleCommands(runbook);
+  if (commands.length > 0) addConfiguringStep(runbook, { kind: rulesStep, args: {}, commands, at }, waits);
 }

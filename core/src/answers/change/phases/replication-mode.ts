@@ -1,32 +1,45 @@
 /**
- * Enables or disables DR auto-sync, or changes its sites. Source: docs.pingcap.com,
- * two-data-centers-in-one-city-deployment.
+ * Writes the step that enables or disables DR auto-sync, or changes the settings of its two data centers. Source:
+ * docs.pingcap.com, two-data-centers-in-one-city-deployment.
  */
 
 import { tr } from '../../../base/messages/message';
-import { isPersisted } from '../difference/settings';
+import { isPersistedByPd } from '../difference/settings';
 import type { Phase } from '../runbook';
-import { pdSetting, setInPd } from './pd-settings';
+import { setInPd, setInPdStep } from './pd-settings';
 
 const modeKey = 'replication-mode.replication-mode';
 
-const inSync = tr(
+const newValuesInSync = tr(
   'pd-ctl config show replication-mode has the new values, and PD’s /pd/api/v1/replication_mode/status has the state sync.',
 );
 const wasInSync = tr('PD’s /pd/api/v1/replication_mode/status has the state sync.');
-const off = tr('pd-ctl config show replication-mode has majority.');
+const majorityModeShown = tr('pd-ctl config show replication-mode has majority.');
 
-export const replicationMode: Phase = (book) => {
-  const changes = book.difference.settings.filter(
-    (one) => isPersisted(one) && one.key.startsWith('replication-mode.'),
+export const replicationMode: Phase = (runbook) => {
+  const changes = runbook.difference.settings.filter(
+    (one) => isPersistedByPd(one) && one.key.startsWith('replication-mode.'),
   );
-  const [wasOn, isOn] = [book.sides.today, book.sides.wanted].map(
+  const [wasOn, isOn] = [runbook.sides.today, runbook.sides.wanted].map(
     ({ description }) => description.requests.drAutoSync !== undefined,
   );
-  const mode = changes.filter(({ key }) => key === modeKey);
-  // PD ignores the sites while DR auto-sync is off.
-  const sites = changes.filter(({ key, after }) => key !== modeKey && (isOn || after !== undefined));
-  const kind = { ...pdSetting, before: wasOn && isOn ? [wasInSync] : [], waitFor: isOn ? inSync : off };
-  const restored = changes.filter(({ key }) => wasOn || book.state.pdSettings.get(key));
-  setInPd(book, kind, isOn ? [...sites, ...mode] : [...mode, ...sites], restored);
+  const modeChanges = changes.filter(({ key }) => key === modeKey);
+  // PD ignores the data center settings while DR auto-sync is off, so deleting them then needs no command.
+  const dataCenterChanges = changes.filter(
+    ({ key, after }) => key !== modeKey && (isOn || after !== undefined),
+  );
+  const kind = {
+    ...setInPdStep,
+    before: wasOn && isOn ? [wasInSync] : [],
+    waitFor: isOn ? newValuesInSync : majorityModeShown,
+  };
+  // If DR auto-sync was off, the rollback restores only the settings that had a value.
+  const restored = changes.filter(({ key }) => wasOn || runbook.state.pdSettings.get(key));
+  // The data centers are set before the mode is switched on, and changed after it is switched off.
+  setInPd(
+    runbook,
+    kind,
+    isOn ? [...dataCenterChanges, ...modeChanges] : [...modeChanges, ...dataCenterChanges],
+    restored,
+  );
 };

@@ -1,4 +1,7 @@
-/** Writes the steps that remove old nodes: stores in waves, and PD members one by one. */
+/**
+ * Writes the steps that remove old nodes. PD members leave one by one. Stores leave in waves, which are groups that
+ * can safely leave at the same time.
+ */
 
 import { atLeast } from '../../../base/facts/versions';
 import { message, tr } from '../../../base/messages/message';
@@ -10,10 +13,10 @@ import { transferPdLeader } from '../../actions/pd-settings';
 import { drainedRoles } from '../../actions/tiup';
 import { countedNodes } from '../difference/phrases';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
-import { isStore, join } from './scale-out';
+import { addScaleOutSteps, isStore } from './scale-out';
 import { wavesOf } from './waves';
 
-const servers: StepKind = {
+const removeServersStep: StepKind = {
   title: tr('Remove {nodes}'),
   before: [],
   waitFor: tr('The cluster no longer lists {names}.'),
@@ -22,14 +25,15 @@ const servers: StepKind = {
   minutes: 2,
 };
 
-const gateways: StepKind = {
-  ...servers,
+/** The removal of TiDB or TiProxy, to which applications connect. */
+const removeGatewaysStep: StepKind = {
+  ...removeServersStep,
   before: [tr('The load balancer sends nothing to them any more, and their transactions have ended.')],
   effect: tr('Connections that are still on them break.'),
 };
 
-const member: StepKind = {
-  ...servers,
+const removePdMemberStep: StepKind = {
+  ...removeServersStep,
   title: tr('Remove {names} from PD'),
   before: [
     tr('All other members are healthy (pd-ctl health).'),
@@ -40,8 +44,8 @@ const member: StepKind = {
   ),
 };
 
-const stores: StepKind = {
-  ...servers,
+const removeStoresStep: StepKind = {
+  ...removeServersStep,
   before: [allHealthy, tr('No other store is Offline.')],
   waitFor: tr('The state of {names} is Tombstone. Switch nothing off before that.'),
   undo: tr(
@@ -49,13 +53,13 @@ const stores: StepKind = {
   ),
 };
 
-const pods: StepKind = {
-  ...stores,
+const removeStorePodsStep: StepKind = {
+  ...removeStoresStep,
   waitFor: tr('The stores are Tombstone and their Pods are gone. The operator removes one at a time.'),
   undo: tr('Wait until the scale-in has ended, then raise replicas again.'),
 };
 
-const cleaning: StepKind = {
+const cleanUpStep: StepKind = {
   title: tr('Clean up after {nodes}'),
   before: [tr('All of them are Tombstone or gone.')],
   waitFor: tr('They are no longer listed. Machines that run nothing else may be switched off.'),
@@ -81,73 +85,90 @@ const undoByHttp = tr(
 const inWaves = tr('No other wave is running: a Region can have copies in both.');
 
 /** Adds the steps that remove instances of one role from the cluster. */
-export function leave(book: Runbook, instances: readonly Instance[]): void {
+export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]): void {
   const [first] = instances;
   if (first === undefined) return;
-  const { deployer, difference, cluster } = book;
+  const { deployer, difference, cluster } = runbook;
   // On TiUP a Tombstone store only needs `prune`. On Kubernetes its Pod still has to be scaled in.
-  const running = instances.filter((one) => cluster.isKubernetes || !isTombstone(difference.before, one));
-  const waves = running.length === 0 ? [] : wavesOf(book, running);
+  const toScaleIn = instances.filter(
+    (instance) => cluster.isKubernetes || !isTombstone(difference.before, instance),
+  );
+  const waves = toScaleIn.length === 0 ? [] : wavesOf(runbook, toScaleIn);
   const isLastCdc =
     first.role === 'ticdc' && difference.after.instances.every(({ role }) => role !== 'ticdc');
-  const isWave = waves.length > 1 && isStore(first);
-  const argsOf = (some: readonly Instance[]) => ({
-    nodes: countedNodes(difference, some),
-    names: book.names(some),
+  const hasSeveralWaves = waves.length > 1 && isStore(first);
+  const argsOf = (group: readonly Instance[]) => ({
+    nodes: countedNodes(difference, group),
+    names: runbook.names(group),
   });
   const at = difference.after.sections.filter(({ role }) => role === first.role).map(({ key }) => key);
   for (const [index, wave] of waves.entries()) {
-    const nodes = book.nodesOf(wave);
-    const isDead = wave.every(({ id }) => book.state.dead.has(id));
-    const turns = cluster.isKubernetes ? nodes.reverse().map((node) => [node]) : [nodes];
-    const waits = book.isMoving && index === waves.length - 1 ? [book.configured('apply')] : [];
-    book.add({
+    const nodes = runbook.nodesOf(wave);
+    const isDead = wave.every(({ id }) => runbook.state.dead.has(id));
+    // TiDB Operator removes one Pod at a time, the last one first.
+    const leavingInTurn = cluster.isKubernetes ? nodes.reverse().map((node) => [node]) : [nodes];
+    // If an earlier step has started to move copies without waiting for them, the last wave waits for them.
+    const waitForMoves =
+      runbook.hasPendingMoves && index === waves.length - 1 ? [runbook.configureOperation('apply')] : [];
+    runbook.add({
       kind: {
         ...kindOf(first, cluster),
         ...(isDead && isStore(first) ? { before: [othersUp] } : {}),
-        ...(isWave ? { title: waveTitle } : {}),
+        ...(hasSeveralWaves ? { title: waveTitle } : {}),
       },
       args: { ...argsOf(wave), wave: index + 1, waves: waves.length },
       commands: [
-        ...(first.role === 'pd' && index === 0 && !isDead ? leaderAway(book) : []),
+        ...(first.role === 'pd' && index === 0 && !isDead ? movePdLeader(runbook) : []),
         ...deployer.scaleIn(wave),
         deployer.show,
       ],
-      before: [...(isWave ? [message(inWaves)] : []), ...(isLastCdc ? [message(lastCdc)] : [])],
-      operations: [...turns.map((leaves) => book.operation('scaleIn', { leaves })), ...waits],
+      before: [...(hasSeveralWaves ? [message(inWaves)] : []), ...(isLastCdc ? [message(lastCdc)] : [])],
+      operations: [
+        ...leavingInTurn.map((leaves) => runbook.operation('scaleIn', { leaves })),
+        ...waitForMoves,
+      ],
       at,
     });
   }
-  if (waves.length > 0) book.isMoving = false;
+  if (waves.length > 0) runbook.hasPendingMoves = false;
   const commands = deployer.cleanUp(instances);
-  if (commands.length > 0) book.add({ kind: cleaning, args: argsOf(instances), commands, at });
+  if (commands.length > 0) runbook.add({ kind: cleanUpStep, args: argsOf(instances), commands, at });
 }
 
 function kindOf(instance: Instance, { isKubernetes, version }: Description): StepKind {
   if (isStore(instance))
-    return isKubernetes ? pods : atLeast(version, 'v6.1.0') ? stores : { ...stores, undo: undoByHttp };
-  if (instance.role === 'pd') return member;
-  if (!isKubernetes && drainedRoles.includes(instance.role)) return { ...servers, waitFor: stores.waitFor };
-  return instance.role === 'tidb' || instance.role === 'tiproxy' ? gateways : servers;
+    return isKubernetes
+      ? removeStorePodsStep
+      : atLeast(version, 'v6.1.0')
+        ? removeStoresStep
+        : { ...removeStoresStep, undo: undoByHttp };
+  if (instance.role === 'pd') return removePdMemberStep;
+  // TiUP stops a node of these roles, such as Pump, only once it is Tombstone, so the step waits as for a store.
+  if (!isKubernetes && drainedRoles.includes(instance.role))
+    return { ...removeServersStep, waitFor: removeStoresStep.waitFor };
+  return instance.role === 'tidb' || instance.role === 'tiproxy' ? removeGatewaysStep : removeServersStep;
 }
 
 /**
- * Returns an action that moves PD's leader to a member that stays, which also makes TiKV reload the member list. TiDB
- * Operator moves the leader by itself.
+ * Returns an action that moves PD's leader to a member that stays, which also makes TiKV reload the member list.
+ * Kubernetes needs none, because TiDB Operator moves the leader by itself.
  */
-function leaderAway(book: Runbook): Action[] {
-  const { kept, added } = book.difference;
-  const [next] = book.nodesOf(
-    [...kept, ...added].filter(({ id, role }) => role === 'pd' && !book.state.dead.has(id)),
+function movePdLeader(runbook: Runbook): Action[] {
+  const { kept, added } = runbook.difference;
+  const [next] = runbook.nodesOf(
+    [...kept, ...added].filter(({ id, role }) => role === 'pd' && !runbook.state.dead.has(id)),
   );
-  return next === undefined || book.cluster.isKubernetes ? [] : [transferPdLeader(next.name)];
+  return next === undefined || runbook.cluster.isKubernetes ? [] : [transferPdLeader(next.name)];
 }
 
-/** Adds the steps that remove and re-add instances one at a time, because TiUP cannot change a directory or a port. */
-export function redeploy(book: Runbook, isTiflash = false): void {
-  for (const [old, now] of book.difference.redeployed) {
+/**
+ * Adds the steps that remove and re-add instances one at a time, because TiUP cannot change a directory or a port.
+ * Handles only TiFlash if `isTiflash` is true, and otherwise all other roles.
+ */
+export function redeploy(runbook: Runbook, isTiflash = false): void {
+  for (const [old, replacement] of runbook.difference.redeployed) {
     if ((old.role === 'tiflash') !== isTiflash) continue;
-    leave(book, [old]);
-    join(book, [now]);
+    addScaleInSteps(runbook, [old]);
+    addScaleOutSteps(runbook, [replacement]);
   }
 }

@@ -8,10 +8,10 @@ import type { Instance, Role } from '../../../input/cluster/cluster';
 import { scaleOutEndsWithError } from '../../actions/dead-nodes';
 import { countedNodes } from '../difference/phrases';
 import type { Runbook, StepKind } from '../runbook';
-import { restarting } from './server-settings';
+import { restartStep } from './server-settings';
 import { wavesOf } from './waves';
 
-const servers: StepKind = {
+const addServersStep: StepKind = {
   title: tr('Add {nodes}'),
   before: [],
   waitFor: tr('The state of {names} is Up.'),
@@ -20,27 +20,28 @@ const servers: StepKind = {
   minutes: 5,
 };
 
-const stores: StepKind = {
-  ...servers,
+const addStoresStep: StepKind = {
+  ...addServersStep,
   waitFor: tr('The state of {names} is Up, and the number of Regions there has stopped rising.'),
   undo: tr('Scale them in again. PD then moves their copies back.'),
 };
 
-const gateways: StepKind = {
-  ...servers,
+/** The addition of TiDB or TiProxy, to which applications connect. */
+const addGatewaysStep: StepKind = {
+  ...addServersStep,
   waitFor: tr('The state of {names} is Up, and the load balancer sends connections there.'),
 };
 
 /** The restart of TiDB after the first TiProxy has joined. Source: pingcap/tiup, buildSessionCertTasks. */
-const signing: StepKind = {
-  ...restarting,
+const sessionCertificateStep: StepKind = {
+  ...restartStep,
   title: tr('Restart TiDB one by one, so that sessions can move'),
   ifSkipped: tr('TiDB lacks the certificate that signs sessions, so TiProxy cannot move them.'),
   undo: tr('None is needed.'),
 };
 
-const ready = {
-  shared: tr(
+const messages = {
+  sharedSettings: tr(
     'The scale-out also writes {keys} into the files of the old nodes. One that restarts before it leaves uses the new value.',
   ),
   machines: tr('TiUP reaches the machines over SSH, and their data directories are empty.'),
@@ -53,17 +54,23 @@ export function isStore({ role }: { readonly role: Role }): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
-/** Adds a step that scales out instances of one role. If `waits` is true, it lasts until new stores have their data. */
-export function join(book: Runbook, instances: readonly Instance[], waits = true): void {
+/**
+ * Adds a step that scales out instances of one role. If `waits` is true, the step lasts until new stores have their
+ * data.
+ */
+export function addScaleOutSteps(runbook: Runbook, instances: readonly Instance[], waits = true): void {
   const [first] = instances;
   if (first === undefined) return;
-  const { deployer, difference, steps, cluster } = book;
-  // A Compute Node at the address of an old store does not bring that store back.
-  const joins = book.nodesOf(instances.filter(({ tiflashMode }) => tiflashMode !== 'compute'));
-  const { topology } = book.state;
-  const dead = [...topology.servers.values()].filter(({ id }) => book.state.dead.has(id));
-  const hasRole = [...topology.servers.values()].some(({ role }) => role === first.role);
-  const keys = difference.inherited
+  const { deployer, difference, steps, cluster } = runbook;
+  // Find the nodes that join in the simulation. Compute Nodes are left out: nodes are looked up by address, so a
+  // Compute Node that reuses the address of an old store would bring that store back.
+  const joins = runbook.nodesOf(instances.filter(({ tiflashMode }) => tiflashMode !== 'compute'));
+  const { topology } = runbook.state;
+  const deadServers = [...topology.servers.values()].filter(({ id }) => runbook.state.dead.has(id));
+  const isRoleDeployed = [...topology.servers.values()].some(({ role }) => role === first.role);
+  // The scale-out writes the changed shared settings (`difference.inherited`) into the topology. These settings also
+  // reach the old nodes that have yet to leave, unless such a node sets the key itself.
+  const keysReachingOldNodes = difference.inherited
     .filter(
       ({ role, key }) =>
         role === first.role &&
@@ -72,20 +79,26 @@ export function join(book: Runbook, instances: readonly Instance[], waits = true
         ),
     )
     .map(({ key }) => key);
-  if (keys.length > 0 && hasRole) book.risks.push(message(ready.shared, { keys: keys.join(', ') }));
+  if (keysReachingOldNodes.length > 0 && isRoleDeployed)
+    runbook.risks.push(message(messages.sharedSettings, { keys: keysReachingOldNodes.join(', ') }));
   const isGateway = first.role === 'tidb' || first.role === 'tiproxy';
-  book.add({
-    kind: isStore(first) && waits ? stores : isGateway ? gateways : servers,
-    args: { nodes: countedNodes(difference, instances), names: book.names(instances) },
-    commands: [...deployer.scaleOut(instances, steps.length + 1, wavesOf(book, instances)), deployer.show],
+  runbook.add({
+    kind: isStore(first) && waits ? addStoresStep : isGateway ? addGatewaysStep : addServersStep,
+    args: { nodes: countedNodes(difference, instances), names: runbook.names(instances) },
+    commands: [...deployer.scaleOut(instances, steps.length + 1, wavesOf(runbook, instances)), deployer.show],
     before: [
-      message(cluster.isKubernetes ? ready.pods : ready.machines),
-      ...dead.map(({ id }) => message(scaleOutEndsWithError, { id })),
+      message(cluster.isKubernetes ? messages.pods : messages.machines),
+      ...deadServers.map(({ id }) => message(scaleOutEndsWithError, { id })),
     ],
-    operations: [book.operation('scaleOut', { joins, endsAtOnce: !waits })],
+    operations: [runbook.operation('scaleOut', { joins, endsAtOnce: !waits })],
     at: instances.map(({ head }) => head),
   });
   const tidb = difference.kept.filter(({ role }) => role === 'tidb');
-  if (first.role === 'tiproxy' && !hasRole && !cluster.isKubernetes && tidb.length > 0)
-    book.add({ kind: signing, args: {}, commands: deployer.edit({}, tidb), operations: book.restart(tidb) });
+  if (first.role === 'tiproxy' && !isRoleDeployed && !cluster.isKubernetes && tidb.length > 0)
+    runbook.add({
+      kind: sessionCertificateStep,
+      args: {},
+      commands: deployer.edit({}, tidb),
+      operations: runbook.restart(tidb),
+    });
 }

@@ -14,18 +14,18 @@ import { withFigures } from '../../../model/description/with-stores';
 import type { Action, Command } from '../../actions/action';
 import { hostPort } from '../../actions/shell';
 import { setOnline } from '../../actions/sql';
-import { listed } from '../../conditions/name-lists';
+import { abbreviatedList } from '../../conditions/name-lists';
 import { prerequisites } from '../classes/prerequisites';
 import { expiredMetrics } from '../classes/retention';
 import type { Edits } from '../deployer';
 import type { SettingChange } from '../difference/settings';
-import { isPersisted, valueInForce } from '../difference/settings';
+import { isPersistedByPd, valueInForce } from '../difference/settings';
 import { deployedAs } from '../difference/tiup-fields';
 import { apiConditions, apiUndo } from '../procedures/api-version';
 import { encryptionConditions, encryptionUndo } from '../procedures/encryption';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 
-export const restarting: StepKind = {
+export const restartStep: StepKind = {
   title: tr('Change {keys}, and restart {role} one by one'),
   before: [allHealthy],
   waitFor: tr('All of them have restarted and are Up.'),
@@ -34,8 +34,8 @@ export const restarting: StepKind = {
   minutes: 2,
 };
 
-const online: StepKind = {
-  ...restarting,
+const onlineStep: StepKind = {
+  ...restartStep,
   title: tr('Change {keys} of {role} without a restart'),
   before: [],
   waitFor: tr(
@@ -46,12 +46,12 @@ const online: StepKind = {
   ),
 };
 
-const byRestart = tr(
+const undoByRestart = tr(
   'Write the old configuration, and restart {role} one by one. To avoid that, note the old values with SHOW CONFIG first.',
 );
 
-const quiet: StepKind = {
-  ...online,
+const noRestartStep: StepKind = {
+  ...onlineStep,
   title: tr('Change {keys}; nothing restarts'),
   waitFor: tr('The change is saved.'),
   ifSkipped: tr('The old values stay.'),
@@ -61,114 +61,147 @@ const binlogEnds = tr(
   'A TiCDC changefeed has taken over from each Drainer, or nothing needs their data. Binlog’s replication ends here.',
 );
 
-/** Adds a step for the fields that restart nothing, and then a step for the fields that restart every component. */
-export function sharedFields(book: Runbook): void {
-  const { fields, manifests, kept } = book.difference;
-  add(book, quiet, [], {
-    fields: fields.filter(({ way }) => way?.how === 'online'),
+/**
+ * Adds a step for the fields that restart nothing, and then a step for the fields that restart every component. In a
+ * change of a manifest, `what` is `quiet` if nothing restarts, `pods` if the Pods restart, and `config` if their
+ * configuration changes. `sets` are the sets of Pods that the change affects.
+ */
+export function addSharedFieldSteps(runbook: Runbook): void {
+  const { fields, manifests, kept } = runbook.difference;
+  addEditStep(runbook, noRestartStep, [], {
+    fields: fields.filter(({ changeClass }) => changeClass?.how === 'online'),
     manifests: manifests.filter(({ what }) => what === 'quiet'),
   });
-  add(book, restarting, kept, {
-    fields: fields.filter(({ way, instance }) => instance === undefined && way?.how === 'restart'),
+  addEditStep(runbook, restartStep, kept, {
+    fields: fields.filter(
+      ({ changeClass, instance }) => instance === undefined && changeClass?.how === 'restart',
+    ),
     manifests: manifests.filter(({ what, sets }) => what === 'pods' && sets.length !== 1),
   });
 }
 
-/** Adds a step for the settings and fields of the kept instances of one role. `difference` may be part of the change. */
-export function serverSettings(book: Runbook, role: Role, difference = book.difference): void {
-  const { deployer } = book;
-  // Instances that have already joined started with the old shared values.
-  const joined = book.present(difference.added.filter((one) => one.role === role));
-  const kept = [...difference.kept.filter((one) => one.role === role), ...joined];
+/**
+ * Adds a step for the settings and fields of one role's instances that stay in the cluster. The caller may pass only
+ * a part of the change as `difference`.
+ */
+export function addServerSettingsStep(runbook: Runbook, role: Role, difference = runbook.difference): void {
+  const { deployer } = runbook;
+  // Instances that an earlier step has added started with the old shared values, so they need the change too.
+  const joined = runbook.presentInstances(difference.added.filter((instance) => instance.role === role));
+  const kept = [...difference.kept.filter((instance) => instance.role === role), ...joined];
   const settings = difference.settings
-    .filter((one) => one.role === role && !isPersisted(one))
-    .map((one) => {
-      const late = joined.filter(({ config }) => !one.isOwn && !findPath(asMap(config), one.key));
-      return { ...one, instances: [...one.instances, ...late] };
+    .filter((setting) => setting.role === role && !isPersistedByPd(setting))
+    .map((setting) => {
+      // A joined instance needs a shared setting unless its own configuration overrides the key.
+      const joinedWithSharedValue = joined.filter(
+        ({ config }) => !setting.isOnInstance && !findPath(asMap(config), setting.key),
+      );
+      return { ...setting, instances: [...setting.instances, ...joinedWithSharedValue] };
     });
   const fields = difference.fields.filter(
-    ({ way, instance }) => kept.some((one) => one === instance) && way?.how === 'restart',
+    ({ changeClass, instance }) =>
+      kept.some((keptInstance) => keptInstance === instance) && changeClass?.how === 'restart',
   );
-  const isIn = (instances: readonly Instance[], ids: readonly string[] = []) =>
+  const includesAny = (instances: readonly Instance[], ids: readonly string[] = []) =>
     instances.some(({ id }) => ids.includes(id));
   const configured = settings.flatMap(({ instances }) => instances);
   const manifests = difference.manifests.filter(
     ({ what, sets }) =>
       sets.length === 1 &&
-      ((what === 'pods' && isIn(kept, sets[0]?.instances)) ||
-        (what === 'config' && isIn(configured, sets[0]?.instances))),
+      ((what === 'pods' && includesAny(kept, sets[0]?.instances)) ||
+        (what === 'config' && includesAny(configured, sets[0]?.instances))),
   );
-  const concerned = kept.filter(
-    (one) =>
-      configured.includes(one) ||
-      fields.some(({ instance }) => instance === one) ||
-      manifests.some(({ sets }) => isIn([one], sets[0]?.instances)),
+  const affected = kept.filter(
+    (keptInstance) =>
+      configured.includes(keptInstance) ||
+      fields.some(({ instance }) => instance === keptInstance) ||
+      manifests.some(({ sets }) => includesAny([keptInstance], sets[0]?.instances)),
   );
-  const statements = settings.map((change) => onlineStatements(book, change, kept.length));
-  const restarts =
+  const statements = settings.map((change) => onlineStatements(runbook, change, kept.length));
+  const needsRestart =
     fields.length > 0 ||
     manifests.some(({ what }) => what === 'pods') ||
     statements.includes(undefined) ||
-    concerned.some(deployer.restartsOnEdit);
-  if (restarts) add(book, restarting, concerned, { settings, fields, manifests });
+    affected.some(deployer.restartsOnEdit);
+  if (needsRestart) addEditStep(runbook, restartStep, affected, { settings, fields, manifests });
   else
     addOnline(
-      book,
-      concerned,
+      runbook,
+      affected,
       { settings, manifests },
-      statements.flatMap((all = []) => all),
+      statements.flatMap((actions = []) => actions),
     );
 }
 
 /**
- * Adds a step for online changes. No statement can restore a default that depends on the machine, so the rollback of
- * such a value restarts the server, which derives the default again.
+ * Adds a step for online changes. If an old value of TiKV was a default that depends on the machine, no SQL statement
+ * can restore it. The rollback then restarts the server, which derives the default again. The rollback does not do so
+ * while a node is down (`state.dead`).
  */
 function addOnline(
-  book: Runbook,
-  concerned: readonly Instance[],
+  runbook: Runbook,
+  affected: readonly Instance[],
   edits: Edits,
   statements: readonly Action[],
 ): void {
   const { settings = [] } = edits;
-  const isDerived = (change: SettingChange) =>
-    valueInForce(book.cluster.version, change, 'before') === undefined;
-  const restartsBack =
-    book.state.dead.size === 0 && settings.some(isDerived) && settings.every(({ role }) => role === 'tikv');
-  const undoneAs = restartsBack ? book.deployer.edit(edits, concerned) : undefined;
-  add(book, restartsBack ? { ...online, undo: byRestart } : online, [], edits, statements, undoneAs);
+  const hasDerivedOldValue = (change: SettingChange) =>
+    valueInForce(runbook.cluster.version, change, 'before') === undefined;
+  const rollsBackByRestart =
+    runbook.state.dead.size === 0 &&
+    settings.some(hasDerivedOldValue) &&
+    settings.every(({ role }) => role === 'tikv');
+  const undoneAs = rollsBackByRestart ? runbook.deployer.edit(edits, affected) : undefined;
+  addEditStep(
+    runbook,
+    rollsBackByRestart ? { ...onlineStep, undo: undoByRestart } : onlineStep,
+    [],
+    edits,
+    statements,
+    undoneAs,
+  );
 }
 
-/** Returns the statements for a change, or undefined if it needs a restart. Source: docs.pingcap.com, dynamic-config. */
-function onlineStatements(book: Runbook, change: SettingChange, all: number): Action[] | undefined {
-  const { role, key, known, instances } = change;
-  const [before, text] = (['before', 'after'] as const).map((side) =>
-    valueInForce(book.cluster.version, change, side),
+/**
+ * Returns the SQL statements for a change, or undefined if it needs a restart. `roleCount` is the number of instances
+ * of the role. Source: docs.pingcap.com, dynamic-config.
+ */
+function onlineStatements(runbook: Runbook, change: SettingChange, roleCount: number): Action[] | undefined {
+  const { role, key, catalogueEntry, instances } = change;
+  const [before, after] = (['before', 'after'] as const).map((side) =>
+    valueInForce(runbook.cluster.version, change, side),
   );
-  if (known?.presence(book.cluster.version) === 'removed') {
-    const variable = /\btidb_\w+/.exec(known.replacedBy ?? '')?.[0];
+  // A setting that this version no longer has may have become a system variable.
+  if (catalogueEntry?.presence(runbook.cluster.version) === 'removed') {
+    const variable = /\btidb_\w+/.exec(catalogueEntry.replacedBy ?? '')?.[0];
     return variable === undefined || change.after === undefined
       ? []
       : [setOnline(`GLOBAL ${variable}`, change.after, undefined)];
   }
-  const switchesPool = key === 'raftstore.store-io-pool-size' && [before, text].includes('0');
+  // TiKV can resize this pool online, but cannot switch it on or off.
+  const switchesPool = key === 'raftstore.store-io-pool-size' && [before, after].includes('0');
+  // A statement can change only an online setting of TiKV or PD. It is not used for a secret or a list.
   if (
-    change.way?.how !== 'online' ||
+    change.changeClass?.how !== 'online' ||
     (role !== 'tikv' && role !== 'pd') ||
-    text === undefined ||
+    after === undefined ||
     switchesPool ||
-    [before ?? '', text].some((value) => holdsSecret(key, value)) ||
-    change.written?.startsWith('[')
+    [before ?? '', after].some((value) => holdsSecret(key, value)) ||
+    change.newYaml?.startsWith('[')
   )
     return undefined;
 
-  const isForAll = instances.length === all && !(change.isOwn && book.difference.removed.length > 0);
-  const targets = isForAll ? [role] : instances.map((instance) => statusAddress(book, instance));
+  // Use one statement for the whole role if all its instances change. That statement also reaches the nodes that have
+  // yet to be removed, so with such nodes it is used only for a shared setting.
+  const isForAll =
+    instances.length === roleCount && !(change.isOnInstance && runbook.difference.removed.length > 0);
+  const targets = isForAll ? [role] : instances.map((instance) => statusAddress(runbook, instance));
   return targets.includes(undefined)
     ? undefined
-    : targets.map((target) => setOnline(`CONFIG ${target} \`${key}\``, text, before));
+    : targets.map((target) => setOnline(`CONFIG ${target} \`${key}\``, after, before));
 }
 
+/** Returns the quoted address by which `SET CONFIG` names one instance: TiKV's status port, or PD's client port. */
 function statusAddress({ difference }: Runbook, instance: Instance): string | undefined {
   const deployed = deployedAs(difference.after, instance);
   return (
@@ -177,12 +210,16 @@ function statusAddress({ difference }: Runbook, instance: Instance): string | un
   );
 }
 
-function add(
-  book: Runbook,
+/**
+ * Adds a step that runs `statements`, writes the edits and restarts the instances in `restarted`. If `undoneAs` is
+ * given, the rollback undoes those commands instead of the step's own.
+ */
+function addEditStep(
+  runbook: Runbook,
   kind: StepKind,
   restarted: readonly Instance[],
   edits: Edits,
-  first: readonly Action[] = [],
+  statements: readonly Action[] = [],
   undoneAs?: readonly Command[],
 ): void {
   const { settings = [], fields = [], manifests = [] } = edits;
@@ -195,17 +232,19 @@ function add(
   ]);
   if (keys.size === 0) return;
   const roles = new Set([...restarted, ...settings].map(({ role }) => roleName(role)));
-  const snapshots = settings.some(({ key }) => snapshotKeys.includes(key));
-  if (snapshots)
-    book.cluster = {
-      ...book.cluster,
-      snapshotBytesPerSecond: book.sides.wanted.description.snapshotBytesPerSecond,
+  // Update the runbook's cluster for the two settings that the simulation models: the speed of snapshots and the
+  // capacity of stores.
+  const changesSnapshotSpeed = settings.some(({ key }) => snapshotKeys.includes(key));
+  if (changesSnapshotSpeed)
+    runbook.cluster = {
+      ...runbook.cluster,
+      snapshotBytesPerSecond: runbook.sides.wanted.description.snapshotBytesPerSecond,
     };
-  const resizes = settings.some(({ key }) => key === 'raftstore.capacity');
-  if (resizes) takeWantedCapacities(book);
-  book.add({
+  const changesCapacity = settings.some(({ key }) => key === 'raftstore.capacity');
+  if (changesCapacity) takeWantedCapacities(runbook);
+  runbook.add({
     kind: { ...kind, undo: encryptionUndo(settings) ?? apiUndo(settings) ?? kind.undo },
-    args: { keys: listed([...keys]), role: [...roles].join(', ') },
+    args: { keys: abbreviatedList([...keys]), role: [...roles].join(', ') },
     before: [
       ...(settings.some(({ key, before }) => key === 'binlog.enable' && before === 'true')
         ? [message(binlogEnds)]
@@ -214,18 +253,25 @@ function add(
       ...apiConditions(settings),
       ...prerequisites(settings, manifests),
     ],
-    commands: [...first, ...book.deployer.edit(edits, restarted), ...expiredMetrics(book.difference, edits)],
+    commands: [
+      ...statements,
+      ...runbook.deployer.edit(edits, restarted),
+      ...expiredMetrics(runbook.difference, edits),
+    ],
     undoneAs,
-    operations: [...book.restart(restarted), ...(snapshots || resizes ? [book.configured('set')] : [])],
+    operations: [
+      ...runbook.restart(restarted),
+      ...(changesSnapshotSpeed || changesCapacity ? [runbook.configureOperation('set')] : []),
+    ],
     at: [...settings, ...fields, ...manifests].map(({ at }) => at),
   });
 }
 
-function takeWantedCapacities(book: Runbook): void {
+function takeWantedCapacities(runbook: Runbook): void {
   const wanted = new Map(
-    book.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.capacityBytes]),
+    runbook.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.capacityBytes]),
   );
-  book.cluster = withFigures(book.cluster, ({ node, store }) => {
+  runbook.cluster = withFigures(runbook.cluster, ({ node, store }) => {
     const capacityBytes = wanted.get(node.id) || store.capacityBytes;
     return {
       capacityBytes,

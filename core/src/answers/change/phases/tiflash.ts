@@ -1,18 +1,19 @@
 /**
- * Writes the steps for TiFlash. No table ever has more replicas than there are nodes, and coupled and disaggregated
- * nodes never run together. Source: docs.pingcap.com, scale-tidb-using-tiup and tiflash-disaggregated-and-s3.
+ * Writes the steps for TiFlash. Their order ensures that no table ever has more replicas than there are nodes, and that
+ * coupled nodes (on local disks) and disaggregated nodes (on S3) never run together. Source: docs.pingcap.com,
+ * scale-tidb-using-tiup and tiflash-disaggregated-and-s3.
  */
 
 import { message, tr } from '../../../base/messages/message';
 import { holdsRegions } from '../../../model/description/stores';
 import { setTiflashReplicas } from '../../actions/sql';
-import { type Part, tiflashNodes } from '../parts';
+import { type Part, tiflashStoreCount } from '../parts';
 import { bucketConditions } from '../procedures/tiflash-bucket';
 import type { Phase, RefusalKind, Runbook, StepKind } from '../runbook';
-import { leave, redeploy } from './scale-in';
-import { join } from './scale-out';
+import { addScaleInSteps, redeploy } from './scale-in';
+import { addScaleOutSteps } from './scale-out';
 
-const lowering: StepKind = {
+const lowerReplicasStep: StepKind = {
   title: tr('Lower the TiFlash replicas of the tables'),
   before: [tr('You have noted which tables have how many replicas.')],
   waitFor: tr(
@@ -24,7 +25,7 @@ const lowering: StepKind = {
   minutes: 2,
 };
 
-const raising: StepKind = {
+const raiseReplicasStep: StepKind = {
   title: tr('Give the tables their TiFlash replicas'),
   before: [tr('All TiFlash nodes are Up.')],
   waitFor: tr('information_schema.tiflash_replica shows AVAILABLE 1 and PROGRESS 1 for each table.'),
@@ -46,90 +47,120 @@ const noTables = tr(
   'No plan names the tables in TiFlash (workload.tables), so the time to move their data is not counted.',
 );
 
-const replicas =
+const replicasQuery =
   'SELECT table_schema, table_name, replica_count, available, progress FROM information_schema.tiflash_replica';
 
-export const tiflash: Phase = (book) => {
-  const { difference, sides, parts } = book;
-  const [joining = [], leaving = []] = [difference.added, difference.removed].map((all) =>
-    all.filter(({ role }) => role === 'tiflash'),
+/**
+ * Lowers the replicas, adds and removes nodes, and raises the replicas again. A part is a share of the data whose
+ * tables have the same placement. `now.tiflash` and `wanted.tiflash` are its numbers of TiFlash replicas.
+ */
+export const tiflashPhase: Phase = (runbook) => {
+  const { difference, sides, parts } = runbook;
+  const [joining = [], leaving = []] = [difference.added, difference.removed].map((instances) =>
+    instances.filter(({ role }) => role === 'tiflash'),
   );
-  const [had, nodes] = [tiflashNodes(sides.today), tiflashNodes(sides.wanted)];
-  for (const { tables, wanted } of nodes > 0 && nodes !== had && sides.wanted.hasOwnPlan ? parts : []) {
-    if (wanted.tiflash > nodes && tables.length > 0)
-      book.refuse(tooFew, tables.join(', '), { replicas: wanted.tiflash, nodes });
+  const [oldNodeCount, newNodeCount] = [tiflashStoreCount(sides.today), tiflashStoreCount(sides.wanted)];
+  const checksReplicas = newNodeCount > 0 && newNodeCount !== oldNodeCount && sides.wanted.hasOwnPlan;
+  for (const { tables, wanted } of checksReplicas ? parts : []) {
+    if (wanted.tiflash > newNodeCount && tables.length > 0)
+      runbook.refuse(tooFew, tables.join(', '), { replicas: wanted.tiflash, nodes: newNodeCount });
   }
-  const isUnknown = parts.every(({ now, wanted }) => now.tiflash + wanted.tiflash === 0);
+  const areTablesUnknown = parts.every(({ now, wanted }) => now.tiflash + wanted.tiflash === 0);
   const movesData = [...joining, ...leaving].some(({ tiflashMode }) => tiflashMode !== 'compute');
-  if (isUnknown && (movesData || difference.redeployed.some(([old]) => old.role === 'tiflash')))
-    book.risks.push(message(noTables));
-  // A node that is redeployed is absent for a while, so it does not count.
-  const redeploys = difference.redeployed.some(([old]) => old.role === 'tiflash' && holdsRegions(old));
-  const least = difference.switchesTiflash ? 0 : nodes - Number(redeploys);
-  setReplicas(
-    book,
-    lowering,
-    ({ now, wanted }) => Math.min(now.tiflash, wanted.tiflash, least),
-    least,
-    least < had,
+  if (
+    areTablesUnknown &&
+    (movesData || difference.redeployed.some(([oldNode]) => oldNode.role === 'tiflash'))
+  )
+    runbook.risks.push(message(noTables));
+  // A redeployed node is removed and added again, so it does not count towards `minNodeCount`.
+  const redeploys = difference.redeployed.some(
+    ([oldNode]) => oldNode.role === 'tiflash' && holdsRegions(oldNode),
   );
-  if (difference.switchesTiflash) leave(book, leaving);
-  join(book, joining, had > 0 && leaving.length === 0 && movesData);
-  redeploy(book, true);
-  if (!difference.switchesTiflash) leave(book, leaving);
-  const isFirst = nodes > 0 && (had === 0 || difference.switchesTiflash || (redeploys && isUnknown));
-  setReplicas(book, raising, ({ wanted }) => Math.min(wanted.tiflash, nodes), Math.min(2, nodes), isFirst);
+  // These are the fewest nodes that the replicas can rely on during the change. With `switchesTiflash`, all old nodes
+  // leave before the new ones join.
+  const minNodeCount = difference.switchesTiflash ? 0 : newNodeCount - Number(redeploys);
+  setReplicas(
+    runbook,
+    lowerReplicasStep,
+    ({ now, wanted }) => Math.min(now.tiflash, wanted.tiflash, minNodeCount),
+    minNodeCount,
+    minNodeCount < oldNodeCount,
+  );
+  if (difference.switchesTiflash) addScaleInSteps(runbook, leaving);
+  const waitsForBalance = oldNodeCount > 0 && leaving.length === 0 && movesData;
+  addScaleOutSteps(runbook, joining, waitsForBalance);
+  redeploy(runbook, true);
+  if (!difference.switchesTiflash) addScaleInSteps(runbook, leaving);
+  const mayHaveNoReplicas =
+    newNodeCount > 0 && (oldNodeCount === 0 || difference.switchesTiflash || (redeploys && areTablesUnknown));
+  setReplicas(
+    runbook,
+    raiseReplicasStep,
+    ({ wanted }) => Math.min(wanted.tiflash, newNodeCount),
+    Math.min(2, newNodeCount),
+    mayHaveNoReplicas,
+  );
 };
 
-/** Adds a step that sets TiFlash replicas. `isNeeded` adds it even if no file names a table; such tables get `most`. */
+/**
+ * Adds a step that gives each part `countOf(part)` TiFlash replicas. If `isNeeded` is true, the step is added even if
+ * no file names a table. The tables that no file names get `unnamedCount` replicas.
+ */
 function setReplicas(
-  book: Runbook,
+  runbook: Runbook,
   kind: StepKind,
   countOf: (part: Part) => number,
-  most: number,
+  unnamedCount: number,
   isNeeded: boolean,
 ): void {
-  // The statement also replaces the labels. New labels are set only after the new nodes have joined.
-  const labelsOf = ({ now, wanted }: Part) => (kind === raising ? wanted : now).tiflashLabels;
+  // The SQL statement also replaces the replicas' location labels. Only the step that raises the replicas sets the
+  // wanted labels, because the new nodes have joined by then.
+  const labelsOf = ({ now, wanted }: Part) => (kind === raiseReplicasStep ? wanted : now).tiflashLabels;
   const isRelabelled = (part: Part) =>
     countOf(part) > 1 && `${labelsOf(part)}` !== `${part.now.tiflashLabels}`;
-  const changed = book.parts.filter((part) => countOf(part) !== part.now.tiflash || isRelabelled(part));
+  const changed = runbook.parts.filter((part) => countOf(part) !== part.now.tiflash || isRelabelled(part));
   if (changed.length === 0 && !isNeeded) return;
-  const named = tablesToSet(book.parts, changed).map(([table, part]) =>
+  const namedStatements = tablesToSet(runbook.parts, changed).map(([table, part]) =>
     setTiflashReplicas(table, countOf(part), part.now.tiflash, labelsOf(part), part.now.tiflashLabels),
   );
   for (const part of changed)
     part.now = { ...part.now, tiflash: countOf(part), tiflashLabels: labelsOf(part) };
-  const query = book.sql(kind === lowering ? `${replicas} WHERE replica_count > ${most}` : replicas);
-  const isCovered = changed.length === 0 && book.parts.some(({ now }) => now.tiflash > 0);
-  // Without TiFlash no table had a replica. A rollback must restore that before the new nodes can leave.
-  const old = kind === raising && tiflashNodes(book.sides.today) === 0 ? 0 : undefined;
-  const unnamed = isCovered ? [] : [setTiflashReplicas(undefined, most, old)];
-  book.add({
+  const query = runbook.sql(
+    kind === lowerReplicasStep ? `${replicasQuery} WHERE replica_count > ${unnamedCount}` : replicasQuery,
+  );
+  const areNamedTablesSet = changed.length === 0 && runbook.parts.some(({ now }) => now.tiflash > 0);
+  // The old count is known to be 0 if the cluster has no TiFlash today. A rollback must set that count again before the
+  // new nodes can leave.
+  const oldCount = kind === raiseReplicasStep && tiflashStoreCount(runbook.sides.today) === 0 ? 0 : undefined;
+  const unnamedStatements = areNamedTablesSet ? [] : [setTiflashReplicas(undefined, unnamedCount, oldCount)];
+  runbook.add({
     kind,
-    args: { most },
-    before: kind === lowering ? bucketConditions(book) : [],
-    commands: named.length > 0 ? [...named, query] : [query, ...unnamed],
-    operations: [book.configured(kind === lowering && isNeeded ? 'set' : 'apply')],
+    args: { most: unnamedCount },
+    before: kind === lowerReplicasStep ? bucketConditions(runbook) : [],
+    commands: namedStatements.length > 0 ? [...namedStatements, query] : [query, ...unnamedStatements],
+    // The operation `apply` waits until the data has moved, and `set` does not. If nodes leave next, their step does
+    // the waiting.
+    operations: [runbook.configureOperation(kind === lowerReplicasStep && isNeeded ? 'set' : 'apply')],
     at:
-      book.sides.wanted.plan?.workload.tables
+      runbook.sides.wanted.plan?.workload.tables
         .filter(({ name }) => changed.some(({ tables }) => tables.includes(name?.value ?? '')))
         .map(({ place }) => place) ?? [],
   });
 }
 
 /**
- * Returns the tables that need a statement. ALTER DATABASE overwrites the setting of each of its tables, so databases
- * come first, and their tables that the files name are set again.
+ * Returns the tables that need a statement, with `db.*` for a whole database. ALTER DATABASE overwrites the setting of
+ * each table in the database. So databases come first, and each of their tables that a file names is set again
+ * afterwards.
  */
 function tablesToSet(parts: readonly Part[], changed: readonly Part[]): (readonly [string, Part])[] {
-  const all = parts.flatMap((part) => part.tables.map((table) => [table, part] as const));
-  const databases = all.filter(([table, part]) => table.endsWith('.*') && changed.includes(part));
+  const tablesWithPart = parts.flatMap((part) => part.tables.map((table) => [table, part] as const));
+  const databases = tablesWithPart.filter(([table, part]) => table.endsWith('.*') && changed.includes(part));
   const isOverwritten = (table: string) =>
     databases.some(([name]) => table.toLowerCase().startsWith(name.slice(0, -1).toLowerCase()));
   return [
     ...databases,
-    ...all.filter(
+    ...tablesWithPart.filter(
       ([table, part]) => !table.endsWith('.*') && (changed.includes(part) || isOverwritten(table)),
     ),
   ];

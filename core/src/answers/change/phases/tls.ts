@@ -4,10 +4,10 @@ import { message, tr } from '../../../base/messages/message';
 import { switchTls, tlsField } from '../../actions/tiup-tls';
 import type { FieldChange } from '../difference/tiup-fields';
 import { allHealthy, type Phase, type RefusalKind, type StepKind } from '../runbook';
-import { leave } from './scale-in';
-import { join } from './scale-out';
+import { addScaleInSteps } from './scale-in';
+import { addScaleOutSteps } from './scale-out';
 
-const enabling: StepKind = {
+const enableTlsStep: StepKind = {
   title: tr('Switch TLS on; the whole cluster restarts'),
   before: [
     allHealthy,
@@ -25,8 +25,8 @@ const enabling: StepKind = {
   minutes: 10,
 };
 
-const disabling: StepKind = {
-  ...enabling,
+const disableTlsStep: StepKind = {
+  ...enableTlsStep,
   title: tr('Switch TLS off; the whole cluster restarts'),
 };
 
@@ -35,7 +35,7 @@ const oneMember = tr(
 );
 
 const refusals = {
-  members: {
+  redeploysPd: {
     reason: tr(
       'This change both switches TLS and deploys a PD member anew. Regionwise does not plan the two together.',
     ),
@@ -54,26 +54,28 @@ export function isTlsSwitch({ owner, name }: FieldChange): boolean {
 }
 
 /** Adds the steps that shrink PD to one member, switch the whole cluster, and add the other members again. */
-export const tls: Phase = (book) => {
-  const { fields, kept, added, redeployed } = book.difference;
+export const tlsPhase: Phase = (runbook) => {
+  const { fields, kept, added, redeployed } = runbook.difference;
   const field = fields.find(isTlsSwitch);
   if (field === undefined) return;
   if (redeployed.some(([{ role }]) => role === 'pd'))
-    return book.refuse(refusals.members, field.name, {}, field.at);
-  // A dead member would be forced out, and could not join again.
-  const dead = kept.filter(({ id }) => book.state.dead.has(id));
-  if (dead.length > 0) return book.refuse(refusals.dead, book.names(dead), {}, field.at);
-  const { hasTls } = book.sides.wanted.description;
-  const [member, ...others] = [...kept, ...added].filter(
-    ({ id, role }) => role === 'pd' && book.state.topology.servers.has(id),
+    return runbook.refuse(refusals.redeploysPd, field.name, {}, field.at);
+  // A dead node rules out the switch: TiUP must reach every machine, and a dead PD member could be removed but not
+  // join again.
+  const dead = kept.filter(({ id }) => runbook.state.dead.has(id));
+  if (dead.length > 0) return runbook.refuse(refusals.dead, runbook.names(dead), {}, field.at);
+  const { hasTls } = runbook.sides.wanted.description;
+  const [remainingMember, ...otherMembers] = [...kept, ...added].filter(
+    ({ id, role }) => role === 'pd' && runbook.state.topology.servers.has(id),
   );
-  if (member !== undefined && others.length > 0) book.risks.push(message(oneMember, { member: member.id }));
-  leave(book, others);
-  book.add({
-    kind: hasTls ? enabling : disabling,
+  if (remainingMember !== undefined && otherMembers.length > 0)
+    runbook.risks.push(message(oneMember, { member: remainingMember.id }));
+  addScaleInSteps(runbook, otherMembers);
+  runbook.add({
+    kind: hasTls ? enableTlsStep : disableTlsStep,
     args: {},
-    commands: [switchTls(hasTls, field.written), book.deployer.show],
+    commands: [switchTls(hasTls, field.newYaml), runbook.deployer.show],
     at: [field.at],
   });
-  join(book, others);
+  addScaleOutSteps(runbook, otherMembers);
 };

@@ -11,9 +11,9 @@ import { findPath } from '../../../input/formats/keys';
 import { configKeys } from '../../../input/schemas/config/catalogue';
 import type { Difference } from '../difference/difference';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
-import { isPin, versionKeyOf } from '../tiup';
+import { isVersionPin, versionKeyOf } from '../tiup';
 
-const upgrading: StepKind = {
+const upgradeStep: StepKind = {
   title: tr('Upgrade from {from} to {to}'),
   before: [
     tr('You have a full backup (br backup full), and have tried to restore it.'),
@@ -28,8 +28,9 @@ const upgrading: StepKind = {
   minutes: 10,
 };
 
-const images: StepKind = {
-  ...upgrading,
+/** A change of the version of some components, while the cluster's version stays. */
+const componentVersionStep: StepKind = {
+  ...upgradeStep,
   title: tr('Change the version of {roles}'),
 };
 
@@ -41,56 +42,75 @@ const messages = {
 /** From this release on TiKV keeps the Region size that it last ran with. Source: tikv/tikv#18503. */
 const keepsRegionSizeSince = 'v8.5.3';
 
-export const upgrade: Phase = (book) => {
-  const { before, after, manifests, kept, added, fields } = book.difference;
+export const upgradePhase: Phase = (runbook) => {
+  const { before, after, manifests, kept, added, fields } = runbook.difference;
   const [from, to] = [before.version.value, after.version.value];
-  const changes = manifests.filter(({ what }) => what === 'version');
-  const pinned = kept.filter((one) =>
-    fields.some((field) => isPin(field) && field.name === versionKeyOf(one)),
+  const versionChanges = manifests.filter(({ what }) => what === 'version');
+  // The instances whose own version in TiUP's `component_versions` changes.
+  const pinned = kept.filter((instance) =>
+    fields.some((field) => isVersionPin(field) && field.name === versionKeyOf(instance)),
   );
-  if (book.cluster.isKubernetes ? changes.length === 0 : from === to && pinned.length === 0) return;
-  const roles = new Set(changes.flatMap(({ sets }) => sets.map(({ role }) => role)));
-  book.risks.push(...changedDefaults(book.difference));
-  book.add({
-    kind: from === to ? images : upgrading,
+  const isUnchanged = runbook.cluster.isKubernetes
+    ? versionChanges.length === 0
+    : from === to && pinned.length === 0;
+  if (isUnchanged) return;
+  // The roles whose version changes in a Kubernetes manifest. If there are none, as on TiUP, all instances restart.
+  const roles = new Set(versionChanges.flatMap(({ sets }) => sets.map(({ role }) => role)));
+  runbook.risks.push(...changedDefaults(runbook.difference));
+  runbook.add({
+    kind: from === to ? componentVersionStep : upgradeStep,
     args: {
       from,
       to,
       roles: [...new Set([...roles, ...pinned.map(({ role }) => role)])].map(roleName).join(', '),
     },
-    commands: [...book.deployer.upgrade(), book.deployer.show],
-    operations: book.restart(
+    commands: [...runbook.deployer.upgrade(), runbook.deployer.show],
+    operations: runbook.restart(
       [...before.instances, ...added].filter(({ role }) => roles.size === 0 || roles.has(role)),
     ),
-    at: [after.version.at, ...changes.map(({ at }) => at)],
+    at: [after.version.at, ...versionChanges.map(({ at }) => at)],
   });
-  if (book.cluster.isKubernetes) book.cluster = { ...book.cluster, version: to };
+  // On TiUP the upgrade action has already recorded the new version.
+  if (runbook.cluster.isKubernetes) runbook.cluster = { ...runbook.cluster, version: to };
 };
 
-/** Returns messages on the changed defaults of the documented keys that the wanted files leave unset. */
+/**
+ * Returns messages that list the defaults that the upgrade changes. Only documented keys that the wanted files leave
+ * unset count.
+ */
 function changedDefaults({ before, after }: Difference): Message[] {
   const [from, to] = [before.version.value, after.version.value];
   return (['tikv', 'pd', 'tidb', 'tiflash'] as const).flatMap((role) => {
-    if (!after.instances.some((one) => one.role === role)) return [];
+    if (!after.instances.some((instance) => instance.role === role)) return [];
     const maps = componentMaps(after, role);
     const isSet = (key: string) => maps.some((map) => findPath(map, key) !== undefined);
     const changed = [...new Set(configKeys(role).values())].flatMap(
-      ({ key, hidden, persisted, presence, fallback }) => {
-        const [was, is] = [from, to].map((version) =>
+      ({ key, hidden: isUndocumented, persisted, presence, fallback }) => {
+        const [oldDefault, newDefault] = [from, to].map((version) =>
           presence(version) === 'present' ? fallback(version)?.toString() : undefined,
         );
         const isRegionSize = key.startsWith('coprocessor.region-');
-        const isIdle =
-          hidden ||
+        const isIrrelevant =
+          isUndocumented ||
           (key.includes('.titan.') && !isSet('rocksdb.titan.enabled')) ||
           (isRegionSize && isSet('coprocessor.region-split-size'));
-        if (was === undefined || is === undefined || was === is || isIdle || isSet(key)) return [];
+        if (
+          oldDefault === undefined ||
+          newDefault === undefined ||
+          oldDefault === newDefault ||
+          isIrrelevant ||
+          isSet(key)
+        )
+          return [];
+        // An existing cluster keeps the old default of a setting that PD stores itself (`persisted`), and of the
+        // Region size in recent releases.
         const stays = persisted || (isRegionSize && atLeast(to, keepsRegionSizeSince));
-        return { text: `${key} ${was} → ${is}`, stays };
+        return { text: `${key} ${oldDefault} → ${newDefault}`, stays };
       },
     );
+    // One message lists the values that change, and a second lists those that stay.
     return [false, true].flatMap((stays) => {
-      const list = changed.flatMap((one) => (one.stays === stays ? [one.text] : [])).join(', ');
+      const list = changed.flatMap((change) => (change.stays === stays ? [change.text] : [])).join(', ');
       return list === ''
         ? []
         : [message(stays ? messages.kept : messages.defaults, { role: roleName(role), list })];

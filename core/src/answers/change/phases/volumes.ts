@@ -1,6 +1,6 @@
 /**
- * Grows volumes on Kubernetes. This comes early, because TiDB Operator resizes no volume during a scale-in
- * (pingcap/tidb-operator#6035).
+ * Grows volumes on Kubernetes. This phase comes early in a runbook, because TiDB Operator resizes no volume during a
+ * scale-in (pingcap/tidb-operator#6035).
  */
 
 import { roleName } from '../../../base/facts/roles';
@@ -8,10 +8,10 @@ import { tr } from '../../../base/messages/message';
 import { asSequence, find } from '../../../base/text/tree/walk';
 import { withFigures } from '../../../model/description/with-stores';
 import { deleteStatefulSet, kubectl } from '../../actions/kubectl';
-import { type Pods, podsOf } from '../kubectl';
+import { type LocatedPodSet, podSetsWith } from '../kubectl';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
 
-const growing: StepKind = {
+const growVolumesStep: StepKind = {
   title: tr('Grow the volumes of {role}'),
   before: [tr('The StorageClass has allowVolumeExpansion: true.'), tr('No scale-in or upgrade is running.')],
   waitFor: tr('Every volume claim shows the new capacity, and all Pods are ready.'),
@@ -22,8 +22,8 @@ const growing: StepKind = {
   minutes: 15,
 };
 
-const appending: StepKind = {
-  ...growing,
+const appendVolumesStep: StepKind = {
+  ...growVolumesStep,
   title: tr('Add volumes to {role}'),
   before: [allHealthy, tr('The new volumes are at the end of the list.')],
   waitFor: tr('The operator has made the StatefulSet anew, and each Pod is ready with all its volumes.'),
@@ -31,42 +31,55 @@ const appending: StepKind = {
   undo: tr('None once data is on them: a volume cannot be taken out.'),
 };
 
-function volumeCount({ set }: Pods): number {
+function volumeCount({ set }: LocatedPodSet): number {
   return ['storageClaims', 'storageVolumes', 'volumes'].reduce(
     (sum, key) => sum + (asSequence(find(set.pods, key)?.value)?.items.length ?? 0),
     0,
   );
 }
 
-export const volumes: Phase = (book) => {
-  const { before, after, kept } = book.difference;
-  for (const pods of podsOf(after, kept)) {
-    const manifests = book.difference.manifests.filter(
+/** Adds a step for each set of Pods whose volumes grow, or that gets more volumes. */
+export const volumesPhase: Phase = (runbook) => {
+  const { before, after, kept } = runbook.difference;
+  for (const pods of podSetsWith(after, kept)) {
+    const manifests = runbook.difference.manifests.filter(
       ({ what, sets }) => what === 'volumes' && sets.includes(pods.set),
     );
-    const [old] = podsOf(
+    const [oldPods] = podSetsWith(
       before,
       kept.filter(({ id }) => pods.set.instances.includes(id)),
     );
-    if (manifests.length === 0 || old === undefined) continue;
-    const instances = before.instances.filter(({ id }) => old.set.instances.includes(id));
-    const isAppended = volumeCount(pods) > volumeCount(old);
-    // limits.storage is TiKV's capacity, which it reads when it starts.
+    if (manifests.length === 0 || oldPods === undefined) continue;
+    const instances = before.instances.filter(({ id }) => oldPods.set.instances.includes(id));
+    const isAppended = volumeCount(pods) > volumeCount(oldPods);
+    // `limits.storage` is TiKV's capacity. TiKV reads it only when it starts, so a change needs a restart.
     const restarts = isAppended || manifests.some(({ path }) => path.includes('limits'));
-    const bytes =
-      book.sides.wanted.description.stores.find(({ node }) => pods.set.instances.includes(node.id))?.store
+    const wantedBytes =
+      runbook.sides.wanted.description.stores.find(({ node }) => pods.set.instances.includes(node.id))?.store
         .capacityBytes ?? 0;
-    book.cluster = withFigures(book.cluster, ({ node, store }) => {
-      const more = old.set.instances.includes(node.id) ? Math.max(0, bytes - store.capacityBytes) : 0;
-      return { capacityBytes: store.capacityBytes + more, availableBytes: store.availableBytes + more };
+    // Enlarge the stores of these Pods in the runbook's description of the cluster.
+    runbook.cluster = withFigures(runbook.cluster, ({ node, store }) => {
+      const addedBytes = oldPods.set.instances.includes(node.id)
+        ? Math.max(0, wantedBytes - store.capacityBytes)
+        : 0;
+      return {
+        capacityBytes: store.capacityBytes + addedBytes,
+        availableBytes: store.availableBytes + addedBytes,
+      };
     });
-    // The claims of a StatefulSet cannot change. Orphaned Pods keep running, and are then restarted one by one.
-    const renewal = isAppended && pods.path.length > 0 ? [deleteStatefulSet(pods, 'kept')] : [];
-    book.add({
-      kind: renewal.length > 0 ? appending : growing,
+    // The volume claims of a StatefulSet cannot change, so the StatefulSet is deleted and TiDB Operator creates it
+    // anew. Its Pods keep running, and are then restarted one by one. Only the components of a TidbCluster have a
+    // StatefulSet. `pods.path` is then the component's key, and is otherwise empty.
+    const statefulSetDeletion = isAppended && pods.path.length > 0 ? [deleteStatefulSet(pods, 'kept')] : [];
+    runbook.add({
+      kind: statefulSetDeletion.length > 0 ? appendVolumesStep : growVolumesStep,
       args: { role: roleName(pods.set.role) },
-      commands: [...book.deployer.edit({ manifests }, []), ...renewal, kubectl(book.subject, 'get', 'pvc')],
-      operations: [book.configured('set'), ...book.restart(restarts ? instances : [])],
+      commands: [
+        ...runbook.deployer.edit({ manifests }, []),
+        ...statefulSetDeletion,
+        kubectl(runbook.commandTarget, 'get', 'pvc'),
+      ],
+      operations: [runbook.configureOperation('set'), ...runbook.restart(restarts ? instances : [])],
       at: manifests.map(({ at }) => at),
     });
   }

@@ -7,20 +7,22 @@ import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Runbook } from '../runbook';
 
 /**
- * Groups instances into waves that leave together. Stores share a wave only if they share a location, because PD
- * keeps a Region's copies in different locations.
+ * Groups instances into waves that leave together. PD members leave one by one. TiKV stores share a wave only if they
+ * share a location, because PD keeps a Region's copies in different locations. Other roles and Pods form a single
+ * wave.
  */
-export function wavesOf(book: Runbook, instances: readonly Instance[]): (readonly Instance[])[] {
+export function wavesOf(runbook: Runbook, instances: readonly Instance[]): (readonly Instance[])[] {
   const role = instances[0]?.role;
-  if (book.cluster.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
-  const placeFor = role === 'tikv' ? separatingDomain(book) : undefined;
+  if (runbook.cluster.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
+  const locationOf = role === 'tikv' ? separatingLocationOf(runbook) : undefined;
   const waves = groupBy(instances, (instance) => {
-    const [node] = book.nodesOf([instance]);
-    // Stores that are down or already leaving form the first wave, because later waves cannot rely on their copies.
+    const [node] = runbook.nodesOf([instance]);
+    // Stores that are down or already leaving get the key '', which is sorted first, because later waves cannot rely
+    // on their copies.
     const isUp =
-      !book.state.dead.has(instance.id) &&
-      book.cluster.stores.every((store) => store.node !== node || store.state === 'Up');
-    return isUp ? ((node && placeFor?.(node)) ?? instance.id) : '';
+      !runbook.state.dead.has(instance.id) &&
+      runbook.cluster.stores.every((store) => store.node !== node || store.state === 'Up');
+    return isUp ? ((node && locationOf?.(node)) ?? instance.id) : '';
   });
   return [...waves].sort(([a], [b]) => Number(b === '') - Number(a === '')).map(([, wave]) => wave);
 }
@@ -29,9 +31,9 @@ export function wavesOf(book: Runbook, instances: readonly Instance[]): (readonl
  * Returns a function that gives a node's location on the coarsest level with enough locations for the copies of today
  * and of the wanted cluster. Returns undefined under custom placement rules.
  */
-function separatingDomain({ sides: { today, wanted } }: Runbook): ((node: Node) => string) | undefined {
-  const both = [today.description, wanted.description];
-  const rules = both
+function separatingLocationOf({ sides: { today, wanted } }: Runbook): ((node: Node) => string) | undefined {
+  const descriptions = [today.description, wanted.description];
+  const rules = descriptions
     .flatMap(({ classes }) => classes.flatMap((one) => one.rules))
     .filter((rule) => !isForTiflash(rule));
   if (
@@ -48,5 +50,7 @@ function separatingDomain({ sides: { today, wanted } }: Runbook): ((node: Node) 
       (_, depth) => (node: Node) =>
         `/${levels.slice(0, depth + 1).map((level) => domainOf(node, level)?.toLowerCase())}`,
     )
-    .find((place) => new Set(nodes.filter(({ role }) => role === 'tikv').map(place)).size >= copies);
+    .find(
+      (locationOf) => new Set(nodes.filter(({ role }) => role === 'tikv').map(locationOf)).size >= copies,
+    );
 }

@@ -1,7 +1,8 @@
 /**
- * The switch of TiKV between API V1 and V2. A store scans its data when it starts with the other version, and refuses only if it finds
- * a key that TiDB did not write (TiKV: check_api_version). It compares `enable-ttl` only between two files of version 1
- * (check_critical_cfg_with), so that setting can change in the same restart.
+ * Handles the switch of TiKV between API V1 and V2, which a rolling restart can do. When a store starts with the
+ * other API version, it scans its data and refuses to start only if it finds a key that TiDB did not write (TiKV:
+ * check_api_version). `enable-ttl` may change in the same restart, because TiKV rejects a change of that setting only
+ * if the API version is 1 before and after (check_critical_cfg_with).
  */
 
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
@@ -11,7 +12,7 @@ import type { Difference } from '../difference/difference';
 import type { SettingChange } from '../difference/settings';
 
 const messages = {
-  before: tr(
+  precondition: tr(
     'TiKV holds only TiDB’s data: no client of RawKV or TxnKV has written to it. A store that finds another key does not start.',
   ),
   undo: tr(
@@ -21,12 +22,12 @@ const messages = {
 };
 
 /**
- * Returns true if a setting changes as part of the switch, which requires that all kept stores change their version.
- * A cluster without TiDB cannot switch, because other clients wrote its data.
+ * Returns true if a setting belongs to a valid switch of the API version, in which all stores that stay change their
+ * API version. A cluster without TiDB cannot switch, because other clients wrote its data.
  */
 export function isOfApiSwitch({ role, key }: SettingChange, { before, kept, settings }: Difference): boolean {
   if (role !== 'tikv' || (key !== 'storage.api-version' && key !== 'storage.enable-ttl')) return false;
-  const switched = new Set(settings.filter(isApiVersion).flatMap(({ instances }) => instances));
+  const switched = new Set(settings.filter(changesApiVersion).flatMap(({ instances }) => instances));
   const stores = kept.filter(isTiKV);
   const hasTiDB = before.instances.some(({ role }) => role === 'tidb');
   return hasTiDB && stores.length > 0 && stores.every((store) => switched.has(store));
@@ -34,23 +35,23 @@ export function isOfApiSwitch({ role, key }: SettingChange, { before, kept, sett
 
 /** Returns the preconditions of the step that restarts stores with these settings. */
 export function apiConditions(settings: readonly SettingChange[]): Message[] {
-  return settings.some(isApiVersion) ? [message(messages.before)] : [];
+  return settings.some(changesApiVersion) ? [message(messages.precondition)] : [];
 }
 
 /** Returns the rollback text for a step with these settings, or undefined if the step does not switch the API version. */
 export function apiUndo(settings: readonly SettingChange[]): Template | undefined {
-  return settings.some(isApiVersion) ? messages.undo : undefined;
+  return settings.some(changesApiVersion) ? messages.undo : undefined;
 }
 
 /** Returns the precondition of the switch as an assumption of the verdict, because no file or dump shows it. */
 export function apiAssumptions({ settings }: Difference): Assumption[] {
-  return settings.some(isApiVersion) ? [{ sources: [], clause: message(messages.assumed) }] : [];
+  return settings.some(changesApiVersion) ? [{ sources: [], clause: message(messages.assumed) }] : [];
 }
 
 /**
- * Returns true if the API version really changes. If TiKV's version is unknown, an explicit default is listed as
- * changed.
+ * Returns true if the setting changes the API version. A missing value counts as 1, because the difference may list a
+ * change from no value to an explicit 1.
  */
-function isApiVersion({ role, key, before = '1', after = '1' }: SettingChange): boolean {
+function changesApiVersion({ role, key, before = '1', after = '1' }: SettingChange): boolean {
   return role === 'tikv' && key === 'storage.api-version' && before !== after;
 }

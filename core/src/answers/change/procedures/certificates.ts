@@ -1,6 +1,6 @@
 /**
- * Refuses to switch TLS through certificates in the configurations, because a rolling restart would cut the nodes off
- * from one another.
+ * Refuses a change that switches TLS on or off by editing certificates in the configurations. A rolling restart would
+ * cut the nodes off from one another.
  */
 
 import { tr } from '../../../base/messages/message';
@@ -31,29 +31,42 @@ const refusals = {
   },
 } satisfies Record<string, RefusalKind>;
 
-const usualKeys = ['security.ca-path', 'security.cert-path', 'security.key-path'];
+const tikvKeys = ['security.ca-path', 'security.cert-path', 'security.key-path'];
 
 /** The certificate keys of each map below `server_configs`. Source: pingcap/tiup, `setTLSConfig` of each component. */
 const certificateKeys: Readonly<Record<string, readonly string[]>> = {
   pd: ['security.cacert-path', 'security.cert-path', 'security.key-path'],
   tidb: ['security.cluster-ssl-ca', 'security.cluster-ssl-cert', 'security.cluster-ssl-key'],
-  tikv: usualKeys,
+  tikv: tikvKeys,
   tiflash: ['security.ca_path', 'security.cert_path', 'security.key_path'],
-  'tiflash-learner': usualKeys,
+  'tiflash-learner': tikvKeys,
 };
 
-/** Refuses certificates that are added to or removed from configurations. With TLS on, the deployer overrides them. */
-export const certificatesByHand: Phase = (book) => {
-  const { before, settings, inherited } = book.difference;
-  const [had, has] = [book.sides.today, book.sides.wanted].map(({ description }) => description.hasTls);
-  if (had && has) return;
-  const switched = [...settings, ...inherited].find(
-    ({ way }) => way?.how === 'procedure' && way.procedure === 'tls',
+/**
+ * Refuses certificates that are added to or removed from configurations. If TLS is on both before and after the
+ * change, the certificates are harmless, because TiUP or TiDB Operator overrides them.
+ */
+export const refuseManualCertificates: Phase = (runbook) => {
+  const { before, settings, inherited } = runbook.difference;
+  const [hadTls, hasTls] = [runbook.sides.today, runbook.sides.wanted].map(
+    ({ description }) => description.hasTls,
   );
-  const [left] = Object.entries(had ? certificateKeys : {}).flatMap(([section, keys]) =>
+  if (hadTls && hasTls) return;
+  // A changed setting that would switch TLS for the nodes that get it. `inherited` has the changed settings that only
+  // new instances get.
+  const tlsSetting = [...settings, ...inherited].find(
+    ({ changeClass }) => changeClass?.how === 'procedure' && changeClass.procedure === 'tls',
+  );
+  // A certificate in today's `server_configs`, which would keep TLS on after the change switches it off.
+  const [leftoverKey] = Object.entries(hadTls ? certificateKeys : {}).flatMap(([section, keys]) =>
     keys.filter((key) => findPath(sharedConfig(before, section), key) !== undefined),
   );
-  if (left !== undefined) book.refuse(refusals.ownCertificates, left);
-  else if (switched !== undefined)
-    book.refuse(book.cluster.isKubernetes ? refusals.onPods : refusals.byHand, switched.key, {}, switched.at);
+  if (leftoverKey !== undefined) runbook.refuse(refusals.ownCertificates, leftoverKey);
+  else if (tlsSetting !== undefined)
+    runbook.refuse(
+      runbook.cluster.isKubernetes ? refusals.onPods : refusals.byHand,
+      tlsSetting.key,
+      {},
+      tlsSetting.at,
+    );
 };

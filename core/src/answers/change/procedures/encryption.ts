@@ -1,6 +1,7 @@
 /**
- * Lists the preconditions for changing encryption at rest. The restart action itself refuses a key that cannot open
- * the data. Sources: docs.pingcap.com, encryption-at-rest; tikv/pd, pkg/encryption/key_manager.go.
+ * Provides the preconditions and the rollback text for a change to encryption at rest. A master key that cannot decrypt
+ * the data is refused elsewhere, by the restart action. Sources: docs.pingcap.com, encryption-at-rest; tikv/pd,
+ * pkg/encryption/key_manager.go.
  */
 
 import { roleName } from '../../../base/facts/roles';
@@ -27,7 +28,7 @@ const conditions = {
   ),
 };
 
-const undoing = {
+const undoTexts = {
   on: tr(
     'Keep the master key, set the method to plaintext, and restart again. Without the key the stores do not start.',
   ),
@@ -38,32 +39,34 @@ const undoing = {
 
 /** Returns the rollback text for a restart with these settings, or undefined if restoring the old values is enough. */
 export function encryptionUndo(settings: readonly SettingChange[]): Template | undefined {
-  const keys = settings.filter(
+  const masterKeyChanges = settings.filter(
     ({ role, key }) => role !== 'pd' && key.startsWith(`${encryptionPrefix}master-key.`),
   );
-  if (keys.every(({ after }) => after === undefined)) return undefined;
-  const isFirst = keys.some(
+  if (masterKeyChanges.every(({ after }) => after === undefined)) return undefined;
+  const isFirstMasterKey = masterKeyChanges.some(
     ({ key, before = 'plaintext' }) => key.endsWith('.type') && before === 'plaintext',
   );
-  if (isFirst) return undoing.on;
+  if (isFirstMasterKey) return undoTexts.on;
   return settings.some(({ key }) => key.startsWith(`${encryptionPrefix}previous-master-key.`))
-    ? undoing.rotation
+    ? undoTexts.rotation
     : undefined;
 }
 
 /** Returns the preconditions of the step that restarts one role with these settings. */
 export function encryptionConditions(settings: readonly SettingChange[]): Message[] {
   const changesOf = (name: string) => settings.filter(({ key }) => key.startsWith(encryptionPrefix + name));
-  const [keys, methods] = [changesOf('master-key.'), changesOf(methodKey)];
+  const [masterKeyChanges, methodChanges] = [changesOf('master-key.'), changesOf(methodKey)];
   const role = settings[0]?.role ?? 'tikv';
   const encrypts = (method = 'plaintext') => method !== 'plaintext';
-  const hadKey = keys.some(({ before }) => before !== undefined);
-  const rows: readonly (readonly [Template, boolean])[] = [
-    [conditions.readable, keys.some(({ after }) => after !== undefined)],
-    [conditions.on, methods.some(({ before, after }) => !encrypts(before) && encrypts(after))],
-    [conditions.off, methods.some(({ before, after }) => encrypts(before) && !encrypts(after))],
+  const hadKey = masterKeyChanges.some(({ before }) => before !== undefined);
+  const candidates: readonly (readonly [Template, boolean])[] = [
+    [conditions.readable, masterKeyChanges.some(({ after }) => after !== undefined)],
+    [conditions.on, methodChanges.some(({ before, after }) => !encrypts(before) && encrypts(after))],
+    [conditions.off, methodChanges.some(({ before, after }) => encrypts(before) && !encrypts(after))],
     [role === 'pd' ? conditions.rotationOfPd : conditions.rotation, hadKey],
     [conditions.rotated, changesOf('previous-master-key.').some(({ before }) => before !== undefined)],
   ];
-  return rows.flatMap(([template, applies]) => (applies ? message(template, { role: roleName(role) }) : []));
+  return candidates.flatMap(([template, applies]) =>
+    applies ? message(template, { role: roleName(role) }) : [],
+  );
 }

@@ -1,11 +1,11 @@
 /**
- * Handles a move of TiFlash to another S3 location. A restart moves no object, and TiDB documents no way to copy the
- * objects. So the replicas are rebuilt from TiKV, with the same steps as for a change of architecture. Source:
- * docs.pingcap.com, tiflash-disaggregated-and-s3.
+ * Handles a move of TiFlash to another S3 location. A restart does not move the stored objects, and TiDB documents no
+ * way to copy them. So all TiFlash nodes are replaced and the replicas are rebuilt from TiKV. This file adds the
+ * preconditions, risks and refusals of such a move. Source: docs.pingcap.com, tiflash-disaggregated-and-s3.
  */
 
 import { type Message, message, tr } from '../../../base/messages/message';
-import { movedPlace, placeKeys } from '../difference/s3-place';
+import { s3LocationKeys, s3LocationMove } from '../difference/s3-location';
 import type { Phase, RefusalKind, Runbook } from '../runbook';
 
 const messages = {
@@ -15,7 +15,7 @@ const messages = {
   unavailable: tr(
     'TiFlash serves no query until its replicas are built anew in {to}. Meanwhile TiKV takes those queries, and sends all data of the tables again. Give the replicas back also to tables that no step names.',
   ),
-  readers: tr(
+  onlyComputeNodes: tr(
     'These files have only Compute Nodes. They find data in the new place only once the Write Nodes have moved there.',
   ),
   leftOver: tr(
@@ -23,32 +23,33 @@ const messages = {
   ),
 };
 
-const unknownPlace: RefusalKind = {
+const unknownLocation: RefusalKind = {
   reason: tr(
     'Only one of the files has {subject}, so it is unknown whether TiFlash would still find its data.',
   ),
   instead: tr('Write the endpoint, the bucket and the root into both files.'),
 };
 
-/** Returns the preconditions for dropping the replicas. */
+/** Returns the preconditions of the step that drops the TiFlash replicas before a move. */
 export function bucketConditions({ difference: { before, after } }: Runbook): Message[] {
-  const move = movedPlace(before, after);
+  const move = s3LocationMove(before, after);
   return move === undefined ? [] : [message(messages.ready, move)];
 }
 
-/** Adds the risks of a move, and refuses a restart if the old and new S3 locations cannot be compared. */
-export const bucketMove: Phase = (book) => {
-  const { before, after, settings } = book.difference;
-  const move = movedPlace(before, after);
+/** Adds the risks of a move. Refuses the change if only one side states a part of the Write Nodes' S3 location. */
+export const checkBucketMove: Phase = (runbook) => {
+  const { before, after, settings } = runbook.difference;
+  const move = s3LocationMove(before, after);
   if (move !== undefined)
-    book.risks.push(message(messages.unavailable, move), message(messages.leftOver, move));
-  const changed = settings.filter(({ key }) => placeKeys.includes(key));
+    runbook.risks.push(message(messages.unavailable, move), message(messages.leftOver, move));
+  const changed = settings.filter(({ key }) => s3LocationKeys.includes(key));
   if (changed.length > 0 && after.instances.every(({ tiflashMode }) => tiflashMode !== 'write'))
-    book.risks.push(message(messages.readers));
-  const open = changed.find(
-    ({ before: old, after: now, instances }) =>
-      (old === undefined || now === undefined) &&
+    runbook.risks.push(message(messages.onlyComputeNodes));
+  const statedOnOneSide = changed.find(
+    ({ before: oldValue, after: newValue, instances }) =>
+      (oldValue === undefined || newValue === undefined) &&
       instances.some(({ tiflashMode }) => tiflashMode === 'write'),
   );
-  if (open !== undefined) book.refuse(unknownPlace, open.key, {}, open.at);
+  if (statedOnOneSide !== undefined)
+    runbook.refuse(unknownLocation, statedOnOneSide.key, {}, statedOnOneSide.at);
 };

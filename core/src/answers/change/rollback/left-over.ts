@@ -1,39 +1,49 @@
-/** Compares two states of one plan in everything that commands can change. */
+/** Compares the state that a rollback reaches with the state that it should restore. */
 
 import { objectChanges } from '../../../input/formats/operator/update/stored-object';
 import type { ClusterState } from '../../actions/action';
-import { labelsKey, type Values } from '../../actions/stored-topology';
+import { labelsKey, type YamlValues } from '../../actions/stored-topology';
 import { ruleTexts } from '../state';
 
-/** Matches the entries that exist only once a statement sets them. Only the rollback's statement has their old value. */
-const setInSql = /^(?:CONFIG|GLOBAL|TIFLASH REPLICA)\b/;
+/**
+ * Matches the SQL entries that a state tracks only once a statement has set them. The old state may lack such an
+ * entry, and then there is no value to compare.
+ */
+const trackedOnceSet = /^(?:CONFIG|GLOBAL|TIFLASH REPLICA)\b/;
 
-const none: Values = new Map();
+const noValues: YamlValues = new Map();
 
-/** Returns the names of the nodes, settings, rules and fields in which `reached` differs from `old`. */
-export function leftOver(reached: ClusterState, old: ClusterState): string[] {
-  const both = (values: (state: ClusterState) => Values) => differing(values(reached), values(old));
+/**
+ * Returns the names of the nodes, settings, rules and fields in which `reached` differs from `old`. A PD setting
+ * without a known old value is skipped.
+ */
+export function unrestoredNames(reached: ClusterState, old: ClusterState): string[] {
+  const differingIn = (valuesOf: (state: ClusterState) => YamlValues) =>
+    differingKeys(valuesOf(reached), valuesOf(old));
   return [
-    ...both(serversOf),
-    ...settingsLeft(reached, old),
-    ...objectsLeft(reached, old),
-    ...both(({ pdSettings }) => pdSettings).filter((key) => old.pdSettings.get(key)),
-    ...both(({ sql }) => sql).filter((name) => old.sql.has(name) || !setInSql.test(name)),
-    ...(reached.cluster.rules === old.cluster.rules ? [] : both(({ cluster }) => ruleTexts(cluster.rules))),
-    ...(reached.cluster.stores === old.cluster.stores ? [] : both(labelsOf)),
+    ...differingIn(serversOf),
+    ...differingSettings(reached, old),
+    ...differingObjectFields(reached, old),
+    ...differingIn(({ pdSettings }) => pdSettings).filter((key) => old.pdSettings.get(key)),
+    ...differingIn(({ sql }) => sql).filter((name) => old.sql.has(name) || !trackedOnceSet.test(name)),
+    ...(reached.cluster.rules === old.cluster.rules
+      ? []
+      : differingIn(({ cluster }) => ruleTexts(cluster.rules))),
+    ...(reached.cluster.stores === old.cluster.stores ? [] : differingIn(labelsOf)),
   ];
 }
 
-function differing(one: Values = none, other: Values = none): string[] {
+function differingKeys(one: YamlValues = noValues, other: YamlValues = noValues): string[] {
   if (one === other) return [];
   return [...new Set([...one.keys(), ...other.keys()])].filter((key) => one.get(key) !== other.get(key));
 }
 
-function serversOf({ topology: { servers, leaving } }: ClusterState): Values {
+/** Returns for each server id whether the server is leaving, as the text `true` or `false`. */
+function serversOf({ topology: { servers, leaving } }: ClusterState): YamlValues {
   return new Map([...servers.keys()].map((id) => [id, `${leaving.has(id)}`]));
 }
 
-function labelsOf({ cluster, topology }: ClusterState): Values {
+function labelsOf({ cluster, topology }: ClusterState): YamlValues {
   return new Map(
     cluster.stores
       .filter(({ node }) => topology.servers.has(node.id))
@@ -44,15 +54,21 @@ function labelsOf({ cluster, topology }: ClusterState): Values {
   );
 }
 
-/** Returns the topology keys that differ. The maps of a server that has left still exist, and are ignored. */
-function settingsLeft({ topology: reached }: ClusterState, { topology: old }: ClusterState): string[] {
-  const isThere = (owner: string) => !owner.includes(':') || old.servers.has(owner.split(' ')[0] ?? '');
+/**
+ * Returns the topology keys that differ. `maps` has the topology's YAML maps by their owner, which is a section such
+ * as `global` or starts with a server's `host:port`. The maps of a server that has left remain in the state, and are
+ * ignored.
+ */
+function differingSettings({ topology: reached }: ClusterState, { topology: old }: ClusterState): string[] {
+  const ownerExists = (owner: string) => !owner.includes(':') || old.servers.has(owner.split(' ')[0] ?? '');
   return [...reached.maps]
-    .filter(([owner]) => isThere(owner))
-    .flatMap(([owner, values]) => differing(values, old.maps.get(owner)).map((key) => `${owner} > ${key}`));
+    .filter(([owner]) => ownerExists(owner))
+    .flatMap(([owner, values]) =>
+      differingKeys(values, old.maps.get(owner)).map((key) => `${owner} > ${key}`),
+    );
 }
 
-function objectsLeft({ objects: reached }: ClusterState, { objects: old }: ClusterState): string[] {
+function differingObjectFields({ objects: reached }: ClusterState, { objects: old }: ClusterState): string[] {
   return [...new Set([...reached.keys(), ...old.keys()])].flatMap((key) => {
     const [one, other] = [reached.get(key), old.get(key)];
     if (one === other) return [];

@@ -1,4 +1,4 @@
-/** Judges the rollback of a step as a change of its own, with the same refusals and the same judge of states. */
+/** Judges the rollback of a step as a change of its own, with the same checks as the forward change. */
 
 import { remembered } from '../../../base/collections/remembered';
 import type { Message } from '../../../base/messages/message';
@@ -7,13 +7,16 @@ import type { Description } from '../../../model/description/describe';
 import { withStores } from '../../../model/description/with-stores';
 import type { ClusterState } from '../../actions/action';
 import { type Difference, differenceOf } from '../difference/difference';
-import { impossible } from '../impossible';
+import { impossibilityChecks } from '../impossible';
 import { type Checker, storedText } from '../judge/files';
 import { stateJudge } from '../judge/state';
 import { Runbook, type RunbookRefusal, type WrittenStep } from '../runbook';
 import { obstacleTo } from '../running/obstacles';
 
-/** One step of a rollback. `to` equals `old`, the state before the step, unless the rollback cannot restore something. */
+/**
+ * The rollback of one step, which leads from the state `from` to the state `to`. `old` is the state before the
+ * forward step. `to` equals `old` unless the rollback cannot restore something.
+ */
 export interface StepBack {
   readonly step: WrittenStep;
   readonly from: ClusterState;
@@ -22,53 +25,66 @@ export interface StepBack {
 }
 
 /** Returns a function that gives the reason why a step of the rollback would fail or do harm. */
-export function rollbackJudge(book: Runbook, checker: Checker): (back: StepBack) => Message | undefined {
-  const read = remembered((state: ClusterState) => checker.read(storedText(state), state.cluster.version));
+export function rollbackJudge(runbook: Runbook, checker: Checker): (back: StepBack) => Message | undefined {
+  const readCluster = remembered((state: ClusterState) =>
+    checker.read(storedText(state), state.cluster.version),
+  );
   const newFlaw = ({ to, old }: StepBack) => {
-    const judge = stateJudge(book, checker);
+    const judge = stateJudge(runbook, checker);
     return judge(to).find(({ key }) => judge(old).every((one) => one.key !== key));
   };
   return (back) => {
-    const [refusal] = refusalsOf(book, back, read);
-    // The plan's own states have been judged already, and their flaws are among its risks.
+    const [refusal] = refusalsOf(runbook, back, readCluster);
+    // A rollback that reaches `old` needs no further judging: that state belongs to the forward change, whose risks
+    // already name its flaws.
     return refusal?.reason ?? (back.to === back.old ? undefined : newFlaw(back)?.why);
   };
 }
 
 /** Returns the refusals of a one-step change that reverses `step`, in which the nodes that joined leave again. */
 function refusalsOf(
-  book: Runbook,
+  runbook: Runbook,
   { step, from, to }: StepBack,
-  read: (state: ClusterState) => Cluster | undefined,
+  readCluster: (state: ClusterState) => Cluster | undefined,
 ): RunbookRefusal[] {
-  const { sides, steps } = book;
-  const at = steps.indexOf(step);
-  const [now, then] = [membersAfter(book, at + 1), membersAfter(book, at)];
+  const { sides, steps } = runbook;
+  const stepIndex = steps.indexOf(step);
+  const [currentIds, restoredIds] = [nodeIdsAfter(runbook, stepIndex + 1), nodeIdsAfter(runbook, stepIndex)];
   const operations = (step.operations ?? []).map((one) => ({ ...one, joins: one.leaves, leaves: one.joins }));
   // The edits in a scale-out step apply only to the new nodes, which leave first, so such a step counts as no edit.
   const isEdit =
     operations.every(({ joins, leaves }) => joins.length + leaves.length === 0) &&
     (from.topology.maps !== to.topology.maps || from.objects !== to.objects);
-  const [before, after] = isEdit ? [read(from), read(to)] : [];
-  const difference = before && after ? differenceOf(before, after) : nodesOnly(book.difference, now, then);
+  const [before, after] = isEdit ? [readCluster(from), readCluster(to)] : [];
+  const difference =
+    before && after ? differenceOf(before, after) : nodesOnly(runbook.difference, currentIds, restoredIds);
+  // The checks take a runbook, so build one with swapped sides and the rollback as its only step.
   const reversed = new Runbook(
     {
-      today: { ...sides.wanted, cluster: difference.before, description: withOnly(from.cluster, now) },
-      wanted: { ...sides.today, cluster: difference.after, description: withOnly(to.cluster, then) },
+      today: {
+        ...sides.wanted,
+        cluster: difference.before,
+        description: withOnlyNodes(from.cluster, currentIds),
+      },
+      wanted: {
+        ...sides.today,
+        cluster: difference.after,
+        description: withOnlyNodes(to.cluster, restoredIds),
+      },
     },
     difference,
   );
   reversed.state = to;
   const draft = { ...step, commands: step.rollback, operations };
   reversed.steps.push(draft);
-  for (const phase of impossible) phase(reversed);
+  for (const phase of impossibilityChecks) phase(reversed);
   const obstacle = obstacleTo(reversed, draft, from, new Set(reversed.sides.today.description.nodes));
   if (obstacle !== undefined) reversed.refuse(obstacle.kind, obstacle.subject, obstacle.args);
   return reversed.refusals;
 }
 
 /** Returns the ids of the nodes in the cluster after `count` steps. */
-function membersAfter({ sides, steps }: Runbook, count: number): Set<string> {
+function nodeIdsAfter({ sides, steps }: Runbook, count: number): Set<string> {
   const ids = new Set(sides.today.description.nodes.map(({ id }) => id));
   for (const { joins, leaves } of steps.slice(0, count).flatMap(({ operations = [] }) => operations)) {
     for (const { id } of joins) ids.add(id);
@@ -77,7 +93,7 @@ function membersAfter({ sides, steps }: Runbook, count: number): Set<string> {
   return ids;
 }
 
-function withOnly(cluster: Description, ids: ReadonlySet<string>): Description {
+function withOnlyNodes(cluster: Description, ids: ReadonlySet<string>): Description {
   return withStores(
     { ...cluster, nodes: cluster.nodes.filter(({ id }) => ids.has(id)) },
     cluster.stores.filter(({ node }) => ids.has(node.id)),
@@ -85,18 +101,27 @@ function withOnly(cluster: Description, ids: ReadonlySet<string>): Description {
 }
 
 /** Returns a difference with only added and removed nodes, so that a step without edits needs no file to be read. */
-function nodesOnly(whole: Difference, now: ReadonlySet<string>, then: ReadonlySet<string>): Difference {
-  const all = [
-    ...new Map([...whole.before.instances, ...whole.after.instances].map((one) => [one.id, one])).values(),
+function nodesOnly(
+  forward: Difference,
+  currentIds: ReadonlySet<string>,
+  restoredIds: ReadonlySet<string>,
+): Difference {
+  const instances = [
+    ...new Map(
+      [...forward.before.instances, ...forward.after.instances].map((one) => [one.id, one]),
+    ).values(),
   ];
-  const [had, has] = [all.filter(({ id }) => now.has(id)), all.filter(({ id }) => then.has(id))];
+  const [instancesBefore, instancesAfter] = [
+    instances.filter(({ id }) => currentIds.has(id)),
+    instances.filter(({ id }) => restoredIds.has(id)),
+  ];
   return {
-    ...whole,
-    before: { ...whole.after, instances: had },
-    after: { ...whole.after, instances: has },
-    added: has.filter(({ id }) => !now.has(id)),
-    removed: had.filter(({ id }) => !then.has(id)),
-    kept: has.filter(({ id }) => now.has(id)),
+    ...forward,
+    before: { ...forward.after, instances: instancesBefore },
+    after: { ...forward.after, instances: instancesAfter },
+    added: instancesAfter.filter(({ id }) => !currentIds.has(id)),
+    removed: instancesBefore.filter(({ id }) => !restoredIds.has(id)),
+    kept: instancesAfter.filter(({ id }) => currentIds.has(id)),
     ...{ redeployed: [], relabelled: [], settings: [], inherited: [], fields: [], manifests: [] },
   };
 }

@@ -1,35 +1,43 @@
-/** Builds the parts of the answer that describe the rollback. */
+/** Builds the parts of the `change` command's answer that describe the rollback. */
 
 import { message, tr, verbatim, withoutRepeats } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { ChangeResult, ChangeStep } from '../../../model/results/change-result';
-import { listed } from '../../conditions/name-lists';
+import { abbreviatedList } from '../../conditions/name-lists';
 import type { Runbook, StepRollback } from '../runbook';
 import { printedCommands } from '../step-result';
 
 const messages = {
   refused: tr('There is no safe rollback. {reason}'),
-  keeps: tr('The rollback does not restore {names}.'),
+  notRestored: tr('The rollback does not restore {names}.'),
   earlier: tr(
     'Once this step has ended, the rollbacks of earlier steps no longer apply. Plan a new change instead.',
   ),
-  ends: tr('Once step {n} has ended, no rollback leads to the old cluster.'),
+  noWayBack: tr('Once step {n} has ended, no rollback leads to the old cluster.'),
 };
 
-/** Returns the step with the results of planning its rollback. */
+/** Returns the step with its complete rollback text, and with `isFinal` set if the step cannot be undone. */
 export function withRollback(
   step: Unrendered<ChangeStep>,
   { steps, rollback }: Runbook,
 ): Unrendered<ChangeStep> {
-  const { refusal, keeps = [], ends = [] }: Partial<StepRollback> = rollback[step.n - 1] ?? {};
-  const hasEarlier = rollback.slice(0, step.n - 1).some(({ actions }) => actions.length > 0);
+  const {
+    refusal,
+    unrestored = [],
+    noWayBackReasons = [],
+  }: Partial<StepRollback> = rollback[step.n - 1] ?? {};
+  const hasEarlierRollbacks = rollback.slice(0, step.n - 1).some(({ actions }) => actions.length > 0);
   const sentences = [
     refusal === undefined ? step.undo : message(messages.refused, { reason: refusal }),
-    ...(keeps.length === 0 ? [] : [message(messages.keeps, { names: listed(keeps) })]),
-    ...(ends.length > 0 && hasEarlier ? [message(messages.earlier)] : []),
+    ...(unrestored.length === 0
+      ? []
+      : [message(messages.notRestored, { names: abbreviatedList(unrestored) })]),
+    ...(noWayBackReasons.length > 0 && hasEarlierRollbacks ? [message(messages.earlier)] : []),
   ];
-  const isFinal = step.isFinal || refusal !== undefined || steps[step.n - 1]?.lost.length !== 0;
+  // `lost` lists what the step destroys and the user cannot restore even by hand.
+  const losesForGood = steps[step.n - 1]?.lost.length !== 0;
+  const isFinal = step.isFinal || refusal !== undefined || losesForGood;
   return { ...step, undo: paragraph(sentences), isFinal };
 }
 
@@ -38,7 +46,9 @@ export function rollbackResult({
   steps,
   rollback,
 }: Runbook): Pick<Unrendered<ChangeResult>, 'rollback' | 'noRollback'> {
-  const numbered = rollback.map((one, at) => ({ ...one, n: at + 1, step: steps[at] })).reverse();
+  const numbered = rollback
+    .map((stepRollback, index) => ({ ...stepRollback, n: index + 1, step: steps[index] }))
+    .reverse();
   return {
     rollback: numbered
       .map(({ n, actions, step, refusal }) => ({
@@ -46,17 +56,17 @@ export function rollbackResult({
         commands:
           step === undefined || refusal !== undefined
             ? []
-            : // Without the comments, the commands would seem to be the whole rollback.
+            : // Shell comments name the values to restore by hand. Without them the commands would seem complete.
               [
-                ...step.noted.map((one) => message(verbatim('# {one}'), { one })),
+                ...step.noted.map((value) => message(verbatim('# {one}'), { one: value })),
                 ...printedCommands(actions, step.access),
               ],
       }))
       .filter(({ commands }) => commands.length > 0),
     noRollback: numbered
-      .filter(({ ends }) => ends.length > 0)
-      .map(({ n, ends }) => {
-        const sentences = [message(messages.ends, { n }), ...ends];
+      .filter(({ noWayBackReasons }) => noWayBackReasons.length > 0)
+      .map(({ n, noWayBackReasons }) => {
+        const sentences = [message(messages.noWayBack, { n }), ...noWayBackReasons];
         return { n, reason: paragraph(withoutRepeats(sentences)) };
       }),
   };

@@ -1,61 +1,79 @@
-/** Plans the rollback. Each step is undone in every state from which a rollback can reach it. */
+/**
+ * Plans the rollback of a change. A user may start to roll back after any step, so the undo of each step is tried in
+ * every state in which the user can reach it.
+ */
 
 import { type Message, message } from '../../../base/messages/message';
-import type { Applied, ClusterState } from '../../actions/action';
+import type { ActionResult, ClusterState } from '../../actions/action';
 import type { Checker } from '../judge/files';
 import type { Runbook, StepRollback, WrittenStep } from '../runbook';
-import { leftOver } from './left-over';
+import { unrestoredNames } from './left-over';
 import { rollbackJudge, type StepBack } from './refusals';
 
 /**
- * Returns one rollback for each step. A rollback that reaches a state of the plan continues like the rollback from
- * that state, so most steps are undone once. A rollback that cannot restore something reaches a new state, and the
- * earlier steps are undone from that state too.
+ * Returns one rollback for each step, working from the last step to the first. Undoing a step usually restores the
+ * state before that step, so each undo is tried once. An undo that cannot restore something reaches a diverged state,
+ * which the forward change never has. The undos of the earlier steps are then tried from that state too.
  */
-export function planRollback(book: Runbook, checker: Checker): StepRollback[] {
-  const { start, states, steps } = book;
-  const judge = rollbackJudge(book, checker);
+export function planRollback(runbook: Runbook, checker: Checker): StepRollback[] {
+  const { start, states, steps } = runbook;
+  const judge = rollbackJudge(runbook, checker);
   const planned: StepRollback[] = [];
-  let newStates: ClusterState[] = [];
-  for (const [at, step] of [...steps.entries()].reverse()) {
-    const [before, after] = [states[at - 1] ?? start, states[at] ?? start];
-    const tried = [after, ...newStates].map((from) => takeBack(step, from, before, judge));
-    const [refusal] = tried.flatMap((one) => ('refusal' in one ? [one.refusal] : []));
-    const reached = tried.flatMap((one) => ('state' in one ? [one] : []));
-    const ends = refusal === undefined ? endsOf(step) : [refusal];
-    // No action restores a value that the user sets back from a note, so that value is not listed as kept.
-    const isByHand = step.destroys.length > 0;
-    newStates =
-      ends.length > 0 ? [] : reached.filter(({ left }) => left.length > 0).map(({ state }) => state);
+  let divergedStates: ClusterState[] = [];
+  for (const [index, step] of [...steps.entries()].reverse()) {
+    const [before, after] = [states[index - 1] ?? start, states[index] ?? start];
+    const attempts = [after, ...divergedStates].map((from) => undoStep(step, from, before, judge));
+    const [refusal] = attempts.flatMap((attempt) => ('refusal' in attempt ? [attempt.refusal] : []));
+    const reached = attempts.flatMap((attempt) => ('state' in attempt ? [attempt] : []));
+    const noWayBackReasons = refusal === undefined ? reasonsForNoWayBack(step) : [refusal];
+    // `destroys` has what the step itself declares that its undo cannot restore. If it has entries, the user is
+    // already told, so no unrestored values are listed.
+    const declaresLosses = step.destroys.length > 0;
+    divergedStates =
+      noWayBackReasons.length > 0
+        ? []
+        : reached.filter(({ unrestored }) => unrestored.length > 0).map(({ state }) => state);
     planned.unshift(
       refusal === undefined
-        ? { actions: step.rollback, keeps: isByHand ? [] : (reached[0]?.left ?? []), ends }
-        : { actions: [], refusal, keeps: [], ends },
+        ? {
+            actions: step.rollback,
+            unrestored: declaresLosses ? [] : (reached[0]?.unrestored ?? []),
+            noWayBackReasons,
+          }
+        : { actions: [], refusal, unrestored: [], noWayBackReasons },
     );
   }
   return planned;
 }
 
-function endsOf({ kind, args, lost, rollback }: WrittenStep): Message[] {
+/**
+ * Returns why the old cluster is out of reach once the step has ended: the step is final, it loses something for
+ * good, or one of its undo actions works only while the step runs.
+ */
+function reasonsForNoWayBack({ kind, args, lost, rollback }: WrittenStep): Message[] {
   if (kind.isFinal && lost.length === 0) return [message(kind.undo, args)];
   return [...lost, ...rollback.flatMap(({ expires }) => expires ?? [])];
 }
 
-type TakenBack = { readonly state: ClusterState; readonly left: string[] } | { readonly refusal: Message };
+/** The state after an undo, with the names of the values that it did not restore, or the reason why the undo is refused. */
+type UndoResult =
+  | { readonly state: ClusterState; readonly unrestored: string[] }
+  | { readonly refusal: Message };
 
-function takeBack(
+/** Applies a step's undo actions to the state `from`, and compares the result with `old`, the state before the step. */
+function undoStep(
   step: WrittenStep,
   from: ClusterState,
   old: ClusterState,
   judge: (back: StepBack) => Message | undefined,
-): TakenBack {
-  const applied = step.rollback.reduce<Applied>(
+): UndoResult {
+  const applied = step.rollback.reduce<ActionResult>(
     (last, action) => ('state' in last ? action.apply(last.state) : last),
     { state: from },
   );
   if ('refusal' in applied) return applied;
-  const left = leftOver(applied.state, old);
-  const state = left.length === 0 ? old : applied.state;
+  const unrestored = unrestoredNames(applied.state, old);
+  const state = unrestored.length === 0 ? old : applied.state;
   const refusal = step.rollback.length === 0 ? undefined : judge({ step, from, to: state, old });
-  return refusal === undefined ? { state, left } : { refusal };
+  return refusal === undefined ? { state, unrestored } : { refusal };
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the nodes that do not answer. A dump shows only stores or only PD members, so the state of the other nodes is
- * inferred from their machine.
+ * Finds the nodes that do not answer. A dump shows the state only of stores or only of PD members. The state of any
+ * other node is inferred from the nodes on the same machine.
  */
 
 import { groupBy } from '../../../base/collections/maps';
@@ -12,29 +12,32 @@ import type { Difference } from '../difference/difference';
 import type { Side } from '../sides';
 
 export interface DeadNodes {
-  /** The nodes that a dump or a comment shows as not answering. */
-  readonly shown: readonly Node[];
-  /** The nodes that the change removes, on machines with a dead node and no known live node. They count as down. */
+  /** The nodes that a dump, or a comment that an import wrote into the file, shows as not answering. */
+  readonly confirmed: readonly Node[];
+  /** The nodes that the change removes, on machines with a dead node and no known live node. They are treated as down. */
   readonly presumed: readonly Node[];
-  /** The other nodes on machines with a dead node and no known live node. The change relies on them. */
+  /** The remaining nodes on such machines, which are neither confirmed nor presumed dead. The change relies on them. */
   readonly doubtful: readonly Node[];
 }
 
 export function deadNodesOf({ cluster, description }: Side, { removed }: Difference): DeadNodes {
   const { nodes, dumps } = description;
-  const shown = [...absentNodes(description).silent];
-  if (shown.length === 0) return { shown, presumed: [], doubtful: [] };
-  const isSeen = (node: Node) =>
+  const confirmed = [...absentNodes(description).silent];
+  if (confirmed.length === 0) return { confirmed, presumed: [], doubtful: [] };
+  // A node's state is known if an import or a dump covers its role.
+  const isStateKnown = (node: Node) =>
     cluster.shown?.seenRoles.has(node.role) === true ||
     (node.role === 'pd' ? dumps.includes('health') : holdsRegions(node) && dumps.includes('store'));
-  const unseen = [...groupBy(nodes, ({ machine }) => machine).values()].flatMap((own) => {
-    const others = own.filter((node) => !shown.includes(node));
-    return others.length < own.length && !others.some(isSeen) ? others : [];
+  // The nodes on machines that have a dead node and no node that is known to be alive.
+  const suspects = [...groupBy(nodes, ({ machine }) => machine).values()].flatMap((nodesOfMachine) => {
+    const others = nodesOfMachine.filter((node) => !confirmed.includes(node));
+    return others.length < nodesOfMachine.length && !others.some(isStateKnown) ? others : [];
   });
-  const givenUp = unseen.filter(({ id }) => removed.some((one) => one.id === id));
-  const members = (some: readonly Node[]) => some.filter(({ role }) => role === 'pd').length;
-  // PD answered the request for the dump, so a majority of its members is alive.
-  const mayBeDead = members([...shown, ...givenUp]) <= spareMembers(members(nodes));
-  const presumed = givenUp.filter(({ role }) => role !== 'pd' || mayBeDead);
-  return { shown, presumed, doubtful: unseen.filter((node) => !presumed.includes(node)) };
+  const removedSuspects = suspects.filter(({ id }) => removed.some((one) => one.id === id));
+  const pdCount = (group: readonly Node[]) => group.filter(({ role }) => role === 'pd').length;
+  // PD answered the request for the dump, so a majority of its members is alive. Members are presumed dead only if
+  // that leaves a majority.
+  const mayPdMembersBeDead = pdCount([...confirmed, ...removedSuspects]) <= spareMembers(pdCount(nodes));
+  const presumed = removedSuspects.filter(({ role }) => role !== 'pd' || mayPdMembersBeDead);
+  return { confirmed, presumed, doubtful: suspects.filter((node) => !presumed.includes(node)) };
 }

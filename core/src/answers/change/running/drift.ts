@@ -1,4 +1,7 @@
-/** Handles drift: nodes on which the dumps contradict both files. The change does not mention them, so they stay. */
+/**
+ * Handles drift: a node on which the dumps contradict both the old and the new file, such as a store that only a dump
+ * lists. The change does not mention such a node, so it leaves the node as it is.
+ */
 
 import { message, tr } from '../../../base/messages/message';
 import { asRunning, isTombstone, shownStateOf } from '../../../input/cluster/as-running';
@@ -18,7 +21,7 @@ const risks = {
   ),
 };
 
-const morePods: RefusalKind = {
+const unlistedPods: RefusalKind = {
   reason: tr(
     'The dumps have {subject}, and the old manifest does not. A new number of replicas could remove Pods that this change does not name.',
   ),
@@ -27,35 +30,48 @@ const morePods: RefusalKind = {
   ),
 };
 
-/** Returns the stores and PD members that the dumps have and the file lacks. */
+/**
+ * Returns the stores and PD members that the dumps have and the file lacks. Such stores are already among
+ * `today.instances`, and `running.unlisted` identifies them.
+ */
 function onlyInDumps(today: Cluster): Instance[] {
   const listed = new Set(today.instances);
   return withDumpedMembers(asRunning(today)).instances.filter(
-    (one) => !listed.has(one) || today.running?.unlisted.has(one),
+    (instance) => !listed.has(instance) || today.running?.unlisted.has(instance),
   );
 }
 
 function isIn({ instances }: Cluster, { id }: Instance): boolean {
-  return instances.some((one) => one.id.toLowerCase() === id.toLowerCase());
+  return instances.some((instance) => instance.id.toLowerCase() === id.toLowerCase());
 }
 
 /** Returns the cluster after the change: the wanted nodes, plus nodes that only a dump has, minus Tombstone stores. */
 export function withDriftedNodes(wanted: Cluster, today: Cluster): Cluster {
-  const gone = new Set(today.instances.flatMap((one) => (isTombstone(today, one) ? one.id : [])));
-  const staying = onlyInDumps(today).filter((one) => !isIn(wanted, one));
-  if (gone.size + staying.length === 0) return wanted;
-  // Use the resources of a wanted node, because a measured disk is not comparable with the disks in the wanted files.
-  const likeOthers = (one: Instance): Instance => ({
-    ...one,
-    resources: wanted.instances.find(({ role }) => role === one.role)?.resources ?? {},
+  const tombstoneIds = new Set(
+    today.instances.flatMap((instance) => (isTombstone(today, instance) ? instance.id : [])),
+  );
+  const staying = onlyInDumps(today).filter((instance) => !isIn(wanted, instance));
+  if (tombstoneIds.size + staying.length === 0) return wanted;
+  // Give a node that only a dump has the resources of a wanted node of its role, because a measured disk is not
+  // comparable with the disks in the wanted files.
+  const withWantedResources = (instance: Instance): Instance => ({
+    ...instance,
+    resources: wanted.instances.find(({ role }) => role === instance.role)?.resources ?? {},
   });
   return {
     ...wanted,
-    instances: [...wanted.instances.filter(({ id }) => !gone.has(id)), ...staying.map(likeOthers)],
+    instances: [
+      ...wanted.instances.filter(({ id }) => !tombstoneIds.has(id)),
+      ...staying.map(withWantedResources),
+    ],
   };
 }
 
-/** Returns a cluster known only from dumps as it runs. Its file is the wanted file, so every difference is requested. */
+/**
+ * Returns today's cluster with all dumped nodes counted as listed. This is for a change without an old file, where
+ * today's cluster is the wanted file corrected by the dumps. Every difference between the dumps and that file then
+ * counts as requested, and not as drift.
+ */
 export function withoutDrift(today: Cluster): Cluster {
   const { running } = today;
   return running === undefined
@@ -64,22 +80,25 @@ export function withoutDrift(today: Cluster): Cluster {
 }
 
 /** Adds risks for drifted nodes, and refuses to scale Pods if the dumps have more of them than the manifest. */
-export const driftedNodes: Phase = (book) => {
-  const today = book.sides.today.cluster;
-  const { after, manifests } = book.difference;
+export const checkDriftedNodes: Phase = (runbook) => {
+  const today = runbook.sides.today.cluster;
+  const { after, manifests } = runbook.difference;
   const unlisted = onlyInDumps(today);
-  const staying = today.instances.filter((one) => isIn(after, one));
-  const named = [
-    [risks.unlisted, unlisted.filter((one) => !isIn(after, one))],
-    [risks.tombstone, staying.filter((one) => isTombstone(today, one))],
-    [risks.offline, staying.filter((one) => shownStateOf(today, one) === 'Offline')],
+  const staying = today.instances.filter((instance) => isIn(after, instance));
+  const nodesByRisk = [
+    [risks.unlisted, unlisted.filter((instance) => !isIn(after, instance))],
+    [risks.tombstone, staying.filter((instance) => isTombstone(today, instance))],
+    [risks.offline, staying.filter((instance) => shownStateOf(today, instance) === 'Offline')],
   ] as const;
-  for (const [template, nodes] of named)
-    if (nodes.length > 0) book.risks.push(message(template, { names: book.names(nodes) }));
-  const stemOf = (id: string) => id.slice(0, id.lastIndexOf('-'));
+  for (const [template, nodes] of nodesByRisk)
+    if (nodes.length > 0) runbook.risks.push(message(template, { names: runbook.names(nodes) }));
+  // The Pods of one set share their name up to the last hyphen.
+  const podNamePrefix = (id: string) => id.slice(0, id.lastIndexOf('-'));
   for (const { what, sets, at } of manifests) {
-    const ids = new Set(what === 'replicas' ? sets.flatMap(({ instances }) => instances.map(stemOf)) : []);
-    const extra = unlisted.filter(({ id }) => ids.has(stemOf(id)));
-    if (extra.length > 0) book.refuse(morePods, book.names(extra), {}, at);
+    const scaledPrefixes = new Set(
+      what === 'replicas' ? sets.flatMap(({ instances }) => instances.map(podNamePrefix)) : [],
+    );
+    const extra = unlisted.filter(({ id }) => scaledPrefixes.has(podNamePrefix(id)));
+    if (extra.length > 0) runbook.refuse(unlistedPods, runbook.names(extra), {}, at);
   }
 };

@@ -11,7 +11,7 @@ import type { Difference } from '../difference/difference';
 import type { RefusalKind } from '../refusal-kind';
 import type { Sides } from '../sides';
 import type { DeadNodes } from './dead-machines';
-import { storeAhead } from './store-versions';
+import { storeNewerThanFile } from './store-versions';
 
 const refusals = {
   deadStore: {
@@ -26,7 +26,7 @@ const refusals = {
     ),
     instead: tr('Bring it back first, or replace it as a change of its own. Then take new dumps.'),
   },
-  doubtful: {
+  maybeDead: {
     reason: tr(
       'No dump shows whether {subject} is up, and another node of its machine is down. The safe order depends on that.',
     ),
@@ -38,11 +38,11 @@ const refusals = {
     ),
     instead: tr('Wait until it is Tombstone, then take new dumps.'),
   },
-  member: {
+  alreadyMember: {
     reason: tr('{subject} is a PD member already, and only the old file lacks it. A scale-out would fail.'),
     instead: tr('Add it to the old file.'),
   },
-  ahead: {
+  newerThanFile: {
     reason: tr(
       '{subject} runs {found}, and the old file says {stated}. Nodes could restart in a version that this plan has not checked.',
     ),
@@ -50,7 +50,7 @@ const refusals = {
       'If an upgrade to {found} broke off, finish it first, as a change of its own. If the file is old, correct its version.',
     ),
   },
-  strict: {
+  strictLabels: {
     reason: tr(
       'strictly-match-label is on, so PD would refuse {subject}: its labels differ from location-labels in {keys}.',
     ),
@@ -64,8 +64,8 @@ export interface Obstacle {
   readonly args: Arguments;
 }
 
-/** The plan as written so far. */
-interface Progress {
+/** The members of the runbook that this file reads. `names` lists nodes for a message. */
+interface RunbookSoFar {
   readonly sides: Sides;
   readonly difference: Difference;
   readonly deadNodes: DeadNodes;
@@ -74,62 +74,80 @@ interface Progress {
   readonly names: (nodes: readonly Node[]) => Message;
 }
 
+/**
+ * A step. Each operation lists the nodes that it restarts (`nodes`), adds (`joins`) and removes (`leaves`). `at` has
+ * the places in the wanted files that cause the step.
+ */
 interface Step {
   readonly operations?: readonly Operation[];
   readonly at?: readonly (Place | undefined)[];
 }
 
-/** Returns the first obstacle to a step that led from `before` to `book.state`. `members` are the nodes before the step. */
+/**
+ * Returns the first obstacle to a step that led from the state `before` to `runbook.state`. `presentNodes` are the
+ * nodes in the cluster before the step.
+ */
 export function obstacleTo(
-  book: Progress,
+  runbook: RunbookSoFar,
   { operations = [], at }: Step,
   before: ClusterState,
-  members: ReadonlySet<Node>,
+  presentNodes: ReadonlySet<Node>,
 ): Obstacle | undefined {
-  const { sides, difference, deadNodes } = book;
-  const { cluster } = book.state;
-  const [restarts = [], joins = [], leaves = []] = (['nodes', 'joins', 'leaves'] as const).map((part) =>
-    operations.flatMap((one) => one[part]),
+  const { sides, difference, deadNodes } = runbook;
+  const { cluster } = runbook.state;
+  const [restarts = [], joins = [], leaves = []] = (['nodes', 'joins', 'leaves'] as const).map((field) =>
+    operations.flatMap((one) => one[field]),
   );
-  const has = (role: Role, nodes: readonly Node[]) => nodes.some((node) => node.role === role);
+  const hasRole = (role: Role, nodes: readonly Node[]) => nodes.some((node) => node.role === role);
   const isDead = ({ id }: Node) => before.dead.has(id);
-  const staying = (role: Role, test: (node: Node) => boolean) =>
-    [...members].filter((node) => node.role === role && !leaves.includes(node) && test(node));
+  const stayingNodes = (role: Role, test: (node: Node) => boolean) =>
+    [...presentNodes].filter((node) => node.role === role && !leaves.includes(node) && test(node));
+  // A node is doubtful if no dump shows its state and another node of its machine is down.
   const isDoubtful = ({ id }: Node) => deadNodes.doubtful.some((one) => one.id === id);
   const isOffline = ({ id }: Node) =>
     sides.today.description.stores.some(({ node, state }) => node.id === id && state === 'Offline');
   const { maxReplicas, strictlyMatchLabel, locationLabels } = cluster.view.config.replication;
-  const takesCopies =
-    has('tikv', [...restarts, ...leaves]) || maxReplicas < before.cluster.view.config.replication.maxReplicas;
+  const reducesLiveCopies =
+    hasRole('tikv', [...restarts, ...leaves]) ||
+    maxReplicas < before.cluster.view.config.replication.maxReplicas;
   // etcd accepts no new member while a member is down ("unhealthy cluster"). A dead member may always leave.
-  const needsMembers = has('pd', [...restarts, ...joins, ...leaves.filter((node) => !isDead(node))]);
+  const needsHealthyPd = hasRole('pd', [...restarts, ...joins, ...leaves.filter((node) => !isDead(node))]);
   const growsVolumes = difference.manifests.some((one) => one.what === 'volumes' && at?.includes(one.at));
+  // Each row has a refusal, whether it applies to this step, and the nodes that would cause it.
   const rows: readonly (readonly [RefusalKind, boolean, () => readonly Node[], Arguments?])[] = [
-    [refusals.deadStore, takesCopies, () => staying('tikv', isDead)],
-    [refusals.deadPd, needsMembers, () => staying('pd', isDead)],
-    [refusals.doubtful, takesCopies, () => staying('tikv', isDoubtful), { dump: 'store' }],
-    [refusals.doubtful, needsMembers, () => staying('pd', isDoubtful), { dump: 'health' }],
-    [refusals.offline, growsVolumes || has('tikv', leaves), () => staying('tikv', isOffline)],
-    [refusals.member, has('pd', joins), () => staying('pd', (node) => joins.includes(node))],
+    [refusals.deadStore, reducesLiveCopies, () => stayingNodes('tikv', isDead)],
+    [refusals.deadPd, needsHealthyPd, () => stayingNodes('pd', isDead)],
+    [refusals.maybeDead, reducesLiveCopies, () => stayingNodes('tikv', isDoubtful), { dump: 'store' }],
+    [refusals.maybeDead, needsHealthyPd, () => stayingNodes('pd', isDoubtful), { dump: 'health' }],
+    [refusals.offline, growsVolumes || hasRole('tikv', leaves), () => stayingNodes('tikv', isOffline)],
+    [refusals.alreadyMember, hasRole('pd', joins), () => stayingNodes('pd', (node) => joins.includes(node))],
   ];
   for (const [kind, applies, nodesOf, args = {}] of rows) {
     const nodes = applies ? nodesOf() : [];
-    if (nodes.length > 0) return { kind, subject: book.names(nodes), args };
+    if (nodes.length > 0) return { kind, subject: runbook.names(nodes), args };
   }
-  // TiUP copies the new binaries to all machines before its first restart. The operator rolls them out by itself.
+  // Refuse a restart if a store runs a newer version than today's file states, unless an upgrade sets the version
+  // anyway. With TiUP, that is the case once the upgrade step has copied the new binaries. On Kubernetes, it is the
+  // case for any change with a new version, because TiDB Operator rolls the version out by itself.
   const isUpgraded = cluster.isKubernetes
     ? difference.manifests.some(({ what }) => what === 'version')
-    : cluster.version !== book.start.cluster.version;
-  const ahead = restarts.length > 0 && !isUpgraded ? storeAhead(sides.today.cluster) : undefined;
-  if (ahead !== undefined)
-    return { kind: refusals.ahead, subject: ahead.id, args: { found: ahead.found, stated: ahead.stated } };
-  // Pods are not checked, because a Pod gets its labels from its Node.
-  const checked = strictlyMatchLabel && !cluster.isKubernetes ? joins.filter(holdsRegions) : [];
+    : cluster.version !== runbook.start.cluster.version;
+  const newerStore = restarts.length > 0 && !isUpgraded ? storeNewerThanFile(sides.today.cluster) : undefined;
+  if (newerStore !== undefined)
+    return {
+      kind: refusals.newerThanFile,
+      subject: newerStore.id,
+      args: { found: newerStore.found, stated: newerStore.stated },
+    };
+  // With `strictly-match-label`, check the labels of the joining stores. Pods are not checked, because a Pod gets its
+  // labels from its Kubernetes Node.
+  const storesToCheck = strictlyMatchLabel && !cluster.isKubernetes ? joins.filter(holdsRegions) : [];
   for (const { node, store } of cluster.stores) {
-    const keys = checked.includes(node)
+    const keys = storesToCheck.includes(node)
       ? refusedLabelKeys(node, store.labels, locationLabels, cluster.version)
       : [];
-    if (keys.length > 0) return { kind: refusals.strict, subject: node.id, args: { keys: keys.join(', ') } };
+    if (keys.length > 0)
+      return { kind: refusals.strictLabels, subject: node.id, args: { keys: keys.join(', ') } };
   }
   return undefined;
 }

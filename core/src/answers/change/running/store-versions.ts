@@ -1,6 +1,7 @@
 /**
- * Compares the versions that the stores report with the files. TiUP compares an upgrade only with its own record,
- * which it writes last, so it does not notice an interrupted upgrade. Source: pingcap/tiup, Manager.Upgrade.
+ * Compares the versions that the stores report with those in the files, to notice an interrupted upgrade. TiUP does not
+ * notice such an upgrade, because it looks only at its own record of the version, which it updates last. Source:
+ * pingcap/tiup, Manager.Upgrade.
  */
 
 import { atLeast, isSameLine, parseVersion } from '../../../base/facts/versions';
@@ -8,9 +9,9 @@ import { asMap, mapAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import type { RunningStore } from '../../../input/cluster/running';
 import { isDownState } from '../../../input/cluster/shown';
-import { podsOf } from '../kubectl';
+import { podSetsWith } from '../kubectl';
 
-interface Reported {
+interface StoreVersion {
   readonly id: string;
   readonly instance: Instance;
   readonly store: RunningStore;
@@ -23,14 +24,14 @@ interface Reported {
 export function statedVersion(cluster: Cluster, instance: Instance): string | undefined {
   if (cluster.kubernetes === undefined)
     return textAt(mapAt(asMap(cluster.root), 'component_versions'), instance.role) || cluster.version.value;
-  const [pods] = podsOf(cluster, [instance]);
+  const [pods] = podSetsWith(cluster, [instance]);
   if (pods === undefined) return undefined;
   const tag = /:(v\d[^:/@]*)$/.exec(textAt(pods.set.pods, 'image') ?? '')?.[1];
   return textAt(pods.set.pods, 'version') || tag || textAt(pods.set.spec, 'version') || cluster.version.value;
 }
 
 /** Returns the stores whose versions can be compared with the files, oldest version first. */
-export function reported(today: Cluster): Reported[] {
+export function reportedStoreVersions(today: Cluster): StoreVersion[] {
   return [...(today.running?.storeOf ?? [])]
     .flatMap(([instance, store]) => {
       const [found, stated = ''] = [`v${store.version?.replace(/^v/, '')}`, statedVersion(today, instance)];
@@ -41,22 +42,28 @@ export function reported(today: Cluster): Reported[] {
     .sort((a, b) => Number(atLeast(a.found, b.found)) - Number(atLeast(b.found, a.found)));
 }
 
-/** Returns a half-upgraded TiUP cluster with its old version, so that the plan finishes the upgrade. */
+/**
+ * Returns today's cluster, with its version lowered to that of its oldest store if a TiUP upgrade reached only some
+ * stores. The runbook then includes the upgrade, and so finishes it.
+ */
 export function withUnfinishedUpgrade(today: Cluster): Cluster {
   if (today.kubernetes !== undefined) return today;
-  const stores = reported(today).filter(
+  const stores = reportedStoreVersions(today).filter(
     ({ store, stated }) => stated === today.version.value && !isDownState(store.state),
   );
-  const hasArrived = ({ found, stated }: Reported) => atLeast(found, stated);
+  const isUpgraded = ({ found, stated }: StoreVersion) => atLeast(found, stated);
   const [oldest] = stores;
-  return oldest === undefined || hasArrived(oldest) || !stores.some(hasArrived)
+  return oldest === undefined || isUpgraded(oldest) || !stores.some(isUpgraded)
     ? today
     : { ...today, version: { value: oldest.found, origin: 'state', at: oldest.store.at } };
 }
 
-/** Returns the newest store on a later release line than today's files state. A later patch alone may be a hotfix. */
-export function storeAhead(today: Cluster): Reported | undefined {
-  return reported(today).findLast(
+/**
+ * Returns the newest store that runs a later major or minor version than today's files state. A later patch version
+ * is ignored, because it may be a hotfix.
+ */
+export function storeNewerThanFile(today: Cluster): StoreVersion | undefined {
+  return reportedStoreVersions(today).findLast(
     ({ found, stated }) => !atLeast(stated, found) && !isSameLine(found, stated),
   );
 }

@@ -4,8 +4,8 @@ import { groupBy } from '../../../base/collections/maps';
 import { atLeast } from '../../../base/facts/versions';
 import { message, tr } from '../../../base/messages/message';
 import type { Phase, RefusalKind } from '../runbook';
-import { driftedNodes } from './drift';
-import { reported, statedVersion } from './store-versions';
+import { checkDriftedNodes } from './drift';
+import { reportedStoreVersions, statedVersion } from './store-versions';
 
 const downgrade: RefusalKind = {
   reason: tr('The dump shows {found} on {subject}. For them {to} is a downgrade, and TiDB supports none.'),
@@ -19,42 +19,61 @@ const otherVersion = tr(
 );
 
 const risks = {
-  taken: tr(
+  presumedDead: tr(
     'No dump shows the state of {names}. This plan counts them as down, like the other nodes of their machine.',
   ),
-  staying: tr(
+  maybeDead: tr(
     'No dump shows the state of {names}, and other nodes of their machine are down. If the machine is dead, replace these too: TiUP must reach every machine.',
   ),
 };
 
-/** Refuses a version that is older than a store's. Adds a risk for stores that keep a version other than their file's. */
-const storeVersions: Phase = (book) => {
-  const { after } = book.difference;
-  const stores = reported(book.sides.today.cluster).map((one) => ({
-    ...one,
-    to: statedVersion(after, one.instance) ?? one.stated,
+/**
+ * Refuses a wanted version that is older than the version that a store runs. Adds a risk for stores that keep running
+ * a version other than the files state. Each store has three versions:
+ * - `found`: the version that it runs, according to the dump.
+ * - `stated`: its version in today's files.
+ * - `to`: its version in the wanted files.
+ */
+const checkStoreVersions: Phase = (runbook) => {
+  const { after } = runbook.difference;
+  const stores = reportedStoreVersions(runbook.sides.today.cluster).map((store) => ({
+    ...store,
+    to: statedVersion(after, store.instance) ?? store.stated,
   }));
-  // A downgrade between the two files is refused elsewhere.
-  const newer = stores.filter(({ found, stated, to }) => !atLeast(stated, to) && !atLeast(to, found));
-  const newest = newer.at(-1);
+  // Only upgrades count here, because a downgrade between the two files is refused elsewhere.
+  const newerThanWanted = stores.filter(
+    ({ found, stated, to }) => !atLeast(stated, to) && !atLeast(to, found),
+  );
+  // The stores are sorted by version, oldest first.
+  const newest = newerThanWanted.at(-1);
   if (newest !== undefined) {
     const { found, to } = newest;
-    const names = book.names(newer.filter((one) => one.found === found));
-    book.refuse(downgrade, names, { found, to }, after.version.at);
+    const names = runbook.names(newerThanWanted.filter((store) => store.found === found));
+    runbook.refuse(downgrade, names, { found, to }, after.version.at);
   }
-  const others = stores.filter(
+  const mismatched = stores.filter(
     ({ found, stated, to }) => to === stated && !(atLeast(found, to) && atLeast(to, found)),
   );
-  for (const [found, own] of groupBy(others, (one) => one.found))
-    book.risks.push(message(otherVersion, { found, names: book.names(own), stated: own[0].stated }));
+  for (const [found, group] of groupBy(mismatched, (store) => store.found))
+    runbook.risks.push(
+      message(otherVersion, { found, names: runbook.names(group), stated: group[0].stated }),
+    );
 };
 
-/** Adds risks that state what the plan assumes about the nodes on dead machines. */
-const deadMachines: Phase = (book) => {
-  const { presumed, doubtful } = book.deadNodes;
-  if (book.steps.length === 0) return;
-  if (presumed.length > 0) book.risks.push(message(risks.taken, { names: book.names(presumed) }));
-  if (doubtful.length > 0) book.risks.push(message(risks.staying, { names: book.names(doubtful) }));
+/**
+ * Adds risks for the nodes of unknown state on machines with a dead node. The `presumed` nodes are removed and
+ * treated as down, and the `doubtful` ones stay.
+ */
+const addDeadMachineRisks: Phase = (runbook) => {
+  const { presumed, doubtful } = runbook.deadNodes;
+  if (runbook.steps.length === 0) return;
+  if (presumed.length > 0)
+    runbook.risks.push(message(risks.presumedDead, { names: runbook.names(presumed) }));
+  if (doubtful.length > 0) runbook.risks.push(message(risks.maybeDead, { names: runbook.names(doubtful) }));
 };
 
-export const byRunningState: readonly Phase[] = [storeVersions, driftedNodes, deadMachines];
+export const runningStateChecks: readonly Phase[] = [
+  checkStoreVersions,
+  checkDriftedNodes,
+  addDeadMachineRisks,
+];

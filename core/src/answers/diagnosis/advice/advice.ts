@@ -2,30 +2,35 @@
 
 import type { Message, Wording } from '../../../base/messages/message';
 import type { Action, Command } from '../../actions/action';
-import type { Trouble } from './trouble';
+import type { ClusterTrouble } from './trouble';
 
 /** One step of advice, before its commands are printed. */
 export interface Advice {
   readonly title: Message;
   readonly commands: readonly Command[];
+  /** A warning that is shown with the step: when to skip it, or what not to do. */
   readonly unless?: Message;
+  /** True if the step is needed only if the failed nodes do not come back. */
   readonly isFallback?: true;
-  /** The ids of the nodes, if the step only restarts them. */
+  /** The ids of the nodes that the step starts again, if it does nothing else. */
   readonly bringsBack?: readonly string[];
 }
 
-/** The input of every `Case`. */
-export interface Situation {
-  readonly trouble: Trouble;
+/** The input of every function that gives advice. */
+export interface AdviceContext {
+  readonly trouble: ClusterTrouble;
 
-  /** Returns names for a sentence: the first few, and the count of the rest. */
-  readonly names: (addresses: readonly string[]) => Wording;
+  /** Lists nodes for a sentence: the first few by name, and the count of the rest. */
+  readonly listNames: (addresses: readonly string[]) => Wording;
 }
 
 /** Returns the advice for one kind of trouble, or an empty list if that trouble is absent. */
-export type Case = (situation: Situation) => readonly Advice[];
+export type Adviser = (context: AdviceContext) => readonly Advice[];
 
 /** Returns a list with the action for `nodes`, or an empty list if there are no nodes. */
-export function forAny<One>(nodes: readonly One[], action: (nodes: readonly One[]) => Action): Action[] {
+export function actionIfAny<Target>(
+  nodes: readonly Target[],
+  action: (nodes: readonly Target[]) => Action,
+): Action[] {
   return nodes.length === 0 ? [] : [action(nodes)];
 }

@@ -1,23 +1,23 @@
 /** Builds the commands with which a user dumps the state of a running cluster. */
 
-/** A read-only command that dumps part of the state of a running cluster. */
 import { atLeast } from '../../../base/facts/versions';
 import { type Template, tr } from '../../../base/messages/message';
 import { pdCtlOf } from '../../actions/pd-ctl';
 import { shellWord } from '../../actions/shell';
-import type { Subject } from './subject';
+import type { CommandTarget } from './command-target';
 
+/** A read-only command that dumps part of the state of a running cluster. */
 export interface DumpCommand {
-  /** The name of the file inside the folder. */
+  /** The name of the output file, without its folder. */
   readonly file: string;
   readonly command: string;
-  /** A command that fails if the file contains an error. pd-ctl itself exits with 0. */
+  /** A command that fails if the file contains an error. It is needed because pd-ctl exits with 0 even then. */
   readonly check: string;
   /** A description of the dump's contents. */
   readonly about: Template;
 }
 
-const about = {
+const descriptions = {
   store: tr('Stores: which ones are up, how full they are, their labels and weights.'),
   config: tr("PD's settings in force."),
   members: tr('PD members: their names and addresses.'),
@@ -32,36 +32,44 @@ const about = {
 };
 
 /** Returns the dump commands in the order to run them. The Regions come last, because they take longest. */
-export function dumpCommands(subject: Subject, folder: string): readonly DumpCommand[] {
-  const pdCtl = pdCtlOf(subject);
-  const dump = (file: string, command: string, template: Template, ...harmless: string[]): DumpCommand => {
+export function dumpCommands(target: CommandTarget, folder: string): readonly DumpCommand[] {
+  const pdCtl = pdCtlOf(target);
+  // `harmlessReplies` are patterns for replies that are not errors, although they are not JSON objects or lists.
+  const dump = (
+    file: string,
+    command: string,
+    about: Template,
+    ...harmlessReplies: string[]
+  ): DumpCommand => {
     const path = shellWord(`${folder}/${file}`);
-    const expected = shellWord([jsonLine, ...harmless].join('|'));
+    const expected = shellWord([jsonLine, ...harmlessReplies].join('|'));
     return {
       file,
-      // pd-ctl reads piped input as more arguments, and would consume the rest of a piped script.
+      // The input comes from /dev/null, because pd-ctl reads piped input as more arguments, and would consume the
+      // rest of a piped script.
       command: `${pdCtl(command)} </dev/null > ${path}`,
       check: `head -c 999 ${path} | grep -Eq ${expected} || { cat ${path} >&2; false; }`,
-      about: template,
+      about,
     };
   };
-  // Rule bundles, `--state` and `--status` came with v5.0 (tools/pd-ctl/pdctl/command of tikv/pd).
-  const isRecent = subject.version === '' || atLeast(subject.version, 'v5.0.0');
-  const rules = `config placement-rules ${isRecent ? 'rule-bundle load --out=' : 'show'}`;
+  // Rule bundles, `--state` and `--status` came with v5.0 (tools/pd-ctl/pdctl/command of tikv/pd). An unknown version
+  // counts as recent.
+  const isRecent = target.version === '' || atLeast(target.version, 'v5.0.0');
+  const rulesCommand = `config placement-rules ${isRecent ? 'rule-bundle load --out=' : 'show'}`;
   return [
-    dump('store.json', isRecent ? 'store --state Up,Offline,Tombstone' : 'store', about.store),
-    dump('config.json', 'config show all', about.config),
-    dump('members.json', 'member', about.members),
-    dump('health.json', 'health', about.health),
-    dump('rules.json', rules, about.rules, 'feature is disabled'),
+    dump('store.json', isRecent ? 'store --state Up,Offline,Tombstone' : 'store', descriptions.store),
+    dump('config.json', 'config show all', descriptions.config),
+    dump('members.json', 'member', descriptions.members),
+    dump('health.json', 'health', descriptions.health),
+    dump('rules.json', rulesCommand, descriptions.rules, 'feature is disabled'),
     ...(isRecent
       ? [
-          dump('paused-schedulers.json', 'scheduler show --status paused', about.paused, '^null'),
-          dump('evict-leader.json', 'scheduler config evict-leader-scheduler', about.evict, '^.404'),
-          dump('grant-leader.json', 'scheduler config grant-leader-scheduler', about.grant, '^.404'),
+          dump('paused-schedulers.json', 'scheduler show --status paused', descriptions.paused, '^null'),
+          dump('evict-leader.json', 'scheduler config evict-leader-scheduler', descriptions.evict, '^.404'),
+          dump('grant-leader.json', 'scheduler config grant-leader-scheduler', descriptions.grant, '^.404'),
         ]
       : []),
-    dump('region.json', 'region', about.region),
+    dump('region.json', 'region', descriptions.region),
   ];
 }
 

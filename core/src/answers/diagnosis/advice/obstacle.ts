@@ -7,32 +7,39 @@ import { isLowSpace } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
 import type { Obstacle } from '../../../model/results/why-result';
 import { ruleName } from '../messages/constraints';
-import type { Blocked } from '../want';
+import type { BlockedNeed } from '../region-need';
 import type { TroubleObstacle } from './trouble';
 
-/** Returns the obstacles for a blocked Region. Empty if the block is temporary or the Region lacks a quorum. */
-export function obstacleOf(cluster: Description, want: Blocked): readonly TroubleObstacle[] {
-  const { reason, rule, stores } = want;
+/**
+ * Returns the obstacles for a Region that PD cannot repair. Empty if the reason is temporary or the Region lacks a
+ * quorum.
+ */
+export function obstaclesOfBlockedRegion(
+  cluster: Description,
+  blocked: BlockedNeed,
+): readonly TroubleObstacle[] {
+  const { reason, rule, stores } = blocked;
   switch (reason) {
     case 'halted':
       return [{ reason, stores: [] }];
     case 'replica-limit-zero':
       return [{ reason: 'limit-zero', stores: [], setting: 'replica-schedule-limit' }];
     case 'low-space':
-      return lowSpace(
+      return lowSpaceObstacles(
         cluster,
         stores.flatMap(({ storeId }) => cluster.storeById.get(storeId)?.node.id ?? []),
       );
     case 'isolation':
       return [isolationObstacle(cluster, rule)];
     case 'label-constraint':
+    // For the following reasons, every store that suits the rule already has a peer of the Region or is gone, so
+    // another store is needed.
     case 'fitting-have-one':
-    // Every other store already has a peer, or is gone.
     case 'every-store-has-one':
     case 'down':
     case 'disconnected':
     case 'removing':
-      return [fewStores(cluster, rule)];
+      return [storeShortageObstacle(cluster, rule)];
     default:
       return [];
   }
@@ -43,54 +50,69 @@ function isolationObstacle({ view }: Description, rule: Rule | undefined): Troub
   return { reason: 'isolation-level', stores: [], level };
 }
 
-/** Returns the obstacle for a lack of stores. A rule that constrains only `engine` accepts any TiKV or any TiFlash. */
-function fewStores(cluster: Description, rule: Rule | undefined): TroubleObstacle {
+/**
+ * Returns the obstacle for a lack of stores. A rule that constrains only `engine` accepts any TiKV or any TiFlash, so
+ * it lacks stores and not labels.
+ */
+function storeShortageObstacle(cluster: Description, rule: Rule | undefined): TroubleObstacle {
   const constraints = rule?.labelConstraints ?? [];
   const isOfTiflash = constraints.some(({ key, op, values }) => {
     return key === 'engine' && op === 'in' && values.includes('tiflash');
   });
-  const tiflash = isOfTiflash ? { tiflash: { nodes: tiflashNodes(cluster) } } : {};
-  const asks = constraints.some(({ key }) => key !== 'engine');
-  return rule !== undefined && asks
+  const tiflash = isOfTiflash ? { tiflash: { nodes: upTiflashCount(cluster) } } : {};
+  const asksForLabels = constraints.some(({ key }) => key !== 'engine');
+  return rule !== undefined && asksForLabels
     ? { reason: 'label-constraint', stores: [], rule: ruleName(rule), ...tiflash }
     : { reason: 'too-few-stores', stores: [], ...tiflash };
 }
 
 /** Returns the obstacles for full disks. TiKV and TiFlash get separate obstacles, since each needs its own kind of node. */
-export function lowSpace(cluster: Description, stores: readonly string[]): readonly TroubleObstacle[] {
-  const ofTiflash = new Set(cluster.stores.flatMap(({ node }) => (node.role === 'tiflash' ? [node.id] : [])));
-  const roomy = new Set(stores.filter((store) => hasUsualRoom(cluster, store)));
-  const full = stores.filter((store) => !roomy.has(store));
-  const kinds = [
-    { reason: 'low-space-ratio', stores: [...roomy] } as const,
-    { reason: 'low-space', stores: full.filter((store) => !ofTiflash.has(store)) } as const,
+export function lowSpaceObstacles(
+  cluster: Description,
+  stores: readonly string[],
+): readonly TroubleObstacle[] {
+  const tiflashIds = new Set(
+    cluster.stores.flatMap(({ node }) => (node.role === 'tiflash' ? [node.id] : [])),
+  );
+  const fullOnlyByRatio = new Set(stores.filter((store) => hasRoomAtDefaultRatio(cluster, store)));
+  const full = stores.filter((store) => !fullOnlyByRatio.has(store));
+  const candidates = [
+    { reason: 'low-space-ratio', stores: [...fullOnlyByRatio] } as const,
+    { reason: 'low-space', stores: full.filter((store) => !tiflashIds.has(store)) } as const,
     {
       reason: 'low-space',
-      stores: full.filter((store) => ofTiflash.has(store)),
-      tiflash: { nodes: tiflashNodes(cluster) },
+      stores: full.filter((store) => tiflashIds.has(store)),
+      tiflash: { nodes: upTiflashCount(cluster) },
     } as const,
   ];
-  return kinds.filter((kind) => kind.stores.length > 0);
+  return candidates.filter((obstacle) => obstacle.stores.length > 0);
 }
 
 /** Returns true if a disk counts as full only because `low-space-ratio` is below PD's default. */
-function hasUsualRoom({ stores, view }: Description, address: string): boolean {
-  const usual = defaultConfig.schedule.lowSpaceRatio;
+function hasRoomAtDefaultRatio({ stores, view }: Description, address: string): boolean {
+  const defaultRatio = defaultConfig.schedule.lowSpaceRatio;
   const store = stores.find(({ node }) => node.id === address)?.store;
-  return store !== undefined && view.config.schedule.lowSpaceRatio < usual && !isLowSpace(store, usual);
+  return (
+    store !== undefined &&
+    view.config.schedule.lowSpaceRatio < defaultRatio &&
+    !isLowSpace(store, defaultRatio)
+  );
 }
 
 /** Returns the number of TiFlash stores that are up and not being removed. */
-function tiflashNodes({ stores }: Description): number {
+function upTiflashCount({ stores }: Description): number {
   return stores.filter(({ node, state }) => node.role === 'tiflash' && state === 'Up').length;
 }
 
-/** Converts an obstacle that `why` found in the settings, the rules or the stores. */
-export function namedObstacle(
+/**
+ * Converts an obstacle that the `why` command reports for the settings, the rules or a store. Empty if the obstacle
+ * has no remedy.
+ */
+export function obstaclesOfWhyObstacle(
   cluster: Description,
   { code, rule, store, scheduler }: Unrendered<Obstacle>,
 ): readonly TroubleObstacle[] {
-  const named = cluster.rules?.rules.find((one) => ruleName(one) === rule);
+  const placementRule = cluster.rules?.rules.find((candidate) => ruleName(candidate) === rule);
   if (code === 'halted' || code === 'rules-off' || code === 'merge-within-tables')
     return [{ reason: code, stores: [] }];
   if (code.endsWith('-limit-zero') || code === 'max-merge-region-size-zero') {
@@ -101,15 +123,18 @@ export function namedObstacle(
     return [{ reason: code, stores, setting: scheduler }];
   }
   if (code.endsWith('-weight-zero')) {
-    const found = cluster.stores.find(({ node }) => node.id === store?.address)?.store;
-    if (found === undefined) return [];
-    const weights = `${found.id} ${found.leaderWeight || 1} ${found.regionWeight || 1}`;
+    const pdStore = cluster.stores.find(({ node }) => node.id === store?.address)?.store;
+    if (pdStore === undefined) return [];
+    // The remedy passes these arguments to `pd-ctl store weight`. A weight of 0 becomes 1.
+    const weights = `${pdStore.id} ${pdStore.leaderWeight || 1} ${pdStore.regionWeight || 1}`;
     return [{ reason: 'weight-zero', stores, setting: weights }];
   }
   // `disk-full-for-all` has no remedy here: if even a DROP is refused, only more space helps.
   if (code === 'disk-full') return [{ reason: code, stores }];
   if (code === 'store-slow') return [{ reason: 'slow-store', stores }];
-  if (code === 'low-space') return lowSpace(cluster, stores);
-  if (code === 'isolation-too-few') return [isolationObstacle(cluster, named)];
-  return code === 'rule-no-store' || code === 'rule-too-few-stores' ? [fewStores(cluster, named)] : [];
+  if (code === 'low-space') return lowSpaceObstacles(cluster, stores);
+  if (code === 'isolation-too-few') return [isolationObstacle(cluster, placementRule)];
+  return code === 'rule-no-store' || code === 'rule-too-few-stores'
+    ? [storeShortageObstacle(cluster, placementRule)]
+    : [];
 }

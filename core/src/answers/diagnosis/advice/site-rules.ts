@@ -1,4 +1,7 @@
-/** Builds placement rules for the surviving stores, if the old rules require voters on stores that are all gone. */
+/**
+ * Builds placement rules for the surviving stores after the loss of a site, which here means a data centre. They are
+ * needed if the old rules require voters on stores that are all gone.
+ */
 
 import { groupBy } from '../../../base/collections/maps';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
@@ -11,35 +14,44 @@ import { policyPrefix } from '../../../model/description/rules';
 export interface SiteRules {
   /** The ids of the rule groups that change. */
   readonly groups: readonly string[];
+  /** All rules after the change. */
   readonly set: RuleSet;
 }
 
 /** The maximum number of voters in a new rule. One site needs no more. */
-const mostVoters = 3;
+const maxVoters = 3;
 
 /**
- * Replaces the rules of each affected key range with one rule for voters on the `live` TiKV stores. Rules from TiDB's
- * policies are skipped, because SQL changes them. Returns undefined if no range is affected.
+ * Replaces the rules of each key range that needs voters on lost stores with one rule for voters on the `live` TiKV
+ * stores. Rules from TiDB's placement policies are skipped, because only SQL may change them. Returns undefined if no
+ * range is affected.
  */
 export function siteRules(old: RuleSet | undefined, live: readonly Store[]): SiteRules | undefined {
   if (old === undefined || live.length === 0) return undefined;
-  const matching = ({ labelConstraints }: Pick<Rule, 'labelConstraints'>) =>
+  const countMatchingStores = ({ labelConstraints }: Pick<Rule, 'labelConstraints'>) =>
     live.filter((store) => matchesConstraints(store, labelConstraints)).length;
-  const own = old.rules.filter((rule) => !rule.groupId.startsWith(policyPrefix) && !isForTiflash(rule));
-  const broken = [
-    ...groupBy(own, (rule) => `${rule.groupId} ${rule.startKey} ${rule.endKey}`).values(),
-  ].filter((rules) => rules.some((rule) => rule.role !== 'learner' && matching(rule) === 0));
-  const replacements = broken.map((rules, at): Rule => {
+  const editableRules = old.rules.filter(
+    (rule) => !rule.groupId.startsWith(policyPrefix) && !isForTiflash(rule),
+  );
+  // Group the rules by rule group and key range. A range is broken if a rule for its voters matches no live store.
+  const brokenRanges = [
+    ...groupBy(editableRules, (rule) => `${rule.groupId} ${rule.startKey} ${rule.endKey}`).values(),
+  ].filter((rules) => rules.some((rule) => rule.role !== 'learner' && countMatchingStores(rule) === 0));
+  const replacements = brokenRanges.map((rules, index): Rule => {
     const [first] = rules;
-    const left = groupBy(
-      rules.filter((rule) => matching(rule) > 0),
+    const matchingRulesByConstraints = groupBy(
+      rules.filter((rule) => countMatchingStores(rule) > 0),
       (rule) => JSON.stringify(rule.labelConstraints),
     );
-    const labelConstraints = left.size === 1 ? ([...left.values()][0]?.[0].labelConstraints ?? []) : [];
-    const count = Math.min(mostVoters, matching({ labelConstraints }));
+    // Keep the constraints if all rules that still match a store agree on them. Otherwise accept any store.
+    const labelConstraints =
+      matchingRulesByConstraints.size === 1
+        ? ([...matchingRulesByConstraints.values()][0]?.[0].labelConstraints ?? [])
+        : [];
+    const count = Math.min(maxVoters, countMatchingStores({ labelConstraints }));
     return {
       ...first,
-      id: `recovered-${at + 1}`,
+      id: `recovered-${index + 1}`,
       role: 'voter',
       isWitness: false,
       count,
@@ -47,9 +59,12 @@ export function siteRules(old: RuleSet | undefined, live: readonly Store[]): Sit
       isolationLevel: '',
     };
   });
-  const dropped = new Set(broken.flat());
-  const set = ruleSet([...old.rules.filter((rule) => !dropped.has(rule)), ...replacements], old.groups);
-  return broken.length > 0 && set.ok
-    ? { groups: [...new Set(replacements.map(({ groupId }) => groupId))], set: set.value }
+  const dropped = new Set(brokenRanges.flat());
+  const newRuleSet = ruleSet(
+    [...old.rules.filter((rule) => !dropped.has(rule)), ...replacements],
+    old.groups,
+  );
+  return brokenRanges.length > 0 && newRuleSet.ok
+    ? { groups: [...new Set(replacements.map(({ groupId }) => groupId))], set: newRuleSet.value }
     : undefined;
 }

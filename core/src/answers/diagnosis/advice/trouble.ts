@@ -1,12 +1,13 @@
 /** Defines the input of the advice: which nodes are down, which Regions are affected, and what blocks PD. */
 
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
-import type { Access } from '../../actions/action';
+import type { ClusterAccess } from '../../actions/action';
 import type { NodeName } from '../../actions/processes';
 import type { SiteRules } from './site-rules';
 
 /** The state of a troubled cluster as plain data, from which the advice is built. Fractions are 0..1. */
-export interface Trouble extends Access {
+export interface ClusterTrouble extends ClusterAccess {
+  /** Whether PD has a majority of its members. */
   readonly pd: 'quorum' | 'lost' | 'unknown';
   /** The PD members that are down, as `ADDR:PORT`, or as Pods on Kubernetes. */
   readonly pdFailed: readonly string[];
@@ -15,28 +16,34 @@ export interface Trouble extends Access {
   readonly stores: readonly TroubledStore[];
   /** The nodes that are not known to be down. */
   readonly liveNodes: readonly NodeName[];
-  /** The nodes that do not answer and that the deployer still lists. */
+  /** The nodes that do not answer and that TiUP or TiDB Operator still lists. */
   readonly deadNodes: readonly NodeName[];
   /** The domains above the machine level, such as zones and racks, that have failed as a whole. */
   readonly wideDomains?: readonly FailedDomain[];
   /** Replacement rules, if Regions have no quorum and the rules require voters on stores that are all gone. */
   readonly siteRules?: SiteRules | undefined;
-  /** True if DR auto-sync is on and all remaining stores are at one site. */
+  /** True if DR auto-sync is on and all remaining stores are in one data centre. */
   readonly isDrSiteLost?: boolean;
   /** True if an unsafe recovery has rebuilt Regions. */
   readonly isRecovered?: boolean;
   /** The fraction of Regions without a quorum. */
-  readonly noQuorum: number;
+  readonly noQuorumShare: number;
   /** The unreachable stores that are not needed to restore the quorums. The default is none. */
   readonly notForQuorum?: readonly string[];
   /** The fraction of Regions without any copy left. */
-  readonly lost: number;
+  readonly noCopyShare: number;
   /** The fraction of Regions that keep their quorum and stay one copy short. */
-  readonly missing: number;
+  readonly missingCopyShare: number;
+  /** True if no TiDB server is left. */
   readonly tidbLost: boolean;
-  /** Set if stores return after an absence of `forMs` that exceeds `max-store-down-time` (`downMs`). */
+  /**
+   * Set if stores come back, but only after PD has begun to replace their copies. `forMs` is how long they are away,
+   * and `downMs` is `max-store-down-time`.
+   */
   readonly away?: { readonly forMs: number; readonly downMs: number };
-  /** The stores whose simultaneous absence costs some Regions their quorum. All of these stores come back. */
+  /**
+   * The stores that are down at the same time, so that some Regions lose their quorum. All of these stores come back.
+   */
   readonly together?: readonly string[];
   /** The obstacles that keep PD from creating the missing copies. */
   readonly obstacles: readonly TroubleObstacle[];
@@ -62,15 +69,19 @@ export interface TroubledStore {
   readonly isEmptied?: boolean;
 }
 
+/** A setting or a state that keeps PD or a store from working, and that the user can change. */
 export interface TroubleObstacle {
   readonly reason: ObstacleReason;
   /** The addresses of the affected stores. */
   readonly stores: readonly string[];
-  /** The location label of `isolation-level`. */
+  /** The location label that PD's `isolation-level` names, such as `zone`. */
   readonly level?: string;
   /** The name of the rule, such as `pd/default`. */
   readonly rule?: string;
-  /** The key that is 0, such as `replica-schedule-limit`. For a scheduler or a weight, the arguments for pd-ctl. */
+  /**
+   * For `limit-zero`, the key whose value is 0, such as `replica-schedule-limit`. For an obstacle about a scheduler
+   * or a weight, the arguments of the pd-ctl command that removes the obstacle.
+   */
   readonly setting?: string;
   /** Set if only TiFlash can take the missing copies. */
   readonly tiflash?: { /** The number of TiFlash nodes that are up and stay. */ readonly nodes: number };
@@ -88,31 +99,34 @@ export type ObstacleReason =
   | 'merge-within-tables'
   | 'rules-off'
   | 'scheduler-off'
+  // An evict-leader or grant-leader scheduler was left running.
   | 'leaders-held'
   | 'slow-store'
   | 'slow-leaders'
   | 'hanging'
+  // The network between two parts of the cluster is cut.
   | 'line-cut'
   | 'weight-zero'
+  // No Kubernetes Node has room for TiDB Operator's failover Pod.
   | 'failover-room'
   | 'removing-stuck';
 
 /** Returns the stores that do not answer. A store that is only leaving still answers. */
-export function silentStores({ stores }: Pick<Trouble, 'stores'>): readonly TroubledStore[] {
+export function silentStores({ stores }: Pick<ClusterTrouble, 'stores'>): readonly TroubledStore[] {
   return stores.filter(({ state, isSilent }) => state !== 'Offline' || isSilent === true);
 }
 
 /** Returns the stores that do not answer and are not being removed. */
-export function failedStores({ stores }: Pick<Trouble, 'stores'>): readonly TroubledStore[] {
+export function failedStores({ stores }: Pick<ClusterTrouble, 'stores'>): readonly TroubledStore[] {
   return stores.filter(({ state }) => state !== 'Offline');
 }
 
 /** Returns the stores that PD is emptying and that still answer. */
-export function leavingStores({ stores }: Pick<Trouble, 'stores'>): readonly TroubledStore[] {
+export function leavingStores({ stores }: Pick<ClusterTrouble, 'stores'>): readonly TroubledStore[] {
   return stores.filter(({ state, isSilent }) => state === 'Offline' && isSilent !== true);
 }
 
 /** Returns the addresses of the stores that TiUP has removed by force and that PD still lists. */
-export function forgottenStores({ stores }: Pick<Trouble, 'stores'>): readonly string[] {
+export function forgottenStores({ stores }: Pick<ClusterTrouble, 'stores'>): readonly string[] {
   return stores.flatMap(({ address, isForgotten }) => (isForgotten === true ? address : []));
 }

@@ -8,18 +8,21 @@ import { fixedKinds } from '../../../model/description/failures/failure-domain';
 import { partName } from '../../../model/results/names';
 import { bringBack, idsOf } from '../../actions/processes';
 import type { Advice } from './advice';
-import { forgottenStores, isStore, type Trouble } from './trouble';
+import { type ClusterTrouble, forgottenStores, isStore } from './trouble';
 
 const messages = {
   start: tr('Bring back {domains}.'),
   forQuorum: tr('Bring back {domains} to restore the quorum.'),
   forPd: tr('Bring back {domains}. Nothing else works without PD’s majority.'),
   others: tr('Do not stop or remove another node before that.'),
-  keep: tr('Do not stop, add or remove a node before that.'),
+  changeNoNode: tr('Do not stop, add or remove a node before that.'),
   stores: tr('the {count} stores of {domains}'),
 };
 
-/** Returns the domains that are defined by a location label above the machine level. */
+/**
+ * Returns the domains that are wider than a machine, such as zones and racks. The level is the last key of the path:
+ * `rack` in `zone=z1/rack=r1`.
+ */
 export function wideDomains(domains: readonly FailedDomain[]): FailedDomain[] {
   return domains.filter(({ path }) => {
     const level = /([^/=]+)=[^=]*$/.exec(path)?.[1]?.toLowerCase();
@@ -27,43 +30,61 @@ export function wideDomains(domains: readonly FailedDomain[]): FailedDomain[] {
   });
 }
 
-/** Returns the failed domains that contain these nodes, with all their nodes. Undefined if a node is in no such domain. */
-function domainsOf({ wideDomains: all = [] }: Trouble, ids: readonly string[]) {
-  const own = all.filter(({ nodes }) => nodes.some(({ id }) => ids.includes(id)));
-  const nodes = own.flatMap((domain) => domain.nodes);
-  const held = new Set(idsOf(nodes));
-  if (own.length === 0 || !ids.every((id) => held.has(id))) return undefined;
-  const names = own.map(({ path }) => partName(path, { withLevel: true }));
+/**
+ * Returns the names and all nodes of the failed wide domains that contain the nodes `ids`. Returns undefined if one
+ * of these nodes is in no such domain.
+ */
+function enclosingDomains({ wideDomains: failedDomains = [] }: ClusterTrouble, ids: readonly string[]) {
+  const containingDomains = failedDomains.filter(({ nodes }) => nodes.some(({ id }) => ids.includes(id)));
+  const nodes = containingDomains.flatMap((domain) => domain.nodes);
+  const containedIds = new Set(idsOf(nodes));
+  if (containingDomains.length === 0 || !ids.every((id) => containedIds.has(id))) return undefined;
+  const names = containingDomains.map(({ path }) => partName(path, { withLevel: true }));
   return { nodes, domains: listOf(names) };
 }
 
 /** Returns a phrase for several nodes that are exactly the stores of failed domains, and otherwise undefined. */
-export function namedByDomain(trouble: Trouble, ids: readonly string[]) {
-  const found = ids.length < 2 ? undefined : domainsOf(trouble, ids);
-  if (found === undefined) return undefined;
-  const stores = idsOf(found.nodes.filter(isStore));
+export function namedByDomain(trouble: ClusterTrouble, ids: readonly string[]) {
+  const enclosing = ids.length < 2 ? undefined : enclosingDomains(trouble, ids);
+  if (enclosing === undefined) return undefined;
+  const stores = idsOf(enclosing.nodes.filter(isStore));
   const isAllStores = stores.length === ids.length && stores.every((id) => ids.includes(id));
-  return isAllStores ? message(messages.stores, { count: ids.length, domains: found.domains }) : undefined;
+  return isAllStores
+    ? message(messages.stores, { count: ids.length, domains: enclosing.domains })
+    : undefined;
 }
 
-/** Merges the steps that bring back PD, stores and TiDB of failed domains into one. TiUP starts them in the right order. */
-export function withDomainsBack(advice: readonly Advice[], trouble: Trouble): readonly Advice[] {
-  const parts = advice.filter(({ bringsBack = [] }) => domainsOf(trouble, bringsBack) !== undefined);
-  const asked = parts.flatMap(({ bringsBack = [] }) => bringsBack);
-  const found = domainsOf(trouble, asked);
-  if (found === undefined) return advice;
+/**
+ * Merges the steps that bring back PD, stores and TiDB of failed domains into one step. TiUP starts the nodes in the
+ * right order. `bringsBack` lists the nodes that a step starts, and `unless` is its warning.
+ */
+export function withDomainRestartsMerged(
+  advice: readonly Advice[],
+  trouble: ClusterTrouble,
+): readonly Advice[] {
+  const stepsToMerge = advice.filter(
+    ({ bringsBack = [] }) => enclosingDomains(trouble, bringsBack) !== undefined,
+  );
+  const idsToStart = stepsToMerge.flatMap(({ bringsBack = [] }) => bringsBack);
+  const enclosing = enclosingDomains(trouble, idsToStart);
+  if (enclosing === undefined) return advice;
   const dead = new Set(idsOf(trouble.deadNodes));
-  const servers = idsOf(found.nodes.filter((node) => !isStore(node) && dead.has(node.id)));
+  // The dead nodes of these domains that are not stores, such as PD and TiDB, are started too.
+  const servers = idsOf(enclosing.nodes.filter((node) => !isStore(node) && dead.has(node.id)));
+  // `notForQuorum` lists the unreachable stores that are not needed to restore the quorums.
   const isForQuorum =
-    trouble.noQuorum > 0 &&
-    found.nodes.some(
-      ({ id, role }) => role === 'tikv' && asked.includes(id) && !trouble.notForQuorum?.includes(id),
+    trouble.noQuorumShare > 0 &&
+    enclosing.nodes.some(
+      ({ id, role }) => role === 'tikv' && idsToStart.includes(id) && !trouble.notForQuorum?.includes(id),
     );
   const title = trouble.pd === 'lost' ? messages.forPd : isForQuorum ? messages.forQuorum : messages.start;
-  const whole: Advice = {
-    title: message(title, { domains: found.domains }),
-    commands: [bringBack([...new Set([...asked, ...servers])], forgottenStores(trouble))],
-    unless: message(title === messages.start ? messages.others : messages.keep),
+  const mergedStep: Advice = {
+    title: message(title, { domains: enclosing.domains }),
+    // The forgotten stores are those that TiUP has removed by force and that PD still lists.
+    commands: [bringBack([...new Set([...idsToStart, ...servers])], forgottenStores(trouble))],
+    unless: message(title === messages.start ? messages.others : messages.changeNoNode),
   };
-  return advice.flatMap((one) => (one === parts[0] ? whole : parts.includes(one) ? [] : one));
+  return advice.flatMap((step) =>
+    step === stepsToMerge[0] ? mergedStep : stepsToMerge.includes(step) ? [] : step,
+  );
 }

@@ -1,10 +1,9 @@
-/** Words the failures of PD's checkers. */
+/** Provides the messages for the cases in which a checker of PD cannot create an operator. */
 
-/** The message for each reason why a checker of PD creates no operator. */
 import { type Template, tr } from '../../../base/messages/message';
 import type { FailureCode } from '../../../engines/placement/trace';
 
-export const failures: Readonly<Record<FailureCode, Template>> = {
+export const checkerFailureMessages: Readonly<Record<FailureCode, Template>> = {
   'no-store-to-add': tr('no store is suitable for the missing peer'),
   'no-store-to-replace': tr('no store can replace the one that is gone'),
   'peer-cannot-be-leader': tr('the peer may not lead there'),

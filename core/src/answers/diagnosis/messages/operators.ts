@@ -1,11 +1,11 @@
-/** Words the steps of PD's operators. */
+/** Provides the messages for the steps of PD's operators. An operator is a list of steps that changes one Region. */
 
-/** The message for each step of an operator. PD's own terms are kept, because logs and pd-ctl show them. */
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Operator } from '../../../engines/placement/model/operator';
 import type { Step } from '../../../engines/placement/model/step';
 
-const steps = {
+/** The message for each step of an operator. PD's own terms are kept, because logs and pd-ctl show them. */
+const stepTemplates = {
   TransferLeader: tr('transfer the leader from {from} to {to}'),
   AddPeer: tr('add a voter on {to}'),
   AddLearner: tr('add a learner on {to}'),
@@ -24,17 +24,17 @@ const steps = {
 export type NameOf = (storeId: number) => string;
 
 export function stepMessage(step: Step, nameOf: NameOf): Message {
-  const template = steps[step.type];
+  const template = stepTemplates[step.type];
   if (step.type === 'MergeRegion') return message(template, { from: step.fromRegion, to: step.toRegion });
   if (step.type === 'SplitRegion') return message(template, { count: step.splitKeys.length });
-  const list = (ids: readonly number[]) => (ids.length === 0 ? '–' : ids.map(nameOf).join(', '));
-  const names = Object.entries(storesOfStep(step)).map(([hole, ids]) => [hole, list(ids)]);
-  return message(template, Object.fromEntries(names));
+  const listNames = (ids: readonly number[]) => (ids.length === 0 ? '–' : ids.map(nameOf).join(', '));
+  const args = Object.entries(storesOfStep(step)).map(([placeholder, ids]) => [placeholder, listNames(ids)]);
+  return message(template, Object.fromEntries(args));
 }
 
 /** Returns the ids of the stores whose peers or leaders an operator changes. */
-export function touchedStores({ steps: all }: Operator): ReadonlySet<number> {
-  return new Set(all.flatMap((step) => Object.values(storesOfStep(step)).flat()));
+export function touchedStores({ steps }: Operator): ReadonlySet<number> {
+  return new Set(steps.flatMap((step) => Object.values(storesOfStep(step)).flat()));
 }
 
 /** Returns the ids of the stores that a step changes, by the placeholders of the step's template. */

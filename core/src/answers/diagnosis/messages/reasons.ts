@@ -4,12 +4,12 @@ import { type Message, message, render, type Template, tr } from '../../../base/
 import { joined } from '../../../base/messages/punctuation';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Explainer } from '../explainer';
-import type { Blocked, Reason } from '../want';
+import type { BlockedNeed, BlockReason } from '../region-need';
 import { constraintsText, ruleName } from './constraints';
-import { failures } from './failures';
+import { checkerFailureMessages } from './failures';
 
 const messages = {
-  place: tr('PD finds no store for a peer of {rule}. {stores}: {why}.'),
+  noTarget: tr('PD finds no store for a peer of {rule}. {stores}: {why}.'),
   nobodyFits: tr(
     '{rule} needs stores with {constraints}: {count} of them, and {found} of {all} fit. Give more stores such labels, or change the rule.',
   ),
@@ -20,30 +20,41 @@ const messages = {
     'All stores that fit {rule} ({constraints}) already have a peer of the Region. It needs another such store.',
   ),
   failed: tr('PD cannot create the operator: {why}.'),
-  likewise: tr('{stores} (and {count} more)'),
+  andMore: tr('{stores} (and {count} more)'),
   replication: tr('max-replicas'),
 };
 
-/** The maximum number of stores that a sentence names. The rest are counted. */
-const namedMost = 3;
+/** The maximum number of stores that a sentence names. For further stores, it gives only their number. */
+const maxNamedStores = 3;
 
-export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
+/**
+ * Returns the sentence for a blocked Region. `blocked.stores` are the stores that could take the peer if
+ * `blocked.reason` did not prevent it.
+ */
+export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Message {
   const { reason, rule, stores } = blocked;
   if (reason in plainReasons) return message(plainReasons[reason as keyof typeof plainReasons]);
-  if (reason in failures)
-    return message(messages.failed, { why: message(failures[reason as keyof typeof failures]) });
+  if (reason in checkerFailureMessages)
+    return message(messages.failed, {
+      why: message(checkerFailureMessages[reason as keyof typeof checkerFailureMessages]),
+    });
+  // `fitting-have-one` means that every store that matches the rule already has a peer of the Region.
   if (rule !== undefined && (reason === 'label-constraint' || reason === 'fitting-have-one')) {
-    const all = explainer.cluster.view.stores;
-    const found = all.filter((store) => matchesConstraints(store, rule.labelConstraints)).length;
+    const allStores = explainer.cluster.view.stores;
+    const matchingCount = allStores.filter((store) =>
+      matchesConstraints(store, rule.labelConstraints),
+    ).length;
     const constraints = constraintsText(rule);
-    const few = constraints === '' ? messages.exclusive : messages.nobodyFits;
-    const template = reason === 'fitting-have-one' ? messages.fittingHaveOne : few;
+    // A rule without constraints can lack stores only because their labels are exclusive: PD uses such a store only
+    // for a rule that names the label.
+    const tooFewTemplate = constraints === '' ? messages.exclusive : messages.nobodyFits;
+    const template = reason === 'fitting-have-one' ? messages.fittingHaveOne : tooFewTemplate;
     return message(template, {
       rule: ruleName(rule),
       count: rule.count,
       constraints,
-      found,
-      all: all.length,
+      found: matchingCount,
+      all: allStores.length,
     });
   }
   const sentences = stores.map(({ refusals }) => {
@@ -53,15 +64,18 @@ export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
   const [why = ''] = sentences;
   if (why === '') return message(plainReasons.unexplained);
   const text = render(why, 'en');
-  const alike = stores.filter((_, at) => render(sentences[at] ?? '', 'en') === text).slice(0, namedMost);
+  // The message quotes only the first store's sentence, so it names only the stores that have the same sentence.
+  const namedStores = stores
+    .filter((_, index) => render(sentences[index] ?? '', 'en') === text)
+    .slice(0, maxNamedStores);
   const names = joined(
-    alike.map(({ storeId }) => explainer.nameOf(storeId)),
+    namedStores.map(({ storeId }) => explainer.nameOf(storeId)),
     'comma',
   );
-  const count = stores.length - alike.length;
-  return message(messages.place, {
+  const otherCount = stores.length - namedStores.length;
+  return message(messages.noTarget, {
     rule: rule === undefined ? message(messages.replication) : ruleName(rule),
-    stores: count === 0 ? names : message(messages.likewise, { stores: names, count }),
+    stores: otherCount === 0 ? names : message(messages.andMore, { stores: names, count: otherCount }),
     why,
   });
 }
@@ -81,4 +95,4 @@ export const plainReasons = {
     'A peer is down. PD replaces it only after its store has been silent for max-store-down-time.',
   ),
   unexplained: tr('PD’s checkers can do nothing while the Region’s peers are pending or down.'),
-} satisfies Partial<Record<Reason, Template>>;
+} satisfies Partial<Record<BlockReason, Template>>;

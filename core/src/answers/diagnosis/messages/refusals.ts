@@ -1,4 +1,4 @@
-/** Words the reasons why PD's filters exclude a store or a Region, with the figures that decided. */
+/** Provides the messages for the reasons why PD's filters exclude a store or a Region, with the figures that decided. */
 
 import { type Message, message, type Template, tr, type Wording } from '../../../base/messages/message';
 import { printBytes, printDuration, printShare } from '../../../base/units/print';
@@ -49,7 +49,7 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
 };
 
 /** The messages for refusals whose figures show a different cause than the usual one. */
-const special = {
+const specialTemplates = {
   exclusive: tr('its label {exclusive} is exclusive, and the rule does not name it'),
   gathering: tr('{pausedBy} gathers leaders there, and no other scheduler sends one'),
   nobodyToBeApartFrom: tr(
@@ -58,18 +58,19 @@ const special = {
 };
 
 export function refusalMessage(code: RefusalCode, figures: Figures): Message {
-  const shown = Object.entries(figures).map(([name, value]) => [name, shownFigure(name, value)]);
-  return message(templateOf(code, figures), Object.fromEntries(shown));
+  const args = Object.entries(figures).map(([name, value]) => [name, formatFigure(name, value)]);
+  return message(templateOf(code, figures), Object.fromEntries(args));
 }
 
+/** Returns the template for a refusal. `coStores` is the number of stores that already hold a copy for the rule. */
 function templateOf(code: RefusalCode, { exclusive, coStores, pausedBy }: Figures): Template {
-  if (code === 'leader-in-paused' && pausedBy === 'grant-leader-scheduler') return special.gathering;
-  if (code === 'label-constraint' && exclusive !== undefined) return special.exclusive;
-  return code === 'isolation' && coStores === 0 ? special.nobodyToBeApartFrom : templates[code];
+  if (code === 'leader-in-paused' && pausedBy === 'grant-leader-scheduler') return specialTemplates.gathering;
+  if (code === 'label-constraint' && exclusive !== undefined) return specialTemplates.exclusive;
+  return code === 'isolation' && coStores === 0 ? specialTemplates.nobodyToBeApartFrom : templates[code];
 }
 
 /** Formats a figure according to the unit at the end of its name. */
-function shownFigure(name: string, value: Figures[string]): Wording {
+function formatFigure(name: string, value: Figures[string]): Wording {
   if (value === null || value === '') return '–';
   if (typeof value !== 'number') return String(value);
   if (name.endsWith('Ms')) return printDuration(value);

@@ -1,6 +1,8 @@
-/** Words the outcome of a repair. */
+/**
+ * Provides the messages about the outcome of a repair, in which PD rebuilds lost copies. The commands `survive`,
+ * `simulate` and `why` share these messages.
+ */
 
-/** The messages about rebuilding copies that `survive`, `simulate` and `why` share. */
 import { tr } from '../../../base/messages/message';
 
 export const repairWords = {

@@ -1,30 +1,37 @@
-/** Builds the compact table of Regions that `Copysets` counts. */
+/**
+ * Builds the compact table of Regions that the class `Copysets` counts. A copyset is the set of stores that hold a
+ * Region. Regions with the same stores and the same peer roles are of one kind, and the table has one entry for each
+ * kind.
+ */
 
-/** Groups Regions into kinds. Regions of one kind have the same stores and roles, so they are counted together. */
 import { Column } from '../../../input/cluster/column';
 import { type PeerRole, peerRoles } from '../../../input/cluster/running';
 import type { RegionColumns } from '../../../model/description/regions';
 
 /** The kinds of Regions in columnar form, because a dump with millions of Regions may have as many kinds. */
 export interface CopysetColumns {
+  /** The number of kinds. */
   readonly count: number;
   /** The number of Regions of each kind. */
   readonly regions: Uint32Array;
   /** The peers of kind k are at the indexes `starts[k]` up to `starts[k + 1]`. */
   readonly starts: Uint32Array;
-  /** For each peer, the index of its store (-1 if the store is gone) and the index of its role in `peerRoles`. */
+  /** For each peer, the index of its store, or -1 if the store has left the cluster. */
   readonly stores: Int32Array;
+  /** For each peer, the index of its role in `peerRoles`. */
   readonly roles: Uint8Array;
   /** The number of voters that each kind should have. */
-  readonly wanted: Uint8Array;
+  readonly wantedVoters: Uint8Array;
 }
 
 /** The number of low bits for a peer's role. Store and role are packed into one number, which sorts and compares fast. */
 const roleBits = 3;
 
+/** Collects Regions one at a time: call `addPeer` for each peer, and then `finishRegion`. */
 export class CopysetBuilder {
   /** The packed peers of the current Region, sorted. */
   private readonly peers: number[] = [];
+  /** The packed peers of all kinds. `starts` and `regions` are as in `CopysetColumns`. */
   private readonly packed = new Column(Uint32Array);
   private readonly starts = new Column(Uint32Array);
   private readonly regions = new Column(Uint32Array);
@@ -35,28 +42,36 @@ export class CopysetBuilder {
     this.starts.push(0);
   }
 
-  /** Adds a peer to the current Region, which `add` finishes. `store` is an index or -1; `role` indexes `peerRoles`. */
+  /**
+   * Adds a peer to the current Region, and keeps the peers sorted. `store` is an index or -1; `role` indexes
+   * `peerRoles`.
+   */
   addPeer(store: number, role: number): void {
     const { peers } = this;
     const peer = ((store + 1) << roleBits) | role;
-    let at = peers.length;
-    for (let before = peers[at - 1]; before !== undefined && before > peer; before = peers[at - 1]) {
-      peers[at--] = before;
+    let index = peers.length;
+    for (
+      let previous = peers[index - 1];
+      previous !== undefined && previous > peer;
+      previous = peers[index - 1]
+    ) {
+      peers[index--] = previous;
     }
-    peers[at] = peer;
+    peers[index] = peer;
   }
 
-  add(): void {
+  /** Counts the current Region under its kind, and starts the next Region. */
+  finishRegion(): void {
     const { peers, slots, regions } = this;
     const slot = this.slotOf(slots, peers);
-    const known = slots[slot] ?? 0;
-    if (known > 0) regions.add(known - 1, 1);
+    const kindPlusOne = slots[slot] ?? 0;
+    if (kindPlusOne > 0) regions.add(kindPlusOne - 1, 1);
     else {
       for (const peer of peers) this.packed.push(peer);
       this.starts.push(this.packed.length);
       regions.push(1);
       slots[slot] = regions.length;
-      if (regions.length * 2 > slots.length) this.widen();
+      if (regions.length * 2 > slots.length) this.growTable();
     }
     peers.length = 0;
   }
@@ -67,25 +82,27 @@ export class CopysetBuilder {
     const starts = this.starts.array();
     const roles = Uint8Array.from(packed, (peer) => peer & (2 ** roleBits - 1));
     const count = this.regions.length;
-    const wanted = new Uint8Array(count);
+    const wantedVoters = new Uint8Array(count);
     for (let kind = 0; kind < count; kind++) {
       let voters = 0;
-      for (let at = starts[kind] ?? 0; at < (starts[kind + 1] ?? 0); at++) {
-        const role = peerRoles[roles[at] ?? 0];
+      for (let peerIndex = starts[kind] ?? 0; peerIndex < (starts[kind + 1] ?? 0); peerIndex++) {
+        const role = peerRoles[roles[peerIndex] ?? 0];
         if (role !== 'learner' && role !== 'demoting') voters++;
       }
-      wanted[kind] = Math.max(replicas, voters);
+      wantedVoters[kind] = Math.max(replicas, voters);
     }
     const stores = Int32Array.from(packed, (peer) => (peer >>> roleBits) - 1);
-    return { count, regions: this.regions.array(), starts, stores, roles, wanted };
+    return { count, regions: this.regions.array(), starts, stores, roles, wantedVoters };
   }
 
-  private widen(): void {
+  /** Doubles the hash table. */
+  private growTable(): void {
     const wider = new Uint32Array(this.slots.length * 2);
     const peers: number[] = [];
     for (let kind = 0; kind < this.regions.length; kind++) {
       peers.length = 0;
-      for (let at = this.starts.at(kind); at < this.starts.at(kind + 1); at++) peers.push(this.packed.at(at));
+      for (let peerIndex = this.starts.at(kind); peerIndex < this.starts.at(kind + 1); peerIndex++)
+        peers.push(this.packed.at(peerIndex));
       wider[this.slotOf(wider, peers)] = kind + 1;
     }
     this.slots = wider;
@@ -95,40 +112,44 @@ export class CopysetBuilder {
   private slotOf(slots: Uint32Array, peers: readonly number[]): number {
     let hash = peers.length;
     for (const peer of peers) hash = Math.imul(hash ^ peer, 0x9e3779b1) ^ (hash >>> 15);
-    const last = slots.length - 1;
-    let slot = (hash ^ (hash >>> 16)) & last;
-    for (let kind = slots[slot] ?? 0; kind > 0 && !this.has(kind - 1, peers); kind = slots[slot] ?? 0) {
-      slot = (slot + 1) & last;
+    const mask = slots.length - 1;
+    let slot = (hash ^ (hash >>> 16)) & mask;
+    for (
+      let kindPlusOne = slots[slot] ?? 0;
+      kindPlusOne > 0 && !this.kindHasPeers(kindPlusOne - 1, peers);
+      kindPlusOne = slots[slot] ?? 0
+    ) {
+      slot = (slot + 1) & mask;
     }
     return slot;
   }
 
-  private has(kind: number, peers: readonly number[]): boolean {
+  private kindHasPeers(kind: number, peers: readonly number[]): boolean {
     const start = this.starts.at(kind);
     if (this.starts.at(kind + 1) - start !== peers.length) return false;
-    return peers.every((peer, at) => this.packed.at(start + at) === peer);
+    return peers.every((peer, index) => this.packed.at(start + index) === peer);
   }
 }
 
-/** Groups a dump's Regions into kinds. `indexOf` maps a TiKV store's id to its index. `elsewhere` has TiFlash's ids. */
+/** Groups a dump's Regions into kinds. Peers on TiFlash stores are left out. */
 export function copysetsOf(
   { count, starts, stores, roles }: RegionColumns,
-  indexOf: ReadonlyMap<number, number>,
-  elsewhere: ReadonlySet<number>,
+  tikvIndexById: ReadonlyMap<number, number>,
+  tiflashIds: ReadonlySet<number>,
   replicas: number,
 ): CopysetColumns {
-  const gathered = new CopysetBuilder();
+  const builder = new CopysetBuilder();
   for (let region = 0; region < count; region++) {
     for (let peer = starts[region] ?? 0; peer < (starts[region + 1] ?? 0); peer++) {
       const id = stores[peer] ?? 0;
-      if (!elsewhere.has(id)) gathered.addPeer(indexOf.get(id) ?? -1, roles[peer] ?? 0);
+      if (!tiflashIds.has(id)) builder.addPeer(tikvIndexById.get(id) ?? -1, roles[peer] ?? 0);
     }
-    gathered.add();
+    builder.finishRegion();
   }
-  return gathered.columns(replicas);
+  return builder.columns(replicas);
 }
 
 /** The index of each role in `peerRoles`, as stored in the columns. */
-export const roleAt = Object.fromEntries(peerRoles.map((role, at) => [role, at])) as Readonly<
+export const peerRoleIndexes = Object.fromEntries(peerRoles.map((role, index) => [role, index])) as Readonly<
   Record<PeerRole, number>
 >;

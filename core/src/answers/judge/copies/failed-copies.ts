@@ -1,120 +1,143 @@
-/** Computes how many of a Region's copies a failure takes, as a probability distribution over PD's placements. */
+/**
+ * Computes how many of a Region's copies are on failed stores, as a probability distribution over PD's placements.
+ *
+ * - The placement tree nests the stores by their location labels.
+ * - A pool is a leaf of the tree: stores that no label distinguishes.
+ * - A split is an inner node of the tree. Its children are domains, and equal domains form a group.
+ * - A `Spread` divides the copies among a split's children. Each child gets a fixed number of copies. A weighted
+ *   random draw then gives one extra copy to `take` children, which come from the groups in `free`.
+ * - A `Hit` locates the failed stores in the tree.
+ */
 
 import type { Hit } from './hit';
 import type { PlacementNode } from './placement-tree';
-import { combinationsOf, type DrawWeights } from './selection';
+import { type DrawWeights, totalDrawWeights } from './selection';
 import type { Pool, Split } from './shape';
 import type { Spread, Spreads } from './spread';
 
 /**
  * Returns the probabilities that 0, 1, 2… of a Region's copies in a domain are on failed stores. The result is exact
- * for the placement that `Spreads` describes. In a pool (stores that no label distinguishes) the distribution is
- * hypergeometric. In a split (a domain with child domains) the children's distributions are convolved over all
- * choices of the children that hold one extra copy. Children without a failed store are handled together.
+ * for the placement that `Spreads` describes.
  */
-export function failedCopies(node: PlacementNode, hit: Hit, copies: number, spreads: Spreads): number[] {
-  const failed = hit.failed.get(node) ?? 0;
+export function failedCopies(domain: PlacementNode, hit: Hit, copies: number, spreads: Spreads): number[] {
+  const failed = hit.failed.get(domain) ?? 0;
   if (copies === 0 || failed === 0) return [1];
-  const { shape } = node;
+  const { shape } = domain;
   if (failed === shape.stores) return [...new Array<number>(copies).fill(0), 1];
   if (shape.kind === 'pool') return poolChances(shape, failed, copies);
-  return splitChances(shape, hit.children.get(node) ?? [], hit, copies, spreads);
+  return splitChances(shape, hit.children.get(domain) ?? [], hit, copies, spreads);
 }
 
 /** Returns the hypergeometric distribution, because every choice of `copies` stores in the pool is equally likely. */
 function poolChances({ stores }: Pool, failed: number, copies: number): number[] {
-  const all = binomial(stores, copies);
-  const most = Math.min(failed, copies);
+  const allChoices = binomial(stores, copies);
+  const maxFailed = Math.min(failed, copies);
   return Array.from(
-    { length: most + 1 },
-    (_, gone) => (binomial(failed, gone) * binomial(stores - failed, copies - gone)) / all,
+    { length: maxFailed + 1 },
+    (_, failedCount) =>
+      (binomial(failed, failedCount) * binomial(stores - failed, copies - failedCount)) / allChoices,
   );
 }
 
 /** Returns the binomial coefficient "n choose k", which is 0 if k exceeds n. */
 function binomial(n: number, k: number): number {
-  let value = k > n ? 0 : 1;
-  for (let i = 0; i < k; i++) value = (value * (n - i)) / (i + 1);
-  return value;
+  let coefficient = k > n ? 0 : 1;
+  for (let i = 0; i < k; i++) coefficient = (coefficient * (n - i)) / (i + 1);
+  return coefficient;
 }
 
+/**
+ * Returns the distribution for a split. It convolves the distributions of the children with failed stores, for every
+ * choice of the children that hold an extra copy. The intact children, which have no failed store, are handled
+ * together at the end.
+ */
 function splitChances(
   split: Split,
-  children: readonly PlacementNode[],
+  failedChildren: readonly PlacementNode[],
   hit: Hit,
   copies: number,
   spreads: Spreads,
 ): number[] {
   const spread = spreads.of(split, copies);
-  const lots = spreads.drawWeightsOf(split, copies);
-  const groupOf = groupIndex(split);
-  const untouched = split.groups.map(({ count }) => count);
-  // chances[t] is the weighted distribution for the case that t of the affected domains hold an extra copy.
+  const drawWeights = spreads.drawWeightsOf(split, copies);
+  const groupOf = groupFinder(split);
+  const intactCountByGroup = split.groups.map(({ count }) => count);
+  // chances[t] is the weighted distribution for the case that t of the children so far hold an extra copy.
   let chances: number[][] = [[1]];
-  for (const child of children) {
-    const index = groupOf(child);
-    untouched[index] = (untouched[index] ?? 0) - 1;
-    const count = spread.fixed[index] ?? 0;
-    const without = failedCopies(child, hit, count, spreads);
-    const free = spread.free.findIndex(({ group }) => group === index);
-    const more = free < 0 ? undefined : failedCopies(child, hit, count + 1, spreads);
-    chances = withChild(chances, without, more, lots.weights[free] ?? 0, spread.take);
+  for (const child of failedChildren) {
+    const childGroup = groupOf(child);
+    intactCountByGroup[childGroup] = (intactCountByGroup[childGroup] ?? 0) - 1;
+    const fixedCopies = spread.fixed[childGroup] ?? 0;
+    const withoutExtra = failedCopies(child, hit, fixedCopies, spreads);
+    const freeIndex = spread.free.findIndex(({ group }) => group === childGroup);
+    const withExtra = freeIndex < 0 ? undefined : failedCopies(child, hit, fixedCopies + 1, spreads);
+    chances = withChild(chances, withoutExtra, withExtra, drawWeights.weights[freeIndex] ?? 0, spread.take);
   }
-  return choose(chances, untouched, spread, lots);
+  return withIntactChildren(chances, intactCountByGroup, spread, drawWeights);
 }
 
-function groupIndex(split: Split): (child: PlacementNode) => number {
-  return ({ shape, unnamedWorth }) =>
-    split.groups.findIndex((group) => group.shape === shape && group.unnamedWorth === unnamedWorth);
+/** Returns a function that finds the index of a child's group in the split. */
+function groupFinder(split: Split): (child: PlacementNode) => number {
+  return ({ shape, unlabelledScore }) =>
+    split.groups.findIndex((group) => group.shape === shape && group.unlabelledScore === unlabelledScore);
 }
 
+/**
+ * Returns the distributions after one more child is included. `withExtra` is undefined if the child cannot hold an
+ * extra copy, and `weight` is its weight in the draw.
+ */
 function withChild(
   chances: readonly number[][],
-  without: readonly number[],
-  more: readonly number[] | undefined,
+  withoutExtra: readonly number[],
+  withExtra: readonly number[] | undefined,
   weight: number,
   take: number,
 ): number[][] {
   const next: number[][] = [];
-  chances.forEach((polynomial, taken) => {
-    addTo(next, taken, product(polynomial, without), 1);
-    if (more !== undefined && taken < take) addTo(next, taken + 1, product(polynomial, more), weight);
+  chances.forEach((distribution, extrasTaken) => {
+    addTo(next, extrasTaken, convolve(distribution, withoutExtra), 1);
+    if (withExtra !== undefined && extrasTaken < take)
+      addTo(next, extrasTaken + 1, convolve(distribution, withExtra), weight);
   });
   return next;
 }
 
-/** Returns the final distribution, after assigning the remaining extra copies to the domains without a failed store. */
-function choose(
+/**
+ * Returns the final distribution, after assigning the remaining extra copies to the children without a failed store.
+ * `ways` is the total weight of all draws, so dividing by it gives probabilities.
+ */
+function withIntactChildren(
   chances: readonly number[][],
-  untouched: readonly number[],
+  intactCountByGroup: readonly number[],
   { free, take }: Spread,
   { weights, ways }: DrawWeights,
 ): number[] {
-  const others = combinationsOf(
-    free.map(({ group }, i) => ({ count: untouched[group] ?? 0, weight: weights[i] ?? 0 })),
+  const intactWeights = totalDrawWeights(
+    free.map(({ group }, i) => ({ count: intactCountByGroup[group] ?? 0, weight: weights[i] ?? 0 })),
     take,
   );
   const total: number[] = [];
-  chances.forEach((polynomial, taken) => {
-    const rest = others[take - taken] ?? 0;
-    if (rest > 0)
-      polynomial.forEach((value, gone) => {
-        total[gone] = (total[gone] ?? 0) + (value * rest) / ways;
+  chances.forEach((distribution, extrasTaken) => {
+    const remainingWeight = intactWeights[take - extrasTaken] ?? 0;
+    if (remainingWeight > 0)
+      distribution.forEach((chance, failedCount) => {
+        total[failedCount] = (total[failedCount] ?? 0) + (chance * remainingWeight) / ways;
       });
   });
-  return Array.from(total, (value) => value ?? 0);
+  return Array.from(total, (chance) => chance ?? 0);
 }
 
-function addTo(into: number[][], at: number, polynomial: readonly number[], weight: number): void {
-  const target = into[at] ?? [];
-  polynomial.forEach((value, gone) => {
-    target[gone] = (target[gone] ?? 0) + value * weight;
+/** Adds `weight` × `distribution` to the distribution `into[index]`. */
+function addTo(into: number[][], index: number, distribution: readonly number[], weight: number): void {
+  const target = into[index] ?? [];
+  distribution.forEach((chance, failedCount) => {
+    target[failedCount] = (target[failedCount] ?? 0) + chance * weight;
   });
-  into[at] = target;
+  into[index] = target;
 }
 
-/** Multiplies two polynomials. For the distributions of two independent counts, that gives the distribution of the sum. */
-export function product(a: readonly number[], b: readonly number[]): number[] {
+/** Returns the distribution of the sum of two independent counts. */
+export function convolve(a: readonly number[], b: readonly number[]): number[] {
   const result = new Array<number>(a.length + b.length - 1).fill(0);
   a.forEach((x, i) => {
     b.forEach((y, j) => {

@@ -1,11 +1,11 @@
 /**
- * Locates failed stores in the placement tree, which nests the stores by their location labels. An inner node of the
- * tree is called a split, and a leaf a pool. A shape is a node's structure without names.
+ * Locates failed stores in the placement tree, which nests the stores by their location labels. Each tree node is a
+ * domain. An inner node is called a split, and a leaf a pool. A shape is a tree node's structure without names.
  */
 
 import { append } from '../../../base/collections/maps';
-import { machineMark, type PlacementNode, type PlacementTree } from './placement-tree';
-import type { MachineStores, Part, Shape } from './shape';
+import { machineTag, type PlacementNode, type PlacementTree } from './placement-tree';
+import type { MachineStores, Shape, SplitChild } from './shape';
 
 /** A set of failed stores, indexed by the nodes of the placement tree. */
 export interface Hit {
@@ -18,46 +18,54 @@ export interface Hit {
   readonly machines: ReadonlyMap<PlacementNode, ReadonlyMap<number, number>>;
 }
 
+/** Locates the failed `stores` in the tree. */
 export function hitOf(tree: PlacementTree, stores: ReadonlySet<number>): Hit {
   const failed = new Map<PlacementNode, number>();
   const children = new Map<PlacementNode, PlacementNode[]>();
   const machines = new Map<PlacementNode, Map<number, number>>();
   for (const store of stores) {
+    // A store's chain lists the domains that contain it, from the root to its pool.
     const pool = tree.chains[store]?.at(-1);
     if (pool !== undefined) {
-      const index = tree.machineIndexes[store] ?? 0;
-      const gone = machines.get(pool) ?? new Map<number, number>();
-      machines.set(pool, gone.set(index, (gone.get(index) ?? 0) + 1));
+      const machineIndex = tree.machineIndexes[store] ?? 0;
+      const failedByMachine = machines.get(pool) ?? new Map<number, number>();
+      machines.set(pool, failedByMachine.set(machineIndex, (failedByMachine.get(machineIndex) ?? 0) + 1));
     }
-    let above: PlacementNode | undefined;
-    for (const node of tree.chains[store] ?? []) {
-      const before = failed.get(node) ?? 0;
-      failed.set(node, before + 1);
-      if (before === 0 && above !== undefined) append(children, above, node);
-      above = node;
+    let parent: PlacementNode | undefined;
+    for (const domain of tree.chains[store] ?? []) {
+      const failedSoFar = failed.get(domain) ?? 0;
+      failed.set(domain, failedSoFar + 1);
+      if (failedSoFar === 0 && parent !== undefined) append(children, parent, domain);
+      parent = domain;
     }
   }
   return { stores, failed, children, machines };
 }
 
-/** Returns the shape of a domain without its failed stores. */
-export function survivorsOf(tree: PlacementTree, node: PlacementNode, hit: Hit): Shape {
-  if (!hit.failed.has(node)) return node.shape;
-  const { shape } = node;
+/**
+ * Returns the shape of a domain without its failed stores. The domain keeps its isolation scores (`pairScore`,
+ * `unlabelledScore`) and its flag `single`, which means that it may hold at most one copy.
+ */
+export function survivingShapeOf(tree: PlacementTree, domain: PlacementNode, hit: Hit): Shape {
+  if (!hit.failed.has(domain)) return domain.shape;
+  const { shape } = domain;
   if (shape.kind === 'pool') {
-    const gone = hit.machines.get(node);
-    const machines = node.machines.map((on, index): MachineStores => {
-      return { stores: on.length - (gone?.get(index) ?? 0), mark: markOf(tree, node, index) };
+    const failedByMachine = hit.machines.get(domain);
+    const machines = domain.machines.map((machineStores, index): MachineStores => {
+      return {
+        stores: machineStores.length - (failedByMachine?.get(index) ?? 0),
+        tag: machineTagIn(tree, domain, index),
+      };
     });
     return tree.shapes.pool(machines, shape.single);
   }
-  const parts = node.children.map((child): Part => {
-    return { shape: survivorsOf(tree, child, hit), unnamedWorth: child.unnamedWorth };
+  const childShapes = domain.children.map((child): SplitChild => {
+    return { shape: survivingShapeOf(tree, child, hit), unlabelledScore: child.unlabelledScore };
   });
-  return tree.shapes.split(parts, shape.worth, shape.single);
+  return tree.shapes.split(childShapes, shape.pairScore, shape.single);
 }
 
-/** Returns the mark of a machine in a pool. Machines with different marks are not interchangeable. */
-export function markOf(tree: PlacementTree, node: PlacementNode, machine: number): string {
-  return machineMark(tree.marks, node.machines[machine] ?? []);
+/** Returns the tag of a machine in a pool. Machines with different tags are not interchangeable. */
+export function machineTagIn(tree: PlacementTree, domain: PlacementNode, machine: number): string {
+  return machineTag(tree.tags, domain.machines[machine] ?? []);
 }

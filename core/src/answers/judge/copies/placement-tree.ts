@@ -1,4 +1,8 @@
-/** Builds the placement tree, from which the formulas compute where PD puts a Region's copies. */
+/**
+ * Builds the placement tree, from which the formulas compute where PD puts a Region's copies. Stores are identified
+ * by index. PD gives each pair of copies an isolation score, which is higher the coarser the label on which they
+ * differ.
+ */
 
 import { append, groupBy } from '../../../base/collections/maps';
 import { isolationKey } from '../../../engines/placement/location';
@@ -7,17 +11,19 @@ import { type MachineStores, type Shape, Shapes } from './shape';
 /** The stores nested by their location labels, as PD nests them. An inner node is called a split, and a leaf a pool. */
 export interface PlacementTree {
   readonly root: PlacementNode;
-  /** For each store, the domains that contain it, from the root to its pool. Empty for a store that is not a member. */
+  /** For each store, the domains that contain it, from the root to its pool. Empty for a store that is not in the tree. */
   readonly chains: readonly (readonly PlacementNode[])[];
   /** For each store, the index of its machine in its pool. */
   readonly machineIndexes: readonly number[];
+  /** The registry of this tree's shapes. A shape is a domain's structure without names. */
   readonly shapes: Shapes;
-  /** True if the nesting gives PD's distance for every pair of stores: labels are complete, or gaps make no difference. */
+  /** True if the tree gives PD's score for every pair of stores. Missing labels can make that impossible. */
   readonly exact: boolean;
-  /** For each store, a mark that keeps it from being interchangeable with other stores. Empty for most stores. */
-  readonly marks: readonly string[];
+  /** For each store, a tag. Only stores with equal tags are interchangeable. The tag is empty for most stores. */
+  readonly tags: readonly string[];
 }
 
+/** One domain of the tree. */
 export interface PlacementNode {
   readonly id: number;
   /** The labels from coarse to fine, such as `zone=z1/host=h1`. Empty at the root. */
@@ -28,21 +34,25 @@ export interface PlacementNode {
   /** The stores of each machine in a pool. Empty in a split. */
   readonly machines: readonly (readonly number[])[];
   /**
-   * If these stores lack the label that separates their siblings, PD's score for one of them paired with a sibling's
-   * store.
+   * Set only if this domain's stores lack the label that separates its sibling domains. It is PD's isolation score
+   * for one store of this domain and one store of a sibling.
    */
-  readonly unnamedWorth: number | undefined;
+  readonly unlabelledScore: number | undefined;
 }
 
-/** The locations of the stores in PD, and what else distinguishes the stores. Lists other than `levels` are by store. */
+/**
+ * The locations of the stores in PD, and what else distinguishes the stores. `values`, `machines` and `tags` have one
+ * entry for each store.
+ */
 export interface StoreLocations {
   /** The keys of the location labels, from coarse to fine. */
   readonly levels: readonly string[];
+  /** For each store, its value for each key in `levels`. */
   readonly values: readonly (readonly string[])[];
   readonly machines: readonly string[];
-  /** Stores with different marks are never interchangeable. */
-  readonly marks: readonly string[];
-  /** The index of the isolation level, on which a domain holds at most one copy. -1 if there is none. */
+  /** Stores with different tags are never interchangeable. */
+  readonly tags: readonly string[];
+  /** The index in `levels` of the isolation level, on which a domain holds at most one copy. -1 if there is none. */
   readonly isolationIndex: number;
 }
 
@@ -65,8 +75,8 @@ export function placementTree(
   const root = builder.split(members, 0, wholeCluster);
   const chains: PlacementNode[][] = stores.values.map(() => []);
   const machineIndexes: number[] = [];
-  const visit = (node: PlacementNode, above: readonly PlacementNode[]) => {
-    const chain = [...above, node];
+  const visit = (node: PlacementNode, ancestors: readonly PlacementNode[]) => {
+    const chain = [...ancestors, node];
     for (const child of node.children) visit(child, chain);
     node.machines.forEach((machine, index) => {
       for (const store of machine) {
@@ -76,27 +86,28 @@ export function placementTree(
     });
   };
   visit(root, []);
-  return { root, chains, machineIndexes, shapes, exact: builder.exact, marks: stores.marks };
+  return { root, chains, machineIndexes, shapes, exact: builder.exact, tags: stores.tags };
 }
 
-/** Returns the mark of a machine with these stores. The stores' marks can differ, for example if only one store is down. */
-export function machineMark(marks: readonly string[], stores: readonly number[]): string {
-  const own = stores.map((store) => marks[store] ?? '');
-  return own.every((mark) => mark === own[0]) ? (own[0] ?? '') : own.sort().join('+');
+/** Returns the tag of a machine with these stores. The stores' tags can differ, for example if only one store is down. */
+export function machineTag(tags: readonly string[], stores: readonly number[]): string {
+  const storeTags = stores.map((store) => tags[store] ?? '');
+  return storeTags.every((tag) => tag === storeTags[0]) ? (storeTags[0] ?? '') : storeTags.sort().join('+');
 }
 
+/** What the builder knows about a tree node before it builds the children. See `PlacementNode` for the fields. */
 interface NodeContext {
   readonly path: string;
   /** True if this domain holds at most one copy. */
   readonly single: boolean;
-  readonly unnamedWorth: number | undefined;
+  readonly unlabelledScore: number | undefined;
 }
 
-const wholeCluster: NodeContext = { path: '', single: false, unnamedWorth: undefined };
+const wholeCluster: NodeContext = { path: '', single: false, unlabelledScore: undefined };
 
 class Builder {
   exact = true;
-  private nodes = 0;
+  private nextId = 0;
 
   constructor(
     private readonly stores: StoreLocations,
@@ -104,92 +115,107 @@ class Builder {
   ) {}
 
   /** Splits stores by the label of `level` and by the finer labels. */
-  split(members: readonly number[], level: number, standing: NodeContext): PlacementNode {
-    if (level >= this.stores.levels.length) return this.pool(members, standing);
-    const named = new Map<string, number[]>();
-    const unnamed: number[] = [];
+  split(members: readonly number[], level: number, context: NodeContext): PlacementNode {
+    if (level >= this.stores.levels.length) return this.pool(members, context);
+    const storesByValue = new Map<string, number[]>();
+    const unlabelled: number[] = [];
     for (const store of members) {
-      const value = this.value(store, level).toLowerCase();
-      if (value === '') unnamed.push(store);
-      else append(named, value, store);
+      const value = this.labelValue(store, level).toLowerCase();
+      if (value === '') unlabelled.push(store);
+      else append(storesByValue, value, store);
     }
-    if (named.size <= 1) return this.domain(members, level, standing, [...named.values()][0]?.[0]);
-    const inside = { ...standing, single: false, unnamedWorth: undefined };
-    const children = [...named.values()].map((group) => this.domain(group, level, inside, group[0]));
-    if (unnamed.length > 0) {
-      const unnamedWorth = this.finerWorth(unnamed, level);
-      if (!this.areApart([unnamed, [...named.values()].flat()], level + 1)) this.exact = false;
-      children.push(this.domain(unnamed, level, { ...inside, unnamedWorth }, undefined));
+    if (storesByValue.size <= 1)
+      return this.domain(members, level, context, [...storesByValue.values()][0]?.[0]);
+    const innerContext = { ...context, single: false, unlabelledScore: undefined };
+    const children = [...storesByValue.values()].map((group) =>
+      this.domain(group, level, innerContext, group[0]),
+    );
+    if (unlabelled.length > 0) {
+      // The stores without a value form one more child. The tree is exact only if a finer label separates each of
+      // them from each labelled store.
+      const unlabelledScore = this.finerPairScore(unlabelled, level);
+      if (!this.areApart([unlabelled, [...storesByValue.values()].flat()], level + 1)) this.exact = false;
+      children.push(this.domain(unlabelled, level, { ...innerContext, unlabelledScore }, undefined));
     }
-    return this.node(children, this.worth(level), standing);
+    return this.splitNode(children, this.pairScore(level), context);
   }
 
   /**
-   * Builds one domain of a level. At the isolation level it holds one copy for each case-sensitive spelling of its
-   * value.
+   * Builds one domain of a level. `labelledStore` supplies its label value, if it has one. At the isolation level the
+   * domain holds one copy for each case-sensitive spelling of its value.
    */
   private domain(
     members: readonly number[],
     level: number,
-    standing: NodeContext,
-    named: number | undefined,
+    context: NodeContext,
+    labelledStore: number | undefined,
   ): PlacementNode {
-    const step = `${this.stores.levels[level] ?? ''}=${named === undefined ? '' : this.value(named, level)}`;
-    const path = standing.path === '' ? step : `${standing.path}/${step}`;
-    const inside = named === undefined ? standing : { ...standing, path };
-    if (level !== this.stores.isolationIndex) return this.split(members, level + 1, inside);
-    const written = groupBy(members, (store) => isolationKey(this.stores.values[store] ?? [], level));
-    if (written.size <= 1) return this.split(members, level + 1, { ...inside, single: true });
-    if (!this.areApart([...written.values()], level + 1)) this.exact = false;
-    const variants = [...written.values()].map((group) =>
-      this.split(group, level + 1, { path: inside.path, single: true, unnamedWorth: undefined }),
+    const pathSegment = `${this.stores.levels[level] ?? ''}=${labelledStore === undefined ? '' : this.labelValue(labelledStore, level)}`;
+    const path = context.path === '' ? pathSegment : `${context.path}/${pathSegment}`;
+    const innerContext = labelledStore === undefined ? context : { ...context, path };
+    if (level !== this.stores.isolationIndex) return this.split(members, level + 1, innerContext);
+    const storesBySpelling = groupBy(members, (store) =>
+      isolationKey(this.stores.values[store] ?? [], level),
     );
-    return this.node(variants, this.finerWorth(members, level), inside);
+    if (storesBySpelling.size <= 1) return this.split(members, level + 1, { ...innerContext, single: true });
+    if (!this.areApart([...storesBySpelling.values()], level + 1)) this.exact = false;
+    const variants = [...storesBySpelling.values()].map((group) =>
+      this.split(group, level + 1, { path: innerContext.path, single: true, unlabelledScore: undefined }),
+    );
+    return this.splitNode(variants, this.finerPairScore(members, level), innerContext);
   }
 
-  private node(
+  private splitNode(
     children: readonly PlacementNode[],
-    worth: number,
-    { path, single, unnamedWorth }: NodeContext,
+    pairScore: number,
+    { path, single, unlabelledScore }: NodeContext,
   ): PlacementNode {
-    const shape = this.shapes.split(children, worth, single);
-    return { id: this.nodes++, path, shape, children, machines: [], unnamedWorth };
+    const shape = this.shapes.split(children, pairScore, single);
+    return { id: this.nextId++, path, shape, children, machines: [], unlabelledScore };
   }
 
-  private pool(members: readonly number[], { path, single, unnamedWorth }: NodeContext): PlacementNode {
+  private pool(members: readonly number[], { path, single, unlabelledScore }: NodeContext): PlacementNode {
     const byMachine = groupBy(members, (store) => this.stores.machines[store] ?? '');
     const machines = [...byMachine.values()];
     const sizes = machines.map(
-      (on): MachineStores => ({ stores: on.length, mark: machineMark(this.stores.marks, on) }),
+      (machineStores): MachineStores => ({
+        stores: machineStores.length,
+        tag: machineTag(this.stores.tags, machineStores),
+      }),
     );
     const shape = this.shapes.pool(sizes, single);
-    return { id: this.nodes++, path, shape, children: [], machines, unnamedWorth };
+    return { id: this.nextId++, path, shape, children: [], machines, unlabelledScore };
   }
 
-  private value(store: number, level: number): string {
+  private labelValue(store: number, level: number): string {
     return this.stores.values[store]?.[level] ?? '';
   }
 
-  private worth(level: number): number {
-    const finer = this.stores.levels.length - 1 - level;
-    return finer < 0 ? 0 : 100 ** finer;
+  /** Returns PD's score for two stores that first differ on `level`. Each level counts 100 times the next finer one. */
+  private pairScore(level: number): number {
+    const finerLevels = this.stores.levels.length - 1 - level;
+    return finerLevels < 0 ? 0 : 100 ** finerLevels;
   }
 
-  /** Returns true if any two stores of different groups differ on the first level, from `level` on, that has a value. */
+  /**
+   * Returns true if a label separates the groups: every store has a value for it, and no two groups share a value.
+   * The label is the first one, from `level` on, for which any store has a value. Also true if there is no such
+   * label.
+   */
   private areApart(groups: readonly (readonly number[])[], level: number): boolean {
     if (level >= this.stores.levels.length) return true;
     const values = groups.map(
-      (group) => new Set(group.map((store) => this.value(store, level).toLowerCase())),
+      (group) => new Set(group.map((store) => this.labelValue(store, level).toLowerCase())),
     );
-    const all = new Set(values.flatMap((set) => [...set]));
-    if (all.size === 1 && all.has('')) return this.areApart(groups, level + 1);
-    return !all.has('') && all.size === values.reduce((sum, { size }) => sum + size, 0);
+    const allValues = new Set(values.flatMap((set) => [...set]));
+    if (allValues.size === 1 && allValues.has('')) return this.areApart(groups, level + 1);
+    return !allValues.has('') && allValues.size === values.reduce((sum, { size }) => sum + size, 0);
   }
 
   /** Returns PD's score for two stores that differ on the first finer level on which any of `members` has a value. */
-  private finerWorth(members: readonly number[], level: number): number {
+  private finerPairScore(members: readonly number[], level: number): number {
     for (let finer = level + 1; finer < this.stores.levels.length; finer++) {
-      if (members.some((store) => this.value(store, finer) !== '')) return this.worth(finer);
+      if (members.some((store) => this.labelValue(store, finer) !== '')) return this.pairScore(finer);
     }
     return 0;
   }

@@ -5,7 +5,7 @@
 
 import type { Config } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
-import { kindOf } from '../../../engines/placement/settle/load';
+import { regionScoreKeyOf } from '../../../engines/placement/settle/load';
 import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import { peerRoles } from '../../../input/cluster/running';
@@ -13,7 +13,7 @@ import { type EmptyStores, samplingOf } from '../../../simulator/pd/layout/sampl
 import { CopysetBuilder } from './copyset-builder';
 import { Copysets } from './copysets';
 
-/** The inputs of a sample. The stores are in the model's order and hold none of the data yet. */
+/** The inputs of a sample. The stores hold none of the data yet, and are identified by their index. */
 export interface RegionSampleSpec extends Omit<EmptyStores, 'disks'> {
   readonly config: Config;
   readonly rules: readonly Rule[];
@@ -22,109 +22,124 @@ export interface RegionSampleSpec extends Omit<EmptyStores, 'disks'> {
 }
 
 export interface RegionSample {
+  /** Counts the sample's Regions under any failure. */
   readonly copysets: Copysets;
   /** The number of Regions in the sample. */
   readonly count: number;
   /** The mean number of voters per Region on each store. */
   readonly voterShares: readonly number[];
   /** The smallest number of voters that a Region has. */
-  readonly fewest: number;
-  /** The fraction of Regions that PD leaves in place, although other Regions are better isolated. */
+  readonly fewestVoters: number;
+  /** The fraction of Regions whose copies could be further apart, but that PD does not move. */
   readonly stuckShare: number;
 }
 
 /** The minimum size of a sample. It takes thousands of Regions to estimate a fraction near 0.5 to within 0.01. */
-const regionsMin = 8192;
-const regionsMax = 24_576;
+const minRegions = 8192;
+/** Between the minimum and this maximum, the size of a sample grows with the number of stores. */
+const maxRegions = 24_576;
 const regionsPerStore = 32;
 /** The maximum number of stores for a sample. With more, each store has too few Regions for a meaningful result. */
 export const sampledStoresMax = 2000;
 
 /** The number of Regions that are counted between two yields. */
-const slice = 2048;
+const regionsPerYield = 2048;
 
 /** A cache of recent samples, keyed by all their inputs. A cluster is judged repeatedly while it is edited. */
-const kept = new Map<string, RegionSample>();
+const sampleCache = new Map<string, RegionSample>();
 /** The maximum number of Regions in the cache, which amounts to some tens of MiB. */
-const keptRegionsMax = 8 * regionsMin;
+const maxCachedRegions = 8 * minRegions;
 
-/** Returns the sample for these stores, yielding every few milliseconds. */
-export function* settling(spec: RegionSampleSpec): Generator<void, RegionSample> {
-  const key = keyOf(spec);
-  const known = kept.get(key);
-  if (known !== undefined) return known;
-  const made = yield* makeSample(spec);
-  kept.set(key, made);
-  let regions = [...kept.values()].reduce((sum, { count }) => sum + count, 0);
-  for (const [oldest, { count }] of kept) {
-    if (regions <= keptRegionsMax) break;
-    kept.delete(oldest);
-    regions -= count;
+/** Returns the sample for these stores, from the cache if possible. Yields every few milliseconds. */
+export function* buildingRegionSample(spec: RegionSampleSpec): Generator<void, RegionSample> {
+  const key = cacheKeyOf(spec);
+  const cachedSample = sampleCache.get(key);
+  if (cachedSample !== undefined) return cachedSample;
+  const sample = yield* makeSample(spec);
+  sampleCache.set(key, sample);
+  // Drop the oldest samples until the cache is within its limit.
+  let cachedRegions = [...sampleCache.values()].reduce((sum, { count }) => sum + count, 0);
+  for (const [oldest, { count }] of sampleCache) {
+    if (cachedRegions <= maxCachedRegions) break;
+    sampleCache.delete(oldest);
+    cachedRegions -= count;
   }
-  return made;
+  return sample;
 }
 
-function keyOf({ config, stores, rules, dataBytes, peers, isAllData, down }: RegionSampleSpec): string {
-  const placed = stores.map((store) => [store.labels, kindOf(store), store.leaderWeight]);
+function cacheKeyOf({
+  config,
+  stores,
+  rules,
+  dataBytes,
+  peers,
+  hasUniformRules,
+  down,
+}: RegionSampleSpec): string {
+  const storeKeys = stores.map((store) => [store.labels, regionScoreKeyOf(store), store.leaderWeight]);
   return JSON.stringify([
     config.schedule,
     config.labelProperty,
-    placed,
+    storeKeys,
     rules,
     dataBytes,
     peers,
-    isAllData,
+    hasUniformRules,
     [...down],
   ]);
 }
 
 function* makeSample(spec: RegionSampleSpec): Generator<void, RegionSample> {
   const { config, stores, rules, down } = spec;
-  const count = Math.min(regionsMax, Math.max(regionsMin, stores.length * regionsPerStore));
+  const count = Math.min(maxRegions, Math.max(minRegions, stores.length * regionsPerStore));
   const sample = yield* samplingOf(config, spec, rules, count);
   const { stuckShare } = sample;
-  return { ...(yield* counted(sample, config.schedule.enableWitness, down)), count, stuckShare };
+  return { ...(yield* countingSample(sample, config.schedule.enableWitness, down)), count, stuckShare };
 }
 
-function* counted(
+/**
+ * Counts the voters of a sample and prepares it for counting failures. A row is a Region, and a slot is one of its
+ * peers. `ruleOf` has the placement rule of each slot.
+ */
+function* countingSample(
   { rows }: Sample,
   allowsWitness: boolean,
   down: ReadonlySet<number>,
 ): Generator<void, Omit<RegionSample, 'count' | 'stuckShare'>> {
   const roles = rows.ruleOf.map(({ rule }) => {
-    const full = rule.role === 'learner' ? 'learner' : 'voter';
-    return peerRoles.indexOf(rule.isWitness && allowsWitness ? 'witness' : full);
+    const ordinaryRole = rule.role === 'learner' ? 'learner' : 'voter';
+    return peerRoles.indexOf(rule.isWitness && allowsWitness ? 'witness' : ordinaryRole);
   });
   const isVoter = rows.ruleOf.map(({ rule }) => rule.role !== 'learner');
-  const wanted = isVoter.filter(Boolean).length;
-  const gathered = new CopysetBuilder();
-  const voters = new Array<number>(rows.stores).fill(0);
-  let fewest = wanted;
+  const wantedVoters = isVoter.filter(Boolean).length;
+  const builder = new CopysetBuilder();
+  const votersByStore = new Array<number>(rows.storeCount).fill(0);
+  let fewestVoters = wantedVoters;
   for (let row = 0; row < rows.count; row++) {
-    let votes = 0;
+    let regionVoters = 0;
     for (let slot = 0; slot < rows.width; slot++) {
       const storeIndex = rows.at(row, slot);
       if (storeIndex === noStore) continue;
-      gathered.addPeer(storeIndex, roles[slot] ?? 0);
+      builder.addPeer(storeIndex, roles[slot] ?? 0);
       if (isVoter[slot] !== true) continue;
-      votes++;
-      voters[storeIndex] = (voters[storeIndex] ?? 0) + 1;
+      regionVoters++;
+      votersByStore[storeIndex] = (votersByStore[storeIndex] ?? 0) + 1;
     }
-    fewest = Math.min(fewest, votes);
-    gathered.add();
-    if (row % slice === slice - 1) yield;
+    fewestVoters = Math.min(fewestVoters, regionVoters);
+    builder.finishRegion();
+    if (row % regionsPerYield === regionsPerYield - 1) yield;
   }
   return {
-    copysets: new Copysets(gathered.columns(wanted), rows.stores, down),
-    voterShares: voters.map((voters) => voters / Math.max(1, rows.count)),
-    fewest,
+    copysets: new Copysets(builder.columns(wantedVoters), rows.storeCount, down),
+    voterShares: votersByStore.map((voters) => voters / Math.max(1, rows.count)),
+    fewestVoters,
   };
 }
 
-/** Returns twice the standard deviation of a fraction that was averaged over `failures` equivalent failures. */
-export function spreadOf({ count }: RegionSample, share: number, failures: number): number {
+/** Returns the margin of error, two standard deviations, of a fraction that was averaged over equivalent failures. */
+export function marginOfError({ count }: RegionSample, share: number, failureCount: number): number {
   if (share <= 0 || share >= 1) return 0;
   // Many equivalent failures hit the same Regions, so at most 1 / share of them count as independent.
-  const independent = Math.max(1, Math.min(failures, 1 / share));
+  const independent = Math.max(1, Math.min(failureCount, 1 / share));
   return 2 * Math.sqrt((share * (1 - share)) / (count * independent));
 }

@@ -1,6 +1,7 @@
 /** Models the copies of one placement rule: the stores that the rule may use, nested by the rule's location labels. */
 
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
+import { isolationIndexOf } from '../../../engines/placement/location';
 import type { Rule } from '../../../engines/placement/model/rule';
 import type { Store } from '../../../engines/placement/model/store';
 import { failedCopies } from './failed-copies';
@@ -9,6 +10,7 @@ import { type PlacementTree, placementTree, type StoreLocations } from './placem
 import { type Extremes, extremesOf } from './shares';
 import { Spreads } from './spread';
 
+/** The part of a Region's copies that one placement rule governs. Stores are identified by index. */
 export interface RulePart {
   readonly rule: Rule;
   /** Whether the rule's peers vote and hold data. A learner does not vote, and a witness holds no data. */
@@ -17,7 +19,9 @@ export interface RulePart {
   /** The indexes of the stores that the rule may use. */
   readonly members: ReadonlySet<number>;
   readonly locations: StoreLocations;
+  /** The rule's stores, nested by their location labels. */
   readonly tree: PlacementTree;
+  /** Computes how PD spreads copies over the domains of `tree`. */
   readonly spreads: Spreads;
   /** The number of copies that the rule requires, and the number that PD can place. */
   readonly copies: number;
@@ -26,7 +30,7 @@ export interface RulePart {
   readonly isolationIndex: number;
 }
 
-/** Builds the model of a rule. `locationsFor` locates the stores by a list of labels and an isolation index, or -1. */
+/** Builds the model of a rule. `locationsFor` returns the stores' locations for the rule's location labels. */
 export function rulePart(
   rule: Rule,
   stores: readonly Store[],
@@ -35,7 +39,9 @@ export function rulePart(
 ): RulePart {
   const isolationIndex = isolationIndexOf(rule);
   const locations = locationsFor(rule.locationLabels, isolationIndex);
-  const members = [...stores.keys()].filter((at) => matchesConstraints(stores[at], rule.labelConstraints));
+  const members = [...stores.keys()].filter((index) =>
+    matchesConstraints(stores[index], rule.labelConstraints),
+  );
   const tree = placementTree(locations, members);
   return {
     rule,
@@ -46,56 +52,60 @@ export function rulePart(
     tree,
     spreads: new Spreads(),
     copies: rule.count,
+    // `room` is the number of copies of one Region that the tree can hold.
     placed: Math.min(rule.count, tree.root.shape.room),
     isolationIndex,
   };
 }
 
-/** Returns the index of the isolation level, or -1 for none. As in PD, an unlisted level counts as the coarsest label. */
-export function isolationIndexOf({ isolationLevel, locationLabels }: Rule): number {
-  if (isolationLevel === '' || locationLabels.length === 0) return -1;
-  return Math.max(0, locationLabels.indexOf(isolationLevel));
-}
-
 /** Returns true if the probabilities are exact: no label is missing, and PD never chooses among unequal domains. */
-export function isExact({ tree, spreads, placed }: RulePart): boolean {
+export function hasExactFormula({ tree, spreads, placed }: RulePart): boolean {
   return tree.exact && spreads.isEven(tree.root.shape, placed);
 }
 
 /** Returns the probabilities that 0, 1, 2… copies of the rule are on failed stores. */
-export function chancesOf(part: RulePart, failed: ReadonlySet<number>): number[] {
+export function failedCopyChances(part: RulePart, failed: ReadonlySet<number>): number[] {
   return failedCopies(part.tree.root, hitOf(part.tree, failed), part.placed, part.spreads);
 }
 
-/** Returns the fewest and the most copies of the rule that can be on failed stores. `freely` ignores the locations. */
-export function boundsOf(part: RulePart, failed: ReadonlySet<number>, freely: boolean): Extremes {
-  if (freely || !part.tree.exact) {
-    const gone = [...failed].filter((store) => part.members.has(store)).length;
-    const left = part.members.size - gone;
-    return { least: Math.max(0, part.placed - left), most: Math.min(gone, part.placed) };
+/** Returns the fewest and the most copies of the rule that can be on failed stores. */
+export function failedCopyBounds(
+  part: RulePart,
+  failed: ReadonlySet<number>,
+  ignoresLocations: boolean,
+): Extremes {
+  if (ignoresLocations || !part.tree.exact) {
+    const failedCount = [...failed].filter((store) => part.members.has(store)).length;
+    const survivorCount = part.members.size - failedCount;
+    return { least: Math.max(0, part.placed - survivorCount), most: Math.min(failedCount, part.placed) };
   }
-  return extremesOf(chancesOf(part, failed));
+  return extremesOf(failedCopyChances(part, failed));
 }
 
 /**
- * Returns how many copies of these rules can be placed on the remaining stores. Rules that may use the same stores
- * compete for them, because a store holds at most one copy of a Region.
+ * Returns how many copies of these rules can be placed on the stores that are not excluded. Rules that may use the
+ * same stores compete for them, because a store holds at most one copy of a Region.
  */
-export function copiesWithStores(parts: readonly RulePart[], gone: ReadonlySet<number>): number {
+export function placeableCopies(parts: readonly RulePart[], excludedStores: ReadonlySet<number>): number {
   const wanted = parts.reduce((sum, { copies }) => sum + copies, 0);
-  const open = parts.map(({ members }) => [...members].filter((store) => !gone.has(store)));
-  if (open.every((stores) => stores.length >= wanted)) return wanted;
-  const seats = parts.flatMap(({ copies }, at) => new Array<readonly number[]>(copies).fill(open[at] ?? []));
-  const takenBy = new Map<number, readonly number[]>();
+  const usableStoresByRule = parts.map(({ members }) =>
+    [...members].filter((store) => !excludedStores.has(store)),
+  );
+  if (usableStoresByRule.every((stores) => stores.length >= wanted)) return wanted;
+  // Each copy is represented by the list of the stores that it may use.
+  const copiesToPlace = parts.flatMap(({ copies }, index) =>
+    new Array<readonly number[]>(copies).fill(usableStoresByRule[index] ?? []),
+  );
+  const occupantByStore = new Map<number, readonly number[]>();
   // A copy takes an occupied store if the occupant can move to another store (Kuhn's matching algorithm).
-  const seat = (stores: readonly number[], tried: Set<number>): boolean =>
+  const tryToPlace = (stores: readonly number[], tried: Set<number>): boolean =>
     stores.some((store) => {
       if (tried.has(store)) return false;
       tried.add(store);
-      const other = takenBy.get(store);
-      if (other !== undefined && !seat(other, tried)) return false;
-      takenBy.set(store, stores);
+      const occupant = occupantByStore.get(store);
+      if (occupant !== undefined && !tryToPlace(occupant, tried)) return false;
+      occupantByStore.set(store, stores);
       return true;
     });
-  return seats.filter((stores) => seat(stores, new Set())).length;
+  return copiesToPlace.filter((stores) => tryToPlace(stores, new Set())).length;
 }

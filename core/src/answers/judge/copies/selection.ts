@@ -7,7 +7,7 @@
  */
 
 /** A group of `count` equal domains, each with `stores` stores and at least `fixed` copies. */
-export interface Member {
+export interface DomainGroup {
   readonly count: number;
   readonly stores: number;
   readonly fixed: number;
@@ -28,14 +28,14 @@ export interface Selection {
   readonly even: boolean;
 }
 
-/** Returns the probabilities if `take` domains hold an extra copy. `take` is less than the number of domains. */
-export function selectionOf(members: readonly Member[], take: number): Selection {
-  const [first] = members;
-  const even = members.every(({ stores, fixed }) => stores === first?.stores && fixed === first?.fixed);
-  const all = members.reduce((sum, { count }) => sum + count, 0);
-  const chances = even ? members.map(() => take / all) : balancedChances(members, take);
-  const sure = members.reduce((sum, { count }, i) => sum + (chances[i] === 1 ? count : 0), 0);
-  return { chances, take: take - sure, even };
+/** Returns the probabilities if `take` domains hold an extra copy. `take` must be less than the number of domains. */
+export function selectionOf(groups: readonly DomainGroup[], take: number): Selection {
+  const [first] = groups;
+  const even = groups.every(({ stores, fixed }) => stores === first?.stores && fixed === first?.fixed);
+  const domainCount = groups.reduce((sum, { count }) => sum + count, 0);
+  const chances = even ? groups.map(() => take / domainCount) : balancedChances(groups, take);
+  const certainCount = groups.reduce((sum, { count }, i) => sum + (chances[i] === 1 ? count : 0), 0);
+  return { chances, take: take - certainCount, even };
 }
 
 /** The weights of a random draw. A set's probability is proportional to the product of its domains' weights. */
@@ -45,9 +45,10 @@ export interface DrawWeights {
   readonly ways: number;
 }
 
+/** Returns the weights for drawing `take` domains. `even` is true if all domains have the same probability. */
 export function drawWeightsOf(candidates: readonly Candidates[], take: number, even: boolean): DrawWeights {
   const weights = even ? candidates.map(() => 1) : weightsFor(candidates, take);
-  return { weights, ways: combinationsOf(weighted(candidates, weights), take)[take] ?? 0 };
+  return { weights, ways: totalDrawWeights(weighted(candidates, weights), take)[take] ?? 0 };
 }
 
 function weighted(candidates: readonly Candidates[], weights: readonly number[]) {
@@ -55,27 +56,31 @@ function weighted(candidates: readonly Candidates[], weights: readonly number[])
 }
 
 /**
- * Returns the probabilities that even out the copies per store. A domain's probability is its share of all copies by
- * stores, minus its fixed copies, clamped to 0..1. The fill at which they sum to `take` lies between two of `bounds`.
+ * Returns the probabilities that even out the copies per store. At a fill of f copies per store, a domain's
+ * probability is f × its stores, minus its fixed copies, clamped to 0..1. The sum is linear between two breakpoints,
+ * so the fill at which it equals `take` is found by interpolation.
  */
-function balancedChances(members: readonly Member[], take: number): number[] {
-  const at = (fill: number) =>
-    members.map(({ stores, fixed }) => Math.min(1, Math.max(0, fill * stores - fixed)));
-  const total = (fill: number) =>
-    at(fill).reduce((sum, chance, i) => sum + chance * (members[i]?.count ?? 0), 0);
-  const bounds = members
+function balancedChances(groups: readonly DomainGroup[], take: number): number[] {
+  const chancesAt = (fill: number) =>
+    groups.map(({ stores, fixed }) => Math.min(1, Math.max(0, fill * stores - fixed)));
+  const extrasAt = (fill: number) =>
+    chancesAt(fill).reduce((sum, chance, i) => sum + chance * (groups[i]?.count ?? 0), 0);
+  const breakpoints = groups
     .flatMap(({ stores, fixed }) => [fixed / stores, (fixed + 1) / stores])
     .sort((a, b) => a - b);
-  let low = bounds[0] ?? 0;
-  for (const high of bounds) {
-    const [below, above] = [total(low), total(high)];
-    if (above >= take) {
-      const fill = above === below ? high : low + ((take - below) * (high - low)) / (above - below);
-      return at(fill).map(snap);
+  let low = breakpoints[0] ?? 0;
+  for (const high of breakpoints) {
+    const [extrasAtLow, extrasAtHigh] = [extrasAt(low), extrasAt(high)];
+    if (extrasAtHigh >= take) {
+      const fill =
+        extrasAtHigh === extrasAtLow
+          ? high
+          : low + ((take - extrasAtLow) * (high - low)) / (extrasAtHigh - extrasAtLow);
+      return chancesAt(fill).map(snap);
     }
     low = high;
   }
-  return at(low).map(snap);
+  return chancesAt(low).map(snap);
 }
 
 /** Rounds a probability near 0 or 1, so that a rounding error does not turn a certainty into a random draw. */
@@ -89,37 +94,39 @@ function weightsFor(candidates: readonly Candidates[], take: number): number[] {
   let weights = candidates.map(({ chance }) => chance / (1 - chance));
   for (let round = 0; round < 500 && take > 0; round++) {
     const groups = weighted(candidates, weights);
-    const all = combinationsOf(groups, take)[take] ?? 0;
-    let worst = 0;
+    const totalWeight = totalDrawWeights(groups, take)[take] ?? 0;
+    let maxError = 0;
     const next = weights.map((weight, i) => {
       const others = groups.map((group, j) => (i === j ? { ...group, count: group.count - 1 } : group));
-      const got = (weight * (combinationsOf(others, take - 1)[take - 1] ?? 0)) / all;
-      const wanted = candidates[i]?.chance ?? 0;
-      worst = Math.max(worst, Math.abs(got - wanted));
-      return (weight * wanted) / got;
+      const actualChance = (weight * (totalDrawWeights(others, take - 1)[take - 1] ?? 0)) / totalWeight;
+      const wantedChance = candidates[i]?.chance ?? 0;
+      maxError = Math.max(maxError, Math.abs(actualChance - wantedChance));
+      return (weight * wantedChance) / actualChance;
     });
-    if (worst < 1e-13) break;
+    if (maxError < 1e-13) break;
     weights = next;
   }
   return weights;
 }
 
 /** Returns, for each number of chosen domains up to `take`, the sum over all choices of the product of their weights. */
-export function combinationsOf(
+export function totalDrawWeights(
   groups: readonly { readonly count: number; readonly weight: number }[],
   take: number,
 ): number[] {
-  let ways = [1];
+  let weightByCount = [1];
   for (const { count, weight } of groups) {
     if (weight === 0 || count === 0) continue;
-    const next = new Array<number>(Math.min(take, ways.length - 1 + count) + 1).fill(0);
-    for (let here = 0, choices = 1; here <= Math.min(count, take); here++) {
-      ways.forEach((way, before) => {
-        if (before + here <= take) next[before + here] = (next[before + here] ?? 0) + way * choices;
+    const next = new Array<number>(Math.min(take, weightByCount.length - 1 + count) + 1).fill(0);
+    for (let chosenHere = 0, groupWeight = 1; chosenHere <= Math.min(count, take); chosenHere++) {
+      weightByCount.forEach((earlierWeight, chosenBefore) => {
+        if (chosenBefore + chosenHere <= take)
+          next[chosenBefore + chosenHere] =
+            (next[chosenBefore + chosenHere] ?? 0) + earlierWeight * groupWeight;
       });
-      choices *= ((count - here) / (here + 1)) * weight;
+      groupWeight *= ((count - chosenHere) / (chosenHere + 1)) * weight;
     }
-    ways = next;
+    weightByCount = next;
   }
-  return ways;
+  return weightByCount;
 }

@@ -6,7 +6,9 @@
 import { cached, groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 
-/** A set of stores that no location label distinguishes, so that PD rates every choice among them equally. */
+/**
+ * A set of stores that no location label distinguishes. PD's isolation score is the same for every choice among them.
+ */
 export interface Pool {
   readonly kind: 'pool';
   readonly id: number;
@@ -21,18 +23,18 @@ export interface Pool {
 /** The stores of one machine in a pool. */
 export interface MachineStores {
   readonly stores: number;
-  /** A mark that distinguishes the machine from other machines of its size. Empty for most machines. */
-  readonly mark: string;
+  /** A tag that distinguishes the machine from other machines of its size. Empty for most machines. */
+  readonly tag: string;
 }
 
-/** A domain whose child domains differ in one location label. */
+/** A domain whose child domains differ in one location label. `room` and `single` are as in `Pool`. */
 export interface Split {
   readonly kind: 'split';
   readonly id: number;
   readonly stores: number;
   readonly room: number;
   /** PD's isolation score for two copies in different child domains. */
-  readonly worth: number;
+  readonly pairScore: number;
   readonly single: boolean;
   readonly groups: readonly Group[];
 }
@@ -41,65 +43,74 @@ export interface Split {
 export interface Group {
   readonly shape: Shape;
   readonly count: number;
-  /** Set for stores without the split's label: PD's score for such a store paired with a store of another group. */
-  readonly unnamedWorth: number | undefined;
+  /**
+   * PD's isolation score for two copies, one in this group and one in another group. It is set only if this group's
+   * stores lack the split's label.
+   */
+  readonly unlabelledScore: number | undefined;
 }
 
 export type Shape = Pool | Split;
 
-/** A child of a split that is being built. */
-export interface Part {
+/** A child of a split that is being built. Equal children become one `Group`. */
+export interface SplitChild {
   readonly shape: Shape;
-  readonly unnamedWorth: number | undefined;
+  readonly unlabelledScore: number | undefined;
 }
 
 /** Creates and interns shapes, so that equal shapes are the same object. */
 export class Shapes {
-  private readonly known = new Map<string, Shape>();
+  private readonly cache = new Map<string, Shape>();
 
   pool(machines: readonly MachineStores[], single: boolean): Pool {
     const sorted = machines.filter(({ stores }) => stores > 0).sort(compareMachines);
     const stores = sorted.reduce((sum, machine) => sum + machine.stores, 0);
     const room = single ? Math.min(1, stores) : stores;
-    const key = `pool ${single} ${runs(sorted.map((machine) => `${machine.stores}${machine.mark}`))}`;
+    const key = `pool ${single} ${runLengths(sorted.map((machine) => `${machine.stores}${machine.tag}`))}`;
     return this.intern(key, (id) => ({ kind: 'pool', id, stores, room, single, machines: sorted }));
   }
 
-  split(parts: readonly Part[], worth: number, single: boolean): Split {
-    const groups = grouped(parts.filter(({ shape }) => shape.stores > 0));
-    const places = sum(groups.map(({ shape, count }) => shape.room * count));
-    const room = single ? Math.min(1, places) : places;
+  split(children: readonly SplitChild[], pairScore: number, single: boolean): Split {
+    const groups = grouped(children.filter(({ shape }) => shape.stores > 0));
+    const childRoom = sum(groups.map(({ shape, count }) => shape.room * count));
+    const room = single ? Math.min(1, childRoom) : childRoom;
     const stores = sum(groups.map(({ shape, count }) => shape.stores * count));
-    const key = groups.map(({ shape, count, unnamedWorth }) => `${shape.id}x${count}u${unnamedWorth ?? ''}`);
-    return this.intern(`split ${worth} ${single} ${key.join(',')}`, (id) => {
-      return { kind: 'split', id, stores, room, worth, single, groups };
+    const key = groups.map(
+      ({ shape, count, unlabelledScore }) => `${shape.id}x${count}u${unlabelledScore ?? ''}`,
+    );
+    return this.intern(`split ${pairScore} ${single} ${key.join(',')}`, (id) => {
+      return { kind: 'split', id, stores, room, pairScore, single, groups };
     });
   }
 
   private intern<T extends Shape>(key: string, make: (id: number) => T): T {
     // The key includes the kind of shape, so the cached shape has the type `T`.
-    return cached(this.known, key, () => make(this.known.size)) as T;
+    return cached(this.cache, key, () => make(this.cache.size)) as T;
   }
 }
 
 function compareMachines(a: MachineStores, b: MachineStores): number {
-  return a.stores - b.stores || (a.mark < b.mark ? -1 : a.mark > b.mark ? 1 : 0);
+  return a.stores - b.stores || (a.tag < b.tag ? -1 : a.tag > b.tag ? 1 : 0);
 }
 
 /** Returns a run-length encoding: `1 1 1 2` becomes `1x3 2x1`. */
-function runs(sorted: readonly string[]): string {
+function runLengths(sorted: readonly string[]): string {
   return [...groupBy(sorted, (item) => item)].map(([item, { length }]) => `${item}x${length}`).join(' ');
 }
 
-function grouped(parts: readonly Part[]): Group[] {
-  const alike = groupBy(parts, ({ shape, unnamedWorth }) => `${shape.id} ${unnamedWorth ?? ''}`);
-  const groups = [...alike.values()].map((all) => ({
-    shape: all[0].shape,
-    count: all.length,
-    unnamedWorth: all[0].unnamedWorth,
+function grouped(children: readonly SplitChild[]): Group[] {
+  const equalChildren = groupBy(
+    children,
+    ({ shape, unlabelledScore }) => `${shape.id} ${unlabelledScore ?? ''}`,
+  );
+  const groups = [...equalChildren.values()].map((members) => ({
+    shape: members[0].shape,
+    count: members.length,
+    unlabelledScore: members[0].unlabelledScore,
   }));
   return groups.sort(
     (a, b) =>
-      Number(a.unnamedWorth !== undefined) - Number(b.unnamedWorth !== undefined) || a.shape.id - b.shape.id,
+      Number(a.unlabelledScore !== undefined) - Number(b.unlabelledScore !== undefined) ||
+      a.shape.id - b.shape.id,
   );
 }

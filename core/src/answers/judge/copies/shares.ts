@@ -1,6 +1,6 @@
 /**
- * Converts a distribution of failed copies into the fractions of Regions that are unavailable, lost or one copy
- * short.
+ * Converts a distribution of failed copies into the fractions of Regions that are unavailable, lost or one copy short
+ * (degraded). `placed` is always the number of copies that PD has placed for a Region.
  */
 
 import { sum } from '../../../base/collections/sum';
@@ -27,44 +27,49 @@ export interface Extremes {
 }
 
 /** Returns the number of failed copies that leaves a Region without a quorum. */
-export function breaking(placed: number): number {
+export function copiesToBreakQuorum(placed: number): number {
   return spareMembers(placed) + 1;
 }
 
 /** Returns the affected fractions of Regions. `chances[x]` is the probability that x copies are on failed stores. */
 export function sharesOf(chances: readonly number[], { placed, replicas }: Copies): Shares {
-  const share = (keep: (gone: number) => boolean) =>
-    tidy(chances.reduce((total, chance, gone) => total + (keep(gone) ? chance : 0), 0));
-  const breaks = breaking(placed);
+  const shareWhere = (isCounted: (failedCount: number) => boolean) =>
+    roundShare(
+      chances.reduce((total, chance, failedCount) => total + (isCounted(failedCount) ? chance : 0), 0),
+    );
+  const breakingCount = copiesToBreakQuorum(placed);
   return {
-    unavailable: share((gone) => placed > 0 && gone >= breaks),
-    lost: share((gone) => placed > 0 && gone >= placed),
-    degraded: share((gone) => gone < breaks && placed - gone < replicas),
+    unavailable: shareWhere((failedCount) => placed > 0 && failedCount >= breakingCount),
+    lost: shareWhere((failedCount) => placed > 0 && failedCount >= placed),
+    degraded: shareWhere((failedCount) => failedCount < breakingCount && placed - failedCount < replicas),
   };
 }
 
 /**
- * Returns the range of the unavailable fraction over all placements. Balanced stores fix the mean number of failed
- * copies, and isolation fixes the minimum and maximum. The fraction is lowest if the unavailable Regions lose the
- * maximum and all others lose `breaking` - 1. It is highest if the unavailable Regions lose exactly `breaking` and
- * all others lose the minimum.
+ * Returns the range of the unavailable fraction over all placements that PD may choose. These placements have the
+ * same mean number of failed copies, because PD balances the stores. They have the same minimum and maximum, because
+ * PD isolates the copies.
  */
 export function rangeOf(chances: readonly number[], placed: number): ShareRange {
-  const mean = sum(chances.map((chance, gone) => chance * gone));
+  const mean = sum(chances.map((chance, failedCount) => chance * failedCount));
   return rangeWithin({ mean, ...extremesOf(chances) }, placed);
 }
 
-/** Returns the range of the unavailable fraction from the minimum, mean and maximum number of failed copies. */
+/**
+ * Returns the range of the unavailable fraction from the minimum, mean and maximum number of failed copies. The
+ * fraction is lowest if the unavailable Regions lose the maximum and all others only just keep their quorum. It is
+ * highest if the unavailable Regions only just lose their quorum and all others lose the minimum.
+ */
 export function rangeWithin(
   { least, mean, most }: Extremes & { readonly mean: number },
   placed: number,
 ): ShareRange {
-  const breaks = breaking(placed);
-  if (placed === 0 || most < breaks) return { low: 0, high: 0 };
-  if (least >= breaks) return { low: 1, high: 1 };
+  const breakingCount = copiesToBreakQuorum(placed);
+  if (placed === 0 || most < breakingCount) return { low: 0, high: 0 };
+  if (least >= breakingCount) return { low: 1, high: 1 };
   return {
-    low: tidy(Math.max(0, (mean - breaks + 1) / (most - breaks + 1))),
-    high: tidy(Math.min(1, (mean - least) / (breaks - least))),
+    low: roundShare(Math.max(0, (mean - breakingCount + 1) / (most - breakingCount + 1))),
+    high: roundShare(Math.min(1, (mean - least) / (breakingCount - least))),
   };
 }
 
@@ -78,17 +83,21 @@ export function extremesOf(chances: readonly number[]): Extremes {
 
 /** Returns the range if only the fewest and the most failed copies are known, and not their mean. */
 export function looseRangeOf({ least, most }: Extremes, placed: number): ShareRange {
-  const isBroken = (gone: number) => Number(placed > 0 && gone >= breaking(placed));
-  return { low: isBroken(least), high: isBroken(most) };
+  const unavailableShareAt = (failedCount: number) =>
+    Number(placed > 0 && failedCount >= copiesToBreakQuorum(placed));
+  return { low: unavailableShareAt(least), high: unavailableShareAt(most) };
 }
 
 /** Returns the range if nothing is known about PD's placement, and `failed` of the `stores` fail. */
-export function anyPlacement(failed: number, stores: number, placed: number): ShareRange {
+export function rangeForAnyPlacement(failed: number, stores: number, placed: number): ShareRange {
   return looseRangeOf({ least: placed - (stores - failed), most: Math.min(failed, placed) }, placed);
 }
 
-/** Rounds a fraction to twelve digits. Sums of probabilities have rounding errors, but that many agree on every machine. */
-export function tidy(share: number): number {
+/**
+ * Rounds a fraction to twelve digits. Sums of probabilities have rounding errors, but twelve digits agree on every
+ * computer.
+ */
+export function roundShare(share: number): number {
   if (share < 1e-12) return 0;
   return share > 1 - 1e-12 ? 1 : Number(share.toPrecision(12));
 }

@@ -1,54 +1,63 @@
 /**
- * Computes how PD distributes a Region's copies over failure domains. A shape is a domain's structure without names.
- * It is a split if a location label divides the domain into child domains, and otherwise a pool of stores.
+ * Computes how PD distributes a Region's copies over failure domains. It uses these terms:
+ * - A shape is a domain's structure without names. Its `room` is the number of copies of one Region that it can hold.
+ * - A split is a shape that a location label divides into child domains.
+ * - A pool is a shape that no label divides: a set of stores.
+ * - A group is the children of a split that have equal shapes. It has an `unlabelledScore` only if its stores lack
+ *   the split's label.
  */
 
 import { cached } from '../../../base/collections/maps';
-import { type Candidates, type DrawWeights, drawWeightsOf, type Member, selectionOf } from './selection';
+import { type Candidates, type DomainGroup, type DrawWeights, drawWeightsOf, selectionOf } from './selection';
 import type { Group, Shape, Split } from './shape';
 
 /**
  * The distribution of a domain's copies among its child domains once PD has settled. Each child in group `g` holds
- * `fixed[g]` copies, and `take` of the children in the `free` groups hold one extra copy.
+ * `fixed[g]` copies. A random draw gives one extra copy to `take` children, which come from the groups in `free`.
  */
 export interface Spread {
   readonly fixed: readonly number[];
   readonly free: readonly FreeGroup[];
   readonly take: number;
-  /** True if all free domains are alike, so that the choice among them is uniform and exact. */
+  /** True if all domains in the draw are alike, so that the choice among them is uniform and exact. */
   readonly even: boolean;
 }
 
+/** A group whose domains take part in the draw for an extra copy. */
 export interface FreeGroup extends Candidates {
   /** The index of the group in the shape. */
   readonly group: number;
 }
 
 /**
- * Distributes copies as PD's isolation score favours: as evenly as each domain's room allows, because a pair that
- * differs on a coarser level outweighs all finer levels.
+ * Distributes copies as PD's isolation score favours: as evenly as each domain's room allows. The reason is that two
+ * copies in different domains of a coarse level score more than any differences on finer levels.
  *
- * An extra copy goes to the domain in which it adds most to the score on finer levels. Ties are decided by balance:
- * PD evens out the stores' fill while the score stays equal, so probabilities follow the numbers of stores. Stores
- * that lack the label come last, because only their finer labels separate them from the others.
+ * An extra copy goes to the domain in which it adds most to the score on finer levels. In a tie, PD's balancing
+ * decides: it evens out the stores' fill while the score stays equal, so the probabilities follow the numbers of
+ * stores. Stores that lack the level's label come last, because only their finer labels separate them from the other
+ * stores.
  *
- * An instance caches by shape id, so it must serve the shapes of only one `Shapes`. Source: tikv/pd pkg/core/store.go
- * DistinctScore, pkg/schedule/checker/replica_strategy.go.
+ * A `Spreads` object caches by shape id, so all its shapes must come from the same `Shapes` object. Source: tikv/pd
+ * pkg/core/store.go DistinctScore, pkg/schedule/checker/replica_strategy.go.
  */
 export class Spreads {
-  private readonly spreads = new Map<string, Spread>();
-  private readonly lots = new Map<string, DrawWeights>();
-  private readonly scores = new Map<string, number>();
-  private readonly evens = new Map<string, boolean>();
-  private readonly known = new Map<string, boolean>();
+  private readonly spreadCache = new Map<string, Spread>();
+  private readonly drawWeightsCache = new Map<string, DrawWeights>();
+  private readonly scoreCache = new Map<string, number>();
+  private readonly isEvenCache = new Map<string, boolean>();
+  private readonly areLoadsKnownCache = new Map<string, boolean>();
 
   of(split: Split, copies: number): Spread {
-    return cached(this.spreads, `${split.id} ${copies}`, () => spread(split, copies, this));
+    return cached(this.spreadCache, `${split.id} ${copies}`, () => spread(split, copies, this));
   }
 
-  /** Returns the weights for drawing the free domains. They are computed on demand, because unequal domains are costly. */
+  /**
+   * Returns the weights for drawing the domains that get an extra copy. They are computed on demand, because that is
+   * slow for unequal domains.
+   */
   drawWeightsOf(split: Split, copies: number): DrawWeights {
-    return cached(this.lots, `${split.id} ${copies}`, () => {
+    return cached(this.drawWeightsCache, `${split.id} ${copies}`, () => {
       const { free, take, even } = this.of(split, copies);
       return drawWeightsOf(free, take, even);
     });
@@ -57,17 +66,17 @@ export class Spreads {
   /** Returns PD's isolation score for `copies` copies in a domain. */
   score(shape: Shape, copies: number): number {
     if (shape.kind === 'pool' || copies <= 1) return 0;
-    return cached(this.scores, `${shape.id} ${copies}`, () => this.scoreOf(shape, copies));
+    return cached(this.scoreCache, `${shape.id} ${copies}`, () => this.computeScore(shape, copies));
   }
 
   /** Returns true if no level below involves a choice among unequal domains, so that the results are exact. */
   isEven(shape: Shape, copies: number): boolean {
-    return this.inside(
-      this.evens,
+    return this.holdsThroughout(
+      this.isEvenCache,
       shape,
       copies,
       ({ even }) => even,
-      (inside, count) => this.isEven(inside, count),
+      (child, count) => this.isEven(child, count),
     );
   }
 
@@ -76,62 +85,75 @@ export class Spreads {
    * If choices among unequal domains are nested, each choice affects the other, and the loads are unknown.
    */
   areLoadsKnown(shape: Shape, copies: number): boolean {
-    return this.inside(
-      this.known,
+    return this.holdsThroughout(
+      this.areLoadsKnownCache,
       shape,
       copies,
       ({ free }, split) => free.every(({ group }) => isRegular(split.groups[group]?.shape)),
-      (inside, count) => isRegular(inside) || this.areLoadsKnown(inside, count),
+      (child, count) => isRegular(child) || this.areLoadsKnown(child, count),
     );
   }
 
-  /** Returns true if `here` holds for a domain, and `there` for each child domain with each number of copies it may have. */
-  private inside(
-    table: Map<string, boolean>,
+  /**
+   * Returns true if `holdsHere` is true for a split, and `holdsForChild` for each child with each number of copies
+   * that the child may have. A pool always passes.
+   */
+  private holdsThroughout(
+    cache: Map<string, boolean>,
     shape: Shape,
     copies: number,
-    here: (spread: Spread, split: Split) => boolean,
-    there: (inside: Shape, count: number) => boolean,
+    holdsHere: (spread: Spread, split: Split) => boolean,
+    holdsForChild: (child: Shape, count: number) => boolean,
   ): boolean {
     if (shape.kind === 'pool') return true;
-    return cached(table, `${shape.id} ${copies}`, () => {
+    return cached(cache, `${shape.id} ${copies}`, () => {
       const spread = this.of(shape, copies);
-      const counts = spread.free.map(({ group }) => [group, (spread.fixed[group] ?? 0) + 1] as const);
-      const all = [...spread.fixed.entries(), ...counts];
+      const countsWithExtra = spread.free.map(
+        ({ group }) => [group, (spread.fixed[group] ?? 0) + 1] as const,
+      );
+      const possibleCounts = [...spread.fixed.entries(), ...countsWithExtra];
       return (
-        here(spread, shape) &&
-        all.every(([group, count]) => {
-          const inside = shape.groups[group]?.shape;
-          return inside === undefined || there(inside, count);
+        holdsHere(spread, shape) &&
+        possibleCounts.every(([group, count]) => {
+          const child = shape.groups[group]?.shape;
+          return child === undefined || holdsForChild(child, count);
         })
       );
     });
   }
 
-  private scoreOf(split: Split, copies: number): number {
+  /**
+   * Adds the scores of three kinds of pairs of copies: inside one child, in two labelled children, and in one
+   * labelled and one unlabelled child.
+   */
+  private computeScore(split: Split, copies: number): number {
     const { fixed, free, take } = this.of(split, copies);
-    let left = take;
-    let inside = 0;
-    let together = 0;
-    let named = 0;
-    let unnamed = 0;
-    let unnamedWorth = 0;
+    let extrasLeft = take;
+    let scoreInChildren = 0;
+    let pairsInSameChild = 0;
+    let labelledCopies = 0;
+    let unlabelledCopies = 0;
+    let unlabelledScore = 0;
     split.groups.forEach((group, index) => {
       const count = fixed[index] ?? 0;
-      // An extra copy adds the same score in every free domain, so any choice gives the same total.
-      const more = free.some((other) => other.group === index) ? Math.min(left, group.count) : 0;
-      left -= more;
-      inside +=
-        more * this.score(group.shape, count + 1) + (group.count - more) * this.score(group.shape, count);
-      if (group.unnamedWorth === undefined) {
-        named += group.count * count + more;
-        together += more * pairs(count + 1) + (group.count - more) * pairs(count);
+      // An extra copy adds the same score in every domain of the draw, so any choice gives the same total.
+      const extras = free.some((other) => other.group === index) ? Math.min(extrasLeft, group.count) : 0;
+      extrasLeft -= extras;
+      scoreInChildren +=
+        extras * this.score(group.shape, count + 1) + (group.count - extras) * this.score(group.shape, count);
+      if (group.unlabelledScore === undefined) {
+        labelledCopies += group.count * count + extras;
+        pairsInSameChild += extras * pairs(count + 1) + (group.count - extras) * pairs(count);
       } else {
-        unnamed += group.count * count + more;
-        unnamedWorth = group.unnamedWorth;
+        unlabelledCopies += group.count * count + extras;
+        unlabelledScore = group.unlabelledScore;
       }
     });
-    return inside + split.worth * (pairs(named) - together) + unnamedWorth * named * unnamed;
+    return (
+      scoreInChildren +
+      split.pairScore * (pairs(labelledCopies) - pairsInSameChild) +
+      unlabelledScore * labelledCopies * unlabelledCopies
+    );
   }
 }
 
@@ -148,42 +170,46 @@ function pairs(count: number): number {
 function spread(split: Split, copies: number, spreads: Spreads): Spread {
   const fixed = split.groups.map(() => 0);
   const indexes = [...split.groups.keys()];
-  const isNamed = (index: number) => split.groups[index]?.unnamedWorth === undefined;
+  const isLabelled = (index: number) => split.groups[index]?.unlabelledScore === undefined;
   const wanted = Math.min(copies, split.room);
-  // A single copy does equally well on a store without the label. Two or more prefer stores that labels separate.
-  if (wanted <= 1) return share(split, fixed, indexes, wanted, spreads);
-  const named = indexes.filter(isNamed);
-  const room = named.reduce((sum, index) => sum + roomOf(split.groups[index]), 0);
-  const unnamed = indexes.filter((index) => !isNamed(index));
-  for (const index of unnamed) fixed[index] = Math.max(0, wanted - room);
-  return share(split, fixed, named, Math.min(wanted, room), spreads);
+  // A single copy may go to any child, even one without the label. Two or more go to the labelled children first.
+  if (wanted <= 1) return spreadInRounds(split, fixed, indexes, wanted, spreads);
+  const labelledGroups = indexes.filter(isLabelled);
+  const room = labelledGroups.reduce((sum, index) => sum + roomOf(split.groups[index]), 0);
+  const unlabelledGroups = indexes.filter((index) => !isLabelled(index));
+  for (const index of unlabelledGroups) fixed[index] = Math.max(0, wanted - room);
+  return spreadInRounds(split, fixed, labelledGroups, Math.min(wanted, room), spreads);
 }
 
 function roomOf(group: Group | undefined): number {
   return group === undefined ? 0 : group.count * group.shape.room;
 }
 
-/** Distributes copies among the groups `among` in rounds, so that domains with room left differ by at most one copy. */
-function share(
+/**
+ * Distributes copies among the groups with the indexes `among`, and writes the counts to `fixed`. Each round gives
+ * one copy to every domain with room left, so those domains differ by at most one copy.
+ */
+function spreadInRounds(
   split: Split,
   fixed: number[],
   among: readonly number[],
   copies: number,
   spreads: Spreads,
 ): Spread {
-  let left = copies;
-  for (let round = 1; left > 0; round++) {
-    const open = among.filter((index) => (split.groups[index]?.shape.room ?? 0) >= round);
-    const size = open.reduce((sum, index) => sum + (split.groups[index]?.count ?? 0), 0);
-    if (size === 0) break;
-    if (size > left) return lastRound(split, fixed, open, left, spreads);
-    for (const index of open) fixed[index] = round;
-    left -= size;
+  let copiesLeft = copies;
+  for (let round = 1; copiesLeft > 0; round++) {
+    const groupsWithRoom = among.filter((index) => (split.groups[index]?.shape.room ?? 0) >= round);
+    const domainCount = groupsWithRoom.reduce((sum, index) => sum + (split.groups[index]?.count ?? 0), 0);
+    if (domainCount === 0) break;
+    if (domainCount > copiesLeft) return lastRound(split, fixed, groupsWithRoom, copiesLeft, spreads);
+    for (const index of groupsWithRoom) fixed[index] = round;
+    copiesLeft -= domainCount;
   }
-  return settled(fixed);
+  return certainSpread(fixed);
 }
 
-function settled(fixed: readonly number[]): Spread {
+/** Returns a spread that leaves nothing to chance. */
+function certainSpread(fixed: readonly number[]): Spread {
   return { fixed, free: [], take: 0, even: true };
 }
 
@@ -191,41 +217,47 @@ function settled(fixed: readonly number[]): Spread {
 function lastRound(
   split: Split,
   fixed: number[],
-  open: readonly number[],
+  groupsWithRoom: readonly number[],
   copies: number,
   spreads: Spreads,
 ): Spread {
-  const worthOf = (index: number) => {
+  const gainOf = (index: number) => {
     const shape = split.groups[index]?.shape;
     const count = fixed[index] ?? 0;
     return shape === undefined ? 0 : spreads.score(shape, count + 1) - spreads.score(shape, count);
   };
-  const worths = new Map(open.map((index) => [index, worthOf(index)]));
-  let left = copies;
-  for (const worth of [...new Set(worths.values())].sort((a, b) => b - a)) {
-    const best = open.filter((index) => worths.get(index) === worth);
-    const size = best.reduce((sum, index) => sum + (split.groups[index]?.count ?? 0), 0);
-    if (size > left) return chosen(split, fixed, best, left);
+  const gains = new Map(groupsWithRoom.map((index) => [index, gainOf(index)]));
+  let copiesLeft = copies;
+  for (const gain of [...new Set(gains.values())].sort((a, b) => b - a)) {
+    const best = groupsWithRoom.filter((index) => gains.get(index) === gain);
+    const domainCount = best.reduce((sum, index) => sum + (split.groups[index]?.count ?? 0), 0);
+    if (domainCount > copiesLeft) return spreadByDraw(split, fixed, best, copiesLeft);
     for (const index of best) fixed[index] = (fixed[index] ?? 0) + 1;
-    left -= size;
-    if (left === 0) break;
+    copiesLeft -= domainCount;
+    if (copiesLeft === 0) break;
   }
-  return settled(fixed);
+  return certainSpread(fixed);
 }
 
-function chosen(split: Split, fixed: readonly number[], among: readonly number[], take: number): Spread {
-  const members = among.flatMap((index): (Member & { readonly index: number })[] => {
+/** Returns the spread in which `take` extra copies are drawn among the groups with the indexes `among`. */
+function spreadByDraw(
+  split: Split,
+  fixed: readonly number[],
+  among: readonly number[],
+  take: number,
+): Spread {
+  const members = among.flatMap((index): (DomainGroup & { readonly index: number })[] => {
     const group = split.groups[index];
     if (group === undefined) return [];
     return [{ index, count: group.count, stores: group.shape.stores, fixed: fixed[index] ?? 0 }];
   });
-  const { chances, take: rest, even } = selectionOf(members, take);
-  const raised = [...fixed];
+  const { chances, take: extrasToDraw, even } = selectionOf(members, take);
+  const newFixed = [...fixed];
   const free: FreeGroup[] = [];
   members.forEach(({ index, count }, i) => {
     const chance = chances[i] ?? 0;
-    if (chance === 1) raised[index] = (raised[index] ?? 0) + 1;
+    if (chance === 1) newFixed[index] = (newFixed[index] ?? 0) + 1;
     else if (chance > 0) free.push({ group: index, count, chance });
   });
-  return { fixed: raised, free, take: rest, even };
+  return { fixed: newFixed, free, take: extrasToDraw, even };
 }

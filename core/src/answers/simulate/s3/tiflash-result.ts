@@ -1,4 +1,4 @@
-/** Builds the key `tiflash` of a simulation's result, with its sentences and assumptions. */
+/** Builds the key `tiflash` of a simulation's result for TiFlash on S3, with its sentences and assumptions. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
@@ -7,9 +7,9 @@ import type { Interval } from '../../../base/units/quantity';
 import { hasBucket, isBucket } from '../../../model/results/bucket';
 import type { ClientResult } from '../../../model/results/results';
 import type { TiflashResult } from '../../../model/results/simulation/tiflash-result';
-import { byEnd } from '../../../model/sizing/intervals';
-import { restart } from '../../../simulator/simulation/client';
-import { assumedCores, backlogOf, bucketMessages, printTimes } from '../../judge/without-bucket';
+import { roundedAtEachEnd } from '../../../model/sizing/intervals';
+import { restartTime } from '../../../simulator/simulation/client';
+import { assumedCores, backlogOf, printTimes, s3OutageMessages } from '../../judge/without-bucket';
 import { tiflashDuring } from '../after-simulation';
 import type { Ending } from '../ending';
 import { repairSoFar } from '../repair-result';
@@ -30,7 +30,7 @@ const messages = {
   ),
 };
 
-const assumed = {
+const assumptionTemplates = {
   queries: tr(
     'All TiFlash queries count as failing without S3, although some may find all their files cached.',
   ),
@@ -44,13 +44,13 @@ const assumed = {
   hot: tr('The hot data is assumed to be spread evenly over all tables and Regions, and to be read at once.'),
 };
 
-export interface OnS3 {
+export interface TiflashOnS3 {
   readonly tiflash: Unrendered<TiflashResult>;
   readonly assumptions: readonly Message[];
 }
 
 /** Returns the result for TiFlash on S3, or undefined for a cluster without it. */
-export function onS3(ending: Ending, client: ClientResult): OnS3 | undefined {
+export function tiflashOnS3Result(ending: Ending, client: ClientResult): TiflashOnS3 | undefined {
   const { script, stage } = ending;
   if (!hasBucket(script.cluster.nodes)) return undefined;
   const outages = stage.faults.bucketOutages;
@@ -60,66 +60,81 @@ export function onS3(ending: Ending, client: ClientResult): OnS3 | undefined {
     fullMs = null,
     caughtUpMs,
   } = backlog ? backlogDuring(outages, backlog, script.untilMs) : {};
-  const backMs = client.recoveredMs === null ? null : latest([caughtUpMs, nodesBackMs(ending)]);
+  const queriesBackMs = client.recoveredMs === null ? null : latestEnd([caughtUpMs, nodesBackMs(ending)]);
+  // In a handover, a Compute Node takes over Regions that its cache does not hold yet.
   const handovers = handoversOf(ending);
   const { coldBytes, warmMs } = coldCaches(ending, handovers);
-  const returns = outages.length > 0 && outages.every(({ toMs }) => toMs !== undefined);
-  const notes = backlog ? bucketMessages(backlog) : [];
-  if (returns && fullMs !== null) notes.push(message(messages.overflows));
-  else if (returns && backlogBytes !== null) notes.push(message(messages.backlog, bytesOf(backlogBytes)));
-  if (returns && backlog?.catchUp === null && !backlog.areCoresAssumed) notes.push(message(messages.behind));
-  if (backMs !== null) notes.push(message(messages.back, { time: printTimes(backMs) }));
+  const doesS3Return = outages.length > 0 && outages.every(({ toMs }) => toMs !== undefined);
+  const notes = backlog ? s3OutageMessages(backlog) : [];
+  if (doesS3Return && fullMs !== null) notes.push(message(messages.overflows));
+  else if (doesS3Return && backlogBytes !== null)
+    notes.push(message(messages.backlog, bytesArgument(backlogBytes)));
+  // A null `catchUp` means that the Write Nodes have no cores to spare for the backlog.
+  if (doesS3Return && backlog?.catchUp === null && !backlog.areCoresAssumed)
+    notes.push(message(messages.behind));
+  if (queriesBackMs !== null) notes.push(message(messages.back, { time: printTimes(queriesBackMs) }));
   if (handovers.length > 0) notes.push(cacheMessage(coldBytes, warmMs));
-  const movesCopies = stage.ledger.made.length > 0 || ending.operations.some(({ moves }) => moves.length > 0);
+  const movesCopies =
+    stage.ledger.repairs.length > 0 || ending.operations.some(({ moves }) => moves.length > 0);
   const assumptions = [
-    [backlog !== undefined, assumed.queries],
-    [backlog?.bytesPerSecond !== undefined, assumed.writes],
-    [returns && backlog?.areCoresAssumed, assumed.cores],
-    [backlog !== undefined && movesCopies, assumed.moves],
-    [coldBytes !== null, assumed.hot],
+    [backlog !== undefined, assumptionTemplates.queries],
+    [backlog?.bytesPerSecond !== undefined, assumptionTemplates.writes],
+    [doesS3Return && backlog?.areCoresAssumed, assumptionTemplates.cores],
+    [backlog !== undefined && movesCopies, assumptionTemplates.moves],
+    [coldBytes !== null, assumptionTemplates.hot],
   ] as const;
   return {
-    tiflash: { backMs, backlogBytes, fullMs, coldBytes, warmMs, notes },
+    tiflash: { backMs: queriesBackMs, backlogBytes, fullMs, coldBytes, warmMs, notes },
     assumptions: assumptions.flatMap(([applies, template]) =>
       applies ? message(template, { ...assumedCores }) : [],
     ),
   };
 }
 
-function bytesOf({ mid }: Interval): { bytes: string } {
+function bytesArgument({ mid }: Interval): { bytes: string } {
   return { bytes: printBytes(mid, 'decimal', 'rough') };
 }
 
 function cacheMessage(coldBytes: Interval | null, warmMs: Interval | null): Message {
   if (coldBytes === null) return message(messages.noHotData);
   return warmMs === null
-    ? message(messages.cold, bytesOf(coldBytes))
-    : message(messages.warm, { ...bytesOf(coldBytes), time: printTimes(warmMs) });
+    ? message(messages.cold, bytesArgument(coldBytes))
+    : message(messages.warm, { ...bytesArgument(coldBytes), time: printTimes(warmMs) });
 }
 
-/** Returns the time at which the last of several causes ends. An undefined cause does not occur; a null cause never ends. */
-function latest(causes: readonly (Interval | null | undefined)[]): Interval | null {
+/**
+ * Returns the time at which the last of several causes of failing queries ends. Each entry is the end of one cause:
+ * undefined if the cause does not occur, and null if it never ends. The result is null if no cause occurs, or if some
+ * cause never ends.
+ */
+function latestEnd(causes: readonly (Interval | null | undefined)[]): Interval | null {
   const ends = causes.filter((cause) => cause !== undefined && cause !== null);
   if (ends.length === 0 || causes.includes(null)) return null;
-  return byEnd((end) => Math.max(...ends.map((range) => range[end])));
+  return roundedAtEachEnd((end) => Math.max(...ends.map((range) => range[end])));
 }
 
-/** Returns when lost TiFlash nodes no longer stop queries: they are back, or PD has rebuilt the copies of Write Nodes. */
+/**
+ * Returns when lost TiFlash nodes no longer stop queries: they are back, or PD has rebuilt the copies of Write Nodes.
+ * Returns null if that never happens, and undefined if lost nodes never stopped queries.
+ */
 function nodesBackMs(ending: Ending): Interval | null | undefined {
   const { script, stage, obstacles } = ending;
-  const at = stage.periods.findLastIndex(
+  // Outages of S3 itself are left out, because the caller handles them.
+  const lastFailingIndex = stage.periods.findLastIndex(
     (period) =>
       tiflashDuring(script.start, { ...period, domains: period.domains.filter((one) => !isBucket(one)) }) ===
       'fails',
   );
-  const failing = stage.periods[at];
+  const failing = stage.periods[lastFailingIndex];
   if (failing === undefined) return undefined;
-  const returnsMs = stage.periods[at + 1]?.tMs ?? Number.POSITIVE_INFINITY;
+  const returnsMs = stage.periods[lastFailingIndex + 1]?.tMs ?? Number.POSITIVE_INFINITY;
   const { endsMs = -1 } = repairSoFar(ending);
+  // A rebuild helps only if a Write Node and a Compute Node still serve, and no obstacle concerns TiFlash's copies.
   const canRebuild =
     ['write', 'compute'].every((mode) => failing.serving.some(({ tiflashMode }) => tiflashMode === mode)) &&
     !obstacles.some(({ isOfTiflash }) => isOfTiflash);
   const rebuiltMs = canRebuild && endsMs > failing.tMs ? endsMs : Number.POSITIVE_INFINITY;
-  const backMs = byEnd((end) => Math.min(rebuiltMs, returnsMs + restart[end]));
+  // A node that returns needs `restartTime` before it serves again.
+  const backMs = roundedAtEachEnd((end) => Math.min(rebuiltMs, returnsMs + restartTime[end]));
   return Number.isFinite(backMs.mid) ? backMs : null;
 }

@@ -1,4 +1,7 @@
-/** Builds the figures for the existing disks and for the amount of data that fits on them. */
+/**
+ * Builds the figures for what the cluster has: its nodes, its disks, and the amount of data that fits on them. A
+ * figure is a named value that the `size` command prints, and its derivation is the tree of values behind it.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
@@ -10,9 +13,9 @@ import type { Instance } from '../../../input/cluster/cluster';
 import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
 import { instancesOf } from '../../../model/sizing/components';
-import { diskParts } from '../../../model/sizing/disk-parts';
+import { diskBytesReader } from '../../../model/sizing/disk-parts';
 import { usableBytes } from '../usable';
-import { computed, type FigureContext, figure, stated } from './figure';
+import { computedDerivation, type FigureContext, figure, statedDerivation } from './figure';
 
 const titles = {
   usable: tr('Data that fits'),
@@ -22,17 +25,18 @@ const titles = {
 
 const usableSource = tr('PD: one copy of a Region for each failure domain; unequal disks fill unequally');
 
+/** Returns the figure for the data that fits, with `suffix` appended to its name. Undefined if disks are unknown. */
 export function usableFigure(context: FigureContext, sheet: Sheet, suffix: string): Figure | undefined {
   const { subject, cluster, language } = context;
-  const share = sheet.value('usable_share')?.mid;
-  if (share === undefined) return undefined;
-  const usable = usableBytes(cluster, sheet, share);
+  const usableShare = sheet.value('usable_share')?.mid;
+  if (usableShare === undefined) return undefined;
+  const usable = usableBytes(cluster, sheet, usableShare);
   if (usable === undefined) return undefined;
   const children = ['usable_share', 'disk_per_byte', 'replicas', 'raft_log', 'mvcc_garbage'].map((name) =>
     sheet.derivation(name, language),
   );
   const expression = 'copies that fit on the disks * usable_share / disk_per_byte';
-  const derivation = computed(
+  const derivation = computedDerivation(
     context,
     'storage_usable',
     titles.usable,
@@ -40,19 +44,21 @@ export function usableFigure(context: FigureContext, sheet: Sheet, suffix: strin
     'B',
     expression,
     usableSource,
-    [capacity(context, instancesOf(subject.cluster, 'tikv')), ...children],
+    [capacityDerivation(context, instancesOf(subject.cluster, 'tikv')), ...children],
   );
   return figure(context, `storage.usable${suffix}`, 'cluster', derivation);
 }
 
-const diskOf = remembered(diskParts);
+/** Returns a function that gives the bytes of a store's disk, or of its part of a shared disk. */
+const diskReaderOf = remembered(diskBytesReader);
 
-function capacity(context: FigureContext, stores: readonly Instance[]): Derivation | undefined {
+/** Returns the total disk size of these stores. A store whose disk is unknown counts with the typical size. */
+function capacityDerivation(context: FigureContext, stores: readonly Instance[]): Derivation | undefined {
   const { cluster, shapes } = context.subject;
-  const usual = shapes.tikv.diskBytes;
-  if (usual === undefined) return undefined;
-  const bytes = stores.reduce((sum, store) => sum + (diskOf(cluster)(store) ?? usual), 0);
-  return stated(context, 'storage_capacity', titles.capacity, bytes, sources.topology);
+  const typicalBytes = shapes.tikv.diskBytes;
+  if (typicalBytes === undefined) return undefined;
+  const bytes = stores.reduce((sum, store) => sum + (diskReaderOf(cluster)(store) ?? typicalBytes), 0);
+  return statedDerivation(context, 'storage_capacity', titles.capacity, bytes, sources.topology);
 }
 
 /** Returns the disk capacity of the cluster, of each failure domain and of each store. */
@@ -60,23 +66,24 @@ export function capacityFigures(context: FigureContext): Figure[] {
   const { subject } = context;
   const { level, domains } = subject.domains;
   const stores = domains.flatMap(({ machines }) => machines.flat());
-  const named = [
+  const scopes = [
     { scope: 'cluster', stores },
     ...(level === undefined
       ? []
       : domains.map(({ path, machines }) => ({ scope: path, stores: machines.flat() }))),
     ...stores.map((store) => ({ scope: store.id, stores: [store] })),
   ];
-  const bySize = new Map<number, Derivation>();
-  return named.flatMap(({ scope, stores: held }) => {
-    const own = held.length === 0 ? undefined : capacity(context, held);
-    return own === undefined
+  // Scopes of equal size share one derivation, so that it is formatted only once.
+  const derivationCache = new Map<number, Derivation>();
+  return scopes.flatMap(({ scope, stores: scopeStores }) => {
+    const derivation = scopeStores.length === 0 ? undefined : capacityDerivation(context, scopeStores);
+    return derivation === undefined
       ? []
       : figure(
           context,
           'storage.capacity',
           scope,
-          cached(bySize, own.mid, () => own),
+          cached(derivationCache, derivation.mid, () => derivation),
         );
   });
 }
@@ -86,7 +93,14 @@ export function presentFigures(context: FigureContext): Figure[] {
   return databaseRoles.flatMap((role) => {
     const { count } = context.subject.shapes[role];
     if (count === 0) return [];
-    const derivation = stated(context, `${role}_present`, titles.present, count, sources.topology, 'count');
+    const derivation = statedDerivation(
+      context,
+      `${role}_present`,
+      titles.present,
+      count,
+      sources.topology,
+      'count',
+    );
     return [figure(context, `${role}.present`, 'cluster', derivation)];
   });
 }

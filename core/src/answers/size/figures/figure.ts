@@ -1,4 +1,7 @@
-/** Turns derivations into figures, in the reader's language. */
+/**
+ * Turns derivations into figures, in the user's language. A derivation is a value with the tree of values that it is
+ * computed from. A figure is a derivation with a name and a scope, as the `size` command prints it.
+ */
 
 import { remembered } from '../../../base/collections/remembered';
 import { type Language, type Template, translate } from '../../../base/messages/message';
@@ -17,6 +20,7 @@ import type { Subject } from '../../../model/sizing/subject';
 export interface FigureContext {
   readonly subject: Subject;
   readonly language: Language;
+  /** The family of byte units for each kind of size: binary (GiB) or decimal (GB). */
   readonly families: Families;
   readonly cluster: Description;
 }
@@ -28,34 +32,41 @@ export function figureContextOf(cluster: Description, language: Language): Figur
 
 /** Returns a derivation as a figure. */
 export function figure(context: FigureContext, name: string, scope: string, derivation: Derivation): Figure {
-  const own = inCurrency(derivation, currencyOf(context.subject.plan));
-  return { name, scope, ...printed(own, familyOf(context, name)) };
+  const converted = inCurrency(derivation, currencyOf(context.subject.plan));
+  return { name, scope, ...printedFields(converted, familyOf(context, name)) };
 }
 
 /** Returns a derivation in the plan's currency. The formulas call all money USD. */
 function inCurrency(derivation: Derivation, currency: string): Derivation {
   if (currency === 'USD' || !derivation.unit.startsWith('USD')) return derivation;
   const children = derivation.children.map((child) => inCurrency(child, currency));
-  const named = (text: string) => text.replaceAll('USD', currency);
-  return { ...derivation, unit: named(derivation.unit), expression: named(derivation.expression), children };
+  const withCurrency = (text: string) => text.replaceAll('USD', currency);
+  return {
+    ...derivation,
+    unit: withCurrency(derivation.unit),
+    expression: withCurrency(derivation.expression),
+    children,
+  };
 }
 
 /**
- * Rounds counts and bytes to integers, and all else to twelve digits. It is cached, since many stores share a
- * derivation.
+ * Returns a figure's value and text. Counts and bytes are rounded to integers, and all else to twelve digits. The
+ * result is cached, since many stores share a derivation.
  */
-const printed = remembered((derivation: Derivation, given: string): Omit<Figure, 'name' | 'scope'> => {
-  const { title, unit } = derivation;
-  const family = given === 'binary' ? 'binary' : 'decimal';
-  const clean = (value: number) =>
-    unit === 'B' || unit === 'count' ? Math.round(value) : Number(value.toPrecision(12));
-  const [low, mid, high] = [clean(derivation.low), clean(derivation.mid), clean(derivation.high)];
-  const text = printFigureInterval({ low, mid, high }, unit, family);
-  return { title, value: mid, unit, low, high, text, ...(family === 'binary' && { family }), derivation };
-});
+const printedFields = remembered(
+  (derivation: Derivation, familyName: string): Omit<Figure, 'name' | 'scope'> => {
+    const { title, unit } = derivation;
+    const family = familyName === 'binary' ? 'binary' : 'decimal';
+    const round = (value: number) =>
+      unit === 'B' || unit === 'count' ? Math.round(value) : Number(value.toPrecision(12));
+    const [low, mid, high] = [round(derivation.low), round(derivation.mid), round(derivation.high)];
+    const text = printFigureInterval({ low, mid, high }, unit, family);
+    return { title, value: mid, unit, low, high, text, ...(family === 'binary' && { family }), derivation };
+  },
+);
 
-/** Returns a derivation for a value that code computes, rather than a formula of the catalogue. */
-export function computed(
+/** Returns a derivation for a value that is computed in code, and not by a sizing formula. */
+export function computedDerivation(
   context: FigureContext,
   name: string,
   title: Template,
@@ -79,7 +90,7 @@ export function computed(
 }
 
 /** Returns the derivation of a number that the files state. It is in bytes unless `unit` says otherwise. */
-export function stated(
+export function statedDerivation(
   context: FigureContext,
   name: string,
   title: Template,
@@ -87,7 +98,7 @@ export function stated(
   source: Template,
   unit = 'B',
 ): Derivation {
-  return computed(context, name, title, exactly(value), unit, '', source);
+  return computedDerivation(context, name, title, exactly(value), unit, '', source);
 }
 
 /** Returns binary or decimal units for a figure. Region sizes are always binary, and memory has its own setting. */

@@ -1,11 +1,15 @@
-/** Turns the memory budgets and the block caches into figures, so that `--explain` can derive them. */
+/**
+ * Turns the memory budgets and the block caches into figures, so that `--explain` can derive them. A figure is a
+ * named value with its derivation, the tree of values behind it. `tenants` are processes of other clusters on the
+ * same machine.
+ */
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { type Template, tr } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
-import { derived } from '../../../engines/formula/formula';
+import { derivedSource } from '../../../engines/formula/formula';
 import { equalBudgets } from '../../../model/budgets/budgets';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
 import type { Figure } from '../../../model/results/size-result';
@@ -13,7 +17,7 @@ import { sources } from '../../../model/sizing/assumptions';
 import { instancesOf, machineOf } from '../../../model/sizing/components';
 import type { MemoryBudget } from '../../../model/sizing/memory/machines';
 import { idleNeeds } from '../../../model/sizing/memory/process-needs';
-import { computed, type FigureContext, figure, stated } from './figure';
+import { computedDerivation, type FigureContext, figure, statedDerivation } from './figure';
 
 const titles = {
   needed: tr('Memory that is needed'),
@@ -27,29 +31,31 @@ const titles = {
 };
 
 /**
- * Returns `memory.needed` for the first of each set of equal machines in `month`, `memory.process` for each process
- * with a limit, and `memory.machineUse` for each shared machine.
+ * Returns three kinds of figures for `month`: `memory.needed` once for each set of equal machines, `memory.process`
+ * for each process with a limit, and `memory.machineUse` for each shared machine.
  */
 export function memoryFigures(context: FigureContext, month: number): Figure[] {
   const budgets = memoryBudgetsOf(context.cluster, month);
-  const needed = equalBudgets(budgets).map(([budget]) =>
+  const neededFigures = equalBudgets(budgets).map(([budget]) =>
     figure(context, 'memory.needed', scopeOf(budget), neededDerivation(context, budget)),
   );
 
-  const limits = budgets.flatMap((budget) => {
-    const each = budget.processes.flatMap(({ instance, needs }) => {
+  const limitFigures = budgets.flatMap((budget) => {
+    const processFigures = budget.processes.flatMap(({ instance, needs }) => {
       const limit = needs.sheet.derivation(needs.limitFormula ?? '', context.language);
       return limit === undefined ? [] : [figure(context, 'memory.process', instance.id, limit)];
     });
-    return [...each, ...machineUse(context, budget, each)];
+    return [...processFigures, ...machineUseFigures(context, budget, processFigures)];
   });
-  return [...needed, ...limits];
+  return [...neededFigures, ...limitFigures];
 }
 
+/** Returns the scope of a budget's figures: `machine=NAME`, or only the name for a Pod, which has no host. */
 function scopeOf({ scope, instances }: MemoryBudget): string {
   return instances[0]?.host === undefined ? scope : `machine=${scope}`;
 }
 
+/** Derives the memory that a machine needs as the sum of its processes, those of other clusters, and the system. */
 function neededDerivation(context: FigureContext, budget: MemoryBudget): Derivation {
   const { language } = context;
   const { processes, tenants, system, neededBytes, isComplete } = budget;
@@ -59,61 +65,103 @@ function neededDerivation(context: FigureContext, budget: MemoryBudget): Derivat
       return part && processes.length > 1 ? { ...part, title: `${part.title} · ${instance.id}` } : part;
     }),
   );
-  const others =
-    tenants && stated(context, 'other_clusters', titles.tenants, tenants.memoryBytes, sources.topology);
-  const children = [...parts, others, system.sheet.derivation('system_memory', language)];
+  const otherClusters =
+    tenants &&
+    statedDerivation(context, 'other_clusters', titles.tenants, tenants.memoryBytes, sources.topology);
+  const children = [...parts, otherClusters, system.sheet.derivation('system_memory', language)];
   const title = isComplete ? titles.needed : titles.atLeast;
-  return computed(context, 'needed_memory', title, neededBytes, 'B', 'sum', derived, children);
+  return computedDerivation(
+    context,
+    'needed_memory',
+    title,
+    neededBytes,
+    'B',
+    'sum',
+    derivedSource,
+    children,
+  );
 }
 
-function machineUse(context: FigureContext, budget: MemoryBudget, limits: readonly Figure[]): Figure[] {
+/**
+ * Returns the figure for the memory use of a shared machine. Empty if the machine is not shared or its memory is
+ * unknown.
+ */
+function machineUseFigures(
+  context: FigureContext,
+  budget: MemoryBudget,
+  limits: readonly Figure[],
+): Figure[] {
   const { processes, tenants, totalBytes, limitBytes, neededBytes } = budget;
   if (totalBytes === null || (processes.length < 2 && tenants === undefined)) return [];
-  const bytes = (name: string, title: Template, value: number, source: Template, parts: Derivation[] = []) =>
-    computed(context, name, title, exactly(value), 'B', parts.length > 0 ? 'sum' : '', source, parts);
-  const own = limits.map(({ derivation }) => derivation);
-  if (tenants) own.push(bytes('other_clusters', titles.tenants, tenants.memoryLimitBytes, sources.topology));
-  const use = computed(
+  const bytesDerivation = (
+    name: string,
+    title: Template,
+    value: number,
+    source: Template,
+    parts: Derivation[] = [],
+  ) =>
+    computedDerivation(
+      context,
+      name,
+      title,
+      exactly(value),
+      'B',
+      parts.length > 0 ? 'sum' : '',
+      source,
+      parts,
+    );
+  const limitDerivations = limits.map(({ derivation }) => derivation);
+  if (tenants)
+    limitDerivations.push(
+      bytesDerivation('other_clusters', titles.tenants, tenants.memoryLimitBytes, sources.topology),
+    );
+  const use = computedDerivation(
     context,
     'machine_memory_use',
     titles.use,
     exactly(Math.max(neededBytes.mid, limitBytes ?? 0) / totalBytes),
     'share',
     'max(needed_memory, memory_limits) / machine_memory',
-    derived,
+    derivedSource,
     [
-      bytes('needed_memory', titles.needed, neededBytes.mid, tr('memory.needed')),
-      bytes('memory_limits', titles.limits, limitBytes ?? 0, derived, own),
-      bytes('machine_memory', titles.total, totalBytes, sources.plan),
+      bytesDerivation('needed_memory', titles.needed, neededBytes.mid, tr('memory.needed')),
+      bytesDerivation('memory_limits', titles.limits, limitBytes ?? 0, derivedSource, limitDerivations),
+      bytesDerivation('machine_memory', titles.total, totalBytes, sources.plan),
     ],
   );
   return [figure(context, 'memory.machineUse', scopeOf(budget), use)];
 }
 
-/** Returns `memory.blockCache` for each TiKV, and for each machine with several of them. Such a machine also has `memory.blockCacheUse`. */
+/**
+ * Returns `memory.blockCache` for each TiKV. A machine with several TiKV stores also gets their sum, and
+ * `memory.blockCacheUse`.
+ */
 export function cacheFigures(context: FigureContext): Figure[] {
   const { cluster, plan } = context.subject;
-  const needs = idleNeeds(cluster, plan);
+  const needsByInstance = idleNeeds(cluster, plan);
   return [...groupBy(instancesOf(cluster, 'tikv'), machineOf)].flatMap(([machine, stores]) => {
-    const each = stores.flatMap((store) => {
-      const cache = needs.get(store)?.sheet.derivation('block_cache', context.language);
+    const storeFigures = stores.flatMap((store) => {
+      const cache = needsByInstance.get(store)?.sheet.derivation('block_cache', context.language);
       return cache === undefined ? [] : figure(context, 'memory.blockCache', store.id, cache);
     });
-    if (each.length < 2 || each.length < stores.length) return each;
-    const memory = stores.map(({ resources }) => resources.memoryBytes).find((one) => one?.origin === 'plan');
-    const caches = each.map(({ derivation }) => derivation);
-    return [...each, ...machineCaches(context, `machine=${machine}`, caches, memory?.value)];
+    if (storeFigures.length < 2 || storeFigures.length < stores.length) return storeFigures;
+    // Use a memory size only if it comes from the plan, because only the plan states the memory of the whole machine.
+    const memory = stores
+      .map(({ resources }) => resources.memoryBytes)
+      .find((size) => size?.origin === 'plan');
+    const caches = storeFigures.map(({ derivation }) => derivation);
+    return [...storeFigures, ...machineCacheFigures(context, `machine=${machine}`, caches, memory?.value)];
   });
 }
 
-function machineCaches(
+function machineCacheFigures(
   context: FigureContext,
   scope: string,
   caches: readonly Derivation[],
   memoryBytes: number | undefined,
 ): Figure[] {
   const bytes = exactly(sum(caches.map(({ mid }) => mid)));
-  const all = computed(
+  const sumDerivation = computedDerivation(
     context,
     'machine_block_cache',
     titles.caches,
@@ -123,9 +171,9 @@ function machineCaches(
     sources.topology,
     caches,
   );
-  const total = figure(context, 'memory.blockCache', scope, all);
-  if (memoryBytes === undefined) return [total];
-  const use = computed(
+  const totalFigure = figure(context, 'memory.blockCache', scope, sumDerivation);
+  if (memoryBytes === undefined) return [totalFigure];
+  const use = computedDerivation(
     context,
     'block_cache_use',
     titles.cacheUse,
@@ -133,7 +181,7 @@ function machineCaches(
     'share',
     'machine_block_cache / machine_memory',
     sources.topology,
-    [all, stated(context, 'machine_memory', titles.total, memoryBytes, sources.plan)],
+    [sumDerivation, statedDerivation(context, 'machine_memory', titles.total, memoryBytes, sources.plan)],
   );
-  return [total, figure(context, 'memory.blockCacheUse', scope, use)];
+  return [totalFigure, figure(context, 'memory.blockCacheUse', scope, use)];
 }

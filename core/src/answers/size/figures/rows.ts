@@ -1,4 +1,7 @@
-/** Lists the formulas that are printed as figures, with their names. */
+/**
+ * Lists the sizing formulas that are printed as figures, and builds those figures. A figure is a named value with its
+ * derivation.
+ */
 
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Figure } from '../../../model/results/size-result';
@@ -74,35 +77,38 @@ const compute: readonly FigureRow[] = [
 ];
 
 const roles = ['tikv', 'tidb', 'pd', 'tiflash'] as const;
-const sums = ['cores', 'memory', 'disk'] as const;
+const summedResources = ['cores', 'memory', 'disk'] as const;
 
 const nodes: readonly FigureRow[] = roles.flatMap((role): FigureRow[] => [
-  { name: `${role}.count`, formula: `${role}_count`, scope: 'cluster', ...onlyTiFlash(role) },
+  { name: `${role}.count`, formula: `${role}_count`, scope: 'cluster', ...requirementOf(role) },
   // TiDB servers keep no data.
-  ...sums
-    .filter((sum) => role !== 'tidb' || sum !== 'disk')
+  ...summedResources
+    .filter((resource) => role !== 'tidb' || resource !== 'disk')
     .map(
-      (sum): FigureRow => ({
-        name: `${role}.${sum}`,
-        formula: `${role}_${sum}`,
+      (resource): FigureRow => ({
+        name: `${role}.${resource}`,
+        formula: `${role}_${resource}`,
         scope: 'cluster',
-        ...onlyTiFlash(role),
+        ...requirementOf(role),
       }),
     ),
 ]);
 
-function onlyTiFlash(role: string): Pick<FigureRow, 'needs'> {
+/** Returns the requirement that hides TiFlash's rows in a cluster without TiFlash. */
+function requirementOf(role: string): Pick<FigureRow, 'needs'> {
   return role === 'tiflash' ? { needs: 'tiflash' } : {};
 }
 
 const totals: readonly FigureRow[] = [
-  ...sums.map((sum): FigureRow => ({ name: `total.${sum}`, formula: `total_${sum}`, scope: 'cluster' })),
+  ...summedResources.map(
+    (resource): FigureRow => ({ name: `total.${resource}`, formula: `total_${resource}`, scope: 'cluster' }),
+  ),
   { name: 'total.cost', formula: 'total_cost', scope: 'cluster' },
   { name: 'failures.expected', formula: 'failures_per_year', scope: 'cluster' },
   { name: 'failures.overlapping', formula: 'failures_overlapping', scope: 'cluster' },
 ];
 
-/** The uses, each as a fraction of its limit. The largest use is the bottleneck. */
+/** The use of each resource, as a fraction of its limit. The largest use is the bottleneck. */
 const uses: readonly FigureRow[] = [
   { name: 'tikv.diskUse', formula: 'tikv_disk_use', scope: 'tikv', needs: 'data' },
   { name: 'tikv.cpuUse', formula: 'tikv_cpu_use', scope: 'tikv', needs: 'queries' },
@@ -133,22 +139,28 @@ export const figureRows: readonly FigureRow[] = [
   ...backups,
 ];
 
-/** Returns the figures of one profile, with `suffix` appended to their names. */
+/**
+ * Returns the figures of a sheet, with `suffix` appended to their names. The suffix tells alternative sets of
+ * formulas apart.
+ */
 export function figuresOf(context: FigureContext, sheet: Sheet, suffix: string): Figure[] {
-  const rows = figureRows.flatMap((row) => figureOf(context, sheet, row, suffix));
+  const figures = figureRows.flatMap((row) => figureOf(context, sheet, row, suffix));
   const usable = usableFigure(context, sheet, suffix);
-  const at = rows.findIndex(({ name }) => name.startsWith('regions.'));
-  return usable === undefined ? rows : [...rows.slice(0, at), usable, ...rows.slice(at)];
+  // `usable` is the amount of data that fits into the cluster. It goes at the end of the storage figures.
+  const insertIndex = figures.findIndex(({ name }) => name.startsWith('regions.'));
+  return usable === undefined
+    ? figures
+    : [...figures.slice(0, insertIndex), usable, ...figures.slice(insertIndex)];
 }
 
 /** Returns the figure of a row, or an empty list if the files lack what the figure needs. */
 export function figureOf(context: FigureContext, sheet: Sheet, row: FigureRow, suffix: string): Figure[] {
-  if (!isKnown(row, context, sheet)) return [];
+  if (!hasInputsFor(row, context, sheet)) return [];
   const derivation = sheet.derivation(row.formula, context.language);
   return derivation === undefined ? [] : [figure(context, `${row.name}${suffix}`, row.scope, derivation)];
 }
 
-function isKnown({ name, needs }: FigureRow, { subject }: FigureContext, sheet: Sheet): boolean {
+function hasInputsFor({ name, needs }: FigureRow, { subject }: FigureContext, sheet: Sheet): boolean {
   if (subject.isTikvAlone && name.startsWith('tidb.')) return false;
   if (needs === undefined) return true;
   switch (needs) {

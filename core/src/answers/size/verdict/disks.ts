@@ -1,8 +1,11 @@
-/** Adds the space budgets to the verdict of `size`: the size that an unknown disk needs, and disks that are too small. */
+/**
+ * Adds the space budgets to the verdict of the `size` command: the size that an unknown disk needs, and disks that
+ * are too small. A `Check` is a condition, and its `trouble` says why it does not hold.
+ */
 
 import { advisedStoreBytes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
-import { printBytes, roundedUp, roundFamily } from '../../../base/units/print';
+import { naturalByteFamily, printBytes, roundUpToPrintedBytes } from '../../../base/units/print';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
@@ -26,6 +29,7 @@ const messages = {
   },
 };
 
+/** The disk size that the nodes of one component need, where no file gives their size. */
 export interface DiskOrder {
   readonly component: Component;
   /** A size that is enough for each node of the component whose disk is unknown, rounded up to three digits. */
@@ -37,19 +41,19 @@ export interface DiskOrder {
 /** Returns the disks that the nodes of TiKV and TiFlash need in `month`, if no file gives their size. */
 export function diskOrdersOf(cluster: Description, month: number): DiskOrder[] {
   const { subject } = cluster.demand;
-  const unknown = spaceBudgetsOf(cluster, month).filter(
+  const unknownDisks = spaceBudgetsOf(cluster, month).filter(
     ({ totalBytes, leastBytes }) => totalBytes === null && leastBytes > 0,
   );
   return storeComponents.flatMap((component) => {
-    const own = unknown.filter(({ components }) => components.includes(component));
-    const [most] = own.sort((a, b) => b.leastBytes - a.leastBytes);
-    if (most === undefined) return [];
-    const isEach = own.length === instancesOf(subject.cluster, component).length;
+    const componentDisks = unknownDisks.filter(({ components }) => components.includes(component));
+    const [largest] = componentDisks.sort((a, b) => b.leastBytes - a.leastBytes);
+    if (largest === undefined) return [];
+    const coversAllNodes = componentDisks.length === instancesOf(subject.cluster, component).length;
     return [
       {
         component,
-        bytes: roundedUp(most.leastBytes),
-        scope: isEach ? undefined : most.scope,
+        bytes: roundUpToPrintedBytes(largest.leastBytes),
+        scope: coversAllNodes ? undefined : largest.scope,
       },
     ];
   });
@@ -65,13 +69,20 @@ export function diskOrderMessages(cluster: Description, month: number): Message[
   });
 }
 
-/** Returns the condition `disks`. It skips the components in `ordered`, because their new nodes add the space. */
-export function diskCheck(cluster: Description, horizon: number, ordered: readonly Component[]): Check {
-  const [unknown] = diskOrderMessages(cluster, horizon);
-  const small = tooSmall(cluster, horizon, ordered);
+/** Returns the condition `disks`. It skips the components in `orderedComponents`, because their new nodes add the space. */
+export function diskCheck(
+  cluster: Description,
+  horizon: number,
+  orderedComponents: readonly Component[],
+): Check {
+  const [diskSizeMessage] = diskOrderMessages(cluster, horizon);
+  const smallDisk = smallDiskTrouble(cluster, horizon, orderedComponents);
   return {
     what: 'disks',
-    trouble: small?.status === 'failed' || unknown === undefined ? small : trouble('unknown', unknown),
+    trouble:
+      smallDisk?.status === 'failed' || diskSizeMessage === undefined
+        ? smallDisk
+        : trouble('unknown', diskSizeMessage),
     rests: [{ sources: missingKeys(cluster, horizon) }],
   };
 }
@@ -82,44 +93,60 @@ export function unknownDiskNotes(cluster: Description, horizon: number): Message
   return keys.length === 0 ? [] : [message(messages.ask, { keys: keys.join(', ') })];
 }
 
+/** Returns the keys of the plan that would state the unknown disks. */
 function missingKeys(cluster: Description, horizon: number): string[] {
   return [
     ...new Set(diskOrdersOf(cluster, horizon).map(({ component }) => `hardware.${roleOf(component)}.disk`)),
   ];
 }
 
-function tooSmall(cluster: Description, horizon: number, ordered: readonly Component[]): Trouble | undefined {
+/** Returns the trouble for a disk that is too small at the horizon. It is a failure if a disk fails already today. */
+function smallDiskTrouble(
+  cluster: Description,
+  horizon: number,
+  orderedComponents: readonly Component[],
+): Trouble | undefined {
   const fullIn = (month: number) =>
     spaceBudgetsOf(cluster, month).filter(
-      ({ status, components }) => status === 'failed' && !ordered.some((one) => components.includes(one)),
+      ({ status, components }) =>
+        status === 'failed' && !orderedComponents.some((ordered) => components.includes(ordered)),
     );
   const [first] = fullIn(horizon);
   if (first === undefined) return undefined;
-  const failing = fullIn(0).find((one) => budgetMark(one) === 'failed');
+  const failingToday = fullIn(0).find((budget) => budgetMark(budget) === 'failed');
+  // Prefer a disk that fails today. `scope` names where the disk is, and `leastBytes` is the smallest size that is
+  // enough.
   const { scope, totalBytes, leastBytes } =
-    fullIn(horizon).find((one) => one.scope === failing?.scope) ?? first;
-  const family = roundFamily(totalBytes ?? 0);
+    fullIn(horizon).find((budget) => budget.scope === failingToday?.scope) ?? first;
+  // Print both sizes in the units, binary or decimal, in which the disk's size is a round number.
+  const family = naturalByteFamily(totalBytes ?? 0);
   const args = {
     scope,
     total: printBytes(totalBytes ?? 0, family),
     size: printBytes(leastBytes, family),
   };
-  const found = trouble(failing === undefined ? 'warning' : 'failed', message(messages.small, args));
-  return { ...found, amount: leastBytes / (totalBytes || 1) };
+  const diskTrouble = trouble(
+    failingToday === undefined ? 'warning' : 'failed',
+    message(messages.small, args),
+  );
+  return { ...diskTrouble, amount: leastBytes / (totalBytes || 1) };
 }
 
-/** Returns a note on the first TiFlash node whose small first disk limits its capacity. More nodes would not help it. */
+/**
+ * Returns a note if the capacity of a TiFlash node is limited by a small first disk, which more nodes would not change.
+ * The note names only the first such node.
+ */
 export function smallFirstDiskNotes({ instances }: Cluster): Message[] {
   const node = instances.find(({ resources }) => resources.smallFirstDisk !== undefined);
-  const { smallFirstDisk: disk, diskBytes } = node?.resources ?? {};
-  if (node === undefined || disk === undefined || diskBytes === undefined) return [];
+  const { smallFirstDisk, diskBytes } = node?.resources ?? {};
+  if (node === undefined || smallFirstDisk === undefined || diskBytes === undefined) return [];
   return [
     message(messages.smallFirst, {
       id: node.id,
-      path: disk.path,
-      size: printBytes(disk.sizeBytes),
+      path: smallFirstDisk.path,
+      size: printBytes(smallFirstDisk.sizeBytes),
       usable: printBytes(diskBytes.value),
-      all: printBytes(disk.allBytes),
+      all: printBytes(smallFirstDisk.allBytes),
     }),
   ];
 }

@@ -1,8 +1,11 @@
-/** Adds the losses that the plan must survive to the verdict of `size`. */
+/**
+ * Adds the losses that the plan must survive to the verdict of the `size` command. A `Check` is a condition: its
+ * `trouble` says why it does not hold, and `rests` lists the assumptions that it rests on.
+ */
 
 import { fewest } from '../../../base/collections/fewest';
 import { message, tr } from '../../../base/messages/message';
-import { grows } from '../../../model/capacity/limit/deciding';
+import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import type { Description } from '../../../model/description/describe';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { repairAfter } from '../../judge/after-loss';
@@ -20,30 +23,40 @@ const messages = {
   },
 };
 
-/** The weight of these conditions. It is low, because an equally bad order makes a more useful headline. */
-const weight = -1;
+/**
+ * The weight of these conditions in the choice of the headline. It is low, because a condition that has the same mark
+ * and says which nodes to buy makes a more useful headline.
+ */
+const headlineWeight = -1;
 
 /**
- * Returns the conditions of `survive` for the losses that the plan must survive. `repair` also looks `horizon` months
- * ahead.
+ * Returns the conditions of `survive` for the losses that the plan must survive. The condition `repair` is also
+ * checked with the growth of the next `horizon` months.
  */
 export function sizeLossChecks(cluster: Description, horizon: number): Check[] {
   const levels = wantedLosses(cluster, 'sample');
   if (levels.length === 0) return [];
-  return levelChecks(cluster, levels).map(({ what, trouble: today, rests = [] }) => {
-    const found = today ?? (what === 'repair' ? laterRepair(cluster, levels, horizon) : undefined);
-    // Drop the clauses, so that the line of assumptions mentions only the workload and the hardware.
-    return { what, trouble: found && { ...found, weight }, rests: rests.map(({ sources }) => ({ sources })) };
+  return levelChecks(cluster, levels).map(({ what, trouble: troubleToday, rests = [] }) => {
+    const lossTrouble =
+      troubleToday ?? (what === 'repair' ? laterRepairTrouble(cluster, levels, horizon) : undefined);
+    // Drop each assumption's `clause`, the text that a verdict would show, and keep only its `sources`. The verdict
+    // of `size` then mentions only assumptions about the workload and the hardware.
+    return {
+      what,
+      trouble: lossTrouble && { ...lossTrouble, weight: headlineWeight },
+      rests: rests.map(({ sources }) => ({ sources })),
+    };
   });
 }
 
-function laterRepair(
+/** Returns a warning for the first month within the horizon in which growth hinders the repair after a loss. */
+function laterRepairTrouble(
   cluster: Description,
   levels: readonly LossLevel[],
   horizon: number,
 ): Trouble | undefined {
   const [model] = modelsToJudge(cluster, 'sample') ?? [];
-  if (model === undefined || !grows(cluster.demand)) return undefined;
+  if (model === undefined || !hasGrowth(cluster.demand)) return undefined;
   const obstacleIn = (month: number) => {
     for (const { level, losses } of levels.toReversed())
       for (const { domains } of losses) {
@@ -52,11 +65,15 @@ function laterRepair(
       }
     return undefined;
   };
-  const month = fewest((tried) => obstacleIn(tried) !== undefined, horizon, horizon);
-  const first = month === undefined ? undefined : obstacleIn(month);
-  if (month === undefined || first === undefined) return undefined;
+  // Search for the earliest month up to the horizon that has an obstacle.
+  const month = fewest((candidateMonth) => obstacleIn(candidateMonth) !== undefined, horizon, horizon);
+  const firstObstacle = month === undefined ? undefined : obstacleIn(month);
+  if (month === undefined || firstObstacle === undefined) return undefined;
   return trouble(
     'warning',
-    message(messages[first.cause === 'no-room' ? 'no-room' : 'fills-disk'], { month, level: first.level }),
+    message(messages[firstObstacle.cause === 'no-room' ? 'no-room' : 'fills-disk'], {
+      month,
+      level: firstObstacle.level,
+    }),
   );
 }

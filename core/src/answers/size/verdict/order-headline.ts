@@ -1,4 +1,4 @@
-/** Words the headline of `size` if nodes must be added. */
+/** Builds the headline of the `size` command if nodes must be added. */
 
 import { type Message, message, type Template, tr, withoutRepeats } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
@@ -6,7 +6,7 @@ import { resourceNames } from '../../../model/results/resource';
 import type { Addition } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 import { monthName } from '../dates';
-import { lacksRepairRoom, lossOf, type Order } from '../order';
+import { decidingLossOf, lacksRepairRoom, type Order } from '../order';
 
 const messages = {
   now: tr('Add {nodes} now'),
@@ -24,7 +24,10 @@ const messages = {
 /** The nodes of one component to add in one month. */
 export type Step = Omit<Addition, 'sentence' | 'costPerMonth'>;
 
-/** Returns each order as one step, in the first month in which the nodes are too few. The earliest step comes first. */
+/**
+ * Converts each order into one step that adds all its nodes, in the first month with too few nodes (`short.month`).
+ * Skips an order whose present nodes are enough. The earliest step comes first.
+ */
 export function wholeSteps(orders: readonly Order[]): Step[] {
   return orders
     .flatMap(({ component, present, count: { mid }, short }) =>
@@ -33,35 +36,43 @@ export function wholeSteps(orders: readonly Order[]): Step[] {
     .sort((a, b) => a.month - b.month);
 }
 
-/** Returns headlines for the earliest of the `steps`, longest first. A reason is given only if there is exactly one. */
-export function orderHeadlines(short: readonly Order[], steps: readonly Step[]): Message[] {
+/**
+ * Returns alternative headlines for the earliest of the `steps`, longest first. `shortOrders` are the orders of the
+ * components with too few nodes. The headlines give a reason only if all orders due in that month have the same
+ * reason.
+ */
+export function orderHeadlines(shortOrders: readonly Order[], steps: readonly Step[]): Message[] {
   const [first] = steps;
   if (first === undefined) return [];
   const soonest = steps.filter(({ month }) => month === first.month);
-  const due = short.filter((order) => soonest.some(({ component }) => component === order.component));
-  const start = (each: Template) =>
+  const dueOrders = shortOrders.filter((order) =>
+    soonest.some(({ component }) => component === order.component),
+  );
+  const addNodesText = (nodesTemplate: Template) =>
     message(first.month === 0 ? messages.now : messages.later, {
       nodes: listOf(
         soonest.map(({ component, more, count }) =>
-          message(each, { name: componentNames[component], more, total: count }),
+          message(nodesTemplate, { name: componentNames[component], more, total: count }),
         ),
       ),
       when: monthName(first),
     });
-  const bare = message(messages.bare, { order: start(messages.named) });
-  const [reasons, otherReason] = withoutRepeats(due.map((order) => message(reasonOf(order))));
-  if (reasons === undefined || otherReason !== undefined) return [bare];
-  // Name a total only if it equals the total in the table of needs.
-  const isWhole = short.length === 1 && first.count === short[0]?.count.mid;
-  const orders = [...(isWhole ? [start(messages.total)] : []), bare];
-  const limited = message(messages.limited, { reasons });
-  const [lost, other] = new Set(due.map(lossOf));
-  const isRepair = due.every(lacksRepairRoom) && lost !== undefined && other === undefined;
-  const wordings = isRepair ? [message(messages.repair, { lost }), limited] : [limited];
-  const full = wordings.flatMap((reason) =>
-    orders.map((order) => message(messages.because, { order, reason })),
+  const withoutReason = message(messages.bare, { order: addNodesText(messages.named) });
+  const [firstReason, otherReason] = withoutRepeats(dueOrders.map((order) => message(reasonOf(order))));
+  if (firstReason === undefined || otherReason !== undefined) return [withoutReason];
+  // Name a total only if this step completes the only order. Otherwise it would differ from the total that the answer
+  // lists.
+  const completesOrder = shortOrders.length === 1 && first.count === shortOrders[0]?.count.mid;
+  const orderTexts = [...(completesOrder ? [addNodesText(messages.total)] : []), withoutReason];
+  const limited = message(messages.limited, { reasons: firstReason });
+  // The headline can name the repair if all due orders lack the disk space to repair the same kind of loss.
+  const [lost, otherLost] = new Set(dueOrders.map(decidingLossOf));
+  const isRepair = dueOrders.every(lacksRepairRoom) && lost !== undefined && otherLost === undefined;
+  const reasonTexts = isRepair ? [message(messages.repair, { lost }), limited] : [limited];
+  const withReason = reasonTexts.flatMap((reason) =>
+    orderTexts.map((order) => message(messages.because, { order, reason })),
   );
-  return [...full, bare];
+  return [...withReason, withoutReason];
 }
 
 function reasonOf({ because }: Order): Template {

@@ -1,11 +1,14 @@
-/** Decides whether the nodes in service are enough without the nodes that are down or leaving. */
+/**
+ * Decides whether the nodes in service are enough. The other nodes are out of service: they are down, or are being
+ * removed.
+ */
 
 import { fewest } from '../../../base/collections/fewest';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { fleetInService } from '../../../model/capacity/in-service';
 import { lacksNodes } from '../../../model/capacity/judge';
-import { onStatedDisks } from '../../../model/capacity/stated-disks';
+import { withoutGuessedDisks } from '../../../model/capacity/stated-disks';
 import { absentNodes, outOfService } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
 import type { OutcomeStatus } from '../../../model/results/outcome';
@@ -21,40 +24,55 @@ const messages = {
     short: tr('Bring back or replace {nodes} now'),
   },
   later: tr('Bring back or replace {nodes} by {when}'),
-  spare: tr('The nodes in service are enough. Down: {nodes}'),
+  enoughWithoutThem: tr('The nodes in service are enough. Down: {nodes}'),
   down: tr('Down: {nodes}'),
   nodes: tr('{count} {name}'),
 };
 
-type Counted = Pick<Need, 'component' | 'present' | 'count' | 'because' | 'outOfService'>;
+/** The fields of an order that this file reads. `because` is null if no known load decides the count. */
+type CountedOrder = Pick<Need, 'component' | 'present' | 'count' | 'because' | 'outOfService'>;
 
-/** Returns the order with `outOfService` set, if the component has nodes that are out of service. */
-export function withOutOfService<Order extends Counted>(
+/**
+ * Returns the order with `outOfService` set, if some nodes of the component are out of service. That field has the
+ * number of these nodes, how many of them are down, and the first month in which the remaining nodes are too few.
+ */
+export function withOutOfService<Order extends CountedOrder>(
   order: Order,
   cluster: Description,
   demand: Demand,
   horizon: number,
 ): Order {
   const { component, present } = order;
-  const out = outOfService(cluster).filter((node) => componentOf(node) === component);
-  const [count, down] = [out.length, out.filter((node) => absentNodes(cluster).silent.has(node)).length];
+  const absent = outOfService(cluster).filter((node) => componentOf(node) === component);
+  const [count, down] = [
+    absent.length,
+    absent.filter((node) => absentNodes(cluster).silent.has(node)).length,
+  ];
   if (count === 0) return order;
-  // The capacity model counts neither PD, which is sized by its quorum, nor monitoring, which takes no load.
-  const lacks = (month: number) =>
+  // `lacksNodes` does not cover PD, which is sized by its quorum, so PD's count is compared directly.
+  const lacksNodesIn = (month: number) =>
     component === 'pd'
       ? present - count < order.count.mid
-      : lacksNodes(fleetInService(cluster), onStatedDisks(demand), { month, end: 'mid' }, [component]);
-  return { ...order, outOfService: { count, down, month: fewest(lacks, 0, horizon) ?? null } };
+      : lacksNodes(fleetInService(cluster), withoutGuessedDisks(demand), { month, end: 'mid' }, [component]);
+  return { ...order, outOfService: { count, down, month: fewest(lacksNodesIn, 0, horizon) ?? null } };
 }
 
-/** Returns the mark for the verdict, the table and the lens. A leaving store is fine if the other stores are enough. */
+/**
+ * Returns the mark for the verdict, the table and the lens. `month` is the first month in which the nodes in service
+ * are too few, or null if they stay enough. A store that is being removed causes no warning by itself.
+ */
 export function serviceStatus({ down, month }: OutOfService): Exclude<OutcomeStatus, 'unknown'> {
   if (month === 0) return 'failed';
   return month !== null || down > 0 ? 'warning' : 'ok';
 }
 
-/** Returns the nodes that must come back first, and by when. Undefined if the others are enough until the horizon. */
-export function replacement(orders: readonly Counted[]): { month: number; sentence: Message } | undefined {
+/**
+ * Returns the nodes that must come back first, and by when. Undefined if the nodes in service are enough until the
+ * horizon.
+ */
+export function dueReplacement(
+  orders: readonly CountedOrder[],
+): { month: number; sentence: Message } | undefined {
   const month = Math.min(...orders.flatMap((order) => order.outOfService?.month ?? []));
   const due = orders.filter((order) => order.outOfService?.month === month);
   if (due.length === 0) return undefined;
@@ -63,17 +81,20 @@ export function replacement(orders: readonly Counted[]): { month: number; senten
 }
 
 /** Returns the condition `states`, if nodes that are out of service cause a warning or a failure. */
-export function stateChecks(orders: readonly Counted[]): Check[] {
-  const having = (status: OutcomeStatus) =>
+export function stateChecks(orders: readonly CountedOrder[]): Check[] {
+  const ordersWithStatus = (status: OutcomeStatus) =>
     orders.filter((order) => order.outOfService && serviceStatus(order.outOfService) === status);
-  const [failed, warned] = [having('failed'), having('warning')];
+  const [failed, warned] = [ordersWithStatus('failed'), ordersWithStatus('warning')];
   if (failed.length + warned.length === 0) return [];
-  const template = warned.every(({ because }) => because !== null) ? messages.spare : messages.down;
-  const sentence = replacement(orders)?.sentence ?? message(template, { nodes: nodesText(warned) });
+  // Say that the remaining nodes are enough only if the load is known.
+  const template = warned.every(({ because }) => because !== null)
+    ? messages.enoughWithoutThem
+    : messages.down;
+  const sentence = dueReplacement(orders)?.sentence ?? message(template, { nodes: nodesText(warned) });
   return [{ what: 'states', trouble: trouble(failed.length > 0 ? 'failed' : 'warning', sentence) }];
 }
 
-function nodesText(orders: readonly Counted[]): Message {
+function nodesText(orders: readonly CountedOrder[]): Message {
   const texts = orders.map(({ component, outOfService: { count } = { count: 0 } }) =>
     message(messages.nodes, { count, name: componentNames[component] }),
   );

@@ -1,17 +1,17 @@
 /**
  * Finds the secrets in unparsed text: SQL, shell commands, comments, and files with a syntax error. The end of such a
- * secret is uncertain, so a span may be too long, but must never be too short.
+ * secret is uncertain, so its span may be too long, but must never be too short.
  */
 
 import { secretsInAddresses } from './addresses';
 import { isPublicValue, isSecretName } from './names';
-import { joined, type Span } from './span';
+import { mergeSpans, type Span } from './span';
 
 const sqlString = String.raw`'(?:\\[\s\S]|''|[^'\\])*'?|"(?:\\[\s\S]|""|[^"\\])*"?`;
 const shellWord = String.raw`(?:'[^']*'|"(?:\\.|[^"\\])*"|\S)+`;
 
 /** The first capture group of each pattern is the secret. */
-const patterns = [
+const secretPatterns = [
   String.raw`\bIDENTIFIED\s+(?:WITH\s+\S+\s+)?(?:BY|AS)\s*(?:PASSWORD\s*)?(${sqlString})`,
   String.raw`\bPASSWORD\s*(?:\(\s*|FOR\s+\S+\s*=\s*)?(${sqlString})`,
   String.raw`-----BEGIN [A-Z ]*PRIVATE KEY-----([\s\S]*?)(?:-----END|$)`,
@@ -20,7 +20,7 @@ const patterns = [
   .map((source) => new RegExp(source, 'dgi'))
   .concat(
     [
-      // To most other programs, `-p` is a port or a path.
+      // `-p` counts only after a MySQL client's name, because to most other programs it is a port or a path.
       String.raw`\b(?:mysql\w*|mariadb|mycli|dumpling)\b(?:.|\\\n){0,512}?\s-p ?(?![-\s])(${shellWord})`,
       String.raw`\s(?:-u|--user)[ =]["']?[\w.-]+:(${shellWord})`,
     ].map((source) => new RegExp(source, 'dg')),
@@ -29,55 +29,63 @@ const patterns = [
 /** Matches `name: `, `name = `, `"name": ` and `--name `. */
 const assignment = /(?<![\w.-])(?:([\w.-]+)\\?["']?[ \t]*[:=：]|(--?[A-Za-z][\w.-]*)[ \t](?![ \t]*-))[ \t]*/g;
 
-/** Matches the `name` of an environment variable, whose `value` comes before or after it. */
-const variable = /\bname["']?:[ \t]*["']?([\w.-]+)/g;
+/** Matches the `name:` of an environment variable in a manifest. Its `value:` comes before or after it. */
+const envVariableName = /\bname["']?:[ \t]*["']?([\w.-]+)/g;
 
 /** Returns the secrets in a text of any kind, in their order. */
 export function secretsInText(text: string): Span[] {
   const spans = secretsInAddresses(text);
-  for (const pattern of patterns) {
+  for (const pattern of secretPatterns) {
     for (const match of text.matchAll(pattern)) {
       const [from = 0, to = 0] = match.indices?.[1] ?? [];
-      spans.push(...guessed(text, from, to));
+      spans.push(...inexactSpan(text, from, to));
     }
   }
-  let end = 0;
-  for (const { 0: found, 1: key, 2: flag, index } of text.matchAll(assignment)) {
-    // A parameter of an address ends at the next `&`.
-    const isParameter = /[?&]/.test(text[index - 1] ?? '') && text.includes('?');
-    if (index < end || isParameter || !isSecretName(key ?? flag ?? '')) {
-      if (key !== 'value' || index < end || !isBesideSecretName(text, index)) continue;
+  let previousValueEnd = 0;
+  for (const { 0: assignmentText, 1: key, 2: flag, index } of text.matchAll(assignment)) {
+    // A query parameter of a URL ends at the next `&`, so it is left to `secretsInAddresses`.
+    const isQueryParameter = /[?&]/.test(text[index - 1] ?? '') && text.includes('?');
+    if (index < previousValueEnd || isQueryParameter || !isSecretName(key ?? flag ?? '')) {
+      // A `value:` is still a secret if it belongs to an environment variable with a secret name.
+      if (key !== 'value' || index < previousValueEnd || !isBesideSecretName(text, index)) continue;
     }
-    end = valueEnd(text, index, index + found.length);
-    spans.push(...guessed(text, index + found.length, end));
+    previousValueEnd = valueEnd(text, index, index + assignmentText.length);
+    spans.push(...inexactSpan(text, index + assignmentText.length, previousValueEnd));
   }
-  return joined(spans);
+  return mergeSpans(spans);
 }
 
-function isBesideSecretName(text: string, at: number): boolean {
-  const around = text.slice(Math.max(0, at - 200), at + 200);
-  return [...around.matchAll(variable)].some(([, name = '']) => isSecretName(name));
+/** Returns whether an environment variable with a secret name is declared within 200 characters of the offset. */
+function isBesideSecretName(text: string, offset: number): boolean {
+  const around = text.slice(Math.max(0, offset - 200), offset + 200);
+  return [...around.matchAll(envVariableName)].some(([, name = '']) => isSecretName(name));
 }
 
-/** Returns the span of a value without its quotes, or an empty list if the value is public. */
-function guessed(text: string, from: number, to: number): Span[] {
+/**
+ * Returns the span of a value without its quotes. Returns an empty list for a value that is never a secret, such as
+ * `true`.
+ */
+function inexactSpan(text: string, from: number, to: number): Span[] {
   const value = text.slice(from, to).trimEnd();
-  const quotes = /^(["'])[\s\S]*\1$/.test(value) ? 1 : 0;
-  const span = { from: from + quotes, to: from + value.length - quotes, path: [], isExact: false };
+  const quoteLength = /^(["'])[\s\S]*\1$/.test(value) ? 1 : 0;
+  const span = { from: from + quoteLength, to: from + value.length - quoteLength, path: [], isExact: false };
   return isPublicValue(text.slice(span.from, span.to)) ? [] : [span];
 }
 
-/** Returns the end of a value: its closing triple quotes, or else its last line that is indented deeper than its name. */
-function valueEnd(text: string, nameAt: number, from: number): number {
+/**
+ * Returns the offset at which a value ends. A value in triple quotes ends after its closing quotes. Any other value
+ * takes the rest of its line, and the following lines that are indented deeper than its name.
+ */
+function valueEnd(text: string, nameOffset: number, from: number): number {
   const quotes = /^(?:"""|''')/.exec(text.slice(from, from + 3))?.[0];
   if (quotes !== undefined) {
-    const closed = text.indexOf(quotes, from + 3);
-    return closed < 0 ? text.length : closed + 3;
+    const closingOffset = text.indexOf(quotes, from + 3);
+    return closingOffset < 0 ? text.length : closingOffset + 3;
   }
-  const column = nameAt - text.lastIndexOf('\n', nameAt) - 1;
-  const lines = new RegExp(String.raw`.*(?:[\r\n]+[ \t]{${column + 1}}.*)*`, 'y');
-  lines.lastIndex = from;
-  return from + (lines.exec(text)?.[0].length ?? 0);
+  const column = nameOffset - text.lastIndexOf('\n', nameOffset) - 1;
+  const valueLinesPattern = new RegExp(String.raw`.*(?:[\r\n]+[ \t]{${column + 1}}.*)*`, 'y');
+  valueLinesPattern.lastIndex = from;
+  return from + (valueLinesPattern.exec(text)?.[0].length ?? 0);
 }
 
 /** Returns the secrets in the comments of YAML or TOML, such as an old password that was commented out. */

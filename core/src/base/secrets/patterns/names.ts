@@ -3,8 +3,8 @@
 import { editDistance } from '../../collections/nearest-words';
 
 /**
- * The endings of secret names, without separators, each with the number of typos allowed. Typos matter because a
- * misspelt key has a finding, so its line is printed.
+ * The endings of secret names, without separators, each with the number of typos allowed. A misspelt key causes a
+ * finding, which prints the key's line, so its value must be masked too.
  */
 const endings: Readonly<Record<string, number>> = {
   password: 2,
@@ -33,10 +33,10 @@ const endings: Readonly<Record<string, number>> = {
   bearertoken: 1,
 };
 
-/** Matches the endings that need no separator before them, as in `PGPASSWORD`. */
-const joinedEnding = /(?:password|passwd|secret|token|tokn|toekn)$/;
+/** Matches the endings that also count inside a longer word, as in `PGPASSWORD`. Two are misspellings of `token`. */
+const inWordEnding = /(?:password|passwd|secret|token|tokn|toekn)$/;
 
-/** Matches the further secret names of environment variables, such as `SIGNING_KEY` and `DB_PASSWORD_ROOT`. */
+/** Matches the names that are secret only for environment variables, such as `SIGNING_KEY` and `DB_PASSWORD_ROOT`. */
 const secretVariable = /_KEY$|(?:^|_)(?:PASSWORD|SECRET|TOKEN)_/;
 
 /** Returns whether a name only locates or describes a secret, as `password_file` and `secretName` do. */
@@ -44,32 +44,34 @@ export function describesSecret(name: string): boolean {
   return /(?:name|ref|file|path|dir|type|url|limit|length|ttl)$/i.test(name);
 }
 
-const known = new Map<string, boolean>();
-const knownMost = 10_000;
+const secretNameCache = new Map<string, boolean>();
+const maxCachedNames = 10_000;
 
 /** Returns whether the whole value of this key, variable or flag is a secret. The name may be dotted, and in any case. */
 export function isSecretName(name: string): boolean {
-  let answer = known.get(name);
-  if (answer === undefined) {
-    if (known.size >= knownMost) known.clear();
-    answer = judge(name.slice(-64));
-    known.set(name, answer);
+  let isSecret = secretNameCache.get(name);
+  if (isSecret === undefined) {
+    if (secretNameCache.size >= maxCachedNames) secretNameCache.clear();
+    isSecret = looksLikeSecretName(name.slice(-64));
+    secretNameCache.set(name, isSecret);
   }
-  return answer;
+  return isSecret;
 }
 
-function judge(name: string): boolean {
+/** Splits a name into words, and returns whether its last one, two or three words are close to a secret ending. */
+function looksLikeSecretName(name: string): boolean {
   if (/^[A-Z\d_]+$/.test(name) && secretVariable.test(name) && !describesSecret(name)) return true;
   const words = (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? []).map((word) => word.toLowerCase());
-  if (joinedEnding.test(words.at(-1) ?? '')) return true;
-  return [1, 2, 3].some((count) => {
-    const end = words.slice(-count).join('');
+  if (inWordEnding.test(words.at(-1) ?? '')) return true;
+  return [1, 2, 3].some((wordCount) => {
+    const nameEnd = words.slice(-wordCount).join('');
+    // The cheap tests come before the edit distance. If the first letter differs, at most one typo is allowed.
     return Object.entries(endings).some(
-      ([ending, slips]) =>
-        Math.abs(end.length - ending.length) <= slips &&
-        (end[0] === ending[0] || slips > 0) &&
-        lettersMissing(ending, end) <= slips &&
-        editDistance(end, ending) <= (end[0] === ending[0] ? slips : 1),
+      ([ending, maxTypos]) =>
+        Math.abs(nameEnd.length - ending.length) <= maxTypos &&
+        (nameEnd[0] === ending[0] || maxTypos > 0) &&
+        lettersMissing(ending, nameEnd) <= maxTypos &&
+        editDistance(nameEnd, ending) <= (nameEnd[0] === ending[0] ? maxTypos : 1),
     );
   });
 }

@@ -1,3 +1,5 @@
+/** Defines the spans that mark secrets in a text, and merges and masks them. */
+
 /** A secret within a text, as offsets in that text. */
 export interface Span {
   readonly from: number;
@@ -11,31 +13,31 @@ export interface Span {
 }
 
 /** Sorts spans and joins those that overlap. */
-export function joined(spans: readonly Span[]): Span[] {
-  const all: Span[] = [];
+export function mergeSpans(spans: readonly Span[]): Span[] {
+  const merged: Span[] = [];
   for (const span of spans.toSorted((a, b) => a.from - b.from || b.to - a.to)) {
-    const last = all.at(-1);
-    if (last === undefined || span.from >= last.to) all.push(span);
-    else if (span.to > last.to) all[all.length - 1] = { ...last, to: span.to, isExact: false };
+    const last = merged.at(-1);
+    if (last === undefined || span.from >= last.to) merged.push(span);
+    else if (span.to > last.to) merged[merged.length - 1] = { ...last, to: span.to, isExact: false };
   }
-  return all;
+  return merged;
 }
 
 /** Returns the text with each span replaced by the result of `replace`. */
-export function replaced(
+export function replaceSpans(
   text: string,
   spans: readonly Span[],
   replace: (secret: string, span: Span) => string,
 ): string {
-  let [result, at] = ['', 0];
-  for (const span of joined(spans)) {
-    result += text.slice(at, span.from) + replace(text.slice(span.from, span.to), span);
-    at = span.to;
+  let [result, copiedUpTo] = ['', 0];
+  for (const span of mergeSpans(spans)) {
+    result += text.slice(copiedUpTo, span.from) + replace(text.slice(span.from, span.to), span);
+    copiedUpTo = span.to;
   }
-  return result + text.slice(at);
+  return result + text.slice(copiedUpTo);
 }
 
 /** Replaces each character except white space with `•`, so that lines and columns do not shift. */
-export function cover(secret: string): string {
+export function maskText(secret: string): string {
   return secret.replace(/\S/g, '•');
 }

@@ -1,4 +1,7 @@
-/** Checks every edit of a user's file. It merges equal edits, applies them to a copy, and refuses harmful edits. */
+/**
+ * Checks edits before they are made to a user's file. The check merges equal edits, applies them to a copy of the
+ * text, and refuses them if they would damage the file.
+ */
 
 import { groupBy } from '../../collections/maps';
 import { message, tr } from '../../messages/message';
@@ -7,26 +10,28 @@ import { parseFile } from '../parse';
 import { parseToml } from '../toml/toml';
 import type { Edit, ParsedFile, YamlNode } from '../tree/node';
 import { composeEdits } from './compose-edits';
-import { inJson, isJson } from './keep-json';
+import { isJson, withJsonQuotes } from './keep-json';
 import { ownValueEdits } from './own-value';
 import { sideEffectOf } from './side-effects';
 import { haveOverlap, spliced, splicesOf } from './splice';
 
 const messages = {
   syntax: tr('This edit would add a syntax error to {path}, so it was not made. Edit the file by hand.'),
-  shared: tr(
+  changesAnchoredValue: tr(
     'This edit would also change {key} in {path}, which comes from a YAML anchor. Give it a value of its own first.',
   ),
-  huge: tr(
+  tooManyAliases: tr(
     'The aliases of {path} expand too far to check this edit, so it was not made. Edit the file by hand.',
   ),
-  other: tr('This edit would also change {key} in {path}, so it was not made. Edit the file by hand.'),
+  changesOtherValue: tr(
+    'This edit would also change {key} in {path}, so it was not made. Edit the file by hand.',
+  ),
 };
 
 /** The checked edits of one file. */
 export interface FileChange {
   readonly path: string;
-  /** Empty for a file that does not exist yet. */
+  /** The text before the edits. It is empty for a file that does not exist yet. */
   readonly before: string;
   readonly after: string;
   /** The edits that lead from `before` to `after`, in the order of the text. They do not overlap. */
@@ -39,39 +44,41 @@ export interface FileChange {
  */
 export function checkEdits(edits: readonly Edit[], files: readonly ParsedFile[]): Result<FileChange[]> {
   const changes: FileChange[] = [];
-  for (const [path, own] of groupBy(edits, ({ at }) => at.block.path)) {
+  for (const [path, fileEdits] of groupBy(edits, ({ at }) => at.block.path)) {
     const file = files.find((one) => one.path === path) ?? parseFile(path, '');
-    const asWritten = checkFile(file, own);
-    const retried = asWritten.ok ? undefined : ownValueEdits(file, own);
-    const checked = retried === undefined ? asWritten : checkFile(file, retried);
+    const firstResult = checkFile(file, fileEdits);
+    // If the edits were refused, they may have changed a value that a YAML anchor shares. Retry with edits that
+    // override the value only where it is edited.
+    const overridingEdits = firstResult.ok ? undefined : ownValueEdits(file, fileEdits);
+    const checked = overridingEdits === undefined ? firstResult : checkFile(file, overridingEdits);
     if (!checked.ok) return checked;
     changes.push(checked.result);
   }
   return { ok: true, result: changes };
 }
 
-function checkFile(file: ParsedFile, given: readonly Edit[]): Result<FileChange> {
+function checkFile(file: ParsedFile, requestedEdits: readonly Edit[]): Result<FileChange> {
   const { path, text } = file;
-  const name = path.slice(path.lastIndexOf('/') + 1);
-  const broken = { ok: false, problem: message(messages.syntax, { path: name }) } as const;
-  if (haveOverlap(splicesOf(given))) return broken;
+  const fileName = path.slice(path.lastIndexOf('/') + 1);
+  const syntaxRefusal = { ok: false, problem: message(messages.syntax, { path: fileName }) } as const;
+  if (haveOverlap(splicesOf(requestedEdits))) return syntaxRefusal;
   if (file.problems.some(({ code }) => code === 'yaml/alias-expansion'))
-    return { ok: false, problem: message(messages.huge, { path: name }) };
+    return { ok: false, problem: message(messages.tooManyAliases, { path: fileName }) };
   const wasJson = isJson(text);
-  const splices = splicesOf(wasJson ? inJson(path, text, given) : given);
+  // A splice is an edit with offsets in the whole file.
+  const splices = splicesOf(wasJson ? withJsonQuotes(path, text, requestedEdits) : requestedEdits);
   const after = parseFile(path, spliced(text, splices));
-  if ((wasJson && !isJson(after.text)) || addsSyntaxError(file, after)) return broken;
+  if ((wasJson && !isJson(after.text)) || addsSyntaxError(file, after)) return syntaxRefusal;
   // The values around a syntax error are only a guess, so an edit that removes the error may change them.
   const isRepair = after.problems.length < file.problems.length;
-  const effect = isRepair ? undefined : sideEffectOf(file, after, splices);
-  if (effect !== undefined) {
-    const problem = message(
-      effect.isShared || given.some(({ at }) => at.block.via) ? messages.shared : messages.other,
-      {
-        key: effect.key,
-        path: name,
-      },
-    );
+  const sideEffect = isRepair ? undefined : sideEffectOf(file, after, splices);
+  if (sideEffect !== undefined) {
+    // A block has `via` if it was reached through a YAML alias.
+    const involvesAnchor = sideEffect.isShared || requestedEdits.some(({ at }) => at.block.via);
+    const problem = message(involvesAnchor ? messages.changesAnchoredValue : messages.changesOtherValue, {
+      key: sideEffect.key,
+      path: fileName,
+    });
     return { ok: false, problem };
   }
   const block = { path, text, start: 0 };
@@ -79,18 +86,21 @@ function checkFile(file: ParsedFile, given: readonly Edit[]): Result<FileChange>
   return { ok: true, result: { path, before: text, after: after.text, edits } };
 }
 
+/** Returns whether `after` has a new YAML problem without having fewer problems in total, or has more invalid TOML. */
 function addsSyntaxError(before: ParsedFile, after: ParsedFile): boolean {
-  const known = groupBy(before.problems, ({ code }) => code);
+  const problemsBefore = groupBy(before.problems, ({ code }) => code);
   const isRepair = after.problems.length < before.problems.length;
-  const isNew = [...groupBy(after.problems, ({ code }) => code)].some(
-    ([code, all]) => all.length > (known.get(code)?.length ?? 0),
+  const hasNewProblem = [...groupBy(after.problems, ({ code }) => code)].some(
+    ([code, problemsAfter]) => problemsAfter.length > (problemsBefore.get(code)?.length ?? 0),
   );
-  const brokenAfter = brokenToml(after);
-  return (isNew && !isRepair) || (brokenAfter > 0 && brokenAfter > brokenToml(before));
+  const invalidTomlAfter = countInvalidToml(after);
+  return (
+    (hasNewProblem && !isRepair) || (invalidTomlAfter > 0 && invalidTomlAfter > countInvalidToml(before))
+  );
 }
 
-/** Counts the `config` strings that are not valid TOML. TiDB Operator takes a component's settings in that form. */
-function brokenToml({ documents }: ParsedFile): number {
+/** Counts the `config` strings that are not valid TOML. TiDB Operator takes a component's settings as such a string. */
+function countInvalidToml({ documents }: ParsedFile): number {
   const count = (node: YamlNode | undefined): number => {
     if (node?.kind !== 'map') return 0;
     return node.pairs.reduce((sum, { key, value }) => {
@@ -101,33 +111,48 @@ function brokenToml({ documents }: ParsedFile): number {
   return documents.reduce((sum, { root }) => sum + count(root), 0);
 }
 
-/** Returns the difference between two texts as one edit of whole lines, so an editor keeps its cursor on other lines. */
+/**
+ * Returns the difference between two texts as one edit of whole lines. The equal lines at the start and the end are
+ * not replaced, so an editor's cursor in them does not move.
+ */
 export function changeBetween(
   path: string,
   before: string,
   after: string,
 ): FileChange & { readonly edits: readonly [Edit] } {
-  const [old, now] = [before.split(/(?<=\n)/), after.split(/(?<=\n)/)];
-  const common = (one: readonly string[], other: readonly string[]) => {
-    const first = one.findIndex((line, at) => line !== other[at]);
-    return first < 0 ? one.length : first;
+  const [oldLines, newLines] = [before.split(/(?<=\n)/), after.split(/(?<=\n)/)];
+  const countEqualLeadingLines = (one: readonly string[], other: readonly string[]) => {
+    const firstDifference = one.findIndex((line, index) => line !== other[index]);
+    return firstDifference < 0 ? one.length : firstDifference;
   };
-  const head = common(old, now);
-  const tail = common(old.slice(head).reverse(), now.slice(head).reverse());
-  const offset = (line: number) => old.slice(0, line).join('').length;
-  const at = { block: { path, text: before, start: 0 }, from: offset(head), to: offset(old.length - tail) };
-  return { path, before, after, edits: [{ at, newText: now.slice(head, now.length - tail).join('') }] };
+  const equalLinesAtStart = countEqualLeadingLines(oldLines, newLines);
+  const equalLinesAtEnd = countEqualLeadingLines(
+    oldLines.slice(equalLinesAtStart).reverse(),
+    newLines.slice(equalLinesAtStart).reverse(),
+  );
+  const offsetOfLine = (line: number) => oldLines.slice(0, line).join('').length;
+  const at = {
+    block: { path, text: before, start: 0 },
+    from: offsetOfLine(equalLinesAtStart),
+    to: offsetOfLine(oldLines.length - equalLinesAtEnd),
+  };
+  return {
+    path,
+    before,
+    after,
+    edits: [{ at, newText: newLines.slice(equalLinesAtStart, newLines.length - equalLinesAtEnd).join('') }],
+  };
 }
 
-/** Returns one change for each file, from changes that were made one after the other. */
+/** Combines changes that were made one after the other into one change for each file. */
 export function composeChanges(changes: readonly FileChange[]): FileChange[] {
-  return [...groupBy(changes, ({ path }) => path)].map(([path, own]) => {
-    const { before } = own[0];
+  return [...groupBy(changes, ({ path }) => path)].map(([path, fileChanges]) => {
+    const { before } = fileChanges[0];
     const edits = composeEdits(
       path,
       before,
-      own.map((change) => change.edits),
+      fileChanges.map((change) => change.edits),
     );
-    return { path, before, after: own.at(-1)?.after ?? before, edits };
+    return { path, before, after: fileChanges.at(-1)?.after ?? before, edits };
   });
 }

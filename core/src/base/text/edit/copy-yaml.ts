@@ -1,4 +1,4 @@
-/** Writes a node as new YAML text, with aliases expanded and without comments. */
+/** Copies a parsed YAML node as new YAML text, with aliases expanded and without comments. */
 
 import type { ScalarNode, YamlNode } from '../tree/node';
 import { entries, resolve } from '../tree/walk';
@@ -7,23 +7,27 @@ import { doubleQuoted, stringText } from './render';
 /** Returns the new text of the scalar at a dotted path, or undefined to keep the scalar. */
 export type Replace = (path: string, text: string) => string | undefined;
 
-/** Returns the copy on one line. Plain scalars stay plain, because quotes would change their type. */
+/**
+ * Returns a copy in flow style, on one line. Unquoted scalars stay unquoted where possible, because quotes would
+ * change their type.
+ */
 export function copyInFlow(source: YamlNode | undefined, replace?: Replace, path: string[] = []): string {
-  return inFlow(source, path, (node, at) => {
-    const text = (at && replace?.(at.join('.'), node.text)) ?? node.text;
+  return writeInFlowStyle(source, path, (node, scalarPath) => {
+    // A key has no path, and is never replaced.
+    const text = (scalarPath && replace?.(scalarPath.join('.'), node.text)) ?? node.text;
     if (node.style !== 'plain' || node.tag !== undefined || /[,[\]{}\n]/.test(text))
       return doubleQuoted(text);
     return text === node.text ? text : stringText(text);
   });
 }
 
-/** Returns the copy on one line, quoting all scalars except single words and numbers. `replace` may override a scalar. */
+/** Works like `copyInFlow`, but quotes all scalars except single words and numbers. `replace` may override a scalar. */
 export function quotedInFlow(
   source: YamlNode | undefined,
   replace?: (scalar: ScalarNode) => string | undefined,
 ): string {
   const isWord = ({ style, text }: ScalarNode) => style === 'plain' && /^[\w./+~-]+$/.test(text);
-  return inFlow(
+  return writeInFlowStyle(
     source,
     [],
     (node) => replace?.(node) ?? (isWord(node) ? node.text : doubleQuoted(node.text)),
@@ -31,7 +35,7 @@ export function quotedInFlow(
 }
 
 /** Writes a node in flow style. `write` is called for each value with its path, and for each key without a path. */
-function inFlow(
+function writeInFlowStyle(
   source: YamlNode | undefined,
   path: string[],
   write: (scalar: ScalarNode, path?: string[]) => string,
@@ -39,9 +43,10 @@ function inFlow(
   const node = resolve(source);
   if (node === undefined) return 'null';
   if (node.kind === 'scalar') return write(node, path);
-  if (node.kind === 'sequence') return `[${node.items.map((item) => inFlow(item, path, write)).join(', ')}]`;
+  if (node.kind === 'sequence')
+    return `[${node.items.map((item) => writeInFlowStyle(item, path, write)).join(', ')}]`;
   const pairs = entries(node).map(
-    ({ key, value }) => `${write(key)}: ${inFlow(value, [...path, key.text], write)}`,
+    ({ key, value }) => `${write(key)}: ${writeInFlowStyle(value, [...path, key.text], write)}`,
   );
   return `{ ${pairs.join(', ')} }`;
 }
@@ -51,9 +56,9 @@ export function copyLines(source: YamlNode | undefined, replace?: Replace, path:
   const node = resolve(source);
   if (node?.kind !== 'map' || node.flow) return [copyInFlow(node, replace, path)];
   return entries(node).flatMap(({ key, value }) => {
-    const inner = resolve(value);
-    const lines = copyLines(inner, replace, [...path, key.text]);
-    return inner?.kind === 'map' && !inner.flow
+    const resolvedValue = resolve(value);
+    const lines = copyLines(resolvedValue, replace, [...path, key.text]);
+    return resolvedValue?.kind === 'map' && !resolvedValue.flow
       ? [`${copyInFlow(key)}:`, ...lines.map((line) => `  ${line}`)]
       : [`${copyInFlow(key)}: ${lines[0]}`];
   });

@@ -1,6 +1,8 @@
 /**
  * Builds minimal edits of a YAML file, which preserve comments, quotes, indentation and line ends. Callers pass the
- * edits to `checkEdits`.
+ * edits to `checkEdits`. A function returns no edits if it cannot make the change safely. A collection is in flow
+ * style if it has brackets, as in `[a, b]`. Offsets count from the start of a `Block`, unless `absolute` converts
+ * them.
  */
 
 import type { Block, Edit, MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from '../tree/node';
@@ -31,19 +33,22 @@ export function editsOverlap(a: Edit, b: Edit): boolean {
   return first.from < second.to && second.from < first.to;
 }
 
-/** Gives a scalar a new value. A string keeps the quotes that it has; numbers and booleans lose them. */
+/**
+ * Gives a scalar a new value. A string is written in the scalar's old style if possible. A number or a boolean is
+ * unquoted.
+ */
 export function replaceScalar(node: ScalarNode, value: string | number | boolean): readonly Edit[] {
   const { block, from, to } = node;
   const edit = (newText: string): readonly Edit[] => [{ at: { block, from, to }, newText }];
-  if (typeof value !== 'string') return edit(spaced(node, String(value)) + lastBreak(node));
+  if (typeof value !== 'string') return edit(withSpaceIfNeeded(node, String(value)) + finalLineBreakOf(node));
   switch (node.style) {
     case 'plain':
-      return edit(spaced(node, stringText(value)));
+      return edit(withSpaceIfNeeded(node, stringText(value)));
     case 'double':
       return edit(doubleQuoted(value));
     case 'single': {
-      const fits = /^[\x20-\x7e\u00a0-\ud7ff]*$/.test(value);
-      return edit(fits ? `'${value.replaceAll("'", "''")}'` : doubleQuoted(value));
+      const fitsSingleQuotes = /^[\x20-\x7e\u00a0-\ud7ff]*$/.test(value);
+      return edit(fitsSingleQuotes ? `'${value.replaceAll("'", "''")}'` : doubleQuoted(value));
     }
     case 'literal':
     case 'folded':
@@ -51,61 +56,69 @@ export function replaceScalar(node: ScalarNode, value: string | number | boolean
   }
 }
 
-/** Prepends a space if the text replaces an empty scalar, which is placed directly after its dash or colon. */
-function spaced({ block, from, to }: Place, text: string): string {
+/** Prepends a space if the text replaces an empty scalar, because that scalar lies directly after its dash or colon. */
+function withSpaceIfNeeded({ block, from, to }: Place, text: string): string {
   return from === to && /\S/.test(block.text[from - 1] ?? ' ') ? ` ${text}` : text;
 }
 
-/** Returns the value as a literal block scalar at the old indentation, or in quotes if a block cannot represent it. */
+/** Returns the value as a literal block scalar (`|`) at the old indentation, or in quotes if that cannot represent it. */
 function blockScalar(node: ScalarNode, value: string): string {
   const { text } = node.block;
   const source = text.slice(node.from, node.to);
-  const content = /\n( +)\S/.exec(source)?.[1];
-  const printable = /^[\t\n\x20-\x7e\u00a0-\ud7ff]*$/.test(value);
-  if (content === undefined || !printable || /^[ \n]|\n\n$|^$/.test(value)) {
-    return doubleQuoted(value) + lastBreak(node);
+  const indentation = /\n( +)\S/.exec(source)?.[1];
+  const isPrintable = /^[\t\n\x20-\x7e\u00a0-\ud7ff]*$/.test(value);
+  // A value that is empty, starts with a space or a line break, or ends with a blank line is quoted too.
+  if (indentation === undefined || !isPrintable || /^[ \n]|\n\n$|^$/.test(value)) {
+    return doubleQuoted(value) + finalLineBreakOf(node);
   }
-  const chomp = value.endsWith('\n') ? '' : '-';
+  const chompingIndicator = value.endsWith('\n') ? '' : '-';
   const lines = value.replace(/\n$/, '').split('\n');
-  const written = lines.map((line) => (line === '' ? '' : content + line));
-  return [`|${chomp}`, ...written].join(lineBreakOf(text)) + lastBreak(node);
+  const indentedLines = lines.map((line) => (line === '' ? '' : indentation + line));
+  return [`|${chompingIndicator}`, ...indentedLines].join(lineBreakOf(text)) + finalLineBreakOf(node);
 }
 
 /** Returns the line break that ends a place, or ''. A block scalar includes that break, so a replacement must keep it. */
-function lastBreak({ block, from, to }: Place): string {
+function finalLineBreakOf({ block, from, to }: Place): string {
   return to > from && block.text[to - 1] === '\n' ? lineBreakOf(block.text) : '';
 }
 
 /** Sets the value of a pair. An old list or map is replaced as a whole. */
 export function setValue(map: MapNode, pair: Pair, value: EditValue): readonly Edit[] {
-  const old = pair.value;
-  if (old?.kind === 'scalar' && isScalarValue(value) && value !== null) return replaceScalar(old, value);
-  if (isUnusual(map)) return [];
+  const oldValue = pair.value;
+  if (oldValue?.kind === 'scalar' && isScalarValue(value) && value !== null)
+    return replaceScalar(oldValue, value);
+  if (hasUnsupportedSyntax(map)) return [];
   const { block } = pair;
   const { text } = block;
   const lineBreak = lineBreakOf(text);
+  // The value is rendered under a dummy key, and `x:` is cut off again.
   const lines = pairLines('x', value, columnOf(pair), lineBreak).slice(2);
-  const fresh = map.flow ? ` ${flowText(value)}` : lines;
-  const keyTo = localOffset(block, pair.key, pair.key.to);
-  const colon = /^[ \t]*:/.exec(text.slice(keyTo, keyTo + 80))?.[0].length;
-  const from = keyTo + (colon ?? 0);
+  const valueText = map.flow ? ` ${flowText(value)}` : lines;
+  const keyEnd = localOffset(block, pair.key, pair.key.to);
+  const colonLength = /^[ \t]*:/.exec(text.slice(keyEnd, keyEnd + 80))?.[0].length;
+  const from = keyEnd + (colonLength ?? 0);
   const edit = (start: number, end: number, newText: string): Edit => ({
     at: { block, from: start, to: end },
     newText,
   });
-  if (old === undefined) {
-    // New lines are inserted below a comment that follows the key.
-    const comment = fresh.startsWith(lineBreak) && /^[ \t]+#.*/.exec(text.slice(from, lineEnd(text, from)));
-    const at = from + (comment && colon !== undefined ? comment[0].length : 0);
-    return [edit(at, at, (colon === undefined ? ':' : '') + fresh)];
+  if (oldValue === undefined) {
+    // The key has no value yet. If the new value starts on a new line, it goes after the comment on the key's line.
+    const comment =
+      valueText.startsWith(lineBreak) && /^[ \t]+#.*/.exec(text.slice(from, lineEnd(text, from)));
+    const at = from + (comment && colonLength !== undefined ? comment[0].length : 0);
+    return [edit(at, at, (colonLength === undefined ? ':' : '') + valueText)];
   }
-  const to = localOffset(block, old, old.to);
-  const ends = lastBreak({ block, from, to });
-  const headTo = from + text.slice(from, lineEnd(text, from)).trimEnd().length;
-  if (to <= headTo || !/^[ \t]+#/.test(text.slice(from, headTo))) return [edit(from, to, fresh + ends)];
+  const to = localOffset(block, oldValue, oldValue.to);
+  const finalBreak = finalLineBreakOf({ block, from, to });
+  const keyLineEnd = from + text.slice(from, lineEnd(text, from)).trimEnd().length;
+  if (to <= keyLineEnd || !/^[ \t]+#/.test(text.slice(from, keyLineEnd)))
+    return [edit(from, to, valueText + finalBreak)];
   // A comment follows the key, and the value is on the lines below. Keep the comment in place.
-  const head = fresh.split(lineBreak, 1)[0] ?? '';
-  return [edit(from, from, head), edit(headTo, to, fresh.slice(head.length) + ends)];
+  const textOnKeyLine = valueText.split(lineBreak, 1)[0] ?? '';
+  return [
+    edit(from, from, textOnKeyLine),
+    edit(keyLineEnd, to, valueText.slice(textOnKeyLine.length) + finalBreak),
+  ];
 }
 
 /** Converts an offset in the block of `place` to an offset in `block`. Both blocks must be of the same file. */
@@ -113,26 +126,26 @@ export function localOffset(block: Block, place: Place, offset: number): number 
   return offset + place.block.start - block.start;
 }
 
-/** How many characters before a key are searched for a `?`. An anchor may lie in between. */
-const longestAnchor = 1000;
+/** How many characters before a key are searched for the `?` of an explicit key. An anchor may lie between the two. */
+const explicitKeySearchLength = 1000;
 
-/** Returns whether a map has `? key` entries or lacks its braces (`[a: 1]`). Such rare maps are not edited. */
-function isUnusual(map: MapNode): boolean {
+/** Returns whether a map has explicit keys (`? key`), or is a flow map without braces (`[a: 1]`). Neither is edited. */
+function hasUnsupportedSyntax(map: MapNode): boolean {
   if (map.flow && map.block.text[map.from] !== '{') return true;
   return map.pairs.some(({ key }) => {
-    // Do not search from the start of the line, because one line may be the whole file.
-    const before = key.block.text.slice(Math.max(0, key.from - longestAnchor), key.from);
+    // The search is limited, because the line may be the whole file.
+    const before = key.block.text.slice(Math.max(0, key.from - explicitKeySearchLength), key.from);
     return /\?[ \t]+(?:\S+[ \t]+)?$/.test(before);
   });
 }
 
-/** Adds a key after the pair `behind`, or at the end of the map. Keeps the map's indentation or flow style. */
-export function insertKey(map: MapNode, key: string, value: EditValue, behind?: Pair): readonly Edit[] {
-  if (isUnusual(map)) return [];
+/** Adds a key after `previousPair`, or at the end of the map. Keeps the map's indentation or flow style. */
+export function insertKey(map: MapNode, key: string, value: EditValue, previousPair?: Pair): readonly Edit[] {
+  if (hasUnsupportedSyntax(map)) return [];
   if (map.flow)
-    return insertInFlow(map, behind ?? map.pairs.at(-1), `${stringText(key)}: ${flowText(value)}`);
+    return insertInFlow(map, previousPair ?? map.pairs.at(-1), `${stringText(key)}: ${flowText(value)}`);
   const column = columnOf(map);
-  return insertLine(behind ?? map, column, pairLines(key, value, column, lineBreakOf(map.block.text)));
+  return insertLine(previousPair ?? map, column, pairLines(key, value, column, lineBreakOf(map.block.text)));
 }
 
 /** Adds an item at the end of a list. */
@@ -148,16 +161,19 @@ export function appendYaml(
   added: readonly (readonly string[])[],
 ): readonly Edit[] {
   const isMap = node.kind === 'map';
-  if (added.length === 0 || (isMap && isUnusual(node))) return [];
+  if (added.length === 0 || (isMap && hasUnsupportedSyntax(node))) return [];
   if (node.flow) return insertInFlow(node, (isMap ? node.pairs : node.items).at(-1), added.flat().join(', '));
-  const lines = added.flatMap((own) =>
-    isMap ? own : own.map((line, at) => (at === 0 ? '- ' : '  ') + line),
+  const lines = added.flatMap((entryLines) =>
+    isMap ? entryLines : entryLines.map((line, index) => (index === 0 ? '- ' : '  ') + line),
   );
   const column = columnOf(node);
   return insertLine(node, column, lines.join(lineBreakOf(node.block.text) + ' '.repeat(column)));
 }
 
-/** Sets the value at a path of keys, and creates missing maps. Returns no edits if a list or a scalar is on the path. */
+/**
+ * Sets the value at a path of keys, and creates missing maps. Returns no edits if the path leads through a list or a
+ * scalar.
+ */
 export function setPath(map: MapNode, path: readonly string[], value: EditValue): readonly Edit[] {
   const [key, ...rest] = path;
   if (key === undefined) return [];
@@ -165,8 +181,8 @@ export function setPath(map: MapNode, path: readonly string[], value: EditValue)
   const nested = rest.reduceRight<EditValue>((inner, name) => ({ [name]: inner }), value);
   if (pair === undefined) return insertKey(map, key, nested);
   if (rest.length === 0 || pair.value === undefined) return setValue(map, pair, nested);
-  const below = asMap(pair.value);
-  return below === undefined ? [] : setPath(below, rest, value);
+  const childMap = asMap(pair.value);
+  return childMap === undefined ? [] : setPath(childMap, rest, value);
 }
 
 /**
@@ -175,7 +191,7 @@ export function setPath(map: MapNode, path: readonly string[], value: EditValue)
  */
 export function removePair(map: MapNode, pair: Pair): readonly Edit[] {
   const index = map.pairs.indexOf(pair);
-  if (index < 0 || isUnusual(map) || hasUnread(pair)) return [];
+  if (index < 0 || hasUnsupportedSyntax(map) || hasUnparsedLines(pair)) return [];
   const { block } = map;
   const { text } = block;
   const edit = (from: number, to: number, newText = ''): readonly Edit[] => [
@@ -183,34 +199,40 @@ export function removePair(map: MapNode, pair: Pair): readonly Edit[] {
   ];
   const to = localOffset(block, pair, pair.to);
   if (map.pairs.length === 1 && !map.flow) {
-    const above = keyAbove(map);
-    if (above === undefined) return edit(map.from, to, `{}${lastBreak({ block, from: map.from, to })}`);
-    return [...edit(above.valueAt, above.valueAt, ' {}'), ...removeLines(block, map.from, to)];
+    const parentKeyLine = keyAbove(map);
+    if (parentKeyLine === undefined)
+      return edit(map.from, to, `{}${finalLineBreakOf({ block, from: map.from, to })}`);
+    return [
+      ...edit(parentKeyLine.valueAt, parentKeyLine.valueAt, ' {}'),
+      ...removeLines(block, map.from, to),
+    ];
   }
   if (map.flow) {
-    const before = map.pairs[index - 1];
+    const previous = map.pairs[index - 1];
     const next = map.pairs[index + 1];
-    return next === undefined ? edit(before?.to ?? pair.from, to) : edit(pair.from, next.from);
+    return next === undefined ? edit(previous?.to ?? pair.from, to) : edit(pair.from, next.from);
   }
   const from = localOffset(block, pair, pair.from);
-  const end = behindLine(text, to);
+  const end = nextLineStart(text, to);
   // The first key of a list item shares its line with the dash. Keep the dash for the next key.
-  if (/\S/.test(text.slice(lineFrom(text, from), from)))
+  if (/\S/.test(text.slice(lineStartAfterBom(text, from), from)))
     return edit(from, end + indentOf(text, end, lineEnd(text, end)));
   return removeLines(block, from, to);
 }
 
-/** Returns whether a key has no parsed value but has deeper lines below it, which are broken or nested too deeply. */
-function hasUnread({ block: { text }, key, from, to, value }: Pair): boolean {
+/** Returns whether a key has deeper lines below it that the parser skipped, because they are broken or nested too deeply. */
+function hasUnparsedLines({ block: { text }, key, from, to, value }: Pair): boolean {
   if (value !== undefined) return false;
-  return key.from === from && indentBelow(text, behindLine(text, to)) > from - lineFrom(text, from);
+  return (
+    key.from === from && indentBelow(text, nextLineStart(text, to)) > from - lineStartAfterBom(text, from)
+  );
 }
 
 /** Returns the indentation of the next line that is neither empty nor a comment, or -1 if there is none. */
 function indentBelow(text: string, from: number): number {
-  for (let at = from; at < text.length; at = lineEnd(text, at) + 1) {
-    const end = lineEnd(text, at);
-    if (!/^\s*(?:#|$)/.test(text.slice(at, end))) return indentOf(text, at, end);
+  for (let lineOffset = from; lineOffset < text.length; lineOffset = lineEnd(text, lineOffset) + 1) {
+    const end = lineEnd(text, lineOffset);
+    if (!/^\s*(?:#|$)/.test(text.slice(lineOffset, end))) return indentOf(text, lineOffset, end);
   }
   return -1;
 }
@@ -218,21 +240,26 @@ function indentBelow(text: string, from: number): number {
 /** Removes the whole lines that contain the range `[from, to)`. */
 export function removeLines(block: Block, from: number, to: number): readonly Edit[] {
   const { text } = block;
-  const start = lineFrom(text, from);
-  const end = behindLine(text, to);
-  const ofLastLine = end === text.length && !text.endsWith('\n');
-  return [{ at: { block, from: ofLastLine ? Math.max(0, start - 1) : start, to: end }, newText: '' }];
+  const start = lineStartAfterBom(text, from);
+  const end = nextLineStart(text, to);
+  const endsWithoutLineBreak = end === text.length && !text.endsWith('\n');
+  // The last line has no line break of its own, so the one before it is removed.
+  return [
+    { at: { block, from: endsWithoutLineBreak ? Math.max(0, start - 1) : start, to: end }, newText: '' },
+  ];
 }
 
+/** Inserts text after the entry `previous` of a flow collection, or as its only content if there is no such entry. */
 function insertInFlow(
   node: MapNode | SequenceNode,
-  last: YamlNode | Pair | undefined,
+  previous: YamlNode | Pair | undefined,
   added: string,
 ): Edit[] {
   const { block } = node;
-  const from = last === undefined ? node.from + 1 : last.to;
+  const from = previous === undefined ? node.from + 1 : previous.to;
   const space = node.kind === 'map' ? ' ' : '';
-  if (last === undefined) return [{ at: { block, from, to: node.to - 1 }, newText: space + added + space }];
+  if (previous === undefined)
+    return [{ at: { block, from, to: node.to - 1 }, newText: space + added + space }];
   return [{ at: { block, from, to: from }, newText: `, ${added}` }];
 }
 
@@ -240,26 +267,26 @@ function insertInFlow(
 function insertLine(node: MapNode | SequenceNode | Pair, column: number, lines: string): readonly Edit[] {
   const { block } = node;
   const lineBreak = lineBreakOf(block.text);
-  const from = behindLine(block.text, node.to);
+  const from = nextLineStart(block.text, node.to);
   if (indentBelow(block.text, from) > column) return [];
-  const lead = from > 0 && block.text[from - 1] !== '\n' ? lineBreak : '';
-  const tail = lead === '' ? lineBreak : '';
-  return [{ at: { block, from, to: from }, newText: lead + ' '.repeat(column) + lines + tail }];
+  const breakBefore = from > 0 && block.text[from - 1] !== '\n' ? lineBreak : '';
+  const breakAfter = breakBefore === '' ? lineBreak : '';
+  return [{ at: { block, from, to: from }, newText: breakBefore + ' '.repeat(column) + lines + breakAfter }];
 }
 
 /** Returns the start of the line after the offset `to`, or `to` itself if it follows a line break. */
-export function behindLine(text: string, to: number): number {
+export function nextLineStart(text: string, to: number): number {
   if (to > 0 && text[to - 1] === '\n') return to;
   return Math.min(text.length, lineEnd(text, to) + 1);
 }
 
 function columnOf({ block, from }: Place): number {
-  return from - lineFrom(block.text, from);
+  return from - lineStartAfterBom(block.text, from);
 }
 
-/** Returns the start of the line that contains `at`, after any byte order mark. */
-function lineFrom(text: string, at: number): number {
-  const from = lineStart(text, at);
+/** Returns the start of the line that contains `offset`, after any byte order mark. */
+function lineStartAfterBom(text: string, offset: number): number {
+  const from = lineStart(text, offset);
   return text.charCodeAt(from) === 0xfeff ? from + 1 : from;
 }
 

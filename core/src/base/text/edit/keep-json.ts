@@ -1,4 +1,4 @@
-/** Keeps a JSON file valid JSON. Edits are written as YAML, so their keys and strings may need double quotes. */
+/** Keeps a JSON file valid when it is edited. Edits are generated as YAML, so their keys and strings may lack quotes. */
 
 import { parseJsonValue } from '../json/value';
 import { parseFile } from '../parse';
@@ -14,26 +14,28 @@ export function isJson(text: string): boolean {
 }
 
 /** Returns edits to the JSON `text` that have the same effect as `edits`, with quotes around every new key and string. */
-export function inJson(path: string, text: string, edits: readonly Edit[]): readonly Edit[] {
-  const edited = applyEdits(text, edits);
-  if (isJson(edited)) return edits;
-  const quoted = unquoted(parseFile('edited.yaml', edited).documents[0]?.root).map((scalar) => ({
-    at: { block: { path, text: edited, start: 0 }, ...absolute(scalar) },
-    newText: doubleQuoted(scalar.text),
-  }));
-  return composeEdits(path, text, [edits, quoted]);
+export function withJsonQuotes(path: string, text: string, edits: readonly Edit[]): readonly Edit[] {
+  const editedText = applyEdits(text, edits);
+  if (isJson(editedText)) return edits;
+  const quotingEdits = scalarsNeedingQuotes(parseFile('edited.yaml', editedText).documents[0]?.root).map(
+    (scalar) => ({
+      at: { block: { path, text: editedText, start: 0 }, ...absolute(scalar) },
+      newText: doubleQuoted(scalar.text),
+    }),
+  );
+  return composeEdits(path, text, [edits, quotingEdits]);
 }
 
 /** Returns the keys and scalars that JSON would not accept as they are written. */
-function unquoted(node: YamlNode | undefined): ScalarNode[] {
+function scalarsNeedingQuotes(node: YamlNode | undefined): ScalarNode[] {
   switch (node?.kind) {
     case 'map':
       return node.pairs.flatMap(({ key, value }) => [
         ...(key.style === 'double' ? [] : [key]),
-        ...unquoted(value),
+        ...scalarsNeedingQuotes(value),
       ]);
     case 'sequence':
-      return node.items.flatMap(unquoted);
+      return node.items.flatMap(scalarsNeedingQuotes);
     case 'scalar':
       return node.style === 'double' || (node.style === 'plain' && parseJsonValue(node.text) !== undefined)
         ? []

@@ -1,4 +1,4 @@
-/** Replaces a value that an instance takes from a YAML anchor. The anchor and its other users are unchanged. */
+/** Changes a value that is shared through a YAML anchor in only one of its uses. The anchor and its other uses stay. */
 
 import { aliasesOf } from '../tree/alias-copy';
 import type { AliasNode, Edit, MapNode, ParsedFile, YamlNode } from '../tree/node';
@@ -7,23 +7,27 @@ import { appendYaml } from './edit';
 import { stringText } from './render';
 
 /**
- * Rewrites the edits of scalars that were reached through an alias. The new value replaces the alias, or overrides the key
- * that a merge key supplies. Returns undefined if there is no such edit.
+ * Rewrites the edits of scalars that were reached through an alias, so that they leave the anchor alone. If the alias
+ * stands for the scalar, the new value replaces the alias. If a merge key (`<<: *alias`) supplies the scalar, the map
+ * gets a key that overrides it. Returns undefined if no edit was rewritten.
  */
 export function ownValueEdits({ documents }: ParsedFile, edits: readonly Edit[]): Edit[] | undefined {
-  const merging = documents.flatMap(({ root }) => mergingMaps(root));
+  const mapsWithMergeKey = documents.flatMap(({ root }) => findMapsWithMergeKey(root));
   const rewritten = edits.flatMap((edit) => {
     const [alias] = aliasesOf(edit.at.block);
-    const own = alias === undefined ? [] : withOwnValue(edit, alias, merging);
-    return own.length === 0 ? [edit] : own;
+    const overrides = alias === undefined ? [] : overrideEdits(edit, alias, mapsWithMergeKey);
+    return overrides.length === 0 ? [edit] : overrides;
   });
   return rewritten.some((edit) => !edits.includes(edit)) ? rewritten : undefined;
 }
 
-function withOwnValue(edit: Edit, alias: AliasNode, merging: readonly MapNode[]): readonly Edit[] {
-  const whole = editedScalar(alias, edit);
-  if (whole !== undefined) return [{ at: alias, newText: whole }];
-  const map = merging.find(({ pairs }) => pairs.some((pair) => isMerge(pair) && pair.value === alias));
+/** Returns the edits that give one use of an anchor the edited value, or an empty list if that is not possible. */
+function overrideEdits(edit: Edit, alias: AliasNode, mapsWithMergeKey: readonly MapNode[]): readonly Edit[] {
+  const aliasReplacement = editedScalar(alias, edit);
+  if (aliasReplacement !== undefined) return [{ at: alias, newText: aliasReplacement }];
+  const map = mapsWithMergeKey.find(({ pairs }) =>
+    pairs.some((pair) => isMerge(pair) && pair.value === alias),
+  );
   if (map === undefined) return [];
   return entries(map).flatMap(({ key, value }) => {
     const text = editedScalar(value, edit);
@@ -38,8 +42,9 @@ function editedScalar(node: YamlNode | undefined, { at, newText }: Edit): string
   return at.block.text.slice(scalar.from, at.from) + newText + at.block.text.slice(at.to, scalar.to);
 }
 
-function mergingMaps(node: YamlNode | undefined): MapNode[] {
-  if (node?.kind === 'sequence') return node.items.flatMap(mergingMaps);
+/** Returns all maps in a node that have a merge key. */
+function findMapsWithMergeKey(node: YamlNode | undefined): MapNode[] {
+  if (node?.kind === 'sequence') return node.items.flatMap(findMapsWithMergeKey);
   if (node?.kind !== 'map') return [];
-  return [...(node.merges ? [node] : []), ...node.pairs.flatMap(({ value }) => mergingMaps(value))];
+  return [...(node.merges ? [node] : []), ...node.pairs.flatMap(({ value }) => findMapsWithMergeKey(value))];
 }

@@ -1,42 +1,50 @@
 import type { Edit, MapNode, Pair } from '../tree/node';
 import { indentOf, lineEnd, lineStart } from '../yaml/lexical';
-import { behindLine, localOffset, removeLines, removePair } from './edit';
+import { localOffset, nextLineStart, removeLines, removePair } from './edit';
 import { type KeyLine, keyAbove, keyLineAbove } from './key-above';
 
 /**
  * Removes a pair, and any parent keys that become empty, such as the `config:` of an instance. A parent key with a
- * comment or an anchor stays, with an empty map.
+ * comment or an anchor stays, and gets `{}` as its value.
  */
 export function removeBranch(map: MapNode, pair: Pair): readonly Edit[] {
-  const alone = removePair(map, pair);
-  if (alone.length === 0) return alone;
+  const pairRemoval = removePair(map, pair);
+  if (pairRemoval.length === 0) return pairRemoval;
   const { block } = map;
   const { text } = block;
   const to = localOffset(block, pair, pair.to);
-  let emptied = map.pairs.length === 1 && !map.flow ? keyAbove(map) : undefined;
+  // Walk up through the parent keys that lose their only content. A key is `bare` if it has no comment, anchor or
+  // list dash, so that its line can be removed. `from` is the start of the outermost line to remove.
+  let emptiedParent = map.pairs.length === 1 && !map.flow ? keyAbove(map) : undefined;
   let from: number | undefined;
-  while (emptied?.bare === true) {
-    from = emptied.from;
-    if (!isAlone(text, emptied, to)) return removeLines(block, from, to);
-    if (emptied.column === 0) break;
-    emptied = keyLineAbove(text, emptied.from, emptied.column);
-    if (emptied === undefined) return alone;
+  while (emptiedParent?.bare === true) {
+    from = emptiedParent.from;
+    if (!isOnlyKey(text, emptiedParent, to)) return removeLines(block, from, to);
+    if (emptiedParent.column === 0) break;
+    emptiedParent = keyLineAbove(text, emptiedParent.from, emptiedParent.column);
+    if (emptiedParent === undefined) return pairRemoval;
   }
-  if (from === undefined) return alone;
-  const lines = removeLines(block, from, to);
-  if (emptied?.bare !== false) return lines;
-  return [{ at: { block, from: emptied.valueAt, to: emptied.valueAt }, newText: ' {}' }, ...lines];
+  if (from === undefined) return pairRemoval;
+  const lineRemoval = removeLines(block, from, to);
+  if (emptiedParent === undefined || emptiedParent.bare) return lineRemoval;
+  // The walk stopped at a parent key that must stay, so that key gets `{}` as its value.
+  return [
+    { at: { block, from: emptiedParent.valueAt, to: emptiedParent.valueAt }, newText: ' {}' },
+    ...lineRemoval,
+  ];
 }
 
 /** Returns whether a key, whose value ends at `to`, is the only key of its map. */
-function isAlone(text: string, { from, column }: KeyLine, to: number): boolean {
+function isOnlyKey(text: string, { from, column }: KeyLine, to: number): boolean {
+  // The nearest line above and the nearest line below, ignoring comments, must both be indented less than the key. In
+  // the line above, list dashes count as indentation.
   for (let end = from - 1; end >= 0; end = lineStart(text, end) - 1) {
     const line = text.slice(lineStart(text, end), end);
     if (/^\s*(?:#|$)/.test(line)) continue;
     if ((/^ *(?:- +)*/.exec(line)?.[0].length ?? 0) >= column) return false;
     break;
   }
-  for (let start = behindLine(text, to); start < text.length; start = lineEnd(text, start) + 1) {
+  for (let start = nextLineStart(text, to); start < text.length; start = lineEnd(text, start) + 1) {
     const end = lineEnd(text, start);
     if (!/^\s*(?:#|$)/.test(text.slice(start, end))) return indentOf(text, start, end) < column;
   }

@@ -1,14 +1,14 @@
-/** Removes several items of a list, or pairs of a map, at once. */
+/** Removes several entries of a YAML collection at once. An entry is an item of a list or a pair of a map. */
 
 import type { Edit, MapNode, Place, SequenceNode } from '../tree/node';
 import { absolute } from '../tree/place';
 import { indentOf, lineEnd, lineStart } from '../yaml/lexical';
-import { behindLine } from './edit';
+import { nextLineStart } from './edit';
 
 /**
- * Returns edits that remove the items or pairs `removed` from `node`. `text` is the whole file. An entry on lines of
- * its own is removed with those lines and with the comment lines directly above it. The comment lines stay if they
- * name a value of the next entry, as `# zone b` does above the first of several stores.
+ * Returns edits that remove the entries `removed` from `node`. `text` is the whole file. An entry on lines of its own
+ * is removed with those lines and with the comment lines directly above it. The comment lines stay if they mention a
+ * value of the next remaining entry, because they are then a heading, as `# zone b` is above several stores.
  */
 export function removeEntries(
   text: string,
@@ -16,39 +16,47 @@ export function removeEntries(
   removed: ReadonlySet<Place>,
 ): Edit[] {
   const block = { path: node.block.path, text, start: 0 };
-  const all: readonly Place[] = node.kind === 'map' ? node.pairs : node.items;
-  const spans = all.map((entry) => ({ ...absolute(entry), isRemoved: removed.has(entry) }));
+  const entries: readonly Place[] = node.kind === 'map' ? node.pairs : node.items;
+  const spans = entries.map((entry) => ({ ...absolute(entry), isRemoved: removed.has(entry) }));
   const cut = (from: number, to: number): Edit => ({ at: { block, from, to }, newText: '' });
-  const gone = spans.filter(({ isRemoved }) => isRemoved);
-  if (!node.flow || gone.every(({ from, to }) => standsAlone(text, from, to))) {
+  const removedSpans = spans.filter(({ isRemoved }) => isRemoved);
+  if (!node.flow || removedSpans.every(({ from, to }) => standsAlone(text, from, to))) {
     const hasDash = node.kind === 'sequence' && !node.flow;
-    const lines = spans.flatMap(({ from, to, isRemoved }, at) => {
+    const lineRemovals = spans.flatMap(({ from, to, isRemoved }, index) => {
       if (!isRemoved) return [];
-      const line = hasDash ? dashLine(text, from) : lineStart(text, from);
-      const comments = commentsAbove(text, line);
-      const next = spans.slice(at + 1).find((span) => !span.isRemoved);
+      const entryLineStart = hasDash ? dashLineStart(text, from) : lineStart(text, from);
+      const commentsStart = commentsAbove(text, entryLineStart);
+      const next = spans.slice(index + 1).find((span) => !span.isRemoved);
       const isHeading =
-        next !== undefined && namesValueOf(text.slice(comments, line), text.slice(next.from, next.to));
-      return cut(isHeading ? line : comments, behindLine(text, to));
+        next !== undefined &&
+        mentionsValueOf(text.slice(commentsStart, entryLineStart), text.slice(next.from, next.to));
+      return cut(isHeading ? entryLineStart : commentsStart, nextLineStart(text, to));
     });
-    // If the last entry had no trailing comma, remove the comma of the new last entry too. JSON forbids it.
-    const commaAt = (at: number) =>
-      /^[ \t]*,/.test(text.slice(at, lineEnd(text, at))) ? text.indexOf(',', at) : undefined;
+    // If the last entry is removed and had no trailing comma, remove the comma after the new last entry too. JSON
+    // forbids a trailing comma.
+    const commaAfter = (offset: number) =>
+      /^[ \t]*,/.test(text.slice(offset, lineEnd(text, offset))) ? text.indexOf(',', offset) : undefined;
     const [last, lastKept] = [spans.at(-1), spans.findLast(({ isRemoved }) => !isRemoved)];
-    const comma =
-      node.flow && last?.isRemoved && lastKept && commaAt(last.to) === undefined
-        ? commaAt(lastKept.to)
+    const danglingComma =
+      node.flow && last?.isRemoved && lastKept && commaAfter(last.to) === undefined
+        ? commaAfter(lastKept.to)
         : undefined;
-    return comma === undefined ? lines : [cut(comma, comma + 1), ...lines];
+    return danglingComma === undefined
+      ? lineRemovals
+      : [cut(danglingComma, danglingComma + 1), ...lineRemovals];
   }
-  // Remove the comma after each entry, or the comma before it at the end of the collection.
-  const lastKept = spans.findLastIndex(({ isRemoved }) => !isRemoved);
-  return spans.flatMap(({ from, to, isRemoved }, at) => {
+  // The entries share lines, as in `[a, b, c]`. Remove each with the comma after it, or with the comma before it if
+  // no entry remains after it.
+  const lastKeptIndex = spans.findLastIndex(({ isRemoved }) => !isRemoved);
+  return spans.flatMap(({ from, to, isRemoved }, index) => {
     if (!isRemoved) return [];
-    return at < lastKept ? cut(from, spans[at + 1]?.from ?? to) : cut(spans[at - 1]?.to ?? from, to);
+    return index < lastKeptIndex
+      ? cut(from, spans[index + 1]?.from ?? to)
+      : cut(spans[index - 1]?.to ?? from, to);
   });
 }
 
+/** Returns whether a range shares its lines with nothing but a trailing comma and a comment. */
 function standsAlone(text: string, from: number, to: number): boolean {
   return (
     text.slice(lineStart(text, from), from).trim() === '' &&
@@ -57,23 +65,26 @@ function standsAlone(text: string, from: number, to: number): boolean {
 }
 
 /** Returns the start of the line that has an item's dash. The item may begin on a later line. */
-function dashLine(text: string, from: number): number {
+function dashLineStart(text: string, from: number): number {
   let start = lineStart(text, from);
   while (start > 0 && !/^ *-\s/.test(text.slice(start, from))) start = lineStart(text, start - 1);
   return start;
 }
 
-/** Returns the start of the comment lines directly above a line that are indented like it, or else the start of the line. */
-function commentsAbove(text: string, line: number): number {
-  const comment = `${' '.repeat(indentOf(text, line, lineEnd(text, line)))}#`;
-  let start = line;
-  while (start > 0 && text.startsWith(comment, lineStart(text, start - 1)))
+/**
+ * Returns the start of the comment lines that are directly above an entry and indented like it. Returns
+ * `entryLineStart` if there are none.
+ */
+function commentsAbove(text: string, entryLineStart: number): number {
+  const commentPrefix = `${' '.repeat(indentOf(text, entryLineStart, lineEnd(text, entryLineStart)))}#`;
+  let start = entryLineStart;
+  while (start > 0 && text.startsWith(commentPrefix, lineStart(text, start - 1)))
     start = lineStart(text, start - 1);
   return start;
 }
 
 /** Returns whether a comment has a word that is a value in the text of an entry. */
-function namesValueOf(comment: string, entry: string): boolean {
+function mentionsValueOf(comment: string, entry: string): boolean {
   const words = new Set(comment.match(/[\w.-]+/g));
   return [...entry.matchAll(/: +["']?([\w.-]+)/g)].some(([, value = '']) => words.has(value));
 }

@@ -1,3 +1,5 @@
+/** Writes values as YAML text, for edits of a user's file. */
+
 import { sanitizeLine } from '../../messages/sanitize';
 
 /** A value to be written into a file. */
@@ -10,22 +12,22 @@ export type EditValue =
   | { readonly [key: string]: EditValue };
 
 /** Matches the words that some YAML decoder reads as a boolean, as null or as a merge key. */
-const reserved = /^(?:y|n|yes|no|on|off|true|false|null|~|<<)$/i;
+const reservedWords = /^(?:y|n|yes|no|on|off|true|false|null|~|<<)$/i;
 
 /**
- * Returns a string as YAML that every decoder reads as that string, in block and in flow context. Unambiguous words,
- * paths and addresses stay plain. Other strings are double-quoted.
+ * Returns a string as YAML that every decoder reads as that string, both inside and outside of brackets. Unambiguous
+ * words, paths and IP addresses stay unquoted. Other strings are double-quoted.
  */
 export function stringText(value: string): string {
-  const isWord = /^[A-Za-z_/][\w./@+-]*(?::[\w/][\w./@+-]*)*$/.test(value) && !reserved.test(value);
+  const isWord = /^[A-Za-z_/][\w./@+-]*(?::[\w/][\w./@+-]*)*$/.test(value) && !reservedWords.test(value);
   const isAddress = /^\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?$/.test(value);
   return isWord || isAddress ? value : doubleQuoted(value);
 }
 
 /** Returns a double-quoted string with JSON's escapes, which YAML shares. Also escapes characters that YAML forbids. */
 export function doubleQuoted(value: string): string {
-  const byNumber = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return JSON.stringify(value).replace(/[\u007f-\u009f\u2028\u2029\ufeff\ufffd]/g, byNumber);
+  const unicodeEscape = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return JSON.stringify(value).replace(/[\u007f-\u009f\u2028\u2029\ufeff\ufffd]/g, unicodeEscape);
 }
 
 export function isScalarValue(value: EditValue): value is string | number | boolean | null {
@@ -42,17 +44,17 @@ export function flowText(value: EditValue): string {
 }
 
 /**
- * Returns the lines of `key: value` at a column, without the first line's indentation and the last line break. Lists
- * of scalars are written in flow style, as is usual in topologies.
+ * Returns the text of `key: value` for a key that starts at `column`. The first line is not indented, and the last
+ * has no line break. Lists of scalars are written as `[a, b]`, as is usual in topologies.
  */
 export function pairLines(key: string, value: EditValue, column: number, lineBreak: string): string {
-  const head = `${stringText(key)}:`;
-  if (isScalarValue(value) || isFlat(value)) return `${head} ${flowText(value)}`;
+  const keyText = `${stringText(key)}:`;
+  if (isScalarValue(value) || isFlat(value)) return `${keyText} ${flowText(value)}`;
   const indent = ' '.repeat(column + 2);
   const lines = isList(value)
     ? value.map((item) => itemLines(item, column + 2, lineBreak))
     : Object.entries(value).map(([name, inner]) => pairLines(name, inner, column + 2, lineBreak));
-  return [head, ...lines.map((line) => indent + line)].join(lineBreak);
+  return [keyText, ...lines.map((line) => indent + line)].join(lineBreak);
 }
 
 /** Returns the lines of `- value` at a column, like `pairLines`. */
@@ -63,6 +65,7 @@ export function itemLines(value: EditValue, column: number, lineBreak: string): 
   return `- ${lines.join(lineBreak + indent)}`;
 }
 
+/** Returns whether a collection is written on one line: a list of scalars, or an empty map. */
 function isFlat(value: Exclude<EditValue, string | number | boolean | null>): boolean {
   if (isList(value)) return value.every(isScalarValue);
   return Object.keys(value).length === 0;

@@ -4,18 +4,21 @@ import { countBefore } from '../../collections/sorted';
 import type { Block, Edit } from '../tree/node';
 import { absolute } from '../tree/place';
 
-/** One replacement, with UTF-16 offsets in the whole file. */
+/** One replacement of text, with UTF-16 offsets in the whole file. */
 export interface Splice {
   readonly from: number;
   readonly to: number;
   readonly newText: string;
-  /** The blocks of the merged edits. There is one block for each targeted use of a YAML anchor. */
+  /**
+   * The block through which each of the merged edits was made. A block that was reached through a YAML alias records
+   * that alias, so this list tells which uses of an anchor the edits were meant for.
+   */
   readonly askedIn: Block[];
 }
 
 /**
- * Returns the replacements in the order of the text. Equal edits are merged. They come from instances that share an
- * anchor, or from the Pods of one set.
+ * Returns the splices in the order of the text. Equal edits are merged. Such edits come from instances that share a
+ * YAML anchor, or from Kubernetes Pods that one entry of a manifest describes.
  */
 export function splicesOf(edits: readonly Edit[]): Splice[] {
   const splices = new Map<string, Splice>();
@@ -34,31 +37,35 @@ export function identityOf({ at, newText }: Edit): string {
   return `${at.block.path} ${from} ${to} ${newText}`;
 }
 
-/** Returns the indentation of inserted lines. At one offset, deeper lines sort first, to extend the collection above. */
+/**
+ * Returns the indentation of inserted lines. Among insertions at the same offset, the most indented must come first,
+ * because it continues the map or list above. Text without a line break continues the current line, so it counts as
+ * the most indented.
+ */
 function depthOf({ newText }: Splice): number {
   return newText.includes('\n')
     ? (/^(?:\r?\n)?( *)/.exec(newText)?.[1]?.length ?? 0)
     : Number.MAX_SAFE_INTEGER;
 }
 
-/** Returns whether two of the replacements change the same characters. */
+/** Returns whether two of the sorted splices change the same characters. */
 export function haveOverlap(splices: readonly Splice[]): boolean {
   return splices.some(({ from }, index) => from < (splices[index - 1]?.to ?? 0));
 }
 
-/** Returns the text after the replacements, which must not overlap. */
+/** Returns the text after the splices, which must be sorted and must not overlap. */
 export function spliced(text: string, splices: readonly Splice[]): string {
   let result = '';
-  let at = 0;
+  let copiedUpTo = 0;
   for (const { from, to, newText } of splices) {
-    result += text.slice(at, from) + newText;
-    at = to;
+    result += text.slice(copiedUpTo, from) + newText;
+    copiedUpTo = to;
   }
-  return result + text.slice(at);
+  return result + text.slice(copiedUpTo);
 }
 
-/** Returns the same replacements with the offsets that their new texts have in the result. */
-export function inResult(splices: readonly Splice[]): Splice[] {
+/** Returns the same splices with the offsets that their new texts have after all are applied. */
+export function withResultOffsets(splices: readonly Splice[]): Splice[] {
   let shift = 0;
   return splices.map((splice) => {
     const from = splice.from + shift;
@@ -67,8 +74,8 @@ export function inResult(splices: readonly Splice[]): Splice[] {
   });
 }
 
-/** Returns the replacements that overlap the range `[from, to]` or are adjacent to it. */
-export function touching(splices: readonly Splice[], from: number, to: number): Splice[] {
+/** Returns the splices that overlap the range `[from, to]` or are adjacent to it. */
+export function splicesTouching(splices: readonly Splice[], from: number, to: number): Splice[] {
   const first = countBefore(splices, (splice) => splice.to < from);
   const end = countBefore(splices, (splice) => splice.from <= to);
   return splices.slice(first, end);

@@ -1,4 +1,7 @@
-/** Applies the difference between two generated texts to a copy that the user has edited (a three-way merge). */
+/**
+ * Updates a generated YAML file that the user has edited since (a three-way merge). The difference between the
+ * generator's old and new output is applied to the user's text.
+ */
 
 import { parseFile } from '../parse';
 import type { Edit, MapNode, Pair, Place, SequenceNode, YamlNode } from '../tree/node';
@@ -11,8 +14,9 @@ import { appendYaml, applyEdits, lineBreakOf, removePair } from './edit';
 export interface ThreeTexts {
   /** The generated text with the user's edits. */
   readonly edited: string;
-  /** The generator's output before and after the change to its input. */
+  /** The generator's old output, from which the user started. */
   readonly before: string;
+  /** The generator's new output. */
   readonly after: string;
 }
 
@@ -26,7 +30,10 @@ export interface MergeRules {
 
 export interface Merged {
   readonly text: string;
-  /** New values that were not written because the user has set another value. Lines count from 1, in the edited text. */
+  /**
+   * The new values that were not written, because the user's own value was kept. `line` counts from 1, in the edited
+   * text.
+   */
   readonly kept: readonly { readonly key: string; readonly value: string; readonly line: number }[];
 }
 
@@ -38,25 +45,27 @@ export function mergeThreeWay(texts: ThreeTexts, rules: MergeRules): Merged | un
   const { documents, problems } = parseFile('edited.yaml', texts.edited);
   if (problems.length > 0 || documents.length > 1) return undefined;
   if (documents[0]?.root === undefined) {
+    // The user's text is empty or has only comments. Append the new output without its leading comments.
     const body = texts.after.replace(/^(?:#.*\n)*/, '');
     return { text: texts.edited.replace(/[^\n]$/, '$&\n') + body, kept: [] };
   }
   if (asMap(documents[0].root) === undefined) return undefined;
-  const first = new Merge(texts, rules);
-  let text = applyEdits(texts.edited, first.edits);
-  // Removals come second, and one in each map at a time, because they may touch other edits.
-  for (let { removals } = first; removals.length > 0; ) {
+  const firstPass = new Merge(texts, rules);
+  let text = applyEdits(texts.edited, firstPass.edits);
+  // Apply the removals afterwards, because they may overlap other edits. Each round removes at most one pair of each
+  // map.
+  for (let { removals } = firstPass; removals.length > 0; ) {
     removals = new Merge({ ...texts, edited: text }, rules).removals;
     text = applyEdits(text, removals);
   }
-  return parseFile('edited.yaml', text).problems.length > 0 ? undefined : { text, kept: first.kept };
+  return parseFile('edited.yaml', text).problems.length > 0 ? undefined : { text, kept: firstPass.kept };
 }
 
 function rootOf(text: string): MapNode | undefined {
   return asMap(parseFile('merged.yaml', text).documents[0]?.root);
 }
 
-/** Walks the three trees once and collects the edits. */
+/** Walks the trees of the three texts together and collects the edits. */
 class Merge {
   readonly edits: Edit[] = [];
   readonly removals: Edit[] = [];
@@ -67,75 +76,92 @@ class Merge {
     private readonly rules: MergeRules,
   ) {
     const [edited, after] = [rootOf(texts.edited), rootOf(texts.after)];
-    if (edited !== undefined && after !== undefined) this.maps(edited, rootOf(texts.before), after, '');
+    if (edited !== undefined && after !== undefined) this.mergeMaps(edited, rootOf(texts.before), after, '');
   }
 
-  private maps(edited: MapNode, before: MapNode | undefined, after: MapNode, path: string): void {
-    const old = new Map(before?.pairs.map(({ key, value }) => [key.text, value]));
+  /** Adds the newly generated keys to the user's map, merges the changed values, and finds an outdated key to remove. */
+  private mergeMaps(edited: MapNode, before: MapNode | undefined, after: MapNode, path: string): void {
+    const oldValues = new Map(before?.pairs.map(({ key, value }) => [key.text, value]));
     const added: string[][] = [];
-    for (const pair of after.pairs) {
-      const key = pair.key.text;
-      const [was, isOld] = [old.get(key), old.delete(key)];
-      if (isOld && isEqual(was, pair.value)) continue;
-      const own = this.rules.pairOf(edited, key, path);
-      if (own === undefined) added.push(edited.flow || after.flow ? [flowPair(pair)] : this.linesOf(pair));
-      else this.values(edited, own, was, pair, path === '' ? key : `${path}.${key}`);
+    for (const newPair of after.pairs) {
+      const key = newPair.key.text;
+      const [oldValue, wasGenerated] = [oldValues.get(key), oldValues.delete(key)];
+      if (wasGenerated && isEqual(oldValue, newPair.value)) continue;
+      const editedPair = this.rules.pairOf(edited, key, path);
+      if (editedPair === undefined)
+        added.push(edited.flow || after.flow ? [flowPair(newPair)] : this.linesOf(newPair));
+      else this.mergeValues(edited, editedPair, oldValue, newPair, path === '' ? key : `${path}.${key}`);
     }
     this.edits.push(...appendYaml(edited, added));
+    // The keys left in the old output are no longer generated. Remove one whose value the user has not changed.
     const outdated = edited.pairs.find(
-      ({ key, value }) => old.has(key.text) && isEqual(value, old.get(key.text)),
+      ({ key, value }) => oldValues.has(key.text) && isEqual(value, oldValues.get(key.text)),
     );
     if (outdated !== undefined) this.removals.push(...removePair(edited, outdated));
   }
 
-  private values(map: MapNode, own: Pair, before: YamlNode | undefined, pair: Pair, path: string): void {
-    const [edited, after] = [own.value, pair.value];
+  /** Merges one value. The user's value is replaced if it is empty or still equals `before`, and is otherwise kept. */
+  private mergeValues(
+    map: MapNode,
+    editedPair: Pair,
+    before: YamlNode | undefined,
+    newPair: Pair,
+    path: string,
+  ): void {
+    const [edited, after] = [editedPair.value, newPair.value];
     if (isEqual(edited, after)) return;
-    const isOwnKey = own.key.text === pair.key.text && map.pairs.includes(own);
-    if (isOwnKey && isEmpty(edited)) this.replace(map, own, pair);
+    // The pair can be replaced only if it has the generated spelling and stands directly in this map.
+    const isReplaceable = editedPair.key.text === newPair.key.text && map.pairs.includes(editedPair);
+    if (isReplaceable && isEmpty(edited)) this.replace(map, editedPair, newPair);
     else if (edited?.kind === 'map' && after?.kind === 'map' && !edited.anchor)
-      this.maps(edited, asMap(before), after, path);
+      this.mergeMaps(edited, asMap(before), after, path);
     else if (edited?.kind === 'sequence' && after?.kind === 'sequence' && after.items[0]?.kind === 'map')
-      this.lists(edited, before?.kind === 'sequence' ? before : undefined, after, path);
-    else if (isOwnKey && isEqual(edited, before)) this.replace(map, own, pair);
+      this.mergeLists(edited, before?.kind === 'sequence' ? before : undefined, after, path);
+    else if (isReplaceable && isEqual(edited, before)) this.replace(map, editedPair, newPair);
     else {
-      const line = this.texts.edited.slice(0, absolute(own).from).split('\n').length;
-      this.kept.push({ key: pair.key.text, value: copyInFlow(after), line });
+      const line = this.texts.edited.slice(0, absolute(editedPair).from).split('\n').length;
+      this.kept.push({ key: newPair.key.text, value: copyInFlow(after), line });
     }
   }
 
-  private lists(
+  /** Merges two lists of maps, matching their items by name. */
+  private mergeLists(
     edited: SequenceNode,
     before: SequenceNode | undefined,
     after: SequenceNode,
     path: string,
   ): void {
     const mapsOf = (list?: SequenceNode) => list?.items.flatMap((item) => asMap(item) ?? []) ?? [];
-    const finder = (list?: SequenceNode) => {
-      const named = new Map(
+    const itemFinderFor = (list?: SequenceNode) => {
+      const itemsByName = new Map(
         mapsOf(list).flatMap((item) => this.rules.namesOf(item, path).map((name) => [name, item] as const)),
       );
-      return (item: MapNode) => this.rules.namesOf(item, path).flatMap((name) => named.get(name) ?? [])[0];
+      return (item: MapNode) =>
+        this.rules.namesOf(item, path).flatMap((name) => itemsByName.get(name) ?? [])[0];
     };
-    const [inEdited, inBefore] = [finder(edited), finder(before)];
+    const [findInEdited, findInBefore] = [itemFinderFor(edited), itemFinderFor(before)];
     const added: string[][] = [];
     for (const item of mapsOf(after)) {
-      const [own, was] = [inEdited(item), inBefore(item)];
-      if (own !== undefined) this.maps(own, was, item, path);
-      // An item that was generated before is missing because the user deleted it, so do not add it again.
-      else if (was === undefined) added.push(edited.flow ? [copyInFlow(item)] : this.linesOf(item));
+      const [editedItem, oldItem] = [findInEdited(item), findInBefore(item)];
+      if (editedItem !== undefined) this.mergeMaps(editedItem, oldItem, item, path);
+      // If the old output had this item too, then the user deleted it, so it is not added again.
+      else if (oldItem === undefined) added.push(edited.flow ? [copyInFlow(item)] : this.linesOf(item));
     }
     this.edits.push(...appendYaml(edited, added));
   }
 
   /** Replaces the user's pair with the generated pair. A trailing comment is preserved. */
-  private replace(map: MapNode, own: Pair, pair: Pair): void {
+  private replace(map: MapNode, editedPair: Pair, newPair: Pair): void {
     const { edited, after } = this.texts;
-    const { from, to } = absolute(own);
+    const { from, to } = absolute(editedPair);
     const lineBreak = lineBreakOf(edited) + ' '.repeat(from - lineStart(edited, from));
-    const lines = linesAt(after, absolute(pair).from, absolute(pair).to);
-    const at = { block: own.block, from: own.from, to: own.from + edited.slice(from, to).trimEnd().length };
-    this.edits.push({ at, newText: map.flow ? flowPair(pair) : lines.join(lineBreak) });
+    const lines = linesAt(after, absolute(newPair).from, absolute(newPair).to);
+    const at = {
+      block: editedPair.block,
+      from: editedPair.from,
+      to: editedPair.from + edited.slice(from, to).trimEnd().length,
+    };
+    this.edits.push({ at, newText: map.flow ? flowPair(newPair) : lines.join(lineBreak) });
   }
 
   /** Returns the generated lines of a pair or an item, including a trailing comment. */
@@ -150,7 +176,7 @@ class Merge {
 function linesAt(text: string, from: number, to: number): string[] {
   const column = from - lineStart(text, from);
   const lines = text.slice(from, to).trimEnd().split('\n');
-  return lines.map((line, at) => (at === 0 ? line : line.slice(column)));
+  return lines.map((line, index) => (index === 0 ? line : line.slice(column)));
 }
 
 function flowPair({ key, value }: Pair): string {
@@ -163,14 +189,14 @@ function isEmpty(node: YamlNode | undefined): boolean {
 }
 
 function isEqual(one: YamlNode | undefined, other: YamlNode | undefined): boolean {
-  return contentOf(one) === contentOf(other);
+  return canonicalTextOf(one) === canonicalTextOf(other);
 }
 
 /** Returns a canonical text of a node, which ignores quotes and the order of keys. */
-function contentOf(node: YamlNode | undefined): string {
+function canonicalTextOf(node: YamlNode | undefined): string {
   if (node?.kind === 'scalar') return JSON.stringify(node.text);
-  if (node?.kind === 'sequence') return `[${node.items.map(contentOf).join()}]`;
+  if (node?.kind === 'sequence') return `[${node.items.map(canonicalTextOf).join()}]`;
   if (node?.kind !== 'map') return copyInFlow(node);
-  const pairs = entries(node).map(({ key, value }) => `${key.text}:${contentOf(value)}`);
+  const pairs = entries(node).map(({ key, value }) => `${key.text}:${canonicalTextOf(value)}`);
   return `{${pairs.sort().join()}}`;
 }

@@ -1,6 +1,7 @@
 /**
- * Reads JSON as a stream without building a tree, so that a dump of several gigabytes takes one pass and little
- * memory. The cursor never throws. After the first fault it stops and returns no more values.
+ * Reads JSON as a stream without building a tree, so that a dump of several gigabytes takes one pass and little memory.
+ * The cursor never throws. After the first fault it stops and returns no more values. A "word" is `true`, `false` or
+ * `null`. An "entry" is a key of an object, with its value, or an item of an array.
  */
 
 import { parseJsonValue } from './value';
@@ -14,6 +15,7 @@ export interface JsonFault {
 
 export type JsonKind = 'object' | 'array' | 'string' | 'number' | 'word';
 
+// The character codes of JSON's punctuation.
 const quote = 34;
 const comma = 44;
 const colon = 58;
@@ -23,9 +25,12 @@ const closeBracket = 93;
 const openBrace = 123;
 const closeBrace = 125;
 const minus = 45;
+const plus = 43;
+const dot = 46;
+const zero = 48;
 
 /** The nesting limit, needed because the readers recurse. No real dump comes near it. */
-const deepest = 200;
+const maxDepth = 200;
 
 const words = ['true', 'false', 'null'];
 const longestWord = 5;
@@ -36,25 +41,28 @@ const exactDigits = 15;
 export class JsonCursor {
   /** The fault that stopped the cursor, if any. */
   fault: JsonFault | undefined;
-  /** The range of the last key, string, number or word that was read, including quotes. */
+  /** `from` and `to` are the range, in the whole text, of the last token that was read. A string includes its quotes. */
   from = 0;
   to = 0;
   private depth = 0;
   /** True until the first entry of the innermost collection is read. */
-  private first = false;
-  private readonly names: string[] = [];
+  private isAtFirstEntry = false;
+  private readonly keyCache: string[] = [];
 
-  /** Reads `text` from `at`, and then the pieces of `more`. `before` is the offset of `text` in the whole text. */
+  /**
+   * Reads the buffer `text` from the index `at`, and then each of `nextChunks`. `bufferStart` is the offset of the
+   * buffer in the whole text.
+   */
   constructor(
     private text: string,
     private at = 0,
-    private readonly more?: Iterator<string, undefined>,
-    private before = 0,
+    private readonly nextChunks?: Iterator<string, undefined>,
+    private bufferStart = 0,
   ) {}
 
   /** The offset of the next unread character in the whole text. */
   get offset(): number {
-    return this.before + this.at;
+    return this.bufferStart + this.at;
   }
 
   /** Returns the kind of the next value without consuming it, or undefined after a fault. */
@@ -65,7 +73,8 @@ export class JsonCursor {
     if (code === openBracket) return 'array';
     if (code === quote) return 'string';
     if (code === minus || isDigit(code)) return 'number';
-    while (this.at + longestWord > this.text.length && this.grow(this.at));
+    // Buffer enough text to hold any word.
+    while (this.at + longestWord > this.text.length && this.readChunk(this.at));
     if (words.some((word) => this.text.startsWith(word, this.at))) return 'word';
     this.stop(code === -1 ? 'cut' : 'stray');
     return undefined;
@@ -75,18 +84,18 @@ export class JsonCursor {
   enter(): void {
     this.at++;
     this.depth++;
-    this.first = true;
-    if (this.depth > deepest) this.stop('deep');
+    this.isAtFirstEntry = true;
+    if (this.depth > maxDepth) this.stop('deep');
   }
 
   /** Reads the next key of the object and its colon. Returns undefined at the end of the object. */
   key(): string | undefined {
-    if (!this.next(closeBrace)) return undefined;
+    if (!this.advanceToEntry(closeBrace)) return undefined;
     if (this.peek() !== quote) {
       this.stop(this.peek() === -1 ? 'cut' : 'stray');
       return undefined;
     }
-    const key = this.name();
+    const key = this.readKey();
     const { from, to } = this;
     if (this.fault === undefined && this.peek() !== colon) this.stop(this.peek() === -1 ? 'cut' : 'stray');
     if (this.fault !== undefined) return undefined;
@@ -98,15 +107,15 @@ export class JsonCursor {
 
   /** Returns whether the array has another item. The caller must then read or skip that item. */
   item(): boolean {
-    return this.next(closeBracket);
+    return this.advanceToEntry(closeBracket);
   }
 
   /** Reads and decodes the next string. */
   string(): string {
     this.skipString();
     if (this.fault !== undefined) return '';
-    const inner = this.text.slice(this.from - this.before + 1, this.at - 1);
-    return this.unescaped(inner);
+    const content = this.text.slice(this.from - this.bufferStart + 1, this.at - 1);
+    return this.unescaped(content);
   }
 
   /** Reads the next number. */
@@ -114,13 +123,14 @@ export class JsonCursor {
     this.skipPlain();
     if (this.fault !== undefined) return Number.NaN;
     const { text, at } = this;
-    const from = this.from - this.before;
+    const from = this.from - this.bufferStart;
     if (at - from > exactDigits) return Number(text.slice(from, at));
+    // Short integers are the common case, and are computed from their digits without creating a string.
     let value = 0;
-    for (let digit = from; digit < at; digit++) {
-      const code = text.charCodeAt(digit);
+    for (let index = from; index < at; index++) {
+      const code = text.charCodeAt(index);
       if (!isDigit(code)) return Number(text.slice(from, at));
-      value = value * 10 + code - 48;
+      value = value * 10 + code - zero;
     }
     return value;
   }
@@ -128,7 +138,7 @@ export class JsonCursor {
   /** Reads the next number, `true`, `false` or `null`, and returns its source text. */
   plain(): string {
     this.skipPlain();
-    return this.fault === undefined ? this.text.slice(this.from - this.before, this.at) : '';
+    return this.fault === undefined ? this.text.slice(this.from - this.bufferStart, this.at) : '';
   }
 
   /** Skips the next value. */
@@ -164,53 +174,57 @@ export class JsonCursor {
     this.stop('stray');
   }
 
-  /** Reads a key. Keys are interned in a small hash table, because a dump repeats the same few keys. */
-  private name(): string {
+  /** Reads a key. A dump repeats the same few keys, so their strings are reused from a hash table with 256 slots. */
+  private readKey(): string {
     this.skipString();
-    const from = this.from - this.before + 1;
+    const from = this.from - this.bufferStart + 1;
     const length = this.at - 1 - from;
     if (this.fault !== undefined || length < 1) return '';
+    // The hash is cheap: it uses only the key's third character, last character and length.
     const slot =
       (this.text.charCodeAt(from + 2) * 5 + this.text.charCodeAt(this.at - 2) * 3 + length * 37) & 255;
-    const known = this.names[slot];
-    if (known !== undefined && known.length === length && this.isAt(known, from)) return known;
-    const inner = this.text.slice(from, from + length);
-    const name = this.unescaped(inner);
-    if (name === inner) this.names[slot] = inner;
+    const cachedKey = this.keyCache[slot];
+    if (cachedKey !== undefined && cachedKey.length === length && this.hasTextAt(cachedKey, from))
+      return cachedKey;
+    const content = this.text.slice(from, from + length);
+    const name = this.unescaped(content);
+    if (name === content) this.keyCache[slot] = content;
     return name;
   }
 
   /** Decodes the content of the string that was just read. Stops the cursor if the string is not valid JSON. */
-  private unescaped(inner: string): string {
-    if (!inner.includes('\\') && !holdsControl(inner)) return inner;
-    const text = parseJsonValue(`"${inner}"`);
+  private unescaped(content: string): string {
+    if (!content.includes('\\') && !hasControlCharacter(content)) return content;
+    const text = parseJsonValue(`"${content}"`);
     if (typeof text === 'string') return text;
-    this.at = this.from - this.before;
+    this.at = this.from - this.bufferStart;
     this.stop('stray');
     return '';
   }
 
-  private isAt(known: string, from: number): boolean {
-    for (let at = 0; at < known.length; at++) {
-      if (known.charCodeAt(at) !== this.text.charCodeAt(from + at)) return false;
+  /** Returns whether the buffer holds `expected` at the index `from`. */
+  private hasTextAt(expected: string, from: number): boolean {
+    for (let at = 0; at < expected.length; at++) {
+      if (expected.charCodeAt(at) !== this.text.charCodeAt(from + at)) return false;
     }
     return true;
   }
 
-  private next(close: number): boolean {
+  /** Moves past the comma to the next entry and returns true, or moves past the closing bracket and returns false. */
+  private advanceToEntry(closingBracket: number): boolean {
     if (this.fault !== undefined) return false;
     const code = this.peek();
-    if (code === close) {
+    if (code === closingBracket) {
       this.at++;
       this.depth--;
-      this.first = false;
+      this.isAtFirstEntry = false;
       return false;
     }
-    if (!this.first) {
+    if (!this.isAtFirstEntry) {
       if (code !== comma) return this.stop(code === -1 ? 'cut' : 'stray');
       this.at++;
     }
-    this.first = false;
+    this.isAtFirstEntry = false;
     return this.peek() === -1 ? this.stop('cut') : true;
   }
 
@@ -220,56 +234,57 @@ export class JsonCursor {
       const code = this.text.charCodeAt(at);
       if (code === quote) break;
       if (code === backslash) at++;
-      // `code` is NaN at the end of the buffered text.
+      // `code` is NaN at the end of the buffer. The `else` branch then reads the next chunk, which shifts all
+      // indexes.
       if (code >= 0) at++;
       else {
-        const kept = this.at;
-        const isMore = this.grow(kept);
-        at -= kept;
-        if (isMore) continue;
+        const tokenStart = this.at;
+        const hasNextChunk = this.readChunk(tokenStart);
+        at -= tokenStart;
+        if (hasNextChunk) continue;
         this.at = this.text.length;
         this.stop('cut');
         return;
       }
     }
-    this.passed(at + 1);
+    this.consumeToken(at + 1);
   }
 
+  /** Skips a number or a word. */
   private skipPlain(): void {
     let at = this.at;
-    let isWhole = true;
+    let hasOnlyDigits = true;
     for (;;) {
       const code = this.text.charCodeAt(at);
       if (isDigit(code)) at++;
-      else if (isOfPlain(code)) {
-        isWhole = false;
+      else if (isNonDigitOfToken(code)) {
+        hasOnlyDigits = false;
         at++;
       } else {
         if (code >= 0) break;
-        const kept = this.at;
-        const isMore = this.grow(kept);
-        at -= kept;
-        if (!isMore) break;
+        const tokenStart = this.at;
+        const hasNextChunk = this.readChunk(tokenStart);
+        at -= tokenStart;
+        if (!hasNextChunk) break;
       }
     }
-    const hasZeroBefore = at - this.at > 1 && this.text.charCodeAt(this.at) === 48;
-    if (!isWhole || hasZeroBefore || at === this.at) {
-      const written = this.text.slice(this.at, at);
-      if (
-        !words.includes(written) &&
-        !/^-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?$/.test(written)
-      ) {
+    const hasLeadingZero = at - this.at > 1 && this.text.charCodeAt(this.at) === zero;
+    // A plain run of digits is valid. Anything else must be a word or match JSON's grammar of numbers.
+    if (!hasOnlyDigits || hasLeadingZero || at === this.at) {
+      const token = this.text.slice(this.at, at);
+      if (!words.includes(token) && !/^-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?$/.test(token)) {
         this.stop(at === this.text.length ? 'cut' : 'stray');
         return;
       }
     }
-    this.passed(at);
+    this.consumeToken(at);
   }
 
-  private passed(at: number): void {
-    this.from = this.before + this.at;
-    this.to = this.before + at;
-    this.at = at;
+  /** Records the token from the current index up to `end` as the last one read, and moves past it. */
+  private consumeToken(end: number): void {
+    this.from = this.bufferStart + this.at;
+    this.to = this.bufferStart + end;
+    this.at = end;
   }
 
   /** Skips white space and returns the code of the next character, or -1 at the end. */
@@ -279,22 +294,22 @@ export class JsonCursor {
       if (code > 32) return code;
       if (code === 32 || code === 10 || code === 13 || code === 9) this.at++;
       else if (code >= 0) return code;
-      else if (!this.grow(this.at)) return -1;
+      else if (!this.readChunk(this.at)) return -1;
     }
   }
 
-  /** Drops the buffered text before `kept` and appends the next piece. Returns false if there is no next piece. */
-  private grow(kept: number): boolean {
-    const next = this.more?.next().value;
-    this.text = this.text.slice(kept) + (next ?? '');
-    this.before += kept;
-    this.at -= kept;
+  /** Drops the buffered text before `keepFrom` and appends the next chunk. Returns false if there is no next chunk. */
+  private readChunk(keepFrom: number): boolean {
+    const next = this.nextChunks?.next().value;
+    this.text = this.text.slice(keepFrom) + (next ?? '');
+    this.bufferStart += keepFrom;
+    this.at -= keepFrom;
     return next !== undefined;
   }
 
   private stop(kind: JsonFault['kind']): false {
-    const length = this.before + this.text.length;
-    const at = Math.min(this.before + this.at, length);
+    const length = this.bufferStart + this.text.length;
+    const at = Math.min(this.bufferStart + this.at, length);
     this.fault ??= { kind, from: at, to: Math.min(at + 1, length) };
     return false;
   }
@@ -305,13 +320,13 @@ function isDigit(code: number): boolean {
 }
 
 /** Returns whether a character other than a digit can be part of a number or a word. */
-function isOfPlain(code: number): boolean {
-  const isLetter = (code >= 97 && code <= 122) || (code >= 65 && code <= 90) || code === 95;
-  return isLetter || code === minus || code === 43 || code === 46;
+function isNonDigitOfToken(code: number): boolean {
+  const isLetterOrUnderscore = (code >= 97 && code <= 122) || (code >= 65 && code <= 90) || code === 95;
+  return isLetterOrUnderscore || code === minus || code === plus || code === dot;
 }
 
 /** Returns whether a string has a control character, such as a line break that was copied from a terminal. */
-function holdsControl(inner: string): boolean {
-  for (let at = 0; at < inner.length; at++) if (inner.charCodeAt(at) < 32) return true;
+function hasControlCharacter(content: string): boolean {
+  for (let at = 0; at < content.length; at++) if (content.charCodeAt(at) < 32) return true;
   return false;
 }

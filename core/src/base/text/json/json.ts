@@ -18,16 +18,25 @@ import type {
 } from '../tree/node';
 import { quotable } from '../tree/quotable';
 
-/** Parses a JSON file and never throws. The file is one block, so an edit parses all of it again. */
-export function parseJson(whole: Block): ParsedFile {
-  const { root, problems } = new JsonReader(whole).read();
-  const place = { block: whole, from: 0, to: whole.text.length };
-  return { path: whole.path, text: whole.text, documents: [{ root, place }], problems, directives: [] };
+/**
+ * Parses a JSON file and never throws. `fileBlock` spans the whole file, so the whole file is parsed again after each
+ * edit.
+ */
+export function parseJson(fileBlock: Block): ParsedFile {
+  const { root, problems } = new JsonReader(fileBlock).read();
+  const place = { block: fileBlock, from: 0, to: fileBlock.text.length };
+  return {
+    path: fileBlock.path,
+    text: fileBlock.text,
+    documents: [{ root, place }],
+    problems,
+    directives: [],
+  };
 }
 
-const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
-const bareWord = /[^\s,:[\]{}"']+/y;
-const comment = /\/\/[^\n]*|\/\*(?:[^*]|\*(?!\/))*(?:\*\/)?|#[^\n]*/y;
+const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
+const bareWordPattern = /[^\s,:[\]{}"']+/y;
+const commentPattern = /\/\/[^\n]*|\/\*(?:[^*]|\*(?!\/))*(?:\*\/)?|#[^\n]*/y;
 
 const escapes: Readonly<Record<string, string>> = {
   '"': '"',
@@ -40,6 +49,7 @@ const escapes: Readonly<Record<string, string>> = {
   t: '\t',
 };
 
+/** A recursive-descent parser. The methods that are named after a construct, such as `map`, read it at the offset `at`. */
 class JsonReader {
   private at = 0;
   private readonly text: string;
@@ -51,9 +61,9 @@ class JsonReader {
 
   read(): { readonly root: YamlNode | undefined; readonly problems: readonly SyntaxProblem[] } {
     if (this.text.startsWith('\uFEFF')) this.at = 1;
-    this.skip();
+    this.skipSpaceAndComments();
     const root = this.at < this.text.length ? this.value(0) : undefined;
-    this.skip();
+    this.skipSpaceAndComments();
     if (this.at < this.text.length) this.report('unexpected', this.at, this.at + 1);
     return { root, problems: this.problems };
   }
@@ -74,12 +84,12 @@ class JsonReader {
   private map(depth: number): MapNode {
     const from = this.at++;
     const pairs: Pair[] = [];
-    const seen = new Map<string, ScalarNode>();
+    const keysByName = new Map<string, ScalarNode>();
     this.members(from, '}', () => {
       const key = this.scalar(true);
       if (key === undefined) return false;
-      const earlier = seen.get(key.text);
-      if (earlier === undefined) seen.set(key.text, key);
+      const earlier = keysByName.get(key.text);
+      if (earlier === undefined) keysByName.set(key.text, key);
       else if (this.problems.length < limits.problems)
         this.problems.push({
           code: 'json/duplicate-key',
@@ -94,13 +104,13 @@ class JsonReader {
   }
 
   private pair(key: ScalarNode, depth: number): Pair {
-    this.skip();
+    this.skipSpaceAndComments();
     if (this.text[this.at] !== ':') {
       this.report('missing-colon', key.from, key.to, { at: this.place(key.to, key.to), newText: ':' });
       if (!this.startsValue()) return { ...this.place(key.from, key.to), key, value: undefined };
     } else {
       this.at++;
-      this.skip();
+      this.skipSpaceAndComments();
     }
     const value = this.startsValue() ? this.value(depth + 1) : undefined;
     if (value === undefined) this.report('missing-value', key.from, key.to);
@@ -118,15 +128,20 @@ class JsonReader {
     return { kind: 'sequence', flow: true, items, ...this.place(from, this.at) };
   }
 
-  /** Reads the comma-separated members of a collection. Each iteration consumes at least one character. */
-  private members(from: number, closer: '}' | ']', member: () => boolean): void {
-    let comma: number | undefined;
-    let before = false;
+  /**
+   * Reads the comma-separated members of the collection that opens at `from`. `readMember` returns whether it found
+   * one. Each iteration consumes at least one character, so the loop ends even on broken input.
+   */
+  private members(from: number, closer: '}' | ']', readMember: () => boolean): void {
+    // The offset of the latest comma, if no member has followed it yet.
+    let pendingComma: number | undefined;
+    let isAfterMember = false;
     for (;;) {
-      this.skip();
+      this.skipSpaceAndComments();
       const next = this.text[this.at];
       if (next === closer) {
-        if (comma !== undefined) this.removable('trailing-comma', comma, comma + 1);
+        if (pendingComma !== undefined)
+          this.reportRemovable('trailing-comma', pendingComma, pendingComma + 1);
         this.at++;
         return;
       }
@@ -135,23 +150,23 @@ class JsonReader {
         return;
       }
       if (next === ',') {
-        if (!before) this.report('missing-value', this.at, this.at + 1);
-        comma = this.at++;
-        before = false;
+        if (!isAfterMember) this.report('missing-value', this.at, this.at + 1);
+        pendingComma = this.at++;
+        isAfterMember = false;
         continue;
       }
       const start = this.at;
-      if (before) {
-        const end = this.lastSolid(start);
+      if (isAfterMember) {
+        const end = this.previousTokenEnd(start);
         const insert = { at: this.place(end, end), newText: ',' };
         this.report('missing-comma', start, this.wordEnd(start), insert);
       }
-      comma = undefined;
-      if (!member() && this.at === start) {
+      pendingComma = undefined;
+      if (!readMember() && this.at === start) {
         this.report('unexpected', start, start + 1);
         this.at++;
       }
-      before = true;
+      isAfterMember = true;
     }
   }
 
@@ -159,11 +174,12 @@ class JsonReader {
     const from = this.at;
     const first = this.text[from];
     if (first === '"' || first === "'") return this.quoted(first);
-    const word = this.match(bareWord);
+    const word = this.match(bareWordPattern);
     if (word === undefined) return undefined;
     this.at += word.length;
-    const isPlain = word === 'true' || word === 'false' || word === 'null' || this.isNumber(from, word);
-    if (isKey || !isPlain) {
+    const isValidUnquoted =
+      word === 'true' || word === 'false' || word === 'null' || this.isNumber(from, word);
+    if (isKey || !isValidUnquoted) {
       this.report('bare-word', from, this.at, { at: this.place(from, this.at), newText: `"${word}"` });
     }
     return { kind: 'scalar', style: 'plain', text: word, ...this.place(from, this.at) };
@@ -173,15 +189,15 @@ class JsonReader {
     const from = this.at++;
     let text = '';
     for (;;) {
-      const letter = this.text[this.at];
-      if (letter === undefined || letter === '\n' || letter === '\r') {
+      const character = this.text[this.at];
+      if (character === undefined || character === '\n' || character === '\r') {
         this.report('unclosed-quote', from, this.at);
         break;
       }
       this.at++;
-      if (letter === quote) break;
-      if (letter < ' ' && quote === '"') this.control(letter);
-      text += letter === '\\' ? this.escape(quote) : letter;
+      if (character === quote) break;
+      if (character < ' ' && quote === '"') this.reportControlCharacter(character);
+      text += character === '\\' ? this.escape(quote) : character;
     }
     if (quote === "'") {
       const newText = JSON.stringify(text);
@@ -191,40 +207,40 @@ class JsonReader {
   }
 
   /** Reports a control character in a string, usually a pasted tab. JSON requires an escape. */
-  private control(letter: string): void {
+  private reportControlCharacter(character: string): void {
     const at = this.place(this.at - 1, this.at);
-    this.report('control', at.from, at.to, { at, newText: JSON.stringify(letter).slice(1, -1) });
+    this.report('control', at.from, at.to, { at, newText: JSON.stringify(character).slice(1, -1) });
   }
 
   /** Reads the escape sequence after a backslash and returns its character. */
   private escape(quote: '"' | "'"): string {
-    const letter = this.text[this.at];
-    // The caller reports the missing closing quote.
-    if (letter === undefined) return '';
-    const code = /^u([\da-fA-F]{4})/.exec(this.text.slice(this.at, this.at + 5))?.[1];
-    if (code !== undefined) {
+    const character = this.text[this.at];
+    // The text ends here. The caller reports the missing closing quote.
+    if (character === undefined) return '';
+    const hexDigits = /^u([\da-fA-F]{4})/.exec(this.text.slice(this.at, this.at + 5))?.[1];
+    if (hexDigits !== undefined) {
       this.at += 5;
-      return String.fromCharCode(Number.parseInt(code, 16));
+      return String.fromCharCode(Number.parseInt(hexDigits, 16));
     }
-    const meant = letter === quote ? quote : escapes[letter];
-    if (meant === undefined) this.report('escape', this.at - 1, this.at + 1);
-    if (letter !== '\n' && letter !== '\r') this.at++;
-    return meant ?? letter;
+    const decoded = character === quote ? quote : escapes[character];
+    if (decoded === undefined) this.report('escape', this.at - 1, this.at + 1);
+    if (character !== '\n' && character !== '\r') this.at++;
+    return decoded ?? character;
   }
 
   private isNumber(from: number, word: string): boolean {
-    number.lastIndex = from;
-    return number.exec(this.text)?.[0] === word;
+    numberPattern.lastIndex = from;
+    return numberPattern.exec(this.text)?.[0] === word;
   }
 
   /** Skips white space and comments. Reports each comment, because JSON has no comments. */
-  private skip(): void {
+  private skipSpaceAndComments(): void {
     for (;;) {
       while (this.at < this.text.length && ' \t\r\n'.includes(this.text[this.at] ?? '')) this.at++;
-      const found = this.match(comment);
-      if (found === undefined) return;
-      this.removable('comment', this.at, this.at + found.length);
-      this.at += found.length;
+      const commentText = this.match(commentPattern);
+      if (commentText === undefined) return;
+      this.reportRemovable('comment', this.at, this.at + commentText.length);
+      this.at += commentText.length;
     }
   }
 
@@ -239,16 +255,17 @@ class JsonReader {
   }
 
   private wordEnd(from: number): number {
-    bareWord.lastIndex = from;
-    return from + Math.max(1, bareWord.exec(this.text)?.[0].length ?? 1);
+    bareWordPattern.lastIndex = from;
+    return from + Math.max(1, bareWordPattern.exec(this.text)?.[0].length ?? 1);
   }
 
   /** Returns the offset after the last character before `from` that is not white space. */
-  private lastSolid(from: number): number {
+  private previousTokenEnd(from: number): number {
     return this.text.slice(0, from).trimEnd().length;
   }
 
-  private removable(reason: JsonReason, from: number, to: number): void {
+  /** Reports a problem whose repair is to delete the range. */
+  private reportRemovable(reason: JsonReason, from: number, to: number): void {
     this.report(reason, from, to, { at: this.place(from, to), newText: '' });
   }
 

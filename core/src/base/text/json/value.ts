@@ -1,4 +1,5 @@
-/** JSON as plain values, without positions. */
+/** Helpers for JSON as plain values, without positions in a file. */
+
 import type { YamlNode } from '../tree/node';
 import { resolveScalar, type ScalarProfile } from '../tree/scalar';
 import { entries, resolve } from '../tree/walk';
@@ -17,22 +18,22 @@ export function parseJsonValue(text: string): Json | undefined {
 }
 
 /** The nesting limit. Deeper values become null. */
-const depthMax = 64;
+const maxDepth = 64;
 
-/** Returns a node as a decoder reads it where it expects no particular type. Keys become text. */
+/** Converts a YAML node to a plain value. `profile` names the YAML decoder whose rules give each scalar its type. */
 export function toJson(node: YamlNode | undefined, profile: ScalarProfile, depth = 0): Json {
-  const found = resolve(node);
-  if (found === undefined || depth > depthMax) return null;
-  const inner = (value: YamlNode | undefined) => toJson(value, profile, depth + 1);
-  switch (found.kind) {
+  const resolved = resolve(node);
+  if (resolved === undefined || depth > maxDepth) return null;
+  const convertChild = (value: YamlNode | undefined) => toJson(value, profile, depth + 1);
+  switch (resolved.kind) {
     case 'scalar': {
-      const read = resolveScalar(found, profile);
-      return read.type === 'null' ? null : read.value;
+      const typedScalar = resolveScalar(resolved, profile);
+      return typedScalar.type === 'null' ? null : typedScalar.value;
     }
     case 'sequence':
-      return found.items.map(inner);
+      return resolved.items.map(convertChild);
     case 'map':
-      return Object.fromEntries(entries(found).map(({ key, value }) => [key.text, inner(value)]));
+      return Object.fromEntries(entries(resolved).map(({ key, value }) => [key.text, convertChild(value)]));
   }
 }
 

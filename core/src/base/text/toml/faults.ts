@@ -1,8 +1,8 @@
 /** Classifies TOML errors by the parser's messages. */
 import type { TomlFault } from '../../messages/toml';
 
-/** The start of each error message of the parser, which has no error codes. */
-const sentences: readonly (readonly [string, TomlFault])[] = [
+/** The kind of error for the start of each message. The TOML parser has no error codes, so its messages are matched. */
+const faultsByMessageStart: readonly (readonly [string, TomlFault])[] = [
   ['Unterminated string', 'open-string'],
   ['Unterminated table-key', 'open-table-name'],
   ['Unterminated array', 'open-array'],
@@ -29,6 +29,6 @@ const sentences: readonly (readonly [string, TomlFault])[] = [
   ['Keys cannot', 'dots'],
 ];
 
-export function tomlFaultOf(sentence: string): TomlFault {
-  return sentences.find(([start]) => sentence.startsWith(start))?.[1] ?? 'unexpected';
+export function tomlFaultOf(errorMessage: string): TomlFault {
+  return faultsByMessageStart.find(([start]) => errorMessage.startsWith(start))?.[1] ?? 'unexpected';
 }

@@ -1,3 +1,8 @@
+/**
+ * Parses TOML into the same tree of nodes as YAML. TiDB Operator's manifests embed TOML in YAML scalars, so the
+ * positions are mapped back to the YAML file. A line with an error is skipped, so that the rest can still be checked.
+ */
+
 import { type AST, ParseError, parseTOML } from 'toml-eslint-parser';
 import type { TomlFault } from '../../messages/toml';
 import { limits } from '../tree/limits';
@@ -20,7 +25,7 @@ export interface TomlProblem {
 }
 
 /** The most faulty lines that are skipped before the parser gives up. */
-const repairsMax = 8;
+const maxSkippedLines = 8;
 
 /** Parses the TOML inside a YAML scalar of any style. Never throws: a faulty line is reported and skipped. */
 export function parseToml(scalar: ScalarNode): ParsedToml {
@@ -37,42 +42,42 @@ export function parseTomlText(text: string): ParsedToml {
   );
 }
 
+/** Parses the text of a scalar. `offsets` gives the offset in the YAML block for each offset in the TOML text. */
 function parse(scalar: ScalarNode, offsets: ScalarOffsets | undefined): ParsedToml {
   const problems: TomlProblem[] = [];
   let text = scalar.text;
-  const nothing: MapNode = { ...place(scalar), kind: 'map', flow: false, pairs: [] };
+  const emptyRoot: MapNode = { ...place(scalar), kind: 'map', flow: false, pairs: [] };
   if (text.length > limits.tomlLength) {
-    return { root: nothing, problems: [{ at: place(scalar), fault: 'too-large' }] };
+    return { root: emptyRoot, problems: [{ at: place(scalar), fault: 'too-large' }] };
   }
-  const deep = tooDeepAt(text, limits.tomlDepth);
-  if (deep !== undefined) {
+  const tooDeepOffset = tooDeepAt(text, limits.tomlDepth);
+  if (tooDeepOffset !== undefined) {
     return {
-      root: nothing,
-      problems: [{ at: placeOf(scalar, offsets, deep, deep + 1), fault: 'too-deep' }],
+      root: emptyRoot,
+      problems: [{ at: placeOf(scalar, offsets, tooDeepOffset, tooDeepOffset + 1), fault: 'too-deep' }],
     };
   }
-  for (let repairs = 0; repairs <= repairsMax; repairs++) {
+  for (let skippedLines = 0; skippedLines <= maxSkippedLines; skippedLines++) {
     try {
       const program = parseTOML(text, { tomlVersion: '1.0' });
       problems.sort((a, b) => a.at.from - b.at.from);
       return { root: new Converter(scalar, offsets).table(program.body[0].body, scalar), problems };
     } catch (error) {
       if (!(error instanceof ParseError)) throw error;
-      const faulty = faultyLine(text, error.index);
-      if (faulty === undefined) {
-        // Only white space is left, but TOML allows only spaces and tabs as white space.
+      const lineToSkip = faultyLine(text, error.index);
+      if (lineToSkip === undefined) {
+        // No line with content can be blamed, so the error is in white space that TOML forbids. Stop here.
         const at = Math.min(error.index, text.length);
-        const isTold = problems.length > 0;
-        if (!isTold)
+        if (problems.length === 0)
           problems.push({ at: placeOf(scalar, offsets, at, at), fault: tomlFaultOf(error.message) });
         break;
       }
-      const { from, to } = faulty;
+      const { from, to } = lineToSkip;
       problems.push({ at: placeOf(scalar, offsets, from, to), fault: tomlFaultOf(error.message) });
-      text = withoutLine(text, faulty);
+      text = withoutLine(text, lineToSkip);
     }
   }
-  return { root: nothing, problems };
+  return { root: emptyRoot, problems };
 }
 
 interface Line {
@@ -85,13 +90,13 @@ interface Line {
  * value), or a line with an unclosed bracket or quote. Chooses the line whose removal lets the parser get furthest.
  */
 function faultyLine(text: string, index: number): Line | undefined {
-  const here = lineAt(text, Math.min(index, text.length));
-  const candidates = [here, lineBefore(text, here), openedBefore(text, here)].filter(
+  const errorLine = lineAt(text, Math.min(index, text.length));
+  const candidates = [errorLine, lineBefore(text, errorLine), unclosedLineBefore(text, errorLine)].filter(
     (line): line is Line => line !== undefined && text.slice(line.from, line.to).trim() !== '',
   );
   let best: { readonly line: Line; readonly reach: number } | undefined;
   for (const line of candidates) {
-    const reach = reachOf(withoutLine(text, line));
+    const reach = firstErrorOffset(withoutLine(text, line));
     if (best === undefined || reach > best.reach) best = { line, reach };
     if (reach === Number.POSITIVE_INFINITY) break;
   }
@@ -99,7 +104,7 @@ function faultyLine(text: string, index: number): Line | undefined {
 }
 
 /** Returns the offset of the first parse error, or infinity if there is none. */
-function reachOf(text: string): number {
+function firstErrorOffset(text: string): number {
   try {
     parseTOML(text, { tomlVersion: '1.0' });
     return Number.POSITIVE_INFINITY;
@@ -122,34 +127,37 @@ function lineAt(text: string, at: number): Line {
 /** Returns the nearest earlier line that is neither empty nor a comment. */
 function lineBefore(text: string, { from }: Line): Line | undefined {
   for (let end = from; ; ) {
-    const stated = text.slice(0, end).trimEnd().length;
-    if (stated === 0) return undefined;
-    const line = lineAt(text, stated - 1);
+    const contentEnd = text.slice(0, end).trimEnd().length;
+    if (contentEnd === 0) return undefined;
+    const line = lineAt(text, contentEnd - 1);
     if (!/^\s*#/.test(text.slice(line.from, line.to))) return line;
     end = line.from;
   }
 }
 
 /** Returns the nearest earlier line whose value has an unclosed bracket or triple quote. */
-function openedBefore(text: string, { from }: Line): Line | undefined {
+function unclosedLineBefore(text: string, { from }: Line): Line | undefined {
   for (let line = lineBefore(text, { from, to: from }); line !== undefined; line = lineBefore(text, line)) {
     const value = /=(.*)$/.exec(text.slice(line.from, line.to))?.[1];
-    if (value !== undefined && isOpen(value)) return line;
+    if (value !== undefined && hasUnclosedDelimiter(value)) return line;
   }
   return undefined;
 }
 
-function isOpen(value: string): boolean {
-  const count = (sign: string) => value.split(sign).length - 1;
+/** Returns whether a value has an unclosed bracket or triple quote. */
+function hasUnclosedDelimiter(value: string): boolean {
+  const count = (delimiter: string) => value.split(delimiter).length - 1;
   return (
     count('[') > count(']') || count('{') > count('}') || count('"""') % 2 === 1 || count("'''") % 2 === 1
   );
 }
 
+/** Returns only the range of a node, without its other fields. */
 function place({ block, from, to }: Place): Place {
   return { block, from, to };
 }
 
+/** Maps a range of the TOML text to a place in the YAML block. Without offsets, it returns the whole scalar. */
 function placeOf(scalar: ScalarNode, offsets: ScalarOffsets | undefined, from: number, to: number): Place {
   const start = offsets?.[from];
   const end = offsets?.[to];
@@ -159,6 +167,7 @@ function placeOf(scalar: ScalarNode, offsets: ScalarOffsets | undefined, from: n
 
 type Entry = AST.TOMLKeyValue | AST.TOMLTable;
 
+/** Converts the syntax tree of the TOML parser into YAML nodes. */
 class Converter {
   constructor(
     private readonly scalar: ScalarNode,
@@ -167,67 +176,81 @@ class Converter {
 
   table(entries: readonly Entry[], at: Place): MapNode {
     const pairs: Pair[] = [];
-    /** The pairs of each item of a list of tables, and the items of each list, by their paths. */
-    const tables = new Map([['', pairs]]);
-    const lists = new Map<string, YamlNode[]>();
+    /** The pairs of each possible parent: the root, and each item of an `[[array of tables]]`. The key is its path. */
+    const pairsByPath = new Map([['', pairs]]);
+    /** The items of each `[[array of tables]]`, by its path. */
+    const itemsByPath = new Map<string, YamlNode[]>();
     for (const entry of entries) {
       if (entry.type === 'TOMLKeyValue') {
         pairs.push({ ...this.place(entry), key: this.key(entry.key), value: this.value(entry.value) });
         continue;
       }
-      this.addTable(entry, tables, lists);
+      this.addTable(entry, pairsByPath, itemsByPath);
     }
     return { ...place(at), kind: 'map', flow: false, pairs };
   }
 
-  /** Adds a table to its parent. `[a.b]` below `[[a]]` belongs to the last item of `a`. */
-  private addTable(entry: AST.TOMLTable, tables: Map<string, Pair[]>, lists: Map<string, YamlNode[]>): void {
+  /**
+   * Adds a `[table]`, or an item of an `[[array of tables]]`, to its parent. `[a.b]` below `[[a]]` belongs to the
+   * last item of `a`. Any other table belongs to the root.
+   */
+  private addTable(
+    entry: AST.TOMLTable,
+    pairsByPath: Map<string, Pair[]>,
+    itemsByPath: Map<string, YamlNode[]>,
+  ): void {
     const { resolvedKey: path } = entry;
-    const isItem = entry.kind === 'array';
-    const own =
+    const isArrayItem = entry.kind === 'array';
+    // The path has an index after each array's name, such as `a, 0, b` for `[a.b]` below the first `[[a]]`. The
+    // parent's path ends at the last index. If this entry is itself an array item, its own index does not count.
+    const parentPathLength =
       path.findLastIndex(
-        (part, index) => typeof part === 'number' && !(isItem && index === path.length - 1),
+        (part, index) => typeof part === 'number' && !(isArrayItem && index === path.length - 1),
       ) + 1;
-    const within = path.slice(0, own);
-    const owner = tables.get(pathOf(within)) ?? [];
-    const key = this.key(entry.key, within.filter((part) => typeof part === 'string').length);
-    const where = this.place(entry);
-    const value = this.table(entry.body, where);
-    if (!isItem) {
-      owner.push({ ...where, key, value });
+    const parentPath = path.slice(0, parentPathLength);
+    const parentPairs = pairsByPath.get(pathKey(parentPath)) ?? [];
+    const key = this.key(entry.key, parentPath.filter((part) => typeof part === 'string').length);
+    const entryPlace = this.place(entry);
+    const value = this.table(entry.body, entryPlace);
+    if (!isArrayItem) {
+      parentPairs.push({ ...entryPlace, key, value });
       return;
     }
-    tables.set(pathOf(path), value.pairs as Pair[]);
-    const items = lists.get(pathOf(path.slice(0, -1)));
+    pairsByPath.set(pathKey(path), value.pairs as Pair[]);
+    const items = itemsByPath.get(pathKey(path.slice(0, -1)));
     if (items !== undefined) {
       items.push(value);
       return;
     }
-    const first: YamlNode[] = [value];
-    lists.set(pathOf(path.slice(0, -1)), first);
-    owner.push({ ...where, key, value: { ...where, kind: 'sequence', flow: false, items: first } });
+    const newItems: YamlNode[] = [value];
+    itemsByPath.set(pathKey(path.slice(0, -1)), newItems);
+    parentPairs.push({
+      ...entryPlace,
+      key,
+      value: { ...entryPlace, kind: 'sequence', flow: false, items: newItems },
+    });
   }
 
   private value(node: AST.TOMLContentNode): YamlNode {
-    const where = this.place(node);
+    const entryPlace = this.place(node);
     switch (node.type) {
       case 'TOMLArray':
         return {
-          ...where,
+          ...entryPlace,
           kind: 'sequence',
           flow: true,
           items: node.elements.map((item) => this.value(item)),
         };
       case 'TOMLInlineTable':
-        return { ...this.table(node.body, where), flow: true };
+        return { ...this.table(node.body, entryPlace), flow: true };
       case 'TOMLValue':
-        return { ...where, kind: 'scalar', ...textOf(node) };
+        return { ...entryPlace, kind: 'scalar', ...textOf(node) };
     }
   }
 
-  /** Converts a key to a scalar, without its first `skipped` parts, which name the enclosing tables. */
-  private key(node: AST.TOMLKey, skipped = 0): ScalarNode {
-    const keys = node.keys.slice(skipped);
+  /** Converts a key to a scalar. The first `skippedParts` parts name the enclosing tables, and are left out. */
+  private key(node: AST.TOMLKey, skippedParts = 0): ScalarNode {
+    const keys = node.keys.slice(skippedParts);
     const text = keys.map((part) => (part.type === 'TOMLBare' ? part.name : part.value)).join('.');
     return { ...this.place(node), kind: 'scalar', style: 'plain', text };
   }
@@ -237,7 +260,7 @@ class Converter {
   }
 }
 
-function pathOf(parts: readonly (string | number)[]): string {
+function pathKey(parts: readonly (string | number)[]): string {
   return parts.join('\0');
 }
 

@@ -1,6 +1,7 @@
 /**
- * Gives each alias its own copy of the node that it refers to. The copy has the same positions as the original, but its
- * block names the alias. An edit made from the copy therefore says which use of the anchor it is meant for.
+ * Gives each YAML alias (`*name`) its own copy of the node that it refers to. The copy has the same positions as the
+ * original, but its block records the alias in `via`. An edit of a copied node can therefore be traced to the alias
+ * through which the node was reached.
  */
 
 import type { AliasNode, Block, Pair, YamlNode } from './node';
@@ -15,16 +16,16 @@ class AliasedBlock implements Block {
     this.text = via.block.text;
   }
 
-  /** An edit above the document moves its block, and the copies must move with it. */
+  /** Reads the start from the original block each time, because an edit earlier in the file moves that block. */
   get start(): number {
     return this.via.block.start;
   }
 }
 
-/** Returns the alias with a copy of `anchored` as its target. Both must be in the same block. */
-export function aliasTo(alias: Omit<AliasNode, 'target'>, anchored: YamlNode | undefined): AliasNode {
+/** Returns the alias with a copy of `anchoredNode` as its target. Both must be in the same block. */
+export function aliasTo(alias: Omit<AliasNode, 'target'>, anchoredNode: YamlNode | undefined): AliasNode {
   const node: Omit<AliasNode, 'target'> & { target: YamlNode | undefined } = { ...alias, target: undefined };
-  node.target = anchored && copyInto(new AliasedBlock(node), anchored);
+  node.target = anchoredNode && copyInto(new AliasedBlock(node), anchoredNode);
   return node;
 }
 

@@ -1,23 +1,30 @@
 /**
- * The size limits for input files. A topology of 10,000 instances has 1 to 3 MB and six levels, and its plan has 1
- * MB. All limits are far above real files, and below what would freeze an editor. `docs/reference/limits.md` lists
- * them.
+ * The size limits for input files. For comparison, a topology of 10,000 instances has 1 to 3 MB and is nested six
+ * deep, and its plan has 1 MB. All limits are far above real files, and below what would freeze an editor.
+ * `docs/reference/limits.md` lists them.
  */
 export const limits = {
   /** The longest file that is parsed, in UTF-16 units. A longer file only gets the finding `yaml/too-large`. */
   fileLength: 8 * 1024 * 1024,
   /** The most blocks in one document. A document with more is parsed as one block, which takes less memory. */
   blocks: 20_000,
-  /** The longest block for the full YAML parser, which needs about 1 ms and 0.2 MB per KB. Ordinary YAML bypasses it. */
+  /**
+   * The longest block for the full YAML parser, which needs about 1 ms and 0.2 MB per KB of text. The limit does
+   * not apply to ordinary YAML, which a faster parser reads.
+   */
   yamlLength: 1024 * 1024,
-  /** The longest file in which the parser repairs syntax errors to read on. In longer files it only reports them. */
+  /**
+   * The longest file in which the parser repairs syntax errors in order to continue. In longer files it only reports
+   * them.
+   */
   mendedFileLength: 512 * 1024,
   /** The deepest nesting of collections. The parser recurses, so this must stay far below any engine's stack limit. */
   depth: 200,
-  /** The longest TOML text inside a scalar. A component's whole configuration has about 50 KB and four levels. */
+  /** The longest TOML text inside a YAML scalar. A component's whole configuration has about 50 KB. */
   tomlLength: 256 * 1024,
+  /** The deepest nesting in such a TOML text. A real configuration is nested four deep. */
   tomlDepth: 64,
-  /** The most nodes in a document with all aliases expanded. This bounds the work of code that follows aliases. */
+  /** The most YAML nodes in a document with all aliases expanded. This bounds the time of code that follows aliases. */
   expandedNodes: 200_000,
   /** The most syntax errors that are repaired in one block. */
   repairs: 12,
@@ -27,10 +34,10 @@ export const limits = {
   problems: 50,
   /** The most problems that are reported for one file. Each is sent to the editor. */
   fileProblems: 1000,
-  /** The most replicas of one Region. `survive` stores them as the bits of an integer. */
+  /** The most replicas of one Region. The `survive` command keeps one bit for each in a 32-bit integer. */
   copies: 31,
   /** The most Pods of one component or group. */
   pods: 10_000,
-  /** The most events in one scenario. Each failure is simulated in full. */
+  /** The most events in one scenario. The limit is low because each failure is simulated in full. */
   events: 200,
 } as const;

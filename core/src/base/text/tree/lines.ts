@@ -11,26 +11,22 @@ export interface Range {
   readonly end: Position;
 }
 
-/**
- * Converts between offsets and positions in a text. `\r
- * `, `
- * ` and a lone `\r` each end a line.
- */
+/** Converts between offsets and positions in a text. CRLF, LF and a lone CR each end a line. */
 export class LineIndex {
-  private found: readonly number[] | undefined;
+  private startsCache: readonly number[] | undefined;
   /** The line of the last lookup. The next lookup is usually on that line or shortly after it. */
-  private last = 0;
+  private lastLine = 0;
 
-  /** `whole` is the full text if `text` is only its beginning. */
+  /** `text` may be only the beginning of a very long file. `fullText` then gives access to all of it. */
   constructor(
     private readonly text: string,
-    private readonly whole?: LongText,
+    private readonly fullText?: LongText,
   ) {}
 
   /** The offset of each line's start. It is computed lazily, because most files never need it. */
   private get starts(): readonly number[] {
-    this.found ??= lineStarts(this.text);
-    return this.found;
+    this.startsCache ??= lineStarts(this.text);
+    return this.startsCache;
   }
 
   get count(): number {
@@ -39,22 +35,23 @@ export class LineIndex {
 
   /** Returns the position of an offset. An offset beyond the text is clamped to the end. */
   position(offset: number): Position {
-    if (this.whole !== undefined && offset > this.text.length) return positionIn(this.whole, offset);
-    const at = Math.max(0, Math.min(offset, this.text.length));
-    const line = this.lineOf(at);
-    this.last = line;
-    return { line, character: at - (this.starts[line] ?? 0) };
+    if (this.fullText !== undefined && offset > this.text.length) return positionIn(this.fullText, offset);
+    const clampedOffset = Math.max(0, Math.min(offset, this.text.length));
+    const line = this.lineOf(clampedOffset);
+    this.lastLine = line;
+    return { line, character: clampedOffset - (this.starts[line] ?? 0) };
   }
 
-  private lineOf(at: number): number {
+  private lineOf(offset: number): number {
     const { starts } = this;
-    const isBehindLast = (starts[this.last] ?? 0) <= at;
-    let low = isBehindLast ? this.last : 0;
-    let high = isBehindLast ? Math.min(this.last + nearLines, starts.length - 1) : this.last;
-    if (isBehindLast && (starts[high] ?? 0) <= at) [low, high] = [high, starts.length - 1];
+    const isAtOrAfterLast = (starts[this.lastLine] ?? 0) <= offset;
+    // Narrow the binary search: to the lines before the last lookup, to the few after it, or else to the rest.
+    let low = isAtOrAfterLast ? this.lastLine : 0;
+    let high = isAtOrAfterLast ? Math.min(this.lastLine + nearbyLineCount, starts.length - 1) : this.lastLine;
+    if (isAtOrAfterLast && (starts[high] ?? 0) <= offset) [low, high] = [high, starts.length - 1];
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if ((starts[middle] ?? 0) <= at) low = middle;
+      if ((starts[middle] ?? 0) <= offset) low = middle;
       else high = middle - 1;
     }
     return low;
@@ -75,27 +72,32 @@ export class LineIndex {
 
 /** Returns the position of an offset by scanning a long text from its start. Few such positions are needed. */
 function positionIn(text: LongText, offset: number): Position {
-  const pieces = text.from(0);
-  let [line, lineStart, before] = [0, 0, 0];
-  while (before < offset) {
-    const { value } = pieces.next();
-    if (value === undefined) break;
-    for (let at = value.indexOf('\n'); at >= 0 && before + at < offset; at = value.indexOf('\n', at + 1)) {
+  const chunks = text.from(0);
+  let [line, lineStart, chunkStart] = [0, 0, 0];
+  while (chunkStart < offset) {
+    const { value: chunk } = chunks.next();
+    if (chunk === undefined) break;
+    for (
+      let index = chunk.indexOf('\n');
+      index >= 0 && chunkStart + index < offset;
+      index = chunk.indexOf('\n', index + 1)
+    ) {
       line++;
-      lineStart = before + at + 1;
+      lineStart = chunkStart + index + 1;
     }
-    before += value.length;
+    chunkStart += chunk.length;
   }
-  return { line, character: Math.min(offset, before) - lineStart };
+  return { line, character: Math.min(offset, chunkStart) - lineStart };
 }
 
 /** How many lines after the last lookup are searched before the rest of the text. */
-const nearLines = 4;
+const nearbyLineCount = 4;
 
 function lineStarts(text: string): readonly number[] {
   const starts = [0];
-  // A lone `\r` is rare, so the text is copied only if it contains `\r`.
-  const lines = text.includes('\r') ? text.replace(/\r(?!\n)/g, '\n') : text;
-  for (let at = lines.indexOf('\n'); at >= 0; at = lines.indexOf('\n', at + 1)) starts.push(at + 1);
+  // A lone CR ends a line too. Replacing it copies the text, so that is done only if the text has a CR at all.
+  const normalizedText = text.includes('\r') ? text.replace(/\r(?!\n)/g, '\n') : text;
+  for (let at = normalizedText.indexOf('\n'); at >= 0; at = normalizedText.indexOf('\n', at + 1))
+    starts.push(at + 1);
   return starts;
 }

@@ -1,6 +1,6 @@
-/** A text that may be too long for one string. It can be read in pieces any number of times. */
+/** A text that may be too long for one string. It can be read in chunks any number of times. */
 export interface LongText {
-  /** Returns the text from an offset (in UTF-16 units) to the end, as non-empty pieces. */
+  /** Returns the text from an offset (in UTF-16 units) to the end, as non-empty chunks. */
   readonly from: (offset: number) => Iterator<string, undefined>;
 }
 

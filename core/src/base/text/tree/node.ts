@@ -5,12 +5,15 @@
 
 import type { LongText } from './long-text';
 
-/** A piece of a file that is parsed on its own. `start` is its offset in the file, which each new parse updates. */
+/** A part of a file that is parsed on its own. `start` is its offset in the file, which each new parse updates. */
 export interface Block {
   readonly path: string;
   readonly text: string;
   start: number;
-  /** The alias through which the nodes of this block were reached. `alias-copy.ts` makes such blocks. */
+  /**
+   * The YAML alias through which the nodes of this block were reached. Each alias has its own copy of its target's
+   * nodes.
+   */
   readonly via?: AliasNode;
 }
 
@@ -27,11 +30,12 @@ export interface Edit {
   readonly newText: string;
 }
 
+/** How a scalar is written: unquoted, in single or double quotes, or as a block after `|` or `>`. */
 export type ScalarStyle = 'plain' | 'single' | 'double' | 'literal' | 'folded';
 
 /**
- * A scalar, kept as text. TiUP, Kubernetes and YAML 1.2 disagree on what is a number, a boolean or null, so each
- * reader decides that with a scalar profile (`scalar.ts`).
+ * A scalar, kept as text. TiUP, Kubernetes and YAML 1.2 disagree on what is a number, a boolean or null, so the code
+ * that reads a value decides its type, with the functions in `scalar.ts`.
  */
 export interface ScalarNode extends Place {
   readonly kind: 'scalar';
@@ -53,10 +57,11 @@ export interface Pair extends Place {
 
 export interface MapNode extends Place {
   readonly kind: 'map';
+  /** True if the map is written in braces. */
   readonly flow: boolean;
-  /** The pairs as written, including `<<` pairs. `entries` in `walk.ts` resolves the merges. */
+  /** The pairs as written. They include merge keys (`<<`), which `entries` in `walk.ts` replaces with the merged pairs. */
   readonly pairs: readonly Pair[];
-  /** True if the map has a `<<` pair. It is precomputed, because every lookup needs it. */
+  /** True if the map has a merge key. It is precomputed, because every lookup needs it. */
   readonly merges?: true;
   readonly tag?: string;
   readonly anchor?: string;
@@ -64,6 +69,7 @@ export interface MapNode extends Place {
 
 export interface SequenceNode extends Place {
   readonly kind: 'sequence';
+  /** True if the list is written in brackets. */
   readonly flow: boolean;
   /** An empty item (a lone `-`) is an empty plain scalar. */
   readonly items: readonly YamlNode[];
@@ -74,20 +80,27 @@ export interface SequenceNode extends Place {
 export interface AliasNode extends Place {
   readonly kind: 'alias';
   readonly name: string;
-  /** Undefined if no anchor of that name comes earlier, or if the expansion would exceed the limit. */
+  /**
+   * The node that the alias refers to. Undefined if no anchor of that name comes earlier, or if expanding the alias
+   * would exceed `limits.expandedNodes`.
+   */
   readonly target: YamlNode | undefined;
 }
 
 export type YamlNode = ScalarNode | MapNode | SequenceNode | AliasNode;
 
-/** An error in the syntax of a file. Readers and rules report errors in its content. */
+/** An error in the syntax of a file, as opposed to an error in its content. */
 export interface SyntaxProblem {
   readonly code: SyntaxCode;
   readonly at: Place;
+  /** The first occurrence of a duplicate key. */
   readonly related?: Place;
   /** The arguments of the message. `reason` distinguishes the kinds of `yaml/syntax`, `json/syntax` and `yaml/binary`. */
   readonly args: Readonly<Record<string, string | number>>;
-  /** The edits that the parser applied to continue. Present only if they are likely what the user meant. */
+  /**
+   * The edits that correct the error. The parser applies them to a copy of the text in order to continue. They are
+   * present only if they are likely what the user meant.
+   */
   readonly repair?: readonly Edit[];
 }
 
@@ -116,7 +129,7 @@ export interface YamlDocument {
 export interface Directive extends Place {
   /** `version`, `base`, `disable-next-line`, `disable-file`… */
   readonly name: string;
-  /** The text after `=`, without quotes. For `disable-…`, the codes as written. */
+  /** The text after `=`, without quotes. For `disable-…`, it is the list of rule codes as the user wrote it. */
   readonly value: string;
 }
 
@@ -124,7 +137,7 @@ export interface Directive extends Place {
 export interface ParsedFile {
   readonly path: string;
   readonly text: string;
-  /** The full text, if `text` is only its beginning. */
+  /** The full text of a very long file, of which `text` is then only the beginning. */
   readonly whole?: LongText;
   readonly documents: readonly YamlDocument[];
   readonly problems: readonly SyntaxProblem[];

@@ -1,6 +1,7 @@
 /**
- * Returns the part of a broken text that a message may quote. Secrets cannot be recognized in broken text, so only
- * keys, lowercase words and punctuation are quoted. Other values become `…`.
+ * Returns the part of a text with a syntax error that a message may quote. Secrets cannot be recognized in such text,
+ * so only a leading key, a lowercase word, or a leading punctuation mark or escape is quoted. Anything else becomes
+ * `…`.
  */
 export function quotable(text: string): string {
   const key = /^[A-Za-z_][\w.-]*:/.exec(text)?.[0];

@@ -1,28 +1,30 @@
+/** Looks up values in a parsed YAML tree. The lookups follow aliases (`*name`) and merge keys (`<<`). */
+
 import type { MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from './node';
 
 /** Follows aliases and returns the target node. Returns undefined for a broken or endless chain. */
 export function resolve(node: YamlNode | undefined): Exclude<YamlNode, { kind: 'alias' }> | undefined {
-  let at = node;
-  for (let steps = 0; at !== undefined && at.kind === 'alias'; steps++) {
+  let current = node;
+  for (let steps = 0; current !== undefined && current.kind === 'alias'; steps++) {
     if (steps > 16) return undefined;
-    at = at.target;
+    current = current.target;
   }
-  return at;
+  return current;
 }
 
 export function asMap(node: YamlNode | undefined): MapNode | undefined {
-  const found = resolve(node);
-  return found?.kind === 'map' ? found : undefined;
+  const resolved = resolve(node);
+  return resolved?.kind === 'map' ? resolved : undefined;
 }
 
 export function asSequence(node: YamlNode | undefined): SequenceNode | undefined {
-  const found = resolve(node);
-  return found?.kind === 'sequence' ? found : undefined;
+  const resolved = resolve(node);
+  return resolved?.kind === 'sequence' ? resolved : undefined;
 }
 
 export function asScalar(node: YamlNode | undefined): ScalarNode | undefined {
-  const found = resolve(node);
-  return found?.kind === 'scalar' ? found : undefined;
+  const resolved = resolve(node);
+  return resolved?.kind === 'scalar' ? resolved : undefined;
 }
 
 /**
@@ -32,9 +34,9 @@ export function asScalar(node: YamlNode | undefined): ScalarNode | undefined {
 export function entries(map: MapNode | undefined, depth = 0): readonly Pair[] {
   if (map === undefined) return [];
   if (depth > 16 || map.merges !== true) return map.pairs;
-  const own = map.pairs.filter((pair) => !isMerge(pair));
-  const seen = new Set(own.map((pair) => pair.key.text));
-  const merged: Pair[] = [...own];
+  const ownPairs = map.pairs.filter((pair) => !isMerge(pair));
+  const seen = new Set(ownPairs.map((pair) => pair.key.text));
+  const merged: Pair[] = [...ownPairs];
   for (const pair of map.pairs.filter(isMerge)) {
     const value = resolve(pair.value);
     const sources = value?.kind === 'sequence' ? value.items.map(asMap) : [asMap(value)];
@@ -62,10 +64,10 @@ export function mergesOf(pairs: readonly Pair[]): Pick<MapNode, 'merges'> {
 /** Returns the pair of a key, with merge keys resolved. If the key is repeated, the last wins, as in most decoders. */
 export function find(map: MapNode | undefined, key: string): Pair | undefined {
   if (map === undefined) return undefined;
-  if (map.merges === true) return entries(map).findLast(({ key: own }) => own.text === key);
-  let found: Pair | undefined;
-  for (const pair of map.pairs) if (pair.key.text === key) found = pair;
-  return found;
+  if (map.merges === true) return entries(map).findLast(({ key: pairKey }) => pairKey.text === key);
+  let lastMatch: Pair | undefined;
+  for (const pair of map.pairs) if (pair.key.text === key) lastMatch = pair;
+  return lastMatch;
 }
 
 /** Returns the map at a path of keys. */
@@ -90,7 +92,7 @@ export function itemsAt(map: MapNode | undefined, key: string): readonly YamlNod
   return asSequence(find(map, key)?.value)?.items ?? [];
 }
 
-/** Returns the first key of a map, or else the node itself. A finding about a whole item is placed there. */
+/** Returns the first key of a map, or else the node itself. A finding about a whole map underlines only this token. */
 export function firstToken(node: YamlNode): YamlNode {
   return node.kind === 'map' ? (node.pairs[0]?.key ?? node) : node;
 }

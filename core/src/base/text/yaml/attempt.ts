@@ -2,15 +2,18 @@ import { type Document, parseAllDocuments, type YAMLError } from 'yaml';
 import { faultOf, type SyntaxFault } from './errors';
 import { applyRepairs, type Repair } from './repair';
 
-/** The result of one run of the full parser on a block, with some repairs applied. */
+/**
+ * The result of one run of the `yaml` package on a block. If the block has syntax errors, it is parsed several times,
+ * each time with other repairs, which are small edits that are meant to remove the errors.
+ */
 export interface Attempt {
   readonly repairs: readonly Repair[];
   /** The block's text with the repairs. */
   readonly text: string;
   /** Maps an offset in `text` to the offset in the block. */
-  readonly original: (offset: number) => number;
+  readonly toBlockOffset: (offset: number) => number;
   readonly document: Document.Parsed | undefined;
-  /** In the order of the text. */
+  /** The syntax errors that remain, in the order of the text. */
   readonly faults: readonly SyntaxFault[];
 }
 
@@ -19,10 +22,10 @@ export interface Attempt {
  * checked for depth and length. Never throws.
  */
 export function attempt(source: string, repairs: readonly Repair[]): Attempt {
-  const { text, original } = applyRepairs(source, repairs);
+  const { text, toOriginalOffset } = applyRepairs(source, repairs);
   const { document, errors } = parse(text);
   const faults = errors.map((error) => faultOf(error, text)).sort((a, b) => a.from - b.from);
-  return { repairs, text, original, document, faults };
+  return { repairs, text, toBlockOffset: toOriginalOffset, document, faults };
 }
 
 function parse(text: string): { document: Document.Parsed | undefined; errors: readonly YAMLError[] } {
@@ -30,14 +33,14 @@ function parse(text: string): { document: Document.Parsed | undefined; errors: r
     schema: 'failsafe',
     merge: false,
     strict: true,
-    // Our own check for duplicate keys takes linear time and also reports the first key's position.
+    // Duplicate keys are checked later, in linear time and with the position of the first key.
     uniqueKeys: false,
     keepSourceTokens: false,
     prettyErrors: false,
     logLevel: 'silent',
   });
   // For a text without a document, the parser returns an empty list that carries the errors.
-  const stream = 'empty' in documents ? documents.errors : [];
-  const errors = [...stream, ...documents.flatMap((document) => document.errors)];
+  const errorsWithoutDocument = 'empty' in documents ? documents.errors : [];
+  const errors = [...errorsWithoutDocument, ...documents.flatMap((document) => document.errors)];
   return { document: documents[0], errors };
 }

@@ -1,3 +1,10 @@
+/**
+ * Parses a YAML document as separate blocks, and reuses the blocks that an edit has not changed.
+ * - A *section* is a top-level key with its value, and is normally one block.
+ * - A section that holds a list is split further: into a *head*, which is its key, and one block for each *item*.
+ * - A *cut* is the range and the kind of a block.
+ */
+
 import { concat } from '../../collections/concat';
 import { limits } from '../tree/limits';
 import type { Block, MapNode, Pair, ScalarNode, YamlNode } from '../tree/node';
@@ -15,31 +22,36 @@ export interface ReadBlock {
 
 /** The blocks of the previous parse. Each can be reused once. */
 export class BlockCache {
-  private next = 0;
+  /** The index after the last block that was reused. */
+  private nextIndex = 0;
 
   constructor(
     private readonly blocks: readonly ReadBlock[],
     /** True if the parser repairs syntax errors. False for very long files. */
-    readonly mend: boolean,
+    readonly repairsErrors: boolean,
   ) {}
 
   /** Returns the cached block with the text of the range `[from, to)`, if any, and moves its start to `from`. */
   take(kind: ReadBlock['kind'], text: string, from: number, to: number): ReadBlock | undefined {
-    // Edits are local, so the block is the next in order, or follows a few deleted blocks.
-    const end = Math.min(this.blocks.length, this.next + lookAhead);
-    for (let index = this.next; index < end; index++) {
-      const found = this.blocks[index];
-      if (found?.kind !== kind || found.block.text.length !== to - from) continue;
-      // This is twenty times as fast as `startsWith`, which compares one character at a time.
-      if (text.slice(from, to) !== found.block.text) continue;
-      this.next = index + 1;
-      found.block.start = from;
-      return found;
+    // Edits are local, so the wanted block is the next one in order, or follows a few deleted blocks.
+    const end = Math.min(this.blocks.length, this.nextIndex + maxLookAhead);
+    for (let index = this.nextIndex; index < end; index++) {
+      const candidate = this.blocks[index];
+      if (candidate?.kind !== kind || candidate.block.text.length !== to - from) continue;
+      // Comparing a slice is twenty times as fast as `startsWith`, which compares one character at a time.
+      if (text.slice(from, to) !== candidate.block.text) continue;
+      this.nextIndex = index + 1;
+      candidate.block.start = from;
+      return candidate;
     }
     return undefined;
   }
 
-  /** Returns a copy of a range. A mere slice would keep the whole old version of the file in memory. */
+  /**
+   * Returns the text of a range for a new block. After the first parse, it forces a copy by adding a space and slicing
+   * it off again. In V8, a plain slice keeps the whole string in memory, so blocks from many versions of a file would
+   * keep all those versions.
+   */
   detach(text: string, from: number, to: number): string {
     const slice = text.slice(from, to);
     return this.blocks.length === 0 ? slice : ` ${slice}`.slice(1);
@@ -47,12 +59,11 @@ export class BlockCache {
 }
 
 /** How many cached blocks are searched for the next unchanged block. */
-const lookAhead = 100;
+const maxLookAhead = 100;
 
 /**
- * Parses the document in the range `[from, to)` as blocks. Each block comes from the cache, or else from the lean
- * reader (a fast parser for ordinary YAML), or else from the full parser. The document is one block if it has
- * anchors, or if its parts cannot be parsed separately.
+ * Parses the document in the range `[from, to)` as blocks. The whole document is one block if it has anchors or
+ * aliases, or if its parts cannot be parsed separately.
  */
 export function readDocument(
   path: string,
@@ -62,8 +73,11 @@ export function readDocument(
   cache: BlockCache,
 ): readonly ReadBlock[] {
   const read = (kind: ReadBlock['kind'], start: number, end: number): ReadBlock => {
-    const kept = cache.take(kind, text, start, end);
-    return kept ?? readPart(kind, { path, text: cache.detach(text, start, end), start }, cache.mend);
+    const cachedBlock = cache.take(kind, text, start, end);
+    return (
+      cachedBlock ??
+      readPart(kind, { path, text: cache.detach(text, start, end), start }, cache.repairsErrors)
+    );
   };
   const cuts = cutDocument(text, from, to);
   if (cuts === undefined || cuts.length > limits.blocks) return [read('document', from, to)];
@@ -73,24 +87,28 @@ export function readDocument(
     const parts = cuts.slice(index, next).map((cut) => read(cut.kind, cut.from, cut.to));
     const start = cuts[index]?.from ?? from;
     const end = cuts[next - 1]?.to ?? to;
+    // If a part does not parse as its kind requires, parse the whole section as one block instead.
     sections.push(parts.every(hasExpectedShape) ? parts : [read('section', start, end)]);
     index = next;
   }
   const blocks = concat(sections);
-  const apart = blocks.every((part) => hasExpectedShape(part) && !part.content.linked);
-  return apart ? blocks : [read('document', from, to)];
+  // An alias may refer to an anchor in another block, so blocks with either cannot be parsed separately.
+  const areIndependent = blocks.every((part) => hasExpectedShape(part) && !part.content.hasAnchorsOrAliases);
+  return areIndependent ? blocks : [read('document', from, to)];
 }
 
-function readPart(kind: ReadBlock['kind'], block: Block, mend: boolean): ReadBlock {
-  const lean = readLean(block);
-  if (lean !== undefined) return { kind, block, content: { root: lean, problems: [], linked: false } };
-  const content = readBlock(block, mend);
-  const unread = kind === 'section' && content.root === undefined;
-  return { kind, block, content: unread ? { ...content, root: headAlone(block) } : content };
+/** Parses one block. The fast parser `readLean` handles ordinary YAML, and `readBlock` handles everything else. */
+function readPart(kind: ReadBlock['kind'], block: Block, repairsErrors: boolean): ReadBlock {
+  const fastRoot = readLean(block);
+  if (fastRoot !== undefined)
+    return { kind, block, content: { root: fastRoot, problems: [], hasAnchorsOrAliases: false } };
+  const content = readBlock(block, repairsErrors);
+  const isUnparsedSection = kind === 'section' && content.root === undefined;
+  return { kind, block, content: isUnparsedSection ? { ...content, root: keyOnlyMap(block) } : content };
 }
 
 /** Returns only the key of a section that cannot be parsed, so that the section does not appear to be missing. */
-function headAlone(block: Block): MapNode | undefined {
+function keyOnlyMap(block: Block): MapNode | undefined {
   const text = /^[A-Za-z_][\w./-]*(?=:)/.exec(block.text)?.[0];
   if (text === undefined) return undefined;
   const to = text.length;
@@ -106,7 +124,10 @@ function sectionEnd(cuts: readonly Cut[], index: number): number {
   return end;
 }
 
-/** Returns whether a block has the shape of its kind or reports a problem, so that the blocks can be joined. */
+/**
+ * Returns whether a block parsed as its kind requires, so that it can be joined with the others. A section or an item
+ * with a syntax error is accepted too, so that the error stays within that block.
+ */
 function hasExpectedShape({ kind, content }: ReadBlock): boolean {
   const { root, problems } = content;
   switch (kind) {

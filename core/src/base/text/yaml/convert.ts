@@ -1,3 +1,9 @@
+/**
+ * Converts a document of the `yaml` package into Regionwise's own tree. The package may have parsed an altered copy
+ * of the block, in which syntax errors were repaired and template expressions such as `{{ x }}` were replaced. So all
+ * offsets are mapped back to the block.
+ */
+
 import {
   type Alias,
   type Document,
@@ -33,150 +39,170 @@ import { isTemplate } from './templates';
 interface Conversion {
   readonly block: Block;
   /** Maps an offset in the parsed text to the offset in the block. */
-  readonly original: (offset: number) => number;
-  /** The template expressions of the block, with offsets in the block. */
+  readonly toBlockOffset: (offset: number) => number;
+  /** The replacements that were made for the template expressions of the block, with offsets in the block. */
   readonly templates: readonly Repair[];
+  /** The anchored nodes by name. `size` is the number of nodes that an alias of it adds. */
   readonly anchors: Map<string, { readonly node: YamlNode; readonly size: number }>;
   readonly problems: SyntaxProblem[];
-  /** The number of nodes so far. The nodes of an alias count once for each use. */
-  nodes: number;
-  /** The number of nodes so far that come from aliases. */
-  expanded: number;
-  aliases: boolean;
+  /** The number of YAML nodes so far. The nodes of an alias count once for each use. */
+  nodeCount: number;
+  /** How many of those nodes come from aliases. */
+  expandedCount: number;
+  hasAliases: boolean;
 }
 
 /**
- * Converts a document of the `yaml` package into our tree. The range of a block collection extends from its first key
- * or dash to the end of its last value, without trailing white space and comments.
+ * Converts one document. The range of a map or a list without brackets extends from its first key or dash to the end
+ * of its last value, without trailing white space and comments.
  */
 export function convertDocument(
   document: Document.Parsed,
   block: Block,
-  original: (offset: number) => number,
+  toBlockOffset: (offset: number) => number,
   templates: readonly Repair[],
 ): BlockContent {
   const conversion: Conversion = {
     block,
-    original,
+    toBlockOffset,
     templates,
     anchors: new Map(),
     problems: [],
-    nodes: 0,
-    expanded: 0,
-    aliases: false,
+    nodeCount: 0,
+    expandedCount: 0,
+    hasAliases: false,
   };
   const root = document.contents === null ? undefined : convert(conversion, document.contents, 0);
   return {
-    root: root !== undefined && isNothing(root) ? undefined : root,
+    root: root !== undefined && isMissingValue(root) ? undefined : root,
     problems: conversion.problems,
-    linked: conversion.aliases || conversion.anchors.size > 0,
+    hasAnchorsOrAliases: conversion.hasAliases || conversion.anchors.size > 0,
   };
 }
 
-function convert(into: Conversion, value: unknown, at: number): YamlNode {
-  const before = into.nodes++;
-  // Inside its own node an anchor is undefined, and it also hides an earlier anchor of the same name.
-  if (isNode(value) && !isAlias(value) && value.anchor !== undefined) into.anchors.delete(value.anchor);
-  const node = convertKind(into, value, at);
+/** Converts any node, and records its anchor. `fallbackOffset` is the position of a node that has no range. */
+function convert(conversion: Conversion, value: unknown, fallbackOffset: number): YamlNode {
+  const countBefore = conversion.nodeCount++;
+  // Forget any earlier anchor of the same name. An alias inside this node may refer neither to that earlier anchor
+  // nor to the node itself.
+  if (isNode(value) && !isAlias(value) && value.anchor !== undefined) conversion.anchors.delete(value.anchor);
+  const node = convertKind(conversion, value, fallbackOffset);
   if (node.kind !== 'alias' && node.anchor !== undefined) {
-    into.anchors.set(node.anchor, { node, size: into.nodes - before });
+    conversion.anchors.set(node.anchor, { node, size: conversion.nodeCount - countBefore });
   }
   return node;
 }
 
-function convertKind(into: Conversion, value: unknown, at: number): YamlNode {
-  if (isAlias(value)) return convertAlias(into, value);
-  if (isScalar(value)) return convertScalar(into, value, at);
-  if (isMap(value)) return convertMap(into, value, at);
-  if (isSeq(value)) return convertSequence(into, value, at);
-  return emptyAt(into, at);
+function convertKind(conversion: Conversion, value: unknown, fallbackOffset: number): YamlNode {
+  if (isAlias(value)) return convertAlias(conversion, value);
+  if (isScalar(value)) return convertScalar(conversion, value, fallbackOffset);
+  if (isMap(value)) return convertMap(conversion, value, fallbackOffset);
+  if (isSeq(value)) return convertSequence(conversion, value, fallbackOffset);
+  return emptyScalarAt(conversion, fallbackOffset);
 }
 
-function convertAlias(into: Conversion, value: Alias): AliasNode {
-  const [from, to] = rangeOf(into, value, 0);
-  const found = into.anchors.get(value.source);
-  const alias = { kind: 'alias', block: into.block, from, to, name: value.source } as const;
-  into.aliases = true;
-  if (found === undefined) {
-    into.problems.push({ code: 'yaml/undefined-alias', at: alias, args: { name: quotable(value.source) } });
+function convertAlias(conversion: Conversion, value: Alias): AliasNode {
+  const [from, to] = rangeOf(conversion, value, 0);
+  const anchored = conversion.anchors.get(value.source);
+  const alias = { kind: 'alias', block: conversion.block, from, to, name: value.source } as const;
+  conversion.hasAliases = true;
+  if (anchored === undefined) {
+    conversion.problems.push({
+      code: 'yaml/undefined-alias',
+      at: alias,
+      args: { name: quotable(value.source) },
+    });
     return { ...alias, target: undefined };
   }
-  if (into.expanded + found.size > limits.expandedNodes) {
+  if (conversion.expandedCount + anchored.size > limits.expandedNodes) {
     // Leave the alias without a target, so that no code follows it.
     const code = 'yaml/alias-expansion';
-    if (!into.problems.some((problem) => problem.code === code)) {
-      into.problems.push({ code, at: alias, args: { limit: limits.expandedNodes } });
+    if (!conversion.problems.some((problem) => problem.code === code)) {
+      conversion.problems.push({ code, at: alias, args: { limit: limits.expandedNodes } });
     }
     return { ...alias, target: undefined };
   }
-  into.nodes += found.size;
-  into.expanded += found.size;
-  return aliasTo(alias, found.node);
+  conversion.nodeCount += anchored.size;
+  conversion.expandedCount += anchored.size;
+  return aliasTo(alias, anchored.node);
 }
 
-function convertScalar(into: Conversion, value: Scalar, at: number): ScalarNode {
-  const range = rangeOf(into, value, at);
-  const [from, to] = range[0] === range[1] ? emptyPlace(into.block.text, range[0]) : range;
+function convertScalar(conversion: Conversion, value: Scalar, fallbackOffset: number): ScalarNode {
+  const range = rangeOf(conversion, value, fallbackOffset);
+  const [from, to] = range[0] === range[1] ? emptyScalarRange(conversion.block.text, range[0]) : range;
   const style = styleOf(value);
-  if (style === 'single' || style === 'double') findOpenQuote(into, from, to);
-  const filled = isRepaired(into.templates, from, to);
+  if (style === 'single' || style === 'double') reportUnclosedQuote(conversion, from, to);
+  const hasReplacedTemplate = isRepaired(conversion.templates, from, to);
   const decoded = value.value === null || value.value === undefined ? '' : String(value.value);
-  const text = filled ? into.block.text.slice(from, to) : decoded;
-  const unknown = filled || (style !== 'literal' && style !== 'folded' && isTemplate(text));
+  const text = hasReplacedTemplate ? conversion.block.text.slice(from, to) : decoded;
+  const hasTemplate = hasReplacedTemplate || (style !== 'literal' && style !== 'folded' && isTemplate(text));
   return {
     kind: 'scalar',
-    block: into.block,
+    block: conversion.block,
     from,
     to,
     style,
     text,
-    ...(unknown ? { template: true } : {}),
-    ...meta(value),
+    ...(hasTemplate ? { template: true } : {}),
+    ...tagAndAnchorOf(value),
   };
 }
 
 /**
- * Reports an unclosed quote that the parser misses. If the next line is indented less, the parser accepts `'it''` as
- * complete, although the last quote is half of an escaped quote.
+ * Reports an unclosed quote that the `yaml` package misses. If the next line is indented less, the package accepts
+ * `'it''` as complete, although the last quote is half of an escaped quote.
  */
-function findOpenQuote(into: Conversion, from: number, to: number): void {
-  const { block } = into;
+function reportUnclosedQuote(conversion: Conversion, from: number, to: number): void {
+  const { block } = conversion;
   const source = block.text.slice(from, to);
   const quote = source[0] ?? '';
   if (source.length < 2 || !source.endsWith(quote)) return;
   const inner = source.slice(1, -1);
-  const bare = quote === '"' ? inner.replace(/\\[\s\S]/g, '') : inner.replaceAll("''", '');
-  if (!bare.endsWith(quote === '"' ? '\\' : "'")) return;
-  const at = { block, from, to: from + 1 };
-  into.problems.push({ code: 'yaml/syntax', at, args: { reason: 'unclosed-quote', found: quote } });
+  const withoutEscapes = quote === '"' ? inner.replace(/\\[\s\S]/g, '') : inner.replaceAll("''", '');
+  if (!withoutEscapes.endsWith(quote === '"' ? '\\' : "'")) return;
+  const quotePlace = { block, from, to: from + 1 };
+  conversion.problems.push({
+    code: 'yaml/syntax',
+    at: quotePlace,
+    args: { reason: 'unclosed-quote', found: quote },
+  });
 }
 
-function convertMap(into: Conversion, map: YAMLMap, at: number): MapNode {
-  const [start, end] = rangeOf(into, map, at);
+function convertMap(conversion: Conversion, map: YAMLMap, fallbackOffset: number): MapNode {
+  const [start, end] = rangeOf(conversion, map, fallbackOffset);
   const pairs: Pair[] = [];
-  for (const item of map.items) pairs.push(convertPair(into, item as YamlPair, at));
-  for (const problem of duplicateKeys(pairs)) into.problems.push(problem);
-  findFaultyMerges(into, pairs);
+  for (const item of map.items) pairs.push(convertPair(conversion, item as YamlPair, fallbackOffset));
+  for (const problem of duplicateKeys(pairs)) conversion.problems.push(problem);
+  reportInvalidMerges(conversion, pairs);
   const flow = map.flow === true;
   const from = flow ? start : (pairs[0]?.from ?? start);
   const to = flow ? end : (pairs.at(-1)?.to ?? start);
-  return { kind: 'map', block: into.block, from, to, flow, pairs, ...mergesOf(pairs), ...meta(map) };
+  return {
+    kind: 'map',
+    block: conversion.block,
+    from,
+    to,
+    flow,
+    pairs,
+    ...mergesOf(pairs),
+    ...tagAndAnchorOf(map),
+  };
 }
 
-function convertSequence(into: Conversion, sequence: YAMLSeq, at: number): SequenceNode {
-  const [from, end] = rangeOf(into, sequence, at);
+function convertSequence(conversion: Conversion, sequence: YAMLSeq, fallbackOffset: number): SequenceNode {
+  const [from, end] = rangeOf(conversion, sequence, fallbackOffset);
   const items: YamlNode[] = [];
-  for (const item of sequence.items) items.push(convert(into, item, at));
+  for (const item of sequence.items) items.push(convert(conversion, item, fallbackOffset));
   const flow = sequence.flow === true;
   const to = flow ? end : (items.at(-1)?.to ?? from);
-  return { kind: 'sequence', block: into.block, from, to, flow, items, ...meta(sequence) };
+  return { kind: 'sequence', block: conversion.block, from, to, flow, items, ...tagAndAnchorOf(sequence) };
 }
 
-function convertPair(into: Conversion, item: YamlPair, at: number): Pair {
-  const { block } = into;
-  const key = keyOf(into, convert(into, item.key, at));
-  const node = item.value === null ? undefined : convert(into, item.value, at);
-  const value = node === undefined || isNothing(node) ? undefined : node;
+function convertPair(conversion: Conversion, item: YamlPair, fallbackOffset: number): Pair {
+  const { block } = conversion;
+  const key = keyOf(conversion, convert(conversion, item.key, fallbackOffset));
+  const node = item.value === null ? undefined : convert(conversion, item.value, fallbackOffset);
+  const value = node === undefined || isMissingValue(node) ? undefined : node;
   return {
     block,
     from: key.from,
@@ -187,30 +213,30 @@ function convertPair(into: Conversion, item: YamlPair, at: number): Pair {
 }
 
 /** Returns a key as a scalar. An alias becomes its target's text. A list or a map is reported, as no decoder accepts it. */
-function keyOf(into: Conversion, node: YamlNode): ScalarNode {
+function keyOf(conversion: Conversion, node: YamlNode): ScalarNode {
   if (node.kind === 'scalar') return node;
   const { block, from, to } = node;
   const target = resolve(node);
   if (target?.kind === 'scalar')
     return { kind: 'scalar', block, from, to, style: target.style, text: target.text };
   if (target !== undefined) {
-    into.problems.push({ code: 'yaml/syntax', at: { block, from, to }, args: { reason: 'key' } });
+    conversion.problems.push({ code: 'yaml/syntax', at: { block, from, to }, args: { reason: 'key' } });
   }
   return { kind: 'scalar', block, from, to, style: 'plain', text: block.text.slice(from, to) };
 }
 
 /** Returns the range of an empty scalar, which is directly after its dash, colon or anchor. */
-function emptyPlace(text: string, at: number): readonly [number, number] {
-  let from = at;
+function emptyScalarRange(text: string, offset: number): readonly [number, number] {
+  let from = offset;
   while (text[from - 1] === ' ' || text[from - 1] === '\t') from--;
   return [from, from];
 }
 
 /** Returns the end of a pair without a value: the offset after its colon, or the key's end if there is no colon. */
 function colonEnd(text: string, keyTo: number): number {
-  let at = keyTo;
-  while (text[at] === ' ' || text[at] === '\t') at++;
-  return text[at] === ':' || text[at] === '：' ? at + 1 : keyTo;
+  let offset = keyTo;
+  while (text[offset] === ' ' || text[offset] === '\t') offset++;
+  return text[offset] === ':' || text[offset] === '：' ? offset + 1 : keyTo;
 }
 
 /** Returns a problem for each repeated key. Keys are compared by their text alone, as TiUP and Kubernetes do. */
@@ -224,19 +250,20 @@ export function duplicateKeys(pairs: readonly Pair[]): SyntaxProblem[] {
 }
 
 /** Reports `<<` values that are not maps, which go-yaml rejects. An undefined alias is reported elsewhere. */
-function findFaultyMerges(into: Conversion, pairs: readonly Pair[]): void {
+function reportInvalidMerges(conversion: Conversion, pairs: readonly Pair[]): void {
   for (const { key, value } of pairs.filter(isMerge)) {
     if (value?.kind === 'alias' && value.target === undefined) continue;
-    const found = resolve(value);
-    const isList = found?.kind === 'sequence' && found.items.every((item) => resolve(item)?.kind === 'map');
-    if (found?.kind === 'map' || isList) continue;
-    const at = value === undefined || value.from === value.to ? key : value;
-    into.problems.push({ code: 'yaml/syntax', at, args: { reason: 'merge' } });
+    const resolved = resolve(value);
+    const isListOfMaps =
+      resolved?.kind === 'sequence' && resolved.items.every((item) => resolve(item)?.kind === 'map');
+    if (resolved?.kind === 'map' || isListOfMaps) continue;
+    const place = value === undefined || value.from === value.to ? key : value;
+    conversion.problems.push({ code: 'yaml/syntax', at: place, args: { reason: 'merge' } });
   }
 }
 
 /** Returns whether a node is the empty scalar that the parser creates for a missing value. */
-function isNothing(node: YamlNode): boolean {
+function isMissingValue(node: YamlNode): boolean {
   return (
     node.kind === 'scalar' &&
     node.from === node.to &&
@@ -246,22 +273,22 @@ function isNothing(node: YamlNode): boolean {
   );
 }
 
-function emptyAt(into: Conversion, at: number): ScalarNode {
-  const offset = into.original(at);
-  return { kind: 'scalar', block: into.block, from: offset, to: offset, style: 'plain', text: '' };
+function emptyScalarAt(conversion: Conversion, fallbackOffset: number): ScalarNode {
+  const offset = conversion.toBlockOffset(fallbackOffset);
+  return { kind: 'scalar', block: conversion.block, from: offset, to: offset, style: 'plain', text: '' };
 }
 
 function rangeOf(
-  into: Conversion,
+  conversion: Conversion,
   value: { range?: readonly number[] | null | undefined },
-  at: number,
+  fallbackOffset: number,
 ): [number, number] {
-  const [from = at, to = from] = value.range ?? [];
-  const start = into.original(from);
-  return [start, Math.max(start, into.original(to))];
+  const [from = fallbackOffset, to = from] = value.range ?? [];
+  const start = conversion.toBlockOffset(from);
+  return [start, Math.max(start, conversion.toBlockOffset(to))];
 }
 
-function meta(value: { tag?: string; anchor?: string }): { tag?: string; anchor?: string } {
+function tagAndAnchorOf(value: { tag?: string; anchor?: string }): { tag?: string; anchor?: string } {
   return {
     ...(value.tag === undefined ? {} : { tag: value.tag }),
     ...(value.anchor === undefined ? {} : { anchor: value.anchor }),
@@ -288,5 +315,5 @@ export interface BlockContent {
   readonly root: YamlNode | undefined;
   readonly problems: readonly SyntaxProblem[];
   /** True if the block has anchors or aliases, so that it must be parsed with the rest of its document. */
-  readonly linked: boolean;
+  readonly hasAnchorsOrAliases: boolean;
 }

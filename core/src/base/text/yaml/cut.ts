@@ -1,21 +1,29 @@
+/** Cuts a YAML document into ranges that can be parsed separately. It looks only at indentation, keys and dashes. */
+
 import { indentOf, isEmptyLine, lineEnd } from './lexical';
 
 /** A range of a document that is parsed on its own. */
 export interface Cut {
-  /** `section` is a top-level key with its value. A list is instead cut into a `head` (its key) and one `item` each. */
+  /**
+   * A `section` is a top-level key with its value. If the value is a list, the section is instead cut into a `head`,
+   * which holds the key, and an `item` for each item of the list.
+   */
   readonly kind: 'section' | 'head' | 'item';
   readonly from: number;
   readonly to: number;
 }
 
 /** Matches the first line of a top-level section: a plain key that is not indented. */
-const head = /[A-Za-z_][\w./-]*:(?=[ \r\n]|$)/y;
+const sectionStart = /[A-Za-z_][\w./-]*:(?=[ \r\n]|$)/y;
 
-/** Matches a line break that a head may follow. One search is faster than a test of every line. */
+/**
+ * Matches a line break before an unindented word, which may start a section. One search is faster than testing each
+ * line.
+ */
 const beforeWord = /\n[A-Za-z_]/g;
 
-/** Matches a head that is followed by at most a comment. */
-const bareHead = /[A-Za-z_][\w./-]*: *(?:#[^\n]*)?(?:\r?\n|$)/y;
+/** Matches the first line of a section if nothing but a comment follows the colon. */
+const sectionStartWithoutValue = /[A-Za-z_][\w./-]*: *(?:#[^\n]*)?(?:\r?\n|$)/y;
 
 /**
  * Cuts a document into top-level sections, and sections that are lists into their items. No value can span a cut,
@@ -25,17 +33,18 @@ const bareHead = /[A-Za-z_][\w./-]*: *(?:#[^\n]*)?(?:\r?\n|$)/y;
 export function cutDocument(text: string, from: number, to: number): readonly Cut[] | undefined {
   let first = from;
   while (first < to && isEmptyLine(text, first)) first = lineEnd(text, first) + 1;
-  if (first >= to || !matches(head, text, first)) return undefined;
-  const heads = [first];
+  if (first >= to || !matches(sectionStart, text, first)) return undefined;
+  const sectionOffsets = [first];
   for (const { index } of text.slice(first, to).matchAll(beforeWord)) {
-    if (matches(head, text, first + index + 1)) heads.push(first + index + 1);
+    if (matches(sectionStart, text, first + index + 1)) sectionOffsets.push(first + index + 1);
   }
   const cuts: Cut[] = [];
-  for (const [index, start] of heads.entries()) cutSection(text, start, heads[index + 1] ?? to, cuts);
+  for (const [index, start] of sectionOffsets.entries())
+    cutSection(text, start, sectionOffsets[index + 1] ?? to, cuts);
   return cuts;
 }
 
-/** Adds the cuts of one section: its head and items if it is a plain list, or else the whole section. */
+/** Adds the cuts of one section: its head and items if it is a list with dashes, or else the whole section. */
 function cutSection(text: string, from: number, to: number, cuts: Cut[]): void {
   const items = itemStarts(text, from, to);
   const first = items?.[0];
@@ -51,21 +60,21 @@ function cutSection(text: string, from: number, to: number, cuts: Cut[]): void {
 
 /** Returns the offsets at which a section's items begin, or undefined if the section is not an evenly indented list. */
 function itemStarts(text: string, from: number, to: number): readonly number[] | undefined {
-  if (!matches(bareHead, text, from)) return undefined;
+  if (!matches(sectionStartWithoutValue, text, from)) return undefined;
   const starts: number[] = [];
-  let column = -1;
-  for (let at = lineEnd(text, from) + 1; at < to; ) {
-    const end = lineEnd(text, at);
-    const indent = indentOf(text, at, end);
-    const c = text.charCodeAt(at + indent);
-    const isEmpty = at + indent >= end || c === 13 || c === 35;
-    if (!isEmpty && (column < 0 || indent <= column)) {
-      const isItem = c === 45 && isBlank(text.charCodeAt(at + indent + 1));
-      if (!isItem || (column >= 0 && indent !== column)) return undefined;
-      column = indent;
-      starts.push(at);
+  let dashColumn = -1;
+  for (let lineOffset = lineEnd(text, from) + 1; lineOffset < to; ) {
+    const end = lineEnd(text, lineOffset);
+    const indent = indentOf(text, lineOffset, end);
+    const firstCharacter = text[lineOffset + indent];
+    const isBlankOrComment = lineOffset + indent >= end || firstCharacter === '\r' || firstCharacter === '#';
+    if (!isBlankOrComment && (dashColumn < 0 || indent <= dashColumn)) {
+      const isItem = firstCharacter === '-' && isBlank(text.charCodeAt(lineOffset + indent + 1));
+      if (!isItem || (dashColumn >= 0 && indent !== dashColumn)) return undefined;
+      dashColumn = indent;
+      starts.push(lineOffset);
     }
-    at = end + 1;
+    lineOffset = end + 1;
   }
   return starts;
 }

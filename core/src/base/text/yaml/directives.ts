@@ -1,3 +1,5 @@
+/** Finds directives: the comments in which a user gives instructions to Regionwise. */
+
 import type { Block, Directive, YamlDocument, YamlNode } from '../tree/node';
 import { absolute } from '../tree/place';
 import { lineEnd } from './lexical';
@@ -12,34 +14,42 @@ const sqlDirectivePattern =
 const assignment = /([a-z][\w-]*)=("[^"]*"|\S+)/g;
 
 /**
- * Returns the directives in a file's comments. `whole` is the block of the whole file. `documents` is used to skip
- * text inside scalars, which is not a comment.
+ * Returns the directives in a file's comments. `fileBlock` covers the whole file. A `#` inside a scalar of the parsed
+ * `documents` starts no comment, and is skipped.
  */
-export function findDirectives(whole: Block, documents: readonly YamlDocument[]): readonly Directive[] {
-  const { path, text } = whole;
-  const found: Directive[] = [];
+export function findDirectives(fileBlock: Block, documents: readonly YamlDocument[]): readonly Directive[] {
+  const { path, text } = fileBlock;
+  const directives: Directive[] = [];
   for (const { match, at } of matchesIn(text, isSql(path) ? sqlDirectivePattern : directivePattern)) {
-    const [all, , disable, rest = ''] = match;
+    const [comment, , disableName, argumentText = ''] = match;
     if (documents.some(({ root }) => root !== undefined && insideScalar(root, at))) continue;
-    const behind = at + all.length;
-    if (disable !== undefined) {
-      const value = rest.trim();
-      const from = at + all.indexOf('regionwise');
-      found.push({
-        block: whole,
+    const commentEnd = at + comment.length;
+    if (disableName !== undefined) {
+      const value = argumentText.trim();
+      const from = at + comment.indexOf('regionwise');
+      directives.push({
+        block: fileBlock,
         from,
-        to: from + all.slice(all.indexOf('regionwise')).trimEnd().length,
-        name: disable,
+        to: from + comment.slice(comment.indexOf('regionwise')).trimEnd().length,
+        name: disableName,
         value,
       });
       continue;
     }
-    for (const { 0: part, 1: name = '', 2: value = '', index } of rest.matchAll(assignment)) {
-      const from = behind - rest.length + index;
-      found.push({ block: whole, from, to: from + part.length, name, value: value.replace(/^"|"$/g, '') });
+    for (const { 0: assignmentText, 1: name = '', 2: value = '', index } of argumentText.matchAll(
+      assignment,
+    )) {
+      const from = commentEnd - argumentText.length + index;
+      directives.push({
+        block: fileBlock,
+        from,
+        to: from + assignmentText.length,
+        name,
+        value: value.replace(/^"|"$/g, ''),
+      });
     }
   }
-  return found;
+  return directives;
 }
 
 /** Yields the matches of a single-line pattern. For speed, only lines that contain `regionwise` are tested. */
@@ -47,12 +57,12 @@ function* matchesIn(
   text: string,
   pattern: RegExp,
 ): Generator<{ readonly match: RegExpExecArray; readonly at: number }> {
-  let word = text.indexOf('regionwise');
-  while (word >= 0) {
-    const from = text.lastIndexOf('\n', word) + 1;
-    const to = lineEnd(text, word);
+  let wordOffset = text.indexOf('regionwise');
+  while (wordOffset >= 0) {
+    const from = text.lastIndexOf('\n', wordOffset) + 1;
+    const to = lineEnd(text, wordOffset);
     for (const match of text.slice(from, to).matchAll(pattern)) yield { match, at: from + match.index };
-    word = text.indexOf('regionwise', to);
+    wordOffset = text.indexOf('regionwise', to);
   }
 }
 

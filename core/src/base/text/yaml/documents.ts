@@ -1,4 +1,6 @@
-import { behindLine } from './lexical';
+/** Splits a YAML file into documents at the markers `---` and `...`. A directive here is YAML's own, such as `%YAML 1.2`. */
+
+import { offsetAfterLine } from './lexical';
 
 /** The range of one YAML document in a text. */
 export interface DocumentSpan {
@@ -10,50 +12,55 @@ export interface DocumentSpan {
 const markers = /^(?:---|\.\.\.)(?=[ \t\r\n]|$)/gm;
 
 /**
- * Splits a text at its document markers. A marker line is excluded, unless it has content (`--- !tag`) or follows `%`
- * directives. A range that has only comments is not a document.
+ * Returns the range of each document. The `---` line is not part of the range, unless it has content (`--- !tag`) or
+ * follows directives. A range without `---` that has only comments is not a document.
  */
 export function splitDocuments(text: string): readonly DocumentSpan[] {
+  // Skip a byte order mark.
   const start = text.charCodeAt(0) === 0xfeff ? 1 : 0;
-  if (!text.includes('---') && !text.includes('...')) return unmarked(text, start, text.length);
+  if (!text.includes('---') && !text.includes('...')) return unmarkedDocument(text, start, text.length);
   const spans: DocumentSpan[] = [];
   let from = start;
-  let marker: number | undefined;
-  const close = (to: number): void => {
-    if (marker === undefined) {
-      spans.push(...unmarked(text, from, to));
+  // The offset of the current document's `---` or of its directives. Undefined if it has neither.
+  let headerStart: number | undefined;
+  // Adds the current document, which ends at `to`, to the spans.
+  const endDocument = (to: number): void => {
+    if (headerStart === undefined) {
+      spans.push(...unmarkedDocument(text, from, to));
       return;
     }
-    // Without its marker, a document that begins with `%` would be taken for a directive.
-    const bare = from > marker && !/^%/m.test(text.slice(from, to));
-    spans.push({ from: bare ? from : Math.min(from, marker), to });
+    // Keep the `---` if a line of the document starts with `%`. Without it, that line would be taken for a directive.
+    const canOmitMarker = from > headerStart && !/^%/m.test(text.slice(from, to));
+    spans.push({ from: canOmitMarker ? from : Math.min(from, headerStart), to });
   };
-  for (const { 0: mark, index: at } of text.matchAll(markers)) {
-    const end = behindLine(text, at);
-    if (mark === '...') {
-      close(at);
+  for (const { 0: marker, index: at } of text.matchAll(markers)) {
+    const end = offsetAfterLine(text, at);
+    if (marker === '...') {
+      endDocument(at);
       from = end;
-      marker = undefined;
+      headerStart = undefined;
       continue;
     }
-    if (marker === undefined && isDirectives(text, from, at)) {
-      marker = from;
+    if (headerStart === undefined && hasOnlyDirectives(text, from, at)) {
+      headerStart = from;
       continue;
     }
-    close(at);
-    marker = at;
+    endDocument(at);
+    headerStart = at;
+    // The new document starts below its `---`, unless that line has more than a comment after the marker.
     from = /^---[ \t]*(?:#.*)?$/.test(text.slice(at, end).trimEnd()) ? end : at;
   }
-  close(text.length);
+  endDocument(text.length);
   return spans;
 }
 
-function unmarked(text: string, from: number, to: number): readonly DocumentSpan[] {
-  const found = /^(?!%)[ \t]*[^ \t\r\n#]/m.test(text.slice(from, to));
-  return found ? [{ from, to }] : [];
+/** Returns a range without `---` as one document, or as none if it has only comments and directives. */
+function unmarkedDocument(text: string, from: number, to: number): readonly DocumentSpan[] {
+  const hasContent = /^(?!%)[ \t]*[^ \t\r\n#]/m.test(text.slice(from, to));
+  return hasContent ? [{ from, to }] : [];
 }
 
-function isDirectives(text: string, from: number, to: number): boolean {
+function hasOnlyDirectives(text: string, from: number, to: number): boolean {
   const lines = text.slice(from, to).split('\n');
   return (
     lines.some((line) => line.startsWith('%')) && lines.every((line) => /^(?:%.*|\s*(?:#.*)?)$/.test(line))

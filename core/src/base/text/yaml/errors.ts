@@ -1,3 +1,8 @@
+/**
+ * Translates the errors of the `yaml` package into faults. A fault has a reason, which selects Regionwise's message,
+ * and the range of the token to underline.
+ */
+
 import type { YAMLError } from 'yaml';
 import type { SyntaxReason } from '../../messages/syntax';
 import { lineEnd, lineStart } from './lexical';
@@ -14,33 +19,42 @@ export interface SyntaxFault {
 /** Classifies an error of the `yaml` package, and moves its range to the faulty token. */
 export function faultOf(error: YAMLError, text: string): SyntaxFault {
   const reason = reasonOf(error, text);
-  const [from, to] = place(error, reason, text);
-  if (isBelowValue(error, reason, from, text)) {
-    const below = nextToken(text, lineEnd(text, from));
-    return { reason: 'indentation', from: below, to: wordEnd(text, below), tolerable: false };
+  const [from, to] = faultRange(error, reason, text);
+  if (isOverindentedKeyBelow(error, reason, from, text)) {
+    const nextLineToken = nextToken(text, lineEnd(text, from));
+    return { reason: 'indentation', from: nextLineToken, to: wordEnd(text, nextLineToken), tolerable: false };
   }
   if (reason === 'escape') return { reason, from, to: Math.min(from + 2, text.length), tolerable: false };
+  // Items of a collection that do not start in the same column are tolerable, because the package still reads them.
   return { reason, from, to, tolerable: reason === 'indentation' && /same column/.test(error.message) };
 }
 
-/** Returns whether `key: value` is followed by a deeper `key:`. The deeper line is then the faulty line. */
-function isBelowValue(error: YAMLError, reason: SyntaxFault['reason'], from: number, text: string): boolean {
+/**
+ * Returns whether the error comes from `key: value` with a more deeply indented `key:` below it. The package blames
+ * the value, but the real fault is the indentation of the line below.
+ */
+function isOverindentedKeyBelow(
+  error: YAMLError,
+  reason: SyntaxFault['reason'],
+  from: number,
+  text: string,
+): boolean {
   if (error.code !== 'MULTILINE_IMPLICIT_KEY' && reason !== 'nested-mapping') return false;
   const before = text.slice(lineStart(text, from), from);
-  return /:[ \t]+$/.test(before) && !/:(?:\s|$)/.test(firstLine(text, from));
+  return /:[ \t]+$/.test(before) && !/:(?:\s|$)/.test(restOfLine(text, from));
 }
 
 function reasonOf(error: YAMLError, text: string): SyntaxFault['reason'] {
-  const sentence = error.message;
+  const errorMessage = error.message;
   switch (error.code) {
     case 'MISSING_CHAR':
-      return missing(sentence, firstLine(text, error.pos[0]));
+      return missingCharacterReason(errorMessage, restOfLine(text, error.pos[0]));
     case 'MULTILINE_IMPLICIT_KEY':
-      return /:\S/.test(firstLine(text, error.pos[0])) ? 'missing-space' : 'missing-colon';
+      return /:\S/.test(restOfLine(text, error.pos[0])) ? 'missing-space' : 'missing-colon';
     case 'BLOCK_AS_IMPLICIT_KEY':
       return 'nested-mapping';
     case 'BAD_INDENT':
-      return /end with a/.test(sentence) ? 'unclosed-bracket' : 'indentation';
+      return /end with a/.test(errorMessage) ? 'unclosed-bracket' : 'indentation';
     case 'BAD_SCALAR_START':
       return 'reserved-character';
     case 'BAD_DQ_ESCAPE':
@@ -68,16 +82,17 @@ function reasonOf(error: YAMLError, text: string): SyntaxFault['reason'] {
   }
 }
 
-function missing(text: string, found: string): SyntaxFault['reason'] {
-  if (/closing/.test(text)) return 'unclosed-quote';
-  if (/must end with/.test(text)) return 'unclosed-bracket';
-  if (/followed by map values/.test(text))
-    return /^[\w.-]+:\S/.test(found) ? 'missing-space' : 'missing-colon';
-  if (/Missing space after/.test(text)) return 'missing-space';
-  if (/Missing ,/.test(text)) return 'missing-comma';
-  if (/without - indicator/.test(text)) return 'missing-dash';
-  if (/Comments must be separated/.test(text)) return 'comment-space';
-  if (/Tags and anchors/.test(text)) return 'property';
+/** Classifies a `MISSING_CHAR` error by its message. `textAtError` is the rest of the line at the error. */
+function missingCharacterReason(errorMessage: string, textAtError: string): SyntaxFault['reason'] {
+  if (/closing/.test(errorMessage)) return 'unclosed-quote';
+  if (/must end with/.test(errorMessage)) return 'unclosed-bracket';
+  if (/followed by map values/.test(errorMessage))
+    return /^[\w.-]+:\S/.test(textAtError) ? 'missing-space' : 'missing-colon';
+  if (/Missing space after/.test(errorMessage)) return 'missing-space';
+  if (/Missing ,/.test(errorMessage)) return 'missing-comma';
+  if (/without - indicator/.test(errorMessage)) return 'missing-dash';
+  if (/Comments must be separated/.test(errorMessage)) return 'comment-space';
+  if (/Tags and anchors/.test(errorMessage)) return 'property';
   return 'unexpected';
 }
 
@@ -85,29 +100,37 @@ function missing(text: string, found: string): SyntaxFault['reason'] {
  * Returns the range of the faulty token, within one line. The parser reports layout errors at the end of the previous
  * node, so white space and comments are skipped.
  */
-function place(error: YAMLError, reason: SyntaxFault['reason'], text: string): readonly [number, number] {
+function faultRange(
+  error: YAMLError,
+  reason: SyntaxFault['reason'],
+  text: string,
+): readonly [number, number] {
   let from = Math.max(0, Math.min(error.pos[0], text.length));
   if (reason !== 'unclosed-quote' && reason !== 'unclosed-bracket' && reason !== 'tab')
     from = nextToken(text, from);
-  const given = error.pos[1];
-  return [from, given > from + 1 && given <= lineEnd(text, from) ? given : wordEnd(text, from)];
+  const reportedEnd = error.pos[1];
+  return [
+    from,
+    reportedEnd > from + 1 && reportedEnd <= lineEnd(text, from) ? reportedEnd : wordEnd(text, from),
+  ];
 }
 
 function wordEnd(text: string, from: number): number {
-  const word = /^[^\s#,\]}]+/.exec(firstLine(text, from))?.[0].length ?? 1;
-  return Math.min(from + word, text.length);
+  const wordLength = /^[^\s#,\]}]+/.exec(restOfLine(text, from))?.[0].length ?? 1;
+  return Math.min(from + wordLength, text.length);
 }
 
+/** Returns the offset after the white space and comments at `at`, or `at` itself if no token follows them. */
 function nextToken(text: string, at: number): number {
-  const blank = /(?:[ \t\r\n]+|#[^\n]*(?:\n|$))*/y;
+  const spaceAndComments = /(?:[ \t\r\n]+|#[^\n]*(?:\n|$))*/y;
   const lineFrom = lineStart(text, at);
-  // `#` starts a comment only after white space or at the start of a line.
-  blank.lastIndex = at;
-  const skipped = blank.exec(text)?.[0].length ?? 0;
-  const inComment = text[at] === '#' && at > lineFrom && !/\s/.test(text[at - 1] ?? '');
-  return inComment || at + skipped >= text.length ? at : at + skipped;
+  spaceAndComments.lastIndex = at;
+  const skippedLength = spaceAndComments.exec(text)?.[0].length ?? 0;
+  // `#` starts a comment only after white space or at the start of a line. Any other `#` is itself the token.
+  const isHashInsideWord = text[at] === '#' && at > lineFrom && !/\s/.test(text[at - 1] ?? '');
+  return isHashInsideWord || at + skippedLength >= text.length ? at : at + skippedLength;
 }
 
-function firstLine(text: string, at: number): string {
+function restOfLine(text: string, at: number): string {
   return text.slice(at, lineEnd(text, at));
 }

@@ -9,15 +9,15 @@ export interface Unfenced {
   readonly problems: readonly SyntaxProblem[];
 }
 
-/** Blanks and reports the Markdown code fences around a text that was copied from a page or a chat. */
+/** Replaces with spaces the Markdown code fences around a text that was copied from a page or a chat, and reports each. */
 export function withoutFences(block: Block): Unfenced {
   const { text } = block;
   if (!/^\ufeff?\s*```/.test(text)) return { text, problems: [] };
   const problems: SyntaxProblem[] = [];
-  const blank = text.replace(fence, (found: string, from: number) => {
-    const at = { block, from, to: from + found.length };
+  const textWithoutFences = text.replace(fence, (fenceLine: string, from: number) => {
+    const at = { block, from, to: from + fenceLine.length };
     problems.push({ code: 'yaml/syntax', at, args: { reason: 'fence' }, repair: [{ at, newText: '' }] });
-    return ' '.repeat(found.length);
+    return ' '.repeat(fenceLine.length);
   });
-  return { text: blank, problems };
+  return { text: textWithoutFences, problems };
 }

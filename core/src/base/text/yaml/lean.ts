@@ -1,16 +1,23 @@
 /**
- * Parses ordinary YAML about thirty times as fast as the full parser does before the JIT has warmed up. This "lean
- * reader" handles block maps and lists, literal block scalars, and scalars and flow collections on one line.
- *
- * Any other block is left to the full parser: anchors, aliases, tags, tabs, folded scalars, escapes, multi-line
- * scalars and flow collections, `- -`, `? key`, repeated keys, unusual characters in keys, and possible errors. A
- * property test checks that the full parser gives the same tree and no error whenever this reader returns a tree.
+ * The lean reader: a parser for ordinary YAML. Before the JIT has warmed up, it is about thirty times as fast as the
+ * full parser, the `yaml` package. It handles indented maps and lists, literal scalars (`|`), and scalars and
+ * bracketed collections on one line. It gives up on anything else by returning undefined, and the full parser then
+ * reads the block. That includes anchors, aliases, tags, tabs, folded scalars, escapes, other multi-line values,
+ * `- -`, `? key`, repeated keys, unusual characters in keys, and possible errors. A property test checks that the
+ * full parser gives the same tree and no error whenever this reader returns a tree.
  */
 
 import { limits } from '../tree/limits';
 import type { Block, MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from '../tree/node';
 import { readFlow, scalarOf } from './lean-flow';
-import { behind, emptyLine, line, lineRest, lineToBracket, printableLine } from './lean-patterns';
+import {
+  emptyLine,
+  lineRest,
+  lineToBracket,
+  matchEnd,
+  printableLine,
+  wholeLinePattern,
+} from './lean-patterns';
 import { indentOf, isEmptyLine, lineEnd } from './lexical';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
@@ -18,25 +25,25 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type OpenMap = Omit<Mutable<MapNode>, 'pairs'> & { readonly pairs: Mutable<Pair>[] };
 type OpenList = Omit<Mutable<SequenceNode>, 'items'> & { readonly items: YamlNode[] };
 
-/** An open collection on the reader's stack. Lines at its column belong to it. */
+/** A map or a list that is still being read. The frames form a stack. Lines that start at `column` belong to this one. */
 interface Frame {
   readonly column: number;
   readonly depth: number;
-  readonly below: Frame | undefined;
+  readonly parent: Frame | undefined;
   /** The pair whose value this collection is. */
   readonly owner: Mutable<Pair> | undefined;
   readonly map: OpenMap | undefined;
   readonly list: OpenList | undefined;
-  /** The end of the last dash or colon, if it has no value yet. Deeper lines then become its value. */
+  /** The offset after the last dash or colon, if it has no value yet. Deeper lines then become its value. */
   pending: number | undefined;
-  /** The keys of a large map, because a linear search for duplicates would be slow. */
+  /** The keys of a large map, as a set, because a linear search for duplicates would be slow. */
   keys: Set<string> | undefined;
 }
 
-/** The full parser refuses longer keys. */
-const longestKey = 1000;
+/** Longer keys are left to the full parser, which refuses those above 1,024 characters. */
+const maxKeyLength = 1000;
 
-/** Parses a block that holds one block map or list. Returns undefined if the block needs the full parser. */
+/** Parses a block that holds one indented map or list. Returns undefined if the block needs the full parser. */
 export function readLean(block: Block): MapNode | SequenceNode | undefined {
   return new LeanReader(block).read();
 }
@@ -53,7 +60,7 @@ class LeanReader {
   read(): MapNode | SequenceNode | undefined {
     const { text } = this;
     for (let at = 0; at < text.length; ) {
-      const next = isEmptyLine(text, at) ? behind(emptyLine, text, at) : this.readLine(at);
+      const next = isEmptyLine(text, at) ? matchEnd(emptyLine, text, at) : this.readLine(at);
       if (next === undefined) return undefined;
       at = next;
     }
@@ -63,13 +70,13 @@ class LeanReader {
 
   /** Reads a line with content. Returns the offset of the next line, or undefined if the line is not supported. */
   private readLine(at: number): number | undefined {
-    line.lastIndex = at;
-    const whole = line.exec(this.text);
-    if (whole !== null) {
-      const [all, indent = '', dash = '', key, colon = '', quoted, literal, plain] = whole;
+    wholeLinePattern.lastIndex = at;
+    const lineMatch = wholeLinePattern.exec(this.text);
+    if (lineMatch !== null) {
+      const [lineText, indent = '', dash = '', key, colon = '', quoted, literal, plain] = lineMatch;
       const head = this.readHead(at, indent.length, dash.length, key, colon.length);
       if (head === undefined) return undefined;
-      const next = at + all.length;
+      const next = at + lineText.length;
       if (literal !== undefined) {
         const scalar = readLiteral(this.block, head.valueAt, next, head.frame.column);
         setValue(head, scalar);
@@ -80,40 +87,43 @@ class LeanReader {
       return next;
     }
     lineToBracket.lastIndex = at;
-    const start = lineToBracket.exec(this.text);
-    if (start === null) return undefined;
-    const [, indent = '', dash = '', key, colon = ''] = start;
+    const bracketMatch = lineToBracket.exec(this.text);
+    if (bracketMatch === null) return undefined;
+    const [, indent = '', dash = '', key, colon = ''] = bracketMatch;
     const head = this.readHead(at, indent.length, dash.length, key, colon.length);
     const value = head && readFlow(this.block, head.valueAt);
     if (head === undefined || value === undefined) return undefined;
     setValue(head, value);
-    return behind(lineRest, this.text, value.to);
+    return matchEnd(lineRest, this.text, value.to);
   }
 
-  /** Reads the part of a line before its value: opens and closes collections, and adds the key. */
+  /**
+   * Reads the part of a line before its value: opens and closes collections, and adds the key. The lengths include
+   * the spaces after the dash and the colon, and are 0 if the line has none.
+   */
   private readHead(
     at: number,
     column: number,
-    dash: number,
+    dashLength: number,
     key: string | undefined,
-    colon: number,
-  ): Head | undefined {
+    colonLength: number,
+  ): LineHead | undefined {
     let from = at + column;
-    let frame = this.frameFor(column, dash > 0, from);
+    let frame = this.frameFor(column, dashLength > 0, from);
     if (frame === undefined) return undefined;
-    if (dash > 0) {
+    if (dashLength > 0) {
       this.endItem(frame);
       frame.pending = from + 1;
-      from += dash;
+      from += dashLength;
       if (key === undefined) return { frame, pair: undefined, valueAt: from };
       // A key after a dash opens a map at the key's column.
-      frame = this.openMap(frame, column + dash, from);
+      frame = this.openMap(frame, column + dashLength, from);
       if (frame === undefined) return undefined;
     }
     const pair = key === undefined ? undefined : this.addPair(frame, key, from);
     if (pair === undefined) return undefined;
     frame.pending = pair.to;
-    return { frame, pair, valueAt: pair.key.to + colon };
+    return { frame, pair, valueAt: pair.key.to + colonLength };
   }
 
   /** Returns the collection that a line at this column continues or begins. */
@@ -130,15 +140,16 @@ class LeanReader {
       return this.root === undefined ? this.open(undefined, column, isItem, from) : undefined;
     if (top.column !== column) return undefined;
     if (isItem === (top.list !== undefined)) return top;
-    // A list may have the same indentation as its parent key.
+    // The line is an item and `top` is a map, or the reverse. A list may have the same indentation as its parent key,
+    // so an item starts such a list, and a key ends it.
     if (isItem) return top.pending === undefined ? undefined : this.open(top, column, true, from);
     this.close(top);
-    const { below } = top;
-    return below?.column === column && below.map !== undefined ? below : undefined;
+    const { parent } = top;
+    return parent?.column === column && parent.map !== undefined ? parent : undefined;
   }
 
-  private open(below: Frame | undefined, column: number, isItem: boolean, from: number): Frame | undefined {
-    if (!isItem) return this.openMap(below, column, from);
+  private open(parent: Frame | undefined, column: number, isItem: boolean, from: number): Frame | undefined {
+    if (!isItem) return this.openMap(parent, column, from);
     const list: OpenList = {
       kind: 'sequence',
       block: this.block,
@@ -147,37 +158,38 @@ class LeanReader {
       flow: false,
       items: [],
     };
-    return this.push(below, column, undefined, list);
+    return this.push(parent, column, undefined, list);
   }
 
-  private openMap(below: Frame | undefined, column: number, from: number): Frame | undefined {
+  private openMap(parent: Frame | undefined, column: number, from: number): Frame | undefined {
     const map: OpenMap = { kind: 'map', block: this.block, from, to: from, flow: false, pairs: [] };
-    return this.push(below, column, map, undefined);
+    return this.push(parent, column, map, undefined);
   }
 
   private push(
-    below: Frame | undefined,
+    parent: Frame | undefined,
     column: number,
     map: OpenMap | undefined,
     list: OpenList | undefined,
   ): Frame | undefined {
     const node = map ?? list;
-    const depth = (below?.depth ?? 0) + 1;
+    const depth = (parent?.depth ?? 0) + 1;
+    // Nesting that comes near the limit is left to the full parser, which reports it.
     if (node === undefined || depth > limits.depth / 2) return undefined;
-    const owner = below?.map?.pairs.at(-1);
-    if (below === undefined) this.root = node;
+    const owner = parent?.map?.pairs.at(-1);
+    if (parent === undefined) this.root = node;
     else {
-      below.pending = undefined;
+      parent.pending = undefined;
       if (owner !== undefined) owner.value = node;
-      else below.list?.items.push(node);
+      else parent.list?.items.push(node);
     }
-    this.top = { column, depth, below, owner, map, list, pending: undefined, keys: undefined };
+    this.top = { column, depth, parent, owner, map, list, pending: undefined, keys: undefined };
     return this.top;
   }
 
   /** Closes a collection and sets the end of its range. */
   private close(frame: Frame): void {
-    const { map, list, owner, below } = frame;
+    const { map, list, owner, parent } = frame;
     this.endItem(frame);
     const last = map?.pairs.at(-1) ?? list?.items.at(-1);
     const node = map ?? list;
@@ -185,7 +197,7 @@ class LeanReader {
       node.to = last.to;
       if (owner !== undefined) owner.to = last.to;
     }
-    this.top = below;
+    this.top = parent;
   }
 
   /** Adds an empty item if the last dash has no value. */
@@ -203,7 +215,7 @@ class LeanReader {
 
   private addPair(frame: Frame, text: string, from: number): Mutable<Pair> | undefined {
     const pairs = frame.map?.pairs;
-    if (pairs === undefined || text.length > longestKey || isRepeated(frame, pairs, text)) return undefined;
+    if (pairs === undefined || text.length > maxKeyLength || isRepeated(frame, pairs, text)) return undefined;
     const { block } = this;
     const to = from + text.length;
     const key: ScalarNode = { kind: 'scalar', block, from, to, style: 'plain', text };
@@ -213,13 +225,14 @@ class LeanReader {
   }
 }
 
-interface Head {
+/** The part of a line before its value. The value belongs to `pair`, or else is an item of the frame's list. */
+interface LineHead {
   readonly frame: Frame;
   readonly pair: Mutable<Pair> | undefined;
   readonly valueAt: number;
 }
 
-function setValue({ frame, pair }: Head, value: YamlNode | undefined): void {
+function setValue({ frame, pair }: LineHead, value: YamlNode | undefined): void {
   if (value === undefined) return;
   frame.pending = undefined;
   if (pair === undefined) {
@@ -239,36 +252,41 @@ function isRepeated(frame: Frame, pairs: readonly Pair[], text: string): boolean
 }
 
 /**
- * Reads a literal block scalar (`|` or `|-`). `from` is the offset of the `|`, `at` is the start of the next line,
- * and `parent` is the column that the content must exceed. Returns undefined for irregular indentation, and for blank
- * lines that are longer than the indentation.
+ * Reads a literal block scalar (`|` or `|-`). `from` is the offset of the `|`, and `contentStart` is the start of the
+ * next line. The content must be indented deeper than `parentColumn`. Returns undefined for irregular indentation,
+ * and for blank lines that are longer than the indentation.
  */
-function readLiteral(block: Block, from: number, at: number, parent: number): ScalarNode | undefined {
+function readLiteral(
+  block: Block,
+  from: number,
+  contentStart: number,
+  parentColumn: number,
+): ScalarNode | undefined {
   const { text } = block;
   const lines: string[] = [];
   let column = -1;
-  let next = at;
-  let to = at;
+  let lineOffset = contentStart;
+  let to = contentStart;
   /** Blank lines count only when content follows. */
-  let blanks = 0;
-  while (next < text.length) {
-    const end = lineEnd(text, next);
-    const indent = indentOf(text, next, end);
+  let pendingBlankLines = 0;
+  while (lineOffset < text.length) {
+    const end = lineEnd(text, lineOffset);
+    const indent = indentOf(text, lineOffset, end);
     const lineTo = text[end - 1] === '\r' && end < text.length ? end - 1 : end;
-    if (next + indent >= lineTo) {
+    if (lineOffset + indent >= lineTo) {
       if (indent > Math.max(column, 0)) return undefined;
-      blanks++;
+      pendingBlankLines++;
     } else {
-      if (indent <= parent) break;
+      if (indent <= parentColumn) break;
       if (column < 0) column = indent;
-      if (indent < column || behind(printableLine, text, next) === undefined) return undefined;
-      for (; blanks > 0; blanks--) lines.push('');
-      lines.push(text.slice(next + column, lineTo));
+      if (indent < column || matchEnd(printableLine, text, lineOffset) === undefined) return undefined;
+      for (; pendingBlankLines > 0; pendingBlankLines--) lines.push('');
+      lines.push(text.slice(lineOffset + column, lineTo));
       to = Math.min(end + 1, text.length);
     }
-    next = end + 1;
+    lineOffset = end + 1;
   }
   if (column < 0) return undefined;
-  const kept = text[from + 1] === '-' ? '' : '\n';
-  return { kind: 'scalar', block, from, to, style: 'literal', text: lines.join('\n') + kept };
+  const finalBreak = text[from + 1] === '-' ? '' : '\n';
+  return { kind: 'scalar', block, from, to, style: 'literal', text: lines.join('\n') + finalBreak };
 }

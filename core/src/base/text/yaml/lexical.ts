@@ -1,93 +1,106 @@
-/** The lexical class of a character in a YAML text, as far as it can be determined without parsing. */
+/** Scans YAML text without parsing it: finds quotes, comments and block scalars, and the bounds of lines. */
+
+/**
+ * The class of a character. `block` is the content of a block scalar (`|` or `>`). `structure` is everything that is
+ * in no other class: keys, punctuation and unquoted values.
+ */
 export const Lexical = { structure: 0, quoted: 1, comment: 2, block: 3 } as const;
 
 /**
- * Marks each character as structure (keys, indicators, plain scalars), quoted scalar, comment or block scalar. It
- * works line by line and never fails, so it suits texts with syntax errors. An unclosed quote continues only over
- * lines that are indented deeper than its first line.
+ * Returns the `Lexical` class of each character. It works line by line and never fails, so it suits texts with syntax
+ * errors. An unclosed quote continues only over lines that are indented deeper than its first line.
  */
-export function classify(text: string): Uint8Array {
-  const marks = new Uint8Array(text.length);
+export function lexicalClassesOf(text: string): Uint8Array {
+  const classes = new Uint8Array(text.length);
   let at = 0;
-  let scalarParent: number | undefined;
+  // Inside a block scalar, the column beyond which its content is indented. Undefined elsewhere.
+  let scalarParentColumn: number | undefined;
   while (at < text.length) {
     const end = lineEnd(text, at);
     const indent = indentOf(text, at, end);
-    const blank = at + indent >= end || text[at + indent] === '\r';
-    if (scalarParent !== undefined && (blank || indent > scalarParent)) {
-      marks.fill(Lexical.block, at, end);
+    const isBlank = at + indent >= end || text[at + indent] === '\r';
+    if (scalarParentColumn !== undefined && (isBlank || indent > scalarParentColumn)) {
+      classes.fill(Lexical.block, at, end);
       at = end + 1;
       continue;
     }
-    scalarParent = undefined;
-    const lineTo = markLine(text, marks, at, end, indent);
-    if (lineTo === end && opensBlockScalar(text, marks, at, end)) scalarParent = parentColumn(text, at, end);
+    scalarParentColumn = undefined;
+    const lineTo = classifyLine(text, classes, at, end, indent);
+    if (lineTo === end && opensBlockScalar(text, classes, at, end))
+      scalarParentColumn = parentColumn(text, at, end);
     at = lineTo + 1;
   }
-  return marks;
+  return classes;
 }
 
-/** Returns the column that the content of a block scalar opened on this line must exceed. */
+/**
+ * Returns the column beyond which the content of a block scalar must be indented, given the line that opens it. That
+ * is the column of the key, or else of the last dash.
+ */
 function parentColumn(text: string, from: number, end: number): number {
   const line = text.slice(from, end);
-  const lead = /^ *(?:[-?] +)*/.exec(line)?.[0] ?? '';
-  const hasKey = /:[ \t]/.test(line.slice(lead.length));
-  return hasKey ? lead.length : lead.trimEnd().length - 1;
+  const indentAndDashes = /^ *(?:[-?] +)*/.exec(line)?.[0] ?? '';
+  const hasKey = /:[ \t]/.test(line.slice(indentAndDashes.length));
+  return hasKey ? indentAndDashes.length : indentAndDashes.trimEnd().length - 1;
 }
 
-function opensBlockScalar(text: string, marks: Uint8Array, from: number, end: number): boolean {
+/** Returns whether a line ends in `|` or `>` with optional modifiers, before any comment. */
+function opensBlockScalar(text: string, classes: Uint8Array, from: number, end: number): boolean {
   let to = end;
-  while (to > from && (marks[to - 1] === Lexical.comment || ' \t\r'.includes(text[to - 1] ?? ''))) to--;
+  while (to > from && (classes[to - 1] === Lexical.comment || ' \t\r'.includes(text[to - 1] ?? ''))) to--;
   return /(?:^|[\s:?-][ \t])[|>][-+0-9]{0,2}$/.test(text.slice(Math.max(from, to - 5), to));
 }
 
-/** Marks the line `[from, end)`, and further lines if a quote continues. Returns the end of the last marked line. */
-function markLine(text: string, marks: Uint8Array, from: number, end: number, indent: number): number {
+/** Classifies the line `[from, end)`, and further lines if a quote continues. Returns the end of the last of these lines. */
+function classifyLine(text: string, classes: Uint8Array, from: number, end: number, indent: number): number {
   let lineTo = end;
-  let opener = '\n';
+  let previousNonSpace = '\n';
   for (let i = from + indent; i < lineTo; i++) {
-    const c = text[i] ?? '';
-    const before = text[i - 1] ?? ' ';
-    if (c === '#' && (i === from || /\s/.test(before))) {
-      marks.fill(Lexical.comment, i, lineTo);
+    const character = text[i] ?? '';
+    const previousCharacter = text[i - 1] ?? ' ';
+    if (character === '#' && (i === from || /\s/.test(previousCharacter))) {
+      classes.fill(Lexical.comment, i, lineTo);
       return lineTo;
     }
-    if ((c === '"' || c === "'") && startsToken(opener, before)) {
-      const close = closingQuote(text, i, indent);
-      marks.fill(Lexical.quoted, i, close);
-      if (close > lineTo) lineTo = lineEnd(text, close);
-      i = close - 1;
-      opener = c;
+    if ((character === '"' || character === "'") && startsToken(previousNonSpace, previousCharacter)) {
+      const quoteEnd = closingQuote(text, i, indent);
+      classes.fill(Lexical.quoted, i, quoteEnd);
+      if (quoteEnd > lineTo) lineTo = lineEnd(text, quoteEnd);
+      i = quoteEnd - 1;
+      previousNonSpace = character;
       continue;
     }
-    if (c !== ' ' && c !== '\t') opener = c;
+    if (character !== ' ' && character !== '\t') previousNonSpace = character;
   }
   return lineTo;
 }
 
-function startsToken(opener: string, before: string): boolean {
-  if (opener === '\n' || '[{,'.includes(opener)) return true;
-  return ':-?'.includes(opener) && /\s/.test(before);
+/** Returns whether a value may start here, so that a quote opens a string and is not part of a word. */
+function startsToken(previousNonSpace: string, previousCharacter: string): boolean {
+  if (previousNonSpace === '\n' || '[{,'.includes(previousNonSpace)) return true;
+  return ':-?'.includes(previousNonSpace) && /\s/.test(previousCharacter);
 }
 
 /** How many characters are searched for a closing quote. The limit avoids quadratic time on many unclosed quotes. */
-const longestQuote = 4096;
+const maxQuoteLength = 4096;
 
 /** Returns the offset after the quote that closes the quote at `at`, or the end of the line if there is none. */
 function closingQuote(text: string, at: number, indent: number): number {
   const quote = text[at];
   const lineTo = lineEnd(text, at);
-  const limit = Math.min(text.length, at + longestQuote);
+  const limit = Math.min(text.length, at + maxQuoteLength);
   let end = lineTo;
   for (let i = at + 1; i < limit; i++) {
-    const c = text[i];
-    if (c === '\n') {
+    const character = text[i];
+    if (character === '\n') {
       end = lineEnd(text, i + 1);
-      const deeper = indentOf(text, i + 1, end);
-      if (i + 1 + deeper < end && text[i + 1 + deeper] !== '\r' && deeper <= indent) return lineTo;
-    } else if (c === '\\' && quote === '"') i++;
-    else if (c === quote && quote === "'" && text[i + 1] === "'") i++;
-    else if (c === quote) return i + 1;
+      const nextIndent = indentOf(text, i + 1, end);
+      // The quote is unclosed if the next line is neither blank nor indented deeper than the quote's first line.
+      if (i + 1 + nextIndent < end && text[i + 1 + nextIndent] !== '\r' && nextIndent <= indent)
+        return lineTo;
+    } else if (character === '\\' && quote === '"') i++;
+    else if (character === quote && quote === "'" && text[i + 1] === "'") i++;
+    else if (character === quote) return i + 1;
   }
   return lineTo;
 }
@@ -110,7 +123,7 @@ export function indentOf(text: string, from: number, end: number): number {
 }
 
 /** Returns the offset after the line break of the line that contains `at`. */
-export function behindLine(text: string, at: number): number {
+export function offsetAfterLine(text: string, at: number): number {
   const end = text.indexOf('\n', at);
   return end < 0 ? text.length : end + 1;
 }
@@ -118,5 +131,6 @@ export function behindLine(text: string, at: number): number {
 /** Returns whether the line that starts at `from` is blank or a comment. */
 export function isEmptyLine(text: string, from: number): boolean {
   const code = text.charCodeAt(from + indentOf(text, from, text.length));
+  // The codes are `#`, `\n` and `\r`. NaN means the end of the text.
   return code === 35 || code === 10 || code === 13 || Number.isNaN(code);
 }

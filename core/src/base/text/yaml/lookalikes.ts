@@ -1,13 +1,15 @@
-import { classify, Lexical, lineEnd } from './lexical';
+/**
+ * Finds look-alikes: characters that look like YAML's ASCII syntax but are ordinary letters to YAML. They come from
+ * Chinese input methods, word processors and web pages. A repair replaces one with the character that was meant.
+ */
+
+import { Lexical, lexicalClassesOf, lineEnd } from './lexical';
 import type { Repair } from './repair';
 
-/**
- * Matches characters that look like YAML's ASCII syntax but are ordinary letters to YAML. They come from Chinese
- * input methods, word processors and web pages.
- */
+/** Matches any look-alike. */
 const lookalike = /[：，、“”‘’＂＇｛｝［］【】＃－–—\u3000\u00a0\u200b\ufeff]/;
 
-const ascii: Readonly<Record<string, string>> = {
+const asciiByLookalike: Readonly<Record<string, string>> = {
   '：': ':',
   '，': ',',
   '、': ',',
@@ -33,94 +35,116 @@ const ascii: Readonly<Record<string, string>> = {
   '\ufeff': '',
 };
 
-/** Longer lines are skipped. They are not written by hand, and each candidate costs a scan of its line. */
-const longestLine = 2000;
+/**
+ * The length above which a line is skipped. Such lines are not written by hand, and each look-alike costs a scan of
+ * its line.
+ */
+const maxLineLength = 2000;
 
 /**
- * Returns a repair for each look-alike character in the position of a YAML indicator, a quote or white space.
- * Characters in quotes, comments, block scalars or running text are ignored. The caller parses the repaired text to
- * decide whether the characters are errors.
+ * Returns a repair for each look-alike that stands where YAML would expect punctuation, a quote or white space.
+ * Look-alikes in quotes, comments, block scalars or prose are ignored. The caller parses the repaired text to decide
+ * whether they are errors.
  */
 export function findLookalikes(text: string): readonly Repair[] {
   if (!lookalike.test(text)) return [];
-  const marks = classify(text);
-  const found: Repair[] = [];
+  const classes = lexicalClassesOf(text);
+  const repairs: Repair[] = [];
   for (let from = 0; from < text.length; ) {
     const to = lineEnd(text, from);
-    if (to - from <= longestLine && lookalike.test(text.slice(from, to)))
-      found.push(...inLine(text, marks, from, to));
+    if (to - from <= maxLineLength && lookalike.test(text.slice(from, to)))
+      repairs.push(...repairsInLine(text, classes, from, to));
     from = to + 1;
   }
-  return found;
+  return repairs;
 }
 
-function inLine(text: string, marks: Uint8Array, from: number, to: number): readonly Repair[] {
-  const found: Repair[] = [];
+function repairsInLine(text: string, classes: Uint8Array, from: number, to: number): readonly Repair[] {
+  const repairs: Repair[] = [];
   /** The line so far, with the repairs applied. */
-  let read = '';
-  let brackets = 0;
+  let lineSoFar = '';
+  let bracketDepth = 0;
   for (let at = from; at < to; at++) {
-    const c = text[at] ?? '';
-    const meant = marks[at] === Lexical.structure ? ascii[c] : undefined;
-    const rest = text.slice(at + 1, to);
-    if (meant === undefined || !isStructural(meant, c, read, rest, brackets)) {
-      if (marks[at] === Lexical.comment) break;
-      if ('[{'.includes(c) && (brackets > 0 || startsToken(read))) brackets++;
-      else if (']}'.includes(c) && brackets > 0) brackets--;
-      read += c;
+    const character = text[at] ?? '';
+    // `Lexical.structure` marks the text outside quotes, comments and block scalars.
+    const meant = classes[at] === Lexical.structure ? asciiByLookalike[character] : undefined;
+    const restOfLine = text.slice(at + 1, to);
+    if (meant === undefined || !isStructural(meant, character, lineSoFar, restOfLine, bracketDepth)) {
+      if (classes[at] === Lexical.comment) break;
+      if ('[{'.includes(character) && (bracketDepth > 0 || startsToken(lineSoFar))) bracketDepth++;
+      else if (']}'.includes(character) && bracketDepth > 0) bracketDepth--;
+      lineSoFar += character;
       continue;
     }
-    if (meant === '[' || meant === '{') brackets++;
-    if (meant === ']' || meant === '}') brackets--;
-    const spaced = (meant === ':' || meant === ',' || meant === '-') && /^[^\s\u3000\u00a0]/.test(rest);
-    const newText = spaced ? `${meant} ` : meant;
-    found.push({ from: at, to: at + 1, text: newText });
+    if (meant === '[' || meant === '{') bracketDepth++;
+    if (meant === ']' || meant === '}') bracketDepth--;
+    // Full-width punctuation is typed without a following space, but YAML needs one.
+    const needsSpace =
+      (meant === ':' || meant === ',' || meant === '-') && /^[^\s\u3000\u00a0]/.test(restOfLine);
+    const newText = needsSpace ? `${meant} ` : meant;
+    repairs.push({ from: at, to: at + 1, text: newText });
     if (meant === '#') break;
-    read += newText;
+    lineSoFar += newText;
   }
-  return found;
+  return repairs;
 }
 
-/** Returns whether the ASCII character `meant` would be YAML syntax here. `read` is the part of the line before it. */
-function isStructural(meant: string, c: string, read: string, rest: string, brackets: number): boolean {
+/** Returns whether the ASCII character `meant` would be YAML syntax in place of `character`. */
+function isStructural(
+  meant: string,
+  character: string,
+  lineSoFar: string,
+  restOfLine: string,
+  bracketDepth: number,
+): boolean {
   switch (meant) {
+    // A colon must follow a key.
     case ':':
-      return /(?:^\s*(?:- +)*|[{,]\s*)(?:"[\w.-]+"|'[\w.-]+'|[A-Za-z_][\w.-]*) *$/.test(read);
+      return /(?:^\s*(?:- +)*|[{,]\s*)(?:"[\w.-]+"|'[\w.-]+'|[A-Za-z_][\w.-]*) *$/.test(lineSoFar);
     case ',':
-      return brackets > 0;
+      return bracketDepth > 0;
     case ']':
     case '}':
-      return brackets > 0;
+      return bracketDepth > 0;
     case '[':
     case '{':
-      return startsToken(read) && /[\]}］｝】]/.test(rest);
+      return startsToken(lineSoFar) && /[\]}］｝】]/.test(restOfLine);
     case '"':
     case "'":
-      return opensQuote(c, read, rest) || closesQuote(meant, read, rest);
+      return opensQuote(character, lineSoFar, restOfLine) || closesQuote(meant, lineSoFar, restOfLine);
     case '#':
-      return read.trim() === '' || /\s$/.test(read);
+      return lineSoFar.trim() === '' || /\s$/.test(lineSoFar);
     case '-':
-      return /^\s*(?:- +)*$/.test(read) && /^[\s\u3000]/.test(rest);
+      return /^\s*(?:- +)*$/.test(lineSoFar) && /^[\s\u3000]/.test(restOfLine);
+    // A space must be indentation, follow a colon or a dash, or end the line.
     case ' ':
-      return /^\s*$/.test(read) || /(?:^|\s)[\w."'-]*[:-]\s*$/.test(read) || /^[\s\u3000\u00a0]*$/.test(rest);
+      return (
+        /^\s*$/.test(lineSoFar) ||
+        /(?:^|\s)[\w."'-]*[:-]\s*$/.test(lineSoFar) ||
+        /^[\s\u3000\u00a0]*$/.test(restOfLine)
+      );
     default:
       return true;
   }
 }
 
-function startsToken(read: string): boolean {
-  return /(?:^|[:?-]\s|[[{,])\s*$/.test(read);
+/** Returns whether a key or a value may start after this beginning of a line. */
+function startsToken(lineSoFar: string): boolean {
+  return /(?:^|[:?-]\s|[[{,])\s*$/.test(lineSoFar);
 }
 
-function opensQuote(c: string, read: string, rest: string): boolean {
-  const closing = '"“”＂'.includes(c)
+function opensQuote(character: string, lineSoFar: string, restOfLine: string): boolean {
+  const closingQuotePattern = '"“”＂'.includes(character)
     ? /[“”＂"]\s*(?:$|[,，、:：\]}］｝】#＃])/
     : /[‘’＇']\s*(?:$|[,，、:：\]}］｝】#＃])/;
-  return startsToken(read) && closing.test(rest);
+  return startsToken(lineSoFar) && closingQuotePattern.test(restOfLine);
 }
 
-/** Returns whether a quote closes a value: a quote of the same kind is open in `read`, and a value may end here. */
-function closesQuote(meant: string, read: string, rest: string): boolean {
-  const open = read.split(meant).length % 2 === 0;
-  return open && /^\s*(?:$|[,，、:：\]}］｝】#＃])/.test(rest);
+/**
+ * Returns whether a quote closes a value: a quote of the same kind is open earlier in the line, and the value may end
+ * here.
+ */
+function closesQuote(meant: string, lineSoFar: string, restOfLine: string): boolean {
+  const isQuoteOpen = lineSoFar.split(meant).length % 2 === 0;
+  return isQuoteOpen && /^\s*(?:$|[,，、:：\]}］｝】#＃])/.test(restOfLine);
 }

@@ -1,3 +1,9 @@
+/**
+ * Parses a block with the full YAML parser, the `yaml` package, and reports its syntax problems. A repair is a
+ * replacement that is applied to a copy of the text, so that the parser gets past an error or a template expression
+ * such as `{{ x }}`. An attempt is one run of the parser with some repairs, and its faults are the remaining errors.
+ */
+
 import { limits } from '../tree/limits';
 import type { Block, SyntaxProblem } from '../tree/node';
 import { visible } from '../tree/visible';
@@ -5,54 +11,64 @@ import { type Attempt, attempt } from './attempt';
 import { controlCharacters } from './control-characters';
 import { type BlockContent, convertDocument } from './convert';
 import { tooDeepAt } from './depth';
-import { classify, Lexical, lineEnd, lineStart } from './lexical';
+import { Lexical, lexicalClassesOf, lineEnd, lineStart } from './lexical';
 import { findLookalikes } from './lookalikes';
 import { recover, tabRepairs } from './recover';
 import { editOf, mergeRepairs, type Repair } from './repair';
 import { findTemplates } from './templates';
 
 /**
- * Parses a block of at most one document with the full YAML parser. If `mend` is true, syntax errors are repaired so
- * that the text around them can be read. Never throws.
+ * Parses a block of at most one document. If `repairsErrors` is true, syntax errors are repaired so that the text
+ * around them can be read. Never throws.
  */
-export function readBlock(block: Block, mend: boolean): BlockContent {
+export function readBlock(block: Block, repairsErrors: boolean): BlockContent {
   const { text } = block;
   if (text.length > limits.yamlLength) {
-    return refused(block, 'yaml/too-large', 0, { length: text.length, limit: limits.yamlLength });
+    return unparsedContent(block, 'yaml/too-large', 0, { length: text.length, limit: limits.yamlLength });
   }
-  const deep = tooDeepAt(text, limits.depth);
-  if (deep !== undefined) return refused(block, 'yaml/too-deep', deep, { limit: limits.depth });
+  const tooDeepOffset = tooDeepAt(text, limits.depth);
+  if (tooDeepOffset !== undefined)
+    return unparsedContent(block, 'yaml/too-deep', tooDeepOffset, { limit: limits.depth });
 
   const templates = findTemplates(text);
   const problems: SyntaxProblem[] = [...controlCharacters(block)];
-  const plain = attempt(text, templates);
-  const ascii = mend ? withLookalikes(block, withTabs(block, plain, problems), problems) : plain;
-  const read = recover(block, ascii, mend ? limits.repairs : 0);
+  const firstAttempt = attempt(text, templates);
+  const withCharactersRepaired = repairsErrors
+    ? withLookalikes(block, withTabs(block, firstAttempt, problems), problems)
+    : firstAttempt;
+  const recovered = recover(block, withCharactersRepaired, repairsErrors ? limits.repairs : 0);
 
-  const { document, original } = read.attempt;
+  const { document, toBlockOffset: original } = recovered.attempt;
   const tree =
     document === undefined
-      ? { root: undefined, problems: [], linked: false }
+      ? { root: undefined, problems: [], hasAnchorsOrAliases: false }
       : convertDocument(document, block, original, templates);
-  const strays = strayTabs(text)
+  const emptyLineTabProblems = tabsOnEmptyLines(text)
     .slice(0, limits.problems)
     .map((repair) => tabProblem(block, repair));
-  const all = problems.concat(strays, read.problems, tree.problems);
-  const stated = templates.length === 0 ? all : [templateProblem(block, templates)];
-  const ordered = stated.sort((a, b) => a.at.from - b.at.from).slice(0, limits.problems);
-  return { root: tree.root, problems: ordered, linked: tree.linked };
+  const allProblems = problems.concat(emptyLineTabProblems, recovered.problems, tree.problems);
+  const reportedProblems = templates.length === 0 ? allProblems : [templateProblem(block, templates)];
+  const ordered = reportedProblems.sort((a, b) => a.at.from - b.at.from).slice(0, limits.problems);
+  return { root: tree.root, problems: ordered, hasAnchorsOrAliases: tree.hasAnchorsOrAliases };
 }
 
-function refused(
+function unparsedContent(
   block: Block,
   code: 'yaml/too-large' | 'yaml/too-deep',
   from: number,
   args: SyntaxProblem['args'],
 ): BlockContent {
-  return { root: undefined, problems: [{ code, at: { block, from, to: from + 1 }, args }], linked: false };
+  return {
+    root: undefined,
+    problems: [{ code, at: { block, from, to: from + 1 }, args }],
+    hasAnchorsOrAliases: false,
+  };
 }
 
-/** Returns the one problem of a template. It replaces the errors and repeated keys that the template's branches cause. */
+/**
+ * Returns the only problem that is reported for a block with template expressions. Its other errors, such as repeated
+ * keys, may come from the branches of the template, and vanish when it is rendered.
+ */
 function templateProblem(block: Block, templates: readonly Repair[]): SyntaxProblem {
   const first = templates[0] ?? { from: 0, to: 0 };
   const source = block.text.slice(first.from, first.to);
@@ -61,31 +77,41 @@ function templateProblem(block: Block, templates: readonly Repair[]): SyntaxProb
   return { code: 'yaml/template', at, args: { found, count: templates.length } };
 }
 
-/** Replaces indenting tabs with spaces if the text has errors. Uses the tab width that leaves the fewest errors. */
+/**
+ * Replaces indenting tabs with spaces if the text has errors, and adds a problem for each. Uses the tab width that
+ * leaves the fewest errors.
+ */
 function withTabs(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
   if (before.faults.length === 0) return before;
-  const all = [2, 4, 8].map((width) => tabRepairs(block.text, width)).filter(({ length }) => length > 0);
-  const isLost = (repairs: readonly Repair[]) => repairs.some((repair) => leavesHead(block.text, repair));
-  const widths = [...all.filter((repairs) => !isLost(repairs)), ...all.filter(isLost)];
+  const repairsPerWidth = [2, 4, 8]
+    .map((width) => tabRepairs(block.text, width))
+    .filter(({ length }) => length > 0);
+  const detachesSomeLine = (repairs: readonly Repair[]) =>
+    repairs.some((repair) => detachesFromKey(block.text, repair));
+  // A width that detaches a line from its parent key is probably wrong, so it is tried last.
+  const candidates = [
+    ...repairsPerWidth.filter((repairs) => !detachesSomeLine(repairs)),
+    ...repairsPerWidth.filter(detachesSomeLine),
+  ];
   let best = before;
-  let used: readonly Repair[] = [];
-  for (const repairs of widths) {
+  let bestRepairs: readonly Repair[] = [];
+  for (const repairs of candidates) {
     const after = attempt(block.text, mergeRepairs(before.repairs, repairs));
     if (after.faults.length >= best.faults.length) continue;
     best = after;
-    used = repairs;
+    bestRepairs = repairs;
     if (after.faults.length === 0) break;
   }
-  problems.push(...used.slice(0, limits.problems).map((repair) => tabProblem(block, repair)));
+  problems.push(...bestRepairs.slice(0, limits.problems).map((repair) => tabProblem(block, repair)));
   return best;
 }
 
 /** Returns whether a repair would indent its line no deeper than the `key:` on the line before. */
-function leavesHead(text: string, { from, text: spaces }: Repair): boolean {
+function detachesFromKey(text: string, { from, text: spaces }: Repair): boolean {
   const start = lineStart(text, from);
-  const before = start === 0 ? '' : text.slice(lineStart(text, start - 1), start - 1);
-  const indent = /^( *)[^\s#-][^#]*:\s*$/.exec(before)?.[1]?.length;
-  return indent !== undefined && indent >= from - start + spaces.length;
+  const previousLine = start === 0 ? '' : text.slice(lineStart(text, start - 1), start - 1);
+  const keyIndent = /^( *)[^\s#-][^#]*:\s*$/.exec(previousLine)?.[1]?.length;
+  return keyIndent !== undefined && keyIndent >= from - start + spaces.length;
 }
 
 function tabProblem(block: Block, repair: Repair): SyntaxProblem {
@@ -94,15 +120,16 @@ function tabProblem(block: Block, repair: Repair): SyntaxProblem {
 }
 
 /**
- * Replaces look-alike characters if that reduces the errors, or if both texts are valid. A line with a full-width
- * colon can be valid YAML, but it is then a plain word and not a pair.
+ * Replaces characters that only look like YAML's punctuation, and adds a problem for each. It does so if that reduces
+ * the errors, or if the text has no errors either way: a line with a full-width colon can be valid YAML, but it is
+ * then a plain word and not a pair.
  */
 function withLookalikes(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
   const repairs = findLookalikes(block.text);
   if (repairs.length === 0) return before;
   const after = attempt(block.text, mergeRepairs(before.repairs, repairs));
-  const better = after.faults.length < before.faults.length;
-  if (!better && (before.faults.length > 0 || after.faults.length > 0)) return before;
+  const hasFewerFaults = after.faults.length < before.faults.length;
+  if (!hasFewerFaults && (before.faults.length > 0 || after.faults.length > 0)) return before;
   for (const repair of repairs.slice(0, limits.problems)) {
     const at = { block, from: repair.from, to: repair.to };
     const args = {
@@ -115,46 +142,54 @@ function withLookalikes(block: Block, before: Attempt, problems: SyntaxProblem[]
 }
 
 /**
- * Returns the tabs that indent an empty line or a comment line. YAML allows them, but go-yaml, which TiUP and kubectl
- * use, rejects the file. go-yaml accepts such tabs after the indentation of a value that may continue, within
- * brackets, and in a comment below a comment. Doubtful cases are not reported.
+ * Returns a repair for each tab that indents an empty line or a comment line. YAML allows such tabs, but go-yaml,
+ * which TiUP and kubectl use, rejects the file. It accepts them only beyond the indentation of the previous value,
+ * within brackets, and in a comment below a comment. Doubtful cases are not reported.
  */
-function strayTabs(text: string): readonly Repair[] {
+function tabsOnEmptyLines(text: string): readonly Repair[] {
   if (!/^ *\t/m.test(text)) return [];
-  const marks = classify(text);
-  const found: Repair[] = [];
+  const classes = lexicalClassesOf(text);
+  const repairs: Repair[] = [];
   /** The indentation of the last line that has a key or a value. */
   let indent = 0;
-  let brackets = 0;
-  let belowComment = true;
+  let bracketDepth = 0;
+  let isBelowComment = true;
   for (let from = 0; from < text.length; ) {
     const to = lineEnd(text, from);
     const line = text.slice(from, to).trimEnd();
-    const [lead = ''] = /^[ \t]*/.exec(text.slice(from, to)) ?? [];
+    const [leadingSpace = ''] = /^[ \t]*/.exec(text.slice(from, to)) ?? [];
     const isComment = line.trimStart().startsWith('#');
-    const tab = lead.indexOf('\t');
-    const stray = tab >= 0 && tab <= indent && brackets === 0 && marks[from + tab] === Lexical.structure;
-    if (stray && (isComment ? !belowComment : line === '')) {
-      found.push({ from: from + tab, to: from + lead.length, text: lead.slice(tab).replaceAll('\t', '  ') });
+    const tabColumn = leadingSpace.indexOf('\t');
+    const isRejectedTab =
+      tabColumn >= 0 &&
+      tabColumn <= indent &&
+      bracketDepth === 0 &&
+      classes[from + tabColumn] === Lexical.structure;
+    if (isRejectedTab && (isComment ? !isBelowComment : line === '')) {
+      repairs.push({
+        from: from + tabColumn,
+        to: from + leadingSpace.length,
+        text: leadingSpace.slice(tabColumn).replaceAll('\t', '  '),
+      });
     }
-    if (!isComment && line !== '' && marks[from + lead.length] === Lexical.structure) {
-      indent = lead.length;
-      brackets = Math.max(0, brackets + balance(text, marks, from, to));
+    if (!isComment && line !== '' && classes[from + leadingSpace.length] === Lexical.structure) {
+      indent = leadingSpace.length;
+      bracketDepth = Math.max(0, bracketDepth + bracketBalance(text, classes, from, to));
     }
-    belowComment = isComment;
+    isBelowComment = isComment;
     from = to + 1;
   }
-  return found;
+  return repairs;
 }
 
 /** Returns how many more brackets a line opens than it closes. */
-function balance(text: string, marks: Uint8Array, from: number, to: number): number {
+function bracketBalance(text: string, classes: Uint8Array, from: number, to: number): number {
   let open = 0;
   for (let at = from; at < to; at++) {
-    if (marks[at] !== Lexical.structure) continue;
-    const c = text[at] ?? '';
-    if (c === '[' || c === '{') open++;
-    else if (c === ']' || c === '}') open--;
+    if (classes[at] !== Lexical.structure) continue;
+    const character = text[at] ?? '';
+    if (character === '[' || character === '{') open++;
+    else if (character === ']' || character === '}') open--;
   }
   return open;
 }

@@ -1,47 +1,63 @@
+/**
+ * Recovers from YAML syntax errors, so that the text around them can be read. It uses these terms:
+ * - A repair is a replacement that is applied to a copy of the block. Its offsets are in the original block.
+ * - An attempt is one run of the parser with some repairs.
+ * - A fault is an error that remains in an attempt. Its offsets are in the attempt's repaired text.
+ */
+
 import { isCollection, isMap, isScalar, isSeq, type Node, Scalar } from 'yaml';
 import { limits } from '../tree/limits';
 import type { Block, SyntaxProblem } from '../tree/node';
 import { quotable } from '../tree/quotable';
 import { type Attempt, attempt } from './attempt';
 import type { SyntaxFault } from './errors';
-import { classify, indentOf, Lexical, lineEnd, lineStart } from './lexical';
+import { indentOf, Lexical, lexicalClassesOf, lineEnd, lineStart } from './lexical';
 import { editOf, type Repair, withRepair } from './repair';
 
 /** How many characters are searched for a closing bracket. */
-const flowLengthMost = 4096;
+const maxBracketSearchLength = 4096;
 
 /**
  * Repairs the syntax errors of a block one at a time, until the rest can be parsed. An open quote or bracket is
  * closed at the end of its line, a missing colon is added, and a line that cannot be repaired is skipped. Each error
- * is reported once, without the parser's follow-up errors.
+ * is reported once, without the parser's follow-up errors. A `tolerable` fault does not distort the tree, so it is
+ * only reported.
  */
 export function recover(
   block: Block,
   first: Attempt,
-  roundsMax: number,
+  maxRounds: number,
 ): { readonly attempt: Attempt; readonly problems: readonly SyntaxProblem[] } {
   const problems: SyntaxProblem[] = [];
-  const rounds = Math.min(roundsMax, Math.floor(limits.repairLength / Math.max(1, block.text.length)));
+  const rounds = Math.min(maxRounds, Math.floor(limits.repairLength / Math.max(1, block.text.length)));
   let current = first;
   for (let round = 0; round < rounds; round++) {
     const fault = current.faults.find((candidate) => !candidate.tolerable);
     if (fault === undefined) break;
     const start = startOf(fault, current);
-    const loose = fault.reason === 'unclosed-bracket' ? withLooseFlow(block, current, start) : undefined;
-    if (loose !== undefined) {
-      current = loose;
+    const reindented =
+      fault.reason === 'unclosed-bracket' ? withIndentedBrackets(block, current, start) : undefined;
+    if (reindented !== undefined) {
+      current = reindented;
       continue;
     }
-    const lead = strayLead(current, fault) ?? strayItem(current, fault);
-    if (lead !== undefined) {
-      problems.push(problemOf(block, current, { ...fault, ...lead, reason: 'indentation' }, lead.from));
-      current = attempt(block.text, withRepair(current.repairs, leftOutUntil(current, lead.from, start)));
+    // If the fault is caused by earlier lines that lack their parent key or dash, report their first key and skip
+    // them.
+    const orphanKey = keyWithoutParent(current, fault) ?? keyWithoutDash(current, fault);
+    if (orphanKey !== undefined) {
+      problems.push(
+        problemOf(block, current, { ...fault, ...orphanKey, reason: 'indentation' }, orphanKey.from),
+      );
+      current = attempt(
+        block.text,
+        withRepair(current.repairs, skipLinesRepair(current, orphanKey.from, start)),
+      );
       continue;
     }
-    const mended = mend(block, current, fault, start);
-    if (mended === undefined) break;
-    problems.push(problemOf(block, current, fault, start, mended.repairs));
-    current = mended.attempt;
+    const repaired = repairFault(block, current, fault, start);
+    if (repaired === undefined) break;
+    problems.push(problemOf(block, current, fault, start, repaired.repairs));
+    current = repaired.attempt;
   }
   for (const fault of current.faults.slice(0, limits.repairs)) {
     problems.push(problemOf(block, current, fault, fault.from));
@@ -49,10 +65,10 @@ export function recover(
   return { attempt: current, problems };
 }
 
-/** Parses a flow collection regardless of its indentation, as the decoders of the deployment tools do. */
-function withLooseFlow(block: Block, current: Attempt, start: number): Attempt | undefined {
-  const repairs = looseFlowRepairs(current.text, start).map(({ from, text }): Repair => {
-    const at = current.original(from);
+/** Indents the continuation lines of a bracketed collection and parses again. Returns undefined if that does not help. */
+function withIndentedBrackets(block: Block, current: Attempt, start: number): Attempt | undefined {
+  const repairs = bracketIndentRepairs(current.text, start).map(({ from, text }): Repair => {
+    const at = current.toBlockOffset(from);
     return { from: at, to: at, text };
   });
   if (repairs.length === 0) return undefined;
@@ -61,10 +77,11 @@ function withLooseFlow(block: Block, current: Attempt, start: number): Attempt |
 }
 
 /**
- * Returns the first key of a text whose first lines are indented but have no parent key, as while that key is being
- * typed. The parser takes those lines for the whole document, and reports everything below them.
+ * Returns the range of the first key if the text starts with indented lines that have no parent key. This happens
+ * while the user is typing that parent key. The parser takes those lines for the whole document, and would report
+ * everything below them.
  */
-function strayLead(
+function keyWithoutParent(
   { document, text }: Attempt,
   fault: SyntaxFault,
 ): { readonly from: number; readonly to: number } | undefined {
@@ -77,92 +94,102 @@ function strayLead(
 }
 
 /**
- * Returns the first of the keys above a list's first `-` that are indented deeper than the dash. They belong to an
- * item whose dash is being typed. The parser takes them for a map, and reports all items below them.
+ * Returns the range of the first key in a list item that lacks its dash. This happens while the user is typing the
+ * item. Only a list's first item is recognized: the parser takes it for a map, and would report all items below it.
  */
-function strayItem(
+function keyWithoutDash(
   { text }: Attempt,
   { from: dash }: SyntaxFault,
 ): { readonly from: number; readonly to: number } | undefined {
-  const margin = dash - lineStart(text, dash);
-  if (!/^ *- /.test(text.slice(dash - margin, dash + 2))) return undefined;
-  let lead: { readonly from: number; readonly to: number } | undefined;
+  const dashColumn = dash - lineStart(text, dash);
+  if (!/^ *- /.test(text.slice(dash - dashColumn, dash + 2))) return undefined;
+  let firstKey: { readonly from: number; readonly to: number } | undefined;
   for (let at = lineStart(text, dash); at > 0; ) {
     at = lineStart(text, at - 1);
     const line = text.slice(at, lineEnd(text, at));
     const indent = /^ *(?=[^\s#])/.exec(line)?.[0].length;
     if (indent === undefined) continue;
-    if (indent <= margin) return indent < margin && /:\s*(?:#.*)?$/.test(line) ? lead : undefined;
+    if (indent <= dashColumn) return indent < dashColumn && /:\s*(?:#.*)?$/.test(line) ? firstKey : undefined;
     const key = /^ *[^\s:]+/.exec(line)?.[0] ?? '';
-    lead = { from: at + indent, to: at + key.length };
+    firstKey = { from: at + indent, to: at + key.length };
   }
   return undefined;
 }
 
 /** Returns a repair that skips the lines from the line of `from` up to, but not including, the line of `to`. */
-function leftOutUntil(current: Attempt, from: number, to: number): Repair {
-  const first = current.original(lineStart(current.text, from));
-  return { from: first, to: Math.max(first, current.original(lineStart(current.text, to))), text: '' };
+function skipLinesRepair(current: Attempt, from: number, to: number): Repair {
+  const first = current.toBlockOffset(lineStart(current.text, from));
+  return { from: first, to: Math.max(first, current.toBlockOffset(lineStart(current.text, to))), text: '' };
 }
 
-interface Mended {
+interface RepairedAttempt {
   readonly attempt: Attempt;
-  /** The repairs, if they are likely what the user meant. */
+  /** The added repairs, to be offered as a fix. Undefined if the line was only skipped. */
   readonly repairs: readonly Repair[] | undefined;
 }
 
 /** Applies the first repair that gets the parser past the fault. The fallback is to skip the line. */
-function mend(block: Block, current: Attempt, fault: SyntaxFault, start: number): Mended | undefined {
-  const lineTo = current.original(lineEnd(current.text, start));
+function repairFault(
+  block: Block,
+  current: Attempt,
+  fault: SyntaxFault,
+  start: number,
+): RepairedAttempt | undefined {
+  const lineTo = current.toBlockOffset(lineEnd(current.text, start));
   const apply = (repairs: readonly Repair[]) =>
     attempt(block.text, repairs.reduce(withRepair, current.repairs));
   for (const repairs of likelyRepairs(current, fault, start)) {
     const next = apply(repairs);
-    const further = next.faults.find((candidate) => !candidate.tolerable);
-    if (further === undefined || next.original(further.from) > lineTo) return { attempt: next, repairs };
+    const nextFault = next.faults.find((candidate) => !candidate.tolerable);
+    if (nextFault === undefined || next.toBlockOffset(nextFault.from) > lineTo)
+      return { attempt: next, repairs };
   }
-  const without = leftOut(current, start);
-  return without === undefined ? undefined : { attempt: apply([without]), repairs: undefined };
+  const skipRepair = skipLineRepair(current, start);
+  return skipRepair === undefined ? undefined : { attempt: apply([skipRepair]), repairs: undefined };
 }
 
 /** Returns a repair that skips a line except for its list dashes, so that the lines below keep their parent. */
-function leftOut(current: Attempt, start: number): Repair | undefined {
+function skipLineRepair(current: Attempt, start: number): Repair | undefined {
   const from = lineStart(current.text, start);
   const line = current.text.slice(from, lineEnd(current.text, start));
-  const lead = /^[ \t]*(?:-[ \t]+)*/.exec(line)?.[0].length ?? 0;
-  const rest = line.slice(lead).replace(/\r$/, '');
+  const prefixLength = /^[ \t]*(?:-[ \t]+)*/.exec(line)?.[0].length ?? 0;
+  const rest = line.slice(prefixLength).replace(/\r$/, '');
   if (rest.trim() === '') return undefined;
-  const at = current.original(from + lead);
-  return { from: at, to: Math.max(at, current.original(from + lead + rest.length)), text: '' };
+  const at = current.toBlockOffset(from + prefixLength);
+  return { from: at, to: Math.max(at, current.toBlockOffset(from + prefixLength + rest.length)), text: '' };
 }
 
-/** Returns the candidate repairs of a fault, each as a group of changes. No change copies any of the user's text. */
+/**
+ * Returns the ways in which a fault might be repaired, each as a list of repairs. No repair copies the user's text,
+ * which may be a secret.
+ */
 function likelyRepairs(current: Attempt, fault: SyntaxFault, start: number): readonly (readonly Repair[])[] {
   const { text } = current;
   const insert = (at: number, added: string): Repair => {
-    const from = current.original(at);
+    const from = current.toBlockOffset(at);
     return { from, to: from, text: added };
   };
   const end = contentEnd(text, start);
   switch (fault.reason) {
     case 'unclosed-quote': {
       const quote = text[start] ?? '"';
-      const inFlow = /[,\]}]/.exec(text.slice(start, end));
-      const early = inFlow === null ? [] : [[insert(start + inFlow.index, quote)]];
-      return [[insert(end, quote)], ...early];
+      // Inside brackets, the quote may have to close before the next comma or closing bracket.
+      const separator = /[,\]}]/.exec(text.slice(start, end));
+      const beforeSeparator = separator === null ? [] : [[insert(start + separator.index, quote)]];
+      return [[insert(end, quote)], ...beforeSeparator];
     }
     case 'unclosed-bracket':
-      return [[insert(end, closers(text.slice(start, end)))]];
+      return [[insert(end, missingClosingBrackets(text.slice(start, end)))]];
     case 'missing-colon':
-      return headsDeeperLines(text, start) ? [[insert(end, ':')]] : [];
+      return isWordWithChildLines(text, start) ? [[insert(end, ':')]] : [];
     case 'missing-space': {
       const colon = text.indexOf(':', start);
       return colon < 0 || colon >= end ? [] : [[insert(colon + 1, ' ')]];
     }
     case 'tab': {
-      const run = /^\t+/.exec(text.slice(start))?.[0].length ?? 0;
-      const from = current.original(start);
-      return run === 0 ? [] : [[{ from, to: current.original(start + run), text: '  '.repeat(run) }]];
+      const tabs = /^\t+/.exec(text.slice(start))?.[0].length ?? 0;
+      const from = current.toBlockOffset(start);
+      return tabs === 0 ? [] : [[{ from, to: current.toBlockOffset(start + tabs), text: '  '.repeat(tabs) }]];
     }
     case 'escape':
       return [[insert(start, '\\')]];
@@ -180,7 +207,7 @@ function contentEnd(text: string, at: number): number {
 }
 
 /** Returns the brackets that close the unclosed brackets of `opened`. Quoted text is skipped. */
-function closers(opened: string): string {
+function missingClosingBrackets(opened: string): string {
   const stack: string[] = [];
   for (const [token] of opened.matchAll(/"(?:[^"\\]|\\.)*"|'[^']*'|[[\]{}]/g)) {
     if (token === '[') stack.push(']');
@@ -191,26 +218,26 @@ function closers(opened: string): string {
 }
 
 /** Returns whether a line is a lone word with child lines below it, which suggests a key without its colon. */
-function headsDeeperLines(text: string, at: number): boolean {
+function isWordWithChildLines(text: string, at: number): boolean {
   const from = lineStart(text, at);
   const end = lineEnd(text, at);
-  const head = /^([ \t]*(?:- +)*)[\w.-]+[ \t]*(?:#.*)?\r?$/.exec(text.slice(from, end));
+  const loneWord = /^([ \t]*(?:- +)*)[\w.-]+[ \t]*(?:#.*)?\r?$/.exec(text.slice(from, end));
   const next = /^(?:[ \t]*(?:#[^\n]*)?\r?\n)*([ ]*)(- )?/.exec(text.slice(end + 1));
-  if (head === null || next === null) return false;
-  const indent = head[1]?.length ?? 0;
-  const below = next[1]?.length ?? 0;
-  return below > indent || (below === indent && next[2] !== undefined);
+  if (loneWord === null || next === null) return false;
+  const indent = loneWord[1]?.length ?? 0;
+  const nextIndent = next[1]?.length ?? 0;
+  return nextIndent > indent || (nextIndent === indent && next[2] !== undefined);
 }
 
 /** Returns the start of a fault: the opening character of an unclosed quote or bracket, or else the parser's position. */
 function startOf(fault: SyntaxFault, current: Attempt): number {
   if (fault.reason !== 'unclosed-quote' && fault.reason !== 'unclosed-bracket') return fault.from;
-  const open = current.document?.contents;
-  return (open && openedAt(open, fault, current.text)) ?? fault.from;
+  const root = current.document?.contents;
+  return (root && unclosedNodeStart(root, fault, current.text)) ?? fault.from;
 }
 
 /** Returns the start of the outermost unclosed node that begins at or before the fault. */
-function openedAt(node: Node, fault: SyntaxFault, text: string): number | undefined {
+function unclosedNodeStart(node: Node, fault: SyntaxFault, text: string): number | undefined {
   const [from, to] = node.range ?? [0, 0];
   if (from > fault.from) return undefined;
   if (isUnclosed(node, text.slice(from, to), fault)) return from;
@@ -220,11 +247,12 @@ function openedAt(node: Node, fault: SyntaxFault, text: string): number | undefi
     : isSeq(node)
       ? node.items
       : [];
-  let found: number | undefined;
+  let unclosedStart: number | undefined;
   for (const child of children) {
-    if (isScalar(child) || isCollection(child)) found = openedAt(child, fault, text) ?? found;
+    if (isScalar(child) || isCollection(child))
+      unclosedStart = unclosedNodeStart(child, fault, text) ?? unclosedStart;
   }
-  return found;
+  return unclosedStart;
 }
 
 function isUnclosed(node: Node, source: string, fault: SyntaxFault): boolean {
@@ -235,9 +263,10 @@ function isUnclosed(node: Node, source: string, fault: SyntaxFault): boolean {
     return quote !== undefined && (source.length < 2 || !source.endsWith(quote));
   }
   if (fault.reason !== 'unclosed-bracket' || !isCollection(node) || node.flow !== true) return false;
-  return !/[\]}]$/.test(source) || closers(source) !== '';
+  return !/[\]}]$/.test(source) || missingClosingBrackets(source) !== '';
 }
 
+/** Converts a fault that begins at `start` to a problem with offsets in the block. */
 function problemOf(
   block: Block,
   current: Attempt,
@@ -245,44 +274,45 @@ function problemOf(
   start: number,
   repairs?: readonly Repair[],
 ): SyntaxProblem {
-  const from = current.original(start);
-  const wanted = start === fault.from ? current.original(fault.to) : from + 1;
-  const to = Math.min(block.text.length, Math.max(from + 1, wanted));
+  const from = current.toBlockOffset(start);
+  const faultEnd = start === fault.from ? current.toBlockOffset(fault.to) : from + 1;
+  const to = Math.min(block.text.length, Math.max(from + 1, faultEnd));
   const at = { block, from: Math.min(from, to), to };
   const found = quotable(block.text.slice(at.from, at.to));
-  const change = repairs === undefined ? {} : { repair: repairs.map((repair) => editOf(block, repair)) };
-  if (fault.reason === 'tab') return { code: 'yaml/tab', at, args: {}, ...change };
+  const repairField = repairs === undefined ? {} : { repair: repairs.map((repair) => editOf(block, repair)) };
+  if (fault.reason === 'tab') return { code: 'yaml/tab', at, args: {}, ...repairField };
   if (fault.reason === 'too-deep') return { code: 'yaml/too-deep', at, args: { limit: limits.depth } };
-  return { code: 'yaml/syntax', at, args: { reason: fault.reason, found }, ...change };
+  return { code: 'yaml/syntax', at, args: { reason: fault.reason, found }, ...repairField };
 }
 
 /** Returns repairs that replace each indenting tab with `width` spaces. */
 export function tabRepairs(text: string, width: number): readonly Repair[] {
   if (!/^ *\t/m.test(text)) return [];
-  const marks = classify(text);
+  const classes = lexicalClassesOf(text);
   const repairs: Repair[] = [];
   for (const match of text.matchAll(/^[ ]*(\t[ \t]*)(?=[^\s#])/gm)) {
-    const run = match[1] ?? '';
-    const from = match.index + match[0].length - run.length;
-    if (marks[from] !== Lexical.structure) continue;
-    repairs.push({ from, to: from + run.length, text: run.replaceAll('\t', ' '.repeat(width)) });
+    const tabs = match[1] ?? '';
+    const from = match.index + match[0].length - tabs.length;
+    if (classes[from] !== Lexical.structure) continue;
+    repairs.push({ from, to: from + tabs.length, text: tabs.replaceAll('\t', ' '.repeat(width)) });
   }
   return repairs;
 }
 
 /**
- * Returns repairs that indent the lines of a multi-line flow collection deeper than its key. YAML 1.2 requires that,
- * but the deployment tools do not, so it is not reported. Returns no repairs if the bracket at `start` is not closed.
+ * Returns repairs that indent the lines of a multi-line bracketed collection deeper than its key. YAML 1.2 requires
+ * that, but the deployment tools do not, so it is not reported. Returns no repairs if the bracket at `start` is not
+ * closed.
  */
-function looseFlowRepairs(text: string, start: number): readonly Repair[] {
+function bracketIndentRepairs(text: string, start: number): readonly Repair[] {
   const close = closingBracket(text, start);
   if (close === undefined) return [];
   const from = lineStart(text, start);
-  const lead = /^[ ]*(?:- +)*/.exec(text.slice(from, start))?.[0].length ?? 0;
+  const prefixLength = /^[ ]*(?:- +)*/.exec(text.slice(from, start))?.[0].length ?? 0;
   const repairs: Repair[] = [];
   for (let at = lineEnd(text, start) + 1; at <= close; at = lineEnd(text, at) + 1) {
-    const missing = lead + 1 - indentOf(text, at, lineEnd(text, at));
-    if (missing > 0) repairs.push({ from: at, to: at, text: ' '.repeat(missing) });
+    const missingSpaces = prefixLength + 1 - indentOf(text, at, lineEnd(text, at));
+    if (missingSpaces > 0) repairs.push({ from: at, to: at, text: ' '.repeat(missingSpaces) });
   }
   return repairs;
 }
@@ -291,12 +321,12 @@ function closingBracket(text: string, start: number): number | undefined {
   let depth = 0;
   const token = /"(?:[^"\\]|\\.)*"|'[^']*'|(?<=\s)#[^\n]*|[[\]{}]/gs;
   token.lastIndex = start;
-  for (let found = token.exec(text); found !== null; found = token.exec(text)) {
-    if (found.index > start + flowLengthMost) return undefined;
-    const [c] = found;
-    if (c === '[' || c === '{') depth++;
-    else if (c === ']' || c === '}') depth--;
-    if (depth === 0) return found.index;
+  for (let match = token.exec(text); match !== null; match = token.exec(text)) {
+    if (match.index > start + maxBracketSearchLength) return undefined;
+    const [tokenText] = match;
+    if (tokenText === '[' || tokenText === '{') depth++;
+    else if (tokenText === ']' || tokenText === '}') depth--;
+    if (depth === 0) return match.index;
   }
   return undefined;
 }

@@ -1,9 +1,11 @@
+/** Defines repairs, with which the YAML parser gets past syntax errors and template expressions. */
+
 import { countBefore } from '../../collections/sorted';
 import type { Block, Edit } from '../tree/node';
 
 /**
  * A replacement that applies only while parsing: the range `[from, to)` of a block is read as `text`. The repairs of
- * one block are sorted and do not overlap. They never change the user's file.
+ * one block are sorted and do not overlap. They do not change the user's file.
  */
 export interface Repair {
   readonly from: number;
@@ -19,57 +21,63 @@ export function editOf(block: Block, { from, to, text }: Repair): Edit {
 export interface RepairedText {
   readonly text: string;
   /** Maps an offset in the repaired text to the offset in the original text. */
-  readonly original: (offset: number) => number;
+  readonly toOriginalOffset: (offset: number) => number;
 }
 
 export function applyRepairs(text: string, repairs: readonly Repair[]): RepairedText {
-  let [repaired, at] = ['', 0];
+  let [repaired, copiedUpTo] = ['', 0];
   /** Each repair with the offsets at which it begins and ends in the repaired text. */
   const placed = repairs.map((repair) => {
-    repaired += text.slice(at, repair.from) + repair.text;
-    at = repair.to;
+    repaired += text.slice(copiedUpTo, repair.from) + repair.text;
+    copiedUpTo = repair.to;
     return { repair, start: repaired.length - repair.text.length, end: repaired.length };
   });
-  const original = (offset: number) => {
+  const toOriginalOffset = (offset: number) => {
     const last = placed[countBefore(placed, ({ start }) => start < offset) - 1];
     if (last === undefined) return offset;
     const { repair, start, end } = last;
+    // An offset after the repair keeps its distance from the repair's end. An offset inside the repair stays within
+    // the replaced range.
     return offset >= end ? repair.to + (offset - end) : Math.min(repair.to, repair.from + (offset - start));
   };
-  return { text: repaired + text.slice(at), original };
+  return { text: repaired + text.slice(copiedUpTo), toOriginalOffset };
 }
 
 /** Returns `repairs` with one more repair. Repairs that overlap the new repair are dropped. */
 export function withRepair(repairs: readonly Repair[], added: Repair): readonly Repair[] {
   const stays = (other: Repair): boolean => {
-    const covered = other.from >= added.from && other.to <= added.to && added.from < added.to;
-    const cut = other.from < added.to && other.to > added.from;
-    return !covered && !cut;
+    const isCovered = other.from >= added.from && other.to <= added.to && added.from < added.to;
+    const overlaps = other.from < added.to && other.to > added.from;
+    return !isCovered && !overlaps;
   };
   return [...repairs.filter(stays), added].sort((a, b) => a.from - b.from || a.to - b.to);
 }
 
-/** Merges two sorted lists of repairs; `added` wins on overlap. Takes linear time, because a file may be full of tabs. */
+/**
+ * Merges two sorted lists of repairs. A repair of `base` that overlaps one of `added` is dropped. Unlike repeated
+ * calls of `withRepair`, this takes linear time, which matters because a file may have a tab to repair on every line.
+ */
 export function mergeRepairs(base: readonly Repair[], added: readonly Repair[]): readonly Repair[] {
   const merged: Repair[] = [];
-  let next = 0;
+  let baseIndex = 0;
   for (const repair of added) {
-    for (; next < base.length; next++) {
-      const other = base[next];
+    // Keep the base repairs that end before this repair, and then skip those that overlap it.
+    for (; baseIndex < base.length; baseIndex++) {
+      const other = base[baseIndex];
       if (other === undefined || other.to > repair.from) break;
       merged.push(other);
     }
-    for (; next < base.length; next++) {
-      const other = base[next];
+    for (; baseIndex < base.length; baseIndex++) {
+      const other = base[baseIndex];
       if (other === undefined || other.from >= repair.to) break;
     }
     merged.push(repair);
   }
-  return [...merged, ...base.slice(next)];
+  return [...merged, ...base.slice(baseIndex)];
 }
 
 /** Returns whether one of the sorted repairs overlaps `[from, to)`. */
 export function isRepaired(repairs: readonly Repair[], from: number, to: number): boolean {
-  const found = repairs[countBefore(repairs, (repair) => repair.to <= from)];
-  return found !== undefined && found.from < to;
+  const candidate = repairs[countBefore(repairs, (repair) => repair.to <= from)];
+  return candidate !== undefined && candidate.from < to;
 }

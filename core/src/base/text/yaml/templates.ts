@@ -1,4 +1,6 @@
-import { classify, Lexical, lineEnd, lineStart } from './lexical';
+/** Recognizes the expressions of template engines, such as Helm's `{{ x }}`, in YAML files that are not rendered yet. */
+
+import { Lexical, lexicalClassesOf, lineEnd, lineStart } from './lexical';
 import type { Repair } from './repair';
 
 /**
@@ -8,11 +10,11 @@ import type { Repair } from './repair';
 const opener = /\{\{|\{%|\{#|<%|\$\{[A-Za-z_]|%\{~?\s*(?:for|if|else|end)/g;
 
 /** Every template expression starts with one of these strings. */
-const signs = ['{{', '{%', '{#', '<%', '${', '%{'];
+const openingDelimiters = ['{{', '{%', '{#', '<%', '${', '%{'];
 
 /** Returns false if a text surely has no template. This is several times as fast as a search with a pattern. */
 export function mayHaveTemplate(text: string): boolean {
-  return signs.some((sign) => text.includes(sign));
+  return openingDelimiters.some((sign) => text.includes(sign));
 }
 
 /** Returns whether a value contains a template expression, so that it is unknown until the template is rendered. */
@@ -20,8 +22,8 @@ export function isTemplate(text: string): boolean {
   return /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$\{[A-Za-z_]/s.test(text);
 }
 
-/** Returns whether a text has a template loop or condition, so that its number of instances is unknown. */
-export function isGenerated(text: string): boolean {
+/** Returns whether a text has a template's loop or condition, so that it is unknown which lines the rendered file has. */
+export function hasTemplateControlFlow(text: string): boolean {
   if (!mayHaveTemplate(text)) return false;
   return /\{\{-?\s*(?:range|for|if|else|with|end|block|template)\b|\{%-?\s*\w|<%-?\s*\w|%\{~?\s*(?:for|if)\b/.test(
     text,
@@ -29,33 +31,35 @@ export function isGenerated(text: string): boolean {
 }
 
 /** The longest template expression, in characters. */
-const longest = 4096;
+const maxExpressionLength = 4096;
 
 /**
- * Returns a repair for each template expression outside quotes, comments and block scalars. An expression within a
- * line becomes a word of the same length, so that positions do not shift. A statement (`{% if … %}`) or an expression
- * alone on its line (`{{- end }}`) becomes spaces.
+ * Returns a repair for each template expression outside quotes, comments and block scalars. A repair is a replacement
+ * that lets the parser read on. An expression within a line becomes a word of the same length, so that positions do
+ * not shift. A statement (`{% if … %}`) or an expression alone on its line (`{{- end }}`) becomes spaces.
  */
 export function findTemplates(text: string): readonly Repair[] {
   if (!mayHaveTemplate(text)) return [];
-  const marks = classify(text);
+  const classes = lexicalClassesOf(text);
   const repairs: Repair[] = [];
-  let behind = 0;
+  let previousEnd = 0;
   for (const match of text.matchAll(opener)) {
     const from = match.index;
-    if (from < behind || marks[from] !== Lexical.structure) continue;
-    const to = closing(text, from);
+    if (from < previousEnd || classes[from] !== Lexical.structure) continue;
+    const to = expressionEnd(text, from);
     if (to === undefined) continue;
     const source = text.slice(from, to);
-    const readAs = isBlank(text, from, to) ? source.replace(/[^\r\n]/g, ' ') : 'x'.repeat(source.length);
-    repairs.push({ from, to, text: readAs });
-    behind = to;
+    const replacement = yieldsNoValue(text, from, to)
+      ? source.replace(/[^\r\n]/g, ' ')
+      : 'x'.repeat(source.length);
+    repairs.push({ from, to, text: replacement });
+    previousEnd = to;
   }
   return repairs;
 }
 
 /** The opening and closing delimiters of expressions. All other expressions end with one brace. */
-const closers = [
+const delimiterPairs = [
   ['{{{', '}}}'],
   ['{{', '}}'],
   ['{%', '%}'],
@@ -63,14 +67,14 @@ const closers = [
   ['<%', '%>'],
 ] as const;
 
-function closing(text: string, from: number): number | undefined {
-  const [, end = '}'] = closers.find(([start]) => text.startsWith(start, from)) ?? [];
-  const at = text.slice(from + 2, from + longest).indexOf(end);
+function expressionEnd(text: string, from: number): number | undefined {
+  const [, end = '}'] = delimiterPairs.find(([start]) => text.startsWith(start, from)) ?? [];
+  const at = text.slice(from + 2, from + maxExpressionLength).indexOf(end);
   return at < 0 ? undefined : from + 2 + at + end.length;
 }
 
 /** Returns whether an expression yields no value: it is a statement or a comment, or fills whole lines. */
-function isBlank(text: string, from: number, to: number): boolean {
+function yieldsNoValue(text: string, from: number, to: number): boolean {
   const source = text.slice(from, to);
   if (/^(?:\{[%#]|<%[^=]|%\{)/.test(source) || source.includes('\n')) return true;
   const before = text.slice(lineStart(text, from), from);

@@ -1,6 +1,10 @@
-/** Defines the formulas for the size of backups, and for the duration of a backup, a restore and the first import. */
+/**
+ * Defines the formulas for the size of backups, and for the duration of a backup, a restore and the first import. BR
+ * is TiDB's backup and restore tool, and Lightning is its import tool. Expressions also use the names of formulas and
+ * inputs from the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula, type Input } from '../formula';
+import { assumedSource, derivedSource, type Formula, type Input } from '../formula';
 
 export const backupInputs: readonly Input[] = [
   { name: 'snapshots_kept', unit: 'count', title: tr('Snapshots kept') },
@@ -31,7 +35,7 @@ export const backupInputs: readonly Input[] = [
   },
 ];
 
-export const backups: readonly Formula[] = [
+export const backupFormulas: readonly Formula[] = [
   {
     name: 'snapshot_today',
     unit: 'B',
@@ -46,7 +50,7 @@ export const backups: readonly Formula[] = [
     expression: 'snapshot_today * snapshot_growth',
     title: tr('A snapshot at the horizon'),
     explanation: tr('It grows with the data.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'log_backup_ratio',
@@ -56,7 +60,7 @@ export const backups: readonly Formula[] = [
     explanation: tr(
       'The log is compressed, but it has the key and the timestamps of each change. BR’s test made 280 B for each write.',
     ),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'log_backup_bytes',
@@ -64,7 +68,7 @@ export const backups: readonly Formula[] = [
     expression: 'write_rate * load_factor * mean_load * log_backup_ratio * log_retention',
     title: tr('Log backup at the horizon'),
     explanation: tr('All writes of the time that is kept, in one copy.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'backup_bytes',
@@ -72,7 +76,7 @@ export const backups: readonly Formula[] = [
     expression: 'snapshots_kept * snapshot_bytes + log_backup_bytes',
     title: tr('All backups at the horizon'),
     explanation: tr('Each snapshot is a full one, and counts as large as the newest.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'backup_cost',
@@ -80,7 +84,7 @@ export const backups: readonly Formula[] = [
     expression: 'backup_bytes * s3_price',
     title: tr('Price of the backups'),
     explanation: tr('Storage alone, without requests and transfers.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'br_backup_speed',
@@ -107,7 +111,7 @@ export const backups: readonly Formula[] = [
     explanation: tr(
       'Each store backs up the Regions that it leads, so the one with the most leaders ends last.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'br_restore_speed',
@@ -134,7 +138,7 @@ export const backups: readonly Formula[] = [
     explanation: tr(
       'A store waits for splits and for the other replicas, and the checksum reads the data again.',
     ),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'restore_speed',
@@ -143,7 +147,7 @@ export const backups: readonly Formula[] = [
       'min(major_version >= 8 ? br_restore_speed : old_br_restore_speed, store_write_speed * bulk_write_share)',
     title: tr('What one store restores'),
     explanation: tr('BR, the disk or the network limits it.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'restore_start',
@@ -153,7 +157,7 @@ export const backups: readonly Formula[] = [
     explanation: tr(
       'BR first creates the tables, and splits and scatters the Regions. Many thousand tables take longer.',
     ),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'restore_speed_most',
@@ -169,7 +173,7 @@ export const backups: readonly Formula[] = [
     expression: 'restore_start + snapshot_bytes / restore_speed_most',
     title: tr('Time of a restore on any number of stores'),
     explanation: tr('No cluster is known to be faster.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'restore_time',
@@ -201,6 +205,6 @@ export const backups: readonly Formula[] = [
     explanation: tr(
       'Of today’s data, without its export from the old database. Above 10 TiB it must be split into several jobs.',
     ),
-    source: derived,
+    source: derivedSource,
   },
 ];

@@ -1,17 +1,20 @@
-/** Defines the formulas for the load of TiProxy and TiCDC. Both profiles share them. */
+/**
+ * Defines the formulas for the load of TiProxy and TiCDC. Expressions also use the names of formulas and inputs from
+ * the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { derived, type Formula } from '../formula';
+import { derivedSource, type Formula } from '../formula';
 
-const proxyTest = 'TiDB documentation: tiproxy-performance-test';
+const proxyTestSource = 'TiDB documentation: tiproxy-performance-test';
 
-export const companions: readonly Formula[] = [
+export const companionFormulas: readonly Formula[] = [
   {
     name: 'tiproxy_core_queries',
     unit: '/s',
     expression: { low: '25000/1 s', mid: '29000/1 s', high: '31000/1 s' },
     title: tr('Small queries that a core of TiProxy passes'),
     explanation: tr('Measured with sysbench, without TLS.'),
-    source: proxyTest,
+    source: proxyTestSource,
   },
   {
     name: 'tiproxy_core_bytes',
@@ -19,7 +22,7 @@ export const companions: readonly Formula[] = [
     expression: { low: '250 MB/s', mid: '500 MB/s', high: '550 MB/s' },
     title: tr('Bytes that a core of TiProxy passes'),
     explanation: tr('Fitted to answers of 10, 100 and 1,000 rows.'),
-    source: proxyTest,
+    source: proxyTestSource,
   },
   {
     name: 'tiproxy_cores_busy',
@@ -27,7 +30,7 @@ export const companions: readonly Formula[] = [
     expression: '(qps / tiproxy_core_queries + tidb_traffic / tiproxy_core_bytes) * 1 cores',
     title: tr('Busy cores of TiProxy'),
     explanation: tr('Every query and its answer pass a proxy.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'all_tiproxy_connections',
@@ -35,7 +38,7 @@ export const companions: readonly Formula[] = [
     expression: 'connections * 4 * proxy_buffer',
     title: tr('Memory of all connections in TiProxy'),
     explanation: tr('Of all proxies together.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'changed_rows',
@@ -43,7 +46,7 @@ export const companions: readonly Formula[] = [
     expression: 'qps * write_share',
     title: tr('Changed rows that TiCDC reads'),
     explanation: tr('One row for each write, unless workload.cdc gives the number.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'changefeed_traffic',
@@ -51,7 +54,7 @@ export const companions: readonly Formula[] = [
     expression: 'write_rate',
     title: tr('Changed bytes that TiCDC reads'),
     explanation: tr('All writes, unless workload.cdc gives the number of rows.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'ticdc_node_rows',
@@ -79,6 +82,6 @@ export const companions: readonly Formula[] = [
     explanation: tr(
       'Nodes keep up the published rates, so these include the reserve. The changes must spread over the nodes.',
     ),
-    source: derived,
+    source: derivedSource,
   },
 ];

@@ -1,13 +1,18 @@
-/** Defines the formulas for the cores that queries need. */
+/**
+ * Defines the formulas for the cores that queries need, and for how much of its limits each component uses. A plan
+ * chooses one of two profiles, `textbook` or `physical`. Expressions also use the names of formulas and inputs from
+ * the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula } from '../formula';
-import { latency } from './latency';
-import { statementCosts } from './statement-costs';
+import { assumedSource, derivedSource, type Formula } from '../formula';
+import { latencyFormulas } from './latency';
+import { statementCostFormulas } from './statement-costs';
 
 /** The highest CPU utilisation to plan for, as a fraction. */
 export const cpuLimit = 0.8;
 
-export const compute: readonly Formula[] = [
+/** The formulas that both profiles share. */
+export const sharedCpuFormulas: readonly Formula[] = [
   {
     name: 'tso_rate',
     unit: '/s',
@@ -32,7 +37,7 @@ export const compute: readonly Formula[] = [
     expression: 'tso_rate / tso_limit',
     title: tr('Use of PD’s timestamps'),
     explanation: tr('Timestamps are the work of one leader.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tikv_region_use',
@@ -48,11 +53,12 @@ export const compute: readonly Formula[] = [
     expression: 'storage_per_store_with_headroom / store_disk',
     title: tr('Use of TiKV’s disks, headroom counted'),
     explanation: tr('Above 100 % the headroom is not kept.'),
-    source: derived,
+    source: derivedSource,
   },
 ];
 
-export const textbookCompute: readonly Formula[] = [
+/** The `textbook` profile assumes a fixed QPS for each server. "The text" is TiDB's guidance on capacity planning. */
+export const textbookCpuFormulas: readonly Formula[] = [
   {
     name: 'tidb_qps_per_server',
     unit: '/s',
@@ -79,24 +85,25 @@ export const textbookCompute: readonly Formula[] = [
   },
 ];
 
-export const physicalCompute: readonly Formula[] = [
+/** The `physical` profile computes cores from the CPU time of each class of statement. */
+export const physicalCpuFormulas: readonly Formula[] = [
   {
     name: 'cpu_limit',
     unit: 'share',
     expression: `${100 * cpuLimit} %`,
     title: tr('CPU use to plan for'),
     explanation: tr('Above it waiting times grow faster than the load.'),
-    source: assumed,
+    source: assumedSource,
   },
-  ...statementCosts,
-  ...latency,
+  ...statementCostFormulas,
+  ...latencyFormulas,
   {
     name: 'tidb_servers_for_load',
     unit: 'count',
     expression: 'tidb_cores_needed / tidb_node_cores',
     title: tr('TiDB servers that the load keeps busy'),
     explanation: tr('Without a reserve for failures.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tidb_use',
@@ -104,7 +111,7 @@ export const physicalCompute: readonly Formula[] = [
     expression: 'tidb_cores_needed / (tidb_servers * tidb_node_cores)',
     title: tr('Use of the TiDB servers'),
     explanation: tr('Of the CPU use that is planned for, all of them up.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tikv_cpu_use',
@@ -112,7 +119,7 @@ export const physicalCompute: readonly Formula[] = [
     expression: 'tikv_cores_needed / (stores * tikv_node_cores)',
     title: tr('Use of TiKV’s cores'),
     explanation: tr('Of the CPU use that is planned for, all stores up.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tikv_hot_cores',
@@ -140,6 +147,6 @@ export const physicalCompute: readonly Formula[] = [
     expression: 'qps * pd_query_cost / cpu_limit * 1 cores',
     title: tr('Cores that PD’s leader needs'),
     explanation: tr('At the planned CPU use. Other members do not help.'),
-    source: derived,
+    source: derivedSource,
   },
 ];

@@ -1,7 +1,11 @@
-/** Defines the formulas for the cost of the needed resources in a month of 730 hours. */
+/**
+ * Defines the formulas for the cost of the needed resources in a month of 730 hours. Expressions also use the names
+ * of formulas and inputs from the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula, type Input } from '../formula';
+import { assumedSource, derivedSource, type Formula, type Input } from '../formula';
 
+/** The factors that scale today's workload to the month whose cost is computed, the "billed month". */
 export const costInputs: readonly Input[] = [
   {
     name: 'load_factor',
@@ -15,7 +19,7 @@ export const costInputs: readonly Input[] = [
   },
 ];
 
-export const cost: readonly Formula[] = [
+export const costFormulas: readonly Formula[] = [
   {
     name: 'object_cost',
     unit: 'USD/month',
@@ -24,7 +28,7 @@ export const cost: readonly Formula[] = [
     explanation: tr(
       'That of TiFlash with storage and compute apart. Requests are not in it: nobody has published their number.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'mean_load',
@@ -32,17 +36,19 @@ export const cost: readonly Formula[] = [
     expression: { low: '30 %', mid: '50 %', high: '100 %' },
     title: tr('Mean load, as a share of the peak'),
     explanation: tr('Traffic is paid for by the byte, all day.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'billed_traffic',
     unit: 'B/s',
+    // The first term is the mean traffic of queries between zones. The second adds the copies of new data, as far as
+    // the data grows faster than the mean write rate.
     expression:
       'crossing_traffic * load_factor * mean_load + crossing_share * replicas * \
 max(new_data * growth_factor - write_rate * load_factor * mean_load, 0 B/s)',
     title: tr('Mean traffic between zones in the billed month'),
     explanation: tr('It grows with the QPS. New data is copied in full, however low the mean load is.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'traffic_cost',
@@ -52,7 +58,7 @@ max(new_data * growth_factor - write_rate * load_factor * mean_load, 0 B/s)',
     explanation: tr(
       'Copies written to other zones, and queries whose leader is in another zone than their TiDB.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'total_cost',
@@ -60,6 +66,6 @@ max(new_data * growth_factor - write_rate * load_factor * mean_load, 0 B/s)',
     expression: 'machine_price + object_cost + traffic_cost + backup_cost',
     title: tr('Price of all that is needed'),
     explanation: tr('A month of 730 hours; each machine by the hours that it runs, shared ones once.'),
-    source: derived,
+    source: derivedSource,
   },
 ];

@@ -1,8 +1,12 @@
-/** Defines the formulas for the parts of a disk's space budget, for every component. */
+/**
+ * Defines the formulas for what takes space on the disks of each component. A plan chooses one of two profiles,
+ * `textbook` or `physical`. Expressions also use the names of formulas and inputs from the other files in this
+ * folder.
+ */
 
 import { advisedPdBytes } from '../../../base/facts/hardware';
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula, type Input } from '../formula';
+import { assumedSource, derivedSource, type Formula, type Input } from '../formula';
 
 export const diskInputs: readonly Input[] = [
   {
@@ -28,27 +32,28 @@ export const diskInputs: readonly Input[] = [
   },
 ];
 
-const requirements = 'TiDB documentation: hardware-and-software-requirements';
-const textbook = 'TiDB capacity-planning text: raw × replicas × 1.5 × 1.2';
+const requirementsSource = 'TiDB documentation: hardware-and-software-requirements';
+const textbookSource = 'TiDB capacity-planning text: raw × replicas × 1.5 × 1.2';
 
+/** The titles of the figures that the profiles compute in different ways. */
 const titles = {
   copies: tr('All copies on the disks of TiKV'),
-  data: tr('Live data in all copies'),
-  old: tr('Old versions in all copies'),
+  liveData: tr('Live data in all copies'),
+  oldVersions: tr('Old versions in all copies'),
   tiflash: tr('Live data in all TiFlash replicas'),
 } as const;
 
 /** The formulas that both profiles share. */
-export const disks: readonly Formula[] = [
+export const sharedDiskFormulas: readonly Formula[] = [
   {
     name: 'stored_old_versions',
     unit: 'B',
     expression: 'max(stored_copies - stored_data, 0 B)',
-    title: titles.old,
+    title: titles.oldVersions,
     explanation: tr(
       'Rows that were overwritten or deleted, and that garbage collection or compaction has not dropped yet.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_old_versions',
@@ -56,26 +61,27 @@ export const disks: readonly Formula[] = [
     expression: 'max(tiflash_storage - tiflash_live_data, 0 B)',
     title: tr('Old versions in all TiFlash replicas'),
     explanation: tr('Old rows stay in their files until TiFlash rewrites those.'),
-    source: derived,
+    source: derivedSource,
   },
 ];
 
-export const textbookDisks: readonly Formula[] = [
+/** The `textbook` profile uses the fixed factors of "the text", TiDB's guidance on capacity planning. */
+export const textbookDiskFormulas: readonly Formula[] = [
   {
     name: 'stored_copies',
     unit: 'B',
     expression: 'storage_provisioned',
     title: titles.copies,
     explanation: tr('The text counts no Raft log.'),
-    source: textbook,
+    source: textbookSource,
   },
   {
     name: 'stored_data',
     unit: 'B',
     expression: 'stored_copies / (textbook_space_factor * textbook_reserve_factor)',
-    title: titles.data,
+    title: titles.liveData,
     explanation: tr('The copies without the factors of the text.'),
-    source: textbook,
+    source: textbookSource,
   },
   {
     name: 'tiflash_live_data',
@@ -83,28 +89,29 @@ export const textbookDisks: readonly Formula[] = [
     expression: 'tiflash_storage / (textbook_space_factor * textbook_reserve_factor)',
     title: titles.tiflash,
     explanation: tr('The replicas without the factors of the text.'),
-    source: textbook,
+    source: textbookSource,
   },
 ];
 
-export const physicalDisks: readonly Formula[] = [
+/** The `physical` profile models the storage engines, and also covers the components that hold no Regions. */
+export const physicalDiskFormulas: readonly Formula[] = [
   {
     name: 'stored_copies',
     unit: 'B',
     expression: 'max(storage_provisioned - raft_log * stores, 0 B)',
     title: titles.copies,
     explanation: tr('What moves with the Regions. Each store has its Raft log besides.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'stored_data',
     unit: 'B',
     expression: 'stored_copies * data / (data + mvcc_garbage) / max(space_amplification, 1)',
-    title: titles.data,
+    title: titles.liveData,
     explanation: tr(
       'The compressed copies, without old versions and without what compaction has not dropped.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_live_data',
@@ -112,7 +119,7 @@ export const physicalDisks: readonly Formula[] = [
     expression: 'tiflash_storage / max(space_amplification / tuned_space, 1)',
     title: titles.tiflash,
     explanation: tr('The compressed columns, without old versions.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'upload_lag',
@@ -146,7 +153,7 @@ export const physicalDisks: readonly Formula[] = [
     expression: { low: '1 GB', mid: '30 GB', high: '30 GB' },
     title: tr('Logs of a TiDB server'),
     explanation: tr('The space that the documentation asks for. TiDB deletes no log by default.'),
-    source: requirements,
+    source: requirementsSource,
   },
   {
     name: 'tidb_sort_space',
@@ -156,7 +163,7 @@ export const physicalDisks: readonly Formula[] = [
     explanation: tr(
       'ADD INDEX sorts in temp-dir, up to tidb_ddl_disk_quota. A large index is taken to be a tenth of the data.',
     ),
-    source: `${requirements}; TiDB: tidb_ddl_disk_quota`,
+    source: `${requirementsSource}; TiDB: tidb_ddl_disk_quota`,
   },
   {
     name: 'tidb_temporary',
@@ -164,7 +171,7 @@ export const physicalDisks: readonly Formula[] = [
     expression: 'tidb_logs + tidb_sort_space',
     title: tr('Temporary files of a TiDB server'),
     explanation: tr('TiDB keeps no data.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'pd_files',
@@ -174,7 +181,7 @@ export const physicalDisks: readonly Formula[] = [
     explanation: tr(
       'The log and the database of etcd, the Regions and a week of hot Regions. The documentation asks for 20 GB.',
     ),
-    source: `${requirements}; the lower figures are an assumption of Regionwise`,
+    source: `${requirementsSource}; the lower figures are an assumption of Regionwise`,
   },
   {
     name: 'pd_reserve',
@@ -182,7 +189,7 @@ export const physicalDisks: readonly Formula[] = [
     expression: `max(${advisedPdBytes} B - pd_files, 0 B)`,
     title: tr('Room for PD’s files to grow'),
     explanation: tr('Up to the smallest disk that the documentation advises.'),
-    source: requirements,
+    source: requirementsSource,
   },
   {
     name: 'changefeed_stop',
@@ -200,7 +207,7 @@ export const physicalDisks: readonly Formula[] = [
     explanation: tr(
       'All changes wait there while the sink is away. The documentation advises 500 GB or more.',
     ),
-    source: `TiDB documentation: ticdc-server-config; ${requirements}`,
+    source: `TiDB documentation: ticdc-server-config; ${requirementsSource}`,
   },
   {
     name: 'series_per_store',
@@ -216,7 +223,7 @@ export const physicalDisks: readonly Formula[] = [
     expression: { low: '2000', mid: '6000', high: '20000' },
     title: tr('Time series of another process'),
     explanation: tr('With the exporters of its machine. A nearly idle PD v8.5.0 gave about 4,100.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'series_per_process',
@@ -227,7 +234,7 @@ export const physicalDisks: readonly Formula[] = [
     explanation: tr(
       'The mean. To measure it, divide prometheus_tsdb_head_series by the number of processes.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'sample_bytes',
@@ -253,6 +260,6 @@ export const physicalDisks: readonly Formula[] = [
     explanation: tr(
       'NgMonitoring runs beside Prometheus. It keeps 3 GB of profiles and 1.5 GB of Top SQL for each process.',
     ),
-    source: requirements,
+    source: requirementsSource,
   },
 ];

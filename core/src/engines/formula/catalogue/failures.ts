@@ -1,15 +1,18 @@
-/** Defines the formulas for failure rates. */
+/**
+ * Defines the formulas for failure rates. The input `failures_of_all` is the sum of the yearly failure rates of all
+ * machines, disks and failure domains ("places"), and `repair_time` is how long one failure lasts.
+ */
 import { tr } from '../../../base/messages/message';
-import { derived, type Formula } from '../formula';
+import { derivedSource, type Formula } from '../formula';
 
-export const failures: readonly Formula[] = [
+export const failureFormulas: readonly Formula[] = [
   {
     name: 'failures_per_year',
     unit: '/year',
     expression: 'failures_of_all',
     title: tr('Expected failures'),
     explanation: tr('Of all machines, disks and places together, as the plan rates one of each.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'failures_overlapping',
@@ -17,6 +20,6 @@ export const failures: readonly Formula[] = [
     expression: 'failures_of_all * failures_of_all * repair_time',
     title: tr('Failures during the repair of another'),
     explanation: tr('So often two are down at once, if they do not depend on one another.'),
-    source: derived,
+    source: derivedSource,
   },
 ];

@@ -2,15 +2,19 @@
 
 import { type Template, tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
-import { constant, type Formula } from '../formula';
+import { constantExpression, type Formula } from '../formula';
 import { calibration } from '../generated/calibration';
 
+/** The citation that every fitted formula gives as its source. */
 export const fittedSource = tr('fitted to {count} benchmark reports in TiDB’s documentation', {
   count: calibration.reports.length,
 });
 
-/** Returns the formula of one fitted coefficient. Its error is in a separate factor, shared with other coefficients. */
-export function fitted(name: string, value: number, unit: string, title: Template): Formula {
+/**
+ * Returns the formula of one fitted coefficient, as an exact value. The uncertainty of the fit is a separate formula,
+ * which `fittedError` builds and several coefficients share.
+ */
+export function fittedCoefficient(name: string, value: number, unit: string, title: Template): Formula {
   return {
     name,
     unit,
@@ -23,5 +27,12 @@ export function fitted(name: string, value: number, unit: string, title: Templat
 
 /** Returns the formula of an error factor whose range covers 80 % of the errors of the fit. */
 export function fittedError(name: string, error: Interval, title: Template, explanation: Template): Formula {
-  return { name, unit: 'factor', expression: constant(error), title, explanation, source: fittedSource };
+  return {
+    name,
+    unit: 'factor',
+    expression: constantExpression(error),
+    title,
+    explanation,
+    source: fittedSource,
+  };
 }

@@ -1,6 +1,9 @@
-/** Defines the formulas for how much of the frequently read data fits in the caches. */
+/**
+ * Defines the formulas for how much of the hot (frequently read) data fits in the caches of TiKV and TiFlash.
+ * Expressions also use the names of formulas and inputs from the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula, type Input } from '../formula';
+import { assumedSource, derivedSource, type Formula, type Input } from '../formula';
 
 export const hotDataInputs: readonly Input[] = [
   {
@@ -30,14 +33,14 @@ export const hotDataInputs: readonly Input[] = [
   },
 ];
 
-export const hotData: readonly Formula[] = [
+export const hotDataFormulas: readonly Formula[] = [
   {
     name: 'data_block_share',
     unit: 'share',
     expression: { low: '67 %', mid: '85 %', high: '95 %' },
     title: tr('Part of a block cache that holds data'),
     explanation: tr('Index and filter blocks take the rest.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'hot_data_cache',
@@ -53,7 +56,7 @@ export const hotData: readonly Formula[] = [
     expression: 'min(read_caches / hot_data_cache, 1)',
     title: tr('Hot data that the block caches hold'),
     explanation: tr('The rest is read from the page cache or the disk.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'hot_data_memory',
@@ -61,7 +64,7 @@ export const hotData: readonly Formula[] = [
     expression: 'hot_data_cache / read_stores / block_cache_share',
     title: tr('Memory of a TiKV to hold all hot data'),
     explanation: tr('With today’s number of stores, and the usual share of the memory for the block cache.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_hot_cache_share',

@@ -1,11 +1,14 @@
-/** Lists the inputs that formulas take from the plan and the topology. */
+/**
+ * Lists the general inputs of the sizing formulas: the named values that come from the plan and the topology, or that
+ * code computes from them. Inputs of a single topic are in the file of that topic.
+ */
 
 import { type SizedRole, sizedRoles } from '../../../base/facts/hardware';
 import { roleName } from '../../../base/facts/roles';
 import { tr } from '../../../base/messages/message';
 import type { Input } from '../formula';
 
-const rows: readonly Input[] = [
+const inputList: readonly Input[] = [
   {
     name: 'data',
     unit: 'B',
@@ -91,11 +94,8 @@ const rows: readonly Input[] = [
     title: tr('Connections that a TiDB server accepts'),
   },
   { name: 'machine_bandwidth', unit: 'B/s', title: tr('Bandwidth of a machine') },
-  {
-    name: 'tidb_for_load',
-    unit: 'count',
-    title: tr('TiDB servers that carry the load with one failure'),
-  },
+  // The `size` command counts the needed nodes and machines in code, and supplies the results as these inputs.
+  { name: 'tidb_for_load', unit: 'count', title: tr('TiDB servers that carry the load with one failure') },
   {
     name: 'tikv_for_disk',
     unit: 'count',
@@ -121,11 +121,8 @@ const rows: readonly Input[] = [
   { name: 'machine_disks', unit: 'B', title: tr('Disks of the machines') },
   { name: 'object_bytes', unit: 'B', title: tr('Data in S3') },
   { name: 's3_price', unit: 'USD/GB/month', title: tr('Price of S3') },
-  {
-    name: 'crossing_share',
-    unit: 'share',
-    title: tr('Share of copies and leaders in another zone'),
-  },
+  // "Crossing" traffic goes from one zone to another.
+  { name: 'crossing_share', unit: 'share', title: tr('Share of copies and leaders in another zone') },
   {
     name: 'crossing_reads',
     unit: 'share',
@@ -146,9 +143,10 @@ const rows: readonly Input[] = [
   ...sizedRoles.flatMap((role) => nodeInputs(role)),
 ];
 
+/** Returns the inputs for the hardware and the price of one node of a component. */
 function nodeInputs(role: SizedRole): Input[] {
   const name = roleName(role);
-  const node: Input[] = [
+  const commonInputs: Input[] = [
     {
       name: `${role}_node_cores`,
       unit: 'cores',
@@ -165,9 +163,10 @@ function nodeInputs(role: SizedRole): Input[] {
       title: tr('Price of a {name} node', { name }),
     },
   ];
-  if (role === 'tikv') return node;
+  // TiKV's disk is not an input, because the formula `store_disk` can choose it.
+  if (role === 'tikv') return commonInputs;
   return [
-    ...node,
+    ...commonInputs,
     {
       name: `${role}_node_disk`,
       unit: 'B',
@@ -176,4 +175,4 @@ function nodeInputs(role: SizedRole): Input[] {
   ];
 }
 
-export const inputs: ReadonlyMap<string, Input> = new Map(rows.map((row) => [row.name, row]));
+export const generalInputs: ReadonlyMap<string, Input> = new Map(inputList.map((row) => [row.name, row]));

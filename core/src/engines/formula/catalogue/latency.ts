@@ -1,18 +1,22 @@
-/** Defines the formulas for query latency on the existing nodes: round trips, work, and waiting for a CPU. */
+/**
+ * Defines the formulas for query latency on the existing nodes: round trips, execution time, and waiting for a CPU.
+ * Expressions also use the names of formulas and inputs from the other files in this folder.
+ */
 
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula } from '../formula';
+import { assumedSource, derivedSource, type Formula } from '../formula';
 import { calibration } from '../generated/calibration';
-import { fitted, fittedError, fittedSource } from './fitted';
+import { fittedCoefficient, fittedError, fittedSource } from './fitted';
 
-const c = calibration.coefficients;
-const breakdown = 'TiDB documentation: latency-breakdown';
+/** The constants that were fitted to published benchmarks. */
+const { coefficients } = calibration;
+const latencyBreakdownSource = 'TiDB documentation: latency-breakdown';
 
-export const latency: readonly Formula[] = [
-  fitted('point_time', c.pointTime, 'ms', tr('Time of a point get without load')),
-  fitted('range_time', c.rangeTime, 'ms', tr('Time of a range scan without load')),
-  fitted('key_time', c.keyTime, 'ms', tr('Time of a written key without load')),
-  fitted('commit_time', c.commitTime, 'ms', tr('Time of a commit without load')),
+export const latencyFormulas: readonly Formula[] = [
+  fittedCoefficient('point_time', coefficients.pointTime, 'ms', tr('Time of a point get without load')),
+  fittedCoefficient('range_time', coefficients.rangeTime, 'ms', tr('Time of a range scan without load')),
+  fittedCoefficient('key_time', coefficients.keyTime, 'ms', tr('Time of a written key without load')),
+  fittedCoefficient('commit_time', coefficients.commitTime, 'ms', tr('Time of a commit without load')),
   fittedError(
     'latency_error',
     calibration.latencyError,
@@ -22,8 +26,9 @@ export const latency: readonly Formula[] = [
   {
     name: 'tail_factor',
     unit: 'factor',
-    // The 99th and 95th percentiles of the standard normal distribution.
-    expression: `${((1 + c.tail) ** (2.326 / 1.645)).toFixed(2)} * release_factor * latency_error`,
+    // `coefficients.tail` is the share by which the 95th percentile exceeds the mean. The exponent extends that to
+    // the 99th: 2.326 and 1.645 are the 99th and 95th percentiles of the standard normal distribution.
+    expression: `${((1 + coefficients.tail) ** (2.326 / 1.645)).toFixed(2)} * release_factor * latency_error`,
     title: tr('From the mean to the 99th percentile'),
     explanation: tr('The reports give the 95th percentile. A log-normal tail is assumed beyond it.'),
     source: fittedSource,
@@ -34,13 +39,14 @@ export const latency: readonly Formula[] = [
     expression: 'max(tidb_use, tikv_cpu_use) * cpu_limit * cpu_skew',
     title: tr('CPU use of the busier of TiDB and TiKV'),
     explanation: tr('Of all cores, with all nodes up.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'queue_length',
     unit: 'factor',
-    // The division by zero is deliberate: the latency of an overloaded cluster has no value.
-    expression: `busiest_cpu_use / (busiest_cpu_use < 1 ? 1 + ${c.batching} - busiest_cpu_use : 0)`,
+    // Batches grow with the load, so `coefficients.batching` keeps the queue finite up to full use. Beyond that, the
+    // deliberate division by zero leaves the latency without a value.
+    expression: `busiest_cpu_use / (busiest_cpu_use < 1 ? 1 + ${coefficients.batching} - busiest_cpu_use : 0)`,
     title: tr('Queue before the CPUs'),
     explanation: tr('It holds up to full use. Beyond that, queues grow without end.'),
     source: fittedSource,
@@ -53,7 +59,7 @@ export const latency: readonly Formula[] = [
     explanation: tr(
       'The slowest queries find their leader in another place, unless rules keep the leaders in the application’s zone.',
     ),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'majority_trip',
@@ -61,7 +67,7 @@ export const latency: readonly Formula[] = [
     expression: 'replicas > 1 ? widest_trip : 0 ms',
     title: tr('Round trip from a leader to its majority'),
     explanation: tr('Some leaders have no majority in their own place.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'commit_phases',
@@ -69,29 +75,30 @@ export const latency: readonly Formula[] = [
     expression: 'major_version < 5 ? 2 : 1',
     title: tr('Phases of a commit that the client waits for'),
     explanation: tr('With async commit, the second phase follows the answer.'),
-    source: breakdown,
+    source: latencyBreakdownSource,
   },
   {
     name: 'read_latency',
     unit: 'ms',
+    // If more than 1 % of the queries may be scans, a scan sets the 99th percentile. Otherwise a point get does.
     expression: `host_trip + leader_trip + (range_share + read_share > 0.01 ? leader_trip : 0 ms) + \
-(range_share + read_share > 0.01 ? range_time * scan_factor : point_time) * (1 + ${c.readQueueing} * queue_length) * tail_factor`,
+(range_share + read_share > 0.01 ? range_time * scan_factor : point_time) * (1 + ${coefficients.readQueueing} * queue_length) * tail_factor`,
     title: tr('Latency of 99 % of the reads'),
     explanation: tr(
       'A scan needs a timestamp first. A follower that is read asks its leader, so it saves traffic but no round trip.',
     ),
-    source: breakdown,
+    source: latencyBreakdownSource,
   },
   {
     name: 'write_latency',
     unit: 'ms',
     expression: `host_trip + 3 * leader_trip + commit_phases * (leader_trip + majority_trip) + \
-(commit_time + key_time * keys_per_write / commits_per_write) * (1 + ${c.writeQueueing} * queue_length) * tail_factor`,
+(commit_time + key_time * keys_per_write / commits_per_write) * (1 + ${coefficients.writeQueueing} * queue_length) * tail_factor`,
     title: tr('Latency of 99 % of the writes'),
     explanation: tr(
       'A write with its commit: two timestamps, a read, and in each phase the leader and its majority.',
     ),
-    source: breakdown,
+    source: latencyBreakdownSource,
   },
   {
     name: 'query_latency',
@@ -99,6 +106,6 @@ export const latency: readonly Formula[] = [
     expression: 'write_share > 0.01 ? max(read_latency, write_latency) : read_latency',
     title: tr('Latency of 99 % of the queries'),
     explanation: tr('That of the slowest class with more than 1 % of the queries.'),
-    source: derived,
+    source: derivedSource,
   },
 ];

@@ -1,6 +1,10 @@
-/** Defines the formulas for the memory of TiKV and of the system. Each process is evaluated with its machine's values. */
+/**
+ * Defines the formulas for the memory of TiKV and of the operating system. They are evaluated once for each process,
+ * with the values of its machine. Some formulas give the default of a setting, and are overridden if the topology has
+ * that setting. Expressions also use the names of formulas and inputs from the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula, type Input } from '../formula';
+import { assumedSource, derivedSource, type Formula, type Input } from '../formula';
 
 export const memoryInputs: readonly Input[] = [
   {
@@ -30,7 +34,7 @@ export const memoryInputs: readonly Input[] = [
   },
 ];
 
-export const memory: readonly Formula[] = [
+export const tikvMemoryFormulas: readonly Formula[] = [
   {
     name: 'block_cache_share',
     unit: 'share',
@@ -126,7 +130,7 @@ export const memory: readonly Formula[] = [
     expression: { low: '1 ms', mid: '5 ms', high: '50 ms' },
     title: tr('Time that a query spends in TiKV'),
     explanation: tr('Point reads take under a millisecond, and writes and scans longer.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'tikv_requests',
@@ -134,7 +138,7 @@ export const memory: readonly Formula[] = [
     expression: 'qps * request_time',
     title: tr('Requests that run in TiKV at once'),
     explanation: tr('The rate times the time of each, by Little’s law.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'request_memory',
@@ -150,7 +154,7 @@ export const memory: readonly Formula[] = [
     expression: 'tikv_requests * request_memory',
     title: tr('Memory of all requests in TiKV'),
     explanation: tr('Of all stores together.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tikv_query_share',
@@ -168,7 +172,7 @@ export const memory: readonly Formula[] = [
     expression: 'running_requests * request_memory + tikv_query_share * tikv_memory_limit',
     title: tr('Requests in TiKV'),
     explanation: tr('Scans, transactions and their gRPC buffers.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'transaction_caches',
@@ -187,7 +191,7 @@ export const memory: readonly Formula[] = [
     explanation: tr(
       'The allocator rounds blocks up and keeps freed pages, and the cache does not count that.',
     ),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'in_memory_engine',
@@ -216,12 +220,13 @@ export const memory: readonly Formula[] = [
     source: 'TiKV: cdc.old-value-cache-memory-quota',
   },
   {
+    // This is overridden with `old_value_quota` if the cluster has TiCDC.
     name: 'old_value_cache',
     unit: 'B',
     expression: '0 B',
     title: tr('Old values for TiCDC'),
     explanation: tr('The cache fills only where a changefeed runs.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'change_queue_time',
@@ -229,7 +234,7 @@ export const memory: readonly Formula[] = [
     expression: { low: '1 s', mid: '10 s', high: '1 min' },
     title: tr('Time that a change waits in TiKV for TiCDC'),
     explanation: tr('Changes wait for their commit and for the network.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'all_change_queues',
@@ -237,7 +242,7 @@ export const memory: readonly Formula[] = [
     expression: 'changefeed_traffic * change_queue_time',
     title: tr('Changes that wait in TiKV for TiCDC'),
     explanation: tr('Of all stores together.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tikv_caches',
@@ -246,7 +251,7 @@ export const memory: readonly Formula[] = [
       'transaction_caches + allocator_share * block_cache + in_memory_engine + blob_cache + old_value_cache + read_changes * change_queue_time',
     title: tr('Other caches of TiKV'),
     explanation: tr('All that TiKV caches outside the block cache.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'restore_peak',
@@ -270,7 +275,7 @@ export const memory: readonly Formula[] = [
     expression: { low: '0.5 GiB', mid: '1 GiB', high: '2 GiB' },
     title: tr('Operating system'),
     explanation: tr('The kernel and the agents of a machine. A Pod does not pay for them.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'page_cache_share',
@@ -280,7 +285,7 @@ export const memory: readonly Formula[] = [
     explanation: tr(
       'The least for logs, flushes and compactions. The page cache also takes all that is free, and gives it back.',
     ),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'system_memory',
@@ -288,6 +293,6 @@ export const memory: readonly Formula[] = [
     expression: 'operating_system + page_cache_share * storing_memory',
     title: tr('System'),
     explanation: tr('The operating system and the page cache that it needs.'),
-    source: assumed,
+    source: assumedSource,
   },
 ];

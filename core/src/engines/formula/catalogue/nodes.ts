@@ -1,15 +1,19 @@
-/** Defines the formulas for the number of nodes of each component, and for their total resources. */
+/**
+ * Defines the formulas for the number of nodes of each component, and for their total resources. The `size` command
+ * counts nodes in code and supplies the results as inputs such as `tidb_for_load`, so that these formulas can explain
+ * the counts. Expressions also use the names of formulas and inputs from the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { derived, type Formula } from '../formula';
+import { derivedSource, type Formula } from '../formula';
 
-const role = {
+const roleTitles = {
   tidb: tr('TiDB'),
   tikv: tr('TiKV'),
   pd: tr('PD'),
   tiflash: tr('TiFlash'),
 } as const;
 
-export const nodes: readonly Formula[] = [
+export const nodeCountFormulas: readonly Formula[] = [
   {
     name: 'tidb_count',
     unit: 'count',
@@ -36,7 +40,7 @@ export const nodes: readonly Formula[] = [
     expression: 'tikv_for_load',
     title: tr('TiKV stores for the load'),
     explanation: tr('With one store, or one failure domain, lost.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tikv_count',
@@ -44,7 +48,7 @@ export const nodes: readonly Formula[] = [
     expression: 'max(tikv_stores_for_disk, tikv_stores_for_load)',
     title: tr('TiKV stores needed'),
     explanation: tr('For data and load.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'pd_count',
@@ -70,40 +74,41 @@ export const nodes: readonly Formula[] = [
     explanation: tr('For the disk and the measured load, with one node lost; at least two.'),
     source: 'TiDB Cloud, size-your-cluster (which prints min where max is meant)',
   },
-  ...(['cores', 'memory', 'disk'] as const).flatMap((what) => sums(what)),
+  ...(['cores', 'memory', 'disk'] as const).flatMap((resource) => resourceTotals(resource)),
 ];
 
-function sums(what: 'cores' | 'memory' | 'disk'): Formula[] {
-  const unit = what === 'cores' ? 'cores' : 'B';
-  const word = {
+/** Returns the formulas for the total of one resource: one for each component, and one for the whole cluster. */
+function resourceTotals(resource: 'cores' | 'memory' | 'disk'): Formula[] {
+  const unit = resource === 'cores' ? 'cores' : 'B';
+  const resourceTitle = {
     cores: tr('Cores'),
     memory: tr('Memory'),
     disk: tr('Disk'),
-  }[what];
+  }[resource];
   // TiDB servers keep no data; their log disks are not counted.
   const roles = (['tidb', 'tikv', 'pd', 'tiflash'] as const).filter(
-    (name) => what !== 'disk' || name !== 'tidb',
+    (name) => resource !== 'disk' || name !== 'tidb',
   );
   const explanation = tr('All nodes that are needed.');
-  const each = roles.map(
+  const componentTotals = roles.map(
     (name): Formula => ({
-      name: `${name}_${what}`,
+      name: `${name}_${resource}`,
       unit,
-      expression: `${name}_count * ${name === 'tikv' && what === 'disk' ? 'store_disk' : `${name}_node_${what}`}`,
-      title: tr('{word} of {role}', { word, role: role[name] }),
+      expression: `${name}_count * ${name === 'tikv' && resource === 'disk' ? 'store_disk' : `${name}_node_${resource}`}`,
+      title: tr('{word} of {role}', { word: resourceTitle, role: roleTitles[name] }),
       explanation,
-      source: derived,
+      source: derivedSource,
     }),
   );
   return [
-    ...each,
+    ...componentTotals,
     {
-      name: `total_${what}`,
+      name: `total_${resource}`,
       unit,
-      expression: { cores: 'machine_cores', memory: 'machine_memories', disk: 'machine_disks' }[what],
-      title: tr('{word} of the cluster', { word }),
+      expression: { cores: 'machine_cores', memory: 'machine_memories', disk: 'machine_disks' }[resource],
+      title: tr('{word} of the cluster', { word: resourceTitle }),
       explanation: tr('All machines that are needed, shared ones once.'),
-      source: derived,
+      source: derivedSource,
     },
   ];
 }

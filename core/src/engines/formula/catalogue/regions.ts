@@ -1,4 +1,7 @@
-/** Defines the formulas for the number of Regions and their overhead on TiKV and PD. */
+/**
+ * Defines the formulas for the number of Regions and their overhead on TiKV and PD. Expressions also use the names of
+ * formulas and inputs from the other files in this folder.
+ */
 import { tr, trAs } from '../../../base/messages/message';
 import type { Formula, Input } from '../formula';
 
@@ -10,7 +13,7 @@ export const regionInputs: readonly Input[] = [
   },
 ];
 
-export const regions: readonly Formula[] = [
+export const regionFormulas: readonly Formula[] = [
   {
     name: 'region_fill',
     unit: 'share',

@@ -1,9 +1,10 @@
 /**
- * Defines the formulas for TiFlash on S3: a Write Node's backlog in an S3 outage, and the warm-up of Compute Node
- * caches.
+ * Defines the formulas for TiFlash on S3. Write Nodes upload new data to S3, so they build up a backlog while S3 is
+ * down. Compute Nodes cache data from S3, so they must fetch it when they take over Regions from another node.
+ * Expressions also use the names of formulas and inputs from the other files in this folder.
  */
 import { tr } from '../../../base/messages/message';
-import { derived, type Formula, type Input } from '../formula';
+import { derivedSource, type Formula, type Input } from '../formula';
 
 export const s3Inputs: readonly Input[] = [
   { name: 'write_node_cores', unit: 'cores', title: tr('Cores of the smallest Write Node') },
@@ -13,14 +14,14 @@ export const s3Inputs: readonly Input[] = [
   { name: 'fetching_caches', unit: 'B', title: tr('Caches of the Compute Nodes that take over Regions') },
 ];
 
-export const s3: readonly Formula[] = [
+export const s3Formulas: readonly Formula[] = [
   {
     name: 'write_node_rate',
     unit: 'B/s',
     expression: 'write_rate * tiflash_data / data / max(write_nodes, tiflash_replicas)',
     title: tr('Writes that reach one Write Node'),
     explanation: tr('Each replica applies the writes to its table, and a node holds at most one replica.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'backlog_per_byte',
@@ -36,7 +37,7 @@ export const s3: readonly Formula[] = [
     expression: 'write_node_rate * backlog_per_byte',
     title: tr('Growth of a Write Node’s disk without S3'),
     explanation: tr('New rows stay on the disk, because a merged file must be uploaded first.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'backlog_full_time',
@@ -52,7 +53,7 @@ export const s3: readonly Formula[] = [
     expression: 'write_node_cores / 1 cores * tiflash_core_writes - write_node_rate',
     title: tr('Speed at which a Write Node catches up'),
     explanation: tr('What it can apply, less what is written meanwhile.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'catch_up_ratio',
@@ -60,7 +61,7 @@ export const s3: readonly Formula[] = [
     expression: 'write_node_rate / max(write_node_spare, 10 % * write_node_rate)',
     title: tr('Time to catch up, for each hour without S3'),
     explanation: tr('The range ends at ten hours, where a node hardly keeps up with the writes.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'cold_data',
@@ -84,6 +85,6 @@ export const s3: readonly Formula[] = [
     expression: 'cold_data / fetching_nodes / fetch_speed',
     title: tr('Time until cold caches are filled'),
     explanation: tr('The nodes fetch at the same time.'),
-    source: derived,
+    source: derivedSource,
   },
 ];

@@ -1,15 +1,18 @@
-/** Defines the formulas for the memory of one process of PD, TiFlash, TiCDC, TiProxy and monitoring. */
+/**
+ * Defines the formulas for the memory of one process of PD, TiFlash, TiCDC, TiProxy and monitoring. Expressions also
+ * use the names of formulas and inputs from the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula } from '../formula';
+import { assumedSource, derivedSource, type Formula } from '../formula';
 
-export const serverMemory: readonly Formula[] = [
+export const serverMemoryFormulas: readonly Formula[] = [
   {
     name: 'pd_caches',
     unit: 'B',
     expression: { low: '200 MiB', mid: '500 MiB', high: '1.5 GiB' },
     title: tr('PD without its Regions'),
     explanation: tr('The embedded etcd, statistics of hot Regions and TiDB Dashboard.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'tiflash_limit_share',
@@ -43,7 +46,7 @@ export const serverMemory: readonly Formula[] = [
     expression: { low: '256 MiB', mid: '2 GiB', high: '4 GiB' },
     title: tr('Memory of scans in TiFlash'),
     explanation: tr('Buffers of the threads that read, and small aggregations.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'tiflash_queries',
@@ -51,9 +54,10 @@ export const serverMemory: readonly Formula[] = [
     expression: 'small_queries + tiflash_query_share * max(tiflash_memory_limit - small_queries, 0 B)',
     title: tr('Queries in TiFlash'),
     explanation: tr('A Write Node runs none.'),
-    source: derived,
+    source: derivedSource,
   },
   {
+    // A mark is TiFlash's record of where a block of rows begins in a column file.
     name: 'mark_cache',
     unit: 'B',
     expression: '1 GiB',
@@ -70,6 +74,7 @@ export const serverMemory: readonly Formula[] = [
     source: 'TiFlash: minmax_index_cache_size',
   },
   {
+    // TiFlash's "proxy" is the modified TiKV inside it that receives the Raft log. It is not TiProxy.
     name: 'tiflash_other_caches',
     unit: 'B',
     expression: { low: '256 MiB', mid: '768 MiB', high: '3 GiB' },
@@ -84,7 +89,7 @@ export const serverMemory: readonly Formula[] = [
     expression: 'mark_cache + minmax_cache + tiflash_other_caches',
     title: tr('Caches of TiFlash'),
     explanation: tr('The limit of the queries does not cover them.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'region_buffers',
@@ -110,7 +115,7 @@ export const serverMemory: readonly Formula[] = [
     expression: 'tiflash_data * delta_share',
     title: tr('Newest rows of all TiFlash nodes'),
     explanation: tr('Of all replicas together.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_memtables',
@@ -118,7 +123,7 @@ export const serverMemory: readonly Formula[] = [
     expression: 'region_buffers + columnar_data * delta_share',
     title: tr('Newest rows in TiFlash'),
     explanation: tr('They grow with the data.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_peers',
@@ -126,7 +131,7 @@ export const serverMemory: readonly Formula[] = [
     expression: 'regions_count * tiflash_data / data',
     title: tr('Peers on all TiFlash stores'),
     explanation: tr('Each replica of a table has a learner for each of its Regions.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_peers_memory',
@@ -134,7 +139,7 @@ export const serverMemory: readonly Formula[] = [
     expression: 'tiflash_peers * peer_memory',
     title: tr('Memory of all peers on TiFlash'),
     explanation: tr('Its proxy is a TiKV without RocksDB’s data.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'ticdc_buffers',
@@ -152,7 +157,7 @@ export const serverMemory: readonly Formula[] = [
     expression: { low: '10 s', mid: '1 min', high: '5 min' },
     title: tr('Time that a change stays in TiCDC’s memory'),
     explanation: tr('It is pulled, sorted, decoded and sent, and Go frees its copies late.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'all_changes_memory',
@@ -160,7 +165,7 @@ export const serverMemory: readonly Formula[] = [
     expression: 'changefeed_traffic * change_hold_time',
     title: tr('Changes in the memory of TiCDC'),
     explanation: tr('Of all nodes together.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'ticdc_caches',
@@ -168,7 +173,7 @@ export const serverMemory: readonly Formula[] = [
     expression: 'ticdc_buffers + read_changes * change_hold_time',
     title: tr('Buffers and changes of TiCDC'),
     explanation: tr('The changes grow with the load.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'proxy_buffer',
@@ -192,7 +197,7 @@ export const serverMemory: readonly Formula[] = [
     expression: { low: '50 MiB', mid: '100 MiB', high: '300 MiB' },
     title: tr('TiProxy without connections'),
     explanation: tr('The program and its metrics of the TiDB servers.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'scraped_memory',
@@ -200,7 +205,7 @@ export const serverMemory: readonly Formula[] = [
     expression: { low: '20 MiB', mid: '60 MiB', high: '200 MiB' },
     title: tr('Prometheus’ memory for one instance'),
     explanation: tr('An instance has some ten thousand series, and each takes a few KiB.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'prometheus_caches',
@@ -216,7 +221,7 @@ export const serverMemory: readonly Formula[] = [
     expression: { low: '128 MiB', mid: '256 MiB', high: '512 MiB' },
     title: tr('Grafana'),
     explanation: tr('It keeps no metrics of its own.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'alertmanager_caches',
@@ -224,6 +229,6 @@ export const serverMemory: readonly Formula[] = [
     expression: { low: '32 MiB', mid: '64 MiB', high: '128 MiB' },
     title: tr('Alertmanager'),
     explanation: tr('It keeps only the alerts that are firing.'),
-    source: assumed,
+    source: assumedSource,
   },
 ];

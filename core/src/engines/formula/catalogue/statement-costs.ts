@@ -1,18 +1,22 @@
-/** Defines the formulas for the CPU time of each class of statement on TiDB and TiKV. */
+/**
+ * Defines the formulas for the CPU time, here called cost, of each class of statement on TiDB and TiKV. Expressions
+ * also use the names of formulas and inputs from the other files in this folder.
+ */
 
 import { queryFactors } from '../../../base/facts/query-costs';
 import { type Template, tr } from '../../../base/messages/message';
-import { assumed, constant, derived, type Formula } from '../formula';
+import { assumedSource, constantExpression, derivedSource, type Formula } from '../formula';
 import { calibration } from '../generated/calibration';
-import { fitted, fittedError, fittedSource } from './fitted';
+import { fittedCoefficient, fittedError, fittedSource } from './fitted';
 
-const c = calibration.coefficients;
+/** The constants that were fitted to published benchmarks. */
+const { coefficients } = calibration;
 
-export const statementCosts: readonly Formula[] = [
+export const statementCostFormulas: readonly Formula[] = [
   {
     name: 'release_factor',
     unit: 'factor',
-    expression: `major_version < 5 ? ${c.beforeV5} : 1`,
+    expression: `major_version < 5 ? ${coefficients.beforeV5} : 1`,
     title: tr('Extra work of old releases'),
     explanation: tr('Clustered indexes and async commit came with v5.0.'),
     source: fittedSource,
@@ -20,7 +24,7 @@ export const statementCosts: readonly Formula[] = [
   {
     name: 'scan_factor',
     unit: 'factor',
-    expression: `major_version < 6 ? ${c.beforeV6} : 1`,
+    expression: `major_version < 6 ? ${coefficients.beforeV6} : 1`,
     title: tr('Extra work of range scans before v6.0'),
     explanation: tr('Benchmarks with range scans got faster with v6.0.'),
     source: fittedSource,
@@ -28,7 +32,7 @@ export const statementCosts: readonly Formula[] = [
   {
     name: 'mix_factor',
     unit: 'factor',
-    expression: `1 + ${c.mixing} * min(write_share, 0.5)`,
+    expression: `1 + ${coefficients.mixing} * min(write_share, 0.5)`,
     title: tr('Extra work of reads among writes'),
     explanation: tr(
       'Mixed benchmarks cost more than their parts. In none of them more than half of the queries write.',
@@ -41,7 +45,7 @@ export const statementCosts: readonly Formula[] = [
     expression: { low: '0 %', mid: '0 %', high: '100 %' },
     title: tr('Share of the writes in autocommit'),
     explanation: tr('Each of them is a transaction of its own. workload.autocommit of the plan replaces it.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'keys_in_autocommit',
@@ -69,8 +73,8 @@ export const statementCosts: readonly Formula[] = [
     explanation: tr('A transaction has six writes. In autocommit, each write commits.'),
     source: 'sysbench: oltp_write_only',
   },
-  ...errorsOf('tidb', 'TiDB'),
-  ...errorsOf('tikv', 'TiKV'),
+  ...errorFormulasOf('tidb', 'TiDB'),
+  ...errorFormulasOf('tikv', 'TiKV'),
   fittedError(
     'tidb_point_error',
     calibration.pointError,
@@ -79,17 +83,20 @@ export const statementCosts: readonly Formula[] = [
       'Point gets vary more between machines than other queries. On the fastest ones they cost less than the common range allows.',
     ),
   ),
-  ...costsOf('tidb', 'TiDB'),
-  ...costsOf('tikv', 'TiKV'),
+  ...costFormulasOf('tidb', 'TiDB'),
+  ...costFormulasOf('tikv', 'TiKV'),
 ];
 
-/** Returns the error factors of one component. They are separate because measuring TiDB says nothing about TiKV. */
-function errorsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
+/**
+ * Returns the factors for the uncertainty of one component's CPU time. Each component has its own, because a
+ * measurement of TiDB says nothing about TiKV.
+ */
+function errorFormulasOf(role: 'tidb' | 'tikv', displayName: string): Formula[] {
   return [
     fittedError(
       `${role}_cpu_error`,
       calibration.cpuError,
-      tr('Error of the model of {name}’s CPU', { name }),
+      tr('Error of the model of {name}’s CPU', { name: displayName }),
       tr(
         'On machines that the fit has not seen. The middle is cautious: nine of ten published clusters carry the load that it allows.',
       ),
@@ -97,38 +104,41 @@ function errorsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
     fittedError(
       `${role}_load_error`,
       calibration.loadError,
-      tr('Error of {name}’s measured CPU at another load', { name }),
+      tr('Error of {name}’s measured CPU at another load', { name: displayName }),
       tr('The CPU time of a query changes a little with the load.'),
     ),
   ];
 }
 
-function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
-  const title = (work: Template) => tr('{name}’s CPU time of {work}', { name, work });
-  const cost = (what: string, micros: number, work: Template) =>
-    fitted(`${role}_${what}_cost`, micros, 'us', title(work));
-  // Reads saturate TiDB first, so the published peaks say nothing about TiKV's error.
-  const pointError = role === 'tidb' ? ' * tidb_point_error' : '';
+/** Returns the formulas for one component's CPU time for each class of statement, and for the cores that it needs. */
+function costFormulasOf(role: 'tidb' | 'tikv', displayName: string): Formula[] {
+  const costTitle = (statementTitle: Template) =>
+    tr('{name}’s CPU time of {work}', { name: displayName, work: statementTitle });
+  const fittedCost = (statementClass: string, micros: number, statementTitle: Template) =>
+    fittedCoefficient(`${role}_${statementClass}_cost`, micros, 'us', costTitle(statementTitle));
+  // Only TiDB has an extra error for point gets. In read benchmarks TiDB reaches its limit before TiKV does, so the
+  // published peak rates cannot show such an error for TiKV.
+  const pointErrorTerm = role === 'tidb' ? ' * tidb_point_error' : '';
   return [
-    cost('point', c[`${role}Point`], tr('a point get')),
-    cost('range', c[`${role}Range`], tr('a range scan')),
-    cost('key', c[`${role}Key`], tr('a written row or index entry')),
-    cost('commit', c[`${role}Commit`], tr('a commit')),
+    fittedCost('point', coefficients[`${role}Point`], tr('a point get')),
+    fittedCost('range', coefficients[`${role}Range`], tr('a range scan')),
+    fittedCost('key', coefficients[`${role}Key`], tr('a written row or index entry')),
+    fittedCost('commit', coefficients[`${role}Commit`], tr('a commit')),
     {
       name: `${role}_query_factor`,
       unit: 'factor',
-      expression: constant(queryFactors.unknown[role]),
-      title: tr('{name}’s work for a query, against sysbench', { name }),
+      expression: constantExpression(queryFactors.unknown[role]),
+      title: tr('{name}’s work for a query, against sysbench', { name: displayName }),
       explanation: tr(
         'Applications take more than benchmarks, most of all without prepared statements. workload.costPerQuery of the plan narrows it.',
       ),
-      source: role === 'tidb' ? 'TiDB documentation: performance-tuning-practices' : assumed,
+      source: role === 'tidb' ? 'TiDB documentation: performance-tuning-practices' : assumedSource,
     },
     {
       name: `${role}_read_cost`,
       unit: 'us',
       expression: `(1 - scans_of_reads) * ${role}_point_cost + scans_of_reads * ${role}_range_cost * scan_factor`,
-      title: title(tr('a read')),
+      title: costTitle(tr('a read')),
       explanation: tr(
         'Of unknown kind: ten point gets to four scans of a hundred rows. The plan’s statements replace it.',
       ),
@@ -138,37 +148,37 @@ function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
       name: `${role}_write_cost`,
       unit: 'us',
       expression: `(keys_per_write + ${role}_query_factor - 1) * ${role}_key_cost + commits_per_write * ${role}_commit_cost`,
-      title: title(tr('a write')),
+      title: costTitle(tr('a write')),
       explanation: tr(
         'Measured with three replicas. What a heavier statement adds counts once, not for each key.',
       ),
-      source: derived,
+      source: derivedSource,
     },
     {
       name: `${role}_cost`,
       unit: 'us',
-      expression: `((point_share * ${role}_point_cost${pointError} + range_share * ${role}_range_cost * scan_factor + \
+      expression: `((point_share * ${role}_point_cost${pointErrorTerm} + range_share * ${role}_range_cost * scan_factor + \
 read_share * ${role}_read_cost) * mix_factor * ${role}_query_factor + write_share * ${role}_write_cost) * \
-(1 + ${c.idleCores} cores / ${role}_node_cores) * release_factor * ${role}_cpu_error`,
-      title: title(tr('a query')),
+(1 + ${coefficients.idleCores} cores / ${role}_node_cores) * release_factor * ${role}_cpu_error`,
+      title: costTitle(tr('a query')),
       explanation: tr('The mix of the plan. Small nodes get less done with each core.'),
-      source: derived,
+      source: derivedSource,
     },
     {
       name: `${role}_cores_modelled`,
       unit: 'cores',
       expression: `qps * ${role}_cost / cpu_limit * 1 cores`,
-      title: tr('Cores of {name} by the model', { name }),
+      title: tr('Cores of {name} by the model', { name: displayName }),
       explanation: tr('Queries times their CPU time, at the planned CPU use.'),
-      source: derived,
+      source: derivedSource,
     },
     {
       name: `${role}_cores_needed`,
       unit: 'cores',
       expression: `${role}_cores_modelled`,
-      title: tr('Cores that {name} needs', { name }),
+      title: tr('Cores that {name} needs', { name: displayName }),
       explanation: tr('observed.{role}Cpu of the plan replaces the model.', { role }),
-      source: derived,
+      source: derivedSource,
     },
   ];
 }

@@ -1,10 +1,14 @@
-/** Defines the formulas for the space that data takes on TiKV's disks. */
+/**
+ * Defines the formulas for the space that data takes on TiKV's disks. A plan chooses one of two profiles, `textbook`
+ * or `physical`. Expressions also use the names of formulas and inputs from the other files in this folder.
+ */
 
 import { compressedShare } from '../../../base/facts/compression';
 import { tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
-import { derived, type Formula, type Input } from '../formula';
+import { derivedSource, type Formula, type Input } from '../formula';
 
+/** The inputs that follow from the settings of TiKV's storage engines. */
 export const engineInputs: readonly Input[] = [
   {
     name: 'steady_space',
@@ -28,21 +32,32 @@ export const engineInputs: readonly Input[] = [
   },
 ];
 
-/** Source: TiDB's capacity-planning text; 4 TB is the most that its documentation advises for one store. */
+/**
+ * The disk sizes to choose from. Source: TiDB's capacity-planning text. TiDB's documentation advises at most 4 TB for
+ * one store.
+ */
 const diskClasses = ['500 GB', '750 GB', '1 TB', '1.5 TB', '2 TB', '3 TB', '4 TB'] as const;
 
-/** Returns an expression for the smallest disk class that holds `name`, or for the largest class if none does. */
-function nextClass(name: string, [first = '', ...rest]: readonly string[]): string {
-  return rest.length === 0 ? first : `${name} <= ${first} ? ${first} : ${nextClass(name, rest)}`;
+/**
+ * Returns an expression for the smallest disk class that holds the value of the formula `sizeFormula`, or for the
+ * largest class if none does.
+ */
+function smallestClassExpression(sizeFormula: string, [first = '', ...rest]: readonly string[]): string {
+  return rest.length === 0
+    ? first
+    : `${sizeFormula} <= ${first} ? ${first} : ${smallestClassExpression(sizeFormula, rest)}`;
 }
 
-/** Returns one end of the size after compression, with the saving that a weaker codec loses. */
-function compressed(end: keyof Interval): string {
-  return `${compressedShare[end]} + ${1 - compressedShare[end]} * codec_loss`;
+/**
+ * Returns an expression for the low, middle or high estimate of the share of its size that data keeps after
+ * compression. `compressedShare` holds for Zstandard, and a weaker codec loses the share `codec_loss` of the saving.
+ */
+function compressedShareExpression(estimate: keyof Interval): string {
+  return `${compressedShare[estimate]} + ${1 - compressedShare[estimate]} * codec_loss`;
 }
 
 /** The formulas that both profiles share. */
-export const storage: readonly Formula[] = [
+export const sharedStorageFormulas: readonly Formula[] = [
   {
     name: 'storage_replicated',
     unit: 'B',
@@ -62,7 +77,7 @@ export const storage: readonly Formula[] = [
   {
     name: 'disk_class',
     unit: 'B',
-    expression: nextClass('storage_per_store_with_headroom', diskClasses),
+    expression: smallestClassExpression('storage_per_store_with_headroom', diskClasses),
     title: tr('Disk class of a TiKV store'),
     explanation: tr(
       'The next of 500, 750, 1,000, 1,500, 2,000, 3,000 and 4,000 GB. TiKV’s documentation advises no more than 4 TB on one NVMe store (1.5 TB on SATA); beyond it, more stores are needed.',
@@ -75,19 +90,19 @@ export const storage: readonly Formula[] = [
     expression: 'disk_class',
     title: tr('Disk of a TiKV store'),
     explanation: tr('No plan and no topology states the disk: the next class that fits.'),
-    source: derived,
+    source: derivedSource,
   },
 ];
 
-/** The factors of the capacity-planning text. */
-export const textbookStorage: readonly Formula[] = [
+/** The `textbook` profile uses the fixed factors of "the text", TiDB's guidance on capacity planning. */
+export const textbookStorageFormulas: readonly Formula[] = [
   {
     name: 'tuned_space',
     unit: 'factor',
     expression: '1',
     title: tr('TiKV’s space against its defaults'),
     explanation: tr('The text counts no settings.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'textbook_space_factor',
@@ -141,20 +156,25 @@ export const textbookStorage: readonly Formula[] = [
   },
 ];
 
-/** The formulas that model the effects of RocksDB, Raft Engine and PD on disk space. */
-export const physicalStorage: readonly Formula[] = [
+/** The `physical` profile models the effects of RocksDB, Raft Engine and PD on disk space. */
+export const physicalStorageFormulas: readonly Formula[] = [
   {
     name: 'tuned_space',
     unit: 'factor',
+    // With TiKV's default settings, `codec_loss` is 0 and `steady_space` is 1.11, so this factor is 1.
     expression: '(1 + 1.5 * codec_loss) * steady_space / 1.11',
     title: tr('TiKV’s space against its defaults'),
     explanation: tr('TiKV’s compression, levels and Titan do not apply to TiFlash.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'compression_ratio',
     unit: 'factor',
-    expression: { low: compressed('low'), mid: compressed('mid'), high: compressed('high') },
+    expression: {
+      low: compressedShareExpression('low'),
+      mid: compressedShareExpression('mid'),
+      high: compressedShareExpression('high'),
+    },
     title: tr('Size after compression'),
     explanation: tr(
       'The compression of the last level, Zstandard by default. It depends on the data. To measure it, load a tenth and divide used_size by region_size in pd-ctl store.',
@@ -204,7 +224,7 @@ export const physicalStorage: readonly Formula[] = [
     expression: 'compression_ratio * space_amplification',
     title: tr('Disk for each byte of a copy'),
     explanation: tr('Compressed, with what compaction leaves behind.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'raft_engine_purge_threshold',
@@ -232,7 +252,7 @@ export const physicalStorage: readonly Formula[] = [
     expression: '(data + mvcc_garbage) * disk_per_byte * replicas + raft_log * stores',
     title: tr('Storage taken on disk'),
     explanation: tr('All replicas, compressed, with old versions, compaction’s leftovers and the Raft logs.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'placeholder_share',

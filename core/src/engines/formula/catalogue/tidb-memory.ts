@@ -1,10 +1,14 @@
-/** Defines the formulas for the memory of one TiDB server. */
+/**
+ * Defines the formulas for the memory of one TiDB server. A "plan" is a statement's execution plan here, except in
+ * "set it in the plan", which means the user's plan file. Expressions also use the names of formulas and inputs from
+ * the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula } from '../formula';
+import { assumedSource, derivedSource, type Formula } from '../formula';
 
-const saas = 'TiDB documentation: saas-best-practices';
+const saasGuideSource = 'TiDB documentation: saas-best-practices';
 
-export const tidbMemory: readonly Formula[] = [
+export const tidbMemoryFormulas: readonly Formula[] = [
   {
     name: 'tidb_memory_limit',
     unit: 'B',
@@ -19,7 +23,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: { low: '2 ms', mid: '10 ms', high: '50 ms' },
     title: tr('Time of a statement'),
     explanation: tr('With its requests to TiKV. Statements that are planned anew each time take longer.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'tidb_statements',
@@ -27,7 +31,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'qps * statement_time',
     title: tr('Statements that run at once'),
     explanation: tr('The rate times the time of each, by Little’s law.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'statement_memory',
@@ -43,7 +47,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'tidb_statements * statement_memory',
     title: tr('Memory of all short statements'),
     explanation: tr('Of all servers together.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'large_statements',
@@ -69,7 +73,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: '0 %',
     title: tr('Part of TiDB’s limit that reports take'),
     explanation: tr('Set it in the plan where many large joins, sorts or transactions run at once.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'tidb_queries',
@@ -78,7 +82,7 @@ export const tidbMemory: readonly Formula[] = [
       '(running_statements * statement_memory + large_statements) * heap_factor + (tidb_query_share > 0 ? tidb_query_share * tidb_memory_limit : 0 B)',
     title: tr('Statements in TiDB'),
     explanation: tr('Joins, sorts and open transactions.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'connection_memory',
@@ -86,7 +90,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: { low: '128 KiB', mid: '157 KiB', high: '400 KiB' },
     title: tr('Memory of a connection to TiDB'),
     explanation: tr('200,000 idle connections take 30 GiB.'),
-    source: saas,
+    source: saasGuideSource,
   },
   {
     name: 'tidb_connections',
@@ -94,7 +98,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'open_connections * connection_memory',
     title: tr('Connections to TiDB'),
     explanation: tr('Idle connections count too.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'all_connections_memory',
@@ -102,7 +106,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'connections * connection_memory',
     title: tr('Memory of all connections to TiDB'),
     explanation: tr('The servers that are up share them evenly.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'plans_per_session',
@@ -118,7 +122,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'connections * min(plans_per_session, 100)',
     title: tr('Plans that all sessions cache'),
     explanation: tr('Each session has a cache of its own.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'plan_memory',
@@ -126,7 +130,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: { low: '13 KiB', mid: '20 KiB', high: '100 kB' },
     title: tr('Memory of a cached plan'),
     explanation: tr('400,000 simple plans took 5 GiB, and plans of an application 100 kB each.'),
-    source: `${saas}; pingcap/tidb#34724`,
+    source: `${saasGuideSource}; pingcap/tidb#34724`,
   },
   {
     name: 'all_plans_memory',
@@ -134,7 +138,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'cached_plans * plan_memory',
     title: tr('Memory of all cached plans'),
     explanation: tr('Of all servers together.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'plan_caches',
@@ -142,7 +146,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'session_plans * plan_memory',
     title: tr('Cached plans'),
     explanation: tr('They stay until their session ends.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'coprocessor_cache',
@@ -166,7 +170,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: { low: '50', mid: '500', high: '10000' },
     title: tr('Tables'),
     explanation: tr('An assumption, unless workload.tableCount gives the number.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'schema_cache',
@@ -174,7 +178,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'min(table_count * 2.5 KiB, 512 MiB)',
     title: tr('Schemas'),
     explanation: tr('A million narrow tables take 2.4 GiB. Since v8.4, TiDB caches at most 512 MiB of them.'),
-    source: `${saas}; TiDB: tidb_schema_cache_size`,
+    source: `${saasGuideSource}; TiDB: tidb_schema_cache_size`,
   },
   {
     name: 'statistics_quota',
@@ -190,7 +194,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'min(table_count * 41.5 KiB, statistics_quota)',
     title: tr('Statistics'),
     explanation: tr('The statistics of 100,000 narrow tables that are in use take 3.96 GiB.'),
-    source: saas,
+    source: saasGuideSource,
   },
   {
     name: 'schema_memory',
@@ -198,7 +202,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: 'schema_cache + statistics_cache',
     title: tr('Schemas and statistics'),
     explanation: tr('They grow with the number of tables.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tidb_program',
@@ -206,7 +210,7 @@ export const tidbMemory: readonly Formula[] = [
     expression: { low: '200 MiB', mid: '400 MiB', high: '800 MiB' },
     title: tr('TiDB without load'),
     explanation: tr('The program, its system tables, its metrics and its summaries of statements.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'tidb_caches',
@@ -215,6 +219,6 @@ export const tidbMemory: readonly Formula[] = [
       '(tidb_program + plan_caches + coprocessor_fill * coprocessor_cache + schema_memory) * heap_factor',
     title: tr('Caches of TiDB'),
     explanation: tr('Each server has its own.'),
-    source: derived,
+    source: derivedSource,
   },
 ];

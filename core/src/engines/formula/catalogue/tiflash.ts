@@ -1,8 +1,11 @@
-/** Defines the formulas for TiFlash's CPU use, its first disk, and the caches of Compute Nodes. */
+/**
+ * Defines the formulas for TiFlash's CPU use, the size of the first of a node's data disks, and the caches of Compute
+ * Nodes. Expressions also use the names of formulas and inputs from the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { derived, type Formula, type Input } from '../formula';
+import { derivedSource, type Formula, type Input } from '../formula';
 
-const reports = 'TiDB’s TPC-H reports, pipeline-bench and ClickBench: the geometric mean';
+const benchmarksSource = 'TiDB’s TPC-H reports, pipeline-bench and ClickBench: the geometric mean';
 
 export const tiflashInputs: readonly Input[] = [
   {
@@ -17,14 +20,14 @@ export const tiflashInputs: readonly Input[] = [
   },
 ];
 
-export const tiflash: readonly Formula[] = [
+export const tiflashFormulas: readonly Formula[] = [
   {
     name: 'simple_scan_time',
     unit: 's',
     expression: '0.16 s',
     title: tr('CPU time of a simple query for a million rows'),
     explanation: tr('A filter and sums, few groups and at most one small join.'),
-    source: reports,
+    source: benchmarksSource,
   },
   {
     name: 'typical_scan_time',
@@ -32,7 +35,7 @@ export const tiflash: readonly Formula[] = [
     expression: '0.6 s',
     title: tr('CPU time of a typical query for a million rows'),
     explanation: tr('Joins, many groups, or a search in text.'),
-    source: reports,
+    source: benchmarksSource,
   },
   {
     name: 'heavy_scan_time',
@@ -40,7 +43,7 @@ export const tiflash: readonly Formula[] = [
     expression: '1.6 s',
     title: tr('CPU time of a heavy query for a million rows'),
     explanation: tr('Several large tables that are hardly filtered, or millions of groups.'),
-    source: reports,
+    source: benchmarksSource,
   },
   {
     name: 'scan_time_error',
@@ -48,15 +51,17 @@ export const tiflash: readonly Formula[] = [
     expression: { low: '0.28', mid: '1', high: '3.5' },
     title: tr('Error of the CPU time of analytic queries'),
     explanation: tr('Whole reports differ by this much, so all queries of a plan share one error.'),
-    source: reports,
+    source: benchmarksSource,
   },
   {
+    // This formula and the next are 0 by default. If the plan lists analytic queries, both are overridden with
+    // expressions that are built from those queries.
     name: 'tiflash_query_cores',
     unit: 'cores',
     expression: '0 cores',
     title: tr('Cores that analytic queries keep busy'),
     explanation: tr('The mean over the busiest hour of workload.analytics.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_deadline_cores',
@@ -64,7 +69,7 @@ export const tiflash: readonly Formula[] = [
     expression: '0 cores',
     title: tr('Cores to finish analytic queries in time'),
     explanation: tr('The queries of workload.analytics that run at once share the cores.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_core_writes',
@@ -80,7 +85,7 @@ export const tiflash: readonly Formula[] = [
     expression: 'write_rate * tiflash_data / data / tiflash_core_writes * 1 cores',
     title: tr('Cores that writes keep busy in TiFlash'),
     explanation: tr('Each replica applies every write to its table.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_replica_storage',
@@ -88,7 +93,7 @@ export const tiflash: readonly Formula[] = [
     expression: 'tiflash_storage / tiflash_replicas',
     title: tr('One TiFlash replica, on disks or in S3'),
     explanation: tr('Of the tables to which the plan gives TiFlash replicas.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tiflash_first_disk',

@@ -1,6 +1,10 @@
-/** Defines the formulas for the network traffic and the disk I/O of queries. */
+/**
+ * Defines the formulas for the network traffic and the disk I/O of queries. In their names, `crossing` means from one
+ * zone to another, and `work` is the bytes of disk I/O for each byte that is written. Expressions also use the names
+ * of formulas and inputs from the other files in this folder.
+ */
 import { tr } from '../../../base/messages/message';
-import { assumed, derived, type Formula, type Input } from '../formula';
+import { assumedSource, derivedSource, type Formula, type Input } from '../formula';
 
 export const trafficInputs: readonly Input[] = [
   {
@@ -36,14 +40,14 @@ export const trafficInputs: readonly Input[] = [
   },
 ];
 
-export const traffic: readonly Formula[] = [
+export const trafficFormulas: readonly Formula[] = [
   {
     name: 'write_bytes',
     unit: 'B',
     expression: 'indexed_row_bytes',
     title: tr('Bytes that a write statement adds'),
     explanation: tr('Row and index entries. If the plan has observed.ingest, that is used instead.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'write_rate',
@@ -51,7 +55,7 @@ export const traffic: readonly Formula[] = [
     expression: 'max(qps * write_share * write_bytes, new_data)',
     title: tr('Bytes written per second'),
     explanation: tr('One copy, before compression. What the data grows by must be written.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'scans_of_reads',
@@ -77,7 +81,7 @@ export const traffic: readonly Formula[] = [
     expression: 'min(max(scan_bytes / row_bytes, 1), 100)',
     title: tr('The same in whole rows'),
     explanation: tr('At least one row, and at most the hundred that it reads.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'rows_read',
@@ -85,7 +89,7 @@ export const traffic: readonly Formula[] = [
     expression: { low: '1', mid: '1 + (scan_rows - 1) * scans_of_reads', high: 'scan_rows' },
     title: tr('Rows that a read of unknown kind returns'),
     explanation: tr('Between a point get and a scan. The plan’s statements narrow it.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'query_bytes',
@@ -93,7 +97,7 @@ export const traffic: readonly Formula[] = [
     expression: 'row_bytes * (point_share + write_share + scan_rows * range_share + rows_read * read_share)',
     title: tr('Bytes that a query moves'),
     explanation: tr('A row, or the answer of a scan.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tidb_traffic',
@@ -103,7 +107,7 @@ export const traffic: readonly Formula[] = [
     explanation: tr(
       'All servers together. What comes from TiKV goes on to the client, in the other direction of the line.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'tikv_traffic',
@@ -111,7 +115,7 @@ export const traffic: readonly Formula[] = [
     expression: 'tidb_traffic + write_rate * (replicas - 1)',
     title: tr('What TiKV sends'),
     explanation: tr('To TiDB, and to the other copies.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'crossing_traffic',
@@ -122,7 +126,7 @@ export const traffic: readonly Formula[] = [
     explanation: tr(
       'With equal zones, of three copies two are in another zone than the leader, and so are two leaders of three.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'scattered_share',
@@ -140,7 +144,7 @@ export const traffic: readonly Formula[] = [
     expression: 'flush_work + random_compaction_work * scattered_share',
     title: tr('Background I/O for each byte written'),
     explanation: tr('Flushes, compaction and Titan’s garbage collection, read and written.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'disk_work',
@@ -148,7 +152,7 @@ export const traffic: readonly Formula[] = [
     expression: 'log_work + background_work',
     title: tr('Disk traffic for each byte written'),
     explanation: tr('The logs and the background I/O, all on the data disk.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'background_traffic',
@@ -156,7 +160,7 @@ export const traffic: readonly Formula[] = [
     expression: 'write_rate * min(replicas / stores, 1) * background_work',
     title: tr('Background I/O of a store'),
     explanation: tr('With writes spread evenly over the stores.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'disk_saturation',
@@ -166,7 +170,7 @@ export const traffic: readonly Formula[] = [
     explanation: tr(
       'Write statements that the store applies, as leader or follower, with no reads beside them.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'cluster_disk_saturation',
@@ -174,7 +178,7 @@ export const traffic: readonly Formula[] = [
     expression: 'disk_saturation * max(stores / replicas, 1)',
     title: tr('Writes at which all disks saturate'),
     explanation: tr('Write statements of the application: each goes to every replica.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'hot_writes',
@@ -192,7 +196,7 @@ export const traffic: readonly Formula[] = [
     explanation: tr(
       'The growth is inserted in any case. A table whose old rows are deleted takes more inserts than its growth shows.',
     ),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'hot_region_rows',
@@ -212,7 +216,7 @@ export const traffic: readonly Formula[] = [
     explanation: tr(
       'One thread applies the log of a Region. No ceiling is published: measure yours and override it.',
     ),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'disk_traffic',
@@ -220,7 +224,7 @@ export const traffic: readonly Formula[] = [
     expression: 'write_rate * replicas * disk_work + disk_reads * 32 KiB',
     title: tr('What TiKV’s disks read and write'),
     explanation: tr('All stores together.'),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'cold_share',
@@ -228,7 +232,7 @@ export const traffic: readonly Formula[] = [
     expression: { low: '5 %', mid: '20 %', high: '100 %' },
     title: tr('Reads that leave the hottest data'),
     explanation: tr('With random keys all of them; most applications read what is new again and again.'),
-    source: assumed,
+    source: assumedSource,
   },
   {
     name: 'disk_reads',
@@ -239,7 +243,7 @@ export const traffic: readonly Formula[] = [
     explanation: tr(
       'The caches of all stores hold so much of the data; a read of the rest takes a block from a disk.',
     ),
-    source: derived,
+    source: derivedSource,
   },
   {
     name: 'disk_operations',
@@ -247,6 +251,6 @@ export const traffic: readonly Formula[] = [
     expression: 'disk_reads + write_rate * replicas * disk_work / 256 KiB',
     title: tr('Operations of TiKV’s disks'),
     explanation: tr('A read each, and what is written in long pieces, of which clouds count 256 KiB as one.'),
-    source: derived,
+    source: derivedSource,
   },
 ];

@@ -1,4 +1,7 @@
-/** Moves a peer of a rule to a location further from the other peers. Source: checker/rule_checker.go, getBetterLocation. */
+/**
+ * Moves a peer of a rule to a location further from the other peers. `ruleFit` holds the rule and the peers that are
+ * assigned to it. Source: checker/rule_checker.go, getBetterLocation.
+ */
 import type { RuleFit } from '../fit/region-fit';
 import { matchesConstraints } from '../label-constraint';
 import { locationCodes } from '../location-codes';
@@ -7,20 +10,34 @@ import type { Store } from '../model/store';
 import { createMovePeer } from '../operator/build';
 import { engineKey, labelValue } from '../store/label';
 import { type Attempt, attemptOf } from './check-result';
-import { noteWaiting, orderFor, plannedPeer, type RuleCheck, storesOf, strategyFor } from './rule-check';
+import {
+  noteWaiting,
+  operatorRequestFor,
+  plannedPeer,
+  type RuleCheck,
+  storesOfRuleFit,
+  strategyFor,
+} from './rule-check';
 import { selectStoreToImprove, selectStoreToRemoveEvenIfBlocked } from './strategy';
 
 export function improveLocation(check: RuleCheck, ruleFit: RuleFit): Attempt {
   const { rule } = ruleFit;
   if (rule.locationLabels.length === 0) return undefined;
-  // Most Regions are already as far apart as possible. Skip the shortcut when tracing, so the trace shows PD's steps.
+  // Return early if the peers are as far apart as possible, as in most Regions. This shortcut is not taken while
+  // tracing, so that the trace shows PD's steps.
   if (check.view.trace === undefined && isFurthestApart(check, ruleFit)) return undefined;
   const isWitness = rule.isWitness && check.isWitnessEnabled;
   const strategy = strategyFor(check, rule, 'better-location', isWitness);
-  const removal = selectStoreToRemoveEvenIfBlocked(strategy, storesOf(check, ruleFit));
-  const old = removal === undefined ? undefined : check.view.store(removal.storeId);
-  if (removal === undefined || old === undefined) return undefined;
-  const selection = selectStoreToImprove(strategy, comparedStores(check, ruleFit, old), old.id);
+  const removal = selectStoreToRemoveEvenIfBlocked(strategy, storesOfRuleFit(check, ruleFit));
+  const oldStore = removal === undefined ? undefined : check.view.store(removal.storeId);
+  if (removal === undefined || oldStore === undefined) return undefined;
+  const selection = selectStoreToImprove(
+    strategy,
+    storesToKeepApartFrom(check, ruleFit, oldStore),
+    oldStore.id,
+  );
+  // "Blocked" means that a store is temporarily unavailable. If the old store is blocked, the Region waits, but only
+  // if a better store exists.
   if (removal.isBlocked) {
     if (selection.kind !== 'none') noteWaiting(check, { kind: 'blocked' });
     return undefined;
@@ -29,11 +46,14 @@ export function improveLocation(check: RuleCheck, ruleFit: RuleFit): Attempt {
     if (selection.kind === 'blocked') noteWaiting(check, selection);
     return undefined;
   }
-  const order = orderFor(check, 'move-to-better-location', ['replica']);
-  return attemptOf(createMovePeer(order, old.id, plannedPeer(selection.id, rule, isWitness)));
+  const request = operatorRequestFor(check, 'move-to-better-location', ['replica']);
+  return attemptOf(createMovePeer(request, oldStore.id, plannedPeer(selection.id, rule, isWitness)));
 }
 
-/** Returns true if all copies differ in the coarsest label, so that no store can be further away. */
+/**
+ * Returns true if the rule holds all of the Region's peers, and every pair of them differs in the coarsest label,
+ * which gives the maximum score for a pair. No store can then be further away.
+ */
 function isFurthestApart({ region }: RuleCheck, { rule, stores, isolationScore }: RuleFit): boolean {
   const pairs = (stores.length * (stores.length - 1)) / 2;
   return (
@@ -42,9 +62,16 @@ function isFurthestApart({ region }: RuleCheck, { rule, stores, isolationScore }
   );
 }
 
-/** Returns the Region's stores to keep a copy apart from: those of the same engine that match a rule with the same role. */
-function comparedStores({ view, region, fit }: RuleCheck, { rule }: RuleFit, old: Store): readonly Store[] {
-  const engine = labelValue(old, engineKey);
+/**
+ * Returns the Region's stores from which the moved copy must be kept apart. They have the same engine as `oldStore`,
+ * and match some rule that has the same role as this rule.
+ */
+function storesToKeepApartFrom(
+  { view, region, fit }: RuleCheck,
+  { rule }: RuleFit,
+  oldStore: Store,
+): readonly Store[] {
+  const engine = labelValue(oldStore, engineKey);
   return regionStores(view, region).filter(
     (store) =>
       labelValue(store, engineKey) === engine &&

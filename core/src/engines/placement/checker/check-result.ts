@@ -6,12 +6,16 @@ import type { FailureCode, Trace } from '../trace';
  * Why PD could not repair a Region. `temporary`: the obstacle will pass, and PD retries on every tick. `no-store`: no
  * store is suitable.
  */
-export type Waiting = 'temporary' | 'no-store';
+export type WaitReason = 'temporary' | 'no-store';
 
+/** What one of PD's checkers decided for a Region. It is empty if there is nothing to do. */
 export interface CheckResult {
   readonly operator?: Operator;
-  readonly waiting?: Waiting;
-  /** The store that received the leader from a leaving store. The next choice of a leader takes it into account. */
+  readonly waiting?: WaitReason;
+  /**
+   * The id of the store that receives the leader, if the operator replaces the leader's peer. PD counts these
+   * transfers for each store, to spread later ones evenly.
+   */
   readonly offlineLeaderTo?: number;
 }
 
@@ -22,12 +26,13 @@ export function isOperator(attempt: Attempt): attempt is Operator {
   return attempt !== undefined && !('error' in attempt);
 }
 
-/** Converts a build result to an attempt. A failed build fails only the attempt, not the whole check. */
+/** Converts the result of building an operator to an attempt. A failed build fails only the attempt, not the whole check. */
 export function attemptOf(result: BuildResult): Attempt {
   return result.ok ? result.operator : { error: result.error.code };
 }
 
-export function noteFailure(trace: Trace | undefined, scope: string, attempt: Attempt): void {
+/** Adds the attempt to the trace if it failed. `scope` names the checker and the repair. */
+export function traceFailure(trace: Trace | undefined, scope: string, attempt: Attempt): void {
   if (attempt !== undefined && 'error' in attempt) {
     trace?.({ what: 'failed', scope, code: attempt.error, figures: {} });
   }

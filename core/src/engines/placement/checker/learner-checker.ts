@@ -1,4 +1,4 @@
-/** Promotes learners, as PD does if placement rules are off. Source: checker/learner_checker.go. */
+/** Promotes learners, as PD does if placement rules are off. Source: tikv/pd, checker/learner_checker.go. */
 import type { ClusterView } from '../model/cluster-view';
 import { isLearner, type Region } from '../model/region';
 import { createPromoteLearner } from '../operator/build';

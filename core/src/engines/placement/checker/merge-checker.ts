@@ -1,4 +1,7 @@
-/** Merges a small Region into a neighbour. Source: tikv/pd pkg/schedule/checker/merge_checker.go. */
+/**
+ * Decides whether PD merges a small Region, the source, into an adjacent one, the target. Source: tikv/pd
+ * pkg/schedule/checker/merge_checker.go.
+ */
 import { isReplicated } from '../filter/region-filter';
 import type { ClusterView } from '../model/cluster-view';
 import type { Config } from '../model/config';
@@ -9,19 +12,21 @@ import { createMergeRegion } from '../operator/merge-region';
 import { tableIdOf } from '../table-key';
 
 export interface AdjacentRegions {
-  /** Undefined at the edge of the key space, or if PD has no Region for that range. */
+  /** `previous` or `next` is undefined at the edge of the key space, or if PD has no Region for that range. */
   readonly previous: Region | undefined;
   readonly next: Region | undefined;
 }
 
 /** The state of PD that merging depends on, besides the Regions. */
 export interface MergeMemory {
+  /** The ids of the Regions that split within the last `split-merge-interval`. */
   readonly recentlySplit: ReadonlySet<number>;
   /** PD's uptime. PD merges nothing during its first `split-merge-interval`, since Regions may just have been loaded. */
   readonly runningMs: number;
 }
 
-const targetSizeMinMib = 500;
+/** The size limit of a target is `targetSizeFactor` times the maximum Region size, but no less than this. */
+const minTargetLimitMib = 500;
 const targetSizeFactor = 4;
 const keysPerMib = 10_000;
 
@@ -32,16 +37,17 @@ export function checkMerge(
   adjacent: AdjacentRegions,
   memory: MergeMemory,
 ): readonly Operator[] {
-  const code = sourceRefusal(view, region, memory);
-  if (code !== undefined) return refuse(view, code);
+  const sourceRefusalCode = sourceRefusal(view, region, memory);
+  if (sourceRefusalCode !== undefined) return refuse(view, sourceRefusalCode);
   const target = targetOf(view, region, adjacent, memory);
   if (target === undefined) return refuse(view, 'no-target');
-  const size = sizeRefusal(view.config, region, target);
-  if (size !== undefined) return refuse(view, size);
+  const sizeRefusalCode = sizeRefusal(view.config, region, target);
+  if (sizeRefusalCode !== undefined) return refuse(view, sizeRefusalCode);
   const merged = createMergeRegion({ view, region, description: 'merge-region', kinds: ['merge'] }, target);
   return merged.ok ? [merged.source, merged.target] : refuse(view, merged.error.code);
 }
 
+/** Traces the reason why there is no merge, and returns no operators. */
 function refuse({ trace }: ClusterView, code: string): readonly Operator[] {
   trace?.({ what: 'passed', scope: 'merge-checker', code });
   return [];
@@ -53,6 +59,7 @@ export function maxMergeKeys({ schedule }: Config): number {
     : schedule.maxMergeRegionKeys;
 }
 
+/** Returns the reason why the Region may not be the source of a merge, or undefined if it may. */
 function sourceRefusal(view: ClusterView, region: Region, memory: MergeMemory): string | undefined {
   const { schedule } = view.config;
   if (memory.runningMs < schedule.splitMergeIntervalMs) return 'recently-started';
@@ -71,28 +78,33 @@ function isHealthy({ pendingPeers, downPeers }: Region): boolean {
   return pendingPeers.length === 0 && downPeers.length === 0;
 }
 
-/** Returns the merge target: the next Region, or the previous one if only that is eligible or if it is smaller. */
+/**
+ * Returns the merge target: the smaller of the eligible adjacent Regions, or the next Region on a tie. With one-way
+ * merges, only the next Region is considered.
+ */
 function targetOf(
   view: ClusterView,
   region: Region,
   { previous, next }: AdjacentRegions,
   memory: MergeMemory,
 ): Region | undefined {
-  const fits = (adjacent: Region | undefined): Region | undefined =>
-    adjacent !== undefined && isTarget(view, region, adjacent, memory) ? adjacent : undefined;
-  const after = fits(next);
-  const before = view.config.schedule.enableOneWayMerge ? undefined : fits(previous);
-  if (before === undefined || after === undefined) return after ?? before;
-  return before.approximateSizeMib < after.approximateSizeMib ? before : after;
+  const ifEligible = (adjacent: Region | undefined): Region | undefined =>
+    adjacent !== undefined && isEligibleTarget(view, region, adjacent, memory) ? adjacent : undefined;
+  const eligibleNext = ifEligible(next);
+  const eligiblePrevious = view.config.schedule.enableOneWayMerge ? undefined : ifEligible(previous);
+  if (eligiblePrevious === undefined || eligibleNext === undefined) return eligibleNext ?? eligiblePrevious;
+  return eligiblePrevious.approximateSizeMib < eligibleNext.approximateSizeMib
+    ? eligiblePrevious
+    : eligibleNext;
 }
 
-function isTarget(view: ClusterView, region: Region, adjacent: Region, memory: MergeMemory): boolean {
+function isEligibleTarget(view: ClusterView, region: Region, adjacent: Region, memory: MergeMemory): boolean {
   return (
     !memory.recentlySplit.has(adjacent.id) &&
     !view.isHot(adjacent) &&
     allowsMerge(view, region, adjacent) &&
     adjacent.peers.every(
-      ({ storeId }) => isStaying(view, storeId) || peerOnStore(region, storeId) !== undefined,
+      ({ storeId }) => canReceiveData(view, storeId) || peerOnStore(region, storeId) !== undefined,
     ) &&
     isHealthy(adjacent) &&
     isReplicated(view, adjacent)
@@ -100,30 +112,30 @@ function isTarget(view: ClusterView, region: Region, adjacent: Region, memory: M
 }
 
 /** Returns false for an unknown or draining store, to which a merge must not move data. */
-function isStaying(view: ClusterView, storeId: number): boolean {
+function canReceiveData(view: ClusterView, storeId: number): boolean {
   const store = view.store(storeId);
   return store !== undefined && store.nodeState !== 'Removing';
 }
 
 /**
- * Returns true if two Regions may merge: they are adjacent, no rule or label splits the range, no label denies it,
- * and they are in one table if PD requires that.
+ * Returns true if two Regions may merge: they are adjacent, no placement rule or Region label starts or ends inside
+ * the joined range, neither has the label `merge_option=deny`, and they are in one table if PD requires that.
  */
 export function allowsMerge(view: ClusterView, region: Region, adjacent: Region): boolean {
-  const range = joined(region, adjacent);
+  const range = joinedRange(region, adjacent);
   if (range === undefined) return false;
   const [startKey, endKey] = range;
   const { replication, schedule, keyType } = view.config;
   if (replication.enablePlacementRules && view.rules.splitKeys(startKey, endKey).length > 0) return false;
   if (view.labels.splitKeys(startKey, endKey).length > 0) return false;
-  const denies = (one: Region) => view.labels.labelOf(one, 'merge_option') === 'deny';
+  const denies = (candidate: Region) => view.labels.labelOf(candidate, 'merge_option') === 'deny';
   if (denies(region) || denies(adjacent)) return false;
   if (keyType === 'raw' || keyType === 'txn') return true;
   if (keyType === 'table' && schedule.enableCrossTableMerge) return true;
   return tableIdOf(region.startKey) === tableIdOf(adjacent.startKey);
 }
 
-function joined(a: Region, b: Region): readonly [Key, Key] | undefined {
+function joinedRange(a: Region, b: Region): readonly [Key, Key] | undefined {
   if (a.endKey === b.startKey && a.endKey !== '') return [a.startKey, b.endKey];
   if (b.endKey === a.startKey && b.endKey !== '') return [b.startKey, a.endKey];
   return undefined;
@@ -132,8 +144,8 @@ function joined(a: Region, b: Region): readonly [Key, Key] | undefined {
 /** Returns the reason to refuse a merge if the target is too large or TiKV would split the result again at once. */
 function sizeRefusal(config: Config, region: Region, target: Region): string | undefined {
   const { regionLimits, schedule } = config;
-  const mostMib = Math.max(targetSizeMinMib, regionLimits.maxSizeMib * targetSizeFactor);
-  if (target.approximateSizeMib > mostMib) return 'target-too-large';
+  const maxTargetMib = Math.max(minTargetLimitMib, regionLimits.maxSizeMib * targetSizeFactor);
+  if (target.approximateSizeMib > maxTargetMib) return 'target-too-large';
   const sizeMib = region.approximateSizeMib + target.approximateSizeMib;
   const { maxSizeMib, splitSizeMib, maxKeys, splitKeys } = regionLimits;
   if (splitsAgain(sizeMib, maxSizeMib, splitSizeMib, schedule.maxMergeRegionSizeMib))
@@ -142,9 +154,12 @@ function sizeRefusal(config: Config, region: Region, target: Region): string | u
   return splitsAgain(keys, maxKeys, splitKeys, maxMergeKeys(config)) ? 'merged-too-many-keys' : undefined;
 }
 
-/** Returns true if the merged Region would split and leave a remainder small enough to be merged again. */
-function splitsAgain(sum: number, most: number, split: number, merge: number): boolean {
-  if (sum < most || split <= 0) return false;
-  const rest = sum % split;
-  return rest !== 0 && rest <= merge;
+/**
+ * Returns true if the merged Region would split and leave a remainder small enough to be merged again. The arguments
+ * are either all in MiB or all in keys.
+ */
+function splitsAgain(mergedSize: number, maxSize: number, splitSize: number, maxMergeSize: number): boolean {
+  if (mergedSize < maxSize || splitSize <= 0) return false;
+  const remainder = mergedSize % splitSize;
+  return remainder !== 0 && remainder <= maxMergeSize;
 }

@@ -1,17 +1,18 @@
 /**
  * Removes orphan peers, which no rule needs, once all needed peers are healthy. Until then orphans are kept as
- * spares, and may replace a peer that is down. Source: checker/rule_checker.go, fixOrphanPeers.
+ * spares, and may replace a peer that is down. `check.fit` says which peers are assigned to which rule, and which are
+ * orphans. Source: checker/rule_checker.go, fixOrphanPeers.
  */
-import { canReplace, extraCount, isRuleSatisfied } from '../fit/region-fit';
+import { canReplace, isRuleSatisfied, surplusPeerCount } from '../fit/region-fit';
 import { isDown, isPending, type Peer } from '../model/region';
 import {
-  createDemoteLearnerAndRemovePeer,
+  createDemoteVoterAndRemovePeer,
   createPromoteLearnerAndRemovePeer,
   createRemovePeer,
 } from '../operator/build';
 import { isDisconnected } from '../store/state';
 import { type Attempt, attemptOf } from './check-result';
-import { orderFor, type RuleCheck } from './rule-check';
+import { operatorRequestFor, type RuleCheck } from './rule-check';
 
 export function fixOrphanPeers(check: RuleCheck): Attempt {
   const [first] = check.fit.orphanPeers;
@@ -28,50 +29,59 @@ interface FitHealth {
   readonly downPeer?: Peer;
 }
 
-/** Returns the health of the fit. Stops at the first rule that is unsatisfied or has a down or pending peer. */
+/**
+ * Returns the health of the peers that the rules need. Stops at the first rule that is unsatisfied or has a down or
+ * pending peer.
+ */
 function fitHealth(check: RuleCheck): FitHealth {
   const { fit, region } = check;
   for (const ruleFit of fit.ruleFits) {
     if (!isRuleSatisfied(ruleFit)) return { isHealthy: false };
     for (const peer of ruleFit.peers) {
-      if (isCutOff(check, peer) || isDown(region, peer)) return { isHealthy: false, downPeer: peer };
+      if (isOnDisconnectedStore(check, peer) || isDown(region, peer))
+        return { isHealthy: false, downPeer: peer };
       if (isPending(region, peer)) return { isHealthy: false };
     }
   }
   return { isHealthy: true };
 }
 
-function isCutOff({ view }: RuleCheck, { storeId }: Peer): boolean {
+function isOnDisconnectedStore({ view }: RuleCheck, { storeId }: Peer): boolean {
   const store = view.store(storeId);
   return store === undefined || isDisconnected(store, view.nowMs);
 }
 
-function isUnhealthy({ region }: RuleCheck, peer: Peer): boolean {
+function isPendingOrDown({ region }: RuleCheck, peer: Peer): boolean {
   return isPending(region, peer) || isDown(region, peer);
 }
 
+/**
+ * Replaces the down peer with the first healthy orphan that satisfies its rule. Witnesses, which hold no data, are
+ * left out.
+ */
 function replaceDownPeer(check: RuleCheck, downPeer: Peer): Attempt {
-  if (downPeer.isWitness || !isCutOff(check, downPeer)) return undefined;
+  if (downPeer.isWitness || !isOnDisconnectedStore(check, downPeer)) return undefined;
   for (const orphan of check.fit.orphanPeers) {
-    const fits =
+    const isReplacement =
       orphan.id !== downPeer.id &&
       !orphan.isWitness &&
-      !isUnhealthy(check, orphan) &&
-      !isCutOff(check, orphan) &&
+      !isPendingOrDown(check, orphan) &&
+      !isOnDisconnectedStore(check, orphan) &&
       canReplace(check.fit, downPeer.storeId, check.view.store(orphan.storeId));
-    const attempt = fits ? takePlace(check, orphan, downPeer) : undefined;
+    const attempt = isReplacement ? substituteOrphan(check, orphan, downPeer) : undefined;
     if (attempt !== undefined) return attempt;
   }
   return undefined;
 }
 
-function takePlace(check: RuleCheck, orphan: Peer, downPeer: Peer): Attempt {
-  const order = orderFor(check, 'replace-down-peer-with-orphan-peer');
+/** Gives the orphan the role of the down peer, and removes the down peer. */
+function substituteOrphan(check: RuleCheck, orphan: Peer, downPeer: Peer): Attempt {
+  const request = operatorRequestFor(check, 'replace-down-peer-with-orphan-peer');
   if (orphan.role === 'learner' && downPeer.role === 'voter') {
-    return attemptOf(createPromoteLearnerAndRemovePeer(order, orphan, downPeer.storeId));
+    return attemptOf(createPromoteLearnerAndRemovePeer(request, orphan, downPeer.storeId));
   }
   if (orphan.role === 'voter' && downPeer.role === 'learner') {
-    return attemptOf(createDemoteLearnerAndRemovePeer(order, orphan, downPeer.storeId));
+    return attemptOf(createDemoteVoterAndRemovePeer(request, orphan, downPeer.storeId));
   }
   if (orphan.role === downPeer.role) return remove(check, 'remove-replaced-orphan-peer', downPeer);
   return undefined;
@@ -82,15 +92,17 @@ function removeSurplus(check: RuleCheck): Attempt {
   const { fit } = check;
   const orphans = fit.orphanPeers;
   if (orphans.length < 2) return undefined;
-  const hasExtra = extraCount(fit) > 0;
-  const cutOff = orphans.find((orphan) => isCutOff(check, orphan));
-  for (const [at, orphan] of orphans.entries()) {
-    if (isUnhealthy(check, orphan)) return remove(check, 'remove-unhealthy-orphan-peer', orphan);
-    if (at > 0 && hasExtra) return remove(check, 'remove-orphan-peer', cutOff ?? orphan);
+  const hasMorePeersThanRulesNeed = surplusPeerCount(fit) > 0;
+  const disconnectedOrphan = orphans.find((orphan) => isOnDisconnectedStore(check, orphan));
+  for (const [index, orphan] of orphans.entries()) {
+    if (isPendingOrDown(check, orphan)) return remove(check, 'remove-unhealthy-orphan-peer', orphan);
+    // Past the first index, an earlier orphan has proved healthy and can remain as the spare.
+    if (index > 0 && hasMorePeersThanRulesNeed)
+      return remove(check, 'remove-orphan-peer', disconnectedOrphan ?? orphan);
   }
   return undefined;
 }
 
 function remove(check: RuleCheck, description: string, peer: Peer): Attempt {
-  return attemptOf(createRemovePeer(orderFor(check, description), peer.storeId));
+  return attemptOf(createRemovePeer(operatorRequestFor(check, description), peer.storeId));
 }

@@ -6,15 +6,15 @@ import type { Choose } from '../choice';
 import { type ClusterView, regionStores } from '../model/cluster-view';
 import type { PriorityLevel } from '../model/operator';
 import { isLearner, type Peer, peerById, type Region } from '../model/region';
-import { createAddPeer, createMovePeer, createRemovePeer, type Order } from '../operator/build';
+import { createAddPeer, createMovePeer, createRemovePeer, type OperatorRequest } from '../operator/build';
 import { downTimeMs, isUp } from '../store/state';
 import {
   type Attempt,
   attemptOf,
   type CheckResult,
   isOperator,
-  noteFailure,
-  type Waiting,
+  traceFailure,
+  type WaitReason,
 } from './check-result';
 import {
   type Selection,
@@ -25,7 +25,7 @@ import {
   selectStoreToRemove,
 } from './strategy';
 
-const name = 'replica-checker';
+const checkerName = 'replica-checker';
 
 /** Tries five repairs in order, and returns the first operator. */
 export function checkReplicas(view: ClusterView, region: Region, choose: Choose): CheckResult {
@@ -33,10 +33,11 @@ export function checkReplicas(view: ClusterView, region: Region, choose: Choose)
   return check.run();
 }
 
-type Status = 'down' | 'offline';
+/** Why a peer must leave its store. `offline` is PD's term for a store that is being removed. */
+type RepairCause = 'down' | 'offline';
 
 class ReplicaCheck {
-  private waiting: Waiting | undefined;
+  private waiting: WaitReason | undefined;
 
   constructor(
     private readonly view: ClusterView,
@@ -49,24 +50,28 @@ class ReplicaCheck {
     const repairs: readonly (readonly [boolean, string, PriorityLevel, () => Attempt])[] = [
       [schedule.enableRemoveDownReplica, 'down', 'high', () => this.fixDown()],
       [schedule.enableReplaceOfflineReplica, 'offline', 'high', () => this.fixOffline()],
-      [schedule.enableMakeUpReplica, 'make-up', 'high', () => this.makeUp()],
+      [schedule.enableMakeUpReplica, 'make-up', 'high', () => this.addMissingPeer()],
       [schedule.enableRemoveExtraReplica, 'extra', 'medium', () => this.removeExtra()],
-      [schedule.enableLocationReplacement, 'location', 'medium', () => this.improve()],
+      [schedule.enableLocationReplacement, 'location', 'medium', () => this.improveLocation()],
     ];
-    for (const [isEnabled, repair, priority, attempt] of repairs) {
+    for (const [isEnabled, repairName, priority, tryRepair] of repairs) {
       if (!isEnabled) continue;
-      const found = attempt();
-      if (isOperator(found)) return { operator: { ...found, priority }, ...this.noted() };
-      noteFailure(this.view.trace, `${name}/${repair}`, found);
+      const attemptResult = tryRepair();
+      if (isOperator(attemptResult))
+        return { operator: { ...attemptResult, priority }, ...this.waitingResult() };
+      traceFailure(this.view.trace, `${checkerName}/${repairName}`, attemptResult);
     }
-    return this.noted();
+    return this.waitingResult();
   }
 
-  private noted(): CheckResult {
+  private waitingResult(): CheckResult {
     return this.waiting === undefined ? {} : { waiting: this.waiting };
   }
 
-  /** Replaces a down peer. The store's last heartbeat decides, not how long the leader has missed the peer. */
+  /**
+   * Replaces a down peer once its store has sent no heartbeat for `max-store-down-time`. The down time that the
+   * Region's leader reports for the peer does not count.
+   */
   private fixDown(): Attempt {
     for (const { peerId } of this.region.downPeers) {
       const peer = peerById(this.region, peerId);
@@ -74,63 +79,72 @@ class ReplicaCheck {
       const store = this.view.store(peer.storeId);
       if (store === undefined) return undefined;
       if (downTimeMs(store, this.view.nowMs) < this.view.config.schedule.maxStoreDownMs) continue;
-      return this.fix(store.id, 'down');
+      return this.removeOrReplacePeer(store.id, 'down');
     }
     return undefined;
   }
 
-  /** Replaces a peer on a leaving store. Does nothing if the Region has a learner, which means a repair is in progress. */
+  /**
+   * Replaces a peer on a store that is being removed. Does nothing if the Region has a learner, which means a repair
+   * is in progress.
+   */
   private fixOffline(): Attempt {
     if (this.region.peers.some(isLearner)) return undefined;
     for (const { storeId } of this.region.peers) {
       const store = this.view.store(storeId);
       if (store === undefined) return undefined;
-      if (!isUp(store)) return this.fix(storeId, 'offline');
+      if (!isUp(store)) return this.removeOrReplacePeer(storeId, 'offline');
     }
     return undefined;
   }
 
-  private fix(storeId: number, status: Status): Attempt {
+  private removeOrReplacePeer(storeId: number, cause: RepairCause): Attempt {
     if (this.hasExtraVoter()) {
-      const order = this.order(`remove-extra-${status}-replica`);
-      return attemptOf(createRemovePeer(order, storeId));
+      const request = this.request(`remove-extra-${cause}-replica`);
+      return attemptOf(createRemovePeer(request, storeId));
     }
-    const target = selectStoreToFix(this.strategy(status), regionStores(this.view, this.region), storeId);
-    return this.with(target, (id) =>
-      attemptOf(createMovePeer(this.order(`replace-${status}-replica`), storeId, newVoter(id))),
+    const target = selectStoreToFix(this.strategy(cause), regionStores(this.view, this.region), storeId);
+    return this.buildForTarget(target, (id) =>
+      attemptOf(createMovePeer(this.request(`replace-${cause}-replica`), storeId, newVoter(id))),
     );
   }
 
-  private makeUp(): Attempt {
+  private addMissingPeer(): Attempt {
     if (this.region.peers.length >= this.view.config.replication.maxReplicas) return undefined;
     const target = selectStoreToAdd(this.strategy('make-up'), regionStores(this.view, this.region));
-    return this.with(target, (id) => attemptOf(createAddPeer(this.order('make-up-replica'), newVoter(id))));
+    return this.buildForTarget(target, (id) =>
+      attemptOf(createAddPeer(this.request('make-up-replica'), newVoter(id))),
+    );
   }
 
   private removeExtra(): Attempt {
     if (!this.hasExtraVoter()) return undefined;
     const stores = regionStores(this.view, this.region);
-    const old = selectStoreToRemove(this.strategy('extra'), stores, 'any');
-    if (old === undefined) {
+    const oldStoreId = selectStoreToRemove(this.strategy('extra'), stores, 'any');
+    if (oldStoreId === undefined) {
       this.waiting = 'temporary';
       return undefined;
     }
-    return attemptOf(createRemovePeer(this.order('remove-extra-replica'), old));
+    return attemptOf(createRemovePeer(this.request('remove-extra-replica'), oldStoreId));
   }
 
-  private improve(): Attempt {
+  private improveLocation(): Attempt {
     const strategy = this.strategy('location');
     const stores = regionStores(this.view, this.region);
-    const old = selectStoreToRemove(strategy, stores, 'any');
-    if (old === undefined) return undefined;
-    const target = selectStoreToImprove(strategy, stores, old);
+    const oldStoreId = selectStoreToRemove(strategy, stores, 'any');
+    if (oldStoreId === undefined) return undefined;
+    const target = selectStoreToImprove(strategy, stores, oldStoreId);
     if (target.kind !== 'store') return undefined;
-    const order = this.order('move-to-better-location');
-    return attemptOf(createMovePeer(order, old, newVoter(target.id)));
+    const request = this.request('move-to-better-location');
+    return attemptOf(createMovePeer(request, oldStoreId, newVoter(target.id)));
   }
 
-  private with(target: Selection, make: (id: number) => Attempt): Attempt {
-    if (target.kind === 'store') return make(target.id);
+  /**
+   * Builds the operator if a store was selected. If the best stores are temporarily blocked, records that the Region
+   * waits.
+   */
+  private buildForTarget(target: Selection, buildOperator: (id: number) => Attempt): Attempt {
+    if (target.kind === 'store') return buildOperator(target.id);
     if (target.kind === 'blocked') this.waiting = 'temporary';
     return undefined;
   }
@@ -140,15 +154,16 @@ class ReplicaCheck {
     return voters.length > this.view.config.replication.maxReplicas;
   }
 
-  private order(description: string): Order {
+  private request(description: string): OperatorRequest {
     return { view: this.view, region: this.region, description, kinds: ['replica'] };
   }
 
-  private strategy(repair: string): Strategy {
+  /** Returns the inputs for selecting a store. */
+  private strategy(repairName: string): Strategy {
     return {
       view: this.view,
       region: this.region,
-      scope: `${name}/${repair}`,
+      scope: `${checkerName}/${repairName}`,
       choose: this.choose,
       wanted: this.view.config.replication,
       fastFailover: false,
@@ -156,6 +171,7 @@ class ReplicaCheck {
   }
 }
 
+/** Returns a planned voter. Its id is 0 until PD assigns one. */
 function newVoter(storeId: number): Peer {
   return { id: 0, storeId, role: 'voter', isWitness: false };
 }

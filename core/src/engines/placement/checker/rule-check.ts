@@ -1,4 +1,7 @@
-/** Defines the context that all repairs of the rule checker share for one Region. Source: checker/rule_checker.go. */
+/**
+ * Defines the context that all repairs of PD's rule checker share for one Region, and the helpers that read it. The
+ * rule checker makes a Region's peers match its placement rules. Source: checker/rule_checker.go.
+ */
 import type { Choose } from '../choice';
 import { storeStateFilter } from '../filter/store-state';
 import type { RegionFit, RuleFit } from '../fit/region-fit';
@@ -7,52 +10,67 @@ import { type ClusterView, storesOfPeers } from '../model/cluster-view';
 import { isLearner, type Peer, type Region } from '../model/region';
 import { peerRoleOf, type Rule } from '../model/rule';
 import type { Store } from '../model/store';
-import type { Order } from '../operator/build';
-import type { Waiting } from './check-result';
+import type { OperatorRequest } from '../operator/build';
+import type { WaitReason } from './check-result';
 import type { Selection, Strategy } from './strategy';
 
 /** The state that PD's rule checker keeps between Regions. */
 export interface RuleCheckerMemory {
-  /** The number of leaders that each store has received from leaving stores. */
+  /** The number of leaders that each store has received because the leader's peer was replaced, by store id. */
   readonly offlineLeaders: ReadonlyMap<number, number>;
 }
 
-export const noMemory: RuleCheckerMemory = { offlineLeaders: new Map() };
+export const emptyRuleCheckerMemory: RuleCheckerMemory = { offlineLeaders: new Map() };
 
 export interface RuleCheck {
   readonly view: ClusterView;
   readonly region: Region;
+  /** The assignment of the Region's peers to its rules. */
   readonly fit: RegionFit;
+  /** Picks one of several equally good stores. */
   readonly choose: Choose;
   readonly memory: RuleCheckerMemory;
   readonly isWitnessEnabled: boolean;
-  /** The side results of the repairs that were tried. */
-  readonly left: { waiting?: Waiting; offlineLeaderTo?: number };
+  /**
+   * What the repairs report besides an operator: why the Region must wait, and the id of the store that receives the
+   * leader of a replaced peer. The repairs write to this object.
+   */
+  readonly sideResults: { waiting?: WaitReason; offlineLeaderTo?: number };
 }
 
 export const checkerName = 'rule-checker';
 
-const leaderTarget = storeStateFilter({ transferLeader: true });
+const leaderStateFilter = storeStateFilter({ transferLeader: true });
 
-/** Returns true if a peer may lead: it is a full voter, its store accepts leaders, and a rule allows a leader there. */
+/**
+ * Returns true if a peer may lead: it is neither a learner nor a witness, its store accepts leaders, and a rule
+ * allows a leader there.
+ */
 export function allowsLeader({ view, fit }: RuleCheck, peer: Peer): boolean {
   if (isLearner(peer) || peer.isWitness) return false;
   const store = view.store(peer.storeId);
-  if (store === undefined || leaderTarget.target(view, store) !== undefined) return false;
+  if (store === undefined) return false;
+  const refusal = leaderStateFilter.target(view, store);
+  if (refusal !== undefined) return false;
   return fit.ruleFits.some(
     ({ rule }) =>
       (rule.role === 'leader' || rule.role === 'voter') && matchesConstraints(store, rule.labelConstraints),
   );
 }
 
-export function orderFor(
+/** Returns the arguments for building an operator for the checked Region. */
+export function operatorRequestFor(
   { view, region }: RuleCheck,
   description: string,
-  kinds: Order['kinds'] = [],
-): Order {
+  kinds: OperatorRequest['kinds'] = [],
+): OperatorRequest {
   return { view, region, description, kinds };
 }
 
+/**
+ * Returns the inputs for selecting a store for a rule. `repair` names the caller in the trace. `fastFailover` is true
+ * if the new peer is a witness, which needs no snapshot.
+ */
 export function strategyFor(
   { view, region, choose }: RuleCheck,
   rule: Rule,
@@ -70,7 +88,7 @@ export function strategyFor(
 }
 
 /** Returns the stores of the peers that are assigned to a rule. */
-export function storesOf({ view }: RuleCheck, { peers }: RuleFit): readonly Store[] {
+export function storesOfRuleFit({ view }: RuleCheck, { peers }: RuleFit): readonly Store[] {
   return storesOfPeers(view, peers);
 }
 
@@ -79,8 +97,11 @@ export function plannedPeer(storeId: number, rule: Rule, isWitness: boolean): Pe
   return { id: 0, storeId, role: peerRoleOf(rule.role), isWitness };
 }
 
-/** Records why the Region waits. A temporary reason takes precedence over another rule's lack of a store. */
-export function noteWaiting({ left }: RuleCheck, selection: Selection): void {
-  const passes = selection.kind === 'blocked' || left.waiting === 'temporary';
-  left.waiting = passes ? 'temporary' : 'no-store';
+/**
+ * Records why the Region waits after a selection that found no store. `blocked` means that the best stores are
+ * temporarily unavailable. Such a temporary reason takes precedence over another rule's lack of a store.
+ */
+export function noteWaiting({ sideResults }: RuleCheck, selection: Selection): void {
+  const isTemporary = selection.kind === 'blocked' || sideResults.waiting === 'temporary';
+  sideResults.waiting = isTemporary ? 'temporary' : 'no-store';
 }

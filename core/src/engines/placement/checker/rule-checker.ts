@@ -1,5 +1,6 @@
 /**
- * Repairs a Region according to placement rules: orphan peers first, then rule by rule. A failure for one rule does
+ * Repairs a Region according to placement rules. It starts from the Region's "fit", which assigns the peers to the
+ * rules. Orphans, the peers that no rule needs, come first; then it goes rule by rule. A failure for one rule does
  * not stop the next from being tried. Source: tikv/pd pkg/schedule/checker/rule_checker.go.
  */
 import type { Choose } from '../choice';
@@ -17,13 +18,13 @@ import {
 } from '../operator/build';
 import { downTimeMs, isUp } from '../store/state';
 import { improveLocation } from './better-location';
-import { type Attempt, attemptOf, type CheckResult, isOperator, noteFailure } from './check-result';
+import { type Attempt, attemptOf, type CheckResult, isOperator, traceFailure } from './check-result';
 import { fixOrphanPeers } from './orphan-peers';
 import {
   allowsLeader,
   checkerName,
-  noMemory,
-  orderFor,
+  emptyRuleCheckerMemory,
+  operatorRequestFor,
   type RuleCheck,
   type RuleCheckerMemory,
 } from './rule-check';
@@ -39,41 +40,47 @@ export interface RuleCheckInput {
 }
 
 export function checkRules(input: RuleCheckInput): CheckResult {
-  const { view, region, choose, memory = noMemory } = input;
-  const pass = (code: string): CheckResult => {
+  const { view, region, choose, memory = emptyRuleCheckerMemory } = input;
+  const skip = (code: string): CheckResult => {
     view.trace?.({ what: 'passed', scope: checkerName, code });
     return {};
   };
-  if (region.leader === null) return pass('no-leader');
+  if (region.leader === null) return skip('no-leader');
   const fit = input.fit ?? fitRegion(view, region);
-  if (fit.ruleFits.length === 0) return pass('needs-split');
+  // No rule applies to a Region that spans the boundary of a rule's key range.
+  if (fit.ruleFits.length === 0) return skip('needs-split');
   const isWitnessEnabled = view.profile.switchWitness && view.config.schedule.enableWitness;
-  const check: RuleCheck = { view, region, fit, choose, memory, isWitnessEnabled, left: {} };
+  const check: RuleCheck = { view, region, fit, choose, memory, isWitnessEnabled, sideResults: {} };
   const operator = firstRepair(check);
-  if (operator === undefined) return { ...check.left };
-  const { offlineLeaderTo } = check.left;
+  if (operator === undefined) return { ...check.sideResults };
+  // If the operator replaces the leader's peer, `offlineLeaderTo` is the store that receives the leader.
+  const { offlineLeaderTo } = check.sideResults;
   return { operator, ...(offlineLeaderTo === undefined ? {} : { offlineLeaderTo }) };
 }
 
 function firstRepair(check: RuleCheck): CheckResult['operator'] {
-  const orphans = fixOrphanPeers(check);
-  if (isOperator(orphans)) return orphans;
-  noteFailure(check.view.trace, `${checkerName}/orphans`, orphans);
+  const orphanAttempt = fixOrphanPeers(check);
+  if (isOperator(orphanAttempt)) return orphanAttempt;
+  traceFailure(check.view.trace, `${checkerName}/orphans`, orphanAttempt);
   for (const ruleFit of check.fit.ruleFits) {
     const attempt = fixRule(check, ruleFit);
     if (isOperator(attempt)) return attempt;
     const { groupId, id } = ruleFit.rule;
-    noteFailure(check.view.trace, `${checkerName}/${groupId}/${id}`, attempt);
+    traceFailure(check.view.trace, `${checkerName}/${groupId}/${id}`, attempt);
   }
   return undefined;
 }
 
-/** Repairs one rule, in this order: missing peers, peers on down or leaving stores, wrong roles, a better location. */
+/**
+ * Repairs one rule, in this order: missing peers, peers on stores that are down or being removed, wrong roles, a
+ * better location.
+ */
 function fixRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
+  // `swap` allows freeing a store that a peer of another rule occupies.
   if (ruleFit.peers.length < ruleFit.rule.count) return addRulePeer(check, ruleFit, 'swap');
   for (const peer of ruleFit.peers) {
-    const found = fixGonePeer(check, ruleFit, peer);
-    if (found !== 'well') return found;
+    const repair = fixDownOrOfflinePeer(check, ruleFit, peer);
+    if (repair !== 'well') return repair;
   }
   for (const peer of ruleFit.peersWithDifferentRole) {
     const attempt = fixLooseMatch(check, ruleFit, peer);
@@ -82,8 +89,11 @@ function fixRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
   return improveLocation(check, ruleFit);
 }
 
-/** Returns the repair for a peer that is down or on a leaving store, or `well` if the peer needs none. */
-function fixGonePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): Attempt | 'well' {
+/**
+ * Returns the repair for a peer that is down or on an offline store, which is a store that is being removed. Returns
+ * `well` if the peer needs no repair.
+ */
+function fixDownOrOfflinePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): Attempt | 'well' {
   const { view, region } = check;
   const store = view.store(peer.storeId);
   if (store === undefined) return 'well';
@@ -94,7 +104,7 @@ function fixGonePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): Attempt | 
     const witness = check.isWitnessEnabled && isVoter(peer) ? availableWitness(check, peer) : undefined;
     if (witness !== undefined) {
       return attemptOf(
-        createNonWitnessPeer(orderFor(check, 'promote-witness-for-down', ['witness']), witness),
+        createNonWitnessPeer(operatorRequestFor(check, 'promote-witness-for-down', ['witness']), witness),
       );
     }
   }
@@ -106,7 +116,10 @@ function fixGonePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): Attempt | 
   return replacePeer(check, ruleFit, peer, 'offline');
 }
 
-/** Returns another peer that is a witness and not down. Such a peer can become a full copy at once. */
+/**
+ * Returns another peer that is a witness and not down. A witness votes but holds no data. It can be turned into a
+ * full copy without waiting for `max-store-down-time`.
+ */
 function availableWitness({ view, region }: RuleCheck, downPeer: Peer): Peer | undefined {
   return region.peers.find(
     (peer) =>
@@ -121,36 +134,39 @@ function availableWitness({ view, region }: RuleCheck, downPeer: Peer): Peer | u
 function fixLooseMatch(check: RuleCheck, { rule }: RuleFit, peer: Peer): Attempt {
   const leads = isLeader(check.region, peer);
   if (isLearner(peer) && rule.role !== 'learner') {
-    return attemptOf(createPromoteLearner(orderFor(check, 'fix-peer-role'), peer));
+    return attemptOf(createPromoteLearner(operatorRequestFor(check, 'fix-peer-role'), peer));
   }
   if (!leads && rule.role === 'leader') {
     if (!allowsLeader(check, peer)) return { error: 'peer-cannot-be-leader' };
-    return attemptOf(createTransferLeader(orderFor(check, 'fix-leader-role'), peer.storeId));
+    return attemptOf(createTransferLeader(operatorRequestFor(check, 'fix-leader-role'), peer.storeId));
   }
   if (leads && rule.role === 'follower') return moveLeaderAway(check);
   if (isVoter(peer) && rule.role === 'learner') {
-    return attemptOf(createDemoteVoter(orderFor(check, 'fix-demote-voter'), peer));
+    return attemptOf(createDemoteVoter(operatorRequestFor(check, 'fix-demote-voter'), peer));
   }
   if (leads && rule.isWitness) return { error: 'leader-cannot-be-witness' };
   return switchWitness(check, rule, peer);
 }
 
-/** Transfers the leader to the first peer that may lead. Gives no operator if that peer is already the leader. */
+/** Transfers the leader to the first peer that may lead. That can be the current leader, in which case the attempt fails. */
 function moveLeaderAway(check: RuleCheck): Attempt {
   const target = check.region.peers.find((peer) => allowsLeader(check, peer));
   if (target === undefined) return { error: 'no-new-leader' };
-  return attemptOf(createTransferLeader(orderFor(check, 'fix-follower-role'), target.storeId));
+  return attemptOf(createTransferLeader(operatorRequestFor(check, 'fix-follower-role'), target.storeId));
 }
 
+/** Turns the peer into a witness or into a full copy, whichever the rule requires. */
 function switchWitness(check: RuleCheck, rule: Rule, peer: Peer): Attempt {
   const { region, isWitnessEnabled } = check;
   const wantsWitness = rule.isWitness && isWitnessEnabled;
   if (wantsWitness && !peer.isWitness) {
     if (region.pendingPeers.length > 0) return undefined;
-    return attemptOf(createWitnessPeer(orderFor(check, 'fix-witness-peer', ['witness']), peer));
+    return attemptOf(createWitnessPeer(operatorRequestFor(check, 'fix-witness-peer', ['witness']), peer));
   }
   if (!wantsWitness && peer.isWitness) {
-    return attemptOf(createNonWitnessPeer(orderFor(check, 'fix-non-witness-peer', ['witness']), peer));
+    return attemptOf(
+      createNonWitnessPeer(operatorRequestFor(check, 'fix-non-witness-peer', ['witness']), peer),
+    );
   }
   return undefined;
 }

@@ -1,4 +1,7 @@
-/** Adds a peer that a rule lacks, or replaces a peer that must leave its store. Source: checker/rule_checker.go. */
+/**
+ * Adds a peer that a placement rule lacks, or replaces a peer that must leave its store. A `RuleFit` is one rule with
+ * the peers that are assigned to it. Source: checker/rule_checker.go.
+ */
 import { isRuleSatisfied, type RuleFit, ruleFitOfPeer } from '../fit/region-fit';
 import { matchesConstraints } from '../label-constraint';
 import { isDown, isLeader, isPending, type Peer } from '../model/region';
@@ -10,46 +13,50 @@ import { type Attempt, attemptOf, isOperator } from './check-result';
 import {
   allowsLeader,
   noteWaiting,
-  orderFor,
+  operatorRequestFor,
   plannedPeer,
   type RuleCheck,
-  storesOf,
+  storesOfRuleFit,
   strategyFor,
 } from './rule-check';
 import { selectStoreToAdd, selectStoreToFix } from './strategy';
 
 /**
- * Adds a peer for a rule. If no store is suitable and `swap` is set, frees a suitable store for a later attempt by
- * moving away a peer of another, satisfied rule.
+ * Adds a peer for a rule. If no store is suitable and `swap` is `'swap'`, it moves away a peer of another, satisfied
+ * rule instead. That frees a suitable store for a later attempt.
  */
 export function addRulePeer(check: RuleCheck, ruleFit: RuleFit, swap: 'swap' | 'no-swap'): Attempt {
   const { rule } = ruleFit;
   const isWitness = rule.isWitness && check.isWitnessEnabled;
   const strategy = strategyFor(check, rule, 'add-rule-peer', isWitness);
-  const selection = selectStoreToAdd(strategy, storesOf(check, ruleFit));
+  const selection = selectStoreToAdd(strategy, storesOfRuleFit(check, ruleFit));
   if (selection.kind !== 'store') {
     noteWaiting(check, selection);
-    const swapped = swap === 'swap' ? swapFit(check, ruleFit) : undefined;
+    const swapped = swap === 'swap' ? freeStoreOfOtherRule(check, ruleFit) : undefined;
     return swapped ?? { error: 'no-store-to-add' };
   }
   const peer = plannedPeer(selection.id, rule, isWitness);
-  const built = createAddPeer(orderFor(check, 'add-rule-peer', ['replica']), peer);
+  const built = createAddPeer(operatorRequestFor(check, 'add-rule-peer', ['replica']), peer);
   return attemptOf(withPriority(built, 'high'));
 }
 
-function swapFit(check: RuleCheck, ruleFit: RuleFit): Attempt {
+/** Moves away a peer of another, satisfied rule from a store that matches the constraints of `ruleFit`. */
+function freeStoreOfOtherRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
   for (const peer of check.region.peers) {
     const store = check.view.store(peer.storeId);
     if (!matchesConstraints(store, ruleFit.rule.labelConstraints)) continue;
-    const other = ruleFitOfPeer(check.fit, peer.id);
-    if (other === undefined || other === ruleFit || !isRuleSatisfied(other)) continue;
-    const attempt = replacePeer(check, other, peer, 'swap-fit');
+    const otherRuleFit = ruleFitOfPeer(check.fit, peer.id);
+    if (otherRuleFit === undefined || otherRuleFit === ruleFit || !isRuleSatisfied(otherRuleFit)) continue;
+    const attempt = replacePeer(check, otherRuleFit, peer, 'swap-fit');
     if (attempt !== undefined) return attempt;
   }
   return undefined;
 }
 
-/** Adds a TiFlash learner that a rule lacks, while it can still be copied from the leaving store. */
+/**
+ * Adds a TiFlash learner that a rule lacks. PD does this before it replaces a peer on a store that is being removed,
+ * while the data can still be copied from that store.
+ */
 export function addMissingTiflashLearner(check: RuleCheck): Attempt {
   for (const ruleFit of check.fit.ruleFits) {
     if (ruleFit.peers.length >= ruleFit.rule.count || !isTiflashLearnerRule(ruleFit.rule)) continue;
@@ -72,63 +79,75 @@ function isTiflashLearnerRule({ role, labelConstraints }: Rule): boolean {
   );
 }
 
-export type ReplaceStatus = 'down' | 'offline' | 'swap-fit';
+/** Why a peer is replaced: its store is down, is being removed (`offline`), or is needed by another rule (`swap-fit`). */
+export type ReplaceCause = 'down' | 'offline' | 'swap-fit';
 
-/** Moves a peer to another store. If the peer leads, the leader first moves to the peer that has received the fewest. */
-export function replacePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer, status: ReplaceStatus): Attempt {
+/**
+ * Moves a peer to another store. If the peer is the leader, the operator also transfers the leadership to the peer
+ * that `newLeader` chooses.
+ */
+export function replacePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer, cause: ReplaceCause): Attempt {
   const { rule } = ruleFit;
-  const isFast = isFastFailover(check, rule, peer, status);
-  const strategy = strategyFor(check, rule, `replace-${status}`, isFast);
-  const selection = selectStoreToFix(strategy, storesOf(check, ruleFit), peer.storeId);
+  const addsWitness = isFastFailover(check, rule, peer, cause);
+  const strategy = strategyFor(check, rule, `replace-${cause}`, addsWitness);
+  const selection = selectStoreToFix(strategy, storesOfRuleFit(check, ruleFit), peer.storeId);
   if (selection.kind !== 'store') {
     noteWaiting(check, selection);
     return { error: 'no-store-to-replace' };
   }
-  const newPeer = plannedPeer(selection.id, rule, isFast);
+  const newPeer = plannedPeer(selection.id, rule, addsWitness);
   const leader = isLeader(check.region, peer) ? newLeader(check, peer) : undefined;
   const built =
     leader !== undefined && leader.id !== peer.id
       ? createReplaceLeaderPeer(
-          orderFor(check, `replace-rule-${status}-leader-peer`, ['replica']),
+          operatorRequestFor(check, `replace-rule-${cause}-leader-peer`, ['replica']),
           peer.storeId,
           newPeer,
           leader,
         )
       : createMovePeer(
-          orderFor(check, `${isFast ? 'fast-' : ''}replace-rule-${status}-peer`, ['replica']),
+          operatorRequestFor(check, `${addsWitness ? 'fast-' : ''}replace-rule-${cause}-peer`, ['replica']),
           peer.storeId,
           newPeer,
         );
-  if (built.ok && leader !== undefined) check.left.offlineLeaderTo = leader.storeId;
-  return attemptOf(withPriority(built, isFast ? 'urgent' : 'high'));
+  // Report the store of the new leader. PD counts these transfers, to spread later ones evenly.
+  if (built.ok && leader !== undefined) check.sideResults.offlineLeaderTo = leader.storeId;
+  return attemptOf(withPriority(built, addsWitness ? 'urgent' : 'high'));
 }
 
-/** Returns true if the replacement is added as a witness first, and made a full copy later. Never true for TiFlash. */
+/**
+ * Returns true if the replacement is added as a witness, which holds no data and so needs no snapshot. Unless the
+ * rule asks for a witness, a later repair makes it a full copy. Never true for TiFlash.
+ */
 function isFastFailover(
   { view, isWitnessEnabled }: RuleCheck,
   rule: Rule,
   peer: Peer,
-  status: ReplaceStatus,
+  cause: ReplaceCause,
 ): boolean {
   const store = view.store(peer.storeId);
   if (!isWitnessEnabled || (store !== undefined && engineOf(store, view.profile) === 'tiflash')) return false;
-  return status === 'down' || rule.isWitness;
+  return cause === 'down' || rule.isWitness;
 }
 
-/** Returns the first eligible peer whose store has received the fewest leaders. The replaced peer is eligible too. */
+/**
+ * Chooses the leader for a Region whose leader's peer is replaced. It returns the eligible peer whose store has
+ * received the fewest leaders in earlier replacements (`offlineLeaders`). The first peer wins a tie. The replaced
+ * peer is eligible too.
+ */
 function newLeader(check: RuleCheck, replaced: Peer): Peer | undefined {
   const { region, memory } = check;
   let best: Peer | undefined;
-  let fewest = Number.POSITIVE_INFINITY;
+  let minCount = Number.POSITIVE_INFINITY;
   for (const peer of region.peers) {
     const count = memory.offlineLeaders.get(peer.storeId) ?? 0;
-    if (count >= fewest) continue;
-    const fits =
+    if (count >= minCount) continue;
+    const isEligible =
       peer.id === replaced.id ||
       (!isDown(region, peer) && !isPending(region, peer) && allowsLeader(check, peer));
-    if (!fits) continue;
+    if (!isEligible) continue;
     best = peer;
-    fewest = count;
+    minCount = count;
   }
   return best;
 }

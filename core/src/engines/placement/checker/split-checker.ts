@@ -1,18 +1,24 @@
-/** Splits a Region if the labels or rules change within its key range. Source: checker/split_checker.go. */
+/**
+ * Splits a Region if a placement rule or a Region label, such as `merge_option=deny`, starts or ends inside its key
+ * range. Source: checker/split_checker.go.
+ */
 import type { ClusterView } from '../model/cluster-view';
 import type { Key } from '../model/key';
 import type { Region } from '../model/region';
 import { createSplitRegion } from '../operator/split-region';
 import type { CheckResult } from './check-result';
 
-/** Returns a split operator. Labels come first, because the rules of a labelled range are checked again after the split. */
+/**
+ * Returns a split operator if one is needed. It splits at the labels' boundaries first. The resulting Regions are
+ * checked again later, and are then split at the rules' boundaries.
+ */
 export function checkSplit(view: ClusterView, region: Region): CheckResult {
   const { startKey, endKey } = region;
-  const ofLabels = view.labels.splitKeys(startKey, endKey);
-  if (ofLabels.length > 0) return split(view, region, 'labeler-split-region', ofLabels);
+  const labelBoundaries = view.labels.splitKeys(startKey, endKey);
+  if (labelBoundaries.length > 0) return split(view, region, 'labeler-split-region', labelBoundaries);
   if (!view.config.replication.enablePlacementRules) return {};
-  const ofRules = view.rules.splitKeys(startKey, endKey);
-  return ofRules.length === 0 ? {} : split(view, region, 'rule-split-region', ofRules);
+  const ruleBoundaries = view.rules.splitKeys(startKey, endKey);
+  return ruleBoundaries.length === 0 ? {} : split(view, region, 'rule-split-region', ruleBoundaries);
 }
 
 function split(view: ClusterView, region: Region, description: string, keys: readonly Key[]): CheckResult {

@@ -1,6 +1,9 @@
 /**
- * Chooses the store that receives a new copy, and the store that gives one up. Location decides first, ignoring
- * temporary store states. Load then decides among the best locations. Source: tikv/pd
+ * Chooses the store that receives a new copy, and the store that gives one up. Two of PD's scores decide:
+ * - First the "distinct score", which is higher for a store that is further from the other copies.
+ * - Then, among the best locations, the "region score", which is higher for a fuller store.
+ *
+ * `coStores` is PD's name for the stores that hold those other copies. Source: tikv/pd
  * pkg/schedule/checker/replica_strategy.go.
  */
 import type { Choose } from '../choice';
@@ -8,16 +11,16 @@ import { keepBest, type Ranking } from '../filter/candidates';
 import { isolationFilter } from '../filter/isolation';
 import { locationFilter } from '../filter/location';
 import { excludedFilter } from '../filter/simple';
-import { refusals, type StoreFilter, type StoreRefusal, selectStores } from '../filter/store-filter';
+import { allRefusals, type StoreFilter, type StoreRefusal, selectStores } from '../filter/store-filter';
 import type { ClusterView } from '../model/cluster-view';
 import type { Region } from '../model/region';
 import type { Store } from '../model/store';
 import { distinctScore } from '../score/distinct';
-import { restingRegionScore } from '../score/region';
+import { regionScoreWithoutOperators } from '../score/region';
 import {
   constraintFilters,
   lastingFilters,
-  lastingState,
+  lastingStateFilter,
   strictFilter,
   type WantedLocation,
 } from './target-filters';
@@ -28,7 +31,9 @@ export interface Strategy {
   readonly region: Region;
   /** The name of the caller, for the trace. */
   readonly scope: string;
+  /** Picks one of several equally good stores. */
   readonly choose: Choose;
+  /** The location labels, the isolation level and the label constraints that the copies must respect. */
   readonly wanted: WantedLocation;
   /** True if the new copy is a witness: no snapshot is sent, and the operator is urgent. */
   readonly fastFailover: boolean;
@@ -42,10 +47,16 @@ export type Selection =
 
 const none: Selection = { kind: 'none' };
 
-/** Whether PD iterates a list in order. It keeps all stores, and a Region's stores, in hash maps (`any`). */
-export type Order = 'ordered' | 'any';
+/**
+ * Says which of several equally good stores PD takes: the first if it iterates a list (`ordered`), or `any` of them
+ * if it iterates a hash map.
+ */
+export type TieBreak = 'ordered' | 'any';
 
-/** Returns the filters for lasting reasons to refuse a target. Temporary states are checked only for the best locations. */
+/**
+ * Returns the filters that refuse a target for a lasting reason. Temporary states, such as a busy store, are checked
+ * later, and only for the best locations.
+ */
 function targetFilters(
   strategy: Strategy,
   coStores: readonly Store[],
@@ -55,45 +66,52 @@ function targetFilters(
   return [
     excludedFilter(new Set(), new Set(region.peers.map(({ storeId }) => storeId))),
     ...lastingFilters,
-    ...isolation(wanted, coStores),
+    ...isolationFilters(wanted, coStores),
     ...moreFilters,
     ...constraintFilters(wanted),
   ];
 }
 
-/** Selects the store for a new copy that is apart from `coStores`. If `old` is given, the store must be further than it. */
+/**
+ * Selects the store for a new copy that is apart from `coStores`. If `old` is given, the selected store must be
+ * further from `coStores` than `old` is.
+ */
 export function selectStoreToAdd(strategy: Strategy, coStores: readonly Store[], old?: Store): Selection {
   const { view, region, wanted, fastFailover } = strategy;
-  const floor = old === undefined ? -1 : distinctScore(wanted.locationLabels, coStores, old);
-  const equals =
+  const scoreToExceed = old === undefined ? -1 : distinctScore(wanted.locationLabels, coStores, old);
+  const tiedStores =
     view.trace === undefined
-      ? targetTable(view, wanted, fastFailover).find(region, coStores, floor)
+      ? targetTable(view, wanted, fastFailover).find(region, coStores, scoreToExceed)
       : findStepByStep(strategy, coStores, old);
-  if (equals === undefined) return none;
-  const store = strategy.choose(equals);
+  if (tiedStores === undefined) return none;
+  const store = strategy.choose(tiedStores);
   return store === undefined ? { kind: 'blocked' } : { kind: 'store', id: store.id };
 }
 
-/** Finds the same stores as `TargetTable`, but follows PD's steps and traces every refusal and score. */
+/**
+ * Finds the same stores as the precomputed `TargetTable`, but follows PD's steps and traces every refusal and score.
+ * Returns an empty list if the best stores are temporarily blocked, and undefined if no store is allowed.
+ */
 function findStepByStep(
   strategy: Strategy,
   coStores: readonly Store[],
   old: Store | undefined,
 ): readonly Store[] | undefined {
   const { view, scope, wanted } = strategy;
-  const further = old === undefined ? [] : [locationFilter('improve', wanted.locationLabels, coStores, old)];
-  const filters = targetFilters(strategy, coStores, further);
+  const improvementFilters =
+    old === undefined ? [] : [locationFilter('improve', wanted.locationLabels, coStores, old)];
+  const filters = targetFilters(strategy, coStores, improvementFilters);
   const allowed = selectStores(view, view.stores, filters, 'target', scope);
-  const best = keepBest(allowed, byPlace(strategy, coStores, 'most'), scope, view.trace);
+  const best = keepBest(allowed, byDistance(strategy, coStores, 'most'), scope, view.trace);
   if (best.length === 0) return undefined;
   const ready = selectStores(view, best, [strictFilter(strategy.fastFailover)], 'target', scope);
-  const equals = keepBest(ready, byLoad(view, 'least'), scope, view.trace);
-  view.trace?.({ what: 'chosen', scope, direction: 'target', storeIds: equals.map(({ id }) => id) });
-  return equals;
+  const tiedStores = keepBest(ready, byLoad(view, 'least'), scope, view.trace);
+  view.trace?.({ what: 'chosen', scope, direction: 'target', storeIds: tiedStores.map(({ id }) => id) });
+  return tiedStores;
 }
 
 /** The evaluation of a store as the target of a new copy: all refusals, and the scores that rank accepted stores. */
-export interface TargetVerdict {
+export interface TargetEvaluation {
   readonly storeId: number;
   readonly refusals: readonly StoreRefusal[];
   readonly distinctScore: number;
@@ -101,24 +119,26 @@ export interface TargetVerdict {
 }
 
 /** Evaluates every store of the cluster as `selectStoreToAdd` does. */
-export function judgeTargets(strategy: Strategy, coStores: readonly Store[]): readonly TargetVerdict[] {
+export function evaluateTargets(strategy: Strategy, coStores: readonly Store[]): readonly TargetEvaluation[] {
   const { view, wanted } = strategy;
   const filters = targetFilters(strategy, coStores, []);
   return view.stores.map((store) => {
-    const lasting = refusals(view, filters, 'target', store);
+    const lastingRefusals = allRefusals(view, filters, 'target', store);
     // Temporary reasons add nothing for a store that already has a lasting one.
-    const passing =
-      lasting.length > 0 ? [] : refusals(view, [strictFilter(strategy.fastFailover)], 'target', store);
+    const temporaryRefusals =
+      lastingRefusals.length > 0
+        ? []
+        : allRefusals(view, [strictFilter(strategy.fastFailover)], 'target', store);
     return {
       storeId: store.id,
-      refusals: [...lasting, ...passing],
+      refusals: [...lastingRefusals, ...temporaryRefusals],
       distinctScore: distinctScore(wanted.locationLabels, coStores, store),
-      regionScore: restingRegionScore(view.config, store),
+      regionScore: regionScoreWithoutOperators(view.config, store),
     };
   });
 }
 
-function isolation(
+function isolationFilters(
   { locationLabels, isolationLevel }: WantedLocation,
   coStores: readonly Store[],
 ): readonly StoreFilter[] {
@@ -126,51 +146,61 @@ function isolation(
   return [isolationFilter(isolationLevel, locationLabels, coStores)];
 }
 
-function byPlace({ wanted }: Strategy, coStores: readonly Store[], best: Ranking['best']): Ranking {
+function byDistance({ wanted }: Strategy, coStores: readonly Store[], best: Ranking['best']): Ranking {
   return { name: 'distinct', best, score: (store) => distinctScore(wanted.locationLabels, coStores, store) };
 }
 
 function byLoad({ config }: ClusterView, best: Ranking['best']): Ranking {
-  return { name: 'region', best, score: (store) => restingRegionScore(config, store) };
+  return { name: 'region', best, score: (store) => regionScoreWithoutOperators(config, store) };
 }
 
-/** Selects a store to replace `old`, even in a worse location. If `old` is the only store, it still counts for distance. */
-export function selectStoreToFix(strategy: Strategy, coStores: readonly Store[], old: number): Selection {
+/**
+ * Selects a store to replace the store `oldId`, even in a worse location. Distances are measured from the other
+ * `coStores`, or from the old store if there is no other.
+ */
+export function selectStoreToFix(strategy: Strategy, coStores: readonly Store[], oldId: number): Selection {
   if (coStores.length === 0) return none;
-  return selectStoreToAdd(strategy, coStores.length > 1 ? dropped(coStores, old) : coStores);
+  return selectStoreToAdd(strategy, coStores.length > 1 ? withoutStore(coStores, oldId) : coStores);
 }
 
-/** Selects a store that is further from the other copies than `old` is. */
-export function selectStoreToImprove(strategy: Strategy, coStores: readonly Store[], old: number): Selection {
-  const oldStore = strategy.view.store(old);
+/** Selects a store that is further from the other copies than the store `oldId` is. */
+export function selectStoreToImprove(
+  strategy: Strategy,
+  coStores: readonly Store[],
+  oldId: number,
+): Selection {
+  const oldStore = strategy.view.store(oldId);
   if (coStores.length === 0 || oldStore === undefined) return none;
-  return selectStoreToAdd(strategy, dropped(coStores, old), oldStore);
+  return selectStoreToAdd(strategy, withoutStore(coStores, oldId), oldStore);
 }
 
-/** Returns the stores without `id`. If `id` is absent, the first store is dropped instead, as in PD (swap, then slice). */
-export function dropped(stores: readonly Store[], id: number): readonly Store[] {
-  const at = stores.findIndex((store) => store.id === id);
-  return stores.filter((_, index) => index !== Math.max(at, 0));
+/**
+ * Returns the stores without `id`. If `id` is absent, the first store is dropped instead, because PD swaps the store
+ * to the front and then cuts off the front.
+ */
+export function withoutStore(stores: readonly Store[], id: number): readonly Store[] {
+  const foundIndex = stores.findIndex((store) => store.id === id);
+  return stores.filter((_, index) => index !== Math.max(foundIndex, 0));
 }
 
 /** Selects the store that gives up its copy: the nearest to the other copies, and among those the fullest. */
 export function selectStoreToRemove(
   strategy: Strategy,
   coStores: readonly Store[],
-  order: Order,
+  tieBreak: TieBreak,
 ): number | undefined {
   const { view, scope } = strategy;
   const allowed = selectStores(view, coStores, [strictFilter(false)], 'source', scope);
-  const nearest = keepBest(allowed, byPlace(strategy, coStores, 'least'), scope, view.trace);
-  return pickFullest(strategy, nearest, order);
+  const nearest = keepBest(allowed, byDistance(strategy, coStores, 'least'), scope, view.trace);
+  return pickFullest(strategy, nearest, tieBreak);
 }
 
-function pickFullest(strategy: Strategy, stores: readonly Store[], order: Order): number | undefined {
+function pickFullest(strategy: Strategy, stores: readonly Store[], tieBreak: TieBreak): number | undefined {
   const { view, scope, choose } = strategy;
-  const equals = keepBest(stores, byLoad(view, 'most'), scope, view.trace);
-  const rightful = order === 'ordered' ? equals.slice(0, 1) : equals;
-  view.trace?.({ what: 'chosen', scope, direction: 'source', storeIds: rightful.map(({ id }) => id) });
-  return (order === 'ordered' ? rightful[0] : choose(rightful))?.id;
+  const tiedStores = keepBest(stores, byLoad(view, 'most'), scope, view.trace);
+  const choices = tieBreak === 'ordered' ? tiedStores.slice(0, 1) : tiedStores;
+  view.trace?.({ what: 'chosen', scope, direction: 'source', storeIds: choices.map(({ id }) => id) });
+  return (tieBreak === 'ordered' ? choices[0] : choose(choices))?.id;
 }
 
 export interface Removal {
@@ -179,14 +209,17 @@ export interface Removal {
   readonly isBlocked: boolean;
 }
 
-/** Selects the store that gives up its copy by location first. The result is blocked if all of the nearest stores are. */
+/**
+ * Selects the store that gives up its copy, like `selectStoreToRemove`, but considers temporary states only after the
+ * location. If all of the nearest stores are temporarily blocked, it returns one of them with `isBlocked` set.
+ */
 export function selectStoreToRemoveEvenIfBlocked(
   strategy: Strategy,
   coStores: readonly Store[],
 ): Removal | undefined {
   const { view, scope } = strategy;
-  const allowed = selectStores(view, coStores, [lastingState], 'source', scope);
-  const nearest = keepBest(allowed, byPlace(strategy, coStores, 'least'), scope, view.trace);
+  const allowed = selectStores(view, coStores, [lastingStateFilter], 'source', scope);
+  const nearest = keepBest(allowed, byDistance(strategy, coStores, 'least'), scope, view.trace);
   const ready = selectStores(view, nearest, [strictFilter(false)], 'source', scope);
   const isBlocked = ready.length === 0;
   const storeId = pickFullest(strategy, isBlocked ? nearest : ready, 'ordered');

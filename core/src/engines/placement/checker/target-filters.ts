@@ -1,34 +1,44 @@
-/** Defines the target filters that depend only on the store and the wanted location, not on the Region. */
+/** Defines the filters that refuse a store as the target of a new copy, whichever Region the copy belongs to. */
 import { labelConstraintFilter, specialUseFilter, storageThresholdFilter } from '../filter/simple';
 import type { StoreFilter } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
 import type { LabelConstraint } from '../model/rule';
 
-/** The location requirements for copies. They come from a rule, or from the configuration if rules are off. */
+/** The location requirements for copies. They come from a placement rule, or from PD's configuration if rules are off. */
 export interface WantedLocation {
   readonly locationLabels: readonly string[];
   readonly isolationLevel: string;
-  /** If undefined, no labels are checked, not even exclusive ones. */
+  /**
+   * The labels that a store must have. An empty list still refuses a store that a label such as `engine` reserves for
+   * special rules, whereas undefined checks nothing.
+   */
   readonly labelConstraints?: readonly LabelConstraint[];
 }
 
-const strictState = storeStateFilter({ moveRegion: true });
-const fastFailoverState = storeStateFilter({ moveRegion: true, allowFastFailover: true });
+const strictStateFilter = storeStateFilter({ moveRegion: true });
+const fastFailoverStateFilter = storeStateFilter({ moveRegion: true, allowFastFailover: true });
 
-/** A state filter that accepts temporary states. */
-export const lastingState = storeStateFilter({ moveRegion: true, allowTemporaryStates: true });
+/** Refuses a store only for a lasting state, such as down, and accepts a temporary one, such as busy. */
+export const lastingStateFilter = storeStateFilter({ moveRegion: true, allowTemporaryStates: true });
 
+/**
+ * The filters that refuse a store for a lasting reason: it is low on space, reserved for a special use, down or being
+ * removed.
+ */
 export const lastingFilters: readonly StoreFilter[] = [
   storageThresholdFilter,
   specialUseFilter(),
-  lastingState,
+  lastingStateFilter,
 ];
 
 export function constraintFilters({ labelConstraints }: WantedLocation): readonly StoreFilter[] {
   return labelConstraints === undefined ? [] : [labelConstraintFilter(labelConstraints)];
 }
 
-/** Returns the state filter that also refuses temporary states. It is looser for a witness, which needs no snapshot. */
+/**
+ * Returns the state filter that also refuses temporary states. `fastFailover` is true if the new copy is a witness. A
+ * witness needs no snapshot, so its filter ignores the limits on moving data.
+ */
 export function strictFilter(fastFailover: boolean): StoreFilter {
-  return fastFailover ? fastFailoverState : strictState;
+  return fastFailover ? fastFailoverStateFilter : strictStateFilter;
 }

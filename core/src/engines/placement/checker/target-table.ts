@@ -1,38 +1,44 @@
 /**
  * Precomputes the Region-independent facts about the stores that could take a copy. The table finds the same targets
- * as the filters and rankings of `strategy.ts`, but faster and without a trace.
+ * as the filters and rankings of `strategy.ts`, but faster and without a trace. The best target is the furthest from
+ * the existing copies, and among those the emptiest. A "distance" is PD's distinct score, and a "load" is its region
+ * score.
  */
 
 import { mapped } from '../../../base/collections/mapped';
 import { rememberedPair } from '../../../base/collections/remembered';
 import { selectStores } from '../filter/store-filter';
-import { isolationKey } from '../location';
+import { isolationIndexOf, isolationKey } from '../location';
 import { type LocationCode, type LocationCodes, locationCodes } from '../location-codes';
 import type { ClusterView } from '../model/cluster-view';
 import type { Region } from '../model/region';
 import type { Store, StoreLabel } from '../model/store';
 import { regionScore } from '../score/region';
-import { valuesOf } from '../store/label';
+import { locationOfLabels } from '../store/label';
 import { ApartTargets, type Candidate } from './apart-targets';
 import { constraintFilters, lastingFilters, strictFilter, type WantedLocation } from './target-filters';
 
 export class TargetTable {
-  /** The stores that no lasting filter refuses. */
+  /** The stores that no lasting reason, such as a full disk, rules out. The other arrays use the same indexes. */
   private readonly stores: readonly Store[];
-  private readonly labels: LocationCodes;
+  /** Encodes a location as one number for each label, from coarse to fine. 0 stands for a missing label. */
+  private readonly encoder: LocationCodes;
   /** The location codes of `stores`, one row for each store. */
   private readonly codes: Int32Array;
   /** The location of each store down to the isolation level. Undefined if there is no isolation level. */
-  private readonly places: readonly string[] | undefined;
-  /** The region score of each store. Infinite if the store cannot take the copy now. */
+  private readonly isolationKeys: readonly string[] | undefined;
+  /** The load of each store. Infinite if a temporary state keeps the store from taking the copy. */
   private readonly loads: Float64Array;
-  private readonly apart: ApartTargets;
+  /** The fast path, which finds the stores whose coarsest label differs from that of every existing copy. */
+  private readonly apartTargets: ApartTargets;
+  /** Returns true if the store's rate limit allows one more copy. */
   private readonly hasRoom: (store: Store) => boolean;
-  private readonly found: Int32Array;
-  /** A cache for `boundOf`, keyed by the coarsest label values of the existing copies. */
-  private readonly bounds = new Map<string, number>();
+  /** The reused buffer for the result of `findFurthest`. */
+  private readonly furthestIndexes: Int32Array;
+  /** A cache for `maxDistanceFrom`, keyed by the coarsest label values of the existing copies. */
+  private readonly maxDistanceCache = new Map<string, number>();
   /** The indexes in `stores` of the stores that can take the copy now, the emptiest first. */
-  private byLoad: readonly number[] | undefined;
+  private indexesByLoad: readonly number[] | undefined;
 
   constructor(
     view: ClusterView,
@@ -42,159 +48,183 @@ export class TargetTable {
     const { locationLabels, isolationLevel } = wanted;
     const filters = [...lastingFilters, ...constraintFilters(wanted)];
     this.stores = selectStores(view, view.stores, filters, 'target', '');
-    this.labels = locationCodes(locationLabels);
-    const isolates = locationLabels.length > 0 && isolationLevel !== '';
-    this.places = isolates ? this.stores.map(({ labels }) => isolatedPlace(wanted, labels)) : undefined;
+    this.encoder = locationCodes(locationLabels);
+    const hasIsolationLevel = locationLabels.length > 0 && isolationLevel !== '';
+    this.isolationKeys = hasIsolationLevel
+      ? this.stores.map(({ labels }) => isolationKeyOf(wanted, labels))
+      : undefined;
     this.codes = new Int32Array(this.stores.length * locationLabels.length);
     this.loads = new Float64Array(this.stores.length).fill(Number.POSITIVE_INFINITY);
-    const state = strictFilter(isWitness);
+    const stateFilter = strictFilter(isWitness);
     const candidates: Candidate[] = [];
-    for (const [at, store] of this.stores.entries()) {
-      const code = this.labels.of(store);
+    for (const [storeIndex, store] of this.stores.entries()) {
+      const code = this.encoder.of(store);
       for (let level = 0; level < code.length; level++) {
-        this.codes[at * code.length + level] = code[level] ?? 0;
+        this.codes[storeIndex * code.length + level] = code[level] ?? 0;
       }
-      if (state.target(view, store) !== undefined) continue;
+      if (stateFilter.target(view, store) !== undefined) continue;
       const load = regionScore(store, view.config, 0);
-      this.loads[at] = load;
+      this.loads[storeIndex] = load;
       candidates.push({ store, code, load });
     }
-    // Operators made at the same moment use up the store limits, so check the limit each time. A witness uses none.
+    // Each new operator uses up a part of a store's rate limit, so the limit is read in every search. A witness holds
+    // no data and is exempt.
     this.hasRoom = isWitness ? () => true : ({ limit }) => limit.addPeer;
-    this.apart = new ApartTargets(candidates, this.hasRoom);
-    this.found = new Int32Array(this.stores.length);
+    this.apartTargets = new ApartTargets(candidates, this.hasRoom);
+    this.furthestIndexes = new Int32Array(this.stores.length);
   }
 
   /**
-   * Returns the equally good stores for a new copy whose distance from `coStores` exceeds `floor`. Returns an empty
-   * list if all of the best stores are temporarily blocked, and undefined if there is no such store.
+   * Returns the equally good stores for a new copy. Their distance from `coStores`, the stores of the existing
+   * copies, must exceed `distanceToExceed`. Returns an empty list if all of the best stores are temporarily blocked,
+   * and undefined if there is no such store.
    */
-  find(region: Region, coStores: readonly Store[], floor: number): readonly Store[] | undefined {
+  find(region: Region, coStores: readonly Store[], distanceToExceed: number): readonly Store[] | undefined {
     // Most Regions are already as far apart as possible.
-    if (floor >= coStores.length * this.labels.maxScore) return undefined;
-    if (this.places !== undefined && coStores.length === 0) return undefined;
-    const others = mapped(coStores, (store) => this.labels.of(store));
-    const apart = this.apart.find(region, others);
-    if (apart.length > 0) return apart;
-    const bound = this.boundOf(others);
-    if (bound <= floor) return undefined;
-    const best = this.places === undefined ? this.emptiestAt(bound, region, others) : [];
+    if (distanceToExceed >= coStores.length * this.encoder.maxScore) return undefined;
+    // PD's isolation filter refuses every store if there is no copy to compare with.
+    if (this.isolationKeys !== undefined && coStores.length === 0) return undefined;
+    const copyCodes = mapped(coStores, (store) => this.encoder.of(store));
+    const apartStores = this.apartTargets.find(region, copyCodes);
+    if (apartStores.length > 0) return apartStores;
+    const bound = this.maxDistanceFrom(copyCodes);
+    if (bound <= distanceToExceed) return undefined;
+    // A store that reaches the upper bound is among the furthest. With an isolation level, only the full search is valid.
+    const best = this.isolationKeys === undefined ? this.emptiestAt(bound, region, copyCodes) : [];
     if (best.length > 0) return best;
-    const taken = this.places && coStores.map(({ labels }) => isolatedPlace(this.wanted, labels));
-    const count = this.findFurthest(region, others, taken, floor);
+    const takenIsolationKeys =
+      this.isolationKeys && coStores.map(({ labels }) => isolationKeyOf(this.wanted, labels));
+    const count = this.findFurthest(region, copyCodes, takenIsolationKeys, distanceToExceed);
     return count === 0 ? undefined : this.emptiest(count);
   }
 
-  /** Returns an upper bound of any store's distance from `others`. It depends only on their coarsest labels. */
-  private boundOf(others: readonly LocationCode[]): number {
-    const tops = mapped(others, (code) => code[0] ?? 0);
-    const key = tops.join();
-    let bound = this.bounds.get(key);
+  /** Returns an upper bound of any store's distance from `copyCodes`. It depends only on their coarsest labels. */
+  private maxDistanceFrom(copyCodes: readonly LocationCode[]): number {
+    const coarsestValues = mapped(copyCodes, (code) => code[0] ?? 0);
+    const key = coarsestValues.join();
+    let bound = this.maxDistanceCache.get(key);
     if (bound !== undefined) return bound;
-    const [apart = 0, beside = 0] = this.labels.scores;
+    const [coarsestScore = 0, secondLevelScore = 0] = this.encoder.scores;
     bound = 0;
     for (const store of this.stores) {
-      const own = this.labels.of(store)[0] ?? 0;
+      const storeValue = this.encoder.of(store)[0] ?? 0;
       let distance = 0;
-      for (const top of tops) distance += own !== top && own !== 0 && top !== 0 ? apart : beside;
+      for (const copyValue of coarsestValues)
+        distance +=
+          storeValue !== copyValue && storeValue !== 0 && copyValue !== 0 ? coarsestScore : secondLevelScore;
       bound = Math.max(bound, distance);
     }
-    this.bounds.set(key, bound);
+    this.maxDistanceCache.set(key, bound);
     return bound;
   }
 
-  /** Returns the emptiest available stores at distance `wanted` from `others`. Most searches end at the first store. */
-  private emptiestAt(wanted: number, region: Region, others: readonly LocationCode[]): readonly Store[] {
+  /**
+   * Returns the emptiest available stores that are at least `minDistance` from `copyCodes`. Most searches end at the
+   * first store.
+   */
+  private emptiestAt(
+    minDistance: number,
+    region: Region,
+    copyCodes: readonly LocationCode[],
+  ): readonly Store[] {
     const { loads } = this;
-    this.byLoad ??= [...loads.keys()]
-      .filter((at) => loads[at] !== Number.POSITIVE_INFINITY)
+    this.indexesByLoad ??= [...loads.keys()]
+      .filter((storeIndex) => loads[storeIndex] !== Number.POSITIVE_INFINITY)
       .sort((a, b) => (loads[a] ?? 0) - (loads[b] ?? 0));
-    const equals: Store[] = [];
-    let least = Number.POSITIVE_INFINITY;
-    for (const at of this.byLoad) {
-      const store = this.stores[at];
-      const load = loads[at] ?? 0;
-      if (load > least) break;
-      if (store === undefined || !this.hasRoom(store) || this.holdsPeer(at, region)) continue;
+    const tiedStores: Store[] = [];
+    let minLoad = Number.POSITIVE_INFINITY;
+    for (const storeIndex of this.indexesByLoad) {
+      const store = this.stores[storeIndex];
+      const load = loads[storeIndex] ?? 0;
+      if (load > minLoad) break;
+      if (store === undefined || !this.hasRoom(store) || this.holdsPeer(storeIndex, region)) continue;
       let distance = 0;
-      for (const other of others) distance += this.distance(at, other);
-      if (distance < wanted) continue;
-      equals.push(store);
-      least = load;
+      for (const other of copyCodes) distance += this.distance(storeIndex, other);
+      if (distance < minDistance) continue;
+      tiedStores.push(store);
+      minLoad = load;
     }
-    return equals;
+    return tiedStores;
   }
 
-  /** Writes the indexes of the furthest stores to the start of `found`, and returns their number. */
+  /** Writes the indexes of the furthest stores to the start of `furthestIndexes`, and returns their number. */
   private findFurthest(
     region: Region,
-    others: readonly LocationCode[],
-    taken: readonly string[] | undefined,
-    floor: number,
+    copyCodes: readonly LocationCode[],
+    takenIsolationKeys: readonly string[] | undefined,
+    distanceToExceed: number,
   ): number {
     let count = 0;
-    let top = floor;
-    for (let at = 0; at < this.stores.length; at++) {
+    let maxDistance = distanceToExceed;
+    for (let storeIndex = 0; storeIndex < this.stores.length; storeIndex++) {
       let distance = 0;
-      for (let other = 0; other < others.length; other++) distance += this.distance(at, others[other] ?? []);
-      if (distance < top || (distance === top && count === 0)) continue;
-      if (taken?.includes(this.places?.[at] ?? '') || this.holdsPeer(at, region)) continue;
-      if (distance > top) count = 0;
-      top = distance;
-      this.found[count++] = at;
+      for (let copyIndex = 0; copyIndex < copyCodes.length; copyIndex++)
+        distance += this.distance(storeIndex, copyCodes[copyIndex] ?? []);
+      if (distance < maxDistance || (distance === maxDistance && count === 0)) continue;
+      if (
+        takenIsolationKeys?.includes(this.isolationKeys?.[storeIndex] ?? '') ||
+        this.holdsPeer(storeIndex, region)
+      )
+        continue;
+      if (distance > maxDistance) count = 0;
+      maxDistance = distance;
+      this.furthestIndexes[count++] = storeIndex;
     }
     return count;
   }
 
-  /** Returns the same distance score as `LocationCodes`, but reads `codes` directly to avoid allocating a row. */
-  private distance(at: number, other: LocationCode): number {
-    const row = at * other.length;
+  /**
+   * Returns the distance of a store from one copy. It equals `LocationCodes.pairScore`, but reads `codes` directly to
+   * avoid allocating a row.
+   */
+  private distance(storeIndex: number, other: LocationCode): number {
+    const row = storeIndex * other.length;
     for (let level = 0; level < other.length; level++) {
-      const own = this.codes[row + level];
-      const others = other[level];
-      if (own !== others && own !== 0 && others !== 0) return this.labels.scores[level] ?? 0;
+      const storeValue = this.codes[row + level];
+      const otherValue = other[level];
+      if (storeValue !== otherValue && storeValue !== 0 && otherValue !== 0)
+        return this.encoder.scores[level] ?? 0;
     }
     return 0;
   }
 
-  private holdsPeer(at: number, { peers }: Region): boolean {
-    const id = this.stores[at]?.id;
-    for (let peer = 0; peer < peers.length; peer++) if (peers[peer]?.storeId === id) return true;
+  private holdsPeer(storeIndex: number, { peers }: Region): boolean {
+    const id = this.stores[storeIndex]?.id;
+    for (let index = 0; index < peers.length; index++) if (peers[index]?.storeId === id) return true;
     return false;
   }
 
-  /** Returns the stores with the lowest score among the first `count` of `found` that can take the copy now. */
+  /** Returns the emptiest stores that can take the copy now, among the first `count` of `furthestIndexes`. */
   private emptiest(count: number): readonly Store[] {
-    let least = Number.POSITIVE_INFINITY;
-    let equals: Store[] = [];
+    let minLoad = Number.POSITIVE_INFINITY;
+    let tiedStores: Store[] = [];
     for (let index = 0; index < count; index++) {
-      const at = this.found[index] ?? 0;
-      const load = this.loads[at] ?? 0;
-      const store = this.stores[at];
-      if (store === undefined || load === Number.POSITIVE_INFINITY || load > least) continue;
+      const storeIndex = this.furthestIndexes[index] ?? 0;
+      const load = this.loads[storeIndex] ?? 0;
+      const store = this.stores[storeIndex];
+      if (store === undefined || load === Number.POSITIVE_INFINITY || load > minLoad) continue;
       if (!this.hasRoom(store)) continue;
-      if (load < least) equals = [];
-      least = load;
-      equals.push(store);
+      if (load < minLoad) tiedStores = [];
+      minLoad = load;
+      tiedStores.push(store);
     }
-    return equals;
+    return tiedStores;
   }
 }
 
-/** Returns a store's location down to the isolation level. A level that is not a location label counts as the coarsest. */
-const isolatedPlace = rememberedPair(
-  ({ locationLabels, isolationLevel }: WantedLocation, labels: readonly StoreLabel[]): string =>
-    isolationKey(valuesOf(locationLabels, labels), Math.max(locationLabels.indexOf(isolationLevel), 0)),
+/** Returns a store's location down to the isolation level. The result is cached. */
+const isolationKeyOf = rememberedPair((wanted: WantedLocation, labels: readonly StoreLabel[]): string =>
+  isolationKey(locationOfLabels(wanted.locationLabels, labels), isolationIndexOf(wanted)),
 );
 
-const tables = rememberedPair(
+const cachedTable = rememberedPair(
   (view: ClusterView, wanted: WantedLocation) => new TargetTable(view, wanted, false),
 );
-const witnessTables = rememberedPair(
+const cachedWitnessTable = rememberedPair(
   (view: ClusterView, wanted: WantedLocation) => new TargetTable(view, wanted, true),
 );
 
-/** Returns the table for a view and a rule. The result is cached. */
+/** Returns the table for a snapshot of the cluster and a rule's location requirements. The result is cached. */
 export function targetTable(view: ClusterView, wanted: WantedLocation, isWitness: boolean): TargetTable {
-  return isWitness ? witnessTables(view, wanted) : tables(view, wanted);
+  return isWitness ? cachedWitnessTable(view, wanted) : cachedTable(view, wanted);
 }

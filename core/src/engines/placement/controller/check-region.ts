@@ -1,13 +1,13 @@
 /**
- * Checks one Region as PD's patrol does: runs the checkers in order until one returns an operator. Source: tikv/pd
- * pkg/schedule/checker/checker_controller.go.
+ * Checks one Region as PD does on its patrol, the periodic scan of all Regions: it runs the checkers in order until
+ * one returns an operator. Source: tikv/pd pkg/schedule/checker/checker_controller.go.
  */
-import type { CheckResult, Waiting } from '../checker/check-result';
+import type { CheckResult, WaitReason } from '../checker/check-result';
 import { checkJointState } from '../checker/joint-state-checker';
 import { checkLearners } from '../checker/learner-checker';
 import { type AdjacentRegions, checkMerge, type MergeMemory } from '../checker/merge-checker';
 import { checkReplicas } from '../checker/replica-checker';
-import { noMemory, type RuleCheckerMemory } from '../checker/rule-check';
+import { emptyRuleCheckerMemory, type RuleCheckerMemory } from '../checker/rule-check';
 import { checkRules } from '../checker/rule-checker';
 import { checkSplit } from '../checker/split-checker';
 import type { Choose } from '../choice';
@@ -20,9 +20,11 @@ export interface RegionCheck {
   readonly view: ClusterView;
   readonly region: Region;
   readonly adjacent: AdjacentRegions;
+  /** Picks one of several equally good stores. */
   readonly choose: Choose;
   /** Returns the number of running operators of a kind, for the schedule limits. */
   readonly running: (kind: OperatorKind) => number;
+  /** The state that the merge checker and the rule checker keep between Regions. */
   readonly memory: { readonly merge: MergeMemory; readonly rules?: RuleCheckerMemory };
 }
 
@@ -30,14 +32,15 @@ export interface RegionCheckResult {
   /** Two operators for a merge, otherwise at most one. */
   readonly operators: readonly Operator[];
   /** Why the Region could not be repaired now, if it could not. */
-  readonly waiting?: Waiting | 'replica-limit';
+  readonly waiting?: WaitReason | 'replica-limit';
+  /** The id of the store that receives the leader, if the operator replaces the leader's peer. */
   readonly offlineLeaderTo?: number;
 }
 
 export function checkRegion(check: RegionCheck): RegionCheckResult {
   const { view, region } = check;
-  const first = checkJointState(view, region).operator ?? checkSplit(view, region).operator;
-  if (first !== undefined) return { operators: [first] };
+  const jointOrSplitOperator = checkJointState(view, region).operator ?? checkSplit(view, region).operator;
+  if (jointOrSplitOperator !== undefined) return { operators: [jointOrSplitOperator] };
   const repair = repairOf(check);
   if (repair.operators.length > 0 || isSchedulingDenied(view.labels, region)) return repair;
   const { mergeScheduleLimit } = view.config.schedule;
@@ -46,18 +49,21 @@ export function checkRegion(check: RegionCheck): RegionCheckResult {
 }
 
 function repairOf({ view, region, choose, running, memory }: RegionCheck): RegionCheckResult {
-  const isFull = running('replica') >= view.config.schedule.replicaScheduleLimit;
+  const isAtReplicaLimit = running('replica') >= view.config.schedule.replicaScheduleLimit;
   if (view.config.replication.enablePlacementRules) {
-    if (isFull) return { operators: [], waiting: 'replica-limit' };
-    return resultOf(checkRules({ view, region, choose, memory: memory.rules ?? noMemory }));
+    if (isAtReplicaLimit) return { operators: [], waiting: 'replica-limit' };
+    return resultOf(checkRules({ view, region, choose, memory: memory.rules ?? emptyRuleCheckerMemory }));
   }
   const promoted = checkLearners(view, region).operator;
   if (promoted !== undefined) return { operators: [promoted] };
-  if (isFull) return { operators: [], waiting: 'replica-limit' };
+  if (isAtReplicaLimit) return { operators: [], waiting: 'replica-limit' };
   return resultOf(checkReplicas(view, region, choose));
 }
 
-/** Converts a checker's result. Copies field by field, because in V8 a rest pattern costs as much as fitting the Region. */
+/**
+ * Converts a checker's result. It copies field by field, because in V8 a rest pattern would take as long as matching
+ * the Region's peers to its rules.
+ */
 function resultOf({ operator, waiting, offlineLeaderTo }: CheckResult): RegionCheckResult {
   const operators = operator === undefined ? [] : [operator];
   if (waiting === undefined && offlineLeaderTo === undefined) return { operators };

@@ -1,3 +1,5 @@
+/** Defines the costs under PD's store limit, which is a token bucket that limits how fast a store gains or loses peers. */
+
 /** The default store limits, in peers per minute. */
 export const defaultPeersPerMinute = { tikv: 15, tiflash: 30 } as const;
 
@@ -10,12 +12,14 @@ const emptyRegionMib = 1;
 export const unlimitedPeersPerMinute = 1e8;
 
 /** Returns the store-limit tokens that moving a Region costs: fewer for a small Region, and none for an empty one. */
-export function limitCost(regionSizeMib: number): number {
+export function storeLimitCost(regionSizeMib: number): number {
   if (regionSizeMib <= emptyRegionMib) return 0;
   return regionSizeMib <= smallRegionMib ? tokensPerSmallRegion : tokensPerRegion;
 }
 
 /** Returns the tokens that removing a peer costs. On a down store it costs at most as much as a small Region. */
 export function removalCost(regionSizeMib: number, isDownStore: boolean): number {
-  return isDownStore ? Math.min(limitCost(regionSizeMib), tokensPerSmallRegion) : limitCost(regionSizeMib);
+  return isDownStore
+    ? Math.min(storeLimitCost(regionSizeMib), tokensPerSmallRegion)
+    : storeLimitCost(regionSizeMib);
 }

@@ -1,22 +1,39 @@
+/**
+ * Defines the status and the settings of DR auto-sync, in which PD switches between synchronous and asynchronous
+ * replication from a primary data center to a disaster recovery (DR) data center.
+ */
+
 export type DrState = 'sync' | 'async_wait' | 'async' | 'sync_recover';
 
 export interface DrStatus {
   readonly state: DrState;
-  /** Changes with every switch; stores and Regions confirm it. PD uses its id allocator, and this model uses a counter. */
+  /**
+   * Identifies one switch of state. Stores and Regions report it back to confirm the switch. PD takes it from its id
+   * allocator, and this model uses a counter.
+   */
   readonly stateId: number;
-  /** The ids of the stores that serve alone in the states `async_wait` and `async`, ascending. */
+  /**
+   * The ids of the stores that keep serving without the other data center in the states `async_wait` and `async`,
+   * ascending.
+   */
   readonly availableStores: readonly number[];
+  /** When the state `async` began. Null in the other states. */
   readonly asyncStartMs: number | null;
 }
 
 export interface DrAutoSyncConfig {
+  /** The store label that names the data center. `primary` and `dr` are its two values. */
   readonly labelKey: string;
   readonly primary: string;
   readonly dr: string;
+  /** How long a store must be without a heartbeat to count as down. */
   readonly waitStoreTimeoutMs: number;
-  /** The minimum duration of `async`, even if the DR site is back. */
+  /** The minimum duration of `async`, even if the DR data center is back. */
   readonly waitRecoverTimeoutMs: number;
-  /** The replica counts of the sites. Only versions that do not count by rules use them. */
+  /**
+   * This and `drReplicas` are the numbers of voters in the two data centers. Only older PD versions use them; newer
+   * ones take the numbers from the placement rules.
+   */
   readonly primaryReplicas: number;
   readonly drReplicas: number;
 }
@@ -31,17 +48,17 @@ export const defaultDrAutoSync: DrAutoSyncConfig = {
   drReplicas: 0,
 };
 
-/** The delay of PD's first check after it becomes leader, so that stores can report, and the interval of later checks. */
-export const drTimes = { firstLookMs: 60_000, lookMs: 500 } as const;
+/** The timing of PD's checks of the stores. A new PD leader delays its first check so that the stores can report. */
+export const drTimes = { firstCheckDelayMs: 60_000, checkIntervalMs: 500 } as const;
 
 /** The initial status of a cluster that has used DR auto-sync from the start. */
-export const firstDrStatus: DrStatus = switched({ stateId: 0 }, 'sync');
+export const firstDrStatus: DrStatus = switchedDrStatus({ stateId: 0 }, 'sync');
 
 /** Returns the status after a switch to `state`. Resets the fields of the previous state. */
-export function switched(
+export function switchedDrStatus(
   { stateId }: Pick<DrStatus, 'stateId'>,
   state: DrState,
-  more: Partial<Pick<DrStatus, 'availableStores' | 'asyncStartMs'>> = {},
+  stateFields: Partial<Pick<DrStatus, 'availableStores' | 'asyncStartMs'>> = {},
 ): DrStatus {
-  return { state, stateId: stateId + 1, availableStores: [], asyncStartMs: null, ...more };
+  return { state, stateId: stateId + 1, availableStores: [], asyncStartMs: null, ...stateFields };
 }

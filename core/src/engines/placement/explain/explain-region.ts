@@ -1,7 +1,10 @@
-/** Explains why a Region's peers are where they are, what PD would do next, and why a store is not chosen. */
+/**
+ * Explains why a Region's peers are where they are, what PD would do next, and why a store is not chosen. PD's
+ * "patrol" is its periodic scan, in which the checkers create the operators that repair a Region.
+ */
 
-import { noMemory, type RuleCheck, storesOf, strategyFor } from '../checker/rule-check';
-import { dropped, judgeTargets, type Strategy, type TargetVerdict } from '../checker/strategy';
+import { emptyRuleCheckerMemory, type RuleCheck, storesOfRuleFit, strategyFor } from '../checker/rule-check';
+import { evaluateTargets, type Strategy, type TargetEvaluation, withoutStore } from '../checker/strategy';
 import { type Choose, everyOutcome, takeFirst } from '../choice';
 import { checkRegion, type RegionCheckResult } from '../controller/check-region';
 import { fitRegion } from '../fit/fit-region';
@@ -15,22 +18,29 @@ import { downTimeMs, isUp } from '../store/state';
 import type { TraceEntry } from '../trace';
 
 export interface RegionExplanation {
-  /** Undefined if placement rules are off. */
+  /** The assignment of the peers to the placement rules. Undefined if placement rules are off. */
   readonly fit: RegionFit | undefined;
   /** The equally valid operators, of which PD creates one. Empty if PD leaves the Region unchanged. */
   readonly operators: readonly Operator[];
+  /** Why PD cannot repair the Region now, if it cannot. */
   readonly waiting: RegionCheckResult['waiting'];
   /** The steps that the checkers took. */
   readonly trace: readonly TraceEntry[];
-  /** Every store evaluated as a target, for each rule, or for the replication settings if rules are off. */
+  /**
+   * The evaluation of every store as the target of a new copy. There is one entry for each rule, or a single entry if
+   * rules are off.
+   */
   readonly targets: readonly RuleTargets[];
 }
 
 export interface RuleTargets {
   readonly rule: Rule | undefined;
-  /** The store of a peer that must be replaced. If set, the stores are evaluated as targets for its replacement. */
+  /**
+   * The id of the store whose peer must be replaced, if there is one. The stores are then evaluated as targets for
+   * its replacement.
+   */
   readonly replaces: number | undefined;
-  readonly stores: readonly TargetVerdict[];
+  readonly stores: readonly TargetEvaluation[];
 }
 
 /** Returns what PD's patrol would do with the Region now, assuming no running operators and no adjacent Regions. */
@@ -48,56 +58,61 @@ export function patrolRegion(view: ClusterView, region: Region, choose: Choose):
 /** Returns what PD's patrol would do with the Region, together with the reasons. */
 export function explainRegion(view: ClusterView, region: Region): RegionExplanation {
   const trace: TraceEntry[] = [];
-  const heard = tracedView(view, (entry) => trace.push(entry));
-  const { waiting } = patrolRegion(heard, region, takeFirst);
+  const viewWithTrace = tracedView(view, (entry) => trace.push(entry));
+  const { waiting } = patrolRegion(viewWithTrace, region, takeFirst);
   const fit = view.config.replication.enablePlacementRules ? fitRegion(view, region) : undefined;
   return {
     fit,
-    operators: distinct(everyOutcome((choose) => patrolRegion(view, region, choose).operators).flat()),
+    operators: withoutDuplicates(
+      everyOutcome((choose) => patrolRegion(view, region, choose).operators).flat(),
+    ),
     waiting,
     trace,
-    targets: fit === undefined ? [withoutRule(view, region)] : byRule(view, region, fit),
+    targets: fit === undefined ? [targetsWithoutRules(view, region)] : targetsByRule(view, region, fit),
   };
 }
 
-function distinct(operators: readonly Operator[]): readonly Operator[] {
+function withoutDuplicates(operators: readonly Operator[]): readonly Operator[] {
   return [...new Map(operators.map((operator) => [JSON.stringify(operator), operator])).values()];
 }
 
-function byRule(view: ClusterView, region: Region, fit: RegionFit): readonly RuleTargets[] {
+function targetsByRule(view: ClusterView, region: Region, fit: RegionFit): readonly RuleTargets[] {
   const check: RuleCheck = {
     view,
     region,
     fit,
     choose: takeFirst,
-    memory: noMemory,
+    memory: emptyRuleCheckerMemory,
     isWitnessEnabled: false,
-    left: {},
+    sideResults: {},
   };
-  return fit.ruleFits.map((ruleFit) => ({
-    rule: ruleFit.rule,
-    ...(ruleFit.peers.length < ruleFit.rule.count ? judgedFor : judgedInstead)(
-      strategyFor(check, ruleFit.rule, 'explain', false),
-      storesOf(check, ruleFit),
-    ),
-  }));
+  return fit.ruleFits.map((ruleFit) => {
+    const { rule, peers } = ruleFit;
+    const evaluate = peers.length < rule.count ? targetsForMissingPeer : targetsForReplacement;
+    return { rule, ...evaluate(strategyFor(check, rule, 'explain', false), storesOfRuleFit(check, ruleFit)) };
+  });
 }
 
-/** Evaluates the stores as targets for a missing peer. */
-function judgedFor(strategy: Strategy, stores: readonly Store[]): Omit<RuleTargets, 'rule'> {
-  return { replaces: undefined, stores: judgeTargets(strategy, stores) };
+/** Evaluates all stores as targets for a missing peer. `stores` hold the current peers. */
+function targetsForMissingPeer(strategy: Strategy, stores: readonly Store[]): Omit<RuleTargets, 'rule'> {
+  return { replaces: undefined, stores: evaluateTargets(strategy, stores) };
 }
 
-/** Evaluates the stores as targets for replacing the first peer that must go, apart from the remaining peers. */
-function judgedInstead(strategy: Strategy, stores: readonly Store[]): Omit<RuleTargets, 'rule'> {
+/**
+ * Evaluates all stores as targets for replacing the first peer that must be replaced. `stores` hold the current
+ * peers. A target's distance by location labels is measured from the peers that stay, or from the replaced peer if
+ * there is no other.
+ */
+function targetsForReplacement(strategy: Strategy, stores: readonly Store[]): Omit<RuleTargets, 'rule'> {
   const { view, region } = strategy;
-  const gone = stores.find(({ id }) => hasToGo(view, region, id))?.id;
-  const coStores = gone === undefined || stores.length < 2 ? stores : dropped(stores, gone);
-  return { replaces: gone, stores: judgeTargets(strategy, coStores) };
+  const replacedId = stores.find(({ id }) => mustReplacePeer(view, region, id))?.id;
+  const comparedStores =
+    replacedId === undefined || stores.length < 2 ? stores : withoutStore(stores, replacedId);
+  return { replaces: replacedId, stores: evaluateTargets(strategy, comparedStores) };
 }
 
-/** Returns true if PD replaces the peer on a store, because the store has been down long enough or is leaving. */
-export function hasToGo(view: ClusterView, region: Region, storeId: number): boolean {
+/** Returns true if PD replaces the peer on a store, because the store has been down long enough or is being removed. */
+export function mustReplacePeer(view: ClusterView, region: Region, storeId: number): boolean {
   const store = view.store(storeId);
   const peer = peerOnStore(region, storeId);
   if (store === undefined || peer === undefined) return false;
@@ -105,7 +120,7 @@ export function hasToGo(view: ClusterView, region: Region, storeId: number): boo
   return isLost || !isUp(store);
 }
 
-function withoutRule(view: ClusterView, region: Region): RuleTargets {
+function targetsWithoutRules(view: ClusterView, region: Region): RuleTargets {
   const strategy: Strategy = {
     view,
     region,
@@ -114,5 +129,5 @@ function withoutRule(view: ClusterView, region: Region): RuleTargets {
     wanted: view.config.replication,
     fastFailover: false,
   };
-  return { rule: undefined, ...judgedInstead(strategy, regionStores(view, region)) };
+  return { rule: undefined, ...targetsForReplacement(strategy, regionStores(view, region)) };
 }

@@ -1,13 +1,16 @@
 /** Explains whether a store can give and take leaders and Regions, and what prevents it. */
 import { specialUseFilter, storageThresholdFilter } from '../filter/simple';
-import { refusals, type StoreFilter, type StoreRefusal } from '../filter/store-filter';
+import { allRefusals, type StoreFilter, type StoreRefusal } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
 import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
 import { leaderScore } from '../score/leader';
 import { regionScore } from '../score/region';
 
-/** A store's scores, and the refusals for each kind of move. A list is empty if the move is allowed. */
+/**
+ * A store's scores, by which PD balances leaders and Regions, and the refusals for each kind of move. An empty list
+ * of refusals means that the move is allowed.
+ */
 export interface StoreExplanation {
   readonly leaderScore: number;
   readonly regionScore: number;
@@ -29,14 +32,15 @@ const regionFilters: readonly StoreFilter[] = [
 
 export function explainStore(view: ClusterView, store: Store): StoreExplanation {
   const { schedule } = view.config;
-  const asked = (filters: readonly StoreFilter[], direction: 'source' | 'target') =>
-    refusals(view, filters, direction, store);
+  const refusalsOf = (filters: readonly StoreFilter[], direction: 'source' | 'target') =>
+    allRefusals(view, filters, direction, store);
+  const scoreDelta = 0;
   return {
-    leaderScore: leaderScore(store, schedule.leaderSchedulePolicy, 0),
-    regionScore: regionScore(store, view.config, 0),
-    givesLeaders: asked(leaderFilters, 'source'),
-    takesLeaders: asked(leaderFilters, 'target'),
-    givesRegions: asked(regionFilters, 'source'),
-    takesRegions: asked(regionFilters, 'target'),
+    leaderScore: leaderScore(store, schedule.leaderSchedulePolicy, scoreDelta),
+    regionScore: regionScore(store, view.config, scoreDelta),
+    givesLeaders: refusalsOf(leaderFilters, 'source'),
+    takesLeaders: refusalsOf(leaderFilters, 'target'),
+    givesRegions: refusalsOf(regionFilters, 'source'),
+    takesRegions: refusalsOf(regionFilters, 'target'),
   };
 }

@@ -1,7 +1,8 @@
-/** Selects the best stores by a score, keeping ties in list order. Source: filter/candidates.go. */
+/** Selects the best stores by a score, keeping ties in list order. Source: tikv/pd, filter/candidates.go. */
 import type { Store } from '../model/store';
 import type { Trace, TraceEntry } from '../trace';
 
+/** Whether the lowest or the highest score wins. */
 export type Best = 'least' | 'most';
 type ScoreName = Extract<TraceEntry, { readonly what: 'scored' }>['score'];
 
@@ -11,7 +12,10 @@ export interface Ranking {
   readonly score: (store: Store) => number;
 }
 
-/** Returns all stores with the best score. Skips scoring for fewer than two stores, unless a trace is recorded. */
+/**
+ * Returns all stores with the best score. Skips scoring for fewer than two stores, unless a trace is recorded.
+ * `scope` names the caller in the trace.
+ */
 export function keepBest(
   stores: readonly Store[],
   { name, best, score }: Ranking,
@@ -19,15 +23,15 @@ export function keepBest(
   trace: Trace | undefined,
 ): readonly Store[] {
   if (stores.length <= 1 && trace === undefined) return stores;
-  let kept: Store[] = [];
-  let top = 0;
+  let bestStores: Store[] = [];
+  let bestScore = 0;
   for (const store of stores) {
     const value = score(store);
     trace?.({ what: 'scored', scope, score: name, storeId: store.id, value });
-    if (kept.length === 0 || (best === 'most' ? value > top : value < top)) {
-      kept = [store];
-      top = value;
-    } else if (value === top) kept.push(store);
+    if (bestStores.length === 0 || (best === 'most' ? value > bestScore : value < bestScore)) {
+      bestStores = [store];
+      bestScore = value;
+    } else if (value === bestScore) bestStores.push(store);
   }
-  return kept;
+  return bestStores;
 }

@@ -1,38 +1,41 @@
 /** Enforces the isolation level, which keeps copies apart regardless of scores. Source: filters.go, isolationFilter. */
-import { isolationKey } from '../location';
+import { type Isolation, isolationIndexOf, isolationKey } from '../location';
 import type { Store } from '../model/store';
 import { locationOf } from '../store/label';
 import { anySource, type StoreFilter } from './store-filter';
 
 /**
- * Returns a filter that refuses a target whose labels down to the isolation level equal those of a store with a copy.
- * A level that is not a location label counts as the coarsest. If no store has a copy, it refuses every target, as in
- * PD.
+ * Returns a filter that refuses a target whose labels down to the isolation level equal those of one of `coStores`,
+ * the stores that have a copy. An isolation level that is not a location label counts as the coarsest label. If
+ * `coStores` is empty, the filter refuses every target, as in PD.
  */
 export function isolationFilter(
   isolationLevel: string,
   locationLabels: readonly string[],
   coStores: readonly Store[],
 ): StoreFilter {
-  const depth = Math.max(locationLabels.indexOf(isolationLevel), 0) + 1;
-  const tuples = coStores.map((store) => locationOf(store, locationLabels).slice(0, depth));
-  return isolationTupleFilter(locationLabels, tuples);
+  const depth = isolationIndexOf({ isolationLevel, locationLabels }) + 1;
+  const takenLocations = coStores.map((store) => locationOf(store, locationLabels).slice(0, depth));
+  return takenLocationsFilter(locationLabels, takenLocations);
 }
 
-/** Returns the isolation filter for label values that are already known to be taken. */
-export function isolationTupleFilter(
+/**
+ * Returns the isolation filter for the locations that already have a copy. Each location must end at the isolation
+ * level. The filter's `figures` are the details that an explanation shows for a refusal.
+ */
+export function takenLocationsFilter(
   locationLabels: readonly string[],
-  taken: readonly (readonly string[])[],
+  takenLocations: readonly (readonly string[])[],
 ): StoreFilter {
-  const depth = taken[0]?.length ?? 0;
-  const keys = new Set(taken.map((tuple) => isolationKey(tuple, tuple.length - 1)));
+  const depth = takenLocations[0]?.length ?? 0;
+  const takenKeys = new Set(takenLocations.map((location) => isolationKey(location, location.length - 1)));
   return {
     name: 'isolation',
     source: anySource,
     target: (_, store) => {
-      if (taken.length === 0) return 'isolation';
+      if (takenLocations.length === 0) return 'isolation';
       const key = isolationKey(locationOf(store, locationLabels), depth - 1);
-      return depth > 0 && keys.has(key) ? 'isolation' : undefined;
+      return depth > 0 && takenKeys.has(key) ? 'isolation' : undefined;
     },
     figures: (_, store) => ({
       isolationLevel: locationLabels[depth - 1] ?? '',
@@ -40,7 +43,15 @@ export function isolationTupleFilter(
         .slice(0, depth)
         .map((value) => value || '–')
         .join('/'),
-      coStores: taken.length,
+      coStores: takenLocations.length,
     }),
   };
+}
+
+/** Returns the most copies of a Region that the isolation level allows on these stores. Without a level it is infinite. */
+export function maxIsolatedCopies(isolation: Isolation, stores: readonly Store[]): number {
+  const level = isolationIndexOf(isolation);
+  if (level < 0) return Number.POSITIVE_INFINITY;
+  return new Set(stores.map((store) => isolationKey(locationOf(store, isolation.locationLabels), level)))
+    .size;
 }

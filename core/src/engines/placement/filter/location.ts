@@ -1,4 +1,7 @@
-/** Checks that a target keeps the copies at least as far apart as the source. Source: filters.go, distinctScoreFilter. */
+/**
+ * Checks that a target keeps the copies at least as far apart as the source. The measure is PD's distinct score,
+ * which is higher for a store that is further from the other copies. Source: filters.go, distinctScoreFilter.
+ */
 import type { Store } from '../model/store';
 import { distinctScore } from '../score/distinct';
 import { anySource, type StoreFilter } from './store-filter';
@@ -8,30 +11,35 @@ export type LocationPolicy = 'safeguard' | 'improve';
 /** Returns a filter that requires a location no worse than the source's (`safeguard`) or a better one (`improve`). */
 export function locationFilter(
   policy: LocationPolicy,
-  labels: readonly string[],
+  locationLabels: readonly string[],
   regionStores: readonly Store[],
   source: Store,
 ): StoreFilter {
-  const others = regionStores.filter(({ id }) => id !== source.id);
-  return locationFloorFilter(policy, labels, others, distinctScore(labels, others, source));
+  const otherStores = regionStores.filter(({ id }) => id !== source.id);
+  return locationFloorFilter(
+    policy,
+    locationLabels,
+    otherStores,
+    distinctScore(locationLabels, otherStores, source),
+  );
 }
 
-/** Returns the location filter for a source whose score, `floor`, is already known. */
+/** Returns the location filter for a source whose score is already known. */
 export function locationFloorFilter(
   policy: LocationPolicy,
-  labels: readonly string[],
-  others: readonly Store[],
-  floor: number,
+  locationLabels: readonly string[],
+  otherStores: readonly Store[],
+  sourceScore: number,
 ): StoreFilter {
-  const scoreOf = (store: Store) => distinctScore(labels, others, store);
+  const scoreOf = (store: Store) => distinctScore(locationLabels, otherStores, store);
   return {
     name: 'distinct-score',
     source: anySource,
     target: (_, store) => {
       const score = scoreOf(store);
-      if (policy === 'safeguard') return score >= floor ? undefined : 'location-worse';
-      return score > floor ? undefined : 'location-not-better';
+      if (policy === 'safeguard') return score >= sourceScore ? undefined : 'location-worse';
+      return score > sourceScore ? undefined : 'location-not-better';
     },
-    figures: (_, store) => ({ score: scoreOf(store), sourceScore: floor }),
+    figures: (_, store) => ({ score: scoreOf(store), sourceScore }),
   };
 }

@@ -9,6 +9,7 @@ import type { FilterResult } from './store-filter';
 
 export interface RegionFilter {
   readonly name: string;
+  /** Returns the code of the refusal, or undefined if the Region may be moved. */
   readonly select: (view: ClusterView, region: Region) => FilterResult;
 }
 
@@ -30,7 +31,10 @@ export const regionReplicatedFilter: RegionFilter = {
   select: (view, region) => (isReplicated(view, region) ? undefined : 'region-not-replicated'),
 };
 
-/** Returns true if all rules are satisfied without orphans or, if rules are off, there are `max-replicas` voters only. */
+/**
+ * Returns true if the Region has exactly the peers that its placement rules require. If rules are off, it must have
+ * `max-replicas` voters and no learner.
+ */
 export function isReplicated(view: ClusterView, region: Region): boolean {
   const { enablePlacementRules, maxReplicas } = view.config.replication;
   if (enablePlacementRules) return isRegionSatisfied(fitRegion(view, region));
@@ -48,6 +52,7 @@ export function regionEmptyFilter(clusterRegionCount: number): RegionFilter {
   };
 }
 
+/** Returns a filter that refuses a Region whose peer on the store is a witness, and so holds no data. */
 export function regionWitnessFilter(storeId: number): RegionFilter {
   return {
     name: 'region-witness',

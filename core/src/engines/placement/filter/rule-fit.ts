@@ -1,4 +1,7 @@
-/** Checks that a target fits the rules as well as the source does. Source: filters.go, ruleFitFilter and related filters. */
+/**
+ * Checks that the target of a move suits the placement rules as well as the source does. A Region's "fit" is the
+ * assignment of its peers to its rules. Source: filters.go, ruleFitFilter and related filters.
+ */
 import { fitRegion } from '../fit/fit-region';
 import { canReplace, type RegionFit, replaceableBy, replacedScore, ruleFitOfStore } from '../fit/region-fit';
 import { type ClusterView, regionStores } from '../model/cluster-view';
@@ -8,22 +11,25 @@ import type { Figures } from '../trace';
 import { locationFilter } from './location';
 import { anySource, type StoreFilter } from './store-filter';
 
-/** Returns the filter for moving a peer from the store `source`. */
-export function ruleFitFilter(fit: RegionFit, source: number): StoreFilter {
-  const canTake = replaceableBy(fit, source);
+/** Returns the filter for moving a peer from the store `sourceId`. */
+export function ruleFitFilter(fit: RegionFit, sourceId: number): StoreFilter {
+  const canTake = replaceableBy(fit, sourceId);
   return {
     name: 'rule-fit',
     source: anySource,
     target: (_, store) => (canTake(store) ? undefined : 'rule-fit'),
-    figures: (_, store) => replacementFigures(fit, source, store),
+    figures: (_, store) => replacementFigures(fit, sourceId, store),
   };
 }
 
-/** Returns the filter for moving the leader. The target needs a peer that is not a witness, or none if `allowMoveLeader`. */
+/**
+ * Returns the filter for moving the leader. The target must have a peer that is not a witness. If `allowMoveLeader`
+ * is true, a target without a peer is accepted too, because the leader's peer can move there.
+ */
 export function ruleLeaderFitFilter(
   region: Region,
   fit: RegionFit,
-  source: number,
+  sourceId: number,
   allowMoveLeader: boolean,
 ): StoreFilter {
   return {
@@ -32,9 +38,9 @@ export function ruleLeaderFitFilter(
     target: (_, store) => {
       const peer = peerOnStore(region, store.id);
       if (peer === undefined ? !allowMoveLeader : peer.isWitness) return 'no-leader-peer';
-      return canReplace(fit, source, store) ? undefined : 'rule-fit';
+      return canReplace(fit, sourceId, store) ? undefined : 'rule-fit';
     },
-    figures: (_, store) => replacementFigures(fit, source, store),
+    figures: (_, store) => replacementFigures(fit, sourceId, store),
   };
 }
 
@@ -62,12 +68,16 @@ export function leaderSafeguard(
   return [ruleLeaderFitFilter(region, fitRegion(view, region), source.id, allowMoveLeader)];
 }
 
-function replacementFigures(fit: RegionFit, source: number, store: Store): Figures {
-  const own = ruleFitOfStore(fit, source);
-  if (own === undefined) return { rule: null };
+/**
+ * Returns the details that explain a refusal: the source's rule, and how far apart its peers are before and after the
+ * move.
+ */
+function replacementFigures(fit: RegionFit, sourceId: number, store: Store): Figures {
+  const sourceRuleFit = ruleFitOfStore(fit, sourceId);
+  if (sourceRuleFit === undefined) return { rule: null };
   return {
-    rule: `${own.rule.groupId}/${own.rule.id}`,
-    isolationScore: own.isolationScore,
-    replacedScore: replacedScore(own, source, store),
+    rule: `${sourceRuleFit.rule.groupId}/${sourceRuleFit.rule.id}`,
+    isolationScore: sourceRuleFit.isolationScore,
+    replacedScore: replacedScore(sourceRuleFit, sourceId, store),
   };
 }

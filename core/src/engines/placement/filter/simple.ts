@@ -1,4 +1,7 @@
-/** Defines the small store filters. Source: tikv/pd pkg/schedule/filter/filters.go. */
+/**
+ * Defines the small store filters. A filter returns a code if it refuses a store as the `source` or the `target` of a
+ * move. Its `figures` are the details that explain a refusal. Source: tikv/pd pkg/schedule/filter/filters.go.
+ */
 import { matchesConstraint, matchesConstraints } from '../label-constraint';
 import { mismatchOf } from '../label-mismatch';
 import type { LabelConstraint } from '../model/rule';
@@ -30,7 +33,7 @@ export const storageThresholdFilter: StoreFilter = {
   figures: ({ config }, store) => spaceFigures(store, config.schedule.lowSpaceRatio),
 };
 
-/** Refuses a target for a hot Region if the store's leaders are being evicted. */
+/** Refuses a target for a hot Region if PD is evicting the store's leaders because the store is slow or stopping. */
 export const hotTargetFilter: StoreFilter = {
   name: 'hot-region-evicted-target',
   source: anySource,
@@ -41,10 +44,14 @@ export const hotTargetFilter: StoreFilter = {
   },
 };
 
+/** The label that reserves a store for a special use, so that ordinary scheduling leaves it alone. */
 export const specialUseKey = 'specialUse';
 const specialUses: readonly string[] = ['hotRegion', 'reserved'];
 
-/** Returns a filter that refuses stores with a special use other than `allowed`. A store low on space may be a source. */
+/**
+ * Returns a filter that refuses the stores that are reserved for a use that is not in `allowed`. A reserved store may
+ * still be a source if it is low on space.
+ */
 export function specialUseFilter(...allowed: readonly string[]): StoreFilter {
   const values = specialUses.filter((use) => !allowed.includes(use));
   return constraintRefusingFilter({ key: specialUseKey, op: 'in', values });
@@ -52,23 +59,27 @@ export function specialUseFilter(...allowed: readonly string[]): StoreFilter {
 
 /** Returns the special-use filter that refuses the stores that match `constraint`. */
 export function constraintRefusingFilter(constraint: LabelConstraint): StoreFilter {
-  const special = (store: Store) => matchesConstraint(store, constraint);
+  const isReserved = (store: Store) => matchesConstraint(store, constraint);
   return {
     name: 'special-use',
     source: ({ config }, store) =>
-      isLowSpace(store, config.schedule.lowSpaceRatio) || !special(store) ? undefined : 'special-use',
-    target: (_, store) => (special(store) ? 'special-use' : undefined),
+      isLowSpace(store, config.schedule.lowSpaceRatio) || !isReserved(store) ? undefined : 'special-use',
+    target: (_, store) => (isReserved(store) ? 'special-use' : undefined),
     figures: (_, store) => ({ [constraint.key]: labelValue(store, constraint.key) }),
   };
 }
 
-/** Returns a filter for a rule's label constraints. It also checks exclusive labels. */
+/**
+ * Returns a filter for a rule's label constraints. It also refuses a store with an exclusive label, such as `engine`,
+ * unless a constraint names that label.
+ */
 export function labelConstraintFilter(constraints: readonly LabelConstraint[]): StoreFilter {
-  const refuse = (store: Store) => (matchesConstraints(store, constraints) ? undefined : 'label-constraint');
+  const refusalOf = (store: Store) =>
+    matchesConstraints(store, constraints) ? undefined : 'label-constraint';
   return {
     name: 'label-constraint',
-    source: (_, store) => refuse(store),
-    target: (_, store) => refuse(store),
+    source: (_, store) => refusalOf(store),
+    target: (_, store) => refusalOf(store),
     figures: (_, store) => ({
       ...exclusiveFigure(store, constraints),
       labels: store.labels.map(({ key, value }) => `${key}=${value}`).join(','),
@@ -85,13 +96,14 @@ function exclusiveFigure(store: Store, constraints: readonly LabelConstraint[]):
 
 /** Returns a filter that accepts only stores whose engine matches. It ignores exclusive labels. */
 export function engineFilter(constraint: LabelConstraint): StoreFilter {
-  const refuse = (store: Store) => (matchesConstraint(store, constraint) ? undefined : 'engine');
+  const refusalOf = (store: Store) => (matchesConstraint(store, constraint) ? undefined : 'engine');
   return {
     name: 'engine',
-    source: (_, store) => refuse(store),
-    target: (_, store) => refuse(store),
+    source: (_, store) => refusalOf(store),
+    target: (_, store) => refusalOf(store),
     figures: (_, store) => ({ engine: labelValue(store, constraint.key) }),
   };
 }
 
+/** Matches every store except TiFlash. */
 export const noSpecialEngine: LabelConstraint = { key: 'engine', op: 'notIn', values: ['tiflash'] };

@@ -1,6 +1,7 @@
 /**
- * Defines store filters, which refuse a store as the source or the target of a move. A filter returns only a code.
- * The figures behind the code are computed only for a trace or an explanation.
+ * Defines store filters, which refuse a store as the source or the target of a move. A filter returns only the code
+ * of its refusal. The "figures", which are the values that led to the refusal, are computed only for a trace or an
+ * explanation.
  */
 import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
@@ -19,7 +20,8 @@ export interface StoreFilter {
 /** Accepts every source, for filters that check only targets. */
 export const anySource = (): FilterResult => undefined;
 
-export function passes(
+/** Returns true if no filter refuses the store. It traces the first refusal, with `scope` as the name of the caller. */
+export function passesFilters(
   view: ClusterView,
   filters: readonly StoreFilter[],
   direction: Direction,
@@ -51,7 +53,7 @@ export function selectStores(
   direction: Direction,
   scope: string,
 ): readonly Store[] {
-  return stores.filter((store) => passes(view, filters, direction, store, scope));
+  return stores.filter((store) => passesFilters(view, filters, direction, store, scope));
 }
 
 export interface StoreRefusal {
@@ -61,7 +63,7 @@ export interface StoreRefusal {
 }
 
 /** Returns the refusals of all filters, not only the first, for explanations. */
-export function refusals(
+export function allRefusals(
   view: ClusterView,
   filters: readonly StoreFilter[],
   direction: Direction,

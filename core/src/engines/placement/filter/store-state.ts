@@ -1,6 +1,7 @@
 /**
- * Filters stores by their state, as PD's schedulers and checkers do. Each use has an ordered list of conditions, and
- * the first true condition refuses the store. Source: tikv/pd pkg/schedule/filter/filters.go, StoreStateFilter.
+ * Filters stores by their state, as PD's schedulers and checkers do. Each purpose, such as receiving a leader, has an
+ * ordered list of conditions, and the first true condition refuses the store. Source: tikv/pd
+ * pkg/schedule/filter/filters.go, StoreStateFilter.
  */
 import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
@@ -8,7 +9,7 @@ import { disconnectedAfterMs, downTimeMs, isDisconnected } from '../store/state'
 import type { Figures, RefusalCode } from '../trace';
 import type { FilterResult, StoreFilter } from './store-filter';
 
-export interface StateUse {
+export interface StateFilterOptions {
   readonly transferLeader?: boolean;
   readonly moveRegion?: boolean;
   readonly scatterRegion?: boolean;
@@ -18,16 +19,16 @@ export interface StateUse {
   readonly allowTemporaryStates?: boolean;
 }
 
-interface Condition {
+interface RefusalCondition {
   readonly holds: (view: ClusterView, store: Store) => boolean;
   readonly isTemporary: boolean;
 }
 
-function lasting(holds: Condition['holds']): Condition {
+function lasting(holds: RefusalCondition['holds']): RefusalCondition {
   return { holds, isTemporary: false };
 }
 
-function temporary(holds: Condition['holds']): Condition {
+function temporary(holds: RefusalCondition['holds']): RefusalCondition {
   return { holds, isTemporary: true };
 }
 
@@ -45,17 +46,18 @@ const conditions = {
   'reject-leader': lasting(rejectsLeader),
   disconnected: temporary(({ nowMs }, store) => isDisconnected(store, nowMs)),
   busy: temporary((_, store) => store.isBusy),
+  // A flag of `store.limit` is true while the store limit allows one more such operation.
   'remove-limit': temporary((_, store) => !store.limit.removePeer),
   'add-limit': temporary((_, store) => !store.limit.addPeer),
   'too-many-snapshots': temporary(({ config }, { sendingSnapshots, receivingSnapshots }) => {
-    const most = config.schedule.maxSnapshotCount;
-    return sendingSnapshots > most || receivingSnapshots > most;
+    const limit = config.schedule.maxSnapshotCount;
+    return sendingSnapshots > limit || receivingSnapshots > limit;
   }),
   'too-many-pending-peers': temporary(({ config }, store) => {
-    const most = config.schedule.maxPendingPeerCount;
-    return most > 0 && store.pendingPeerCount > most;
+    const limit = config.schedule.maxPendingPeerCount;
+    return limit > 0 && store.pendingPeerCount > limit;
   }),
-} satisfies Partial<Record<RefusalCode, Condition>>;
+} satisfies Partial<Record<RefusalCode, RefusalCondition>>;
 
 type StateCode = keyof typeof conditions;
 
@@ -64,8 +66,9 @@ export function isTemporary(code: RefusalCode): boolean {
   return code in conditions && conditions[code as StateCode].isTemporary;
 }
 
-function isPaused(store: Store, direction: 'in' | 'out', byDirection: boolean): boolean {
-  if (!byDirection) return store.pauseLeaderIn || store.pauseLeaderOut;
+/** Returns true if leader transfers in this direction are paused. Older PD versions have one flag for both directions. */
+function isPaused(store: Store, direction: 'in' | 'out', pausesByDirection: boolean): boolean {
+  if (!pausesByDirection) return store.pauseLeaderIn || store.pauseLeaderOut;
   return direction === 'in' ? store.pauseLeaderIn : store.pauseLeaderOut;
 }
 
@@ -78,10 +81,10 @@ function rejectsLeader({ config }: ClusterView, store: Store): boolean {
   );
 }
 
-const goneOrAway: readonly StateCode[] = ['removed', 'removing', 'down', 'disconnected', 'busy'];
+const unavailableCodes: readonly StateCode[] = ['removed', 'removing', 'down', 'disconnected', 'busy'];
 
-/** The conditions that are checked for each use, in order. */
-const uses = {
+/** The conditions that are checked for each purpose, in order. */
+const codesByPurpose = {
   leaderSource: ['removed', 'down', 'leader-out-paused', 'disconnected'],
   regionSource: ['busy', 'remove-limit', 'too-many-snapshots'],
   leaderTarget: [
@@ -96,51 +99,52 @@ const uses = {
     'busy',
     'reject-leader',
   ],
-  regionTarget: [...goneOrAway, 'add-limit', 'too-many-snapshots', 'too-many-pending-peers'],
-  scatterTarget: goneOrAway,
-  fastFailoverTarget: goneOrAway,
+  regionTarget: [...unavailableCodes, 'add-limit', 'too-many-snapshots', 'too-many-pending-peers'],
+  scatterTarget: unavailableCodes,
+  fastFailoverTarget: unavailableCodes,
 } as const satisfies Record<string, readonly StateCode[]>;
 
-export function storeStateFilter(use: StateUse): StoreFilter {
+export function storeStateFilter(options: StateFilterOptions): StoreFilter {
   const sourceCodes: readonly StateCode[] = [
-    ...(use.transferLeader === true ? uses.leaderSource : []),
-    ...(use.moveRegion === true ? uses.regionSource : []),
+    ...(options.transferLeader === true ? codesByPurpose.leaderSource : []),
+    ...(options.moveRegion === true ? codesByPurpose.regionSource : []),
   ];
   const targetCodes: readonly StateCode[] = [
-    ...(use.transferLeader === true ? uses.leaderTarget : []),
-    ...(use.moveRegion === true ? regionTargetOf(use) : []),
+    ...(options.transferLeader === true ? codesByPurpose.leaderTarget : []),
+    ...(options.moveRegion === true ? regionTargetCodes(options) : []),
   ];
-  const first = (codes: readonly StateCode[]) => {
-    const asked = codes
+  const firstRefusalAmong = (codes: readonly StateCode[]) => {
+    const checkedConditions = codes
       .map((code) => ({ code, ...conditions[code] }))
-      .filter(({ isTemporary }) => !isTemporary || use.allowTemporaryStates !== true);
+      .filter(({ isTemporary }) => !isTemporary || options.allowTemporaryStates !== true);
     return (view: ClusterView, store: Store): FilterResult => {
-      for (const { holds, code } of asked) if (holds(view, store)) return code;
+      for (const { holds, code } of checkedConditions) if (holds(view, store)) return code;
       return undefined;
     };
   };
   return {
     name: 'store-state',
-    source: first(sourceCodes),
-    target: first(targetCodes),
+    source: firstRefusalAmong(sourceCodes),
+    target: firstRefusalAmong(targetCodes),
     figures: stateFigures,
   };
 }
 
-function regionTargetOf(use: StateUse): readonly StateCode[] {
-  if (use.allowFastFailover === true) return uses.fastFailoverTarget;
-  return use.scatterRegion === true ? uses.scatterTarget : uses.regionTarget;
+function regionTargetCodes(options: StateFilterOptions): readonly StateCode[] {
+  if (options.allowFastFailover === true) return codesByPurpose.fastFailoverTarget;
+  return options.scatterRegion === true ? codesByPurpose.scatterTarget : codesByPurpose.regionTarget;
 }
 
+/** Returns the values that explain a refusal. */
 function stateFigures(view: ClusterView, store: Store, code: RefusalCode): Figures {
   const { schedule } = view.config;
   const downMs = downTimeMs(store, view.nowMs);
-  const down = Number.isFinite(downMs) ? downMs : null;
+  const finiteDownMs = Number.isFinite(downMs) ? downMs : null;
   switch (code) {
     case 'down':
-      return { downMs: down, maxStoreDownMs: schedule.maxStoreDownMs };
+      return { downMs: finiteDownMs, maxStoreDownMs: schedule.maxStoreDownMs };
     case 'disconnected':
-      return { downMs: down, disconnectedAfterMs };
+      return { downMs: finiteDownMs, disconnectedAfterMs };
     case 'too-many-snapshots':
       return {
         sendingSnapshots: store.sendingSnapshots,
@@ -160,7 +164,10 @@ function stateFigures(view: ClusterView, store: Store, code: RefusalCode): Figur
   }
 }
 
-/** Returns the schedulers that paused transfers: only evict-leader pauses incoming ones, and only grant-leader outgoing. */
+/**
+ * Returns the names of the schedulers that paused the store's leader transfers. Only evict-leader pauses incoming
+ * transfers, and only grant-leader pauses outgoing ones.
+ */
 function pausedBy({ pauseLeaderIn, pauseLeaderOut }: Store): string {
   const evicting = pauseLeaderIn ? ['evict-leader-scheduler'] : [];
   return [...evicting, ...(pauseLeaderOut ? ['grant-leader-scheduler'] : [])].join(', ');

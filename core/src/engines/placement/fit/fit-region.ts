@@ -1,6 +1,7 @@
 /**
- * Finds the "fit" of a Region: the best assignment of its peers to its rules, as PD computes it. Source: tikv/pd
- * pkg/schedule/placement/fit.go, fitRegion.
+ * Finds the "fit" of a Region: the best assignment of its peers to its placement rules, as PD computes it. This file
+ * fills in the input matrices of `FitSearch`, and converts its result. The matrices are flat arrays, with a row for
+ * each rule and a column for each peer. Source: tikv/pd pkg/schedule/placement/fit.go, fitRegion.
  */
 import { mapped } from '../../../base/collections/mapped';
 import { matchesConstraints } from '../label-constraint';
@@ -12,7 +13,10 @@ import type { Store } from '../model/store';
 import { FitSearch } from './fit-search';
 import type { RegionFit, RuleFit } from './region-fit';
 
-/** Returns the fit of a Region to the rules that apply to it. If no rule applies, all peers are orphans. */
+/**
+ * Returns the fit of a Region to the rules that apply to it. If no rule applies, all peers are orphans, which means
+ * that they are assigned to no rule.
+ */
 export function fitRegion(view: ClusterView, region: Region): RegionFit {
   const rules = view.rules.rulesFor(region.startKey, region.endKey);
   return fitPeers({
@@ -39,17 +43,17 @@ const search = new FitSearch();
 
 export function fitPeers({ region, rules, stores, supportsWitness }: FitInput): RegionFit {
   const peers = sortedPeers(region);
-  const own = storesOf(peers, stores);
+  const peerStores = storesOf(peers, stores);
   search.start(peers.length, rules);
-  for (let at = 0; at < rules.length; at++) {
-    const rule = rules[at];
-    if (rule !== undefined) fillIn(at, rule, region, peers, own, supportsWitness);
+  for (let index = 0; index < rules.length; index++) {
+    const rule = rules[index];
+    if (rule !== undefined) fillSearchRow(index, rule, region, peers, peerStores, supportsWitness);
   }
   search.run();
-  const ruleFits = mapped(rules, (rule, at) => ruleFitOf(at, rule, peers, own));
+  const ruleFits = mapped(rules, (rule, index) => ruleFitOf(index, rule, peers, peerStores));
   const orphanPeers: Peer[] = [];
-  for (let at = 0; at < search.orphanCount; at++) {
-    const peer = peers[search.orphans[at] ?? 0];
+  for (let index = 0; index < search.orphanCount; index++) {
+    const peer = peers[search.orphans[index] ?? 0];
     if (peer !== undefined) orphanPeers.push(peer);
   }
   return { ruleFits, orphanPeers, regionStores: stores };
@@ -57,103 +61,119 @@ export function fitPeers({ region, rules, stores, supportsWitness }: FitInput): 
 
 /** Returns the store of each peer. It checks the same index first, because the two lists are usually in the same order. */
 function storesOf(peers: readonly Peer[], stores: readonly Store[]): readonly MaybeStore[] {
-  const found: MaybeStore[] = [];
-  for (let at = 0; at < peers.length; at++) {
-    const id = peers[at]?.storeId;
-    const store = stores[at];
-    found.push(store?.id === id ? store : stores.find((other) => other.id === id));
+  const peerStores: MaybeStore[] = [];
+  for (let index = 0; index < peers.length; index++) {
+    const id = peers[index]?.storeId;
+    const store = stores[index];
+    peerStores.push(store?.id === id ? store : stores.find((other) => other.id === id));
   }
-  return found;
+  return peerStores;
 }
 
 /** Returns the peers sorted by health and then by id, so that healthy peers are chosen before pending or down ones. */
 function sortedPeers(region: Region): readonly Peer[] {
   const { peers, pendingPeers, downPeers } = region;
-  const isWell = pendingPeers.length === 0 && downPeers.length === 0;
-  if (isWell && peers.every(({ id }, at) => at === 0 || (peers[at - 1]?.id ?? 0) < id)) return peers;
-  const health = (peer: Peer) => {
+  const areAllHealthy = pendingPeers.length === 0 && downPeers.length === 0;
+  if (areAllHealthy && peers.every(({ id }, index) => index === 0 || (peers[index - 1]?.id ?? 0) < id))
+    return peers;
+  const healthRank = (peer: Peer) => {
     if (isDown(region, peer)) return 0;
     return isPending(region, peer) ? 1 : 2;
   };
   // Insertion sort is faster than `sort` for so few elements.
   const sorted = peers.slice();
   for (let next = 1; next < sorted.length; next++) {
-    for (let at = next; at > 0; at--) {
-      const before = sorted[at - 1];
-      const peer = sorted[at];
-      if (!before || !peer || (health(peer) - health(before) || before.id - peer.id) <= 0) break;
-      sorted[at - 1] = peer;
-      sorted[at] = before;
+    for (let index = next; index > 0; index--) {
+      const before = sorted[index - 1];
+      const peer = sorted[index];
+      if (!before || !peer) break;
+      const belongsEarlier = (healthRank(peer) - healthRank(before) || before.id - peer.id) > 0;
+      if (!belongsEarlier) break;
+      sorted[index - 1] = peer;
+      sorted[index] = before;
     }
   }
   return sorted;
 }
 
-/** Fills the search's row for rule `at`: which peers suit the rule, which have another role, and their distances. */
-function fillIn(
-  at: number,
+/** Fills the search's row for one rule: which peers suit the rule, which have another role, and their distances. */
+function fillSearchRow(
+  ruleIndex: number,
   rule: Rule,
   region: Region,
   peers: readonly Peer[],
   stores: readonly MaybeStore[],
   supportsWitness: boolean,
 ): void {
-  const row = at * peers.length;
-  const countsWitnesses = supportsWitness && rule.isWitness;
+  const rowStart = ruleIndex * peers.length;
+  const wantsWitness = supportsWitness && rule.isWitness;
   for (let column = 0; column < peers.length; column++) {
     const peer = peers[column];
     if (peer === undefined) continue;
     const leads = isLeader(region, peer);
-    const suits = matchesConstraints(stores[column], rule.labelConstraints) && !(leads && countsWitnesses);
-    search.suits[row + column] = suits ? 1 : 0;
-    const isOther = differs(rule, isLearner(peer), peer.isWitness, leads, supportsWitness);
-    search.differs[row + column] = isOther ? 1 : 0;
+    // A witness holds no data, so the leader cannot become one.
+    const suits = matchesConstraints(stores[column], rule.labelConstraints) && !(leads && wantsWitness);
+    search.suits[rowStart + column] = suits ? 1 : 0;
+    const hasDifferentRole = differs(rule, isLearner(peer), peer.isWitness, leads, supportsWitness);
+    search.differs[rowStart + column] = hasDifferentRole ? 1 : 0;
   }
-  search.isolates[at] = rule.locationLabels.length > 0;
-  if (rule.locationLabels.length > 0) fillInDistances(row, rule.locationLabels, stores);
-  search.witnesses[at] = countsWitnesses ? stores.map((store) => store?.witnessCount ?? 0) : undefined;
+  // `isolates` says whether the rule's peers must be kept apart. `witnesses` has the witness count of each peer's
+  // store.
+  search.isolates[ruleIndex] = rule.locationLabels.length > 0;
+  if (rule.locationLabels.length > 0) fillInDistances(rowStart, rule.locationLabels, stores);
+  search.witnesses[ruleIndex] = wantsWitness ? stores.map((store) => store?.witnessCount ?? 0) : undefined;
 }
 
+/** Fills the rule's peer-by-peer matrix with PD's score for the distance between each pair of stores. */
 function fillInDistances(
-  row: number,
+  rowStart: number,
   locationLabels: readonly string[],
   stores: readonly MaybeStore[],
 ): void {
   const codes = locationCodes(locationLabels);
-  const places: LocationCode[] = [];
-  for (let one = 0; one < stores.length; one++) {
-    const store = stores[one];
-    const place = store === undefined ? [] : codes.of(store);
-    for (let other = 0; other < one; other++) {
-      const score = codes.pairScore(place, places[other] ?? []);
-      search.distances[(row + one) * stores.length + other] = score;
-      search.distances[(row + other) * stores.length + one] = score;
+  const locations: LocationCode[] = [];
+  for (let index = 0; index < stores.length; index++) {
+    const store = stores[index];
+    const location = store === undefined ? [] : codes.of(store);
+    for (let earlierIndex = 0; earlierIndex < index; earlierIndex++) {
+      const score = codes.pairScore(location, locations[earlierIndex] ?? []);
+      search.distances[(rowStart + index) * stores.length + earlierIndex] = score;
+      search.distances[(rowStart + earlierIndex) * stores.length + index] = score;
     }
-    places.push(place);
+    locations.push(location);
   }
 }
 
-function ruleFitOf(at: number, rule: Rule, peers: readonly Peer[], stores: readonly MaybeStore[]): RuleFit {
-  const row = at * peers.length;
-  const own: Peer[] = [];
-  const onStores: Store[] = [];
-  const others: Peer[] = [];
-  for (let place = row; place < row + (search.sizes[at] ?? 0); place++) {
-    const column = search.chosen[place] ?? 0;
+/**
+ * Reads the search's result for one rule. The rule's row of `search.chosen` starts with the indexes of its peers, and
+ * `search.sizes` has their number.
+ */
+function ruleFitOf(
+  ruleIndex: number,
+  rule: Rule,
+  peers: readonly Peer[],
+  stores: readonly MaybeStore[],
+): RuleFit {
+  const rowStart = ruleIndex * peers.length;
+  const assignedPeers: Peer[] = [];
+  const assignedStores: Store[] = [];
+  const peersWithDifferentRole: Peer[] = [];
+  for (let cell = rowStart; cell < rowStart + (search.sizes[ruleIndex] ?? 0); cell++) {
+    const column = search.chosen[cell] ?? 0;
     const peer = peers[column];
     const store = stores[column];
     if (peer === undefined || store === undefined) continue;
-    own.push(peer);
-    onStores.push(store);
-    if (search.differs[row + column] === 1) others.push(peer);
+    assignedPeers.push(peer);
+    assignedStores.push(store);
+    if (search.differs[rowStart + column] === 1) peersWithDifferentRole.push(peer);
   }
   return {
     rule,
-    peers: own,
-    stores: onStores,
-    peersWithDifferentRole: others,
-    isolationScore: search.scores[at] ?? 0,
-    witnessScore: search.witnessScores[at] ?? 0,
+    peers: assignedPeers,
+    stores: assignedStores,
+    peersWithDifferentRole,
+    isolationScore: search.isolationScores[ruleIndex] ?? 0,
+    witnessScore: search.witnessScores[ruleIndex] ?? 0,
   };
 }
 

@@ -1,4 +1,7 @@
-/** Defines the "fit" of a Region: which peers are assigned to which rule. Source: tikv/pd pkg/schedule/placement/fit.go. */
+/**
+ * Defines the "fit" of a Region: which peers are assigned to which placement rule. Source: tikv/pd
+ * pkg/schedule/placement/fit.go.
+ */
 import { matchesConstraints } from '../label-constraint';
 import type { Peer } from '../model/region';
 import type { Rule } from '../model/rule';
@@ -12,7 +15,12 @@ export interface RuleFit {
   readonly stores: readonly Store[];
   /** The subset of `peers` whose role or witness flag differs from the rule's. */
   readonly peersWithDifferentRole: readonly Peer[];
+  /** How far apart the locations of the peers are. A higher score is better. */
   readonly isolationScore: number;
+  /**
+   * The number of witnesses on the peers' stores if the rule asks for witnesses, and otherwise 0. A lower score is
+   * better.
+   */
   readonly witnessScore: number;
 }
 
@@ -27,14 +35,17 @@ export function isRuleSatisfied({ rule, peers, peersWithDifferentRole }: RuleFit
   return peers.length === rule.count && peersWithDifferentRole.length === 0;
 }
 
-/** Returns true if all rules are satisfied without orphans. False for a Region that spans two ranges and so has no rule. */
+/**
+ * Returns true if all rules are satisfied without orphans. Returns false if no rule applies, which happens if the
+ * Region spans the boundary of a rule's key range.
+ */
 export function isRegionSatisfied({ ruleFits, orphanPeers }: RegionFit): boolean {
   return ruleFits.length > 0 && ruleFits.every(isRuleSatisfied) && orphanPeers.length === 0;
 }
 
 /** Returns the number of the Region's stores beyond what its rules require. */
-export function extraCount({ ruleFits, regionStores }: RegionFit): number {
-  return ruleFits.reduce((left, { rule }) => left - rule.count, regionStores.length);
+export function surplusPeerCount({ ruleFits, regionStores }: RegionFit): number {
+  return ruleFits.reduce((surplus, { rule }) => surplus - rule.count, regionStores.length);
 }
 
 export function ruleFitOfStore(fit: RegionFit, storeId: number): RuleFit | undefined {
@@ -45,27 +56,28 @@ export function ruleFitOfPeer(fit: RegionFit, peerId: number): RuleFit | undefin
   return fit.ruleFits.find(({ peers }) => peers.some((peer) => peer.id === peerId));
 }
 
-/** Returns true if the peer on `source` can move to `target` without breaking a rule or reducing isolation. */
-export function canReplace(fit: RegionFit, source: number, target: Store | undefined): boolean {
-  return target !== undefined && replaceableBy(fit, source)(target);
+/** Returns true if the peer on the store `sourceId` can move to `target` without breaking a rule or reducing isolation. */
+export function canReplace(fit: RegionFit, sourceId: number, target: Store | undefined): boolean {
+  return target !== undefined && replaceableBy(fit, sourceId)(target);
 }
 
 /** Returns `canReplace` as a predicate, for testing many targets against one source. */
-export function replaceableBy(fit: RegionFit, source: number): (target: Store) => boolean {
-  const own = ruleFitOfStore(fit, source);
-  if (own === undefined) return () => false;
-  const { role, labelConstraints, locationLabels } = own.rule;
-  const scoreWith = isolationScoreWith(own.stores, locationLabels, source);
-  // A store that already has a peer in the same role can always take over.
-  const alike: number[] = [];
+export function replaceableBy(fit: RegionFit, sourceId: number): (target: Store) => boolean {
+  const sourceRuleFit = ruleFitOfStore(fit, sourceId);
+  if (sourceRuleFit === undefined) return () => false;
+  const { role, labelConstraints, locationLabels } = sourceRuleFit.rule;
+  const scoreAfterMoveTo = isolationScoreWith(sourceRuleFit.stores, locationLabels, sourceId);
+  // A store that already has a peer of this Region in the same role is always an acceptable target.
+  const sameRoleStoreIds: number[] = [];
   for (const { rule, peers } of fit.ruleFits)
-    if (rule.role === role) for (const { storeId } of peers) alike.push(storeId);
+    if (rule.role === role) for (const { storeId } of peers) sameRoleStoreIds.push(storeId);
   return (target) =>
-    alike.includes(target.id) ||
-    (own.isolationScore <= scoreWith(target) && matchesConstraints(target, labelConstraints));
+    sameRoleStoreIds.includes(target.id) ||
+    (sourceRuleFit.isolationScore <= scoreAfterMoveTo(target) &&
+      matchesConstraints(target, labelConstraints));
 }
 
-/** Returns the isolation score of a rule's stores if `target` replaces `source`. */
-export function replacedScore({ stores, rule }: RuleFit, source: number, target: Store): number {
-  return isolationScoreWith(stores, rule.locationLabels, source)(target);
+/** Returns the isolation score of a rule's stores if `target` replaces the store `sourceId`. */
+export function replacedScore({ stores, rule }: RuleFit, sourceId: number, target: Store): number {
+  return isolationScoreWith(stores, rule.locationLabels, sourceId)(target);
 }

@@ -4,7 +4,7 @@
  */
 import type { RegionLabels } from '../model/cluster-view';
 import type { Region } from '../model/region';
-import { covers, cutsInside, cutsOf, type KeyRange, pieceOf } from '../ranges';
+import { covers, cutsInside, cutsOf, type KeyRange, segmentOf } from '../ranges';
 
 export interface RegionLabelRule {
   readonly id: string;
@@ -14,17 +14,21 @@ export interface RegionLabelRule {
   readonly ranges: readonly KeyRange[];
 }
 
+/**
+ * Returns the lookup of the labels. It cuts the key space wherever a rule's range starts or ends, so that the labels
+ * are constant within each segment.
+ */
 export function regionLabels(rules: readonly RegionLabelRule[]): RegionLabels {
   const sorted = [...rules].sort((a, b) => a.index - b.index);
-  const pieces = cutsOf(sorted.flatMap(({ ranges }) => ranges)).map((startKey) => {
+  const segments = cutsOf(sorted.flatMap(({ ranges }) => ranges)).map((startKey) => {
     const labels = sorted
       .filter(({ ranges }) => ranges.some((range) => covers(range, startKey)))
       .map((rule) => rule.labels);
     return { startKey, labels: Object.assign({}, ...labels) as Readonly<Record<string, string>> };
   });
   return {
-    labelOf: ({ startKey, endKey }, key) => pieceOf(pieces, startKey, endKey)?.labels[key] ?? '',
-    splitKeys: (startKey, endKey) => cutsInside(pieces, startKey, endKey),
+    labelOf: ({ startKey, endKey }, key) => segmentOf(segments, startKey, endKey)?.labels[key] ?? '',
+    splitKeys: (startKey, endKey) => cutsInside(segments, startKey, endKey),
   };
 }
 

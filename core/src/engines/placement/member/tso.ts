@@ -1,12 +1,13 @@
 /**
- * Models PD's timestamps: a physical part in milliseconds and an 18-bit logical counter. The physical part stays
- * below a bound that is saved in etcd. Source: tikv/pd pkg/tso/tso.go and pkg/utils/tsoutil.
+ * Models PD's timestamp oracle (TSO). A timestamp has a physical part in milliseconds and an 18-bit logical counter.
+ * The physical part stays below a bound that is saved in etcd. Source: tikv/pd pkg/tso/tso.go and pkg/utils/tsoutil.
  */
 
 /** The number of timestamps for one physical value. */
 export const logicalLimit = 1 << 18;
 /** Above this logical count, the physical part advances even if the clock has not. */
 const logicalHalf = logicalLimit / 2;
+/** PD's safety margin for comparing the physical part with the clock or with the saved bound. */
 const guardMs = 1;
 
 export interface TsoConfig {

@@ -1,4 +1,7 @@
-/** Defines the snapshot of a cluster that PD's decisions read. Decisions use no clock, randomness or I/O besides it. */
+/**
+ * Defines the "view": the snapshot of a cluster that PD's decisions read. A decision takes the time from the view,
+ * and does no I/O.
+ */
 import type { Profile } from '../profile';
 import { newestProfile } from '../profile';
 import type { Trace } from '../trace';
@@ -27,12 +30,14 @@ export interface RegionLabels {
 export interface ClusterView {
   readonly nowMs: number;
   readonly config: Config;
+  /** The behaviour that depends on PD's version. */
   readonly profile: Profile;
   /** The stores, ordered by id. PD iterates a hash map, so no decision may depend on this order. */
   readonly stores: readonly Store[];
   readonly store: (id: number) => Store | undefined;
   readonly rules: RuleView;
   readonly labels: RegionLabels;
+  /** Returns true if PD counts the Region as a hotspot of reads or writes. */
   readonly isHot: (region: Region) => boolean;
   /** Records the reasons for decisions. If it is absent, no trace entries are built. */
   readonly trace?: Trace;
@@ -50,10 +55,10 @@ export interface ClusterViewParts {
   readonly trace?: Trace;
 }
 
-/** A view without rules, for a cluster whose placement rules are off. */
+/** The rule lookup of a cluster whose placement rules are off. */
 export const noRules: RuleView = { rulesFor: () => [], splitKeys: () => [] };
 
-/** A view without labels on key ranges. */
+/** The label lookup of a cluster without labels on key ranges. */
 export const noRegionLabels: RegionLabels = { labelOf: () => '', splitKeys: () => [] };
 
 /** Creates a view. If two stores have the same id, the later one wins, as when a store registers with PD again. */
@@ -74,7 +79,10 @@ export function clusterView(parts: ClusterViewParts): ClusterView {
   };
 }
 
-/** Returns an untraced copy with changed fields. It avoids a spread, so that all views share one hidden class in V8. */
+/**
+ * Returns a copy with changed fields and without `trace`. The fields are copied one by one, because a spread would
+ * give the copy a different hidden class in V8, which slows down all reads of views.
+ */
 export function revisedView(view: ClusterView, change: Partial<Omit<ClusterView, 'trace'>>): ClusterView {
   const { nowMs, config, profile, stores, store, rules, labels, isHot } = view;
   return Object.assign({ nowMs, config, profile, stores, store, rules, labels, isHot }, change);

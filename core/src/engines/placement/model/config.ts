@@ -4,14 +4,19 @@
  */
 import type { StoreLabel } from './store';
 
+/** Whether PD balances the leaders by their number or by the size of their Regions. */
 export type LeaderPolicy = 'count' | 'size';
 
-/** The formula of the region score. An old cluster whose configuration has no value uses `v1`. */
+/**
+ * The formula of the region score, by which PD compares how full stores are. An old cluster whose configuration lacks
+ * this setting uses `v1`.
+ */
 export type RegionScoreVersion = 'v1' | 'v2';
 
+/** PD's `schedule` section. Each field mirrors the setting of the same name, with its unit appended. */
 export interface ScheduleConfig {
   readonly maxSnapshotCount: number;
-  /** 0 disables the check. */
+  /** A store with more pending peers than this receives no new peer. 0 disables the check. */
   readonly maxPendingPeerCount: number;
   readonly maxMergeRegionSizeMib: number;
   /** 0 means 10,000 keys for each MiB of `maxMergeRegionSizeMib`. */
@@ -31,7 +36,10 @@ export interface ScheduleConfig {
   readonly maxMovableHotPeerSizeMib: number;
   readonly schedulerMaxWaitingOperator: number;
   readonly patrolRegionIntervalMs: number;
-  /** 0 means that PD computes the ratio itself. */
+  /**
+   * How large a difference between two stores PD tolerates without balancing, in multiples of a Region's size. 0
+   * means that PD computes the ratio itself.
+   */
   readonly tolerantSizeRatio: number;
   readonly lowSpaceRatio: number;
   readonly highSpaceRatio: number;
@@ -73,6 +81,7 @@ export interface Config {
   /** Maps a property name, such as `reject-leader`, to the store labels that give a store that property. */
   readonly labelProperty: Readonly<Record<string, readonly StoreLabel[]>>;
   readonly regionLimits: RegionLimits;
+  /** PD's `key-type`: `table`, `raw` or `txn`. It decides whether a merge must respect the boundaries of tables. */
   readonly keyType: string;
 }
 

@@ -2,7 +2,10 @@
 import type { Region } from './region';
 import type { Step } from './step';
 
-/** The kinds in PD's order. The first kind that an operator has decides which schedule limit it counts against. */
+/**
+ * The kinds of operators, in PD's order. An operator can have several kinds. The one that comes first in this list
+ * decides which schedule limit it counts against.
+ */
 export const operatorKinds = [
   'admin',
   'affinity',
@@ -38,12 +41,12 @@ export function operatorOf(
   kinds: readonly OperatorKind[],
   steps: readonly Step[],
 ): Operator {
-  const all = operatorKinds.filter((kind) => kinds.includes(kind));
+  const orderedKinds = operatorKinds.filter((kind) => kinds.includes(kind));
   return {
     description,
     regionId: id,
-    kinds: all,
-    priority: all.includes('admin') ? 'urgent' : 'medium',
+    kinds: orderedKinds,
+    priority: orderedKinds.includes('admin') ? 'urgent' : 'medium',
     steps,
   };
 }

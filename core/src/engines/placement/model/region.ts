@@ -33,7 +33,10 @@ export interface Region {
   readonly approximateKeys: number;
 }
 
-/** Returns true for the role `voter` only. Incoming and demoting voters count as neither voters nor learners. */
+/**
+ * Returns true for the role `voter` only. The roles `incomingVoter` and `demotingVoter` count as neither voters nor
+ * learners.
+ */
 export function isVoter(peer: Peer): boolean {
   return peer.role === 'voter';
 }
@@ -55,8 +58,8 @@ export function isDown(region: Region, peer: Peer): boolean {
 }
 
 /**
- * Returns a copy with another leader, and optionally other peers. The fields are listed because V8 gives repeated
- * spreads new hidden classes, which slows down all reads of Regions.
+ * Returns a copy with another leader, and optionally other peers. It lists the fields instead of spreading `region`. V8
+ * gives the results of repeated spreads new hidden classes, which slows down all reads of Regions.
  */
 export function withLeader(region: Region, leader: Peer | null, peers = region.peers): Region {
   const { id, startKey, endKey, pendingPeers, downPeers, approximateSizeMib, approximateKeys } = region;
@@ -73,8 +76,11 @@ export function withLeader(region: Region, leader: Peer | null, peers = region.p
   };
 }
 
-/** Returns a copy with changed fields. A spread would create another hidden class in V8 and deoptimise the engines. */
-export function revised(region: Region, change: Partial<Region>): Region {
+/**
+ * Returns a copy with changed fields. It copies through `withLeader`, because a copy made by a spread is slower to
+ * read.
+ */
+export function revisedRegion(region: Region, change: Partial<Region>): Region {
   return Object.assign(withLeader(region, region.leader), change);
 }
 
@@ -92,10 +98,10 @@ export function isLeader(region: Region, peer: Peer): boolean {
 
 const noStores: ReadonlySet<number> = new Set();
 
-/** Returns the stores whose peer is pending or down. */
+/** Returns the ids of the stores whose peer is pending or down. */
 export function unhealthyStores({ peers, pendingPeers, downPeers }: Region): ReadonlySet<number> {
   if (pendingPeers.length === 0 && downPeers.length === 0) return noStores;
-  const down = mapped(downPeers, ({ peerId }) => peerId);
-  const ids = new Set([...pendingPeers, ...down]);
-  return new Set(peers.filter(({ id }) => ids.has(id)).map(({ storeId }) => storeId));
+  const downPeerIds = mapped(downPeers, ({ peerId }) => peerId);
+  const unhealthyPeerIds = new Set([...pendingPeers, ...downPeerIds]);
+  return new Set(peers.filter(({ id }) => unhealthyPeerIds.has(id)).map(({ storeId }) => storeId));
 }

@@ -16,13 +16,16 @@ export interface LabelConstraint {
 export interface Rule {
   readonly groupId: string;
   readonly id: string;
+  /** The position of the rule within its group. Rules apply in ascending order. */
   readonly index: number;
   /** True if this rule disables the earlier rules of its group. */
   readonly override: boolean;
   readonly startKey: Key;
   readonly endKey: Key;
   readonly role: RuleRole;
+  /** True if the peers must be witnesses, which vote but hold no data. */
   readonly isWitness: boolean;
+  /** The number of peers that the rule requires. */
   readonly count: number;
   readonly labelConstraints: readonly LabelConstraint[];
   readonly locationLabels: readonly string[];
@@ -31,6 +34,7 @@ export interface Rule {
 
 export interface RuleGroup {
   readonly id: string;
+  /** The position of the group among all groups. Groups apply in ascending order. */
   readonly index: number;
   /** True if this group disables the rules of earlier groups. */
   readonly override: boolean;

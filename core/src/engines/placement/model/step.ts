@@ -1,6 +1,11 @@
-/** Defines the steps that an operator tells TiKV to perform. Source: tikv/pd pkg/schedule/operator/step.go. */
+/**
+ * Defines the steps that an operator of PD tells TiKV to perform on a Region. All numbers are ids of stores, except
+ * for `fromRegion` and `toRegion`. A step with `isLight` does not count against the store's rate limit. Source:
+ * tikv/pd pkg/schedule/operator/step.go.
+ */
 import type { Key } from './key';
 
+/** How TiKV finds the split keys: by scanning the Region, by estimating its middle, or from the step's `splitKeys`. */
 export type SplitPolicy = 'SCAN' | 'APPROXIMATE' | 'USEKEY';
 
 export type Step =
@@ -25,6 +30,7 @@ export type Step =
       readonly isDownStore: boolean;
       readonly isLight: boolean;
     }
+  // Enters or leaves joint consensus.
   | {
       readonly type: 'ChangePeerV2Enter' | 'ChangePeerV2Leave';
       readonly promote: readonly number[];
@@ -40,6 +46,7 @@ export type Step =
       readonly type: 'MergeRegion';
       readonly fromRegion: number;
       readonly toRegion: number;
+      /** True for the target of the merge, which only waits for the source. */
       readonly isPassive: boolean;
     }
   | {

@@ -1,8 +1,8 @@
 /** Defines a store as PD knows it from its registration, its last heartbeat and PD's own statistics. */
 
 /**
- * Preparing and Serving are in service (`Up` to older clients). Removing is being drained (`Offline`). Removed is
- * only a remaining record (`Tombstone`).
+ * PD's name for the stage of a store's life. `Preparing` and `Serving` are in service, `Removing` is being drained,
+ * and of a `Removed` store only the record remains. Older clients see these as `Up`, `Offline` and `Tombstone`.
  */
 export type NodeState = 'Preparing' | 'Serving' | 'Removing' | 'Removed';
 
@@ -31,26 +31,31 @@ export interface Store {
 
   readonly capacityBytes: number;
   readonly availableBytes: number;
-  /** PD's moving average of `availableBytes` over 60 heartbeats. The region score v2 uses it. */
+  /** PD's moving average of `availableBytes` over 60 heartbeats. Version 2 of PD's formula for balancing Regions uses it. */
   readonly averageAvailableBytes: number;
   readonly usedBytes: number;
   readonly isBusy: boolean;
   readonly sendingSnapshots: number;
   readonly receivingSnapshots: number;
 
-  /** evict-leader sets `pauseLeaderIn` to refuse new leaders, and grant-leader sets `pauseLeaderOut` to keep leaders. */
+  /** True if the store accepts no new leaders, because the evict-leader scheduler is emptying it. */
   readonly pauseLeaderIn: boolean;
+  /** True if the store keeps its leaders, because the grant-leader scheduler is filling it. */
   readonly pauseLeaderOut: boolean;
   readonly evictedAsSlow: boolean;
   readonly evictedAsSlowTrend: boolean;
   readonly evictedAsStopping: boolean;
+  /** TiKV's rating of how slow its disk is, up to 100. */
   readonly slowScore: number;
 
-  /** Whether the store limits allow one more operation, at the priority of the planned operator. */
+  /**
+   * Whether PD's rate limits for this store allow one more operation, at the priority of the operator that is being
+   * planned.
+   */
   readonly limit: StoreLimitRoom;
 }
 
-/** Whether each store limit allows one more operation. The simulator owns the token buckets behind these flags. */
+/** Whether each rate limit of a store allows one more operation. The simulator owns the token buckets behind these flags. */
 export interface StoreLimitRoom {
   readonly addPeer: boolean;
   readonly removePeer: boolean;

@@ -5,25 +5,28 @@ import { type Peer, type PeerRole, peerOnStore, type Region, withLeader } from '
 import type { Step } from '../model/step';
 
 /**
- * Returns the Region after an operator. `newId` numbers new peers; the default is the Region's highest peer id plus
- * one. Merge and split steps change more than one Region, and are ignored.
+ * Returns the Region after an operator. `newId` gives the id of each new peer; the default is the Region's highest
+ * peer id plus one. Merge and split steps change more than one Region, and are ignored.
  */
 export function applyOperator(region: Region, { steps }: Operator, newId?: () => number): Region {
-  return steps.reduce((now, step) => afterStep(now, step, newId ?? (() => nextId(now))), region);
+  return steps.reduce((current, step) => afterStep(current, step, newId ?? (() => nextId(current))), region);
 }
 
 function afterStep(region: Region, step: Step, newId: () => number): Region {
   switch (step.type) {
     case 'AddPeer':
-      return withPeer(region, peer(newId(), step.toStore, 'voter', step.isWitness));
+      return withPeer(region, createPeer(newId(), step.toStore, 'voter', step.isWitness));
     case 'AddLearner':
-      return withPeer(region, peer(newId(), step.toStore, 'learner', step.isWitness));
+      return withPeer(region, createPeer(newId(), step.toStore, 'learner', step.isWitness));
     case 'PromoteLearner':
-      return changed(region, [step.toStore], { role: 'voter' });
+      return withChangedPeers(region, [step.toStore], { role: 'voter' });
     case 'DemoteVoter':
-      return changed(region, [step.toStore], { role: 'learner' });
+      return withChangedPeers(region, [step.toStore], { role: 'learner' });
+    // The peers get their final roles on entering joint consensus, so leaving it changes nothing here.
     case 'ChangePeerV2Enter':
-      return changed(changed(region, step.promote, { role: 'voter' }), step.demote, { role: 'learner' });
+      return withChangedPeers(withChangedPeers(region, step.promote, { role: 'voter' }), step.demote, {
+        role: 'learner',
+      });
     case 'RemovePeer':
       return withLeader(
         region,
@@ -33,13 +36,17 @@ function afterStep(region: Region, step: Step, newId: () => number): Region {
     case 'TransferLeader':
       return withLeader(region, peerOnStore(region, step.toStore) ?? region.leader);
     case 'BecomeWitness':
-      return changed(region, [step.store], { isWitness: true });
+      return withChangedPeers(region, [step.store], { isWitness: true });
     case 'BecomeNonWitness':
-      return changed(region, [step.store], { isWitness: false });
+      return withChangedPeers(region, [step.store], { isWitness: false });
     case 'BatchSwitchWitness':
-      return changed(changed(region, step.toWitness, { isWitness: true }), step.toNonWitness, {
-        isWitness: false,
-      });
+      return withChangedPeers(
+        withChangedPeers(region, step.toWitness, { isWitness: true }),
+        step.toNonWitness,
+        {
+          isWitness: false,
+        },
+      );
     case 'ChangePeerV2Leave':
     case 'SplitRegion':
     case 'MergeRegion':
@@ -51,7 +58,7 @@ function nextId({ peers }: Region): number {
   return Math.max(0, ...peers.map(({ id }) => id)) + 1;
 }
 
-function peer(id: number, storeId: number, role: PeerRole, isWitness: boolean): Peer {
+function createPeer(id: number, storeId: number, role: PeerRole, isWitness: boolean): Peer {
   return { id, storeId, role, isWitness };
 }
 
@@ -59,16 +66,19 @@ function withPeer(region: Region, added: Peer): Region {
   return withLeader(region, region.leader, [...region.peers, added]);
 }
 
-/** Returns the Region with `change` applied to its peers on `stores`. Updates `leader` too, since it is one of the peers. */
-function changed(
+/**
+ * Returns the Region with `change` applied to its peers on `storeIds`. Updates `leader` too, since it is one of the
+ * peers.
+ */
+function withChangedPeers(
   region: Region,
-  stores: readonly number[],
+  storeIds: readonly number[],
   change: Partial<Pick<Peer, 'role' | 'isWitness'>>,
 ): Region {
-  const peers = mapped(region.peers, (each) =>
-    stores.includes(each.storeId)
-      ? peer(each.id, each.storeId, change.role ?? each.role, change.isWitness ?? each.isWitness)
-      : each,
+  const peers = mapped(region.peers, (peer) =>
+    storeIds.includes(peer.storeId)
+      ? createPeer(peer.id, peer.storeId, change.role ?? peer.role, change.isWitness ?? peer.isWitness)
+      : peer,
   );
   const leader = peers.find(({ id }) => id === region.leader?.id) ?? null;
   return withLeader(region, leader, peers);

@@ -1,52 +1,52 @@
 /**
- * Creates the operators that checkers and schedulers need, each from a short list of changes for the builder. Source:
- * tikv/pd pkg/schedule/operator/create_operator.go.
+ * Creates the operators that PD's checkers and schedulers need. Each function lists the wanted changes of a Region,
+ * and `buildOperator` plans the steps. Source: tikv/pd pkg/schedule/operator/create_operator.go.
  */
 import type { ClusterView } from '../model/cluster-view';
 import type { OperatorKind } from '../model/operator';
 import type { Peer, Region } from '../model/region';
 import type { BuildResult } from './build-result';
 import { buildLeaveJointState, buildOperator } from './builder';
-import { refused } from './draft';
+import { buildFailure } from './draft';
 
 /** The arguments that every request for an operator has. */
-export interface Order {
+export interface OperatorRequest {
   readonly view: ClusterView;
   readonly region: Region;
   readonly description: string;
-  /** The kinds that the operator counts as. The builder adds the kinds of its steps. */
+  /** The kinds that the operator counts as for the schedule limits. `buildOperator` adds the kinds of its steps. */
   readonly kinds?: readonly OperatorKind[];
 }
 
-export function build(
-  order: Order,
+export function buildRequestedOperator(
+  request: OperatorRequest,
   intent: Omit<Parameters<typeof buildOperator>[2], 'description' | 'kinds'>,
 ) {
-  const { view, region, description, kinds = [] } = order;
+  const { view, region, description, kinds = [] } = request;
   return buildOperator(view, region, { description, kinds, ...intent });
 }
 
-export function createAddPeer(order: Order, peer: Peer): BuildResult {
-  return build(order, { changes: [{ do: 'addPeer', peer }] });
+export function createAddPeer(request: OperatorRequest, peer: Peer): BuildResult {
+  return buildRequestedOperator(request, { changes: [{ do: 'addPeer', peer }] });
 }
 
-export function createRemovePeer(order: Order, storeId: number): BuildResult {
-  return build(order, { changes: [{ do: 'removePeer', storeId }] });
+export function createRemovePeer(request: OperatorRequest, storeId: number): BuildResult {
+  return buildRequestedOperator(request, { changes: [{ do: 'removePeer', storeId }] });
 }
 
-export function createPromoteLearner(order: Order, peer: Peer): BuildResult {
-  return build(order, { changes: [{ do: 'promoteLearner', storeId: peer.storeId }] });
+export function createPromoteLearner(request: OperatorRequest, peer: Peer): BuildResult {
+  return buildRequestedOperator(request, { changes: [{ do: 'promoteLearner', storeId: peer.storeId }] });
 }
 
-export function createDemoteVoter(order: Order, peer: Peer): BuildResult {
-  return build(order, { changes: [{ do: 'demoteVoter', storeId: peer.storeId }] });
+export function createDemoteVoter(request: OperatorRequest, peer: Peer): BuildResult {
+  return buildRequestedOperator(request, { changes: [{ do: 'demoteVoter', storeId: peer.storeId }] });
 }
 
 /** Creates an operator that replaces the peer on a store with a new peer. */
-export function createMovePeer(order: Order, oldStore: number, peer: Peer): BuildResult {
-  return build(order, {
+export function createMovePeer(request: OperatorRequest, oldStoreId: number, peer: Peer): BuildResult {
+  return buildRequestedOperator(request, {
     changes: [
-      { do: 'removePeer', storeId: oldStore },
+      { do: 'removePeer', storeId: oldStoreId },
       { do: 'addPeer', peer },
     ],
   });
@@ -54,27 +54,30 @@ export function createMovePeer(order: Order, oldStore: number, peer: Peer): Buil
 
 /** Creates an operator that replaces the leader's peer and transfers the leader to an existing peer. */
 export function createReplaceLeaderPeer(
-  order: Order,
-  oldStore: number,
+  request: OperatorRequest,
+  oldStoreId: number,
   peer: Peer,
   leader: Peer,
 ): BuildResult {
-  return build(order, {
+  return buildRequestedOperator(request, {
     changes: [
-      { do: 'removePeer', storeId: oldStore },
+      { do: 'removePeer', storeId: oldStoreId },
       { do: 'addPeer', peer },
       { do: 'setLeader', storeId: leader.storeId },
     ],
   });
 }
 
-/** Creates a leader transfer. `candidates` lists all acceptable stores if TiKV may choose. */
+/**
+ * Creates a leader transfer to `toStore`. If TiKV may choose among several stores, `candidates` lists the ids of all
+ * of them.
+ */
 export function createTransferLeader(
-  order: Order,
+  request: OperatorRequest,
   toStore: number,
   candidates: readonly number[] = [],
 ): BuildResult {
-  return build(order, {
+  return buildRequestedOperator(request, {
     changes: [
       { do: 'setLeader', storeId: toStore },
       { do: 'setLeaders', storeIds: candidates },
@@ -83,40 +86,43 @@ export function createTransferLeader(
   });
 }
 
-/** Creates an operator that replaces a down voter with an orphan learner, by promoting one and removing the other. */
+/** Creates an operator that replaces a down voter with a spare learner, by promoting the learner and removing the voter. */
 export function createPromoteLearnerAndRemovePeer(
-  order: Order,
-  promote: Peer,
-  removeFrom: number,
+  request: OperatorRequest,
+  learner: Peer,
+  removedStoreId: number,
 ): BuildResult {
-  return build(order, {
+  return buildRequestedOperator(request, {
     changes: [
-      { do: 'promoteLearner', storeId: promote.storeId },
-      { do: 'removePeer', storeId: removeFrom },
+      { do: 'promoteLearner', storeId: learner.storeId },
+      { do: 'removePeer', storeId: removedStoreId },
     ],
   });
 }
 
-/** Creates an operator that replaces a down learner with an orphan voter. Demotion in place needs joint consensus. */
-export function createDemoteLearnerAndRemovePeer(
-  order: Order,
-  demote: Peer,
-  removeFrom: number,
+/**
+ * Creates an operator that replaces a down learner with a spare voter, by demoting the voter and removing the
+ * learner. The demotion needs joint consensus.
+ */
+export function createDemoteVoterAndRemovePeer(
+  request: OperatorRequest,
+  voter: Peer,
+  removedStoreId: number,
 ): BuildResult {
-  if (!order.view.config.schedule.enableJointConsensus) return refused('no-joint-consensus');
-  return build(order, {
+  if (!request.view.config.schedule.enableJointConsensus) return buildFailure('no-joint-consensus');
+  return buildRequestedOperator(request, {
     changes: [
-      { do: 'demoteVoter', storeId: demote.storeId },
-      { do: 'removePeer', storeId: removeFrom },
+      { do: 'demoteVoter', storeId: voter.storeId },
+      { do: 'removePeer', storeId: removedStoreId },
     ],
   });
 }
 
 /** Creates an operator that replaces the peer on a store with a new peer, which becomes the leader. */
-export function createMoveLeader(order: Order, oldStore: number, peer: Peer): BuildResult {
-  return build(order, {
+export function createMoveLeader(request: OperatorRequest, oldStoreId: number, peer: Peer): BuildResult {
+  return buildRequestedOperator(request, {
     changes: [
-      { do: 'removePeer', storeId: oldStore },
+      { do: 'removePeer', storeId: oldStoreId },
       { do: 'addPeer', peer },
       { do: 'setLeader', storeId: peer.storeId },
     ],
@@ -124,34 +130,35 @@ export function createMoveLeader(order: Order, oldStore: number, peer: Peer): Bu
 }
 
 /**
- * Creates an operator that scatters a Region's peers and leader. New peers are lightweight, because the Region is
- * new. An `admin` operator ignores the state of the new leader's store.
+ * Creates an operator that scatters a Region's peers and leader. A "light" step does not count against the store's
+ * rate limit. The additions are always light, because a scattered Region is new. `removesLight` makes the removals
+ * light too. An `admin` operator ignores the state of the new leader's store.
  */
 export function createScatterRegion(
-  order: Order,
+  request: OperatorRequest,
   peers: readonly Peer[],
-  leader: number,
+  leaderStoreId: number,
   removesLight = false,
 ): BuildResult {
-  return build(order, {
+  return buildRequestedOperator(request, {
     changes: [
       { do: 'setPeers', peers },
-      { do: 'setLeader', storeId: leader },
+      { do: 'setLeader', storeId: leaderStoreId },
     ],
     addsLight: true,
     removesLight,
-    forcesLeader: order.kinds?.includes('admin') === true,
+    forcesLeader: request.kinds?.includes('admin') === true,
   });
 }
 
-export function createWitnessPeer(order: Order, peer: Peer): BuildResult {
-  return build(order, { changes: [{ do: 'becomeWitness', storeId: peer.storeId }] });
+export function createWitnessPeer(request: OperatorRequest, peer: Peer): BuildResult {
+  return buildRequestedOperator(request, { changes: [{ do: 'becomeWitness', storeId: peer.storeId }] });
 }
 
-export function createNonWitnessPeer(order: Order, peer: Peer): BuildResult {
-  return build(order, { changes: [{ do: 'becomeNonWitness', storeId: peer.storeId }] });
+export function createNonWitnessPeer(request: OperatorRequest, peer: Peer): BuildResult {
+  return buildRequestedOperator(request, { changes: [{ do: 'becomeNonWitness', storeId: peer.storeId }] });
 }
 
-export function createLeaveJointState(order: Order): BuildResult {
-  return buildLeaveJointState(order.view, order.region, order.description);
+export function createLeaveJointState(request: OperatorRequest): BuildResult {
+  return buildLeaveJointState(request.view, request.region, request.description);
 }

@@ -1,6 +1,7 @@
 /**
- * Computes the "draft" of an operator: the Region's peers and leader after all changes of an intent, before the steps
- * are planned. Source: tikv/pd pkg/schedule/operator/builder.go, NewBuilder and the calls that record changes.
+ * Computes the "draft" of an operator: the Region's peers and leader after the changes that a caller wants, which are
+ * its "intent". The steps are planned later. Source: tikv/pd pkg/schedule/operator/builder.go, NewBuilder and the
+ * calls that record changes.
  */
 
 import type { ClusterView } from '../model/cluster-view';
@@ -11,91 +12,98 @@ import type { BuildError } from './build-result';
 import type { Change, Intent } from './intent';
 
 /** Peers by store id. A Region has at most one peer on a store. */
-export type Peers = ReadonlyMap<number, Peer>;
+export type PeersByStore = ReadonlyMap<number, Peer>;
 
 export interface Draft {
-  readonly origin: Peers;
+  /** The peers before the operator. `target` holds the peers after it. */
+  readonly origin: PeersByStore;
+  /** The store id of the leader before the operator. */
   readonly originLeader: number;
-  readonly target: Peers;
-  /** The store of the target leader, or 0 to let the builder choose. */
+  readonly target: PeersByStore;
+  /** The store id of the leader after the operator, or 0 if the intent leaves the choice open. */
   readonly targetLeader: number;
-  /** All acceptable leader stores, ascending, if TiKV may choose. */
+  /** The ids of all acceptable leader stores, ascending, if TiKV may choose among several. */
   readonly targetLeaders: readonly number[];
+  /** The role that the peer on each store should have in the end, by store id. */
   readonly expectedRoles: ReadonlyMap<number, RuleRole>;
   /** The rules that decide which peers may lead. Empty if rules are ignored or off. */
   readonly rules: readonly Rule[];
 }
 
-type Drafted =
+type DraftResult =
   | { readonly ok: true; readonly draft: Draft }
   | { readonly ok: false; readonly error: BuildError };
 
-export function refused(
+export function buildFailure(
   code: BuildErrorCode,
   storeId?: number,
 ): { readonly ok: false; readonly error: BuildError } {
   return { ok: false, error: { code, ...(storeId === undefined ? {} : { storeId }) } };
 }
 
-export function byStore(peers: Iterable<Peer>): Map<number, Peer> {
-  const stores = new Map<number, Peer>();
-  for (const peer of peers) stores.set(peer.storeId, peer);
-  return stores;
+export function peersByStore(peers: Iterable<Peer>): Map<number, Peer> {
+  const peersByStoreId = new Map<number, Peer>();
+  for (const peer of peers) peersByStoreId.set(peer.storeId, peer);
+  return peersByStoreId;
 }
 
 /** Applies the changes of an intent in order. Returns the draft, or the error of the first invalid change. */
-export function draftOf(view: ClusterView, region: Region, intent: Intent): Drafted {
-  const origin = byStore(region.peers);
-  const start = startOf(view, region, intent, origin);
-  if (!start.ok) return start;
-  const edit = new Edit(origin, unhealthyStores(region));
+export function draftOf(view: ClusterView, region: Region, intent: Intent): DraftResult {
+  const origin = peersByStore(region.peers);
+  const precheck = precheckRegion(view, region, intent, origin);
+  if (!precheck.ok) return precheck;
+  const editor = new DraftEditor(origin, unhealthyStores(region));
   for (const change of intent.changes) {
-    const error = edit.take(change);
+    const error = editor.applyChange(change);
     if (error !== undefined) return { ok: false, error };
   }
-  const error = edit.expect(intent.expectedRoles);
+  const error = editor.applyExpectedRoles(intent.expectedRoles);
   if (error !== undefined) return { ok: false, error };
   return {
     ok: true,
     draft: {
       origin,
       originLeader: region.leader?.storeId ?? 0,
-      target: edit.target,
-      targetLeader: edit.leader,
-      targetLeaders: edit.leaders,
+      target: editor.target,
+      targetLeader: editor.leader,
+      targetLeaders: editor.leaders,
       expectedRoles: intent.expectedRoles ?? new Map(),
-      rules: start.rules,
+      rules: precheck.rules,
     },
   };
 }
 
-type Start = { readonly ok: true; readonly rules: readonly Rule[] } | ReturnType<typeof refused>;
+type Precheck = { readonly ok: true; readonly rules: readonly Rule[] } | ReturnType<typeof buildFailure>;
 
-function startOf(view: ClusterView, region: Region, intent: Intent, origin: Peers): Start {
-  if (region.peers.some(({ storeId }) => storeId === 0)) return refused('peer-without-store');
-  if (region.leader === null || !origin.has(region.leader.storeId)) return refused('no-leader');
-  const asksRules = intent.ignoresRules !== true && view.config.replication.enablePlacementRules;
-  const rules = asksRules ? view.rules.rulesFor(region.startKey, region.endKey) : [];
-  if (asksRules && rules.length === 0) return refused('no-rule');
-  if (intent.allowsJointState !== true && isInJointState(region)) return refused('in-joint-state');
+/** Checks that an operator can be built for the Region at all, and returns the placement rules that it must respect. */
+function precheckRegion(view: ClusterView, region: Region, intent: Intent, origin: PeersByStore): Precheck {
+  if (region.peers.some(({ storeId }) => storeId === 0)) return buildFailure('peer-without-store');
+  if (region.leader === null || !origin.has(region.leader.storeId)) return buildFailure('no-leader');
+  const usesRules = intent.ignoresRules !== true && view.config.replication.enablePlacementRules;
+  const rules = usesRules ? view.rules.rulesFor(region.startKey, region.endKey) : [];
+  if (usesRules && rules.length === 0) return buildFailure('no-rule');
+  if (intent.allowsJointState !== true && isInJointState(region)) return buildFailure('in-joint-state');
   return { ok: true, rules };
 }
 
-/** The target peers and leader while changes are being applied. */
-class Edit {
+/**
+ * The target peers and leader while changes are being applied. `leader` and `leaders` become the draft's
+ * `targetLeader` and `targetLeaders`.
+ */
+class DraftEditor {
   target: Map<number, Peer>;
   leader = 0;
   leaders: readonly number[] = [];
 
   constructor(
-    origin: Peers,
-    private readonly unhealthy: ReadonlySet<number>,
+    origin: PeersByStore,
+    private readonly unhealthyStoreIds: ReadonlySet<number>,
   ) {
     this.target = new Map(origin);
   }
 
   /** Applies a change, or returns the reason why it is invalid. */
-  take(change: Change): BuildError | undefined {
+  applyChange(change: Change): BuildError | undefined {
     switch (change.do) {
       case 'addPeer':
         return this.add(change.peer);
@@ -104,7 +112,7 @@ class Edit {
       case 'promoteLearner':
         return this.alter(change.storeId, { role: 'voter' }, (peer) => {
           if (!isLearner(peer)) return 'not-learner';
-          return this.unhealthy.has(peer.storeId) ? 'unhealthy' : undefined;
+          return this.unhealthyStoreIds.has(peer.storeId) ? 'unhealthy' : undefined;
         });
       case 'demoteVoter':
         return this.alter(change.storeId, { role: 'learner' }, (peer) =>
@@ -128,22 +136,25 @@ class Edit {
     }
   }
 
-  /** Applies the expected roles: an expected leader becomes the target leader, and a follower or learner stops being it. */
-  expect(roles: ReadonlyMap<number, RuleRole> | undefined): BuildError | undefined {
+  /**
+   * Applies the expected roles. The store with the role `leader` becomes the target leader. Without such a store, the
+   * target leader is cleared if its expected role is `follower` or `learner`.
+   */
+  applyExpectedRoles(roles: ReadonlyMap<number, RuleRole> | undefined): BuildError | undefined {
     if (roles === undefined) return undefined;
-    const leaders = [...roles].filter(([, role]) => role === 'leader').map(([store]) => store);
+    const leaders = [...roles].filter(([, role]) => role === 'leader').map(([storeId]) => storeId);
     if (leaders.length > 1) return { code: 'several-leaders' };
     if (leaders.length === 0 && ![...roles.values()].includes('voter')) return { code: 'no-voter' };
     const [leader] = leaders;
-    const role = roles.get(this.leader);
+    const roleOfTargetLeader = roles.get(this.leader);
     if (leader !== undefined) this.leader = leader;
-    else if (role === 'follower' || role === 'learner') this.leader = 0;
+    else if (roleOfTargetLeader === 'follower' || roleOfTargetLeader === 'learner') this.leader = 0;
     return undefined;
   }
 
   private add(peer: Peer): BuildError | undefined {
     if (peer.storeId === 0) return { code: 'peer-without-store' };
-    if (isTransitional(peer)) return { code: 'in-joint-state', storeId: peer.storeId };
+    if (hasJointRole(peer)) return { code: 'in-joint-state', storeId: peer.storeId };
     if (this.target.has(peer.storeId)) return { code: 'has-peer', storeId: peer.storeId };
     this.target.set(peer.storeId, peer);
     return undefined;
@@ -156,22 +167,23 @@ class Edit {
     return undefined;
   }
 
+  /** Changes fields of the peer on a store, unless `refusalOf` returns an error code for that peer. */
   private alter(
     storeId: number,
-    into: Partial<Peer>,
-    refusal: (peer: Peer) => BuildErrorCode | undefined,
+    changedFields: Partial<Peer>,
+    refusalOf: (peer: Peer) => BuildErrorCode | undefined,
   ): BuildError | undefined {
     const peer = this.target.get(storeId);
     if (peer === undefined) return { code: 'no-peer', storeId };
-    const code = refusal(peer);
+    const code = refusalOf(peer);
     if (code !== undefined) return { code, storeId };
-    this.target.set(storeId, { ...peer, ...into });
+    this.target.set(storeId, { ...peer, ...changedFields });
     return undefined;
   }
 
   private setPeers(peers: readonly Peer[]): BuildError | undefined {
-    if (peers.some((peer) => peer.storeId === 0 || isTransitional(peer))) return { code: 'mismatched-peers' };
-    this.target = byStore(peers);
+    if (peers.some((peer) => peer.storeId === 0 || hasJointRole(peer))) return { code: 'mismatched-peers' };
+    this.target = peersByStore(peers);
     if (!this.target.has(this.leader)) this.leader = 0;
     return undefined;
   }
@@ -180,17 +192,17 @@ class Edit {
     const peer = this.target.get(storeId);
     if (peer === undefined) return { code: 'no-peer', storeId };
     if (isLearner(peer)) return { code: 'is-learner', storeId };
-    if (this.unhealthy.has(storeId)) return { code: 'unhealthy', storeId };
+    if (this.unhealthyStoreIds.has(storeId)) return { code: 'unhealthy', storeId };
     this.leader = storeId;
     return undefined;
   }
 
   private canLead(storeId: number): boolean {
     const peer = this.target.get(storeId);
-    return peer !== undefined && !isLearner(peer) && !this.unhealthy.has(storeId);
+    return peer !== undefined && !isLearner(peer) && !this.unhealthyStoreIds.has(storeId);
   }
 }
 
-function isTransitional({ role }: Peer): boolean {
+function hasJointRole({ role }: Peer): boolean {
   return role === 'incomingVoter' || role === 'demotingVoter';
 }

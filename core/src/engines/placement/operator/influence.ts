@@ -26,7 +26,7 @@ export const noInfluence: StoreInfluence = {
 /** The influence on each store. A store without an entry has none. */
 export class Influence {
   private readonly stores: Map<number, StoreInfluence>;
-  private changed = new Set<number>();
+  private changedStoreIds = new Set<number>();
 
   constructor(stores: Iterable<readonly [number, StoreInfluence]> = []) {
     this.stores = new Map(stores);
@@ -36,8 +36,11 @@ export class Influence {
     return this.stores.get(storeId) ?? noInfluence;
   }
 
-  /** Returns the influence on a store in the unit by which the resource is balanced. */
-  on(storeId: number, { resource, policy }: Balance): number {
+  /**
+   * Returns the influence on a store in the unit that a scheduler balances: the size of Regions, or the size or
+   * number of leaders.
+   */
+  amountOn(storeId: number, { resource, policy }: Balance): number {
     const influence = this.of(storeId);
     if (resource === 'region') return influence.regionSizeMib;
     return policy === 'size' ? influence.leaderSizeMib : influence.leaderCount;
@@ -47,11 +50,14 @@ export class Influence {
     return new Influence(this.stores);
   }
 
-  /** Adds the steps from index `from` on; earlier steps already show in the stores' figures. Returns the changed stores. */
-  add(operator: Operator, region: Region, from = 0): ReadonlySet<number> {
-    this.changed = new Set();
-    for (const step of operator.steps.slice(from)) this.addStep(step, region);
-    return this.changed;
+  /**
+   * Adds the influence of the steps from index `firstStep` on. Earlier steps have finished, and already show in the
+   * stores' statistics. Returns the ids of the changed stores.
+   */
+  add(operator: Operator, region: Region, firstStep = 0): ReadonlySet<number> {
+    this.changedStoreIds = new Set();
+    for (const step of operator.steps.slice(firstStep)) this.addStep(step, region);
+    return this.changedStoreIds;
   }
 
   private addStep(step: Step, region: Region): void {
@@ -87,10 +93,12 @@ export class Influence {
         for (const store of step.toNonWitness) this.addStep({ type: 'BecomeNonWitness', store }, region);
         return;
       case 'SplitRegion':
-        this.countPeers(region, 1);
+        this.changePeerCounts(region, 1);
         return;
       case 'MergeRegion':
-        if (step.isPassive) this.countPeers(region, -1);
+        // A merge has one operator for the source Region and a passive one for the target Region. Only the passive
+        // operator counts the Region that disappears.
+        if (step.isPassive) this.changePeerCounts(region, -1);
         return;
       case 'PromoteLearner':
       case 'DemoteVoter':
@@ -100,21 +108,21 @@ export class Influence {
     }
   }
 
-  private countPeers({ peers, leader }: Region, by: 1 | -1): void {
+  private changePeerCounts({ peers, leader }: Region, delta: 1 | -1): void {
     for (const { storeId } of peers) {
-      this.change(storeId, { regionCount: by, leaderCount: leader?.storeId === storeId ? by : 0 });
+      this.change(storeId, { regionCount: delta, leaderCount: leader?.storeId === storeId ? delta : 0 });
     }
   }
 
-  private change(storeId: number, by: Partial<StoreInfluence>): void {
+  private change(storeId: number, delta: Partial<StoreInfluence>): void {
     const before = this.of(storeId);
-    this.changed.add(storeId);
+    this.changedStoreIds.add(storeId);
     this.stores.set(storeId, {
-      leaderCount: before.leaderCount + (by.leaderCount ?? 0),
-      leaderSizeMib: before.leaderSizeMib + (by.leaderSizeMib ?? 0),
-      regionCount: before.regionCount + (by.regionCount ?? 0),
-      regionSizeMib: before.regionSizeMib + (by.regionSizeMib ?? 0),
-      witnessCount: before.witnessCount + (by.witnessCount ?? 0),
+      leaderCount: before.leaderCount + (delta.leaderCount ?? 0),
+      leaderSizeMib: before.leaderSizeMib + (delta.leaderSizeMib ?? 0),
+      regionCount: before.regionCount + (delta.regionCount ?? 0),
+      regionSizeMib: before.regionSizeMib + (delta.regionSizeMib ?? 0),
+      witnessCount: before.witnessCount + (delta.witnessCount ?? 0),
     });
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Defines an "intent": the changes that a checker or scheduler requests for a Region, before the steps are planned.
- * It represents the calls on PD's builder as data. Source: tikv/pd pkg/schedule/operator/create_operator.go and
- * builder.go.
+ * Defines an "intent": the changes that a checker or scheduler requests for a Region, before the steps of the
+ * operator are planned. PD expresses the same as a chain of method calls on its `Builder`. Source: tikv/pd
+ * pkg/schedule/operator/create_operator.go and builder.go.
  */
 import type { OperatorKind } from '../model/operator';
 import type { Peer } from '../model/region';
@@ -16,7 +16,7 @@ export type Change =
   | { readonly do: 'becomeNonWitness'; readonly storeId: number }
   | { readonly do: 'setPeers'; readonly peers: readonly Peer[] }
   | { readonly do: 'setLeader'; readonly storeId: number }
-  /** Lists the acceptable leaders. Stores that cannot lead are ignored. */
+  /** Lists the stores among which TiKV may choose the leader. Stores that cannot lead are ignored. */
   | { readonly do: 'setLeaders'; readonly storeIds: readonly number[] };
 
 export interface Intent {
@@ -24,12 +24,16 @@ export interface Intent {
   readonly kinds: readonly OperatorKind[];
   /** The changes, in the order in which the builder applies them. */
   readonly changes: readonly Change[];
+  /** The role that the peer on each store should have in the end, by store id. It guides the choice of the leader. */
   readonly expectedRoles?: ReadonlyMap<number, RuleRole>;
   /** True if the Region may be in joint consensus. */
   readonly allowsJointState?: boolean;
+  /** True if the placement rules do not restrict which peer may lead. */
   readonly ignoresRules?: boolean;
-  /** True if the named leader is accepted regardless of the filters. */
+  /** True if the new leader is accepted regardless of its store's state and of the placement rules. */
   readonly forcesLeader?: boolean;
+  /** True if the added peers do not count against the stores' rate limits. */
   readonly addsLight?: boolean;
+  /** True if the removed peers do not count against the stores' rate limits. */
   readonly removesLight?: boolean;
 }

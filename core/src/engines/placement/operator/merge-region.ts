@@ -5,23 +5,27 @@
 import { type Operator, operatorOf } from '../model/operator';
 import { isInJointState, isLearner, peerOnStore, type Region } from '../model/region';
 import type { Step } from '../model/step';
-import type { Order } from './build';
+import type { OperatorRequest } from './build';
 import type { BuildError } from './build-result';
 import { buildOperator } from './builder';
-import { refused } from './draft';
+import { buildFailure } from './draft';
 
 export type MergeResult =
   | { readonly ok: true; readonly source: Operator; readonly target: Operator }
   | { readonly ok: false; readonly error: BuildError };
 
-/** Creates a merge. The source's operator first moves its peers to the target's stores; the target's operator waits. */
-export function createMergeRegion(order: Order, target: Region): MergeResult {
-  const { view, region, description, kinds = [] } = order;
-  if (isInJointState(region) || isInJointState(target)) return refused('in-joint-state');
-  const merge = { type: 'MergeRegion', fromRegion: region.id, toRegion: target.id } as const;
-  let steps: readonly Step[] = [];
-  let all = kinds;
+/**
+ * Creates the operators that merge the source, which is the request's Region, into `target`. The source's operator
+ * first moves its peers to the target's stores. The target's operator is passive: it only waits.
+ */
+export function createMergeRegion(request: OperatorRequest, target: Region): MergeResult {
+  const { view, region, description, kinds = [] } = request;
+  if (isInJointState(region) || isInJointState(target)) return buildFailure('in-joint-state');
+  const mergeStep = { type: 'MergeRegion', fromRegion: region.id, toRegion: target.id } as const;
+  let moveSteps: readonly Step[] = [];
+  let allKinds = kinds;
   if (!hasSamePlacement(region, target)) {
+    // The id 0 marks a peer that is only planned.
     const peers = target.peers.map((peer) => ({ ...peer, id: 0 }));
     const moved = buildOperator(view, region, {
       description,
@@ -29,17 +33,25 @@ export function createMergeRegion(order: Order, target: Region): MergeResult {
       changes: [{ do: 'setPeers', peers }],
     });
     if (!moved.ok) return moved;
-    steps = moved.operator.steps;
-    all = moved.operator.kinds;
+    moveSteps = moved.operator.steps;
+    allKinds = moved.operator.kinds;
   }
   return {
     ok: true,
-    source: operatorOf(region, description, [...all, 'merge'], [...steps, { ...merge, isPassive: false }]),
-    target: operatorOf(target, description, [...all, 'merge'], [{ ...merge, isPassive: true }]),
+    source: operatorOf(
+      region,
+      description,
+      [...allKinds, 'merge'],
+      [...moveSteps, { ...mergeStep, isPassive: false }],
+    ),
+    target: operatorOf(target, description, [...allKinds, 'merge'], [{ ...mergeStep, isPassive: true }]),
   };
 }
 
-/** Returns true if two Regions have peers of the same kind on the same stores. */
+/**
+ * Returns true if two Regions have their peers on the same stores, and agree on which are learners and which are
+ * witnesses.
+ */
 function hasSamePlacement(a: Region, b: Region): boolean {
   return (
     a.peers.length === b.peers.length &&

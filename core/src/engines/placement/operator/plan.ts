@@ -1,14 +1,16 @@
 /**
- * Lists the possible next changes when peers are changed one at a time, and picks the best. Source: tikv/pd
+ * Chooses the next round of steps for an operator that changes its peers one at a time. It lists the possible rounds,
+ * which PD calls step plans, and picks the best. `builder.todo` holds the remaining changes. Source: tikv/pd
  * pkg/schedule/operator/builder.go, peerPlan and related functions.
  */
 import { isLearner, type Peer } from '../model/region';
 import { labelValue } from '../store/label';
+import { type BuilderState, sortedByStoreId } from './builder-state';
 import { allowsLeader, isOnUpStore } from './leader';
-import { ordered, type Work } from './work';
 
-export interface Plan {
-  /** The stores that lead while a peer is added and while a peer is removed. 0 means any store. */
+/** The changes of one round. Each optional field names the peer that undergoes that change. */
+export interface StepPlan {
+  /** The ids of the stores that must lead during the addition and during the removal. 0 means any store. */
   readonly leaderBeforeAdd: number;
   readonly leaderBeforeRemove: number;
   readonly add?: Peer;
@@ -19,144 +21,171 @@ export interface Plan {
   readonly witness?: Peer;
 }
 
-type PeerChanges = Omit<Plan, 'leaderBeforeAdd' | 'leaderBeforeRemove'>;
+type PeerChanges = Omit<StepPlan, 'leaderBeforeAdd' | 'leaderBeforeRemove'>;
 const anyLeader = { leaderBeforeAdd: 0, leaderBeforeRemove: 0 } as const;
 
 /**
- * Returns the next plan in PD's order, which prefers plans that keep the number of voters and learners. Returns
+ * Returns the next step plan in PD's order, which prefers plans that keep the number of voters and learners. Returns
  * undefined if no plan is possible, for example if none of the remaining peers may lead.
  */
-export function nextPlan(work: Work): Plan | undefined {
-  const { todo } = work;
+export function nextPlan(builder: BuilderState): StepPlan | undefined {
+  const { todo } = builder;
   return (
-    best(work, replacements(work)) ??
-    firstOf(todo.promote, (promote) => ({ promote, ...anyLeader })) ??
-    best(work, removals(work)) ??
-    best(work, additions(work)) ??
-    firstOf(todo.toNonWitness, (nonWitness) => ({ nonWitness, ...anyLeader })) ??
-    firstOf(todo.promoteNonWitness, (promoteNonWitness) => ({ promoteNonWitness, ...anyLeader })) ??
-    firstOf(todo.toWitness, (witness) => ({ witness, ...anyLeader }))
+    bestPlan(builder, replacements(builder)) ??
+    planForFirstPeer(todo.promote, (promote) => ({ promote, ...anyLeader })) ??
+    bestPlan(builder, removals(builder)) ??
+    bestPlan(builder, additions(builder)) ??
+    planForFirstPeer(todo.toNonWitness, (nonWitness) => ({ nonWitness, ...anyLeader })) ??
+    planForFirstPeer(todo.promoteNonWitness, (promoteNonWitness) => ({ promoteNonWitness, ...anyLeader })) ??
+    planForFirstPeer(todo.toWitness, (witness) => ({ witness, ...anyLeader }))
   );
 }
 
-function firstOf(peers: ReadonlyMap<number, Peer>, plan: (peer: Peer) => Plan): Plan | undefined {
-  const [peer] = ordered(peers);
-  return peer === undefined ? undefined : plan(peer);
+function planForFirstPeer(
+  peers: ReadonlyMap<number, Peer>,
+  planFor: (peer: Peer) => StepPlan,
+): StepPlan | undefined {
+  const [peer] = sortedByStoreId(peers);
+  return peer === undefined ? undefined : planFor(peer);
 }
 
-/** Yields plans that add and remove a peer of the same kind, or add a learner, promote another and remove a voter. */
-function* replacements(work: Work): Generator<Plan> {
-  const { todo } = work;
-  for (const add of ordered(todo.add)) {
-    for (const remove of ordered(todo.remove)) {
-      if (isLearner(remove) === isLearner(add)) yield* withLeaders(work, { add, remove });
+/**
+ * Yields the plans that replace a peer. Such a plan either adds and removes a peer of the same role, or adds a
+ * learner, promotes another learner and removes a voter.
+ */
+function* replacements(builder: BuilderState): Generator<StepPlan> {
+  const { todo } = builder;
+  for (const add of sortedByStoreId(todo.add)) {
+    for (const remove of sortedByStoreId(todo.remove)) {
+      if (isLearner(remove) === isLearner(add)) yield* withLeaders(builder, { add, remove });
     }
   }
-  for (const promote of ordered(todo.promote)) {
-    for (const add of ordered(todo.add)) {
+  for (const promote of sortedByStoreId(todo.promote)) {
+    for (const add of sortedByStoreId(todo.add)) {
       if (!isLearner(add)) continue;
-      for (const remove of ordered(todo.remove)) {
+      for (const remove of sortedByStoreId(todo.remove)) {
         if (!isLearner(remove) && add.storeId !== remove.storeId) {
-          yield* withLeaders(work, { promote, add, remove });
+          yield* withLeaders(builder, { promote, add, remove });
         }
       }
     }
   }
 }
 
-/** Yields a plan for each allowed pair of leaders: one during the addition, and one that outlasts the removal. */
-function* withLeaders(work: Work, deed: PeerChanges): Generator<Plan> {
-  const removed = deed.remove?.storeId;
-  const present = leaders(work);
-  const stay = present.filter((id) => id !== removed);
-  const come = [deed.promote, deed.add].flatMap((peer) =>
-    peer !== undefined && peer.storeId !== removed && allowsLeader(work, peer, false) ? [peer.storeId] : [],
+/**
+ * Yields a plan for each allowed pair of leaders: one that leads during the addition, and one that remains after the
+ * removal.
+ */
+function* withLeaders(builder: BuilderState, changes: PeerChanges): Generator<StepPlan> {
+  const removedStoreId = changes.remove?.storeId;
+  const existingCandidates = leaderCandidates(builder);
+  const remainingCandidates = existingCandidates.filter((id) => id !== removedStoreId);
+  const newCandidates = [changes.promote, changes.add].flatMap((peer) =>
+    peer !== undefined && peer.storeId !== removedStoreId && allowsLeader(builder, peer, false)
+      ? [peer.storeId]
+      : [],
   );
-  for (const leaderBeforeAdd of present) {
-    for (const leaderBeforeRemove of [...stay, ...come])
-      yield { ...deed, leaderBeforeAdd, leaderBeforeRemove };
+  for (const leaderBeforeAdd of existingCandidates) {
+    for (const leaderBeforeRemove of [...remainingCandidates, ...newCandidates])
+      yield { ...changes, leaderBeforeAdd, leaderBeforeRemove };
   }
 }
 
-function* removals(work: Work): Generator<Plan> {
-  const present = leaders(work);
-  for (const remove of ordered(work.todo.remove)) {
-    for (const leader of present) {
+function* removals(builder: BuilderState): Generator<StepPlan> {
+  const existingCandidates = leaderCandidates(builder);
+  for (const remove of sortedByStoreId(builder.todo.remove)) {
+    for (const leader of existingCandidates) {
       if (leader !== remove.storeId) yield { remove, leaderBeforeAdd: 0, leaderBeforeRemove: leader };
     }
   }
 }
 
-function* additions(work: Work): Generator<Plan> {
-  const present = leaders(work);
-  for (const add of ordered(work.todo.add)) {
-    for (const leader of present) yield { add, leaderBeforeAdd: leader, leaderBeforeRemove: 0 };
+function* additions(builder: BuilderState): Generator<StepPlan> {
+  const existingCandidates = leaderCandidates(builder);
+  for (const add of sortedByStoreId(builder.todo.add)) {
+    for (const leader of existingCandidates) yield { add, leaderBeforeAdd: leader, leaderBeforeRemove: 0 };
   }
 }
 
-function leaders(work: Work): readonly number[] {
-  return ordered(work.current)
-    .filter((peer) => allowsLeader(work, peer, false))
+/** Returns the store ids of the current peers that may lead. */
+function leaderCandidates(builder: BuilderState): readonly number[] {
+  return sortedByStoreId(builder.current)
+    .filter((peer) => allowsLeader(builder, peer, false))
     .map(({ storeId }) => storeId);
 }
 
 /** The criteria for choosing a plan, in order: replica safety, then speed, then fewer transfers. Higher is better. */
-const preferences: readonly ((work: Work, plan: Plan) => number)[] = [
+const preferences: readonly ((builder: BuilderState, plan: StepPlan) => number)[] = [
   replacesNearby,
-  (work, { add, leaderBeforeAdd }) => Number(add === undefined || isOnUpStore(work, leaderBeforeAdd)),
+  // Prefer a leader on a store that is up during the addition.
+  (builder, { add, leaderBeforeAdd }) => Number(add === undefined || isOnUpStore(builder, leaderBeforeAdd)),
   oldPeersLead,
-  (work, { add, promote }) => {
-    const isTarget = (peer: Peer | undefined) => peer?.storeId === work.targetLeader;
-    const adds = isTarget(add) && add !== undefined && !isLearner(add);
-    return Number(work.targetLeader !== 0 && (adds || isTarget(promote)));
+  // Prefer a plan that makes the target leader a voter, by adding or promoting it.
+  (builder, { add, promote }) => {
+    const isTargetLeader = (peer: Peer | undefined) => peer?.storeId === builder.targetLeader;
+    const addsTargetLeader = isTargetLeader(add) && add !== undefined && !isLearner(add);
+    return Number(builder.targetLeader !== 0 && (addsTargetLeader || isTargetLeader(promote)));
   },
+  // Prefer a plan that ends with the target leader leading.
   ({ targetLeader }, { leaderBeforeAdd, leaderBeforeRemove }) => {
-    const last = leaderBeforeRemove === 0 ? leaderBeforeAdd : leaderBeforeRemove;
-    return Number(targetLeader === 0 || last === targetLeader);
+    const finalLeader = leaderBeforeRemove === 0 ? leaderBeforeAdd : leaderBeforeRemove;
+    return Number(targetLeader === 0 || finalLeader === targetLeader);
   },
   fewTransfers,
 ];
 
 /** Returns the best plan. The first one wins a tie. */
-function best(work: Work, plans: Iterable<Plan>): Plan | undefined {
-  let top: Plan | undefined;
-  for (const plan of plans) if (top === undefined || isBetter(work, plan, top)) top = plan;
-  return top;
+function bestPlan(builder: BuilderState, plans: Iterable<StepPlan>): StepPlan | undefined {
+  let bestSoFar: StepPlan | undefined;
+  for (const plan of plans)
+    if (bestSoFar === undefined || isBetter(builder, plan, bestSoFar)) bestSoFar = plan;
+  return bestSoFar;
 }
 
-function isBetter(work: Work, next: Plan, top: Plan): boolean {
+function isBetter(builder: BuilderState, candidate: StepPlan, bestSoFar: StepPlan): boolean {
   for (const preference of preferences) {
-    const difference = preference(work, next) - preference(work, top);
+    const difference = preference(builder, candidate) - preference(builder, bestSoFar);
     if (difference !== 0) return difference > 0;
   }
   return false;
 }
 
 /** Returns the number of leading location labels on which the stores of two peers have exactly the same values. */
-function sharedLabels({ view }: Work, a: Peer, b: Peer): number {
+function sharedLabelCount({ view }: BuilderState, a: Peer, b: Peer): number {
   const left = view.store(a.storeId);
   const right = view.store(b.storeId);
   if (left === undefined || right === undefined) return 0;
   const { locationLabels } = view.config.replication;
-  const at = locationLabels.findIndex((key) => labelValue(left, key) !== labelValue(right, key));
-  return at < 0 ? locationLabels.length : at;
+  const firstDifference = locationLabels.findIndex((key) => labelValue(left, key) !== labelValue(right, key));
+  return firstDifference < 0 ? locationLabels.length : firstDifference;
 }
 
-function replacesNearby(work: Work, { add, remove, promote }: Plan): number {
+/** Prefers a replacement within the same location, because the copies then stay as far apart as they were. */
+function replacesNearby(builder: BuilderState, { add, remove, promote }: StepPlan): number {
   if (add === undefined || remove === undefined) return 0;
-  const shared = sharedLabels(work, add, remove);
-  return promote === undefined ? shared : Math.min(shared, sharedLabels(work, promote, add));
+  const shared = sharedLabelCount(builder, add, remove);
+  return promote === undefined ? shared : Math.min(shared, sharedLabelCount(builder, promote, add));
 }
 
 /** Prefers older peers as leaders, because a new peer may refuse to lead: https://github.com/tikv/tikv/issues/3819. */
-function oldPeersLead({ addedAt, steps }: Work, { add, leaderBeforeAdd, leaderBeforeRemove }: Plan): number {
-  const age = (id: number) => addedAt.get(id) ?? 0;
-  const isNew = add !== undefined && add.storeId === leaderBeforeRemove;
-  return -age(leaderBeforeAdd) - (isNew ? steps.length + 1 : age(leaderBeforeRemove));
+function oldPeersLead(
+  { addedAt, steps }: BuilderState,
+  { add, leaderBeforeAdd, leaderBeforeRemove }: StepPlan,
+): number {
+  // `addedAt` has the number of steps after which each added peer exists. An original peer counts as 0.
+  const addedAtStep = (id: number) => addedAt.get(id) ?? 0;
+  const isAddedByPlan = add !== undefined && add.storeId === leaderBeforeRemove;
+  return -addedAtStep(leaderBeforeAdd) - (isAddedByPlan ? steps.length + 1 : addedAtStep(leaderBeforeRemove));
 }
 
-function fewTransfers({ currentLeader }: Work, { leaderBeforeAdd, leaderBeforeRemove }: Plan): number {
-  const stays = leaderBeforeAdd === 0 || leaderBeforeAdd === currentLeader;
-  const then = stays ? currentLeader : leaderBeforeAdd;
-  return (stays ? 2 : 0) + Number(leaderBeforeRemove === 0 || leaderBeforeRemove === then);
+/** Prefers a plan without a leader transfer before the addition, and then one without a transfer before the removal. */
+function fewTransfers(
+  { currentLeader }: BuilderState,
+  { leaderBeforeAdd, leaderBeforeRemove }: StepPlan,
+): number {
+  const keepsLeaderForAdd = leaderBeforeAdd === 0 || leaderBeforeAdd === currentLeader;
+  const leaderDuringAdd = keepsLeaderForAdd ? currentLeader : leaderBeforeAdd;
+  return (
+    (keepsLeaderForAdd ? 2 : 0) + Number(leaderBeforeRemove === 0 || leaderBeforeRemove === leaderDuringAdd)
+  );
 }

@@ -1,5 +1,5 @@
 /**
- * Represents the calls of PD's rule manager as data, and applies them. Source: tikv/pd
+ * Represents the requests that change PD's placement rules as data, and applies them to a rule set. Source: tikv/pd
  * pkg/schedule/placement/rule_manager.go.
  */
 import type { RuleGroup } from '../model/rule';
@@ -7,7 +7,7 @@ import type { RuleError, RuleResult } from './rule-error';
 import { RulePatch, type RuleSet } from './rule-set';
 import { type RuleContext, type RuleDraft, validateRule } from './validate';
 
-/** A group with all its rules. */
+/** A rule group with all its rules, which are not validated yet. */
 export interface RuleBundle extends RuleGroup {
   readonly rules: readonly RuleDraft[];
 }
@@ -18,7 +18,10 @@ export type BatchStep =
       readonly action: 'delete';
       readonly groupId: string;
       readonly id: string;
-      /** True if `id` is a prefix of ids. It then matches only rules that existed before the batch. */
+      /**
+       * True if the step deletes every rule of the group whose id starts with `id`. Rules that the same batch adds
+       * are not affected.
+       */
       readonly byPrefix: boolean;
     };
 
@@ -28,18 +31,19 @@ export type RuleChange =
   | { readonly do: 'batch'; readonly steps: readonly BatchStep[] }
   | { readonly do: 'setGroup'; readonly group: RuleGroup }
   | { readonly do: 'deleteGroup'; readonly id: string }
-  /** Replaces the rules of these groups, or of all groups if `override` is set. */
+  /** Replaces the groups of these bundles. If `override` is true, all other groups are deleted too. */
   | { readonly do: 'setBundles'; readonly bundles: readonly RuleBundle[]; readonly override: boolean }
   | { readonly do: 'deleteBundle'; readonly id: string; readonly isPattern: boolean };
 
 /** Returns the rule set after a change, or the reason why PD refuses the whole change. */
 export function changeRules(before: RuleSet, change: RuleChange, context: RuleContext): RuleResult<RuleSet> {
   const patch = new RulePatch(before);
-  const error = noteChange(before, patch, change, context);
+  const error = addToPatch(before, patch, change, context);
   return error === undefined ? patch.apply() : { ok: false, error };
 }
 
-function noteChange(
+/** Records a change in `patch`. Returns the error if the change is invalid, and otherwise undefined. */
+function addToPatch(
   before: RuleSet,
   patch: RulePatch,
   change: RuleChange,
@@ -51,7 +55,7 @@ function noteChange(
     case 'deleteRule':
       return void patch.deleteRule(change.groupId, change.id);
     case 'batch':
-      return batch(before, patch, change.steps, context);
+      return addBatch(before, patch, change.steps, context);
     case 'setGroup':
       return void patch.setGroup(change.group);
     case 'deleteGroup':
@@ -69,14 +73,14 @@ function setRules(
   context: RuleContext,
 ): RuleError | undefined {
   for (const draft of drafts) {
-    const rule = validateRule(draft, context);
-    if (!rule.ok) return rule.error;
-    patch.setRule(rule.value);
+    const validated = validateRule(draft, context);
+    if (!validated.ok) return validated.error;
+    patch.setRule(validated.value);
   }
   return undefined;
 }
 
-function batch(
+function addBatch(
   before: RuleSet,
   patch: RulePatch,
   steps: readonly BatchStep[],
@@ -99,12 +103,12 @@ function setBundles(
   before: RuleSet,
   patch: RulePatch,
   bundles: readonly RuleBundle[],
-  override: boolean,
+  replacesAllGroups: boolean,
   context: RuleContext,
 ): RuleError | undefined {
-  dropGroups(before, patch, (id) => override || bundles.some((bundle) => bundle.id === id));
-  for (const { rules, id, index, override: overrides } of bundles) {
-    patch.setGroup({ id, index, override: overrides });
+  dropGroups(before, patch, (id) => replacesAllGroups || bundles.some((bundle) => bundle.id === id));
+  for (const { rules, id, index, override: groupOverrides } of bundles) {
+    patch.setGroup({ id, index, override: groupOverrides });
     const error = setRules(patch, rules, { ...context, groupId: id });
     if (error !== undefined) return error;
   }
@@ -117,17 +121,17 @@ function deleteBundle(
   id: string,
   isPattern: boolean,
 ): RuleError | undefined {
-  if (!isPattern) return void dropGroups(before, patch, (group) => group === id);
+  if (!isPattern) return void dropGroups(before, patch, (groupId) => groupId === id);
   try {
     const pattern = new RegExp(id);
-    dropGroups(before, patch, (group) => pattern.test(group));
+    dropGroups(before, patch, (groupId) => pattern.test(groupId));
     return undefined;
   } catch {
     return { code: 'pattern', pd: 'ErrRegexp', figures: { pattern: id } };
   }
 }
 
-function dropGroups(before: RuleSet, patch: RulePatch, isMeant: (id: string) => boolean): void {
-  for (const { groupId, id } of before.rules) if (isMeant(groupId)) patch.deleteRule(groupId, id);
-  for (const { id } of before.groups) if (isMeant(id)) patch.deleteGroup(id);
+function dropGroups(before: RuleSet, patch: RulePatch, shouldDrop: (id: string) => boolean): void {
+  for (const { groupId, id } of before.rules) if (shouldDrop(groupId)) patch.deleteRule(groupId, id);
+  for (const { id } of before.groups) if (shouldDrop(id)) patch.deleteGroup(id);
 }

@@ -1,14 +1,20 @@
-/** Creates the default placement rules of a cluster. Source: placement/rule_manager.go, Initialize. */
+/**
+ * Creates the placement rules that a cluster has by default: PD's own, and those that TiDB adds for TiFlash. Source:
+ * placement/rule_manager.go, Initialize.
+ */
 import type { ReplicationConfig } from '../model/config';
 import type { Rule, RuleGroup } from '../model/rule';
 
-/** Returns `pd/default` for the replication settings. If witnesses are allowed, half of the copies are witnesses. */
+/**
+ * Returns the rule `pd/default` for the replication settings. If witnesses, which vote but hold no data, are allowed
+ * and there are at least three copies, a second rule turns half of the copies, rounded down, into witnesses.
+ */
 export function defaultRules(
   { maxReplicas, locationLabels, isolationLevel }: ReplicationConfig,
   allowsWitness: boolean,
 ): readonly Rule[] {
-  const witnesses = allowsWitness && maxReplicas >= 3 ? Math.trunc(maxReplicas / 2) : 0;
-  const voters: Rule = {
+  const witnessCount = allowsWitness && maxReplicas >= 3 ? Math.trunc(maxReplicas / 2) : 0;
+  const voterRule: Rule = {
     startKey: '',
     endKey: '',
     groupId: 'pd',
@@ -17,13 +23,13 @@ export function defaultRules(
     override: false,
     role: 'voter',
     isWitness: false,
-    count: maxReplicas - witnesses,
+    count: maxReplicas - witnessCount,
     labelConstraints: [],
     locationLabels,
     isolationLevel,
   };
-  if (witnesses === 0) return [voters];
-  return [voters, { ...voters, id: 'witness', isWitness: true, count: witnesses }];
+  if (witnessCount === 0) return [voterRule];
+  return [voterRule, { ...voterRule, id: 'witness', isWitness: true, count: witnessCount }];
 }
 
 /** The group of TiDB's rules for TiFlash. PD does not create these rules itself. */

@@ -1,21 +1,24 @@
 /**
- * Sorts rules and resolves overrides. Source: tikv/pd pkg/schedule/placement/rule.go, compareRule and
+ * Sorts placement rules and resolves their overrides. Source: tikv/pd pkg/schedule/placement/rule.go, compareRule and
  * prepareRulesForApply.
  */
 import type { Rule, RuleGroup } from '../model/rule';
 
-/** Groups by id. A group without an entry has index 0 and overrides nothing. */
+/** The rule groups, keyed by id. A group without an entry has index 0 and overrides nothing. */
 export type Groups = ReadonlyMap<string, RuleGroup>;
 
 export function groupOf(groups: Groups, id: string): RuleGroup {
   return groups.get(id) ?? { id, index: 0, override: false };
 }
 
-/** Compares by code point, to match PD's byte order. UTF-16 order differs beyond the Basic Multilingual Plane. */
+/**
+ * Compares by code point, which gives the same order as PD's comparison of UTF-8 bytes. JavaScript's `<` compares
+ * UTF-16 units, and would differ beyond the Basic Multilingual Plane.
+ */
 export function compareText(a: string, b: string): number {
   const [left, right] = [[...a], [...b]];
-  for (let at = 0; at < left.length && at < right.length; at++) {
-    const difference = (left[at]?.codePointAt(0) ?? 0) - (right[at]?.codePointAt(0) ?? 0);
+  for (let index = 0; index < left.length && index < right.length; index++) {
+    const difference = (left[index]?.codePointAt(0) ?? 0) - (right[index]?.codePointAt(0) ?? 0);
     if (difference !== 0) return difference;
   }
   return left.length - right.length;
@@ -36,17 +39,19 @@ export function compareRules(groups: Groups, a: Rule, b: Rule): number {
  * an overriding group drops the rules of all earlier groups.
  */
 export function rulesThatApply(sorted: readonly Rule[], groups: Groups): readonly Rule[] {
-  let earlier: readonly Rule[] = [];
-  let own: Rule[] = [];
-  let group: string | undefined;
+  let earlierGroupsRules: readonly Rule[] = [];
+  let currentGroupRules: Rule[] = [];
+  let currentGroupId: string | undefined;
   for (const rule of sorted) {
-    if (rule.groupId !== group) {
-      earlier = groupOf(groups, rule.groupId).override ? [] : [...earlier, ...own];
-      own = [];
-      group = rule.groupId;
+    if (rule.groupId !== currentGroupId) {
+      earlierGroupsRules = groupOf(groups, rule.groupId).override
+        ? []
+        : [...earlierGroupsRules, ...currentGroupRules];
+      currentGroupRules = [];
+      currentGroupId = rule.groupId;
     }
-    if (rule.override) own = [];
-    own.push(rule);
+    if (rule.override) currentGroupRules = [];
+    currentGroupRules.push(rule);
   }
-  return [...earlier, ...own];
+  return [...earlierGroupsRules, ...currentGroupRules];
 }

@@ -26,21 +26,22 @@ export function changeReplication(
   if (isolationLevel !== '' && !locationLabels.includes(isolationLevel)) {
     return { ok: false, refusal: 'isolation-level-unknown' };
   }
-  if (!after.enablePlacementRules || isSame(before, after)) return { ok: true, rules };
-  const rule = rules.find(({ groupId, id }) => groupId === 'pd' && id === 'default');
-  if (rule === undefined) return { ok: false, refusal: 'default-rule-missing' };
-  if (rule.startKey !== '' || rule.endKey !== '') return { ok: false, refusal: 'default-rule-narrowed' };
-  const held: ReplicationConfig = { ...before, ...rule, maxReplicas: rule.count };
-  if (!isSame(held, before)) return { ok: false, refusal: 'default-rule-differs' };
-  const changed: Rule = { ...rule, count: after.maxReplicas, locationLabels, isolationLevel };
-  return { ok: true, rules: rules.map((other) => (other === rule ? changed : other)) };
+  if (!after.enablePlacementRules || hasSameMirroredSettings(before, after)) return { ok: true, rules };
+  const defaultRule = rules.find(({ groupId, id }) => groupId === 'pd' && id === 'default');
+  if (defaultRule === undefined) return { ok: false, refusal: 'default-rule-missing' };
+  if (defaultRule.startKey !== '' || defaultRule.endKey !== '')
+    return { ok: false, refusal: 'default-rule-narrowed' };
+  const settingsInRule: ReplicationConfig = { ...before, ...defaultRule, maxReplicas: defaultRule.count };
+  if (!hasSameMirroredSettings(settingsInRule, before)) return { ok: false, refusal: 'default-rule-differs' };
+  const updatedRule: Rule = { ...defaultRule, count: after.maxReplicas, locationLabels, isolationLevel };
+  return { ok: true, rules: rules.map((other) => (other === defaultRule ? updatedRule : other)) };
 }
 
-function isSame(a: ReplicationConfig, b: ReplicationConfig): boolean {
+function hasSameMirroredSettings(a: ReplicationConfig, b: ReplicationConfig): boolean {
   return (
     a.maxReplicas === b.maxReplicas &&
     a.isolationLevel === b.isolationLevel &&
     a.locationLabels.length === b.locationLabels.length &&
-    a.locationLabels.every((label, at) => label === b.locationLabels[at])
+    a.locationLabels.every((label, index) => label === b.locationLabels[index])
   );
 }

@@ -1,4 +1,4 @@
-/** Defines the errors with which PD refuses rules, each with its field and its figures. */
+/** Defines the errors with which PD refuses placement rules. */
 
 /** PD's own name of the error, as in `[PD:placement:ErrRuleContent]`. */
 export type PdErrorName = 'ErrRuleContent' | 'ErrBuildRuleList' | 'ErrHexDecodingString' | 'ErrRegexp';
@@ -28,8 +28,9 @@ export interface RuleError {
   readonly pd: PdErrorName;
   /** The rule that the error refers to, if any. */
   readonly rule?: { readonly groupId: string; readonly id: string };
-  /** The key in PD's JSON, with the index of a constraint: `count`, `label_constraints.0.op`. */
+  /** The path of the invalid field in PD's JSON form of the rule, such as `count` or `label_constraints.0.op`. */
   readonly field?: string;
+  /** The values that the error's message shows, such as the invalid key. */
   readonly figures: Readonly<Record<string, string | number>>;
 }
 

@@ -1,14 +1,15 @@
 /**
- * Divides the key space at every key where a rule starts or ends, and lists the rules of each piece. Source: tikv/pd
- * pkg/schedule/placement/rule_list.go and pkg/schedule/rangelist.
+ * Divides the key space at every key where a placement rule starts or ends, and lists the rules of each resulting
+ * range. Source: tikv/pd pkg/schedule/placement/rule_list.go and pkg/schedule/rangelist.
  */
 import type { RuleView } from '../model/cluster-view';
 import type { Key } from '../model/key';
 import type { Rule } from '../model/rule';
-import { covers, cutsInside, cutsOf, pieceOf } from '../ranges';
+import { covers, cutsInside, cutsOf, segmentOf } from '../ranges';
 import { compareRules, type Groups, rulesThatApply } from './order';
 import type { RuleError, RuleResult } from './rule-error';
 
+/** A range in which the rules do not change. It ends where the next range of the list starts. */
 export interface RuleRange {
   readonly startKey: Key;
   /** All rules that cover the range, in order. */
@@ -19,40 +20,46 @@ export interface RuleRange {
 
 export type RuleList = readonly RuleRange[];
 
-/** Returns the list, or the reason why PD refuses it. Like PD, it does not check for a gap before the first rule. */
+/**
+ * Returns the ranges of the rules, or the reason why PD refuses the rules. Like PD, it accepts keys without a rule
+ * before the first range.
+ */
 export function ruleList(rules: readonly Rule[], groups: Groups): RuleResult<RuleList> {
   if (rules.length === 0)
     return { ok: false, error: { code: 'no-rule-left', pd: 'ErrBuildRuleList', figures: {} } };
   const sorted = [...rules].sort((a, b) => compareRules(groups, a, b));
-  const cuts = cutsOf(sorted);
+  const boundaries = cutsOf(sorted);
   const list: RuleRange[] = [];
-  for (const [at, startKey] of cuts.entries()) {
+  for (const [index, startKey] of boundaries.entries()) {
     const covering = sorted.filter((rule) => covers(rule, startKey));
     const applied = rulesThatApply(covering, groups);
-    const error = problemOf(applied, startKey, cuts[at + 1] ?? '');
+    const error = rangeErrorOf(applied, startKey, boundaries[index + 1] ?? '');
     if (error !== undefined) return { ok: false, error };
     list.push({ startKey, rules: covering, applied });
   }
   return { ok: true, value: list };
 }
 
-function problemOf(applied: readonly Rule[], startKey: Key, endKey: Key): RuleError | undefined {
+function rangeErrorOf(applied: readonly Rule[], startKey: Key, endKey: Key): RuleError | undefined {
   const refuse = (code: RuleError['code']): RuleError => ({
     code,
     pd: 'ErrBuildRuleList',
     figures: { startKey, endKey },
   });
   if (applied.length === 0) return refuse('range-without-rule');
-  const count = (role: Rule['role']) =>
+  const peerCountOf = (role: Rule['role']) =>
     applied.reduce((sum, rule) => (rule.role === role ? sum + rule.count : sum), 0);
-  if (count('leader') > 1) return refuse('range-many-leaders');
-  return count('leader') + count('voter') < 1 ? refuse('range-without-voter') : undefined;
+  if (peerCountOf('leader') > 1) return refuse('range-many-leaders');
+  return peerCountOf('leader') + peerCountOf('voter') < 1 ? refuse('range-without-voter') : undefined;
 }
 
-/** Returns the lookup interface of a list. A range that spans two pieces has no rules. */
+/**
+ * Returns the interface through which PD's decisions look up rules. A lookup that spans two ranges of the list finds
+ * no rules.
+ */
 export function ruleView(list: RuleList): RuleView {
   return {
-    rulesFor: (startKey, endKey) => pieceOf(list, startKey, endKey)?.applied ?? [],
+    rulesFor: (startKey, endKey) => segmentOf(list, startKey, endKey)?.applied ?? [],
     splitKeys: (startKey, endKey) => cutsInside(list, startKey, endKey),
   };
 }

@@ -1,4 +1,4 @@
-/** Defines PD's set of rules and groups, and patches to that set. Source: placement/config.go. */
+/** Defines PD's set of placement rules and rule groups, and patches to that set. Source: placement/config.go. */
 import type { Rule, RuleGroup } from '../model/rule';
 import { compareRules, compareText, type Groups, groupOf } from './order';
 import type { RuleResult } from './rule-error';
@@ -9,30 +9,35 @@ export interface RuleSet {
   readonly rules: readonly Rule[];
   /** The groups that have rules or non-default settings, ordered by index and then by id. */
   readonly groups: readonly RuleGroup[];
+  /** The same rules, arranged by key range. */
   readonly list: RuleList;
 }
 
-/** Returns the set of rules and groups, or the reason why PD would refuse it. */
+/** Builds a rule set, or returns the reason why PD would refuse it. */
 export function ruleSet(rules: readonly Rule[], groups: readonly RuleGroup[]): RuleResult<RuleSet> {
-  const kept = new Map(groups.filter(isNotable).map((group) => [group.id, group]));
-  const list = ruleList(rules, kept);
+  const groupsById = new Map(groups.filter(hasNonDefaultSettings).map((group) => [group.id, group]));
+  const list = ruleList(rules, groupsById);
   if (!list.ok) return list;
-  for (const { groupId } of rules) kept.set(groupId, groupOf(kept, groupId));
+  // Add a default entry for each group that has rules but no settings.
+  for (const { groupId } of rules) groupsById.set(groupId, groupOf(groupsById, groupId));
   return {
     ok: true,
     value: {
-      rules: [...rules].sort((a, b) => compareRules(kept, a, b)),
-      groups: [...kept.values()].sort((a, b) => a.index - b.index || compareText(a.id, b.id)),
+      rules: [...rules].sort((a, b) => compareRules(groupsById, a, b)),
+      groups: [...groupsById.values()].sort((a, b) => a.index - b.index || compareText(a.id, b.id)),
       list: list.value,
     },
   };
 }
 
-function isNotable({ index, override }: RuleGroup): boolean {
+function hasNonDefaultSettings({ index, override }: RuleGroup): boolean {
   return index !== 0 || override;
 }
 
-/** The pending changes of an update, by rule and group name. The last change of each wins, and null deletes a rule. */
+/**
+ * The pending changes of an update, keyed by the ids of the rules and groups. The last change to a rule or group
+ * wins, and null deletes a rule.
+ */
 export class RulePatch {
   private readonly rules = new Map<string, Rule | null>();
   private readonly groups = new Map<string, RuleGroup>();

@@ -1,4 +1,7 @@
-/** Validates a rule with PD's checks, in PD's order. Source: pkg/schedule/placement/rule_manager.go, adjustRule. */
+/**
+ * Validates a placement rule with PD's checks, in PD's order. Source: pkg/schedule/placement/rule_manager.go,
+ * adjustRule.
+ */
 import { decodeKey } from '../encoded-key';
 import { matchesConstraints } from '../label-constraint';
 import type { Key } from '../model/key';
@@ -12,7 +15,7 @@ import {
 import type { Store } from '../model/store';
 import type { RuleError, RuleErrorCode, RuleResult } from './rule-error';
 
-/** A rule before validation. Its role, operators and keys may be any text. */
+/** A rule before validation. Its role, the `op` of its constraints, and its start and end keys may be any text. */
 export interface RuleDraft extends Omit<Rule, 'role' | 'labelConstraints'> {
   readonly role: string;
   readonly labelConstraints: readonly ConstraintDraft[];
@@ -25,20 +28,20 @@ export interface ConstraintDraft {
 }
 
 export interface RuleContext {
-  /** PD's `key-type`. With `table` or `txn`, keys must be encoded; with other values they need not be. */
+  /** PD's `key-type`. With `table` or `txn`, the start and end keys must be in TiKV's memcomparable encoding. */
   readonly keyType: string;
   readonly maxReplicas: number;
   /** A rule must match one of these stores, unless the list is empty, as in a cluster that is starting. */
   readonly stores: readonly Store[];
-  /** The group of the bundle that contains the rule. */
+  /** If the rule is submitted as part of a whole group, the id of that group. */
   readonly groupId?: string;
 }
 
 /** Returns the validated rule, or the first error that PD would report. */
 export function validateRule(draft: RuleDraft, context: RuleContext): RuleResult<Rule> {
-  const check = new RuleChecks(draft, context);
-  const error = check.first();
-  return error === undefined ? { ok: true, value: check.rule() } : { ok: false, error };
+  const checks = new RuleChecks(draft, context);
+  const error = checks.firstError();
+  return error === undefined ? { ok: true, value: checks.validatedRule() } : { ok: false, error };
 }
 
 type RuleValidator = () => RuleError | undefined;
@@ -57,17 +60,17 @@ class RuleChecks {
     this.endKey = draft.endKey.toLowerCase();
   }
 
-  first(): RuleError | undefined {
+  firstError(): RuleError | undefined {
     const checks: readonly RuleValidator[] = [
-      () => this.hex('start_key', this.startKey),
-      () => this.hex('end_key', this.endKey),
-      () => this.range(),
-      () => this.encoded('start_key', this.startKey),
-      () => this.encoded('end_key', this.endKey),
-      () => this.names(),
-      () => this.roleAndCount(),
-      () => this.constraints(),
-      () => this.anyStore(),
+      () => this.checkHex('start_key', this.startKey),
+      () => this.checkHex('end_key', this.endKey),
+      () => this.checkRange(),
+      () => this.checkEncoding('start_key', this.startKey),
+      () => this.checkEncoding('end_key', this.endKey),
+      () => this.checkIds(),
+      () => this.checkRoleAndCount(),
+      () => this.checkConstraints(),
+      () => this.checkMatchesAnyStore(),
     ];
     for (const check of checks) {
       const error = check();
@@ -76,8 +79,8 @@ class RuleChecks {
     return undefined;
   }
 
-  /** Returns the rule as PD stores it. Call it only after `first` found no error. */
-  rule(): Rule {
+  /** Returns the rule as PD stores it. Call it only after `firstError` found no error. */
+  validatedRule(): Rule {
     const { draft, groupId, startKey, endKey } = this;
     return {
       ...draft,
@@ -89,22 +92,23 @@ class RuleChecks {
     };
   }
 
+  /** Returns an error for a field of this rule. `figures` are the values that its message shows. */
   private refuse(code: RuleErrorCode, field: string, figures: RuleError['figures'] = {}): RuleError {
-    const pd = code === 'hex' ? 'ErrHexDecodingString' : 'ErrRuleContent';
-    return { code, pd, rule: { groupId: this.groupId, id: this.draft.id }, field, figures };
+    const pdErrorName = code === 'hex' ? 'ErrHexDecodingString' : 'ErrRuleContent';
+    return { code, pd: pdErrorName, rule: { groupId: this.groupId, id: this.draft.id }, field, figures };
   }
 
-  private hex(field: string, key: Key): RuleError | undefined {
+  private checkHex(field: string, key: Key): RuleError | undefined {
     return /^([0-9a-f]{2})*$/.test(key) ? undefined : this.refuse('hex', field, { key });
   }
 
-  private range(): RuleError | undefined {
+  private checkRange(): RuleError | undefined {
     const { startKey, endKey } = this;
     if (endKey === '' || endKey > startKey) return undefined;
     return this.refuse('end-before-start', 'end_key', { startKey, endKey });
   }
 
-  private encoded(field: string, key: Key): RuleError | undefined {
+  private checkEncoding(field: string, key: Key): RuleError | undefined {
     const { keyType } = this.context;
     if ((keyType !== 'table' && keyType !== 'txn') || key === '') return undefined;
     const decoded = decodeKey(key);
@@ -113,38 +117,39 @@ class RuleChecks {
       : this.refuse('key-not-encoded', field, { key, keyType, flaw: decoded.flaw });
   }
 
-  private names(): RuleError | undefined {
+  private checkIds(): RuleError | undefined {
     const { groupId, context, draft } = this;
-    const wanted = context.groupId ?? '';
-    if (wanted !== '' && groupId !== wanted) {
-      return this.refuse('group-mismatch', 'group_id', { groupId, wanted });
+    const requiredGroupId = context.groupId ?? '';
+    if (requiredGroupId !== '' && groupId !== requiredGroupId) {
+      return this.refuse('group-mismatch', 'group_id', { groupId, wanted: requiredGroupId });
     }
     if (groupId === '') return this.refuse('group-empty', 'group_id');
     return draft.id === '' ? this.refuse('id-empty', 'id') : undefined;
   }
 
-  private roleAndCount(): RuleError | undefined {
+  private checkRoleAndCount(): RuleError | undefined {
     const { role, count, isWitness } = this.draft;
     const { maxReplicas } = this.context;
     if (roleOf(role) === undefined) return this.refuse('role', 'role', { role });
     if (count <= 0) return this.refuse('count', 'count', { count });
     if (role === 'leader' && count > 1) return this.refuse('many-leaders', 'count', { count });
-    const most = Math.trunc(maxReplicas / 2);
-    if (isWitness && count > most) return this.refuse('many-witnesses', 'count', { count, most });
+    const maxWitnesses = Math.trunc(maxReplicas / 2);
+    if (isWitness && count > maxWitnesses)
+      return this.refuse('many-witnesses', 'count', { count, most: maxWitnesses });
     return undefined;
   }
 
-  private constraints(): RuleError | undefined {
-    for (const [at, { key, op, values }] of this.draft.labelConstraints.entries()) {
-      const field = `label_constraints.${at}`;
-      if (!isOperator(op)) return this.refuse('operator', `${field}.op`, { op });
+  private checkConstraints(): RuleError | undefined {
+    for (const [index, { key, op, values }] of this.draft.labelConstraints.entries()) {
+      const field = `label_constraints.${index}`;
+      if (!isConstraintOperator(op)) return this.refuse('operator', `${field}.op`, { op });
       const isTiflash = key === 'engine' && values.includes('tiflash');
       if (this.draft.isWitness && isTiflash) return this.refuse('witness-on-tiflash', field);
     }
     return undefined;
   }
 
-  private anyStore(): RuleError | undefined {
+  private checkMatchesAnyStore(): RuleError | undefined {
     const { stores } = this.context;
     const constraints = this.knownConstraints();
     if (stores.length === 0 || stores.some((store) => matchesConstraints(store, constraints))) {
@@ -155,7 +160,7 @@ class RuleChecks {
 
   private knownConstraints(): readonly LabelConstraint[] {
     return this.draft.labelConstraints.flatMap(({ key, op, values }) =>
-      isOperator(op) ? [{ key, op, values }] : [],
+      isConstraintOperator(op) ? [{ key, op, values }] : [],
     );
   }
 }
@@ -164,6 +169,6 @@ function roleOf(text: string): RuleRole | undefined {
   return ruleRoles.find((role) => role === text);
 }
 
-function isOperator(text: string): text is LabelConstraint['op'] {
-  return constraintOperators.some((operator) => operator === text);
+function isConstraintOperator(text: string): text is LabelConstraint['op'] {
+  return constraintOperators.some((op) => op === text);
 }

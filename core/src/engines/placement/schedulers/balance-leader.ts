@@ -1,23 +1,25 @@
 /**
- * Moves leaders from stores with many to stores with few. It alternates between moving out of the fullest store and
- * into the emptiest. Source: tikv/pd pkg/schedule/schedulers/balance_leader.go.
+ * Implements PD's balance-leader scheduler, which moves leaders from stores with a high leader score to stores with a
+ * low one. It alternates between moving a leader out of the fullest store and into the emptiest. The scores include
+ * the "influence": the changes that running operators will still make. Source: tikv/pd
+ * pkg/schedule/schedulers/balance_leader.go.
  */
 import { mapped } from '../../../base/collections/mapped';
 import { regionDownFilter, regionPendingFilter, regionRefusal } from '../filter/region-filter';
 import { leaderSafeguard } from '../filter/rule-fit';
 import { specialUseFilter } from '../filter/simple';
-import { passes, selectStores } from '../filter/store-filter';
+import { passesFilters, selectStores } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
 import type { Operator } from '../model/operator';
 import type { Region } from '../model/region';
 import type { Store } from '../model/store';
 import { createTransferLeader } from '../operator/build';
 import type { Balance } from '../score/tolerance';
-import { MoveEvaluator, orderScore, selectEnds } from './balance';
+import { MoveEvaluator, scoreWithInfluence, selectEligibleStores } from './balance';
 import { CandidateStores } from './candidate-stores';
-import { followerStores, type Scheduling, searchOn, tiers } from './scheduling';
+import { followerStores, groupsByScore, type Scheduling, searchRegionsOn } from './scheduling';
 
-const name = 'balance-leader-scheduler';
+const schedulerName = 'balance-leader-scheduler';
 const storeFilters = [storeStateFilter({ transferLeader: true }), specialUseFilter()];
 const regionFilters = [regionPendingFilter, regionDownFilter];
 
@@ -25,98 +27,130 @@ const regionFilters = [regionPendingFilter, regionDownFilter];
 export const balanceLeaderBatch = 4;
 
 /** Returns up to `batch` operators, each for a different Region. */
-export function balanceLeader(asked: Scheduling, batch: number): readonly Operator[] {
-  const { view } = asked;
-  const scheduling = { ...asked, influence: asked.influence.copy() };
+export function balanceLeader(input: Scheduling, batch: number): readonly Operator[] {
+  const { view } = input;
+  // Copy the influence, because the round adds its own operators to it and must not change the caller's object.
+  const scheduling = { ...input, influence: input.influence.copy() };
   const balance: Balance = { resource: 'leader', policy: view.config.schedule.leaderSchedulePolicy };
-  const score = (store: Store) => orderScore(scheduling, balance, store);
-  const ends = selectEnds(view, storeFilters, name);
-  // Older versions also take leaders from stores that fail the source filters.
-  const movable = view.profile.balanceLeaderChecksSourceOfInward ? ends : { ...ends, sources: view.stores };
-  const evaluator = new MoveEvaluator(scheduling, balance, movable);
+  const score = (store: Store) => scoreWithInfluence(scheduling, balance, store);
+  const eligibleStores = selectEligibleStores(view, storeFilters, schedulerName);
+  // Older PD versions do not filter the source when they move a leader into a store, so any store can be a source.
+  const evaluatedStores = view.profile.balanceLeaderChecksSourceOnTransferIn
+    ? eligibleStores
+    : { ...eligibleStores, sources: view.stores };
+  const evaluator = new MoveEvaluator(scheduling, balance, evaluatedStores);
   if (!evaluator.canImprove()) return [];
-  const sources = new CandidateStores(ends.sources, 'descending', score);
-  const targets = new CandidateStores([...ends.targets], 'ascending', score);
-  const round: Round = { scheduling, balance, used: new Set<number>(), lists: [sources, targets], evaluator };
-  const made: Operator[] = [];
-  const take = (list: CandidateStores, find: (round: Round, store: Store) => Operator | undefined) => {
-    const store = list.current;
-    if (store === undefined || made.length >= batch) return;
-    const operator = find(round, store);
-    if (operator === undefined) return list.next();
-    made.push(operator);
-    note(round, operator);
+  const sources = new CandidateStores(eligibleStores.sources, 'descending', score);
+  const targets = new CandidateStores([...eligibleStores.targets], 'ascending', score);
+  const round: Round = {
+    scheduling,
+    balance,
+    usedRegionIds: new Set<number>(),
+    lists: [sources, targets],
+    evaluator,
   };
-  while (made.length < batch && (sources.current !== undefined || targets.current !== undefined)) {
-    take(sources, transferOut);
-    take(targets, transferIn);
+  const operators: Operator[] = [];
+  const tryCurrentStore = (
+    list: CandidateStores,
+    findTransfer: (round: Round, store: Store) => Operator | undefined,
+  ) => {
+    const store = list.current;
+    if (store === undefined || operators.length >= batch) return;
+    const operator = findTransfer(round, store);
+    if (operator === undefined) return list.next();
+    operators.push(operator);
+    recordOperator(round, operator);
+  };
+  while (operators.length < batch && (sources.current !== undefined || targets.current !== undefined)) {
+    tryCurrentStore(sources, transferOut);
+    tryCurrentStore(targets, transferIn);
   }
-  return made;
+  return operators;
 }
 
 interface Round {
   readonly scheduling: Scheduling;
   readonly balance: Balance;
   /** The Regions that already have an operator in this round. */
-  readonly used: Set<number>;
-  /** The source stores and the target stores. */
+  readonly usedRegionIds: Set<number>;
+  /** The source stores, fullest first, and the target stores, emptiest first. */
   readonly lists: readonly [CandidateStores, CandidateStores];
   readonly evaluator: MoveEvaluator;
 }
 
 /** Adds an operator's influence to the round, and sorts the affected stores again. */
-function note({ scheduling, used, lists, evaluator }: Round, operator: Operator): void {
+function recordOperator(
+  { scheduling, usedRegionIds: used, lists, evaluator }: Round,
+  operator: Operator,
+): void {
   const region = scheduling.regions.region(operator.regionId);
-  const moved: number[] = [];
+  const affectedStoreIds: number[] = [];
   for (const step of operator.steps)
-    if (step.type === 'TransferLeader') moved.push(step.fromStore, step.toStore);
-  const stores = mapped(moved, (id) => scheduling.view.store(id)).filter((store) => store !== undefined);
+    if (step.type === 'TransferLeader') affectedStoreIds.push(step.fromStore, step.toStore);
+  const stores = mapped(affectedStoreIds, (id) => scheduling.view.store(id)).filter(
+    (store) => store !== undefined,
+  );
   const positions = mapped(lists, (list) => list.positionsOf(stores));
+  // `add` returns the ids of the stores whose influence has changed, and `forget` drops their cached scores.
   if (region !== undefined) evaluator.forget(scheduling.influence.add(operator, region));
   used.add(operator.regionId);
-  for (const [at, list] of lists.entries()) list.resort(stores, positions[at] ?? []);
+  for (const [index, list] of lists.entries()) list.sortAgain(stores, positions[index] ?? []);
 }
 
 /** Transfers a leader from `source` to the follower's store with the lowest score, if that improves the balance. */
 function transferOut(round: Round, source: Store): Operator | undefined {
   const { scheduling, balance, evaluator } = round;
-  if (!evaluator.canImproveFrom(source, round.lists[1].current)) return undefined;
+  const likelyTarget = round.lists[1].current;
+  if (!evaluator.canImproveFrom(source, likelyTarget)) return undefined;
   const { view } = scheduling;
-  return searchOn(scheduling, source.id, 'leader', (region) => {
+  return searchRegionsOn(scheduling, source.id, 'leader', (region) => {
     // Check the scores first: they reject most Regions and cost far less than the filters.
-    const worthy = followerStores(view, region).filter((target) => evaluator.improves(source, target));
-    if (worthy.length === 0 || !isMovable(round, region)) return [];
+    const improvingTargets = followerStores(view, region).filter((target) =>
+      evaluator.improves(source, target),
+    );
+    if (improvingTargets.length === 0 || !isMovable(round, region)) return [];
     const filters = [...storeFilters, ...leaderSafeguard(view, region, source, false)];
-    const targets = selectStores(view, worthy, filters, 'target', name);
-    for (const tier of tiers(targets, (store) => orderScore(scheduling, balance, store), 'ascending')) {
-      const operators = tier.flatMap((target) => transfer(round, region, target));
+    const targets = selectStores(view, improvingTargets, filters, 'target', schedulerName);
+    for (const equalTargets of groupsByScore(
+      targets,
+      (store) => scoreWithInfluence(scheduling, balance, store),
+      'ascending',
+    )) {
+      const operators = equalTargets.flatMap((target) => transfer(round, region, target));
       if (operators.length > 0) return operators;
     }
     return [];
   });
 }
 
+/** Transfers to `target` the leader of a Region that has a follower there, if that improves the balance. */
 function transferIn(round: Round, target: Store): Operator | undefined {
   const { scheduling, evaluator } = round;
-  if (!evaluator.canImproveTo(target, round.lists[0].current)) return undefined;
+  const likelySource = round.lists[0].current;
+  if (!evaluator.canImproveTo(target, likelySource)) return undefined;
   const { view } = scheduling;
-  return searchOn(scheduling, target.id, 'follower', (region) => {
+  return searchRegionsOn(scheduling, target.id, 'follower', (region) => {
     const source = region.leader === null ? undefined : view.store(region.leader.storeId);
     if (source === undefined || !evaluator.improves(source, target) || !isMovable(round, region)) return [];
-    const checksSource = view.profile.balanceLeaderChecksSourceOfInward;
-    if (checksSource && !passes(view, storeFilters, 'source', source, name)) return [];
+    const checksSource = view.profile.balanceLeaderChecksSourceOnTransferIn;
+    if (checksSource && !passesFilters(view, storeFilters, 'source', source, schedulerName)) return [];
     const filters = [...storeFilters, ...leaderSafeguard(view, region, source, false)];
-    return passes(view, filters, 'target', target, name) ? transfer(round, region, target) : [];
+    return passesFilters(view, filters, 'target', target, schedulerName)
+      ? transfer(round, region, target)
+      : [];
   });
 }
 
-function isMovable({ scheduling: { view }, used }: Round, region: Region): boolean {
+function isMovable({ scheduling: { view }, usedRegionIds: used }: Round, region: Region): boolean {
   return (
     !used.has(region.id) && !view.isHot(region) && regionRefusal(view, region, regionFilters) === undefined
   );
 }
 
 function transfer({ scheduling: { view } }: Round, region: Region, target: Store): readonly Operator[] {
-  const result = createTransferLeader({ view, region, description: name, kinds: ['leader'] }, target.id);
+  const result = createTransferLeader(
+    { view, region, description: schedulerName, kinds: ['leader'] },
+    target.id,
+  );
   return result.ok ? [result.operator] : [];
 }

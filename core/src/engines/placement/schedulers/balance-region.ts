@@ -1,5 +1,7 @@
 /**
- * Moves peers from full stores to empty ones. Source: tikv/pd pkg/schedule/schedulers/balance_region.go.
+ * Implements PD's balance-region scheduler, which moves peers from full stores to empty ones. A store is "fuller" if
+ * its region score is higher. The scores include the "influence": the changes that running operators will still make.
+ * Source: tikv/pd pkg/schedule/schedulers/balance_region.go.
  */
 import { mapped } from '../../../base/collections/mapped';
 import {
@@ -14,7 +16,7 @@ import {
 } from '../filter/region-filter';
 import { placementSafeguard } from '../filter/rule-fit';
 import { excludedFilter, specialUseFilter } from '../filter/simple';
-import { passes } from '../filter/store-filter';
+import { passesFilters } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
 import type { ClusterView } from '../model/cluster-view';
 import type { Operator } from '../model/operator';
@@ -22,22 +24,26 @@ import { peerOnStore, type Region } from '../model/region';
 import type { Store } from '../model/store';
 import { createMovePeer } from '../operator/build';
 import type { Balance } from '../score/tolerance';
-import { MoveEvaluator, orderScore, selectEnds } from './balance';
+import { MoveEvaluator, scoreWithInfluence, selectEligibleStores } from './balance';
 import type { PeerClass } from './region-index';
-import { equalsOf, type Scheduling, type Scored, searchOn } from './scheduling';
+import { groupEqualScores, type Scheduling, type Scored, searchRegionsOn } from './scheduling';
 
-const name = 'balance-region-scheduler';
+const schedulerName = 'balance-region-scheduler';
 const balance: Balance = { resource: 'region', policy: 'size' };
 const storeFilters = [storeStateFilter({ moveRegion: true }), specialUseFilter()];
 
 /** The order in which PD tries peers. Pending peers come first, because their disk may be too slow. */
-const classes: readonly PeerClass[] = ['pending', 'follower', 'leader', 'learner'];
+const peerClasses: readonly PeerClass[] = ['pending', 'follower', 'leader', 'learner'];
 
 interface Round {
   readonly scheduling: Scheduling;
   readonly evaluator: MoveEvaluator;
-  /** The untried sources in groups of equal score, the emptiest first. */
-  readonly byFill: readonly (readonly Store[])[];
+  /**
+   * The stores that pass the source filters and have not been tried as a source, in groups of equal score, the
+   * emptiest first. Targets are taken from them too.
+   */
+  readonly untriedGroups: readonly (readonly Store[])[];
+  /** The stores that pass the target filters. */
   readonly targets: ReadonlySet<Store>;
 }
 
@@ -47,63 +53,78 @@ export function balanceRegion(scheduling: Scheduling): readonly Operator[] {
   return operator === undefined ? [] : [operator];
 }
 
-/** Runs several rounds on one view. Between rounds, only the stores of the last operator are scored again. */
+/**
+ * Runs several rounds on one snapshot of the cluster. Between rounds, only the stores of the last operator are scored
+ * again.
+ */
 export class RegionBalancer {
   private readonly evaluator: MoveEvaluator;
   private readonly targets: ReadonlySet<Store>;
   /** The sources, the emptiest first. */
-  private readonly scored: Scored<Store>[];
+  private readonly scoredSources: Scored<Store>[];
 
   constructor(private readonly scheduling: Scheduling) {
-    const ends = selectEnds(scheduling.view, storeFilters, name);
-    this.evaluator = new MoveEvaluator(scheduling, balance, ends);
-    this.targets = ends.targets;
-    this.scored = mapped(ends.sources, (item) => ({ item, score: orderScore(scheduling, balance, item) }));
+    const eligibleStores = selectEligibleStores(scheduling.view, storeFilters, schedulerName);
+    this.evaluator = new MoveEvaluator(scheduling, balance, eligibleStores);
+    this.targets = eligibleStores.targets;
+    this.scoredSources = mapped(eligibleStores.sources, (item) => ({
+      item,
+      score: scoreWithInfluence(scheduling, balance, item),
+    }));
     this.sort();
   }
 
-  /** Returns the operator of one round. Targets must also pass the source filters; the emptiest store is never a source. */
+  /**
+   * Returns the operator of one round. It tries the sources from the fullest down. The last remaining store is not
+   * tried, because no emptier target exists for it.
+   */
   next(): Operator | undefined {
-    const { scheduling, evaluator, targets, scored } = this;
-    const { choose, fruitless } = scheduling;
-    const emptiest = scored.find(({ item }) => targets.has(item))?.item;
-    const first = scored.at(-1)?.item;
-    if (first === undefined || !(evaluator.canImproveFrom(first, emptiest) || evaluator.canImprove()))
+    const { scheduling, evaluator, targets, scoredSources } = this;
+    // `choose` picks one of several equal stores. `exhaustedSourceIds` has the sources that had no move before.
+    const { choose, exhaustedSourceIds } = scheduling;
+    const emptiestTarget = scoredSources.find(({ item }) => targets.has(item))?.item;
+    const fullestSource = scoredSources.at(-1)?.item;
+    if (
+      fullestSource === undefined ||
+      !(evaluator.canImproveFrom(fullestSource, emptiestTarget) || evaluator.canImprove())
+    )
       return undefined;
-    const byFill = equalsOf(scored);
-    const round = { scheduling, evaluator, byFill, targets };
-    for (let left = scored.length; left > 1; left--) {
-      if (byFill.at(-1)?.length === 0) byFill.pop();
-      const fullest = byFill.at(-1) ?? [];
-      const source = choose(fullest);
+    const untriedGroups = groupEqualScores(scoredSources);
+    const round: Round = { scheduling, evaluator, untriedGroups, targets };
+    for (let untriedCount = scoredSources.length; untriedCount > 1; untriedCount--) {
+      if (untriedGroups.at(-1)?.length === 0) untriedGroups.pop();
+      const fullestGroup = untriedGroups.at(-1) ?? [];
+      const source = choose(fullestGroup);
       if (source === undefined) break;
-      if (fullest.length === 1) fullest.pop();
-      else fullest.splice(fullest.indexOf(source), 1);
-      if (fruitless?.has(source.id) || !evaluator.canImproveFrom(source, emptiest)) continue;
+      if (fullestGroup.length === 1) fullestGroup.pop();
+      else fullestGroup.splice(fullestGroup.indexOf(source), 1);
+      if (exhaustedSourceIds?.has(source.id) || !evaluator.canImproveFrom(source, emptiestTarget)) continue;
       const operator = moveFrom(round, source);
       if (operator !== undefined) return operator;
-      fruitless?.add(source.id);
+      exhaustedSourceIds?.add(source.id);
     }
     return undefined;
   }
 
   /** Adds the influence of a started operator, and scores its stores again. */
-  note(operator: Operator, region: Region): void {
+  recordOperator(operator: Operator, region: Region): void {
     const { scheduling } = this;
-    const ids = scheduling.influence.add(operator, region);
-    this.evaluator.forget(ids);
-    for (const one of this.scored)
-      if (ids.has(one.item.id)) one.score = orderScore(scheduling, balance, one.item);
+    const changedStoreIds = scheduling.influence.add(operator, region);
+    this.evaluator.forget(changedStoreIds);
+    for (const source of this.scoredSources)
+      if (changedStoreIds.has(source.item.id))
+        source.score = scoreWithInfluence(scheduling, balance, source.item);
     this.sort();
   }
 
   private sort(): void {
-    this.scored.sort((a, b) => a.score - b.score);
+    this.scoredSources.sort((a, b) => a.score - b.score);
   }
 }
 
+/** Returns an operator that moves a peer off `source`. It searches only the first peer class with a movable Region. */
 function moveFrom(round: Round, source: Store): Operator | undefined {
-  const targets = worthyTargets(round, source);
+  const targets = improvingTargets(round, source);
   if (targets.length === 0) return undefined;
   const { scheduling } = round;
   const filters: readonly RegionFilter[] = [
@@ -114,26 +135,33 @@ function moveFrom(round: Round, source: Store): Operator | undefined {
     regionWitnessFilter(source.id),
   ];
   const { view, regions, ranges } = scheduling;
-  for (const peerClass of classes) {
-    const asked = peerClass === 'pending' ? filters : [...filters, regionPendingFilter];
-    const isMovable = (region: Region) => regionRefusal(view, region, asked) === undefined;
+  for (const peerClass of peerClasses) {
+    const regionFilters = peerClass === 'pending' ? filters : [...filters, regionPendingFilter];
+    const isMovable = (region: Region) => regionRefusal(view, region, regionFilters) === undefined;
     if (!regions.on(source.id, peerClass, ranges).some(isMovable)) continue;
-    return searchOn(scheduling, source.id, peerClass, (region) =>
+    return searchRegionsOn(scheduling, source.id, peerClass, (region) =>
       transferPeer(view, region, source, targets, isMovable),
     );
   }
   return undefined;
 }
 
-/** Returns the targets that improve the balance for any Region of `source`, in groups of equal score, emptiest first. */
-function worthyTargets({ evaluator, byFill, targets }: Round, source: Store): readonly (readonly Store[])[] {
+/**
+ * Returns the targets to which a move from `source` improves the balance, whichever Region moves. They are in groups
+ * of equal score, the emptiest first.
+ */
+function improvingTargets(
+  { evaluator, untriedGroups, targets }: Round,
+  source: Store,
+): readonly (readonly Store[])[] {
   const groups: Store[][] = [];
-  const isWorthy = (target: Store) => evaluator.improves(source, target) && targets.has(target);
-  for (const group of byFill) if (group.some(isWorthy)) groups.push(group.filter(isWorthy));
+  const improvesBalance = (target: Store) => evaluator.improves(source, target) && targets.has(target);
+  for (const group of untriedGroups)
+    if (group.some(improvesBalance)) groups.push(group.filter(improvesBalance));
   return groups;
 }
 
-/** Returns the operators that move a peer to one of the emptiest stores that keep the placement valid. */
+/** Returns one operator for each of the emptiest targets that keep the placement valid. PD would choose any one of them. */
 function transferPeer(
   view: ClusterView,
   region: Region,
@@ -141,18 +169,21 @@ function transferPeer(
   targets: readonly (readonly Store[])[],
   isMovable: (region: Region) => boolean,
 ): readonly Operator[] {
-  const old = peerOnStore(region, source.id);
-  if (old === undefined || region.leader === null || view.isHot(region)) return [];
-  const excluded = new Set(mapped(region.peers, ({ storeId }) => storeId));
-  const filters = [excludedFilter(excluded, excluded), placementSafeguard(view, region, source)];
-  const isAllowed = (target: Store) => passes(view, filters, 'target', target, name);
-  const best = targets.find((group) => group.some(isAllowed));
-  if (best === undefined || !isMovable(region)) return [];
+  const oldPeer = peerOnStore(region, source.id);
+  if (oldPeer === undefined || region.leader === null || view.isHot(region)) return [];
+  const storeIdsWithPeer = new Set(mapped(region.peers, ({ storeId }) => storeId));
+  const filters = [
+    excludedFilter(storeIdsWithPeer, storeIdsWithPeer),
+    placementSafeguard(view, region, source),
+  ];
+  const isAllowed = (target: Store) => passesFilters(view, filters, 'target', target, schedulerName);
+  const emptiestGroup = targets.find((group) => group.some(isAllowed));
+  if (emptiestGroup === undefined || !isMovable(region)) return [];
   // If the operator cannot be built, PD skips the Region.
-  return best.filter(isAllowed).flatMap((target) => {
-    const peer = { id: 0, storeId: target.id, role: old.role, isWitness: false };
-    const order = { view, region, description: name, kinds: ['region'] } as const;
-    const result = createMovePeer(order, source.id, peer);
+  return emptiestGroup.filter(isAllowed).flatMap((target) => {
+    const peer = { id: 0, storeId: target.id, role: oldPeer.role, isWitness: false };
+    const request = { view, region, description: schedulerName, kinds: ['region'] } as const;
+    const result = createMovePeer(request, source.id, peer);
     return result.ok ? [result.operator] : [];
   });
 }

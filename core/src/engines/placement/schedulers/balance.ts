@@ -1,4 +1,8 @@
-/** Decides whether a move between two stores improves their balance, taking running operators into account. */
+/**
+ * Decides whether moving a leader or a peer between two stores improves their balance. The stores' scores include the
+ * "influence", which is what running operators will still change. A move is judged as if it moved an amount called the
+ * "tolerance". It improves the balance only if the source still has a higher score than the target afterwards.
+ */
 
 import { rememberedPair } from '../../../base/collections/remembered';
 import { type StoreFilter, selectStores } from '../filter/store-filter';
@@ -14,26 +18,33 @@ import {
 import type { Scheduling } from './scheduling';
 
 /** Returns the score by which stores are sorted. It includes the influence of running operators, but no tolerance. */
-export function orderScore({ view, influence }: Scheduling, balance: Balance, store: Store): number {
-  return resourceScore(view.config, balance, store, influence.on(store.id, balance));
+export function scoreWithInfluence({ view, influence }: Scheduling, balance: Balance, store: Store): number {
+  return resourceScore(view.config, balance, store, influence.amountOn(store.id, balance));
 }
 
 /** The stores that can be sources of a move, and those that can be targets. */
-export interface Ends {
+export interface EligibleStores {
   readonly sources: readonly Store[];
   readonly targets: ReadonlySet<Store>;
 }
 
-const ends = rememberedPair(
-  (view: ClusterView, filters: readonly StoreFilter[]): Ends => endsOf(view, filters, ''),
+const cachedEligibleStores = rememberedPair(
+  (view: ClusterView, filters: readonly StoreFilter[]): EligibleStores => filterStores(view, filters, ''),
 );
 
-/** Returns the sources and targets that pass the filters. The result is cached unless the view is traced. */
-export function selectEnds(view: ClusterView, filters: readonly StoreFilter[], scope: string): Ends {
-  return view.trace === undefined ? ends(view, filters) : endsOf(view, filters, scope);
+/**
+ * Returns the sources and targets that pass the filters. The result is cached unless the decision is traced. `scope`
+ * names the caller in the trace.
+ */
+export function selectEligibleStores(
+  view: ClusterView,
+  filters: readonly StoreFilter[],
+  scope: string,
+): EligibleStores {
+  return view.trace === undefined ? cachedEligibleStores(view, filters) : filterStores(view, filters, scope);
 }
 
-function endsOf(view: ClusterView, filters: readonly StoreFilter[], scope: string): Ends {
+function filterStores(view: ClusterView, filters: readonly StoreFilter[], scope: string): EligibleStores {
   return {
     sources: selectStores(view, view.stores, filters, 'source', scope),
     targets: new Set(selectStores(view, view.stores, filters, 'target', scope)),
@@ -43,16 +54,17 @@ function endsOf(view: ClusterView, filters: readonly StoreFilter[], scope: strin
 /** Decides whether moves improve the balance, with cached scores. Call `forget` after the influence changes. */
 export class MoveEvaluator {
   private readonly tolerance: number;
-  /** The cached score of each store after giving up (`giving`) or receiving (`taking`) one move, by store id. */
-  private readonly giving: (number | undefined)[] = [];
-  private readonly taking: (number | undefined)[] = [];
-  private leastTaking: number | undefined;
-  private mostGiving: number | undefined;
+  /** The cached score of each store after it is the source of one move, by store id. */
+  private readonly sourceScoreCache: (number | undefined)[] = [];
+  /** The cached score of each store after it is the target of one move, by store id. */
+  private readonly targetScoreCache: (number | undefined)[] = [];
+  private minTargetScoreCache: number | undefined;
+  private maxSourceScoreCache: number | undefined;
 
   constructor(
     private readonly scheduling: Scheduling,
     private readonly balance: Balance,
-    private readonly ends: Ends,
+    private readonly eligibleStores: EligibleStores,
   ) {
     const { view, regions, averageRegionSizeMib } = scheduling;
     const ratio = tolerantRatio(view.config, balance, regions.maxPeerCount);
@@ -62,19 +74,19 @@ export class MoveEvaluator {
   /** Invalidates the cached scores of stores whose influence has changed. */
   forget(storeIds: Iterable<number>): void {
     for (const id of storeIds) {
-      this.giving[id] = undefined;
-      this.taking[id] = undefined;
+      this.sourceScoreCache[id] = undefined;
+      this.targetScoreCache[id] = undefined;
     }
-    [this.leastTaking, this.mostGiving] = [undefined, undefined];
+    [this.minTargetScoreCache, this.maxSourceScoreCache] = [undefined, undefined];
   }
 
   improves(source: Store, target: Store): boolean {
-    return this.scoreOf(source, -1) > this.scoreOf(target, 1);
+    return this.scoreAfterMove(source, -1) > this.scoreAfterMove(target, 1);
   }
 
   /** Returns true if any move could improve the balance. If not, the caller can skip all stores. */
   canImprove(): boolean {
-    return this.most() > this.least();
+    return this.maxSourceScore() > this.minTargetScore();
   }
 
   /**
@@ -82,43 +94,51 @@ export class MoveEvaluator {
    * the `likely` target first, to avoid scoring all targets.
    */
   canImproveFrom(source: Store, likely: Store | undefined): boolean {
-    const isLikely = likely !== undefined && this.improves(source, likely);
-    return isLikely || this.scoreOf(source, -1) > this.least();
+    const improvesWithLikely = likely !== undefined && this.improves(source, likely);
+    return improvesWithLikely || this.scoreAfterMove(source, -1) > this.minTargetScore();
   }
 
   /** Returns true if a move to `target` could improve the balance. Tries the `likely` source first. */
   canImproveTo(target: Store, likely: Store | undefined): boolean {
-    const isLikely = likely !== undefined && this.improves(likely, target);
-    return isLikely || this.most() > this.scoreOf(target, 1);
+    const improvesWithLikely = likely !== undefined && this.improves(likely, target);
+    return improvesWithLikely || this.maxSourceScore() > this.scoreAfterMove(target, 1);
   }
 
   /** Returns the highest score that any source would have after a move. */
-  private most(): number {
-    this.mostGiving ??= this.extreme(this.ends.sources, -1, Math.max);
-    return this.mostGiving;
+  private maxSourceScore(): number {
+    this.maxSourceScoreCache ??= this.extremeScore(this.eligibleStores.sources, -1, Math.max);
+    return this.maxSourceScoreCache;
   }
 
-  private least(): number {
-    this.leastTaking ??= this.extreme(this.ends.targets, 1, Math.min);
-    return this.leastTaking;
+  private minTargetScore(): number {
+    this.minTargetScoreCache ??= this.extremeScore(this.eligibleStores.targets, 1, Math.min);
+    return this.minTargetScoreCache;
   }
 
-  private extreme(stores: Iterable<Store>, sign: 1 | -1, of: (a: number, b: number) => number): number {
-    let found = sign * Number.POSITIVE_INFINITY;
-    for (const store of stores) found = of(found, this.scoreOf(store, sign));
-    return found;
+  /**
+   * Returns the highest or lowest score that any of the stores has after a move. `pick` is `Math.max` or `Math.min`.
+   */
+  private extremeScore(
+    stores: Iterable<Store>,
+    sign: 1 | -1,
+    pick: (a: number, b: number) => number,
+  ): number {
+    let extremeSoFar = sign * Number.POSITIVE_INFINITY;
+    for (const store of stores) extremeSoFar = pick(extremeSoFar, this.scoreAfterMove(store, sign));
+    return extremeSoFar;
   }
 
-  private scoreOf(store: Store, sign: 1 | -1): number {
-    const known = sign === 1 ? this.taking : this.giving;
-    return known[store.id] ?? this.workOut(store, sign, known);
+  /** Returns a store's score after it gives (-1) or receives (1) one move. */
+  private scoreAfterMove(store: Store, sign: 1 | -1): number {
+    const cache = sign === 1 ? this.targetScoreCache : this.sourceScoreCache;
+    return cache[store.id] ?? this.computeScore(store, sign, cache);
   }
 
-  private workOut(store: Store, sign: 1 | -1, known: (number | undefined)[]): number {
+  private computeScore(store: Store, sign: 1 | -1, cache: (number | undefined)[]): number {
     const { view, influence } = this.scheduling;
-    const moved = influence.on(store.id, this.balance);
-    const score = scoreOnceMoved(view.config, this.balance, store, sign, moved, this.tolerance);
-    known[store.id] = score;
+    const storeInfluence = influence.amountOn(store.id, this.balance);
+    const score = scoreOnceMoved(view.config, this.balance, store, sign, storeInfluence, this.tolerance);
+    cache[store.id] = score;
     return score;
   }
 }

@@ -2,12 +2,15 @@
  * Lists PD's schedulers, and the versions that run each by default. Source: tikv/pd pkg/schedule/types/type.go and
  * config/config.go DefaultSchedulers.
  */
-import { atLeast, broughtBy } from '../../../base/facts/versions';
+import { atLeast, introducingRelease } from '../../../base/facts/versions';
 
 /** The versions in which a scheduler runs by default, from `DefaultSchedulers` at the tags v5.0.0 to v8.5.7. */
 export interface DefaultVersions {
   readonly since: string;
-  /** The first release of each branch that no longer runs it by default, in the format of `broughtBy`. */
+  /**
+   * The first release of each release branch that no longer runs it by default. The last entry also covers all later
+   * branches.
+   */
   readonly until?: readonly string[];
 }
 
@@ -19,21 +22,21 @@ export interface SchedulerRow {
   readonly defaults?: DefaultVersions;
 }
 
-const always: DefaultVersions = { since: 'v2.0.0' };
-const ofWitnesses: DefaultVersions = { since: 'v6.6.0', until: ['v7.5.5', 'v8.0.0'] };
+const sinceEarliestVersion: DefaultVersions = { since: 'v2.0.0' };
+const witnessVersions: DefaultVersions = { since: 'v6.6.0', until: ['v7.5.5', 'v8.0.0'] };
 
 function row(type: string, defaults?: DefaultVersions): SchedulerRow {
   return { type, name: `${type}-scheduler`, ...(defaults && { defaults }) };
 }
 
 export const schedulerCatalogue: readonly SchedulerRow[] = [
-  row('balance-region', always),
-  row('balance-leader', always),
-  { ...row('hot-region', always), name: 'balance-hot-region-scheduler' },
+  row('balance-region', sinceEarliestVersion),
+  row('balance-leader', sinceEarliestVersion),
+  { ...row('hot-region', sinceEarliestVersion), name: 'balance-hot-region-scheduler' },
   row('evict-slow-store', { since: 'v7.6.0' }),
   row('evict-stopping-store', { since: 'v8.5.5' }),
-  row('balance-witness', ofWitnesses),
-  row('transfer-witness-leader', ofWitnesses),
+  row('balance-witness', witnessVersions),
+  row('transfer-witness-leader', witnessVersions),
   row('split-bucket', { since: 'v6.1.0', until: ['v7.1.0'] }),
   row('label', { since: 'v2.1.0', until: ['v5.2.0'] }),
   row('evict-leader'),
@@ -48,16 +51,18 @@ export const schedulerCatalogue: readonly SchedulerRow[] = [
   row('balance-range'),
 ];
 
+function isNoLongerDefault(version: string, { until = [] }: DefaultVersions): boolean {
+  return introducingRelease(version, until) !== undefined;
+}
+
 export function schedulerOf(type: string): SchedulerRow | undefined {
-  return schedulerCatalogue.find((found) => found.type === type);
+  return schedulerCatalogue.find((scheduler) => scheduler.type === type);
 }
 
 /** Returns the schedulers that this version of PD runs by default. */
 export function defaultSchedulersOf(version: string): readonly SchedulerRow[] {
   return schedulerCatalogue.filter(
     ({ defaults }) =>
-      defaults !== undefined &&
-      atLeast(version, defaults.since) &&
-      broughtBy(version, defaults.until ?? []) === undefined,
+      defaults !== undefined && atLeast(version, defaults.since) && !isNoLongerDefault(version, defaults),
   );
 }

@@ -13,8 +13,8 @@ import { createTransferLeader } from '../operator/build';
 import type { KeyRange } from '../ranges';
 import { followerStores, regionsOn, type Scheduling } from './scheduling';
 
-const name = 'evict-leader-scheduler';
-const state = storeStateFilter({ transferLeader: true });
+const schedulerName = 'evict-leader-scheduler';
+const stateFilter = storeStateFilter({ transferLeader: true });
 
 /** The default number of operators in one round. */
 export const evictLeaderBatch = 3;
@@ -22,33 +22,52 @@ export const evictLeaderBatch = 3;
 /** The key ranges whose leaders are evicted, by store id. */
 export type EvictedStores = ReadonlyMap<number, readonly KeyRange[]>;
 
-/** Returns urgent leader transfers, each for a different Region and with all acceptable targets. */
+/**
+ * Returns urgent leader transfers, each for a different Region. It makes up to `batch` passes over the stores, and
+ * each pass tries one Region of each store.
+ */
 export function evictLeader(
   scheduling: Scheduling,
   stores: EvictedStores,
   batch: number,
 ): readonly Operator[] {
-  const made = new Map<number, Operator>();
-  for (let round = 0; round < batch && made.size <= batch; round++) {
-    const once = [...stores].flatMap(([storeId, ranges]) => evictOnce({ ...scheduling, ranges }, storeId));
-    if (once.length === 0) break;
-    for (const operator of once) if (!made.has(operator.regionId)) made.set(operator.regionId, operator);
+  const operatorsByRegion = new Map<number, Operator>();
+  for (let pass = 0; pass < batch && operatorsByRegion.size <= batch; pass++) {
+    const passOperators = [...stores].flatMap(([storeId, ranges]) =>
+      evictOnce({ ...scheduling, ranges }, storeId),
+    );
+    if (passOperators.length === 0) break;
+    for (const operator of passOperators)
+      if (!operatorsByRegion.has(operator.regionId)) operatorsByRegion.set(operator.regionId, operator);
   }
-  return [...made.values()];
+  return [...operatorsByRegion.values()];
 }
 
+/** Returns the transfer of one leader off the store, or an empty list. It prefers a Region without pending or down peers. */
 function evictOnce(scheduling: Scheduling, storeId: number): readonly Operator[] {
-  const healthy = regionsOn(scheduling, storeId, 'leader', [regionPendingFilter, regionDownFilter]);
-  const isHealthy = healthy.length > 0;
-  const region = scheduling.choose(isHealthy ? healthy : regionsOn(scheduling, storeId, 'leader', []));
+  const healthyRegions = regionsOn(scheduling, storeId, 'leader', [regionPendingFilter, regionDownFilter]);
+  const hasHealthyRegion = healthyRegions.length > 0;
+  const region = scheduling.choose(
+    hasHealthyRegion ? healthyRegions : regionsOn(scheduling, storeId, 'leader', []),
+  );
   if (region === undefined) return [];
   const { view, choose } = scheduling;
-  const excluded = isHealthy ? [] : [excludedFilter(new Set(), unhealthyStores(region))];
-  const targets = selectStores(view, followerStores(view, region), [...excluded, state], 'target', name);
+  const unhealthyPeerFilters = hasHealthyRegion ? [] : [excludedFilter(new Set(), unhealthyStores(region))];
+  const targets = selectStores(
+    view,
+    followerStores(view, region),
+    [...unhealthyPeerFilters, stateFilter],
+    'target',
+    schedulerName,
+  );
   const target = choose(targets);
   if (target === undefined) return [];
-  // List all targets, for versions of TiKV that choose one themselves.
-  const all = targets.map(({ id }) => id);
-  const result = createTransferLeader({ view, region, description: name, kinds: ['leader'] }, target.id, all);
+  // The operator also lists all possible targets, because some versions of TiKV choose the new leader themselves.
+  const targetIds = targets.map(({ id }) => id);
+  const result = createTransferLeader(
+    { view, region, description: schedulerName, kinds: ['leader'] },
+    target.id,
+    targetIds,
+  );
   return result.ok ? [{ ...result.operator, priority: 'urgent' }] : [];
 }

@@ -7,22 +7,27 @@ import type { ClusterView } from '../model/cluster-view';
 import { isSlow, isUp } from '../store/state';
 import { evictLeaderBatch } from './evict-leader';
 
+/**
+ * TiKV rates its own disk with a slow score from 1 (fast) to 100. PD evicts a store at `evictScore`, and counts it as
+ * fast again at `recoverScore`.
+ */
 const evictScore = 100;
 const recoverScore = 1;
 
 export interface EvictSlowStoreConfig {
   /**
-   * How long the store must stay fast before its release. PD raised it from ten minutes in 2025; old versions do not
-   * wait.
+   * How long the store must stay fast before it may lead again. In 2025 PD raised the default from 10 to 30 minutes.
+   * The oldest versions of PD do not wait at all.
    */
   readonly recoveryMs: number;
+  /** The number of leader transfers in one round. */
   readonly batch: number;
 }
 
 export const defaultEvictSlowStore: EvictSlowStoreConfig = { recoveryMs: 1_800_000, batch: evictLeaderBatch };
 
 export interface EvictSlowStoreState {
-  /** The store that is marked as evicted. Other schedulers send no leaders to it. */
+  /** The id of the evicted store, or null if there is none. Other schedulers send no leaders to it. */
   readonly evicted: number | null;
   /** The time of the last change: the eviction, a recovery or a relapse. */
   readonly sinceMs: number;
@@ -30,8 +35,17 @@ export interface EvictSlowStoreState {
   readonly isRecovered: boolean;
 }
 
-export const firstEvictSlowStore: EvictSlowStoreState = { evicted: null, sinceMs: 0, isRecovered: false };
+export const initialEvictSlowStoreState: EvictSlowStoreState = {
+  evicted: null,
+  sinceMs: 0,
+  isRecovered: false,
+};
 
+/**
+ * What a check found. `none`, `too-many` and `not-slow-enough` say why no store is evicted. `captured` is PD's term
+ * for the start of an eviction. With `slow` and `recovering` the eviction goes on, and `recovered` and `removed` end
+ * it.
+ */
 export type SlowStoreReason =
   | 'none'
   | 'too-many'
@@ -52,23 +66,28 @@ export function stepEvictSlowStore(
   view: ClusterView,
   config = defaultEvictSlowStore,
 ): EvictSlowStoreStep {
-  return state.evicted === null ? captureSlowStore(state, view) : watch(state, state.evicted, view, config);
+  return state.evicted === null
+    ? captureSlowStore(state, view)
+    : checkEvictedStore(state, state.evicted, view, config);
 }
 
-/** Evicts a store if it is the only slow one and its score has reached 100. Several slow stores suggest another cause. */
+/**
+ * Evicts a store if it is the only slow one and its score has reached `evictScore`. If several stores are slow, none
+ * is evicted, because that suggests a cause other than one disk.
+ */
 export function captureSlowStore(
   state: EvictSlowStoreState,
   view: Pick<ClusterView, 'stores' | 'nowMs'>,
 ): EvictSlowStoreStep {
-  const slow = view.stores.filter((store) => isUp(store) && isSlow(store));
-  const [store] = slow;
+  const slowStores = view.stores.filter((store) => isUp(store) && isSlow(store));
+  const [store] = slowStores;
   if (store === undefined) return { state, reason: 'none' };
-  if (slow.length > 1) return { state, reason: 'too-many' };
+  if (slowStores.length > 1) return { state, reason: 'too-many' };
   if (store.slowScore < evictScore) return { state, reason: 'not-slow-enough' };
   return { state: { ...state, evicted: store.id, sinceMs: view.nowMs }, reason: 'captured' };
 }
 
-function watch(
+function checkEvictedStore(
   state: EvictSlowStoreState,
   storeId: number,
   view: ClusterView,

@@ -7,27 +7,31 @@ import type { KeyRange } from '../ranges';
 /** The class of a peer. A pending peer or a witness is also listed under its role. */
 export type PeerClass = 'leader' | 'follower' | 'learner' | 'witness' | 'pending';
 
-/** Positions in the list of all Regions, ascending. Numbers are much faster to insert and search than objects. */
-type Classes = Record<PeerClass, number[]>;
+/**
+ * For each class, the positions of a store's Regions in the list of all Regions, ascending. Numbers are much faster
+ * to insert and search than objects.
+ */
+type PositionsByClass = Record<PeerClass, number[]>;
 
 export class RegionIndex {
-  private list: Region[] | undefined;
+  /** A copy of `initialRegions` that is made on the first change. */
+  private changedRegions: Region[] | undefined;
   /** The position of each Region in the list, by id. It is built on the first lookup. */
-  private places: Map<number, number> | undefined;
-  private readonly stores = new Map<number, Classes>();
+  private positionById: Map<number, number> | undefined;
+  private readonly positionsByStore = new Map<number, PositionsByClass>();
   private readonly peerCounts = new Map<number, number>();
-  private mostPeers: number | undefined;
-  private sizeMib = 0;
+  private maxPeerCountCache: number | undefined;
+  private totalSizeMib = 0;
 
-  constructor(private readonly given: readonly Region[]) {
-    for (const [place, region] of given.entries()) {
-      this.sizeMib += region.approximateSizeMib;
-      for (const list of this.listsOf(region, 1)) list.push(place);
+  constructor(private readonly initialRegions: readonly Region[]) {
+    for (const [position, region] of initialRegions.entries()) {
+      this.totalSizeMib += region.approximateSizeMib;
+      for (const list of this.countPeersAndGetLists(region, 1)) list.push(position);
     }
   }
 
   get regions(): readonly Region[] {
-    return this.list ?? this.given;
+    return this.changedRegions ?? this.initialRegions;
   }
 
   get count(): number {
@@ -36,77 +40,79 @@ export class RegionIndex {
 
   /** The mean Region size in MiB, truncated as in PD. 0 if there are no Regions. */
   get averageSizeMib(): number {
-    return this.regions.length === 0 ? 0 : Math.trunc(this.sizeMib / this.regions.length);
+    return this.regions.length === 0 ? 0 : Math.trunc(this.totalSizeMib / this.regions.length);
   }
 
   region(id: number): Region | undefined {
-    return this.regions[this.placeOf(id)];
+    return this.regions[this.positionOf(id)];
   }
 
   /** Replaces a Region, with the same result as rebuilding the index. Throws if `before` is not in the index. */
   replace(before: Region, after: Region): void {
-    const place = this.placeOf(before.id);
-    const known = this.regions[place];
-    if (known === undefined) throw new RangeError(`no Region ${before.id}`);
-    this.list ??= [...this.given];
-    this.list[place] = after;
-    this.sizeMib += after.approximateSizeMib - known.approximateSizeMib;
+    const position = this.positionOf(before.id);
+    const indexed = this.regions[position];
+    if (indexed === undefined) throw new RangeError(`no Region ${before.id}`);
+    this.changedRegions ??= [...this.initialRegions];
+    this.changedRegions[position] = after;
+    this.totalSizeMib += after.approximateSizeMib - indexed.approximateSizeMib;
     if (after.id !== before.id) {
-      this.places?.delete(before.id);
-      this.places?.set(after.id, place);
+      this.positionById?.delete(before.id);
+      this.positionById?.set(after.id, position);
     }
     if (
-      after.peers === known.peers &&
-      after.leader === known.leader &&
-      after.pendingPeers === known.pendingPeers
+      after.peers === indexed.peers &&
+      after.leader === indexed.leader &&
+      after.pendingPeers === indexed.pendingPeers
     )
       return;
-    const left = this.listsOf(known, -1);
-    for (const list of this.listsOf(after, 1)) {
-      const kept = left.indexOf(list);
-      if (kept < 0) list.splice(firstFrom(list, place), 0, place);
-      else left.splice(kept, 1);
+    // Add the position to the lists that only the new Region belongs in, and remove it from those that only the old
+    // Region belonged in.
+    const staleLists = this.countPeersAndGetLists(indexed, -1);
+    for (const list of this.countPeersAndGetLists(after, 1)) {
+      const staleIndex = staleLists.indexOf(list);
+      if (staleIndex < 0) list.splice(lowerBound(list, position), 0, position);
+      else staleLists.splice(staleIndex, 1);
     }
-    for (const list of left) list.splice(firstFrom(list, place), 1);
+    for (const list of staleLists) list.splice(lowerBound(list, position), 1);
   }
 
   /** Appends a new Region. */
   add(region: Region): void {
-    this.list ??= [...this.given];
-    this.places?.set(region.id, this.list.length);
-    this.list.push(region);
-    this.sizeMib += region.approximateSizeMib;
-    for (const list of this.listsOf(region, 1)) list.push(this.list.length - 1);
+    this.changedRegions ??= [...this.initialRegions];
+    this.positionById?.set(region.id, this.changedRegions.length);
+    this.changedRegions.push(region);
+    this.totalSizeMib += region.approximateSizeMib;
+    for (const list of this.countPeersAndGetLists(region, 1)) list.push(this.changedRegions.length - 1);
   }
 
-  /** Returns the Regions with a peer of this class on a store that lie within one of the ranges. */
+  /** Returns the Regions that have a peer of this class on the store, and that lie within one of the ranges. */
   on(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly Region[] {
-    return this.regionsAt(this.placesOn(storeId, peerClass, ranges));
+    return this.regionsAt(this.positionsOn(storeId, peerClass, ranges));
   }
 
   /** Returns the positions in `regions` of the Regions that `on` returns. */
-  placesOn(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly number[] {
-    const found = this.stores.get(storeId)?.[peerClass] ?? [];
-    if (ranges.some(({ startKey, endKey }) => startKey === '' && endKey === '')) return found;
-    return found.filter((place) => {
-      const region = this.regions[place];
+  positionsOn(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly number[] {
+    const positions = this.positionsByStore.get(storeId)?.[peerClass] ?? [];
+    if (ranges.some(({ startKey, endKey }) => startKey === '' && endKey === '')) return positions;
+    return positions.filter((position) => {
+      const region = this.regions[position];
       return region !== undefined && ranges.some((range) => isWithin(region, range));
     });
   }
 
-  protected regionsAt(places: readonly number[]): readonly Region[] {
+  protected regionsAt(positions: readonly number[]): readonly Region[] {
     const { regions } = this;
-    return mapped(places, (place) => regions[place]).filter((region) => region !== undefined);
+    return mapped(positions, (position) => regions[position]).filter((region) => region !== undefined);
   }
 
-  /** The highest number of peers on any store. PD's tolerance grows with it. */
+  /** The highest number of peers on any store. The more there are, the larger the imbalance that PD tolerates. */
   get maxPeerCount(): number {
-    this.mostPeers ??= Math.max(0, ...this.peerCounts.values());
-    return this.mostPeers;
+    this.maxPeerCountCache ??= Math.max(0, ...this.peerCounts.values());
+    return this.maxPeerCountCache;
   }
 
-  /** Returns the lists that a Region belongs in, and adds `sign` to the peer counts of its stores. */
-  private listsOf(region: Region, sign: 1 | -1): number[][] {
+  /** Returns the position lists that a Region belongs in, and adds `sign` to the peer counts of its stores. */
+  private countPeersAndGetLists(region: Region, sign: 1 | -1): number[][] {
     const lists: number[][] = [];
     for (const peer of region.peers) {
       const { storeId } = peer;
@@ -118,31 +124,31 @@ export class RegionIndex {
       if (peer.isWitness) lists.push(classes.witness);
       if (region.pendingPeers.includes(peer.id)) lists.push(classes.pending);
     }
-    this.mostPeers = undefined;
+    this.maxPeerCountCache = undefined;
     return lists;
   }
 
-  private placeOf(id: number): number {
-    this.places ??= new Map(this.regions.map((region, place) => [region.id, place]));
-    return this.places.get(id) ?? -1;
+  private positionOf(id: number): number {
+    this.positionById ??= new Map(this.regions.map((region, position) => [region.id, position]));
+    return this.positionById.get(id) ?? -1;
   }
 
-  private classesOf(storeId: number): Classes {
-    const known = this.stores.get(storeId);
-    if (known !== undefined) return known;
-    const made: Classes = { leader: [], follower: [], learner: [], witness: [], pending: [] };
-    this.stores.set(storeId, made);
-    return made;
+  private classesOf(storeId: number): PositionsByClass {
+    const existing = this.positionsByStore.get(storeId);
+    if (existing !== undefined) return existing;
+    const created: PositionsByClass = { leader: [], follower: [], learner: [], witness: [], pending: [] };
+    this.positionsByStore.set(storeId, created);
+    return created;
   }
 }
 
-/** Returns the index of the first element of a sorted list that is at least `place`. */
-function firstFrom(list: readonly number[], place: number): number {
+/** Returns the index of the first element of a sorted list that is at least `position`. */
+function lowerBound(list: readonly number[], position: number): number {
   let low = 0;
   let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((list[middle] ?? 0) < place) low = middle + 1;
+    if ((list[middle] ?? 0) < position) low = middle + 1;
     else high = middle;
   }
   return low;

@@ -1,4 +1,7 @@
-/** Counts the peers and leaders of a scatter group that each store has received. */
+/**
+ * Counts the peers and leaders that each store has received while PD scatters a group of Regions, such as those of
+ * one table, over the stores.
+ */
 
 import { noSpecialEngine } from '../filter/simple';
 import { matchesConstraint } from '../label-constraint';
@@ -14,28 +17,31 @@ export interface GroupCounts {
 
 export const noCounts: GroupCounts = { peers: new Map(), leaders: new Map() };
 
-/** Returns the counts with one more Region. */
+/** Returns the counts with one more Region, which has its peers on `storeIds` and its leader on `leaderStoreId`. */
 export function withRegion(
   counts: GroupCounts,
   view: ClusterView,
-  stores: readonly number[],
-  leader: number,
+  storeIds: readonly number[],
+  leaderStoreId: number,
 ): GroupCounts {
   const peers = new Map(counts.peers);
-  for (const storeId of stores) {
+  for (const storeId of storeIds) {
     const store = view.store(storeId);
     if (store === undefined) continue;
     const engine = engineGroupOf(store);
-    peers.set(engine, oneMore(peers.get(engine), storeId));
+    peers.set(engine, incremented(peers.get(engine), storeId));
   }
-  return { peers, leaders: oneMore(counts.leaders, leader) };
+  return { peers, leaders: incremented(counts.leaders, leaderStoreId) };
 }
 
-/** Returns the engine among whose stores a peer is scattered. It is empty for TiKV. */
+/** Returns the store's engine, or the empty string for TiKV. A peer is scattered only among the stores of its own engine. */
 export function engineGroupOf(store: Store | undefined): string {
   return store === undefined || matchesConstraint(store, noSpecialEngine) ? '' : labelValue(store, engineKey);
 }
 
-function oneMore(counts: ReadonlyMap<number, number> | undefined, key: number): ReadonlyMap<number, number> {
+function incremented(
+  counts: ReadonlyMap<number, number> | undefined,
+  key: number,
+): ReadonlyMap<number, number> {
   return new Map(counts).set(key, (counts?.get(key) ?? 0) + 1);
 }

@@ -7,7 +7,7 @@ import type { Choose } from '../choice';
 import { isReplicated } from '../filter/region-filter';
 import { placementSafeguard } from '../filter/rule-fit';
 import { engineFilter, excludedFilter, noSpecialEngine } from '../filter/simple';
-import { passes, type StoreFilter } from '../filter/store-filter';
+import { passesFilters, type StoreFilter } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
 import { fitRegion } from '../fit/fit-region';
 import { type RegionFit, ruleFitOfPeer } from '../fit/region-fit';
@@ -19,8 +19,8 @@ import { createScatterRegion } from '../operator/build';
 import { engineKey } from '../store/label';
 import { engineGroupOf, type GroupCounts, withRegion } from './scatter-counts';
 
-const name = 'region-scatter';
-const state = storeStateFilter({ moveRegion: true, scatterRegion: true });
+const schedulerName = 'region-scatter';
+const stateFilter = storeStateFilter({ moveRegion: true, scatterRegion: true });
 
 export type ScatterFailure =
   | 'not-replicated'
@@ -30,7 +30,7 @@ export type ScatterFailure =
   | 'no-store-for-leader'
   | 'not-built';
 
-export type Scattered =
+export type ScatterResult =
   | { readonly ok: true; readonly operator: Operator | undefined; readonly counts: GroupCounts }
   | { readonly ok: false; readonly code: ScatterFailure; readonly counts: GroupCounts };
 
@@ -42,26 +42,26 @@ export interface ScatterInput {
 }
 
 /** Scatters one Region. If it is already well placed there is no operator, but the counts still include it. */
-export function scatterRegion(region: Region, input: ScatterInput): Scattered {
+export function scatterRegion(region: Region, input: ScatterInput): ScatterResult {
   const { view, counts } = input;
-  const fail = (code: ScatterFailure): Scattered => ({ ok: false, code, counts });
+  const fail = (code: ScatterFailure): ScatterResult => ({ ok: false, code, counts });
   if (!isReplicated(view, region)) return fail('not-replicated');
   if (region.leader === null) return fail('no-leader');
   if (view.isHot(region)) return fail('hot');
   if (region.peers.some(({ storeId }) => view.store(storeId) === undefined)) return fail('unknown-store');
-  const plan = new Plan(region, input);
-  const leader = plan.leader();
+  const placement = new Placement(region, input);
+  const leader = placement.chooseLeader();
   if (leader === undefined) return fail('no-store-for-leader');
-  plan.others();
-  const targets = plan.targets;
-  const isSame =
+  placement.scatterOtherEngines();
+  const targets = placement.targets;
+  const isUnchanged =
     region.peers.every(({ storeId }) => targets.has(storeId)) && region.leader.storeId === leader;
-  if (isSame)
+  if (isUnchanged)
     return { ok: true, operator: undefined, counts: withRegion(counts, view, [...targets.keys()], leader) };
-  const order = { view, region, description: 'scatter-region', kinds: ['admin'] } as const;
-  const result = createScatterRegion(order, [...targets.values()], leader);
+  const request = { view, region, description: 'scatter-region', kinds: ['admin'] } as const;
+  const result = createScatterRegion(request, [...targets.values()], leader);
   if (!result.ok) {
-    // PD counts both what it wanted and what there is.
+    // After a failure, PD counts both the wanted stores and the current ones.
     const stores = new Set([...targets.keys(), ...region.peers.map(({ storeId }) => storeId)]);
     return {
       ok: false,
@@ -76,10 +76,13 @@ export function scatterRegion(region: Region, input: ScatterInput): Scattered {
   };
 }
 
-class Plan {
+/** The new placement of one Region. The constructor scatters the peers on TiKV, whose engine is the empty string. */
+class Placement {
+  /** The peers after scattering, by store id. */
   readonly targets = new Map<number, Peer>();
-  private readonly selected = new Set<number>();
-  private readonly leaderStores: number[] = [];
+  private readonly takenStoreIds = new Set<number>();
+  private readonly leaderCandidateIds: number[] = [];
+  /** The assignment of the Region's peers to its placement rules. */
   private readonly fit: RegionFit;
 
   constructor(
@@ -91,14 +94,16 @@ class Plan {
   }
 
   /** Returns one of the eligible stores with the fewest leaders of the group. */
-  leader(): number | undefined {
+  chooseLeader(): number | undefined {
     const { counts, choose } = this.input;
-    const fewest = Math.min(...this.leaderStores.map((id) => counts.leaders.get(id) ?? 0));
-    return choose([...new Set(this.leaderStores)].filter((id) => (counts.leaders.get(id) ?? 0) === fewest));
+    const fewest = Math.min(...this.leaderCandidateIds.map((id) => counts.leaders.get(id) ?? 0));
+    return choose(
+      [...new Set(this.leaderCandidateIds)].filter((id) => (counts.leaders.get(id) ?? 0) === fewest),
+    );
   }
 
   /** Scatters the peers of other engines, such as TiFlash, each among the stores of its own engine. */
-  others(): void {
+  scatterOtherEngines(): void {
     const engines = new Set(
       this.region.peers.map(({ storeId }) => engineGroupOf(this.input.view.store(storeId))),
     );
@@ -118,53 +123,69 @@ class Plan {
     );
   }
 
-  private scatter(peers: readonly Peer[], engine: StoreFilter, group: string): void {
-    let rest = peers;
-    while (rest.length > 0) {
-      const peer = this.input.choose(rest);
+  private scatter(peers: readonly Peer[], storeEngineFilter: StoreFilter, engine: string): void {
+    let unplaced = peers;
+    while (unplaced.length > 0) {
+      const peer = this.input.choose(unplaced);
       if (peer === undefined) return;
-      rest = rest.filter((other) => other !== peer);
-      this.place(peer, peers, engine, group);
+      unplaced = unplaced.filter((other) => other !== peer);
+      this.placePeer(peer, peers, storeEngineFilter, engine);
     }
   }
 
-  private place(peer: Peer, peers: readonly Peer[], engine: StoreFilter, group: string): void {
+  private placePeer(
+    peer: Peer,
+    peers: readonly Peer[],
+    storeEngineFilter: StoreFilter,
+    engine: string,
+  ): void {
     const { view } = this.input;
     const mayLead = allowsLeader(this.fit, peer);
-    if (this.selected.has(peer.storeId)) {
-      if (mayLead) this.leaderStores.push(peer.storeId);
+    if (this.takenStoreIds.has(peer.storeId)) {
+      if (mayLead) this.leaderCandidateIds.push(peer.storeId);
       return;
     }
     const source = view.store(peer.storeId);
     if (source === undefined) return;
     for (;;) {
       const safeguard = placementSafeguard(view, this.region, source, this.fit);
-      const filters = [engine, state, excludedFilter(new Set(), this.selected), safeguard];
-      const chosen = this.fewest(peer, filters, group);
+      const filters = [
+        storeEngineFilter,
+        stateFilter,
+        excludedFilter(new Set(), this.takenStoreIds),
+        safeguard,
+      ];
+      const chosen = this.onStoreWithFewestPeers(peer, filters, engine);
       this.targets.set(chosen.storeId, chosen);
-      this.selected.add(chosen.storeId);
+      this.takenStoreIds.add(chosen.storeId);
       // The chosen store already holds another peer of the Region. That peer stays, and this one is placed again.
       if (chosen.storeId !== peer.storeId && peers.some(({ storeId }) => storeId === chosen.storeId))
         continue;
-      this.selected.add(peer.storeId);
-      if (mayLead) this.leaderStores.push(chosen.storeId);
+      this.takenStoreIds.add(peer.storeId);
+      if (mayLead) this.leaderCandidateIds.push(chosen.storeId);
       return;
     }
   }
 
-  /** Returns a peer on the eligible store with the fewest peers of the group, or `peer` itself if its store has no more. */
-  private fewest(peer: Peer, filters: readonly StoreFilter[], group: string): Peer {
+  /**
+   * Returns a new peer on the eligible store with the fewest peers of the group. Returns `peer` itself if no eligible
+   * store has fewer than its own.
+   */
+  private onStoreWithFewestPeers(peer: Peer, filters: readonly StoreFilter[], engine: string): Peer {
     const { view, counts, choose } = this.input;
-    const placed = counts.peers.get(group) ?? new Map<number, number>();
-    const countOf = ({ id }: Store) => placed.get(id) ?? 0;
-    const all = view.stores.map(countOf);
-    const [least, most] = [Math.min(...all), Math.max(...all)];
-    const open = view.stores.filter(
-      (store) => (countOf(store) < most || least === most) && passes(view, filters, 'target', store, name),
+    const countsByStore = counts.peers.get(engine) ?? new Map<number, number>();
+    const countOf = ({ id }: Store) => countsByStore.get(id) ?? 0;
+    const allCounts = view.stores.map(countOf);
+    const [minCount, maxCount] = [Math.min(...allCounts), Math.max(...allCounts)];
+    const eligibleStores = view.stores.filter(
+      (store) =>
+        (countOf(store) < maxCount || minCount === maxCount) &&
+        passesFilters(view, filters, 'target', store, schedulerName),
     );
-    const fewest = Math.min(...open.map(countOf));
-    const origin = placed.get(peer.storeId) ?? 0;
-    const store = origin <= fewest ? undefined : choose(open.filter((one) => countOf(one) === fewest));
+    const fewest = Math.min(...eligibleStores.map(countOf));
+    const ownStoreCount = countsByStore.get(peer.storeId) ?? 0;
+    const store =
+      ownStoreCount <= fewest ? undefined : choose(eligibleStores.filter((one) => countOf(one) === fewest));
     if (store === undefined) return peer;
     return { id: 0, storeId: store.id, role: peer.role, isWitness: false };
   }

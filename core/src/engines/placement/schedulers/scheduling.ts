@@ -1,4 +1,7 @@
-/** Defines the context of all schedulers, and how they pick one of several equally eligible Regions. */
+/**
+ * Defines the context that all of PD's schedulers share, and how they pick one of several equally eligible Regions. A
+ * peer's "class" is leader, follower, learner, witness or pending.
+ */
 import { mapped } from '../../../base/collections/mapped';
 import type { Choose } from '../choice';
 import { type RegionFilter, regionRefusal } from '../filter/region-filter';
@@ -11,24 +14,24 @@ import type { KeyRange } from '../ranges';
 import type { PeerClass, RegionIndex } from './region-index';
 
 /**
- * Returns an operator for one of `regions`, which are positions in the index, or undefined. `attempt` returns the
- * equally valid operators for a Region, or an empty list if the Region is not suitable.
+ * Returns an operator for one of the Regions, or undefined. A Region is given as its position in the `RegionIndex`.
+ * `attempt` returns the equally valid operators for a Region, or an empty list if the Region is not suitable.
  */
-export type Search = (
+export type RegionSearch = (
   regions: readonly number[],
   choose: Choose,
   attempt: (region: number) => readonly Operator[],
 ) => Operator | undefined;
 
 /** Tries every Region, and chooses among all resulting operators. */
-export const searchAll: Search = (regions, choose, attempt) => choose(regions.flatMap(attempt));
+export const searchAll: RegionSearch = (regions, choose, attempt) => choose(regions.flatMap(attempt));
 
-/** How often PD draws another Region before it turns to the next store. */
-export const maxTries = 10;
+/** The number of Regions that PD draws on one store before it turns to the next store. */
+export const maxRegionDraws = 10;
 
-/** Draws at most ten Regions with repetition, as PD does, so it may miss a suitable Region. */
-export const searchSome: Search = (regions, choose, attempt) => {
-  for (let tries = 0; tries < maxTries && regions.length > 0; tries++) {
+/** Draws at most `maxRegionDraws` random Regions, with repetition, as PD does. It may therefore miss a suitable Region. */
+export const searchSome: RegionSearch = (regions, choose, attempt) => {
+  for (let tries = 0; tries < maxRegionDraws && regions.length > 0; tries++) {
     const region = choose(regions);
     const operators = region === undefined ? [] : attempt(region);
     if (operators.length > 0) return choose(operators);
@@ -39,19 +42,24 @@ export const searchSome: Search = (regions, choose, attempt) => {
 export interface Scheduling {
   readonly view: ClusterView;
   readonly regions: RegionIndex;
+  /** Picks one of several equally good options. */
   readonly choose: Choose;
-  readonly search: Search;
-  /** The influence of the running operators. */
+  readonly search: RegionSearch;
+  /** The changes that running operators will still make on each store. */
   readonly influence: Influence;
   readonly averageRegionSizeMib: number;
+  /** The key ranges to which the scheduler is restricted. */
   readonly ranges: readonly KeyRange[];
-  /** The sources on which balance-region found no move. It skips them later, much as PD lowers their `retryQuota`. */
-  readonly fruitless?: Set<number>;
+  /**
+   * The ids of the source stores on which the balance-region scheduler found no move. It skips them later, much as PD
+   * lowers their `retryQuota`.
+   */
+  readonly exhaustedSourceIds?: Set<number>;
 }
 
 export const allKeys: readonly KeyRange[] = [{ startKey: '', endKey: '' }];
 
-/** Returns the Regions of a class on a store that pass every filter. */
+/** Returns the Regions that have a peer of this class on the store, and that pass every filter. */
 export function regionsOn(
   { view, regions, ranges }: Pick<Scheduling, 'view' | 'regions' | 'ranges'>,
   storeId: number,
@@ -63,15 +71,18 @@ export function regionsOn(
     .filter((region) => regionRefusal(view, region, filters) === undefined);
 }
 
-/** Searches the Regions of a class on a store. Calls `attempt` only for the Regions that the search draws. */
-export function searchOn(
+/**
+ * Searches the Regions that have a peer of this class on the store. Calls `attempt` only for the Regions that the
+ * search draws.
+ */
+export function searchRegionsOn(
   { regions, ranges, search, choose }: Scheduling,
   storeId: number,
   peerClass: PeerClass,
   attempt: (region: Region) => readonly Operator[],
 ): Operator | undefined {
-  return search(regions.placesOn(storeId, peerClass, ranges), choose, (place) => {
-    const region = regions.regions[place];
+  return search(regions.positionsOn(storeId, peerClass, ranges), choose, (position) => {
+    const region = regions.regions[position];
     return region === undefined ? [] : attempt(region);
   });
 }
@@ -82,8 +93,11 @@ export function followerStores(view: ClusterView, region: Region): readonly Stor
   return storesOfPeers(view, followers);
 }
 
-/** Returns the items sorted into groups of equal score, because PD's order within such a group is random. */
-export function tiers<T>(
+/**
+ * Sorts the items into groups of equal score. It returns groups instead of a flat list, because PD's order among equal
+ * scores is random.
+ */
+export function groupsByScore<T>(
   items: readonly T[],
   score: (item: T) => number,
   order: 'ascending' | 'descending',
@@ -91,7 +105,7 @@ export function tiers<T>(
   const sign = order === 'ascending' ? 1 : -1;
   const scored = mapped(items, (item) => ({ item, score: score(item) }));
   scored.sort((a, b) => sign * (a.score - b.score));
-  return equalsOf(scored);
+  return groupEqualScores(scored);
 }
 
 export interface Scored<T> {
@@ -100,13 +114,13 @@ export interface Scored<T> {
 }
 
 /** Groups adjacent items with equal scores. */
-export function equalsOf<T>(scored: readonly Scored<T>[]): T[][] {
+export function groupEqualScores<T>(scored: readonly Scored<T>[]): T[][] {
   const groups: T[][] = [];
-  let last = Number.NaN;
+  let previousScore = Number.NaN;
   for (const { item, score } of scored) {
-    if (score === last) groups[groups.length - 1]?.push(item);
+    if (score === previousScore) groups[groups.length - 1]?.push(item);
     else groups.push([item]);
-    last = score;
+    previousScore = score;
   }
   return groups;
 }

@@ -5,8 +5,9 @@ const mib = 1024 ** 2;
 const maxScore = 1024 ** 3;
 
 /**
- * Returns PD's region score, version 1, in MiB. It follows the size of the Regions while there is room, follows the
- * lack of free space when space is low, and is linear in between. Source: tikv/pd pkg/core/store.go, regionScoreV1.
+ * Returns PD's region score, version 1, which is higher for a fuller store. While the store has room, the score is
+ * the size of its Regions in MiB. When space is low, it is `maxScore` minus the free MiB. In between it is linear.
+ * `deltaMib` is the size that running operators will add. Source: tikv/pd pkg/core/store.go, regionScoreV1.
  */
 export function regionScoreV1(
   store: Store,
@@ -18,15 +19,16 @@ export function regionScoreV1(
   const used = store.usedBytes / mib;
   const capacity = store.capacityBytes / mib;
   const size = store.regionSizeMib + deltaMib;
+  // The ratio of the Regions' logical size to the compressed bytes on disk.
   const amplification = store.regionSizeMib === 0 || used === 0 ? 1 : store.regionSizeMib / used;
-  const high = (1 - highSpaceRatio) * capacity;
-  const low = (1 - lowSpaceRatio) * capacity;
-  const left = available - deltaMib / amplification;
+  const ampleFreeMib = (1 - highSpaceRatio) * capacity;
+  const scarceFreeMib = (1 - lowSpaceRatio) * capacity;
+  const freeMib = available - deltaMib / amplification;
   const weight = Math.max(store.regionWeight, minWeight);
-  if (left >= high) return size / weight;
-  if (left <= low) return (maxScore - left) / weight;
-  const x1 = (used + available - high) * amplification;
-  const x2 = (used + available - low) * amplification;
-  const slope = (maxScore - low - x1) / (x2 - x1);
-  return (slope * size + (x1 - slope * x1)) / weight;
+  if (freeMib >= ampleFreeMib) return size / weight;
+  if (freeMib <= scarceFreeMib) return (maxScore - freeMib) / weight;
+  const sizeAtAmple = (used + available - ampleFreeMib) * amplification;
+  const sizeAtScarce = (used + available - scarceFreeMib) * amplification;
+  const slope = (maxScore - scarceFreeMib - sizeAtAmple) / (sizeAtScarce - sizeAtAmple);
+  return (slope * size + (sizeAtAmple - slope * sizeAtAmple)) / weight;
 }

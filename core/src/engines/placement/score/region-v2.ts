@@ -20,16 +20,17 @@ export function regionScoreV2(store: StoreSpace, lowSpaceRatio: number, deltaMib
   const capacity = store.capacityBytes / gib;
   const used = store.usedBytes / gib;
   let available = store.availableBytes / gib;
-  const other = capacity - available - used;
+  const otherFilesGib = capacity - available - used;
   const size = store.regionSizeMib + deltaMib < 0 ? store.regionSizeMib : store.regionSizeMib + deltaMib;
+  // Estimate the free space after the delta. Like PD, ignore an estimate that is implausible.
   if (store.regionSizeMib !== 0) {
-    let usedThen = used + (used * deltaMib) / store.regionSizeMib;
-    if (!(usedThen > used * 0.5 && usedThen < used * 2)) usedThen = used;
-    const availableThen = capacity - usedThen - other;
-    if (availableThen > 0 && availableThen < capacity) available = availableThen;
+    let usedAfterDelta = used + (used * deltaMib) / store.regionSizeMib;
+    if (!(usedAfterDelta > used * 0.5 && usedAfterDelta < used * 2)) usedAfterDelta = used;
+    const availableAfterDelta = capacity - usedAfterDelta - otherFilesGib;
+    if (availableAfterDelta > 0 && availableAfterDelta < capacity) available = availableAfterDelta;
   }
-  const floor = lowSpaceFloorBytes(store.capacityBytes, lowSpaceRatio) / gib;
-  return scoreOf(size, capacity, available, floor) / Math.max(store.regionWeight, 1e-6);
+  const lowSpaceFloor = lowSpaceFloorBytes(store.capacityBytes, lowSpaceRatio) / gib;
+  return scoreOf(size, capacity, available, lowSpaceFloor) / Math.max(store.regionWeight, 1e-6);
 }
 
 /** Returns the free bytes below which the score rises steeply. */
@@ -37,14 +38,21 @@ export function lowSpaceFloorBytes(capacityBytes: number, lowSpaceRatio: number)
   return Math.max(50 * gib, capacityBytes * (1 - lowSpaceRatio));
 }
 
-function scoreOf(size: number, capacity: number, available: number, floor: number): number {
+/**
+ * Evaluates PD's formula, which calls `base` K, `slope` M and `lowSpacePenalty` B. `size` is in MiB, and the other
+ * arguments are in GiB.
+ */
+function scoreOf(size: number, capacity: number, available: number, lowSpaceFloor: number): number {
   const base = 1;
   const slope = 256;
-  const steep = 1e10;
+  const lowSpacePenalty = 1e10;
   if (available >= capacity || capacity < 1) return size;
-  if (available > floor) {
-    const fill = naturalLog(capacity) - naturalLog(available - floor + 1);
-    return (base + (slope * fill) / (capacity - available + floor - 1)) * size;
+  if (available > lowSpaceFloor) {
+    const logFullness = naturalLog(capacity) - naturalLog(available - lowSpaceFloor + 1);
+    return (base + (slope * logFullness) / (capacity - available + lowSpaceFloor - 1)) * size;
   }
-  return (base + (slope * naturalLog(capacity)) / capacity) * size + (steep * (floor - available)) / floor;
+  return (
+    (base + (slope * naturalLog(capacity)) / capacity) * size +
+    (lowSpacePenalty * (lowSpaceFloor - available)) / lowSpaceFloor
+  );
 }

@@ -4,7 +4,10 @@ import type { Store } from '../model/store';
 import { regionScoreV1 } from './region-v1';
 import { regionScoreV2 } from './region-v2';
 
-/** Returns a store's region score by the configured formula. `deltaMib` is the amount that running operators will add. */
+/**
+ * Returns a store's region score, PD's measure of how full it is, by the configured formula. `deltaMib` is the size
+ * of the Regions that running operators will add.
+ */
 export function regionScore(store: Store, { schedule }: Config, deltaMib: number): number {
   const { regionScoreFormulaVersion, highSpaceRatio, lowSpaceRatio } = schedule;
   switch (regionScoreFormulaVersion) {
@@ -25,6 +28,6 @@ export function regionScore(store: Store, { schedule }: Config, deltaMib: number
 }
 
 /** Returns the region score without running operators. It is cached, because the checkers need it repeatedly. */
-export const restingRegionScore = rememberedPair((config: Config, store: Store): number =>
+export const regionScoreWithoutOperators = rememberedPair((config: Config, store: Store): number =>
   regionScore(store, config, 0),
 );

@@ -1,5 +1,6 @@
 /**
- * Computes how much two stores may differ before PD balances them. Source: tikv/pd pkg/schedule/schedulers/utils.go,
+ * Computes the "tolerance": how much two stores may differ before PD balances them. The "influence" on a store is the
+ * amount that running operators will still add to it. Source: tikv/pd pkg/schedule/schedulers/utils.go,
  * adjustTolerantRatio, shouldBalance.
  */
 import type { Config, LeaderPolicy } from '../model/config';
@@ -15,17 +16,20 @@ export interface Balance {
   readonly policy: LeaderPolicy;
 }
 
-const leaderTolerance = 5;
-const sizePerRegion = 0.005;
-/** The factor by which PD amplifies the influence of Region moves, because sizes are estimates. */
+const leaderCountRatio = 5;
+const ratioPerRegion = 0.005;
+/** The factor by which PD amplifies the influence when it balances Regions, because their sizes are estimates. */
 const influenceAmplification = 5;
 
-/** Returns the configured tolerance ratio, or the ratio that PD computes if the setting is 0. */
+/**
+ * Returns the tolerance as a number of leaders or of average Regions. It is the setting `tolerant-size-ratio`, or a
+ * computed value if that is 0. `maxRegionCount` is the highest number of Regions on any store.
+ */
 export function tolerantRatio(config: Config, balance: Balance, maxRegionCount: number): number {
   const configured = config.schedule.tolerantSizeRatio;
   if (configured !== 0) return configured;
-  if (balance.resource === 'leader' && balance.policy === 'count') return leaderTolerance;
-  return Math.max(1, maxRegionCount * sizePerRegion);
+  if (balance.resource === 'leader' && balance.policy === 'count') return leaderCountRatio;
+  return Math.max(1, maxRegionCount * ratioPerRegion);
 }
 
 /** Returns the tolerance as a number of leaders or in MiB, truncated to an integer as in PD. */
@@ -63,7 +67,10 @@ export function shouldBalance(config: Config, question: BalanceQuestion): Balanc
   return { ratio, tolerance, sourceScore, targetScore, shouldBalance: sourceScore > targetScore };
 }
 
-/** Returns a store's score after it gives (-1) or receives (1) a move. Influence and tolerance count against the move. */
+/**
+ * Returns a store's score after it gives (-1) or receives (1) a move. The source is assumed to lose the influence and
+ * the tolerance, and the target to gain them, so that both argue against the move.
+ */
 export function scoreOnceMoved(
   config: Config,
   balance: Balance,

@@ -2,11 +2,12 @@ import type { Choose } from '../choice';
 import type { Region } from '../model/region';
 import type { KeyRange } from '../ranges';
 import { type PeerClass, RegionIndex } from '../schedulers/region-index';
-import { maxTries } from '../schedulers/scheduling';
+import { maxRegionDraws } from '../schedulers/scheduling';
 
 /**
- * An index that returns a few random Regions of each class on a store, drawn with repetition, as PD's schedulers see
- * them. Source: tikv/pd pkg/core/region_tree.go, RandomRegions.
+ * An index of Regions whose method `on` returns only a few of the matching Regions of a store, drawn at random with
+ * repetition. That is how PD's schedulers see the Regions of a store. Source: tikv/pd pkg/core/region_tree.go,
+ * RandomRegions.
  */
 export class DrawnRegions extends RegionIndex {
   constructor(
@@ -17,12 +18,12 @@ export class DrawnRegions extends RegionIndex {
   }
 
   override on(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly Region[] {
-    const all = this.placesOn(storeId, peerClass, ranges);
-    const drawn: number[] = [];
-    for (let tries = 0; tries < maxTries; tries++) {
-      const storeIndex = this.choose(all);
-      if (storeIndex !== undefined && !drawn.includes(storeIndex)) drawn.push(storeIndex);
+    const positions = this.positionsOn(storeId, peerClass, ranges);
+    const drawnPositions: number[] = [];
+    for (let tries = 0; tries < maxRegionDraws; tries++) {
+      const position = this.choose(positions);
+      if (position !== undefined && !drawnPositions.includes(position)) drawnPositions.push(position);
     }
-    return this.regionsAt(drawn);
+    return this.regionsAt(drawnPositions);
   }
 }

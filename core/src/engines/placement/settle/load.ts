@@ -1,4 +1,7 @@
-/** Tracks the region score of every store while the copies of a sample are placed. */
+/**
+ * Tracks how full every store is while the copies of a sample are placed. The measure is a score, which is higher for
+ * a fuller store.
+ */
 import type { Config } from '../model/config';
 import type { Store } from '../model/store';
 import { regionScore } from '../score/region';
@@ -6,24 +9,31 @@ import { regionScore } from '../score/region';
 const mib = 1024 ** 2;
 
 interface Scored {
-  at(copies: number): number;
+  /** Returns the score of a store after it has received `copies` copies of the sample. */
+  scoreWith(copies: number): number;
 }
 
-/** A score higher than that of any store that should have copies. */
-const untouched = 1e9;
+/** A score above that of any store that should have copies. It keeps copies off the stores that should have none. */
+const unwantedScore = 1e9;
 
-/** Scores a store with a known number of copies by the fraction that it has received. A store with 0 receives none. */
+/**
+ * Scores a store whose number of copies is known from a dump. The score is the fraction of that number received so
+ * far.
+ */
 class Filling implements Scored {
-  constructor(private readonly wanted: number) {}
+  constructor(private readonly wantedCopies: number) {}
 
-  at(copies: number): number {
-    return this.wanted > 0 ? copies / this.wanted : untouched + copies;
+  scoreWith(copies: number): number {
+    return this.wantedCopies > 0 ? copies / this.wantedCopies : unwantedScore + copies;
   }
 }
 
-/** Scores the stores of one kind by their number of copies. Scores are computed on demand and cached. */
+/**
+ * Gives PD's region score for a store that has received some copies of the sample. Scores are computed on demand and
+ * cached, and equal stores share one instance.
+ */
 class Scores implements Scored {
-  private readonly known: number[] = [];
+  private readonly scoreCache: number[] = [];
 
   constructor(
     private readonly store: Store,
@@ -31,9 +41,9 @@ class Scores implements Scored {
     private readonly copyMib: number,
   ) {}
 
-  at(copies: number): number {
-    const known = this.known[copies];
-    if (known !== undefined) return known;
+  scoreWith(copies: number): number {
+    const cached = this.scoreCache[copies];
+    if (cached !== undefined) return cached;
     const { store, copyMib } = this;
     const bytes = copies * copyMib * mib;
     const availableBytes = Math.max(0, store.availableBytes - bytes);
@@ -47,30 +57,35 @@ class Scores implements Scored {
     };
     const score = regionScore(filled, this.config, 0);
     // Fill the earlier entries, because V8 is slower on sparse arrays.
-    while (this.known.length < copies) this.known.push(this.at(this.known.length));
-    this.known[copies] = score;
+    while (this.scoreCache.length < copies) this.scoreCache.push(this.scoreWith(this.scoreCache.length));
+    this.scoreCache[copies] = score;
     return score;
   }
 }
 
-export class Load {
-  /** The number of sampled copies on each store, and the resulting scores. */
+/** The number of sampled copies and the score of each store. */
+export class SampleLoad {
+  /** The number of sampled copies on each store, by store index. */
   readonly copies: Int32Array;
+  /** The current score of each store. */
   readonly scores: Float64Array;
-  private readonly kinds: readonly Scored[];
+  private readonly scorers: readonly Scored[];
 
-  /** `peers` is the known number of peers on each store. If it is undefined, PD's region scores are used. */
-  constructor(stores: readonly Store[], config: Config, copyMib: number, peers?: readonly number[]) {
+  /**
+   * `copyMib` is the size of one sampled copy. `peerCounts` is the known number of peers on each store. If it is
+   * undefined, PD's region scores are used.
+   */
+  constructor(stores: readonly Store[], config: Config, copyMib: number, peerCounts?: readonly number[]) {
     this.copies = new Int32Array(stores.length);
-    const kinds = new Map<string, Scored>();
-    this.kinds = stores.map((store, at) => {
-      if (peers !== undefined) return new Filling(peers[at] ?? 0);
-      const key = kindOf(store);
-      const kind = kinds.get(key) ?? new Scores(store, config, copyMib);
-      kinds.set(key, kind);
-      return kind;
+    const scorersByKey = new Map<string, Scored>();
+    this.scorers = stores.map((store, storeIndex) => {
+      if (peerCounts !== undefined) return new Filling(peerCounts[storeIndex] ?? 0);
+      const key = regionScoreKeyOf(store);
+      const scorer = scorersByKey.get(key) ?? new Scores(store, config, copyMib);
+      scorersByKey.set(key, scorer);
+      return scorer;
     });
-    this.scores = Float64Array.from(this.kinds, (kind) => kind.at(0));
+    this.scores = Float64Array.from(this.scorers, (scorer) => scorer.scoreWith(0));
   }
 
   add(storeIndex: number, copies: 1 | -1): void {
@@ -85,12 +100,12 @@ export class Load {
   }
 
   private scoreAt(storeIndex: number, copies: number): number {
-    return this.kinds[storeIndex]?.at(copies) ?? 0;
+    return this.scorers[storeIndex]?.scoreWith(copies) ?? 0;
   }
 }
 
 /** Returns a key of all inputs of the region score. Stores with equal keys are interchangeable for balancing. */
-export function kindOf(store: Store): string {
+export function regionScoreKeyOf(store: Store): string {
   return [
     store.regionWeight,
     store.capacityBytes,

@@ -1,22 +1,25 @@
-/** Places the copies of a row (a sampled Region) as PD's rule checker does: the best location, then the emptiest store. */
+/**
+ * Places the copies of a sample as PD's rule checker does: in the best location, and there on the emptiest store. A
+ * "row" is a sampled Region, and a "slot" holds the store index of one copy that a rule requires.
+ */
 import type { Dice } from './dice';
-import type { Load } from './load';
+import type { SampleLoad } from './load';
 import { noStore, type Rows, type SlotRule } from './rows';
 
 /** The number of stores that are drawn before a full search. With many stores, a nearly emptiest one is good enough. */
-const draws = 12;
+const drawCount = 12;
 
 /** Chooses stores for empty slots. Source: tikv/pd pkg/schedule/checker/replica_strategy.go, SelectStoreToAdd. */
 export class Placer {
-  /** For each slot, the greatest distance from the other copies that any row has achieved. */
-  private readonly farthest: Float64Array;
+  /** For each slot, the greatest distance from the other copies that any row has achieved, or -1 before the first row. */
+  private readonly bestDistances: Float64Array;
 
   constructor(
     private readonly rows: Rows,
-    private readonly load: Load,
+    private readonly load: SampleLoad,
     private readonly dice: Dice,
   ) {
-    this.farthest = new Float64Array(rows.width).fill(-1);
+    this.bestDistances = new Float64Array(rows.width).fill(-1);
   }
 
   /** Assigns a store to every empty slot of a row, if possible. */
@@ -24,30 +27,35 @@ export class Placer {
     const { rows, load } = this;
     for (let slot = 0; slot < rows.width; slot++) {
       if (rows.at(row, slot) !== noStore) continue;
-      const drawn = this.drawnPlace(row, slot);
-      const found = drawn === noStore ? bestStore(rows, load, row, slot, this.dice) : drawn;
-      const storeIndex = found === noStore ? this.vacated(row, slot) : found;
+      const drawnStore = this.drawStore(row, slot);
+      const unoccupiedStore =
+        drawnStore === noStore ? bestStore(rows, load, row, slot, this.dice) : drawnStore;
+      const storeIndex = unoccupiedStore === noStore ? this.freeStoreOfOtherRule(row, slot) : unoccupiedStore;
       if (storeIndex === noStore) continue;
       const distance = rows.distance(row, slot, storeIndex);
-      if (distance > (this.farthest[slot] ?? 0)) this.farthest[slot] = distance;
+      if (distance > (this.bestDistances[slot] ?? 0)) this.bestDistances[slot] = distance;
       setStore(rows, load, row, slot, storeIndex);
     }
   }
 
   /**
-   * Frees a store for a slot by moving another rule's copy away, and returns it. Source: checker/rule_checker.go,
-   * swap-fit.
+   * Frees a store for a slot by moving another rule's copy away. Returns that store, or `noStore` if none can be
+   * freed. Source: checker/rule_checker.go, swap-fit.
    */
-  private vacated(row: number, slot: number): number {
+  private freeStoreOfOtherRule(row: number, slot: number): number {
     const { rows, load } = this;
-    for (let other = 0; other < rows.width; other++) {
-      const storeIndex = rows.at(row, other);
+    for (let otherSlot = 0; otherSlot < rows.width; otherSlot++) {
+      const storeIndex = rows.at(row, otherSlot);
       const isUsable = storeIndex !== noStore && rows.ruleOf[slot]?.matching[storeIndex] === 1;
-      if (!isUsable || rows.ruleOf[other] === rows.ruleOf[slot] || rows.isIsolated(row, slot, storeIndex))
+      if (
+        !isUsable ||
+        rows.ruleOf[otherSlot] === rows.ruleOf[slot] ||
+        rows.breaksIsolation(row, slot, storeIndex)
+      )
         continue;
-      const elsewhere = bestStore(rows, load, row, other, this.dice);
-      if (elsewhere === noStore) continue;
-      setStore(rows, load, row, other, elsewhere);
+      const replacementStore = bestStore(rows, load, row, otherSlot, this.dice);
+      if (replacementStore === noStore) continue;
+      setStore(rows, load, row, otherSlot, replacementStore);
       return storeIndex;
     }
     return noStore;
@@ -57,39 +65,39 @@ export class Placer {
    * Returns the emptiest of a few random stores that are at the best known distance. Returns `noStore` if no drawn
    * store is that far away, or if there are too few stores for drawing to save time.
    */
-  private drawnPlace(row: number, slot: number): number {
-    const { rows, load, dice, farthest } = this;
+  private drawStore(row: number, slot: number): number {
+    const { rows, load, dice, bestDistances: farthest } = this;
     const candidates = rows.ruleOf[slot]?.candidates ?? [];
     let best = noStore;
-    if (candidates.length <= draws || (farthest[slot] ?? -1) < 0) return best;
-    for (let drawn = 0; drawn < draws; drawn++) {
+    if (candidates.length <= drawCount || (farthest[slot] ?? -1) < 0) return best;
+    for (let drawn = 0; drawn < drawCount; drawn++) {
       const storeIndex = candidates[dice.below(candidates.length)] ?? 0;
       const isEmptier = best === noStore || (load.scores[storeIndex] ?? 0) < (load.scores[best] ?? 0);
       if (!isEmptier || rows.distance(row, slot, storeIndex) < (farthest[slot] ?? 0)) continue;
-      if (!rows.has(row, storeIndex) && !rows.isIsolated(row, slot, storeIndex)) best = storeIndex;
+      if (!rows.has(row, storeIndex) && !rows.breaksIsolation(row, slot, storeIndex)) best = storeIndex;
     }
     return best;
   }
 }
 
 /** Moves a slot's copy to a store, and updates the load of the old and the new store. */
-export function setStore(rows: Rows, load: Load, row: number, slot: number, storeIndex: number): void {
-  const old = rows.at(row, slot);
+export function setStore(rows: Rows, load: SampleLoad, row: number, slot: number, storeIndex: number): void {
+  const oldStoreIndex = rows.at(row, slot);
   rows.put(row, slot, storeIndex);
-  if (isLight(rows, slot)) return;
-  if (old !== noStore) load.add(old, -1);
+  if (isWitnessSlot(rows, slot)) return;
+  if (oldStoreIndex !== noStore) load.add(oldStoreIndex, -1);
   load.add(storeIndex, 1);
 }
 
 /** Returns true if the slot is a witness, which holds no data. */
-export function isLight(rows: Rows, slot: number): boolean {
+export function isWitnessSlot(rows: Rows, slot: number): boolean {
   return rows.ruleOf[slot]?.rule.isWitness === true;
 }
 
 /** Returns the emptiest of the stores furthest from `others` (by default the rule's other copies). Ties are random. */
 function bestStore(
   rows: Rows,
-  load: Load,
+  load: SampleLoad,
   row: number,
   slot: number,
   dice: Dice,
@@ -98,22 +106,23 @@ function bestStore(
   const candidates = rows.ruleOf[slot]?.candidates ?? [];
   const { scores } = load;
   let best = noStore;
-  let farthest = -1;
-  let lowest = 0;
-  let equals = 0;
-  for (let at = 0; at < candidates.length; at++) {
-    const storeIndex = candidates[at] ?? 0;
+  let bestDistance = -1;
+  let bestScore = 0;
+  let tieCount = 0;
+  for (let index = 0; index < candidates.length; index++) {
+    const storeIndex = candidates[index] ?? 0;
     const distance =
       others === undefined ? rows.distance(row, slot, storeIndex) : rows.distanceTo(others, slot, storeIndex);
     const score = scores[storeIndex] ?? 0;
-    if (distance < farthest || (distance === farthest && score > lowest)) continue;
-    if (rows.has(row, storeIndex) || rows.isIsolated(row, slot, storeIndex)) continue;
-    const isBetter = distance > farthest || score < lowest;
-    equals = isBetter ? 1 : equals + 1;
-    if (!isBetter && dice.below(equals) > 0) continue;
+    if (distance < bestDistance || (distance === bestDistance && score > bestScore)) continue;
+    if (rows.has(row, storeIndex) || rows.breaksIsolation(row, slot, storeIndex)) continue;
+    const isBetter = distance > bestDistance || score < bestScore;
+    tieCount = isBetter ? 1 : tieCount + 1;
+    // The nth tied store replaces the best with probability 1/n, so all tied stores are equally likely.
+    if (!isBetter && dice.below(tieCount) > 0) continue;
     best = storeIndex;
-    farthest = distance;
-    lowest = score;
+    bestDistance = distance;
+    bestScore = score;
   }
   return best;
 }
@@ -123,17 +132,18 @@ function bestStore(
  * one nearest to the others, and on a tie the one on the fullest store. So a Region can stay in a suboptimal
  * placement. Source: checker/rule_checker.go, getBetterLocation.
  */
-export function improveRow(rows: Rows, load: Load, row: number, dice: Dice): void {
+export function improveRow(rows: Rows, load: SampleLoad, row: number, dice: Dice): void {
   for (let moves = 0; moves < rows.width * 2; moves++) {
     if (!rows.rules.some((rule) => improveRule(rows, load, row, rule, dice))) return;
   }
 }
 
 /** Moves one copy of a rule to a better location. Returns true if it did. */
-function improveRule(rows: Rows, load: Load, row: number, rule: SlotRule, dice: Dice): boolean {
-  const slot = rule.pairs === undefined ? noStore : nearestSlot(rows, load, row, rule);
+function improveRule(rows: Rows, load: SampleLoad, row: number, rule: SlotRule, dice: Dice): boolean {
+  // A rule without location labels has no distances, and so no better location.
+  const slot = rule.distances === undefined ? noStore : nearestSlot(rows, load, row, rule);
   if (slot === noStore) return false;
-  const others = rows.companions(row, slot);
+  const others = rows.storesToKeepApartFrom(row, slot);
   const storeIndex = bestStore(rows, load, row, slot, dice, others);
   const isBetter =
     storeIndex !== noStore &&
@@ -143,26 +153,31 @@ function improveRule(rows: Rows, load: Load, row: number, rule: SlotRule, dice: 
   return true;
 }
 
-function nearestSlot(rows: Rows, { scores }: Load, row: number, { first, count }: SlotRule): number {
+/** Returns the rule's slot whose copy is nearest to its other copies, or -1 (`noStore`) if all its slots are empty. */
+function nearestSlot(rows: Rows, { scores }: SampleLoad, row: number, { first, count }: SlotRule): number {
   let nearest = noStore;
-  let least = 0;
-  let fullest = 0;
+  let minDistance = 0;
+  let maxScore = 0;
   for (let slot = first; slot < first + count; slot++) {
     const storeIndex = rows.at(row, slot);
     if (storeIndex === noStore) continue;
     const distance = rows.distance(row, slot, storeIndex);
     const score = scores[storeIndex] ?? 0;
-    const isNearer = nearest === noStore || distance < least || (distance === least && score > fullest);
+    const isNearer =
+      nearest === noStore || distance < minDistance || (distance === minDistance && score > maxScore);
     if (!isNearer) continue;
     nearest = slot;
-    least = distance;
-    fullest = score;
+    minDistance = distance;
+    maxScore = score;
   }
   return nearest;
 }
 
-/** Returns the sum of the isolation scores of a row's rules. */
-export function scoreOf(rows: Rows, row: number): number {
+/**
+ * Returns how far apart a row's copies are: the sum of the distances of all pairs of copies that belong to the same
+ * rule.
+ */
+export function isolationScoreOfRow(rows: Rows, row: number): number {
   let sum = 0;
   for (let slot = 0; slot < rows.width; slot++) {
     const storeIndex = rows.at(row, slot);

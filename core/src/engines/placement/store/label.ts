@@ -1,35 +1,35 @@
 /** Looks up the labels of a store as PD does. Source: tikv/pd pkg/core/store.go and store_option.go. */
 
 import { rememberedPair } from '../../../base/collections/remembered';
-import { broughtBy } from '../../../base/facts/versions';
+import { introducingRelease } from '../../../base/facts/versions';
 import type { Location } from '../location';
 import type { Store, StoreLabel } from '../model/store';
 import type { Profile } from '../profile';
 
 export const engineKey = 'engine';
-/** The label that a Write Node has, with the value `write`. */
+/** The label that marks a TiFlash Write Node, with the value `write`. */
 export const engineRoleKey = 'engine_role';
 
-/** Returns the value of a store's first label with this key, ignoring case, or an empty string. */
+/** Returns the value of a store's first label with this key, or an empty string. Keys are compared without case. */
 export function labelValue(store: Store, key: string): string {
   return labelValueIn(store.labels, key);
 }
 
-/** Returns the value of the first label in a list with this key, ignoring case, or an empty string. */
+/** Returns the value of the first label in a list with this key, or an empty string. Keys are compared without case. */
 export function labelValueIn(labels: readonly StoreLabel[], key: string): string {
-  const wanted = key.toLowerCase();
-  return labels.find((label) => label.key.toLowerCase() === wanted)?.value ?? '';
+  const lowerCaseKey = key.toLowerCase();
+  return labels.find((label) => label.key.toLowerCase() === lowerCaseKey)?.value ?? '';
 }
 
 /** Returns the values of the location labels in a list of labels. The result is cached for each pair of lists. */
-export const valuesOf = rememberedPair(
+export const locationOfLabels = rememberedPair(
   (locationLabels: readonly string[], labels: readonly StoreLabel[]): Location =>
     locationLabels.map((key) => labelValueIn(labels, key)),
 );
 
 /** Returns a store's values for the location labels. */
 export function locationOf(store: Store, locationLabels: readonly string[]): Location {
-  return valuesOf(locationLabels, store.labels);
+  return locationOfLabels(locationLabels, store.labels);
 }
 
 export type Engine = 'tikv' | 'tiflash' | 'tiflash_compute';
@@ -43,27 +43,28 @@ export function engineOf(store: Store, profile: Profile): Engine | undefined {
 }
 
 /**
- * The first releases in which `strictly-match-label` ignores each label that TiFlash sets itself. Source: tikv/pd,
- * `checkStoreLabels` at each tag; pull requests 8486 and 9849.
+ * The PD releases since which `strictly-match-label` ignores the labels that TiFlash sets itself. Each list has the
+ * first such release of every release branch. Source: tikv/pd, `checkStoreLabels` at each tag; pull requests 8486 and
+ * 9849.
  */
-const overlookedSince: Readonly<Record<string, readonly string[]>> = {
+const ignoredSince: Readonly<Record<string, readonly string[]>> = {
   [engineKey]: ['v6.5.11', 'v7.1.6', 'v7.5.4', 'v8.1.2', 'v8.3.0'],
   [engineRoleKey]: ['v9.0.0'],
 };
 
 /**
- * Returns the keys for which `strictly-match-label` refuses a store: levels without a value, and labels that are not
- * levels.
+ * Returns the label keys for which PD's `strictly-match-label` refuses a store: the location labels (`levels`) that
+ * the store lacks, and the store's labels that are not location labels.
  */
 export function strictMismatches(
   labels: readonly StoreLabel[],
   levels: readonly string[],
   version: string,
 ): string[] {
-  const isOverlooked = (key: string) =>
-    Object.hasOwn(overlookedSince, key) && broughtBy(version, overlookedSince[key] ?? []) !== undefined;
+  const isIgnoredInVersion = (key: string) =>
+    Object.hasOwn(ignoredSince, key) && introducingRelease(version, ignoredSince[key] ?? []) !== undefined;
   return [
     ...levels.filter((level) => labelValueIn(labels, level) === ''),
-    ...labels.flatMap(({ key }) => (levels.includes(key) || isOverlooked(key) ? [] : key)),
+    ...labels.flatMap(({ key }) => (levels.includes(key) || isIgnoredInVersion(key) ? [] : key)),
   ];
 }

@@ -7,24 +7,24 @@ import { isUp } from './state';
 export type RemovalRefusal = 'unknown-store' | 'already-removed' | 'too-few-stores' | 'no-store-for-leaders';
 
 /**
- * Returns the reason why PD refuses to remove a store, or undefined. `evicting` holds the stores whose leaders are
- * being evicted. PD skips the checks of the remaining stores if the store is not a TiKV, or is physically destroyed
- * (not modelled here).
+ * Returns the reason why PD refuses to remove a store, or undefined. `evictedStoreIds` are the stores whose leaders
+ * are being evicted. PD checks that enough stores remain only when a TiKV is removed. Not modelled: PD skips that
+ * check for a store that is declared physically destroyed.
  */
-export function refusesRemoval(
+export function removalRefusalOf(
   stores: readonly Store[],
   storeId: number,
   config: Config,
   profile: Profile,
-  evicting: ReadonlySet<number> = new Set(),
+  evictedStoreIds: ReadonlySet<number> = new Set(),
 ): RemovalRefusal | undefined {
   const store = stores.find(({ id }) => id === storeId);
   if (store === undefined) return 'unknown-store';
   if (store.nodeState === 'Removed') return 'already-removed';
   if (engineOf(store, profile) !== 'tikv' || store.nodeState === 'Removing') return undefined;
-  const left = stores.filter(
+  const remainingTikvs = stores.filter(
     (other) => other.id !== storeId && isUp(other) && engineOf(other, profile) === 'tikv',
   );
-  if (left.length < config.replication.maxReplicas) return 'too-few-stores';
-  return left.every(({ id }) => evicting.has(id)) ? 'no-store-for-leaders' : undefined;
+  if (remainingTikvs.length < config.replication.maxReplicas) return 'too-few-stores';
+  return remainingTikvs.every(({ id }) => evictedStoreIds.has(id)) ? 'no-store-for-leaders' : undefined;
 }

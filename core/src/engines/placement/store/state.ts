@@ -1,4 +1,7 @@
-/** Derives a store's condition from its heartbeat and node state. Source: tikv/pd pkg/core/store.go. */
+/**
+ * Derives whether a store is up, disconnected, full or slow, from its heartbeats and its `nodeState`, which is PD's
+ * name for the stage of a store's life. Source: tikv/pd pkg/core/store.go.
+ */
 import type { NodeState, Store } from '../model/store';
 
 /** A store without a heartbeat for longer than this is disconnected, and PD does not schedule to it. */
@@ -9,7 +12,8 @@ const gib = 1024 ** 3;
 /** A store or a cluster with fewer Regions than this counts as new. */
 export const initialRegionCount = 100;
 
-const initialMinBytes = 8 * gib;
+const newStoreMinFreeBytes = 8 * gib;
+/** TiKV rates its own disk with a slow score from 1 (fast) to 100. */
 const slowScoreThreshold = 80;
 
 /** Returns the time since the store's last heartbeat, or infinity if it never sent one. */
@@ -21,21 +25,24 @@ export function isDisconnected(store: Store, nowMs: number): boolean {
   return downTimeMs(store, nowMs) > disconnectedAfterMs;
 }
 
-/** Returns true if the store is in service. PD treats a preparing store like a serving one. */
+/** Returns true if the store is neither being removed nor removed. Heartbeats do not matter here. */
 export function isUp(store: Store): boolean {
   return store.nodeState === 'Preparing' || store.nodeState === 'Serving';
 }
 
-/** Returns the state name that older clients see. */
+/** Returns the state name that older clients of PD see. */
 export function legacyState(nodeState: NodeState): 'Up' | 'Offline' | 'Tombstone' {
   if (nodeState === 'Removing') return 'Offline';
   return nodeState === 'Removed' ? 'Tombstone' : 'Up';
 }
 
-/** Returns true if a store is too full for new peers. False for a new store with over 8 GiB free, or without statistics. */
+/**
+ * Returns true if a store is too full for new peers. Returns false for a new store with more than 8 GiB free, and for
+ * a store that has not reported its capacity.
+ */
 export function isLowSpace(store: Store, lowSpaceRatio: number): boolean {
   const { regionCount, availableBytes, capacityBytes } = store;
-  if (regionCount < initialRegionCount && availableBytes > initialMinBytes) return false;
+  if (regionCount < initialRegionCount && availableBytes > newStoreMinFreeBytes) return false;
   return capacityBytes !== 0 && availableBytes / capacityBytes < 1 - lowSpaceRatio;
 }
 

@@ -1,6 +1,14 @@
+/**
+ * Defines the entries of a Raft log. They are never serialised here, but the size limits count the bytes that they
+ * would take in Protocol Buffers, their "encoded size".
+ */
+
 import type { ConfChange } from '../membership/conf-change';
 
-/** The type of a log entry. `ConfChange` is the older form, with exactly one change. */
+/**
+ * The type of a log entry. Both `ConfChange` types change the membership, and the first is the older form, with
+ * exactly one change.
+ */
 export enum EntryType {
   Normal,
   ConfChange,
@@ -27,7 +35,10 @@ export function normalEntry(data: unknown, bytes: number): Entry {
   return { term: 0, index: 0, type: EntryType.Normal, data, bytes, change: null };
 }
 
-/** The entry without a payload. A new leader appends it first, and it replaces a refused membership change. */
+/**
+ * The entry without a payload. A new leader appends one first. A leader also appends one in place of a membership
+ * change that it refuses.
+ */
 export const emptyEntry: Entry = normalEntry(null, 0);
 
 /** Returns a proposal for a membership change. With `v1`, it has the older entry type, which holds a single change. */
@@ -36,18 +47,25 @@ export function confChangeEntry(change: ConfChange, v1 = false): Entry {
   return { term: 0, index: 0, type, data: null, bytes: changeBytes(change), change };
 }
 
-/** Returns the encoded size of a membership change: the type, the node id and the framing of each single change. */
+/**
+ * Returns the encoded size of a membership change. A field takes one byte for its tag, followed by its value. The
+ * transition is omitted if it is 0. Each single change has 2 bytes of framing, 2 for its type, and a field for its
+ * id.
+ */
 function changeBytes(change: ConfChange): number {
   let bytes = change.transition === 0 ? 0 : 2;
   for (const { id } of change.changes) bytes += 2 + 2 + 1 + varintBytes(id);
   return bytes;
 }
 
-/** Returns the encoded size of an entry: type, term, index and payload. Source: etcd-io/raft raftpb, Entry.Size. */
+/**
+ * Returns the encoded size of an entry: 2 bytes for its type, and a tag byte and a value each for the term, the index
+ * and the payload with its length. Source: etcd-io/raft raftpb, Entry.Size.
+ */
 export function encodedBytes(entry: Entry): number {
-  const fixed = 2 + 1 + varintBytes(entry.term) + 1 + varintBytes(entry.index);
-  const empty = entry.data === null && entry.change === null;
-  return empty ? fixed : fixed + 1 + varintBytes(entry.bytes) + entry.bytes;
+  const headerBytes = 2 + 1 + varintBytes(entry.term) + 1 + varintBytes(entry.index);
+  const hasNoPayload = entry.data === null && entry.change === null;
+  return hasNoPayload ? headerBytes : headerBytes + 1 + varintBytes(entry.bytes) + entry.bytes;
 }
 
 /** Returns the total encoded size of entries. */
@@ -64,14 +82,17 @@ export function payloadBytesOf(entries: readonly Entry[]): number {
   return bytes;
 }
 
-/** Returns how many entries in `[from, to)` fit in `maxBytes` when encoded. At least one fits if the range is not empty. */
+/**
+ * Returns how many entries at the array positions `[from, to)` fit in `maxBytes` when encoded. The first always
+ * counts as fitting.
+ */
 export function countWithin(entries: readonly Entry[], from: number, to: number, maxBytes: number): number {
   if (maxBytes === Number.POSITIVE_INFINITY || to - from <= 1) return to - from;
   let bytes = 0;
-  for (let at = from; at < to; at++) {
-    const entry = entries[at];
+  for (let position = from; position < to; position++) {
+    const entry = entries[position];
     if (entry !== undefined) bytes += encodedBytes(entry);
-    if (bytes > maxBytes && at > from) return at - from;
+    if (bytes > maxBytes && position > from) return position - from;
   }
   return to - from;
 }

@@ -8,12 +8,14 @@ import { Unstable } from './unstable';
 /** A result of `maybeAppend`: the entry before the new ones does not match. */
 export const noMatch = -1;
 /** A result of `maybeAppend`: the append would overwrite a committed entry, so the log was not changed. */
-export const overCommitted = -2;
+export const overwritesCommitted = -2;
 
 /**
- * A Raft log: the entries in storage, followed by the unstable ones. It extends `Unstable` to save an object, since a
- * hundred thousand groups may exist at once. Invariant: applied ≤ applying ≤ committed ≤ last index. Source:
- * etcd-io/raft log.go.
+ * A Raft log: the entries in storage, followed by the unstable ones, which are not on disk yet. The base class holds
+ * those in `tail`, from the index `offset` on, and holds a received snapshot that is not on disk yet in `arriving`.
+ * Inheriting saves an object, since a hundred thousand groups may exist at once. Entries are "handed out" to the
+ * application, which applies them and then acknowledges that. Invariant: applied ≤ applying ≤ committed ≤ last index.
+ * Source: etcd-io/raft log.go.
  */
 export class RaftLog extends Unstable {
   /** The greatest index that a quorum is known to hold. */
@@ -51,7 +53,7 @@ export class RaftLog extends Unstable {
     return this.termAt(this.lastIndex);
   }
 
-  /** Returns the term at an index, or `compacted` or `unavailable` if it is not known. */
+  /** Returns the term at an index. If it is not known, returns one of the negative codes `compacted` and `unavailable`. */
   termAt(index: number): number {
     const term = this.unstableTerm(index);
     if (term !== undefined) return term;
@@ -68,7 +70,7 @@ export class RaftLog extends Unstable {
     return this.termAt(index) === term;
   }
 
-  /** Returns true if a log with this last entry is at least as up to date as this log (paper 5.4.1). */
+  /** Returns true if a log with this last entry is at least as up to date as this log (Raft paper, §5.4.1). */
   isUpToDate(lastIndex: number, lastTerm: number): boolean {
     const own = this.lastTerm;
     return lastTerm > own || (lastTerm === own && lastIndex >= this.lastIndex);
@@ -80,20 +82,21 @@ export class RaftLog extends Unstable {
   }
 
   /**
-   * Appends a leader's entries that follow (index, term), and adopts its commit index. Returns the last new index,
-   * `noMatch` or `overCommitted`. Source: etcd-io/raft log.go, maybeAppend; paper 5.3.
+   * Appends a leader's entries if this log has the entry before them, at `index` with `term`, and adopts the leader's
+   * commit index. Returns the last new index, `noMatch` or `overwritesCommitted`. Source: etcd-io/raft log.go,
+   * maybeAppend; Raft paper, §5.3.
    */
   maybeAppend(index: number, term: number, committed: number, entries: readonly Entry[]): number {
     if (!this.matches(index, term)) return noMatch;
-    const conflict = this.findConflict(entries);
-    if (conflict !== 0) {
-      if (conflict <= this.committed) return overCommitted;
-      const known = conflict - index - 1;
-      this.append(known === 0 ? entries : entries.slice(known));
+    const conflictIndex = this.findConflict(entries);
+    if (conflictIndex !== 0) {
+      if (conflictIndex <= this.committed) return overwritesCommitted;
+      const presentCount = conflictIndex - index - 1;
+      this.append(presentCount === 0 ? entries : entries.slice(presentCount));
     }
-    const last = index + entries.length;
-    this.commitTo(Math.min(committed, last));
-    return last;
+    const lastNewIndex = index + entries.length;
+    this.commitTo(Math.min(committed, lastNewIndex));
+    return lastNewIndex;
   }
 
   /** Returns the index of the first entry that is new or conflicts with the log, or 0 if the log has all of them. */
@@ -116,7 +119,8 @@ export class RaftLog extends Unstable {
    * this log can match a log with `term` at `index`. Source: etcd-io/raft log.go, findConflictByTerm.
    */
   findConflictByTerm(index: number, term: number): number {
-    for (let at = index; at > 0; at--) if (this.termAt(at) <= term) return at;
+    for (let candidate = index; candidate > 0; candidate--)
+      if (this.termAt(candidate) <= term) return candidate;
     return 0;
   }
 
@@ -129,8 +133,8 @@ export class RaftLog extends Unstable {
   }
 
   /**
-   * Commits up to `index` if that entry has this term. Entries of older terms are not committed by counting (paper
-   * 5.4.2).
+   * Commits up to `index` if that entry has this term, and returns true if it did. A leader passes its own term,
+   * because a majority of copies does not make an entry of an older term safe (Raft paper, §5.4.2).
    */
   maybeCommit(index: number, term: number): boolean {
     if (index <= this.committed || term === 0 || this.termAt(index) !== term) return false;
@@ -155,11 +159,12 @@ export class RaftLog extends Unstable {
     if (bounds === 'out-of-bounds') throw new RangeError(`entries ${from} to ${to} are not in the log`);
     if (from === to) return noEntries;
     const { tail, offset } = this;
-    if (from >= offset) return tail === null ? noEntries : cut(tail, from - offset, to - offset, maxBytes);
-    const stable = this.storage.entries(from, Math.min(to, offset), maxBytes);
-    if (to <= offset || stable.length < offset - from || tail === null) return stable;
-    const both = [...stable, ...tail.slice(0, to - offset)];
-    return cut(both, 0, both.length, maxBytes);
+    if (from >= offset)
+      return tail === null ? noEntries : sliceWithin(tail, from - offset, to - offset, maxBytes);
+    const storedEntries = this.storage.entries(from, Math.min(to, offset), maxBytes);
+    if (to <= offset || storedEntries.length < offset - from || tail === null) return storedEntries;
+    const combined = [...storedEntries, ...tail.slice(0, to - offset)];
+    return sliceWithin(combined, 0, combined.length, maxBytes);
   }
 
   /** Returns the entries from `from` to the end of the log, limited as in `slice`. */
@@ -187,7 +192,10 @@ export class RaftLog extends Unstable {
     this.restartFrom(snapshot);
   }
 
-  /** Returns the last committed index that may be applied, allowing at most `ahead` entries that are not durable here. */
+  /**
+   * Returns the last committed index that may be applied. `ahead`, here and below, is how many entries may be applied
+   * before they are on this node's disk.
+   */
   maxAppliable(ahead: number): number {
     return Math.min(this.committed, this.offset - 1 + ahead);
   }
@@ -204,7 +212,10 @@ export class RaftLog extends Unstable {
     return this.slice(this.applying + 1, this.maxAppliable(ahead) + 1, limit) ?? noEntries;
   }
 
-  /** Records that entries up to `index` were handed out. After a truncated batch, pauses until it is acknowledged. */
+  /**
+   * Records that entries up to `index` were handed out. If they reached the byte limit or were cut short by it,
+   * pauses until they are acknowledged.
+   */
   acceptApplying(index: number, bytes: number, ahead: number): void {
     this.applying = index;
     this.applyingBytes += bytes;
@@ -244,8 +255,13 @@ export class RaftLog extends Unstable {
 }
 
 /** Returns a copy of the entries in `[from, to)` that fit in `maxBytes`, with a fast path for a single entry. */
-function cut(entries: readonly Entry[], from: number, to: number, maxBytes: number): readonly Entry[] {
+function sliceWithin(
+  entries: readonly Entry[],
+  from: number,
+  to: number,
+  maxBytes: number,
+): readonly Entry[] {
   const count = countWithin(entries, from, to, maxBytes);
-  const only = count === 1 ? entries[from] : undefined;
-  return only === undefined ? entries.slice(from, from + count) : [only];
+  const soleEntry = count === 1 ? entries[from] : undefined;
+  return soleEntry === undefined ? entries.slice(from, from + count) : [soleEntry];
 }

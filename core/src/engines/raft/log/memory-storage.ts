@@ -3,13 +3,17 @@ import { countWithin, type Entry, noEntries } from './entry';
 import type { Snapshot } from './snapshot';
 import { compacted, type HardState, type Storage, unavailable } from './storage';
 
-/** An in-memory storage for a node, with a small footprint. Source: etcd-io/raft storage.go, MemoryStorage. */
+/**
+ * Keeps in memory what a Raft node would keep on disk: its log, its newest snapshot, its membership, and its hard
+ * state (term, vote and commit index). Source: etcd-io/raft storage.go, MemoryStorage.
+ */
 export class MemoryStorage implements Storage {
-  /** The index and term of the last compacted entry, just before the first held one. */
+  /** The index and term of the last entry that compaction has dropped. The stored entries follow it. */
   private baseIndex = 0;
   private baseTerm = 0;
-  private held: Entry[] | null = null;
-  private latest: Snapshot | null = null;
+  /** Null stands for an empty list, to save memory. */
+  private storedEntries: Entry[] | null = null;
+  private latestSnapshot: Snapshot | null = null;
   private savedTerm = 0;
   private savedVote = 0;
   private savedCommit = 0;
@@ -32,61 +36,64 @@ export class MemoryStorage implements Storage {
   }
 
   get lastIndex(): number {
-    return this.baseIndex + (this.held === null ? 0 : this.held.length);
+    return this.baseIndex + (this.storedEntries === null ? 0 : this.storedEntries.length);
   }
 
+  /** Returns the term of an entry, or the negative code `compacted` or `unavailable` if it is before or after the log. */
   term(index: number): number {
     if (index === this.baseIndex) return this.baseTerm;
     if (index < this.baseIndex) return compacted;
-    return this.held?.[index - this.baseIndex - 1]?.term ?? unavailable;
+    return this.storedEntries?.[index - this.baseIndex - 1]?.term ?? unavailable;
   }
 
+  /** Returns the entries in `[from, to)` that fit in `maxBytes`, but at least one. */
   entries(from: number, to: number, maxBytes: number): readonly Entry[] {
-    if (this.held === null) return noEntries;
+    if (this.storedEntries === null) return noEntries;
     const start = from - this.firstIndex;
-    const count = countWithin(this.held, start, to - this.firstIndex, maxBytes);
-    return count === 0 ? noEntries : this.held.slice(start, start + count);
+    const count = countWithin(this.storedEntries, start, to - this.firstIndex, maxBytes);
+    return count === 0 ? noEntries : this.storedEntries.slice(start, start + count);
   }
 
   snapshot(): Snapshot | null {
-    return this.latest;
+    return this.latestSnapshot;
   }
 
   /** Appends entries, replacing those at the same and later indexes. Skips entries that are already compacted. */
   append(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
-    if (this.held === null) this.held = [];
-    const { held, firstIndex } = this;
+    if (this.storedEntries === null) this.storedEntries = [];
+    const { storedEntries: held, firstIndex } = this;
     for (const entry of entries) {
-      const at = entry.index - firstIndex;
-      if (at < 0) continue;
-      if (at > held.length) throw new RangeError(`entry ${entry.index} leaves a gap`);
-      if (at < held.length) held.length = at;
+      const position = entry.index - firstIndex;
+      if (position < 0) continue;
+      if (position > held.length) throw new RangeError(`entry ${entry.index} leaves a gap`);
+      if (position < held.length) held.length = position;
       held.push(entry);
     }
   }
 
   /** Replaces the log with a snapshot. Returns false without a change unless it is newer than the stored snapshot. */
   applySnapshot(snapshot: Snapshot): boolean {
-    if (this.latest !== null && snapshot.index <= this.latest.index) return false;
-    this.latest = snapshot;
+    if (this.latestSnapshot !== null && snapshot.index <= this.latestSnapshot.index) return false;
+    this.latestSnapshot = snapshot;
     this.confState = snapshot.confState;
     this.baseIndex = snapshot.index;
     this.baseTerm = snapshot.term;
-    this.held = null;
+    this.storedEntries = null;
     return true;
   }
 
   /** Stores a snapshot of the state machine, to be sent to followers that have fallen behind. */
   saveSnapshot(snapshot: Snapshot): void {
-    this.latest = snapshot;
+    this.latestSnapshot = snapshot;
   }
 
   /** Drops the entries up to `index`. Returns false if that index is beyond the log or already compacted. */
   compact(index: number): boolean {
     if (index <= this.baseIndex || index > this.lastIndex) return false;
     this.baseTerm = this.term(index);
-    this.held = index === this.lastIndex ? null : (this.held?.slice(index - this.baseIndex) ?? null);
+    this.storedEntries =
+      index === this.lastIndex ? null : (this.storedEntries?.slice(index - this.baseIndex) ?? null);
     this.baseIndex = index;
     return true;
   }

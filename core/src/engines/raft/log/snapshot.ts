@@ -1,6 +1,9 @@
 import type { ConfState } from '../membership/configuration';
 
-/** The state machine at `index`. A follower needs it if the leader has compacted the entries that it lacks. */
+/**
+ * The state machine at `index`. A follower needs a snapshot if the leader has compacted entries that the follower
+ * lacks.
+ */
 export interface Snapshot {
   readonly index: number;
   readonly term: number;

@@ -3,27 +3,30 @@ import { type Entry, noEntries } from './entry';
 import type { Snapshot } from './snapshot';
 
 /** A received snapshot that replaces the log and is not durable yet. */
-export interface Arriving {
+export interface ArrivingSnapshot {
   readonly snapshot: Snapshot;
   /** True if the snapshot has been handed out to be written. */
   readonly inProgress: boolean;
 }
 
 /**
- * The end of a log that is not known to be durable: the entries from `offset` on, possibly after a snapshot. They are
- * handed out to be written, and kept until the write is acknowledged. If `offset` is below the end of storage, the
- * next write truncates storage. Source: etcd-io/raft log_unstable.go.
+ * The end of a Raft log that is not known to be on disk ("stable"): the entries from the index `offset` on, possibly
+ * after a snapshot. They are handed out to the application to be written, and kept until the write is acknowledged.
+ * If `offset` is below the end of storage, the next write truncates storage. Source: etcd-io/raft log_unstable.go.
  */
 export class Unstable {
-  arriving: Arriving | null = null;
-  /** The unstable entries; `tail[i]` has the index `offset + i`. This class mutates the array, and hands out copies. */
+  arriving: ArrivingSnapshot | null = null;
+  /**
+   * The unstable entries, or null if there are none. `tail[i]` has the index `offset + i`. This class mutates the
+   * array, so it hands out copies to be written.
+   */
   protected tail: Entry[] | null = null;
-  /** Entries below this index are being written. */
+  /** The entries below this index have been handed out to be written. */
   offsetInProgress: number;
 
   constructor(
     readonly id: number,
-    /** Mutable so that a node can change its priority, by replacing the whole object. */
+    /** The settings of the Raft node `id`. The node replaces them as a whole to change its election priority. */
     public settings: Settings,
     public offset: number,
   ) {
@@ -42,6 +45,7 @@ export class Unstable {
     return this.tail !== null;
   }
 
+  /** True if some entries have not been handed out to be written. */
   get hasNextUnstableEntries(): boolean {
     return this.tail !== null && this.offset + this.tail.length > this.offsetInProgress;
   }
@@ -98,6 +102,7 @@ export class Unstable {
     }
   }
 
+  /** Marks the snapshot at `index` as durable, unless another has replaced it in the meantime. */
   stableSnapshotTo(index: number): void {
     if (this.snapshot?.index === index) this.arriving = null;
   }
@@ -134,6 +139,7 @@ export class Unstable {
     if (this.offsetInProgress > from) this.offsetInProgress = from;
   }
 
+  /** Drops the entries up to and including `index`, which storage now has. */
   private dropTo(index: number): void {
     const { tail } = this;
     const count = index + 1 - this.offset;

@@ -1,4 +1,10 @@
-import { ChangeType, type ConfChange, isLeaveJoint, jointEntry, type SingleChange } from './conf-change';
+/**
+ * Computes the membership ("configuration") of a Raft group after a change. A change of several voters goes through a
+ * joint configuration, in which a decision needs a majority of the old voters (the outgoing half) and of the new ones
+ * (the incoming half). With `autoLeave`, the leader ends the joint configuration by itself.
+ */
+
+import { ChangeType, type ConfChange, isLeaveJoint, jointOptionsOf, type SingleChange } from './conf-change';
 import { Configuration, type ConfState, configurationOf, sameConfState } from './configuration';
 
 /** The reason why a membership change is invalid. The configuration is then unchanged. */
@@ -11,65 +17,78 @@ export type ChangeRefusal =
   | 'no-voter-left'
   | 'unsound-conf-state';
 
-/** The next configuration, and the members whose progress is reset. */
-export interface Changed {
+/**
+ * The configuration after a change. `addedIds` are the members that the change added, or removed and added again, so
+ * a leader must track their replication from the start.
+ */
+export interface ChangedConfiguration {
   readonly configuration: Configuration;
-  readonly fresh: ReadonlySet<number>;
+  readonly addedIds: ReadonlySet<number>;
 }
 
 /** Returns the configuration after a committed change. Source: etcd-io/raft raft.go, applyConfChange. */
-export function changed(configuration: Configuration, change: ConfChange): Changed | ChangeRefusal {
-  if (isLeaveJoint(change)) return leftJoint(configuration);
-  const joint = jointEntry(change);
+export function configurationAfter(
+  configuration: Configuration,
+  change: ConfChange,
+): ChangedConfiguration | ChangeRefusal {
+  if (isLeaveJoint(change)) return leaveJointConfiguration(configuration);
+  const joint = jointOptionsOf(change);
   return joint === undefined
-    ? changedSimply(configuration, change.changes)
-    : enteredJoint(configuration, joint.autoLeave, change.changes);
+    ? applySimpleChange(configuration, change.changes)
+    : enterJointConfiguration(configuration, joint.autoLeave, change.changes);
 }
 
-/** Applies changes that add or remove at most one voter, so that the old and new majorities overlap (thesis 4.1). */
-export function changedSimply(
+/**
+ * Applies changes without a joint configuration. They may add or remove at most one voter, so that the old and new
+ * majorities overlap (Ongaro's Raft thesis, §4.1).
+ */
+export function applySimpleChange(
   configuration: Configuration,
   changes: readonly SingleChange[],
-): Changed | ChangeRefusal {
+): ChangedConfiguration | ChangeRefusal {
   if (configuration.isJoint) return 'simple-while-joint';
   const draft = new Draft(configuration, []);
   if (!draft.apply(changes)) return 'no-voter-left';
-  return draft.votersMoved(configuration) > 1 ? 'more-than-one-voter' : draft.done(false);
+  return draft.countChangedVoters(configuration) > 1 ? 'more-than-one-voter' : draft.build(false);
 }
 
 /**
  * Enters a joint configuration: the current voters become the outgoing half, and the changes apply to the incoming
- * half (thesis 4.3).
+ * half (Ongaro's Raft thesis, §4.3).
  */
-export function enteredJoint(
+export function enterJointConfiguration(
   configuration: Configuration,
   autoLeave: boolean,
   changes: readonly SingleChange[],
-): Changed | ChangeRefusal {
+): ChangedConfiguration | ChangeRefusal {
   if (configuration.isJoint) return 'already-joint';
   if (configuration.voters.length === 0) return 'joint-without-voters';
   const draft = new Draft(configuration, configuration.voters);
-  return draft.apply(changes) ? draft.done(autoLeave) : 'no-voter-left';
+  return draft.apply(changes) ? draft.build(autoLeave) : 'no-voter-left';
 }
 
-/** Leaves a joint configuration: keeps the incoming voters, and turns `learnersNext` into learners. */
-export function leftJoint(configuration: Configuration): Changed | ChangeRefusal {
+/** Leaves a joint configuration: keeps the incoming voters, and turns the demoted voters (`learnersNext`) into learners. */
+export function leaveJointConfiguration(configuration: Configuration): ChangedConfiguration | ChangeRefusal {
   if (!configuration.isJoint) return 'not-joint';
   const learners = [...configuration.learners, ...configuration.learnersNext];
-  return { configuration: configurationOf(configuration.voters, learners), fresh: new Set() };
+  return { configuration: configurationOf(configuration.voters, learners), addedIds: new Set() };
 }
 
-/** Validates and restores the configuration of a snapshot or of storage. Source: etcd-io/raft confchange/restore.go. */
-export function restored(state: ConfState): Configuration | ChangeRefusal {
+/**
+ * Rebuilds the configuration that a snapshot or storage records, by replaying it as changes to its outgoing voters.
+ * Refuses it if the result differs from the record. Source: etcd-io/raft confchange/restore.go.
+ */
+export function restoreConfiguration(state: ConfState): Configuration | ChangeRefusal {
   if (state instanceof Configuration) return state;
-  const add = (type: ChangeType) => (id: number) => ({ type, id });
-  const voters = state.voters.map(add(ChangeType.AddVoter));
-  const learners = [...state.learners, ...state.learnersNext].map(add(ChangeType.AddLearner));
+  const changeOfType = (type: ChangeType) => (id: number) => ({ type, id });
+  const voters = state.voters.map(changeOfType(ChangeType.AddVoter));
+  const learners = [...state.learners, ...state.learnersNext].map(changeOfType(ChangeType.AddLearner));
   const outgoing = state.votersOutgoing;
   const draft = new Draft(configurationOf(outgoing), outgoing);
-  const applied = draft.apply([...outgoing.map(add(ChangeType.Remove)), ...voters, ...learners]);
-  if (!applied && learners.length + outgoing.length > 0) return 'no-voter-left';
-  const { configuration } = draft.done(state.autoLeave && outgoing.length > 0);
+  const hasVoters = draft.apply([...outgoing.map(changeOfType(ChangeType.Remove)), ...voters, ...learners]);
+  // Only a group without any members may have no voter.
+  if (!hasVoters && learners.length + outgoing.length > 0) return 'no-voter-left';
+  const { configuration } = draft.build(state.autoLeave && outgoing.length > 0);
   return sameConfState(state, configuration) ? configuration : 'unsound-conf-state';
 }
 
@@ -80,7 +99,7 @@ class Draft {
   private readonly learners: Set<number>;
   private readonly learnersNext: Set<number>;
   private readonly members: Set<number>;
-  private readonly fresh = new Set<number>();
+  private readonly addedIds = new Set<number>();
 
   constructor(configuration: Configuration, outgoing: readonly number[]) {
     this.incoming = new Set(configuration.voters);
@@ -90,7 +109,7 @@ class Draft {
     this.members = new Set(configuration.members);
   }
 
-  /** Applies the changes. Returns false if no voter is left. */
+  /** Applies the changes, except cancelled ones, whose id is 0. Returns false if no voter is left. */
   apply(changes: readonly SingleChange[]): boolean {
     for (const { type, id } of changes) {
       if (id === 0) continue;
@@ -111,12 +130,13 @@ class Draft {
     return this.incoming.size > 0;
   }
 
-  votersMoved(from: Configuration): number {
-    const left = from.voters.filter((id) => !this.incoming.has(id)).length;
-    return left + [...this.incoming].filter((id) => !from.voters.includes(id)).length;
+  /** Returns how many voters were added or removed since `original`. */
+  countChangedVoters(original: Configuration): number {
+    const removedCount = original.voters.filter((id) => !this.incoming.has(id)).length;
+    return removedCount + [...this.incoming].filter((id) => !original.voters.includes(id)).length;
   }
 
-  done(autoLeave: boolean): Changed {
+  build(autoLeave: boolean): ChangedConfiguration {
     const configuration = new Configuration({
       voters: [...this.incoming],
       votersOutgoing: [...this.outgoing],
@@ -124,20 +144,23 @@ class Draft {
       learnersNext: [...this.learnersNext],
       autoLeave,
     });
-    return { configuration, fresh: this.fresh };
+    return { configuration, addedIds: this.addedIds };
   }
 
   private addVoter(id: number): void {
-    this.admit(id);
+    this.addMember(id);
     this.learners.delete(id);
     this.learnersNext.delete(id);
     this.incoming.add(id);
   }
 
-  /** Adds a learner. An outgoing voter cannot also be a learner, so it waits until the joint configuration ends. */
+  /**
+   * Adds a learner. An outgoing voter cannot also be a learner, so it waits in `learnersNext` until the joint
+   * configuration ends.
+   */
   private addLearner(id: number): void {
     if (this.learners.has(id)) return;
-    this.admit(id);
+    this.addMember(id);
     this.incoming.delete(id);
     if (this.outgoing.has(id)) this.learnersNext.add(id);
     else this.learners.add(id);
@@ -150,9 +173,9 @@ class Draft {
     if (!this.outgoing.has(id)) this.members.delete(id);
   }
 
-  private admit(id: number): void {
+  private addMember(id: number): void {
     if (this.members.has(id)) return;
     this.members.add(id);
-    this.fresh.add(id);
+    this.addedIds.add(id);
   }
 }

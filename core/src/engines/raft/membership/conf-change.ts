@@ -1,3 +1,8 @@
+/**
+ * Defines the requests that change the membership of a Raft group. Several voters change through a joint
+ * configuration: an intermediate state in which a decision needs a majority of both the old and the new voters.
+ */
+
 /** The kind of change to one node. */
 export enum ChangeType {
   AddVoter,
@@ -40,7 +45,7 @@ export function isLeaveJoint(change: ConfChange): boolean {
  * Returns how the change enters a joint configuration, or undefined if it is a simple change. Source: etcd-io/raft
  * raftpb/confchange.go, EnterJoint.
  */
-export function jointEntry(change: ConfChange): { readonly autoLeave: boolean } | undefined {
+export function jointOptionsOf(change: ConfChange): { readonly autoLeave: boolean } | undefined {
   if (change.transition === Transition.Auto && change.changes.length <= 1) return undefined;
   return { autoLeave: change.transition !== Transition.JointExplicit };
 }

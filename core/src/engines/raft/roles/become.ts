@@ -1,51 +1,64 @@
+/** Changes the role of a Raft node, which is one member of a Raft group. */
+
 import { appendEntries } from '../append';
 import { emptyEntry } from '../log/entry';
 import { none } from '../message';
 import { Leadership, type RaftNode } from '../node';
 import { Role } from '../role';
 
-/** Makes the node a follower of `lead`, which may be `none`, in a term. Source: etcd-io/raft raft.go, becomeFollower. */
+/**
+ * Makes the node a follower in `term`. `lead` is the leader's id, or `none`. Source: etcd-io/raft raft.go,
+ * becomeFollower.
+ */
 export function becomeFollower(node: RaftNode, term: number, lead: number): void {
   reset(node, term);
   node.lead = lead;
   enter(node, Role.Follower);
 }
 
-/** Makes the node a pre-candidate, which tests whether it would win without changing its term or vote (thesis 9.6). */
+/**
+ * Makes the node a pre-candidate, which tests whether it would win without changing its term or vote (Ongaro's Raft
+ * thesis, §9.6).
+ */
 export function becomePreCandidate(node: RaftNode): void {
-  refuse(node, Role.Leader);
+  assertRoleIsNot(node, Role.Leader);
   node.votes = new Map();
   node.lead = none;
   enter(node, Role.PreCandidate);
 }
 
 export function becomeCandidate(node: RaftNode): void {
-  refuse(node, Role.Leader);
+  assertRoleIsNot(node, Role.Leader);
   reset(node, node.term + 1);
-  // A candidate has no leader to ask for a snapshot.
+  // Drop any request for a snapshot, because a candidate has no leader to send one.
   if (node.extras.requestedSnapshot !== 0) node.extras = { ...node.extras, requestedSnapshot: 0 };
   node.vote = node.id;
   node.votes = new Map();
   enter(node, Role.Candidate);
 }
 
-/** Makes the node the leader, and appends the empty entry that its first commit needs (paper 5.4.2 and 8). */
+/**
+ * Makes the node the leader, and appends an empty entry, because a leader can commit older entries only together with
+ * one of its own term (Raft paper, §5.4.2 and 8).
+ */
 export function becomeLeader(node: RaftNode): void {
-  refuse(node, Role.Follower);
+  assertRoleIsNot(node, Role.Follower);
   const { term, log, configuration } = node;
   reset(node, term);
   node.lead = node.id;
   const leadership = new Leadership();
   const { lastIndex } = log;
+  // Track every member's replication from the end of the log. Only the leader itself is known to be active.
   leadership.adopt(configuration, lastIndex + 1, new Set());
   for (const progress of leadership.progress) progress.recentActive = false;
-  const own = leadership.get(node.id);
-  if (own !== undefined) {
-    own.match = lastIndex;
-    own.becomeReplicate();
-    own.recentActive = true;
+  const ownProgress = leadership.get(node.id);
+  if (ownProgress !== undefined) {
+    ownProgress.match = lastIndex;
+    ownProgress.becomeReplicate();
+    ownProgress.recentActive = true;
   }
-  // The last entries may include a membership change. Waiting until they are applied is cheaper than scanning them.
+  // Accept no membership change until the last entry is applied, because the unapplied entries may already include
+  // one. Assuming so is cheaper than scanning the entries.
   leadership.pendingConfIndex = lastIndex;
   node.leadership = leadership;
   node.role = Role.Leader;
@@ -53,6 +66,7 @@ export function becomeLeader(node: RaftNode): void {
   enter(node, Role.Leader);
 }
 
+/** Enters `term`, forgets the leader and the state of the old role, and draws a new election timeout. */
 function reset(node: RaftNode, term: number): void {
   if (node.term !== term) {
     node.term = term;
@@ -71,7 +85,11 @@ function enter(node: RaftNode, role: Role): void {
   node.settings.observer?.({ id: node.id, kind: 'became', role, term: node.term });
 }
 
-/** Throws if the node has the role `from`. No message can cause that transition, so it is a bug in the caller. */
-function refuse(node: RaftNode, from: Role): void {
-  if (node.role === from) throw new Error(`node ${node.id} cannot change its role so from ${Role[from]}`);
+/**
+ * Throws if the node has a role from which the caller's transition is not allowed. No Raft message can cause such a
+ * transition, so it is a bug in the caller.
+ */
+function assertRoleIsNot(node: RaftNode, forbiddenRole: Role): void {
+  if (node.role === forbiddenRole)
+    throw new Error(`node ${node.id} cannot change its role so from ${Role[forbiddenRole]}`);
 }

@@ -6,14 +6,15 @@ import { broadcastAppend } from '../replicate';
 import { Role } from '../role';
 import { StepResult } from '../step-result';
 import { becomeFollower, becomeLeader } from './become';
-import { campaignNow, commitByVote, countVote } from './election';
+import { adoptCommitFromVote, campaignNow, countVote } from './election';
 
 /**
- * Handles a message on a candidate or pre-candidate, each of which counts only its own kind of vote. Source:
- * etcd-io/raft raft.go, stepCandidate.
+ * Handles a message on a Raft candidate, or on a pre-candidate, which only asks whether it would win. A candidate
+ * counts only votes, and a pre-candidate only pre-votes. Source: etcd-io/raft raft.go, stepCandidate.
  */
 export function stepCandidate(node: RaftNode, message: Message): StepResult {
   const { id, term, role, settings } = node;
+  // The type of the responses that count in this role.
   const answer = role === Role.PreCandidate ? MessageType.PreVoteResp : MessageType.VoteResp;
   switch (message.type) {
     case MessageType.Prop:
@@ -32,25 +33,27 @@ export function stepCandidate(node: RaftNode, message: Message): StepResult {
       settings.observer?.({ id, kind: 'timeout-now-ignored', from: message.from, term, role });
       return StepResult.Ok;
     case answer:
-      takeVote(node, message);
+      handleVoteResponse(node, message);
       return StepResult.Ok;
     default:
       return StepResult.Ok;
   }
 }
 
-function takeVote(node: RaftNode, message: Message): void {
+function handleVoteResponse(node: RaftNode, message: Message): void {
   const result = countVote(node, message);
   if (result === 'lost') {
-    // A pre-vote response may carry a later term, so keep the node's own term.
+    // Follow in the node's own term, not in that of the message: a pre-vote response may carry a later term.
     becomeFollower(node, node.term, none);
   } else if (result === 'won') {
-    win(node);
+    handleWin(node);
   }
-  if (node.settings.commitByVote) commitByVote(node, message);
+  // A rejected vote may carry the voter's commit index, which this node then adopts.
+  if (node.settings.commitByVote) adoptCommitFromVote(node, message);
 }
 
-function win(node: RaftNode): void {
+/** Starts the real election after a won pre-vote, or takes the lead after a won election. */
+function handleWin(node: RaftNode): void {
   if (node.role === Role.PreCandidate) {
     campaignNow(node, 'vote');
     return;

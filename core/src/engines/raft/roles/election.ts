@@ -1,3 +1,5 @@
+/** Runs the elections of a Raft group: requests, grants and counts votes. A node is one member of the group. */
+
 import { campaignTransfer, type Message, MessageType, newMessage, none } from '../message';
 import type { RaftNode } from '../node';
 import { jointVote, type VoteResult } from '../quorum';
@@ -5,9 +7,16 @@ import { Role } from '../role';
 import { send } from '../send';
 import { becomeCandidate, becomeFollower, becomePreCandidate } from './become';
 
+/**
+ * The kind of election. A `pre-vote` only asks whether the node would win, and changes no term. A `transfer` is an
+ * election that the leader has asked for.
+ */
 export type Campaign = 'pre-vote' | 'vote' | 'transfer';
 
-/** Starts a campaign, unless the node leads, may not lead or has an unapplied change. Source: etcd-io/raft raft.go, hup. */
+/**
+ * Starts a campaign, unless the node leads, may not lead, or has a committed membership change that it has not
+ * applied. Source: etcd-io/raft raft.go, hup.
+ */
 export function startCampaign(node: RaftNode, campaign: Campaign): void {
   const { id, term, log } = node;
   const observer = node.settings.observer;
@@ -23,58 +32,76 @@ export function startCampaign(node: RaftNode, campaign: Campaign): void {
   }
 }
 
-/** Requests votes from both halves. The node's own vote counts once it is durable. Paper 5.2; source: raft.go, campaign. */
+/**
+ * Requests votes from all voters, including the old ones during a membership change. The node's own vote is a message
+ * to itself, so it counts only once it is durable. Source: etcd-io/raft raft.go, campaign; Raft paper, §5.2.
+ */
 export function campaignNow(node: RaftNode, campaign: Campaign): void {
-  const preVote = campaign === 'pre-vote';
-  if (preVote) becomePreCandidate(node);
+  const isPreVote = campaign === 'pre-vote';
+  if (isPreVote) becomePreCandidate(node);
   else becomeCandidate(node);
-  const term = preVote ? node.term + 1 : node.term;
-  const request = preVote ? MessageType.PreVote : MessageType.Vote;
+  const term = isPreVote ? node.term + 1 : node.term;
+  const requestType = isPreVote ? MessageType.PreVote : MessageType.Vote;
   const { id, log, settings } = node;
   const { lastIndex, lastTerm } = log;
   for (const to of node.configuration.electors) {
     if (to === id) {
-      const own = newMessage(answerTo(request), id);
-      own.term = term;
-      send(node, own);
+      const ownVote = newMessage(responseTypeOf(requestType), id);
+      ownVote.term = term;
+      send(node, ownVote);
       continue;
     }
-    settings.observer?.({ id, kind: 'vote-requested', request, lastTerm, lastIndex, to, term: node.term });
-    const message = newMessage(request, to);
+    settings.observer?.({
+      id,
+      kind: 'vote-requested',
+      request: requestType,
+      lastTerm,
+      lastIndex,
+      to,
+      term: node.term,
+    });
+    const message = newMessage(requestType, to);
     message.term = term;
     message.index = lastIndex;
     message.logTerm = lastTerm;
     message.context = campaign === 'transfer' ? campaignTransfer : null;
     message.priority = settings.priority;
-    if (settings.commitByVote) sendCommit(node, message);
+    if (settings.commitByVote) attachCommit(node, message);
     send(node, message);
   }
 }
 
-function answerTo(request: MessageType): MessageType {
-  return request === MessageType.Vote ? MessageType.VoteResp : MessageType.PreVoteResp;
+function responseTypeOf(requestType: MessageType): MessageType {
+  return requestType === MessageType.Vote ? MessageType.VoteResp : MessageType.PreVoteResp;
 }
 
-/** Grants or refuses a vote (paper 5.2 and 5.4.1). Learners vote too, because they may not know of their promotion yet. */
+/**
+ * Grants or refuses a vote (Raft paper, §5.2 and 5.4.1). Learners vote too, because they may not know of their
+ * promotion yet.
+ */
 export function answerVote(node: RaftNode, message: Message): void {
   const { id, term, vote, log, settings } = node;
   const { lastIndex, lastTerm } = log;
+  // The node is free to vote if it has not voted in this term and knows no leader.
   const free = vote === none && node.lead === none;
+  // A pre-vote for a future term does not conflict with a vote in this term.
   const future = message.type === MessageType.PreVote && message.term > term;
+  // The candidate's log must be at least as up to date as this node's. The candidate must also have a longer log, or
+  // at least this node's priority.
   const granted =
     (vote === message.from || free || future) &&
     log.isUpToDate(message.index, message.logTerm) &&
     (message.index > lastIndex || settings.priority <= message.priority);
   const kind = granted ? 'vote-cast' : 'vote-refused';
   settings.observer?.({ id, kind, lastTerm, lastIndex, vote, term, message });
-  const answer = newMessage(answerTo(message.type), message.from);
+  const answer = newMessage(responseTypeOf(message.type), message.from);
   // A granted pre-vote carries the requested term, because the candidate would ignore an older one.
   answer.term = granted ? message.term : term;
   answer.reject = !granted;
-  if (!granted && settings.commitByVote) sendCommit(node, answer);
+  if (!granted && settings.commitByVote) attachCommit(node, answer);
   send(node, answer);
   if (!granted) {
-    if (settings.commitByVote) commitByVote(node, message);
+    if (settings.commitByVote) adoptCommitFromVote(node, message);
   } else if (message.type === MessageType.Vote) {
     node.electionElapsed = 0;
     node.vote = message.from;
@@ -105,14 +132,15 @@ export function countVote(node: RaftNode, message: Message): VoteResult {
   const { votes } = node;
   if (!votes.has(from)) votes.set(from, granted);
   if (settings.observer !== undefined) {
-    const ofVoters = configuration.electors.map((voter) => votes.get(voter));
-    const count = (wanted: boolean) => ofVoters.filter((one) => one === wanted).length;
+    const voterResponses = configuration.electors.map((voter) => votes.get(voter));
+    const count = (isGranted: boolean) => voterResponses.filter((one) => one === isGranted).length;
     settings.observer({ id, kind: 'votes-counted', answer, granted: count(true), refused: count(false) });
   }
   return jointVote(configuration.voters, configuration.votersOutgoing, votes);
 }
 
-function sendCommit(node: RaftNode, message: Message): void {
+/** Adds the node's commit index and the term of that entry to a message. */
+function attachCommit(node: RaftNode, message: Message): void {
   message.commit = node.log.committed;
   message.commitTerm = node.log.termOrZero(message.commit);
 }
@@ -121,12 +149,12 @@ function sendCommit(node: RaftNode, message: Message): void {
  * Adopts the commit index of a vote request or refusal. A candidate that thereby commits a membership change steps
  * down, because it counted votes by the old membership. Source: tikv/raft-rs raft.rs, maybe_commit_by_vote.
  */
-export function commitByVote(node: RaftNode, message: Message): void {
+export function adoptCommitFromVote(node: RaftNode, message: Message): void {
   const { log } = node;
-  const before = log.committed;
+  const previousCommit = log.committed;
   if (message.commitTerm === 0 || node.role === Role.Leader) return;
   if (!log.maybeCommit(message.commit, message.commitTerm)) return;
-  if (node.role !== Role.Follower && log.hasConfChange(before, log.committed)) {
+  if (node.role !== Role.Follower && log.hasConfChange(previousCommit, log.committed)) {
     becomeFollower(node, node.term, none);
   }
 }

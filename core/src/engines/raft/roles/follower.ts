@@ -6,17 +6,20 @@ import { outboxOf, send } from '../send';
 import { StepResult } from '../step-result';
 import { startCampaign } from './election';
 
-/** Handles a message on a follower. Source: etcd-io/raft raft.go, stepFollower. */
+/**
+ * Handles a message on a follower in a Raft group. `node.lead` is the id of its leader, or `none`. Source:
+ * etcd-io/raft raft.go, stepFollower.
+ */
 export function stepFollower(node: RaftNode, message: Message): StepResult {
   switch (message.type) {
     case MessageType.App:
-      follow(node, message.from);
+      recordLeaderContact(node, message.from);
       return receiveAppend(node, message);
     case MessageType.Heartbeat:
-      follow(node, message.from);
+      recordLeaderContact(node, message.from);
       return receiveHeartbeat(node, message);
     case MessageType.Snap:
-      follow(node, message.from);
+      recordLeaderContact(node, message.from);
       return receiveSnapshot(node, message);
     case MessageType.Prop:
       return forwardProposal(node, message);
@@ -27,6 +30,7 @@ export function stepFollower(node: RaftNode, message: Message): StepResult {
       forward(node, message, 'read-without-leader');
       return StepResult.Ok;
     case MessageType.ReadIndexResp:
+      // This is the leader's answer to a forwarded read, which `context` identifies. Pass it to the application.
       if (message.context === null) return StepResult.Malformed;
       outboxOf(node).readStates.push({ index: message.index, context: message.context });
       return StepResult.Ok;
@@ -36,7 +40,8 @@ export function stepFollower(node: RaftNode, message: Message): StepResult {
     case MessageType.TimeoutNow: {
       const { id, term, settings } = node;
       settings.observer?.({ id, kind: 'timeout-now', from: message.from, term });
-      // Skip the pre-vote: the request comes from the leader, so this node is not partitioned.
+      // The leader is handing over to this node. Skip the pre-vote, which only keeps a node that is cut off from
+      // disturbing the group: this node has just heard from the leader.
       startCampaign(node, 'transfer');
       return StepResult.Ok;
     }
@@ -45,7 +50,8 @@ export function stepFollower(node: RaftNode, message: Message): StepResult {
   }
 }
 
-function follow(node: RaftNode, leader: number): void {
+/** Records a message from the leader, which restarts the election timer. */
+function recordLeaderContact(node: RaftNode, leader: number): void {
   node.electionElapsed = 0;
   node.lead = leader;
 }
@@ -64,17 +70,22 @@ function forwardProposal(node: RaftNode, message: Message): StepResult {
   return StepResult.Ok;
 }
 
+/** Forwards a request to the leader. Without a leader, drops it and reports the event `noLeaderEvent`. */
 function forward(
   node: RaftNode,
   message: Message,
-  withoutLeader: 'transfer-without-leader' | 'read-without-leader',
+  noLeaderEvent: 'transfer-without-leader' | 'read-without-leader',
 ): void {
   const { id, lead, term } = node;
-  if (lead === none) node.settings.observer?.({ id, kind: withoutLeader, term });
+  if (lead === none) node.settings.observer?.({ id, kind: noLeaderEvent, term });
   else send(node, { ...message, to: lead });
 }
 
-/** Forgets the leader, so that the follower may vote before the leader's lease ends. Refused if reads rely on leases. */
+/**
+ * Forgets the leader, so that the follower may vote at once. Otherwise it refuses to vote for an election timeout
+ * after it has heard from the leader. Does nothing with `leaseReads`, because the leader's lease relies on that
+ * refusal.
+ */
 function forgetLeader(node: RaftNode): void {
   const { id, lead, term, settings } = node;
   if (settings.leaseReads) {

@@ -1,29 +1,32 @@
-import { appendAnswered, heartbeatAnswered } from '../acks';
+import { handleAppendResponse, handleHeartbeatResponse } from '../acks';
 import { type Message, MessageType, none } from '../message';
 import type { Leadership, RaftNode } from '../node';
 import { leaderPropose } from '../propose';
-import { leaderRead } from '../read-index';
+import { handleReadOnLeader } from '../read-index';
 import { StepResult } from '../step-result';
 import { becomeFollower } from './become';
-import { transferTo } from './transfer';
+import { startLeaderTransfer } from './transfer';
 
-/** Handles a message on the leader. Source: etcd-io/raft raft.go, stepLeader. */
+/**
+ * Handles a message on the leader of a Raft group. `leadership` is the state that only a leader has, including the
+ * replication progress of each member. Source: etcd-io/raft raft.go, stepLeader.
+ */
 export function stepLeader(node: RaftNode, leadership: Leadership, message: Message): StepResult {
   switch (message.type) {
     case MessageType.Prop:
       return leaderPropose(node, leadership, message.entries);
     case MessageType.ReadIndex:
-      leaderRead(node, leadership, message);
+      handleReadOnLeader(node, leadership, message);
       return StepResult.Ok;
     case MessageType.ForgetLeader:
       return StepResult.Ok;
     default:
-      return stepPeer(node, leadership, message);
+      return stepFromMember(node, leadership, message);
   }
 }
 
 /** Handles the messages that are valid only from a member of the group. */
-function stepPeer(node: RaftNode, leadership: Leadership, message: Message): StepResult {
+function stepFromMember(node: RaftNode, leadership: Leadership, message: Message): StepResult {
   const progress = leadership.get(message.from);
   if (progress === undefined) {
     node.settings.observer?.({ id: node.id, kind: 'stranger', message });
@@ -32,20 +35,24 @@ function stepPeer(node: RaftNode, leadership: Leadership, message: Message): Ste
   switch (message.type) {
     case MessageType.AppResp:
       if (!message.reject && message.index > node.log.lastIndex) return StepResult.Malformed;
-      appendAnswered(node, leadership, progress, message);
+      handleAppendResponse(node, leadership, progress, message);
       break;
     case MessageType.HeartbeatResp:
-      heartbeatAnswered(node, leadership, progress, message);
+      handleHeartbeatResponse(node, leadership, progress, message);
       break;
+    // The sender of this message is the member that is to become the leader.
     case MessageType.TransferLeader:
-      transferTo(node, leadership, progress, message);
+      startLeaderTransfer(node, leadership, progress, message);
       break;
     default:
   }
   return StepResult.Ok;
 }
 
-/** Makes the leader step down if no quorum was active during the last election timeout (thesis 6.2). */
+/**
+ * Makes the leader step down if no quorum was active during the last election timeout, and clears the members'
+ * activity for the next check (Ongaro's Raft thesis, §6.2).
+ */
 export function checkQuorum(node: RaftNode, leadership: Leadership): void {
   if (!leadership.quorumActive) {
     node.settings.observer?.({ id: node.id, kind: 'quorum-lost' });

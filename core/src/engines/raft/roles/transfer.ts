@@ -5,10 +5,11 @@ import { send } from '../send';
 import type { Progress } from '../tracker/progress';
 
 /**
- * Brings the transferee up to date, then tells it to campaign.
- * Source: etcd-io/raft raft.go, MsgTransferLeader; thesis 3.10.
+ * Starts to hand the leadership of a Raft group to the transferee, which the message names as its sender. Brings the
+ * transferee's log up to date, then tells it to campaign. `progress.match` is the last index that the transferee has.
+ * Source: etcd-io/raft raft.go, MsgTransferLeader; Ongaro's Raft thesis, §3.10.
  */
-export function transferTo(
+export function startLeaderTransfer(
   node: RaftNode,
   leadership: Leadership,
   progress: Progress,
@@ -24,9 +25,9 @@ export function transferTo(
     return;
   }
   if (leadership.transferee !== none) {
-    const before = leadership.transferee;
+    const previousTransferee = leadership.transferee;
     leadership.transferee = none;
-    settings.observer?.({ id, kind: 'transfer-aborted', transferee: before, term });
+    settings.observer?.({ id, kind: 'transfer-aborted', transferee: previousTransferee, term });
   }
   if (transferee === id) {
     settings.observer?.({ id, kind: 'transfer-to-self' });
@@ -53,6 +54,7 @@ export function continueTransfer(node: RaftNode, leadership: Leadership, progres
   sendTimeoutNow(node, transferee);
 }
 
+/** Tells a member to act as if its election timeout had passed, so that it campaigns at once. */
 function sendTimeoutNow(node: RaftNode, to: number): void {
   send(node, newMessage(MessageType.TimeoutNow, to));
 }

@@ -1,3 +1,8 @@
+/**
+ * Models TiKV's hibernation: the peers of an idle Region stop ticking, so they send no heartbeats and start no
+ * elections. A periodic stale-peer check lets a hibernating follower notice that its leader is gone.
+ */
+
 import type { Configuration } from '../membership/configuration';
 import { none } from '../message';
 import type { RaftNode } from '../node';
@@ -14,8 +19,8 @@ export type GroupState = 'ordered' | 'idle' | 'pre-chaos' | 'chaos';
 
 /**
  * Tracks whether a peer hibernates. A leader asks the other members first, and hibernates only if all that are not
- * down have agreed and form a quorum. Not modelled: a cluster with stores older than 5.0 skips the question. Source:
- * tikv/tikv components/raftstore/src/store/hibernate_state.rs, maybe_hibernate.
+ * down have agreed and form a quorum. Not modelled: in a cluster with stores older than 5.0, a leader does not ask.
+ * Source: tikv/tikv components/raftstore/src/store/hibernate_state.rs, maybe_hibernate.
  */
 export class Hibernation {
   state: GroupState = 'ordered';
@@ -29,32 +34,35 @@ export class Hibernation {
     if (state !== 'idle') this.agreed = null;
   }
 
-  agrees(id: number): void {
+  recordAgreement(id: number): void {
     this.agreed?.add(id);
   }
 
-  /** Returns true if the leader `self` may hibernate. The first call only starts the poll and returns false. */
+  /**
+   * Returns true if the leader `leaderId` may hibernate. The first call only starts to collect agreements, and
+   * returns false.
+   */
   allAgree(
-    self: number,
+    leaderId: number,
     { voters, votersOutgoing, members }: Configuration,
-    down: readonly number[],
+    downIds: readonly number[],
   ): boolean {
     if (this.agreed === null) {
       this.agreed = new Set();
       return false;
     }
     const { agreed } = this;
-    if (!members.every((id) => id === self || agreed.has(id) || down.includes(id))) return false;
-    const votes = new Map([self, ...agreed].map((id) => [id, true] as const));
+    if (!members.every((id) => id === leaderId || agreed.has(id) || downIds.includes(id))) return false;
+    const votes = new Map([leaderId, ...agreed].map((id) => [id, true] as const));
     return jointVote(voters, votersOutgoing, votes) === 'won';
   }
 }
 
 /**
- * Returns true if a leader has no pending work. It is true only before the tick that checks the quorum. Every member
- * must have all entries, including followers that are down. Not modelled: a forced leader, a change of the
- * replication mode, full disks and former witnesses keep the leader awake. Source: tikv/tikv
- * components/raftstore/src/store/peer.rs, check_before_tick.
+ * Returns true if a leader has nothing pending and its next tick is the one that checks the quorum. Every member must
+ * have all entries, including followers that are down. Not modelled: TiKV also keeps a leader awake during unsafe
+ * recovery or a change of the replication mode, and for full disks and former witnesses (peers without data). Source:
+ * tikv/tikv components/raftstore/src/store/peer.rs, check_before_tick.
  */
 export function leaderMaySleep({ leadership, log, id, settings, electionElapsed }: RaftNode): boolean {
   return (
@@ -68,8 +76,9 @@ export function leaderMaySleep({ leadership, log, id, settings, electionElapsed 
 }
 
 /**
- * Returns true if a follower may stop its clock. The leader makes sure that the follower has all entries. Not
- * modelled: a former witness that waits for data stays awake. Source: the same peer.rs, check_after_tick.
+ * Returns true if a follower may hibernate. The follower need not check that it has all entries, because its leader
+ * stays awake until all followers have them. Not modelled: a former witness that waits for data stays awake. Source:
+ * tikv/tikv components/raftstore/src/store/peer.rs, check_after_tick.
  */
 export function followerMaySleep(node: RaftNode, state: GroupState): boolean {
   const { lead, configuration, log, term, leadership } = node;
@@ -83,16 +92,16 @@ export function followerMaySleep(node: RaftNode, state: GroupState): boolean {
 }
 
 /**
- * Returns true if a hibernating follower counts another tick, and false if its clock stops. `missed` is the ticks
- * counted during hibernation, and `elapsed` those before it. Both count when the follower wakes, and the limit leaves
- * at least one heartbeat interval before it campaigns. Source: components/raftstore/src/store/fsm/peer.rs,
- * on_raft_base_tick.
+ * Returns true if a hibernating follower counts another tick, and false if its clock stops. The follower has counted
+ * `missedTicks` during hibernation, and `elapsedTicks` before. When it wakes, both count towards its election
+ * timeout. It therefore stops counting early enough that at least one heartbeat interval is left before it would
+ * campaign. Source: components/raftstore/src/store/fsm/peer.rs, on_raft_base_tick.
  */
-export function countsAsleep(
-  missed: number,
-  elapsed: number,
+export function countsTickWhileAsleep(
+  missedTicks: number,
+  elapsedTicks: number,
   electionTicks: number,
   heartbeatTicks: number,
 ): boolean {
-  return missed + 1 + elapsed + heartbeatTicks < electionTicks;
+  return missedTicks + 1 + elapsedTicks + heartbeatTicks < electionTicks;
 }

@@ -1,6 +1,9 @@
+/** Models the lease of a leader in TiKV: the time in which no other leader can exist, so it may serve reads on its own. */
+
 import type { RaftNode } from '../node';
 import { Role } from '../role';
 
+/** An uncommitted entry, and the time `at` which it was proposed. */
 interface Proposal {
   readonly index: number;
   readonly term: number;
@@ -8,54 +11,59 @@ interface Proposal {
 }
 
 /**
- * Renews a leader's lease whenever a quorum responds: from the proposal time of each entry that is committed in its
- * term, and from the request time of each confirmed read. Not modelled: no lease is renewed during a split, a merge,
- * forced leadership or a flashback, and committing a merge makes the lease suspect. Source: tikv/tikv
- * components/raftstore/src/store/peer.rs, handle_raft_committed_entries, apply_reads, maybe_renew_leader_lease.
+ * Renews a leader's lease whenever a quorum responds. The lease then counts from when the leader proposed the entry
+ * that is now committed, or requested the read that is now confirmed. Not modelled: TiKV renews no lease during a
+ * split, a merge, forced leadership or a flashback, and stops trusting the lease when it commits a merge. Source:
+ * tikv/tikv components/raftstore/src/store/peer.rs, handle_raft_committed_entries, apply_reads,
+ * maybe_renew_leader_lease.
  */
 export class LeaseKeeper {
   readonly lease: LeaderLease;
   private proposals: Proposal[] = [];
-  private led = false;
+  private wasLeader = false;
 
   constructor(max: number) {
     this.lease = new LeaderLease(max);
   }
 
   /** Records that the newest entry of the log was proposed at time `at`. */
-  proposed({ leadership, log, term }: RaftNode, at: number): void {
+  recordProposal({ leadership, log, term }: RaftNode, at: number): void {
     if (leadership !== null) this.proposals.push({ index: log.lastIndex, term, at });
   }
 
-  /** Updates the lease after the node has taken a step. Returns true if the node has just been elected. */
-  watch(node: RaftNode, now: number): boolean {
-    const leads = node.role === Role.Leader;
-    const elected = leads && !this.led;
-    this.led = leads;
-    if (!leads) this.lease.expire();
-    else if (elected) {
+  /** Updates the lease after the node has handled a message or a tick. Returns true if the node has just been elected. */
+  update(node: RaftNode, now: number): boolean {
+    const isLeader = node.role === Role.Leader;
+    const isNewlyElected = isLeader && !this.wasLeader;
+    this.wasLeader = isLeader;
+    if (!isLeader) this.lease.expire();
+    else if (isNewlyElected) {
       this.proposals = [];
-      this.proposed(node, now);
+      this.recordProposal(node, now);
     }
+    // The time from which the lease is renewed: that of the newest proposal of this term that is now committed.
     let renewed: number | undefined;
     while ((this.proposals[0]?.index ?? Number.POSITIVE_INFINITY) <= node.log.committed) {
       const proposal = this.proposals.shift();
-      if (leads && proposal?.term === node.term) renewed = proposal.at;
+      if (isLeader && proposal?.term === node.term) renewed = proposal.at;
     }
     if (renewed !== undefined) this.lease.renew(renewed);
-    return elected;
+    return isNewlyElected;
   }
 
-  /** Renews the lease after a quorum confirmed a read, unless the term has changed or a transfer made the lease suspect. */
-  confirmed({ role, term }: RaftNode, askedIn: number, askedAt: number): void {
-    if (role === Role.Leader && term === askedIn && this.lease.state(askedAt) !== 'suspect')
-      this.lease.renew(askedAt);
+  /**
+   * Renews the lease after a quorum confirmed a read, unless the term has changed since the request or a leader
+   * transfer has started.
+   */
+  recordConfirmedRead({ role, term }: RaftNode, requestTerm: number, requestedAt: number): void {
+    if (role === Role.Leader && term === requestTerm && this.lease.state(requestedAt) !== 'suspect')
+      this.lease.renew(requestedAt);
   }
 
   /** Resets all state, as when the store restarts. */
-  forget(): void {
+  reset(): void {
     this.proposals = [];
-    this.led = false;
+    this.wasLeader = false;
     this.lease.expire();
   }
 }
@@ -69,12 +77,14 @@ export class LeaseKeeper {
 type LeaseState = 'valid' | 'suspect' | 'expired';
 
 /**
- * A leader's lease. No other node can be elected until `max` after the sending of a message that a quorum answered,
- * because that quorum refuses votes for an election timeout. The timeout is counted in ticks, and the first tick may
- * come at once, so `max` must not exceed the timeout minus one tick. Times are on the leader's clock, in any unit.
- * Source: tikv/tikv components/raftstore/src/store/util.rs, Lease; `raft-store-max-leader-lease`, 9 s.
+ * A leader's lease, whose length is `max`. A quorum that has answered a message refuses votes for an election
+ * timeout, so no other node can be elected within `max` of sending that message. The timeout is counted in ticks, and
+ * the first tick may come at once, so `max` must not exceed the timeout minus one tick. Times are on the leader's
+ * clock, in any unit. Source: tikv/tikv components/raftstore/src/store/util.rs, Lease; `raft-store-max-leader-lease`,
+ * 9 s.
  */
 class LeaderLease {
+  /** The time at which the lease ends. */
   private bound = Number.NEGATIVE_INFINITY;
   private suspected = false;
 
@@ -89,8 +99,8 @@ class LeaderLease {
   }
 
   /**
-   * Marks the lease as suspect because a peer was told to campaign at `sentAt`. Earlier messages can no longer renew
-   * it. Source: the same folder's peer.rs, send_raft_messages.
+   * Marks the lease as suspect because a peer was told to campaign at `sentAt`. Moving `bound` makes `renew` ignore
+   * messages that were sent earlier. Source: tikv/tikv components/raftstore/src/store/peer.rs, send_raft_messages.
    */
   suspect(sentAt: number): void {
     this.bound = sentAt + this.max;

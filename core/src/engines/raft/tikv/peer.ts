@@ -1,11 +1,17 @@
-import { beat, reportUnreachable } from '../commands';
+import { reportUnreachable, sendHeartbeats } from '../commands';
 import { type Message, MessageType, none } from '../message';
 import type { RaftNode } from '../node';
 import { Role } from '../role';
 import { step } from '../step';
 import { StepResult } from '../step-result';
 import { tick } from '../tick';
-import { countsAsleep, followerMaySleep, type GroupState, Hibernation, leaderMaySleep } from './hibernation';
+import {
+  countsTickWhileAsleep,
+  followerMaySleep,
+  type GroupState,
+  Hibernation,
+  leaderMaySleep,
+} from './hibernation';
 import { LeaseKeeper } from './lease-keeper';
 import { peerDownMs, type RaftstoreSettings } from './settings';
 
@@ -15,81 +21,105 @@ import { peerDownMs, type RaftstoreSettings } from './settings';
  */
 export type ExtraKind = 'hibernate request' | 'hibernate response' | 'awaken' | 'check stale peer';
 
-export interface Extra {
+export interface ExtraMessage {
   readonly kind: ExtraKind;
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * A Raft node as TiKV drives it, with its clock, hibernation and the check for a missing leader. The caller must call
- * `baseTick` every `raft-base-tick-interval` while `ticking` is true, deliver incoming messages, handle each `Ready`
- * of `node`, and drain `extras`. Times are in ms on the store's clock. Not modelled: a peer does not tick while it
- * applies a snapshot; a member that has caught up wakes its leader, which reports to PD; a membership change wakes a
- * follower that it leaves without a leader. Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs,
- * on_raft_base_tick, on_raft_message, on_extra_message, on_significant_msg and on_check_peer_stale_state_tick.
+ * A Raft node as TiKV drives it, with its clock, hibernation and the check for a missing leader. Times are in ms on the
+ * store's clock.
+ *
+ * The hibernation states are TiKV's:
+ * - `ordered`: awake, with a leader.
+ * - `idle`: hibernating.
+ * - `pre-chaos`: hibernating, but one check found no leader.
+ * - `chaos`: awake, because the leader may be gone.
+ *
+ * The caller must call `baseTick` every `raft-base-tick-interval` while `ticking` is true, deliver incoming messages,
+ * process the output of `node`, and send the messages in `extras`.
+ *
+ * These behaviours of TiKV are not modelled:
+ * - A peer does not tick while it applies a snapshot.
+ * - A member that has caught up wakes its leader, which reports to PD.
+ * - A membership change wakes a follower that it leaves without a leader.
+ *
+ * Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, on_raft_base_tick, on_raft_message, on_extra_message,
+ * on_significant_msg and on_check_peer_stale_state_tick.
  */
 export class TikvPeer {
   readonly hibernation = new Hibernation();
-  readonly keeper: LeaseKeeper;
+  readonly leaseKeeper: LeaseKeeper;
   ticking = true;
   /** The outgoing extra messages. The caller sends and removes them. */
-  extras: Extra[] = [];
+  extras: ExtraMessage[] = [];
+  /** The ticks that were counted during hibernation. They are passed to the Raft node when the peer wakes. */
   private missingTicks = 0;
-  private missingSinceMs: number | null = null;
-  private readonly heardMs = new Map<number, number>();
+  /** The time of the first check after the leader's last message, or null if there was none yet. */
+  private leaderMissingSinceMs: number | null = null;
+  /** On a leader, the time of the last message from each member. */
+  private readonly lastHeardMs = new Map<number, number>();
 
   constructor(
     readonly node: RaftNode,
     readonly settings: RaftstoreSettings,
     private readonly startedMs: number,
   ) {
-    this.keeper = new LeaseKeeper(settings.maxLeaderLeaseMs);
+    this.leaseKeeper = new LeaseKeeper(settings.maxLeaderLeaseMs);
   }
 
   get isLeader(): boolean {
     return this.node.role === Role.Leader;
   }
 
-  /** Handles a tick. A hibernating follower only counts it, and stops counting early enough not to campaign on waking. */
+  /**
+   * Handles a tick. A hibernating follower only counts the tick, and passes it to the Raft node when it wakes. It stops
+   * counting before the saved ticks would be enough to start an election.
+   */
   baseTick(nowMs: number): void {
     const { node, hibernation, settings } = this;
     if (!settings.hibernateRegions) {
       tick(node);
-      this.watch(nowMs);
+      this.updateLease(nowMs);
       return;
     }
     if (hibernation.state === 'idle') {
       const { electionTicks, heartbeatTicks } = settings;
-      const counts = countsAsleep(this.missingTicks, node.electionElapsed, electionTicks, heartbeatTicks);
-      if (counts) this.missingTicks++;
-      this.ticking = counts;
+      const countsTick = countsTickWhileAsleep(
+        this.missingTicks,
+        node.electionElapsed,
+        electionTicks,
+        heartbeatTicks,
+      );
+      if (countsTick) this.missingTicks++;
+      this.ticking = countsTick;
       return;
     }
-    const asLeader = this.isLeader;
-    const isIdle = leaderMaySleep(node);
+    const wasLeader = this.isLeader;
+    const wasLeaderIdle = leaderMaySleep(node);
     for (; this.missingTicks > 0; this.missingTicks--) tick(node);
     tick(node);
-    this.watch(nowMs);
-    const maySleep = asLeader
-      ? isIdle && this.isLeader && this.askToSleep(nowMs)
+    this.updateLease(nowMs);
+    const maySleep = wasLeader
+      ? wasLeaderIdle && this.isLeader && this.askToSleep(nowMs)
       : followerMaySleep(node, hibernation.state);
     if (!maySleep) return;
     hibernation.reset('idle');
-    if (asLeader) this.ticking = false;
+    if (wasLeader) this.ticking = false;
   }
 
   /**
-   * Returns true if all members that are not down agree to hibernate, or else asks them. Source: peer.rs,
-   * collect_down_peers.
+   * Returns true if all members that are not down have agreed to hibernate. Otherwise it sends the other members a
+   * request to hibernate, and returns false. Source: peer.rs, collect_down_peers.
    */
   private askToSleep(nowMs: number): boolean {
     const { configuration, id } = this.node;
     for (const member of configuration.members)
-      if (!this.heardMs.has(member)) this.heardMs.set(member, nowMs);
-    const silentMs = (member: number) => nowMs - (this.heardMs.get(member) ?? nowMs);
-    const down = configuration.members.filter((member) => silentMs(member) >= peerDownMs(this.settings));
-    if (this.hibernation.allAgree(id, configuration, down)) return true;
+      if (!this.lastHeardMs.has(member)) this.lastHeardMs.set(member, nowMs);
+    const silentMs = (member: number) => nowMs - (this.lastHeardMs.get(member) ?? nowMs);
+    const downIds = configuration.members.filter((member) => silentMs(member) >= peerDownMs(this.settings));
+    if (this.hibernation.allAgree(id, configuration, downIds)) return true;
     for (const to of configuration.members) if (to !== id) this.sendExtra('hibernate request', to);
     return false;
   }
@@ -98,23 +128,23 @@ export class TikvPeer {
   receive(message: Message, nowMs: number): StepResult {
     const { node, settings } = this;
     const { type, from } = message;
-    const urges =
+    const isAboutElection =
       type === MessageType.Vote || type === MessageType.PreVote || type === MessageType.TimeoutNow;
-    if (urges) {
+    if (isAboutElection) {
       if (this.hibernation.state !== 'chaos') this.wake('chaos');
-    } else if (from === node.lead && from !== none) this.wakeInOrder();
+    } else if (from === node.lead && from !== none) this.wakeWithLiveLeader();
     if (this.isLeader && from !== none) {
-      this.heardMs.set(from, nowMs);
-      this.missingSinceMs = null;
-    } else if (from === node.lead) this.missingSinceMs = null;
+      this.lastHeardMs.set(from, nowMs);
+      this.leaderMissingSinceMs = null;
+    } else if (from === node.lead) this.leaderMissingSinceMs = null;
     const electionMs = settings.electionTicks * settings.baseTickMs;
     if (refusesVoteAfterStart(message, nowMs - this.startedMs, electionMs)) return StepResult.Ok;
     const result = step(node, message);
-    this.watch(nowMs);
+    this.updateLease(nowMs);
     return result;
   }
 
-  receiveExtra({ kind, from }: Extra): void {
+  receiveExtra({ kind, from }: ExtraMessage): void {
     const { node, hibernation, settings } = this;
     switch (kind) {
       case 'hibernate request':
@@ -123,26 +153,29 @@ export class TikvPeer {
         this.sendExtra('hibernate response', from);
         return;
       case 'hibernate response':
-        if (this.isLeader && node.configuration.members.includes(from)) hibernation.agrees(from);
+        if (this.isLeader && node.configuration.members.includes(from)) hibernation.recordAgreement(from);
         return;
       case 'awaken':
         this.missingTicks = 0;
         this.wake(this.isLeader ? 'ordered' : 'chaos');
-        beat(node);
+        sendHeartbeats(node);
         return;
       case 'check stale peer':
-        if (hibernation.state === 'idle') this.wakeInOrder();
+        if (hibernation.state === 'idle') this.wakeWithLiveLeader();
     }
   }
 
-  /** Wakes the peer for a write, or a read outside the lease. At a follower, a request means the client found no leader. */
-  request(): void {
-    if (this.isLeader) this.wakeInOrder();
+  /**
+   * Wakes the peer for a client's write, or for a read outside the leader's lease. A client asks a follower only if
+   * it cannot reach the leader, so a follower enters `chaos`.
+   */
+  handleClientRequest(): void {
+    if (this.isLeader) this.wakeWithLiveLeader();
     else this.wake('chaos');
   }
 
   /** Handles a broken connection to a member's store. A store notifies its peers at once, even those that hibernate. */
-  unreachable(id: number): void {
+  handleBrokenConnection(id: number): void {
     if (this.isLeader) reportUnreachable(this.node, id);
     else if (id === this.node.lead) this.wake('chaos');
   }
@@ -150,31 +183,35 @@ export class TikvPeer {
   /** Runs every `peer-stale-state-check-interval`. A hibernating follower that hears no leader wakes on the third check. */
   staleTick(nowMs: number): void {
     const { node, settings } = this;
-    if (settings.hibernateRegions) this.rouse();
-    if (!this.missesLeader(nowMs)) return;
+    if (settings.hibernateRegions) this.stepTowardsWaking();
+    if (!this.isLeaderLongMissing(nowMs)) return;
     for (const to of node.configuration.members) if (to !== node.id) this.sendExtra('check stale peer', to);
   }
 
   /**
-   * Returns true if the leader has been missing so long that this peer asks the others whether it is stale. The time
-   * counts from the first check that finds no leader. Source: components/raftstore/src/store/peer.rs,
-   * check_stale_state.
+   * Returns true if the leader has been missing so long that this peer asks the others whether it is stale, that is,
+   * removed from the Region. The time counts from the first check after the leader's last message. Source:
+   * components/raftstore/src/store/peer.rs, check_stale_state.
    */
-  private missesLeader(nowMs: number): boolean {
+  private isLeaderLongMissing(nowMs: number): boolean {
     const { abnormalLeaderMissingMs, maxLeaderMissingMs } = this.settings;
-    if (this.isLeader || this.missingSinceMs === null) {
-      this.missingSinceMs = this.isLeader ? null : nowMs;
+    if (this.isLeader || this.leaderMissingSinceMs === null) {
+      this.leaderMissingSinceMs = this.isLeader ? null : nowMs;
       return false;
     }
-    const missingMs = nowMs - this.missingSinceMs;
-    // At this point TiKV also asks PD, and restarts the timer.
-    if (missingMs >= maxLeaderMissingMs) this.missingSinceMs = nowMs;
+    const missingMs = nowMs - this.leaderMissingSinceMs;
+    // After `maxLeaderMissingMs`, TiKV also asks PD, and restarts the timer. Only the restart is modelled.
+    if (missingMs >= maxLeaderMissingMs) this.leaderMissingSinceMs = nowMs;
     return missingMs >= abnormalLeaderMissingMs;
   }
 
-  private rouse(): void {
+  /**
+   * Moves a follower one step from `idle` towards campaigning. A hibernating leader sends heartbeats, which reset its
+   * followers.
+   */
+  private stepTowardsWaking(): void {
     const { state } = this.hibernation;
-    if (state === 'idle' && this.isLeader) beat(this.node);
+    if (state === 'idle' && this.isLeader) sendHeartbeats(this.node);
     else if (state === 'idle') {
       // A follower that is still counting ticks has heard from its leader recently.
       if (!this.ticking) this.hibernation.reset('pre-chaos');
@@ -188,17 +225,17 @@ export class TikvPeer {
   }
 
   /** Wakes the peer and discards its missed ticks, because the leader is known to be alive. */
-  private wakeInOrder(): void {
+  private wakeWithLiveLeader(): void {
     this.missingTicks = 0;
     this.wake('ordered');
   }
 
   /** Updates the lease. If this peer has just been elected, starts timing the silence of all members. */
-  private watch(nowMs: number): void {
-    if (!this.keeper.watch(this.node, nowMs)) return;
+  private updateLease(nowMs: number): void {
+    if (!this.leaseKeeper.update(this.node, nowMs)) return;
     this.missingTicks = 0;
-    this.heardMs.clear();
-    for (const id of this.node.configuration.members) this.heardMs.set(id, nowMs);
+    this.lastHeardMs.clear();
+    for (const id of this.node.configuration.members) this.lastHeardMs.set(id, nowMs);
   }
 
   private sendExtra(kind: ExtraKind, to: number): void {
@@ -209,9 +246,9 @@ export class TikvPeer {
 /**
  * Returns true if a restarted store drops a vote request. The store does not remember its last leader and must not
  * break that leader's lease, so for one election timeout it drops all vote and pre-vote requests, even those of a
- * transfer. They still wake the Region. Source: tikv/tikv components/raftstore/src/store/peer.rs, step, and
- * fsm/store.rs, maybe_in_unsafe_vote_period; `allow-unsafe-vote-after-start`, false. The version that added it is not
- * known.
+ * leader transfer. The dropped requests still wake the Region. Source: tikv/tikv
+ * components/raftstore/src/store/peer.rs, step, and fsm/store.rs, maybe_in_unsafe_vote_period; the setting
+ * `allow-unsafe-vote-after-start` is false. The TiKV version that added this behaviour is not known.
  */
 export function refusesVoteAfterStart(
   { type }: Message,

@@ -7,21 +7,27 @@ export interface RaftstoreSettings {
   readonly baseTickMs: number;
   readonly heartbeatTicks: number;
   readonly electionTicks: number;
-  /** 0 means `electionTicks`. */
+  /** The lower bound of the random election timeout. 0 means `electionTicks`. */
   readonly minElectionTicks: number;
   /** The exclusive upper bound of the election timeout. 0 means twice `electionTicks`. */
   readonly maxElectionTicks: number;
   readonly maxLeaderLeaseMs: number;
   readonly hibernateRegions: boolean;
+  /** How many entries a follower may lack and still be handed the leadership. */
   readonly leaderTransferMaxLogLag: number;
+  /** How many committed entries a leader may apply before they are on its own disk. */
   readonly maxApplyUnpersisted: number;
+  /** The fewest entries for which truncating the Raft log (log GC) is worthwhile. */
   readonly logGcThreshold: number;
   readonly logGcCountLimit: number;
   readonly logGcBytesLimit: number;
   readonly regionHeartbeatMs: number;
   readonly storeHeartbeatMs: number;
+  /** The interval at which a peer checks whether its leader is missing. */
   readonly staleCheckMs: number;
+  /** After this time without a leader, a peer asks the others whether it has been removed. */
   readonly abnormalLeaderMissingMs: number;
+  /** After this time without a leader, a peer also asks PD. */
   readonly maxLeaderMissingMs: number;
   readonly maxPeerDownMs: number;
 }
@@ -39,9 +45,9 @@ export interface RaftstoreContext {
 }
 
 /**
- * Returns the default log limits: three quarters of the split size, counted in entries of 1 KiB. Before v6.1.0 the
- * default split size applies even if another is set. Source: tikv/tikv components/raftstore/src/store/config.rs,
- * optimize_for and validate.
+ * Returns the default limits at which a Raft log is truncated. The size limit is three quarters of the size at which
+ * a Region splits, and the count limit is that size divided by 1 KiB. Before v6.1.0 the default split size applies
+ * even if another is set. Source: tikv/tikv components/raftstore/src/store/config.rs, optimize_for and validate.
  */
 function logLimits(
   version: string,
@@ -60,7 +66,7 @@ function logLimits(
  * components/raftstore/src/store/config.rs and src/config/mod.rs.
  */
 export function raftstoreDefaults(version: string, context: RaftstoreContext = {}): RaftstoreSettings {
-  const since = (wanted: string) => atLeast(version, wanted);
+  const since = (minVersion: string) => atLeast(version, minVersion);
   return {
     baseTickMs: second,
     heartbeatTicks: 2,
@@ -83,8 +89,8 @@ export function raftstoreDefaults(version: string, context: RaftstoreContext = {
 }
 
 /**
- * Returns true if TiKV starts with these settings. Source: the same config.rs, Config::validate, of master in August
- * 2026. The version since which it refuses a `leader-transfer-max-log-lag` below 10 is not known.
+ * Returns true if TiKV accepts these settings at start-up. It is not known since which version TiKV refuses a
+ * `leader-transfer-max-log-lag` below 10. Source: the same config.rs, Config::validate, of master in August 2026.
  */
 export function areValidSettings(settings: RaftstoreSettings): boolean {
   const { baseTickMs, heartbeatTicks, electionTicks, staleCheckMs, abnormalLeaderMissingMs } = settings;
@@ -116,21 +122,25 @@ export function electionRange({
 }
 
 /**
- * Returns the silence after which a leader reports a member as down. If Regions hibernate, it is at least two
- * stale-peer checks, because a hibernating member responds no sooner. Source: Config::validate, which raises the
- * setting.
+ * Returns how long a member must be silent before its leader reports it as down. If Regions hibernate, that is at
+ * least twice `staleCheckMs`, because a hibernating member responds only at those checks. Source: Config::validate,
+ * which raises the setting.
  */
 export function peerDownMs({ hibernateRegions, maxPeerDownMs, staleCheckMs }: RaftstoreSettings): number {
   return hibernateRegions ? Math.max(maxPeerDownMs, 2 * staleCheckMs) : maxPeerDownMs;
 }
 
 /**
- * Converts raftstore settings to those of the Raft engine. `random` returns an integer below its bound. Not modelled:
- * a leader in TiKV applies unpersisted entries only after it has applied the log that it had when its term began, and
- * broadcasts commits until then. Source: components/raftstore/src/store/peer.rs,
- * maybe_update_apply_unpersisted_log_state, on_role_changed.
+ * Converts raftstore settings to those of the Raft engine. `random` returns an integer below its bound.
+ *
+ * One behaviour of TiKV is not modelled. A new leader first applies the log that it had when its term began. Until it
+ * has done so, it applies only durable entries, and announces every commit at once. Source:
+ * components/raftstore/src/store/peer.rs, maybe_update_apply_unpersisted_log_state, on_role_changed.
  */
-export function coreSettings(raftstore: RaftstoreSettings, random: (bound: number) => number): Settings {
+export function raftEngineSettings(
+  raftstore: RaftstoreSettings,
+  random: (bound: number) => number,
+): Settings {
   const [minElectionTicks, maxElectionTicks] = electionRange(raftstore);
   return {
     ...tikvSettings,

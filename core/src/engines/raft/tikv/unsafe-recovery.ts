@@ -1,6 +1,12 @@
+/**
+ * Models PD's `unsafe remove-failed-stores`, which repairs Regions that have lost their quorum for good. It forces a
+ * surviving copy to lead without a quorum, demotes the failed voters, and creates empty Regions where no copy is
+ * left.
+ */
+
 import { electionRange, type RaftstoreSettings } from './settings';
 
-/** The stages of `unsafe remove-failed-stores`. PD performs one step in each round of store heartbeats. */
+/** The stages of the recovery. PD performs one in each round of store heartbeats. To "tombstone" a peer is to delete it. */
 export type RecoveryStage =
   | 'collect reports'
   | 'tombstone TiFlash learners'
@@ -15,7 +21,7 @@ export type RecoveryStage =
 /** The damage that the surviving stores report, as numbers of Regions or ranges. */
 export interface RecoveryNeeds {
   /** Regions whose only surviving copies are on TiFlash. */
-  readonly learnersOnly: number;
+  readonly onlyOnTiFlash: number;
   /** Regions without a quorum that were being merged. */
   readonly merging: number;
   readonly withoutQuorum: number;
@@ -23,7 +29,7 @@ export interface RecoveryNeeds {
   readonly emptyRanges: number;
 }
 
-/** Before this version the command was experimental, and the schedulers had to be stopped by hand. */
+/** Before this version the command was experimental, and PD's schedulers had to be stopped by hand. */
 export const onlineRecoverySince = 'v6.1.0';
 
 /** PD refuses to remove a store that has sent a heartbeat within this time. */
@@ -33,24 +39,24 @@ export const failedStoreSilenceMs = 20_000;
 export const recoveryTimeoutMs = 300_000;
 
 /**
- * Returns the needed stages in order. If any leader was forced, the stage that exits force leaders is always
- * included. Not modelled: PD repeats the first stages once no voter is left to demote, and a failing recovery exits
- * force leaders before it reports failure. Source: tikv/pd pkg/unsaferecovery/unsafe_recovery_controller.go,
+ * Returns the needed stages in order. If any leader was forced, the stage `exit force leaders` returns it to normal
+ * Raft. Not modelled: PD repeats the first stages once no voter is left to demote, and a failing recovery runs
+ * `exit force leaders` before it reports failure. Source: tikv/pd pkg/unsaferecovery/unsafe_recovery_controller.go,
  * generatePlan and handleErr.
  */
 export function recoveryStages(needs: RecoveryNeeds): readonly RecoveryStage[] {
-  const forced = needs.merging > 0 || needs.withoutQuorum > 0;
-  const rows: readonly (readonly [RecoveryStage, boolean])[] = [
+  const forcesLeaders = needs.merging > 0 || needs.withoutQuorum > 0;
+  const stagesWithNeed: readonly (readonly [RecoveryStage, boolean])[] = [
     ['collect reports', true],
-    ['tombstone TiFlash learners', needs.learnersOnly > 0],
+    ['tombstone TiFlash learners', needs.onlyOnTiFlash > 0],
     ['force leaders for merges', needs.merging > 0],
     ['force leaders', needs.withoutQuorum > 0],
-    ['demote failed voters', forced],
+    ['demote failed voters', forcesLeaders],
     ['create empty Regions', needs.emptyRanges > 0],
-    ['exit force leaders', forced],
+    ['exit force leaders', forcesLeaders],
     ['finished', true],
   ];
-  return rows.filter(([, needed]) => needed).map(([stage]) => stage);
+  return stagesWithNeed.filter(([, needed]) => needed).map(([stage]) => stage);
 }
 
 /** A surviving copy of a Region. */
@@ -62,9 +68,10 @@ export interface Survivor {
 }
 
 /**
- * Returns the copy that PD makes the leader, or undefined if none is left. PD takes the newest log first, but a simulation
- * keeps no logs. Among equal logs TiKV comes before TiFlash, and voters before learners. A tie is left to PD's hash map;
- * here the lower store wins. Source: the same file, selectLeader and isRaftStale.
+ * Returns the copy that PD makes the leader, or undefined if none is left. PD prefers the newest log, but a
+ * simulation keeps no logs, so all count as equal. Then TiKV comes before TiFlash, and voters before learners. PD
+ * breaks a tie arbitrarily; here the lower store id wins. Source: unsafe_recovery_controller.go, selectLeader and
+ * isRaftStale.
  */
 export function chooseForcedLeader(survivors: readonly Survivor[]): Survivor | undefined {
   return survivors.toSorted(
@@ -76,9 +83,9 @@ export function chooseForcedLeader(survivors: readonly Survivor[]): Survivor | u
 }
 
 /**
- * Returns the ms until a surviving copy leads by force. A voter that hibernates first waits out its election timeout for
- * the old leader. Then the copy gathers votes for one election timeout less one tick. Source: tikv/tikv
- * components/raftstore/src/store/fsm/peer.rs, on_enter_pre_force_leader and check_force_leader.
+ * Returns the time in ms until a surviving copy is forced to lead. If Regions hibernate, a voter first waits for the
+ * old leader until its election timeout ends. The copy then gathers votes for one election timeout minus one tick.
+ * Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, on_enter_pre_force_leader and check_force_leader.
  */
 export function forceLeaderMs(settings: RaftstoreSettings, isLearner: boolean): number {
   const [, maxTicks] = electionRange(settings);

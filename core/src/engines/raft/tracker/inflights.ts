@@ -1,6 +1,7 @@
 /**
- * The window of appends in flight to one follower: the last index and the payload bytes of each, oldest first. It is
- * never empty, because an idle group has no window. Source: etcd-io/raft tracker/inflights.go.
+ * The window of one follower: the appends that the Raft leader has sent it and that it has not acknowledged. It holds
+ * the last log index and the payload bytes of each, oldest first. A window is created with its first append, and its
+ * owner drops it when it is empty. Source: etcd-io/raft tracker/inflights.go.
  */
 export class Inflights {
   /** A flat list of (index, bytes) pairs. The pairs before `head` have been freed. */
@@ -33,7 +34,7 @@ export class Inflights {
       this.bytes -= pairs[head + 1] ?? 0;
       head += 2;
     }
-    // Compacting only when half of the list is free keeps the amortised cost constant.
+    // Remove the freed pairs only when they fill half of a long list, which keeps the amortised cost constant.
     if (head > 64 && head * 2 > pairs.length) {
       pairs.splice(0, head);
       head = 0;
@@ -42,8 +43,11 @@ export class Inflights {
     return this.count;
   }
 
-  /** Returns true if the window has reached either limit. The message that crosses the byte limit is still allowed. */
-  isFull(messages: number, bytes: number): boolean {
-    return this.count >= messages || (bytes > 0 && this.bytes >= bytes);
+  /**
+   * Returns true if the window has reached either limit. A `maxBytes` of 0 means no limit. The last message may have
+   * exceeded `maxBytes`, because this is checked before sending.
+   */
+  isFull(maxMessages: number, maxBytes: number): boolean {
+    return this.count >= maxMessages || (maxBytes > 0 && this.bytes >= maxBytes);
   }
 }

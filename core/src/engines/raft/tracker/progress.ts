@@ -1,8 +1,8 @@
 import { Inflights } from './inflights';
 
-/** How the leader treats a follower. */
+/** How a Raft leader sends its log to a follower. */
 export enum ProgressState {
-  /** One append at a time, until it is known where the logs agree. */
+  /** One append, a "probe", is sent at a time, until it is known where the logs agree. */
   Probe,
   /** Appends are sent without waiting for acknowledgements. */
   Replicate,
@@ -10,16 +10,19 @@ export enum ProgressState {
   Snapshot,
 }
 
-/** The limits on what may be in flight to one follower. A byte limit of 0 means no limit. */
+/**
+ * The limits of the window: the appends that were sent to one follower and are not acknowledged yet ("in flight"). A
+ * byte limit of 0 means no limit.
+ */
 export interface WindowLimits {
   readonly maxInflightMessages: number;
   readonly maxInflightBytes: number;
 }
 
-/** The bits of `flags`. They are packed to save memory, since every leader tracks every member. */
-const learner = 1;
-const active = 2;
-const paused = 4;
+/** The bits of `Progress.flags`. Three booleans share one number to save memory, since every leader tracks every member. */
+const learnerBit = 1;
+const activeBit = 2;
+const pausedBit = 4;
 
 /** A leader's view of one member, which may be the leader itself. Source: etcd-io/raft tracker/progress.go. */
 export class Progress {
@@ -46,29 +49,29 @@ export class Progress {
   }
 
   get isLearner(): boolean {
-    return (this.flags & learner) !== 0;
+    return (this.flags & learnerBit) !== 0;
   }
 
   set isLearner(value: boolean) {
-    this.flags = value ? this.flags | learner : this.flags & ~learner;
+    this.flags = value ? this.flags | learnerBit : this.flags & ~learnerBit;
   }
 
   /** True if the member has responded since the last quorum check. */
   get recentActive(): boolean {
-    return (this.flags & active) !== 0;
+    return (this.flags & activeBit) !== 0;
   }
 
   set recentActive(value: boolean) {
-    this.flags = value ? this.flags | active : this.flags & ~active;
+    this.flags = value ? this.flags | activeBit : this.flags & ~activeBit;
   }
 
   /** True if sending is paused until an acknowledgement or a heartbeat response arrives. */
   get flowPaused(): boolean {
-    return (this.flags & paused) !== 0;
+    return (this.flags & pausedBit) !== 0;
   }
 
   set flowPaused(value: boolean) {
-    this.flags = value ? this.flags | paused : this.flags & ~paused;
+    this.flags = value ? this.flags | pausedBit : this.flags & ~pausedBit;
   }
 
   get inflightCount(): number {
@@ -90,9 +93,9 @@ export class Progress {
   }
 
   becomeProbe(): void {
-    const after = this.state === ProgressState.Snapshot ? this.pendingSnapshot : 0;
+    const snapshotIndex = this.state === ProgressState.Snapshot ? this.pendingSnapshot : 0;
     this.enter(ProgressState.Probe);
-    this.next = Math.max(this.match, after) + 1;
+    this.next = Math.max(this.match, snapshotIndex) + 1;
     this.lowerSentCommit();
   }
 
@@ -109,29 +112,33 @@ export class Progress {
   }
 
   /** Records that entries from `next` on were sent. Pauses the flow after a probe, or if the window is full. */
-  sentEntries(count: number, bytes: number, limits: WindowLimits): void {
+  recordSent(count: number, bytes: number, limits: WindowLimits): void {
     if (this.state === ProgressState.Probe) {
       if (count > 0) this.flowPaused = true;
       return;
     }
     if (count > 0) {
       this.next += count;
-      this.track(this.next - 1, bytes);
+      this.addInflight(this.next - 1, bytes);
     }
     this.flowPaused = this.isWindowFull(limits);
   }
 
-  /** Puts a message into the window. */
-  track(index: number, bytes: number): void {
+  /** Adds an append whose last entry is `index` to the window. */
+  addInflight(index: number, bytes: number): void {
     if (this.inflights === null) this.inflights = new Inflights(index, bytes);
     else this.inflights.add(index, bytes);
   }
 
+  /** Removes the appends up to `index` from the window. */
   freeTo(index: number): void {
     if (this.inflights?.freeTo(index) === 0) this.inflights = null;
   }
 
-  /** Returns true if sending `commit` can advance the follower, which cannot commit beyond the entries sent to it. */
+  /**
+   * Returns true if sending the commit index `commit` can raise the follower's. A follower cannot commit beyond the
+   * entries that were sent to it.
+   */
   canBumpCommit(commit: number): boolean {
     return commit > this.sentCommit && this.sentCommit < this.next - 1;
   }
@@ -146,16 +153,17 @@ export class Progress {
   }
 
   /**
-   * Lowers `next` after the rejection of the append that follows `rejected`, using the follower's hint. Returns false
-   * if the rejection is outdated. Source: etcd-io/raft tracker/progress.go, MaybeDecrTo.
+   * Lowers `next` after the follower has rejected an append. `rejectedIndex` is the index before that append's
+   * entries, and `hintIndex` is where the follower guesses that the logs agree. Returns false if the rejection is
+   * outdated. Source: etcd-io/raft tracker/progress.go, MaybeDecrTo.
    */
-  maybeDecrease(rejected: number, hint: number): boolean {
+  maybeDecrease(rejectedIndex: number, hintIndex: number): boolean {
     if (this.state === ProgressState.Replicate) {
-      if (rejected <= this.match) return false;
+      if (rejectedIndex <= this.match) return false;
       this.next = this.match + 1;
     } else {
-      if (this.next - 1 !== rejected) return false;
-      this.next = Math.max(Math.min(rejected, hint + 1), this.match + 1);
+      if (this.next - 1 !== rejectedIndex) return false;
+      this.next = Math.max(Math.min(rejectedIndex, hintIndex + 1), this.match + 1);
       this.flowPaused = false;
     }
     this.lowerSentCommit();
@@ -169,6 +177,7 @@ export class Progress {
     this.inflights = null;
   }
 
+  /** Limits `sentCommit` to the entries before `next`, because the follower may not have received the later ones. */
   private lowerSentCommit(): void {
     if (this.sentCommit > this.next - 1) this.sentCommit = this.next - 1;
   }

@@ -2,14 +2,16 @@ import { majority } from '../../../base/facts/majority';
 import type { Configuration } from '../membership/configuration';
 import { Progress } from './progress';
 
-const nobody: readonly Progress[] = [];
+const noProgress: readonly Progress[] = [];
 
-/** The progress of every member, with separate lists of the voters of both halves for computing the quorum. */
+/** A Raft leader's record of how far it has replicated its log to each member of its group. */
 export class Tracker {
   /** The progress of all members, in ascending order of id. */
-  progress: readonly Progress[] = nobody;
-  incoming: readonly Progress[] = nobody;
-  outgoing: readonly Progress[] = nobody;
+  progress: readonly Progress[] = noProgress;
+  /** The progress of the voters. During a joint membership change, these are the new voters. */
+  incoming: readonly Progress[] = noProgress;
+  /** The progress of the old voters during a joint membership change, when a quorum needs a majority of both lists. */
+  outgoing: readonly Progress[] = noProgress;
 
   get(id: number): Progress | undefined {
     for (const progress of this.progress) if (progress.id === id) return progress;
@@ -17,17 +19,17 @@ export class Tracker {
   }
 
   /**
-   * Adopts a configuration. Remaining members keep their progress, and new ones start at `next`. New members count as
-   * active, because a quorum check could come before their first response. Source: etcd-io/raft
-   * confchange/confchange.go, initProgress.
+   * Adopts a membership. Members keep their progress unless they are in `addedIds`. New members are sent entries from
+   * the index `next` on, and count as active, because a quorum check could come before their first response. Source:
+   * etcd-io/raft confchange/confchange.go, initProgress.
    */
-  adopt(configuration: Configuration, next: number, fresh: ReadonlySet<number>): void {
+  adopt(configuration: Configuration, next: number, addedIds: ReadonlySet<number>): void {
     this.progress = configuration.members.map((id) => {
       const isLearner = configuration.learners.includes(id);
-      const kept = fresh.has(id) ? undefined : this.get(id);
-      const progress = kept ?? new Progress(id, next, isLearner);
+      const existing = addedIds.has(id) ? undefined : this.get(id);
+      const progress = existing ?? new Progress(id, next, isLearner);
       progress.isLearner = isLearner;
-      if (kept === undefined) progress.recentActive = true;
+      if (existing === undefined) progress.recentActive = true;
       return progress;
     });
     const everyoneVotes = !configuration.isJoint && configuration.learners.length === 0;
@@ -37,17 +39,17 @@ export class Tracker {
 
   /** True if a quorum has responded since the last check. Source: etcd-io/raft tracker/tracker.go, QuorumActive. */
   get quorumActive(): boolean {
-    return activeMajority(this.incoming) && activeMajority(this.outgoing);
+    return hasActiveMajority(this.incoming) && hasActiveMajority(this.outgoing);
   }
 
   private pick(ids: readonly number[]): readonly Progress[] {
-    return ids.length === 0 ? nobody : this.progress.filter(({ id }) => ids.includes(id));
+    return ids.length === 0 ? noProgress : this.progress.filter(({ id }) => ids.includes(id));
   }
 }
 
-function activeMajority(voters: readonly Progress[]): boolean {
+function hasActiveMajority(voters: readonly Progress[]): boolean {
   if (voters.length === 0) return true;
-  let active = 0;
-  for (const { recentActive } of voters) if (recentActive) active++;
-  return active >= majority(voters.length);
+  let activeCount = 0;
+  for (const { recentActive } of voters) if (recentActive) activeCount++;
+  return activeCount >= majority(voters.length);
 }

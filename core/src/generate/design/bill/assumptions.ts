@@ -4,11 +4,11 @@ import { costIn } from '../../../answers/size/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import type { Interval } from '../../../base/units/quantity';
-import { grows } from '../../../model/capacity/limit/deciding';
+import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import { billedMonthInputs } from '../../../model/sizing/billed-month';
 import { demandOf } from '../../../model/sizing/demand';
-import type { Found } from '../attempt';
-import { changed, type Wish } from '../wish';
+import type { FoundDesign } from '../attempt';
+import { type Wish, withPlanChanges } from '../wish';
 
 const messages = {
   compression: tr(
@@ -23,55 +23,66 @@ const messages = {
   ),
 };
 
-/** The ratio of high to low above which an estimate of the traffic is too wide to be useful. */
-const trafficSpreadMost = 10;
+/** The ratio of the high to the low estimate of the traffic cost above which the estimate is too wide to be useful. */
+const maxTrafficSpread = 10;
 
-/** Returns a note on the measurement that would narrow a wide estimate of the traffic, if it halves the ratio. */
-export function trafficNotes(wish: Wish, { cluster, design }: Found, horizon: number): Message[] {
+/**
+ * Returns a note that advises measuring `query_bytes`, if the estimate of the traffic cost is too wide and that
+ * measurement would at least halve its ratio of high to low.
+ */
+export function trafficNotes(wish: Wish, { cluster, design }: FoundDesign, horizon: number): Message[] {
   const spreadOf = (cost: Interval | undefined) => (cost && cost.low > 0 ? cost.high / cost.low : 1);
-  const before = spreadOf(design.bill.find(({ what }) => what === 'traffic')?.costPerMonth);
-  if (before <= trafficSpreadMost) return [];
+  const currentSpread = spreadOf(design.bill.find(({ what }) => what === 'traffic')?.costPerMonth);
+  if (currentSpread <= maxTrafficSpread) return [];
   const { subject, sheet } = cluster.demand;
-  const { plan } = changed(wish, {
+  // Pretend that `query_bytes` was measured at its middle estimate.
+  const { plan } = withPlanChanges(wish, {
     'formulas.query_bytes': `${Math.round(sheet.value('query_bytes')?.mid ?? 0)} B`,
   });
-  const measured = { ...subject, plan: subject.plan && { ...subject.plan, formulas: plan.formulas } };
-  const known = demandOf(measured);
-  const after = spreadOf(known.sheet.with(billedMonthInputs(known, horizon)).value('traffic_cost'));
-  return after > before / 2
+  const measuredSubject = { ...subject, plan: subject.plan && { ...subject.plan, formulas: plan.formulas } };
+  const measuredDemand = demandOf(measuredSubject);
+  const narrowedSpread = spreadOf(
+    measuredDemand.sheet.with(billedMonthInputs(measuredDemand, horizon)).value('traffic_cost'),
+  );
+  return narrowedSpread > currentSpread / 2
     ? []
-    : [message(messages.wideTraffic, { before: Math.round(before), after: Math.round(after) })];
+    : [
+        message(messages.wideTraffic, {
+          before: Math.round(currentSpread),
+          after: Math.round(narrowedSpread),
+        }),
+      ];
 }
 
 /** Returns the assumptions behind the bill, except those that the plan measures or overrides. */
-export function billAssumptions({ cluster, design }: Found): Message[] {
+export function billAssumptions({ cluster, design }: FoundDesign): Message[] {
   const { subject, sheet } = cluster.demand;
   const { plan } = subject;
-  const mid = (name: string) => sheet.value(name)?.mid ?? 0;
-  const isSet = (formula: string) => plan?.formulas.some(({ name }) => name === formula);
-  const assumed: Message[] = [];
+  const midValueOf = (name: string) => sheet.value(name)?.mid ?? 0;
+  const isOverridden = (formula: string) => plan?.formulas.some(({ name }) => name === formula);
+  const assumptions: Message[] = [];
   if (
-    mid('compression_ratio') > 0 &&
-    !isSet('compression_ratio') &&
+    midValueOf('compression_ratio') > 0 &&
+    !isOverridden('compression_ratio') &&
     subject.measured.usedBytes === undefined
   ) {
-    const textbook = demandOf(subject, 'textbook').sheet.value('storage_provisioned')?.mid ?? 0;
-    assumed.push(
+    const textbookBytes = demandOf(subject, 'textbook').sheet.value('storage_provisioned')?.mid ?? 0;
+    assumptions.push(
       message(messages.compression, {
-        share: printShare(mid('compression_ratio')),
-        own: printBytes(mid('storage_provisioned'), 'decimal'),
-        textbook: printBytes(textbook, 'decimal'),
+        share: printShare(midValueOf('compression_ratio')),
+        own: printBytes(midValueOf('storage_provisioned'), 'decimal'),
+        textbook: printBytes(textbookBytes, 'decimal'),
       }),
     );
   }
-  if (!grows(cluster.demand)) assumed.push(message(messages.noGrowth));
-  if (costIn(design, 'traffic') > 0 && subject.workload.knowsQueries && !isSet('crossing_traffic'))
-    assumed.push(
+  if (!hasGrowth(cluster.demand)) assumptions.push(message(messages.noGrowth));
+  if (costIn(design, 'traffic') > 0 && subject.workload.knowsQueries && !isOverridden('crossing_traffic'))
+    assumptions.push(
       message(messages.traffic, {
-        row: printBytes(mid('row_bytes'), 'decimal'),
-        rows: printNumber(mid('query_bytes') / mid('row_bytes')),
-        load: printShare(mid('mean_load')),
+        row: printBytes(midValueOf('row_bytes'), 'decimal'),
+        rows: printNumber(midValueOf('query_bytes') / midValueOf('row_bytes')),
+        load: printShare(midValueOf('mean_load')),
       }),
     );
-  return assumed;
+  return assumptions;
 }

@@ -1,19 +1,25 @@
-/** Computes the monthly bill of a design: the bill of `size` for its files, or points if the machines have no prices. */
+/**
+ * Computes the monthly bill of a design. It is in USD if the machines have prices. Otherwise it is in points, a
+ * relative cost that follows from their cores, memory and disk.
+ */
 
 import { billOf, costIn, machineLine, totalOf } from '../../../answers/size/bill';
 import type { Description } from '../../../model/description/describe';
 import type { Design, DesignNodes } from '../../../model/results/design-result';
 import type { Wish } from '../wish';
 
-type Priced = Pick<Design, 'bill' | 'costPerMonth' | 'costUnit' | 's3CostPerMonth' | 'nodes'>;
+type DesignCosts = Pick<Design, 'bill' | 'costPerMonth' | 'costUnit' | 's3CostPerMonth' | 'nodes'>;
 
-/** Returns the nodes with all costs of their cluster. The costs in `nodes` are used only if `isPriced` is false. */
-export function priced(
+/**
+ * Returns the bill, its total, and the nodes with their costs from the bill. If `isPriced` is true, the bill is that
+ * of the `size` command for the cluster. Otherwise it lists only the points that `nodes` already have.
+ */
+export function designCostsOf(
   { options }: Wish,
   cluster: Description,
   nodes: readonly DesignNodes[],
   isPriced: boolean,
-): Priced {
+): DesignCosts {
   const bill = isPriced
     ? billOf(cluster, options.horizon)
     : nodes.map(({ component, costPerMonth }) => machineLine(component, costPerMonth));

@@ -3,9 +3,9 @@
 import { costIn } from '../../../answers/size/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
-import { costMessage, type Found, type Search } from '../attempt';
+import { costMessage, type FoundDesign, type Search } from '../attempt';
 import type { Role } from '../catalogue';
-import { changed, type Wish } from '../wish';
+import { type Wish, withPlanChanges } from '../wish';
 
 const messages = {
   offer: tr('`replicaRead: closest-replicas` saves {saved}: the cheapest design then costs {cost}.'),
@@ -17,10 +17,10 @@ const messages = {
 };
 
 /**
- * The smallest saving that justifies close reads, as a fraction of the bill. Each such read asks the leader for a
- * read index.
+ * The smallest saving that justifies close reads, as a fraction of the bill. Close reads add latency, because each
+ * one first asks the leader for a read index.
  */
-const savingLeast = 0.05;
+const minSaving = 0.05;
 
 /** Returns true if the plan reads from the closest replicas. */
 export function readsClose({ plan }: Wish): boolean {
@@ -28,12 +28,18 @@ export function readsClose({ plan }: Wish): boolean {
 }
 
 /**
- * Rounds TiDB's machines up to the same number in each zone if reads are close. A zone's stores then serve the reads
- * of its TiDB servers, so only equal zones keep the load even.
+ * Rounds TiDB's machines up to the same number in each zone if the plan has close reads. With close reads, the stores
+ * of a zone serve the reads of that zone's TiDB servers. The load on the stores is therefore even only if all zones
+ * have equally many TiDB servers.
  */
-export function inEveryZone(wish: Wish, zones: number, role: Role, machines: number): number {
-  const isSpread = role === 'tidb' && readsClose(wish) && wish.plan.workload.zone === undefined;
-  return isSpread ? zones * Math.ceil(machines / zones) : machines;
+export function roundedUpForCloseReads(
+  wish: Wish,
+  zoneCount: number,
+  role: Role,
+  machineCount: number,
+): number {
+  const needsEqualZones = role === 'tidb' && readsClose(wish) && wish.plan.workload.zone === undefined;
+  return needsEqualZones ? zoneCount * Math.ceil(machineCount / zoneCount) : machineCount;
 }
 
 /**
@@ -44,29 +50,31 @@ export function withCloseReads(wish: Wish): Wish | undefined {
   const { prices, workload } = wish.plan;
   return prices.traffic === undefined || workload.replicaRead !== undefined || workload.zone !== undefined
     ? undefined
-    : changed(wish, { 'workload.replicaRead': 'closest-replicas' });
+    : withPlanChanges(wish, { 'workload.replicaRead': 'closest-replicas' });
 }
 
 /** Searches again with close reads, and offers them if the cheapest design becomes clearly cheaper. */
-export function* closeReadsOffer(wish: Wish, usual: Found, search: Search): Steps<Message[]> {
-  const { design } = usual;
-  const close =
-    costIn(design, 'traffic') > savingLeast * design.costPerMonth ? withCloseReads(wish) : undefined;
-  const found = close && (yield* search({ ...close, isTrial: true })).found;
-  if (found === undefined || !paysOff(usual, found)) return [];
-  const cost = found.design.costPerMonth;
+export function* closeReadsOffer(wish: Wish, withLeaderReads: FoundDesign, search: Search): Steps<Message[]> {
+  const { design } = withLeaderReads;
+  // Close reads save only traffic, so the search is skipped unless traffic is a large enough part of the bill.
+  const closeReadsWish =
+    costIn(design, 'traffic') > minSaving * design.costPerMonth ? withCloseReads(wish) : undefined;
+  // A trial design is only compared with another, so its failures are not examined.
+  const cheaperDesign = closeReadsWish && (yield* search({ ...closeReadsWish, isTrial: true })).found;
+  if (cheaperDesign === undefined || !closeReadsPayOff(withLeaderReads, cheaperDesign)) return [];
+  const cost = cheaperDesign.design.costPerMonth;
   const saved = design.costPerMonth - cost;
   const args = { cost: costMessage(cost, 'USD'), saved: costMessage(saved, 'USD') };
   return [message(messages.offer, args)];
 }
 
-/** Returns true if the design with `close` reads is clearly cheaper than the `usual` one. */
-export function paysOff(usual: Found, close: Found): boolean {
-  return close.design.costPerMonth < (1 - savingLeast) * usual.design.costPerMonth;
+/** Returns true if the design with close reads is clearly cheaper than the design with reads from the leaders. */
+export function closeReadsPayOff(withLeaderReads: FoundDesign, withCloseReads: FoundDesign): boolean {
+  return withCloseReads.design.costPerMonth < (1 - minSaving) * withLeaderReads.design.costPerMonth;
 }
 
 /** Returns the notes for a plan with close reads, such as the SQL statement that the user has to run. */
-export function closeReadsNotes(wish: Wish, { cluster, design }: Found): Message[] {
+export function closeReadsNotes(wish: Wish, { cluster, design }: FoundDesign): Message[] {
   if (!readsClose(wish)) return [];
   const mode = cluster.demand.subject.plan?.workload.replicaRead?.value;
   if (mode === undefined) return [message(messages.oneZone)];

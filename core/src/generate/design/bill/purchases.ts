@@ -1,29 +1,32 @@
-/** Plans what to buy now and what later: the fewest of a design's machines that last each quarter of the horizon. */
+/**
+ * Plans which of a design's machines to buy now and which later. For each quarter of the horizon, it finds the fewest
+ * machines that are enough until that quarter ends. A step is the cluster after one purchase.
+ */
 
 import { cents } from '../../../answers/size/bill';
 import { countersOf } from '../../../answers/size/count-nodes';
-import { holdsOf, missesFor } from '../../../answers/size/futures';
+import { allowedMisses, holdingShareOf } from '../../../answers/size/futures';
 import { sum } from '../../../base/collections/sum';
 import type { Steps } from '../../../base/steps';
-import { grows } from '../../../model/capacity/limit/deciding';
+import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import type { Description } from '../../../model/description/describe';
 import { type Purchase, recommendedShare } from '../../../model/results/design-result';
 import type { Component } from '../../../model/results/size-result';
-import { accept } from '../accept';
-import { leastCount } from '../arrangements';
-import type { Found, Search } from '../attempt';
-import { type Candidate, type Choice, groupsOf } from '../candidate';
-import { filesOf } from '../files';
-import { Room } from '../recommend/room';
-import { nodesOn } from '../sharing';
+import { acceptOrRefuse } from '../accept';
+import { minMachineCount } from '../arrangements';
+import type { FoundDesign, Search } from '../attempt';
+import { type Candidate, type Choice, nodeGroupsOf } from '../candidate';
+import { candidateFiles } from '../files';
+import { FutureLoads } from '../recommend/future-loads';
+import { nodesPerMachineOf } from '../sharing';
 import type { Wish } from '../wish';
-import { inEveryZone } from './close-reads';
+import { roundedUpForCloseReads } from './close-reads';
 
 /**
- * The fractions of the futures to size each resource for, tried in order. They exceed the target for the whole
- * cluster, because all resources must be enough at once.
+ * The fractions of the futures to size each resource for, tried in order. They exceed `recommendedShare`, the target
+ * for the whole cluster, because all resources must be enough at once.
  */
-const reserves = [0.9, 0.98];
+const coveredShares = [0.9, 0.98];
 
 /** An intermediate cluster on the way to the full design. */
 interface InterimCluster {
@@ -31,7 +34,8 @@ interface InterimCluster {
   readonly counts: readonly { readonly component: Component; readonly count: number }[];
 }
 
-interface Lasting extends InterimCluster {
+/** A step, with the month until which its nodes are enough. */
+interface PurchaseStep extends InterimCluster {
   readonly untilMonth: number;
 }
 
@@ -39,60 +43,72 @@ interface Lasting extends InterimCluster {
  * Returns the purchases in order of time; without growth there is only one. If a smaller cluster is refused, that
  * step is skipped and its nodes are bought earlier.
  */
-export function* purchasesOf(wish: Wish, found: Found, search: Search): Steps<Purchase[]> {
+export function* purchasesOf(wish: Wish, found: FoundDesign, search: Search): Steps<Purchase[]> {
   const { horizon } = wish.options;
 
-  const quarters = grows(found.cluster.demand) ? [3, 2, 1].map((at) => Math.ceil((horizon * at) / 4)) : [];
-  let next: Lasting = { cluster: found.cluster, counts: found.design.nodes, untilMonth: horizon };
-  const stages = [next];
-  // If the design is likely to last, every step must be too. Otherwise the steps follow the middle estimates.
-  const isSafe = holdsOf(found.cluster, horizon) >= recommendedShare;
-  for (const untilMonth of new Set(quarters.filter((month) => month < horizon))) {
-    for (const share of isSafe ? reserves : [undefined]) {
+  const quarterEnds = hasGrowth(found.cluster.demand)
+    ? [3, 2, 1].map((quarter) => Math.ceil((horizon * quarter) / 4))
+    : [];
+  let next: PurchaseStep = { cluster: found.cluster, counts: found.design.nodes, untilMonth: horizon };
+  const steps = [next];
+  // The steps are computed backwards from the full design. If that design is enough in at least `recommendedShare` of
+  // the futures, every step must reach that share too. Otherwise the steps are sized for the middle estimates.
+  const isLikelyToLast = holdingShareOf(found.cluster, horizon) >= recommendedShare;
+  for (const untilMonth of new Set(quarterEnds.filter((month) => month < horizon))) {
+    for (const share of isLikelyToLast ? coveredShares : [undefined]) {
       const trial: Wish = {
         ...wish,
         isTrial: true,
         options: { ...wish.options, horizon: untilMonth },
+        // `reserve` raises the demand so that it covers this share of the futures.
         reserve:
           share === undefined
             ? (demand) => demand
-            : new Room(found.cluster.demand, untilMonth).reserve(missesFor(share)),
+            : new FutureLoads(found.cluster.demand, untilMonth).reserve(allowedMisses(share)),
       };
-      const stage = yield* smallerStage(trial, found, next, search);
-      if (stage === undefined) break;
-      if (isSafe && holdsOf(stage.cluster, untilMonth) < recommendedShare) continue;
-      next = { ...stage, untilMonth };
-      stages.unshift(next);
+      const step = yield* smallerStep(trial, found, next, search);
+      if (step === undefined) break;
+      if (isLikelyToLast && holdingShareOf(step.cluster, untilMonth) < recommendedShare) continue;
+      next = { ...step, untilMonth };
+      steps.unshift(next);
       break;
     }
   }
-  return stages.map((stage, at) => purchaseOf(found, stage, stages[at - 1]));
+  return steps.map((step, index) => purchaseOf(found, step, steps[index - 1]));
 }
 
-/** Returns an accepted cluster with fewer nodes than `next` and no more of any component, or undefined. */
-function* smallerStage(
+/**
+ * Returns a cluster that passes all checks, with fewer nodes than `next` in total and no more of any component.
+ * Returns undefined if there is none.
+ */
+function* smallerStep(
   trial: Wish,
-  found: Found,
+  found: FoundDesign,
   next: InterimCluster,
   search: Search,
 ): Steps<InterimCluster | undefined> {
-  const isSmaller = (stage: Pick<InterimCluster, 'counts'>) => {
-    const more = next.counts.map(({ component, count }) => count - countIn(stage, component));
-    return more.every((count) => count >= 0) && sum(more) > 0;
+  const isSmaller = (step: Pick<InterimCluster, 'counts'>) => {
+    const surpluses = next.counts.map(({ component, count }) => count - countIn(step, component));
+    return surpluses.every((count) => count >= 0) && sum(surpluses) > 0;
   };
+  // Only a design for a new cluster has a `candidate`, a list of machines that can be reduced. For a design that adds
+  // nodes to today's cluster, run the search again with the trial's shorter horizon.
   if (found.candidate === undefined) {
-    const grown = (yield* search(trial)).found;
-    const stage = grown && { cluster: grown.cluster, counts: grown.design.nodes };
-    return stage && isSmaller(stage) ? stage : undefined;
+    const grownDesign = (yield* search(trial)).found;
+    const step = grownDesign && { cluster: grownDesign.cluster, counts: grownDesign.design.nodes };
+    return step && isSmaller(step) ? step : undefined;
   }
   const candidate = fewerMachines(trial, found.cluster, found.candidate, next);
-  const counts = groupsOf(trial, candidate).map(({ component, nodes }) => ({ component, count: nodes }));
+  const counts = nodeGroupsOf(trial, candidate).map(({ component, nodes }) => ({ component, count: nodes }));
   if (!isSmaller({ counts })) return undefined;
-  const verdict = yield* accept(filesOf(trial, candidate), trial);
+  const verdict = yield* acceptOrRefuse(candidateFiles(trial, candidate), trial);
   return 'cause' in verdict ? undefined : { cluster: verdict.cluster, counts };
 }
 
-/** Returns the candidate with the numbers of machines that `size` counts for the trial's horizon. */
+/**
+ * Returns the candidate (the machines of a new cluster) with the counts that the `size` command finds for the trial's
+ * horizon. No count exceeds that in `next`.
+ */
 function fewerMachines(
   trial: Wish,
   cluster: Description,
@@ -101,43 +117,54 @@ function fewerMachines(
 ): Candidate {
   const counters = countersOf(cluster, trial.reserve?.(cluster.demand) ?? cluster.demand);
   const outlook = { month: trial.options.horizon, end: 'mid' } as const;
-  const places = candidate.places.length;
-  const fewer = (role: 'tikv' | 'tidb' | 'tiflash', choice: Choice): Choice => {
+  const domainCount = candidate.domains.length;
+  const reducedChoice = (role: 'tikv' | 'tidb' | 'tiflash', choice: Choice): Choice => {
     const nodes = counters.find(({ component }) => component === role)?.count(outlook);
     if (nodes === undefined) return choice;
-    const each = nodesOn(trial, role, choice.machine);
-    const needed = Math.max(leastCount(candidate, role), Math.ceil(nodes / each));
-    const even =
-      role === 'tikv' ? places * Math.ceil(needed / places) : inEveryZone(trial, places, role, needed);
-    return { ...choice, count: Math.min(even, countIn(next, role) / each) };
+    const nodesPerMachine = nodesPerMachineOf(trial, role, choice.machine);
+    const needed = Math.max(minMachineCount(candidate, role), Math.ceil(nodes / nodesPerMachine));
+    const evenlySpread =
+      role === 'tikv'
+        ? domainCount * Math.ceil(needed / domainCount)
+        : roundedUpForCloseReads(trial, domainCount, role, needed);
+    return { ...choice, count: Math.min(evenlySpread, countIn(next, role) / nodesPerMachine) };
   };
   const { tikv, tidb, tiflash } = candidate.nodes;
   const nodes = {
     ...candidate.nodes,
-    tikv: fewer('tikv', tikv),
-    tidb: fewer('tidb', tidb),
-    ...(tiflash && { tiflash: fewer('tiflash', tiflash) }),
+    tikv: reducedChoice('tikv', tikv),
+    tidb: reducedChoice('tidb', tidb),
+    ...(tiflash && { tiflash: reducedChoice('tiflash', tiflash) }),
   };
   return { ...candidate, nodes };
 }
 
-function purchaseOf({ design }: Found, stage: Lasting, before: Lasting | undefined): Purchase {
-  const { untilMonth, cluster } = stage;
+function purchaseOf(
+  { design }: FoundDesign,
+  step: PurchaseStep,
+  previous: PurchaseStep | undefined,
+): Purchase {
+  const { untilMonth, cluster } = step;
   const costs = design.nodes.map(
-    (one) => (one.costPerMonth * countIn(stage, one.component)) / (one.count || 1),
+    (group) => (group.costPerMonth * countIn(step, group.component)) / (group.count || 1),
   );
   return {
-    month: before?.untilMonth ?? 0,
+    month: previous?.untilMonth ?? 0,
     untilMonth,
-    nodes: design.nodes.map(({ component, count: all, added }) => {
-      const count = countIn(stage, component);
-      return { component, count, added: count - (before ? countIn(before, component) : all - added) };
+    nodes: design.nodes.map(({ component, count: finalCount, added }) => {
+      const count = countIn(step, component);
+      return {
+        component,
+        count,
+        // The first step is compared with the nodes that exist today, which are `finalCount - added`.
+        added: count - (previous ? countIn(previous, component) : finalCount - added),
+      };
     }),
     machineCostPerMonth: cents(sum(costs)),
-    holds: holdsOf(cluster, untilMonth),
+    holds: holdingShareOf(cluster, untilMonth),
   };
 }
 
 function countIn({ counts }: Pick<InterimCluster, 'counts'>, component: Component): number {
-  return counts.find((one) => one.component === component)?.count ?? 0;
+  return counts.find((entry) => entry.component === component)?.count ?? 0;
 }

@@ -1,6 +1,6 @@
 /**
- * Ranks the guesses (uncertain inputs) of a design by what each could add to the bill, with the search and judge of
- * `size`.
+ * Ranks the guesses of a design by what each could add to the bill. A guess is an uncertain input, such as the QPS.
+ * Its effect is what the cluster needs if the guess turns out at its high end.
  */
 
 import { cents } from '../../../answers/size/bill';
@@ -27,13 +27,14 @@ const messages = {
   none: tr('it takes no more nodes'),
 };
 
+/** A guess with its effect. `names` are the formulas or inputs that a measurement would make certain. */
 export interface WeighedGuess extends Pick<OpenGuess, 'names'> {
   readonly guess: Guess;
-  /** The cost of the extra share of the machines that the high end of the guess would use. */
-  readonly room: number;
+  /** The spare capacity that the high end of the guess would use up, valued as that share of the machines' monthly cost. */
+  readonly usedSpareCost: number;
 }
 
-interface Judged {
+interface DesignedCluster {
   readonly cluster: Description;
   readonly design: Pick<Design, 'nodes'>;
 }
@@ -42,46 +43,64 @@ interface Judged {
  * Returns the guesses that have an effect, sorted by what they add to the bill. Guesses that fit in the design's
  * spare capacity follow, sorted by how much of it they use.
  */
-export function* guessesOf(judged: Judged, horizon: number, language: Language): Steps<WeighedGuess[]> {
-  const before = needsOf(judged, judged.cluster.demand, horizon);
+export function* guessesOf(
+  designed: DesignedCluster,
+  horizon: number,
+  language: Language,
+): Steps<WeighedGuess[]> {
+  const baseline = needsOf(designed, designed.cluster.demand, horizon);
   const ranked: WeighedGuess[] = [];
-  for (const { key, demand, names, template, args } of openGuesses(judged.cluster.demand)) {
-    const after = needsOf(judged, demand, horizon);
-    const [traffic, room] = [after.traffic - before.traffic, after.busy - before.busy];
-    const costPerMonth = cents(Math.max(0, after.machines - before.machines) + traffic);
-    const effect = effectOf(after.lacking, traffic);
+  for (const { key, demand, names, template, args } of openGuesses(designed.cluster.demand)) {
+    const atHighEnd = needsOf(designed, demand, horizon);
+    const [extraTrafficCost, usedSpareCost] = [
+      atHighEnd.traffic - baseline.traffic,
+      atHighEnd.usedCapacityCost - baseline.usedCapacityCost,
+    ];
+    const costPerMonth = cents(Math.max(0, atHighEnd.machineCost - baseline.machineCost) + extraTrafficCost);
+    const effect = effectOf(atHighEnd.lacking, extraTrafficCost);
     const sentence = render(message(template, { ...args, key, effect }), language);
-    if (costPerMonth > 0 || room > 1e-9) ranked.push({ guess: { key, costPerMonth, sentence }, room, names });
+    if (costPerMonth > 0 || usedSpareCost > 1e-9)
+      ranked.push({ guess: { key, costPerMonth, sentence }, usedSpareCost, names });
     yield;
   }
-  return ranked.sort((a, b) => b.guess.costPerMonth - a.guess.costPerMonth || b.room - a.room);
+  return ranked.sort(
+    (a, b) => b.guess.costPerMonth - a.guess.costPerMonth || b.usedSpareCost - a.usedSpareCost,
+  );
 }
 
-/** Returns what a demand needs at the horizon, at the prices of the design. */
-function needsOf({ cluster, design }: Judged, demand: Demand, month: number) {
+/**
+ * Returns what a demand needs in `month`:
+ * - `machineCost`: the monthly cost of the design's machines, and of any further machines that are needed.
+ * - `usedCapacityCost`: the monthly cost of the share of the design's machines that is in use.
+ * - `traffic`: the monthly cost of the traffic.
+ * - `lacking`: a phrase with the needed number of nodes, for each component that has too few.
+ */
+function needsOf({ cluster, design }: DesignedCluster, demand: Demand, month: number) {
   const outlook = { month, end: 'mid' } as const;
   // Caches fill the memory under any load, so memory use is not a sign of load.
   const usages = judgedUsages(placedFleetOf(cluster), demand, outlook).filter(
     ({ resource }) => resource !== 'memory',
   );
   const components = countersOf(cluster, demand).map(({ component, count }) => {
-    const nodes = design.nodes.filter((one) => one.component === component);
-    const uses = usages.filter((one) => one.component === component).map(({ use, limit }) => use / limit);
+    const nodes = design.nodes.filter((entry) => entry.component === component);
+    const sharesOfLimit = usages
+      .filter((usage) => usage.component === component)
+      .map(({ use, limit }) => use / limit);
     return {
       name: componentNames[component],
       needed: count(outlook),
-      present: sum(nodes.map((one) => one.count)),
-      cost: sum(nodes.map((one) => one.costPerMonth)),
-      use: uses.reduce((a, b) => Math.max(a, b), 0),
+      present: sum(nodes.map((entry) => entry.count)),
+      cost: sum(nodes.map((entry) => entry.costPerMonth)),
+      use: sharesOfLimit.reduce((a, b) => Math.max(a, b), 0),
     };
   });
   return {
-    machines: sum(
+    machineCost: sum(
       components.map(
         ({ needed, present, cost }) => (cost * Math.max(needed, present)) / Math.max(1, present),
       ),
     ),
-    busy: sum(components.map(({ use, cost }) => use * cost)),
+    usedCapacityCost: sum(components.map(({ use, cost }) => use * cost)),
     traffic: demand.sheet.with(billedMonthInputs(demand, month)).value('traffic_cost')?.mid ?? 0,
     lacking: components
       .filter(({ needed, present }) => needed > present)
@@ -89,9 +108,12 @@ function needsOf({ cluster, design }: Judged, demand: Demand, month: number) {
   };
 }
 
-function effectOf(lacking: readonly Message[], traffic: number): Message {
+function effectOf(lacking: readonly Message[], extraTrafficCost: number): Message {
   const nodes = listOf(lacking);
-  const [withNodes, without] =
-    traffic >= 1 ? [messages.both, messages.traffic] : [messages.more, messages.none];
-  return message(lacking.length > 0 ? withNodes : without, { nodes, usd: printNumber(Math.round(traffic)) });
+  const [ifNodesLack, ifNodesSuffice] =
+    extraTrafficCost >= 1 ? [messages.both, messages.traffic] : [messages.more, messages.none];
+  return message(lacking.length > 0 ? ifNodesLack : ifNodesSuffice, {
+    nodes,
+    usd: printNumber(Math.round(extraTrafficCost)),
+  });
 }

@@ -1,9 +1,12 @@
-/** Lists the inputs that a plan may leave uncertain, each with the demand that results in its bad case. */
+/**
+ * Lists the guesses of a plan, which are the inputs that it leaves uncertain. Each comes with the demand that results
+ * if it turns out badly.
+ */
 
 import { type Message, type Template, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import { exactly } from '../../../base/units/quantity';
-import { usualSampling } from '../../../engines/formula/sampling';
+import { defaultSampling } from '../../../engines/formula/sampling';
 import type { Workload } from '../../../input/formats/plan/plan';
 import { type Demand, demandOf } from '../../../model/sizing/demand';
 import type { Growth } from '../../../model/sizing/growing';
@@ -11,30 +14,33 @@ import type { Growth } from '../../../model/sizing/growing';
 export interface OpenGuess {
   /** The key of the plan that settles the guess. */
   readonly key: string;
+  /** The demand if the guess turns out badly. */
   readonly demand: Demand;
   /** The formulas or inputs that a measurement would make certain. Empty for a growth rate that the plan omits. */
   readonly names: readonly string[];
-  /** A sentence with `{key}` and `{effect}`. */
+  /** A sentence on the guess. The caller fills in `{key}` and `{effect}`, and `args` has the other arguments. */
   readonly template: Template;
   readonly args: Message['args'];
 }
 
-interface Range {
+/** An input that is known only as a range from low to high. */
+interface UncertainInput {
   readonly key: string;
   /** The formulas or inputs that are raised to their high ends. The sentence shows the figures of the first. */
   readonly names: readonly [string, ...string[]];
   readonly print: (value: number) => string | Message;
+  /** Returns false if the guess makes no sense for this workload. By default, the guess applies. */
   readonly applies?: (workload: Workload) => boolean;
   readonly template: Template;
 }
 
-const bytes = (value: number) => printBytes(value, 'decimal');
+const printSize = (value: number) => printBytes(value, 'decimal');
 
-const ranges: readonly Range[] = [
+const uncertainInputs: readonly UncertainInput[] = [
   {
     key: 'workload.data',
     names: ['data'],
-    print: bytes,
+    print: printSize,
     template: tr('The data is {mid} ({key}). With {high}, {effect}.'),
   },
   {
@@ -72,13 +78,13 @@ const ranges: readonly Range[] = [
   {
     key: 'workload.reads',
     names: ['write_share'],
-    print: (writes) => printShare(1 - writes),
+    print: (writeShare) => printShare(1 - writeShare),
     template: tr('{mid} of the queries read ({key}). At {high}, {effect}.'),
   },
   {
     key: 'workload.tables[].row',
     names: ['row_bytes', 'indexed_row_bytes'],
-    print: bytes,
+    print: printSize,
     template: tr('A row has {mid} ({key}). With {high}, {effect}.'),
   },
   {
@@ -95,7 +101,7 @@ const ranges: readonly Range[] = [
   },
 ];
 
-const withoutGrowth = {
+const noGrowthSentences = {
   growth: tr('The data does not grow ({key}). With {rate} a year, {effect}.'),
   qpsGrowth: tr('The QPS does not grow ({key}). With {rate} a year, {effect}.'),
 };
@@ -111,23 +117,23 @@ export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
   const { plan, profile, workload } = subject;
   if (plan === undefined) return [];
 
-  const ofRanges = ranges.flatMap(({ key, names, print, applies, template }) => {
+  const rangeGuesses = uncertainInputs.flatMap(({ key, names, print, applies, template }) => {
     if (applies?.(plan.workload) === false) return [];
-    const demand = demandOf(subject, profile, { ...usualSampling, raised: new Set(names) });
-    const [mid = 0, high = 0] = [sheet, demand.sheet].map((own) => own.value(names[0])?.mid);
+    const demand = demandOf(subject, profile, { ...defaultSampling, raised: new Set(names) });
+    const [mid = 0, high = 0] = [sheet, demand.sheet].map((oneSheet) => oneSheet.value(names[0])?.mid);
     return high > mid ? { key, demand, names, template, args: { mid: print(mid), high: print(high) } } : [];
   });
   const rate: Growth = { origin: 'default', value: { dimension: 'growth', ...exactly(exampleGrowth) } };
-  const ofGrowth = (['growth', 'qpsGrowth'] as const).flatMap((name) => {
+  const growthGuesses = (['growth', 'qpsGrowth'] as const).flatMap((name) => {
     if (plan.workload[name] !== undefined || (name === 'qpsGrowth' && !workload.knowsQueries)) return [];
-    const grown = { ...plan, workload: { ...plan.workload, [name]: rate } };
+    const planWithGrowth = { ...plan, workload: { ...plan.workload, [name]: rate } };
     return {
       key: `workload.${name}`,
-      demand: demandOf({ ...subject, plan: grown }),
+      demand: demandOf({ ...subject, plan: planWithGrowth }),
       names: [],
-      template: withoutGrowth[name],
+      template: noGrowthSentences[name],
       args: { rate: printShare(exampleGrowth) },
     };
   });
-  return [...ofRanges, ...ofGrowth];
+  return [...rangeGuesses, ...growthGuesses];
 }

@@ -1,78 +1,94 @@
 /**
- * Finds the measurement that saves most, by searching for the recommended design again with one guess fixed at its
- * middle value.
+ * Finds the measurements that would make the recommended design cheaper. That design has spare capacity for each
+ * guess, which is an uncertain input. The saving is found by searching again with one guess fixed at its middle
+ * value.
  */
 
 import { cents } from '../../../answers/size/bill';
-import { missesFor } from '../../../answers/size/futures';
+import { allowedMisses } from '../../../answers/size/futures';
 import { formatIn, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
 import { printShare } from '../../../base/units/print';
-import { usualSampling } from '../../../engines/formula/sampling';
+import { defaultSampling } from '../../../engines/formula/sampling';
 import { type Guess, recommendedShare } from '../../../model/results/design-result';
 import { demandOf } from '../../../model/sizing/demand';
-import type { Found } from '../attempt';
+import type { FoundDesign } from '../attempt';
 import { machineCost } from '../candidate';
 import { Proposer } from '../proposer';
+import { FutureLoads } from '../recommend/future-loads';
 import { wantedGrade } from '../recommend/grades';
 import { withOdds } from '../recommend/recommend';
-import { Room } from '../recommend/room';
 import type { Wish } from '../wish';
 import type { WeighedGuess } from './guesses';
 
-const saves = tr('{sentence} Measure it, and pay up to {share} less.');
+const savingSentence = tr('{sentence} Measure it, and pay up to {share} less.');
 
 /** The smallest saving that is worth a measurement, as a fraction of the bill. */
-const savingLeast = 0.05;
+const minSavingShare = 0.05;
 
-/** Each try costs a search, so only the guesses that use the most spare capacity are tried. */
-const triesMost = 3;
+/**
+ * The number of guesses that are tried. Each try costs a search, so only the guesses that use the most spare capacity
+ * are tried.
+ */
+const maxTries = 3;
 
-/** Returns the guesses. Those whose measurement would make the `best` design cheaper come first, largest saving first. */
+/**
+ * Returns the guesses, with a saving added to those whose measurement would make the recommended design cheaper. The
+ * guesses with a saving come first, in descending order of the saving.
+ */
 export function* withSavings(
   wish: Wish,
-  cheapest: Found,
-  best: Found,
+  cheapest: FoundDesign,
+  recommended: FoundDesign,
   weighed: readonly WeighedGuess[],
 ): Steps<Guess[]> {
   const guesses = weighed.map(({ guess }) => guess);
-  const { costPerMonth } = best.design;
-  const least = savingLeast * costPerMonth;
-  if (costPerMonth - cheapest.design.costPerMonth <= least) return guesses;
-  const open = weighed
-    .filter(({ names, room }) => names.length > 0 && room > least / 2)
-    .sort((a, b) => b.room - a.room);
-  for (const { guess, names } of open.slice(0, triesMost)) {
-    const saved = yield* savingOf(wish, cheapest, best, names);
-    if (saved <= least) continue;
+  const { costPerMonth } = recommended.design;
+  const minSaving = minSavingShare * costPerMonth;
+  // No measurement can save more than the difference to the cheapest design.
+  if (costPerMonth - cheapest.design.costPerMonth <= minSaving) return guesses;
+  // `names` are the formulas or inputs that a measurement would make certain. `usedSpareCost` is the monthly cost of
+  // the spare capacity that the guess would use up at its high end.
+  const measurable = weighed
+    .filter(({ names, usedSpareCost }) => names.length > 0 && usedSpareCost > minSaving / 2)
+    .sort((a, b) => b.usedSpareCost - a.usedSpareCost);
+  for (const { guess, names } of measurable.slice(0, maxTries)) {
+    const saved = yield* savingOf(wish, cheapest, recommended, names);
+    if (saved <= minSaving) continue;
     const share = printShare(Math.round((100 * saved) / costPerMonth) / 100);
-    const sentence = formatIn(wish.options.language)(saves, { sentence: guess.sentence, share });
+    const sentence = formatIn(wish.options.language)(savingSentence, { sentence: guess.sentence, share });
     guesses[guesses.indexOf(guess)] = { ...guess, savesPerMonth: cents(saved), sentence };
   }
   return guesses.sort((a, b) => (b.savesPerMonth ?? 0) - (a.savesPerMonth ?? 0));
 }
 
 /**
- * Returns how much less the machines cost if `names` are certain. The middle estimates and the rest of the bill do
- * not change.
+ * Returns how much less the machines cost if the formulas or inputs in `names` are certain. The middle estimates and
+ * the rest of the bill do not change.
  */
 function* savingOf(
   wish: Wish,
-  cheapest: Found,
-  { candidate }: Found,
+  cheapest: FoundDesign,
+  { candidate }: FoundDesign,
   names: readonly string[],
 ): Steps<number> {
-  // A design for a latency target needs idle CPUs, which no measurement can save.
+  // Only a new cluster has a candidate, whose machines can be chosen again. A design for a latency target needs idle
+  // CPUs, which no measurement can save.
   if (candidate === undefined || wish.plan.objectives.p99 !== undefined) return 0;
   const { subject } = cheapest.cluster.demand;
-  const sampling = { ...usualSampling, pinned: new Set(names) };
+  const sampling = { ...defaultSampling, pinned: new Set(names) };
   const demand = demandOf(subject, subject.profile, sampling);
-  const room = new Room(demand, wish.options.horizon);
-  const odds = { room, misses: missesFor(recommendedShare) };
+  const futureLoads = new FutureLoads(demand, wish.options.horizon);
+  // `misses` is the number of futures in which a recommended design may be too small.
+  const odds = { futureLoads, misses: allowedMisses(recommendedShare) };
+  // Keep the candidate's arrangement, and choose its machines again.
   const { nodes: _, ...arrangement } = candidate;
-  const other = yield* new Proposer(
+  // The argument 0 means that the CPU limit is not lowered.
+  const candidateIfMeasured = yield* new Proposer(
     withOdds({ ...wish, grade: wantedGrade(wish) }, odds),
     arrangement,
   ).cheapest(0);
-  return other === undefined ? 0 : machineCost(wish, candidate) - machineCost(wish, other);
+  return candidateIfMeasured === undefined
+    ? 0
+    : machineCost(wish, candidate) - machineCost(wish, candidateIfMeasured);
 }

@@ -1,4 +1,7 @@
-/** Grades machines by TiDB's documentation: fit for production, for tests, or for neither. */
+/**
+ * Grades machines by TiDB's documentation. The grades are `production`, `tests`, and `any` for a machine that is too
+ * small even for tests.
+ */
 
 import { localDisks } from '../../../base/facts/aws';
 import { advisedShapes, advisedStoreBytes, testShapes } from '../../../base/facts/hardware';
@@ -7,9 +10,9 @@ import { printBytes } from '../../../base/units/print';
 import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import { componentNames, roleOf } from '../../../model/sizing/components';
 import type { Arrangement } from '../arrangements';
-import type { Found } from '../attempt';
+import type { FoundDesign } from '../attempt';
 import type { Hardware, Role } from '../catalogue';
-import { nodesOn } from '../sharing';
+import { nodesPerMachineOf } from '../sharing';
 import { type Grade, grades, isForTests, isOnAws, type Wish } from '../wish';
 
 const messages = {
@@ -36,18 +39,19 @@ interface GradeProblem {
   readonly reason: Message;
 }
 
+/** Returns a problem if the machine has fewer cores or less memory than production needs. */
 function sizeProblem(role: Role, machine: Shape, isOnS3: boolean): GradeProblem | undefined {
-  const has = (shape: Shape) =>
+  const isAtLeast = (shape: Shape) =>
     machine.cpuCores >= shape.cpuCores && machine.memoryBytes >= shape.memoryBytes;
-  const least = role === 'tiflash' && isOnS3 ? tiflashOnS3 : advisedShapes.physical[role];
-  if (has(least)) return undefined;
-  const grade = has(testShapes[role]) ? 'tests' : 'any';
+  const productionMinimum = role === 'tiflash' && isOnS3 ? tiflashOnS3 : advisedShapes.physical[role];
+  if (isAtLeast(productionMinimum)) return undefined;
+  const grade = isAtLeast(testShapes[role]) ? 'tests' : 'any';
   const reason = message(messages[grade], {
     name: componentNames[role],
     cores: machine.cpuCores,
     memory: printBytes(machine.memoryBytes, machine.memoryBytes % 1024 ** 3 === 0 ? 'binary' : 'decimal'),
-    leastCores: least.cpuCores,
-    leastMemory: printBytes(least.memoryBytes, 'decimal'),
+    leastCores: productionMinimum.cpuCores,
+    leastMemory: printBytes(productionMinimum.memoryBytes, 'decimal'),
   });
   return { grade, reason };
 }
@@ -58,9 +62,9 @@ function gradeProblemOf(
   role: Role,
   machine: CatalogueMachine,
 ): GradeProblem | undefined {
-  const small = sizeProblem(role, machine, Boolean(tiflash?.computeNodes));
-  const storeBytes = machine.diskBytes / nodesOn(wish, role, machine);
-  if (small !== undefined || role !== 'tikv') return small;
+  const tooSmall = sizeProblem(role, machine, Boolean(tiflash?.computeNodes));
+  const storeBytes = machine.diskBytes / nodesPerMachineOf(wish, role, machine);
+  if (tooSmall !== undefined || role !== 'tikv') return tooSmall;
   // Source: TiDB Operator documentation, deploy-on-aws-eks.
   if (isOnAws(wish) && wish.options.platform === 'kubernetes' && machine.name in localDisks)
     return { grade: 'tests', reason: message(messages.local) };
@@ -69,31 +73,35 @@ function gradeProblemOf(
 }
 
 /** Returns the machines that reach `wish.grade` for a role. If none does, returns those of the best available grade. */
-export function graded(
+export function machinesOfWantedGrade(
   wish: Wish,
   arrangement: Arrangement,
   role: Role,
   machines: readonly CatalogueMachine[],
 ): readonly CatalogueMachine[] {
   if (wish.grade === undefined) return machines;
-  const ranks = machines.map((one) =>
-    grades.indexOf(gradeProblemOf(wish, arrangement, role, one)?.grade ?? 'production'),
+  const ranks = machines.map((machine) =>
+    grades.indexOf(gradeProblemOf(wish, arrangement, role, machine)?.grade ?? 'production'),
   );
-  const worst = Math.max(grades.indexOf(wish.grade), Math.min(...ranks));
-  return machines.filter((_, at) => (ranks[at] ?? 0) <= worst);
+  // `grades` is ordered from best to worst, so a lower rank is better.
+  const worstAllowedRank = Math.max(grades.indexOf(wish.grade), Math.min(...ranks));
+  return machines.filter((_, index) => (ranks[index] ?? 0) <= worstAllowedRank);
 }
 
 /**
- * Returns why the machines of a design are not fit for production. Today's nodes may be Pods, which are smaller than
- * their machines, so they only need the minimum for tests.
+ * Returns why the machines of a design are not fit for production. A design without a `candidate` adds nodes to
+ * today's cluster. Those nodes only need the minimum for tests, because they may be Pods, which are smaller than
+ * their machines.
  */
-export function gradeProblemsOf(wish: Wish, { candidate, design }: Found): GradeProblem[] {
+export function gradeProblemsOf(wish: Wish, { candidate, design }: FoundDesign): GradeProblem[] {
   return design.nodes.flatMap(({ component, each: { cores, memoryBytes } }) => {
     const role = roleOf(component);
     const machine = candidate?.nodes[role]?.machine;
     if (candidate && machine) return gradeProblemOf(wish, candidate, role, machine) ?? [];
-    const flaw = sizeProblem(role, { cpuCores: cores, memoryBytes }, component !== role);
-    return flaw?.grade === 'any' ? flaw : [];
+    // Only TiFlash's Write and Compute Nodes are components that differ from their role.
+    const isOnS3 = component !== role;
+    const problem = sizeProblem(role, { cpuCores: cores, memoryBytes }, isOnS3);
+    return problem?.grade === 'any' ? problem : [];
   });
 }
 
@@ -102,7 +110,7 @@ export function wantedGrade(wish: Wish): Grade {
   return isForTests(wish) ? 'tests' : 'production';
 }
 
-/** Returns the flaws that the wish does not accept. A test cluster accepts machines for tests. */
-export function unacceptedGradeProblems(wish: Wish, found: Found): GradeProblem[] {
+/** Returns the problems that the wish does not accept. A test cluster accepts machines for tests. */
+export function unacceptedGradeProblems(wish: Wish, found: FoundDesign): GradeProblem[] {
   return gradeProblemsOf(wish, found).filter(({ grade }) => grade !== wantedGrade(wish));
 }

@@ -1,7 +1,8 @@
 /**
- * Finds the cheapest machines for all roles that together miss at most a given number of futures. A choice misses a
- * future if it lacks capacity in that future. An offer is one role's machine and count, with the futures that it
- * misses.
+ * Finds the cheapest machines for all roles that together miss at most a given number of futures.
+ * - A `Choice` is a machine and a count for one role. It *misses* a future if it lacks capacity in that future.
+ * - An `Offer` is a choice with the futures that it misses.
+ * - A future is represented as a `Reserve`, a function that changes the demand. `FutureLoads` holds all futures.
  */
 
 import { sum } from '../../../base/collections/sum';
@@ -10,18 +11,18 @@ import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import type { Choice } from '../candidate';
 import { costOf } from '../catalogue';
 import type { MachineSearch } from '../machine-search';
-import type { Odds, Reserve, Room } from './room';
+import type { FutureLoads, Odds, Reserve } from './future-loads';
 
 interface Offer extends Choice {
   readonly cost: number;
   readonly missed: ReadonlySet<Reserve>;
 }
 
-/** A count of a machine that has yet to be judged. */
-interface Open extends Choice {
-  /** The reserve that the count was computed for. */
+/** A choice whose missed futures have yet to be computed. */
+interface PendingChoice extends Choice {
+  /** The demand that the count was computed for. */
   readonly reserve: Reserve;
-  /** The futures that the previous count misses. A higher count cannot miss any others. */
+  /** The futures that this choice may miss: those that the previous, lower count of the machine misses. */
   readonly doubtful: readonly Reserve[];
 }
 
@@ -29,57 +30,72 @@ const priceOf = ({ machine, count }: Choice) => count * costOf(machine);
 
 /** The offers for one role, cheapest first. Each offer is computed on demand. */
 class Offers {
-  private readonly known: Offer[] = [];
-  private readonly open: Open[] = [];
-  private readonly passed: Set<CatalogueMachine>;
+  private readonly offers: Offer[] = [];
+  private readonly pending: PendingChoice[] = [];
+  /** The machines that are banned or already tried. */
+  private readonly excludedMachines: Set<CatalogueMachine>;
 
   constructor(
     private readonly search: MachineSearch,
     banned: readonly CatalogueMachine[],
-    private readonly room: Room,
+    private readonly futureLoads: FutureLoads,
     private readonly misses: number,
   ) {
-    this.passed = new Set(banned);
+    this.excludedMachines = new Set(banned);
   }
 
-  /** Returns the offer at `index`, or undefined if no such offer costs less than `below`. */
-  *at(index: number, below = Number.POSITIVE_INFINITY): Steps<Offer | undefined> {
-    while (this.known.length <= index && this.known.at(-1)?.missed.size !== 0) {
-      const [started] = this.open.sort((a, b) => priceOf(a) - priceOf(b) || a.count - b.count);
-      const bound = Math.min(below, started === undefined ? below : priceOf(started));
-      const fresh = yield* this.search.cheapest(this.passed, bound);
-      if (fresh !== undefined) {
-        for (const machine of this.search.coveredBy(fresh.machine)) this.passed.add(machine);
-        this.judge({ ...fresh, reserve: this.search.reserve, doubtful: this.room.futures });
-      } else if (started !== undefined && priceOf(started) < below) {
-        this.open.shift();
-        this.judge(started);
+  /** Returns the offer at `index`, or undefined if no such offer costs less than `costLimit`. */
+  *at(index: number, costLimit = Number.POSITIVE_INFINITY): Steps<Offer | undefined> {
+    // Each round evaluates the cheapest remaining choice: an untried machine, or else a higher count of a tried
+    // machine. No further offer is needed after one that misses nothing.
+    while (this.offers.length <= index && this.offers.at(-1)?.missed.size !== 0) {
+      const [cheapestPending] = this.pending.sort((a, b) => priceOf(a) - priceOf(b) || a.count - b.count);
+      const bound = Math.min(costLimit, cheapestPending === undefined ? costLimit : priceOf(cheapestPending));
+      const newMachineChoice = yield* this.search.cheapest(this.excludedMachines, bound);
+      if (newMachineChoice !== undefined) {
+        for (const machine of this.search.equivalentsOf(newMachineChoice.machine))
+          this.excludedMachines.add(machine);
+        this.evaluate({
+          ...newMachineChoice,
+          reserve: this.search.reserve,
+          doubtful: this.futureLoads.futures,
+        });
+      } else if (cheapestPending !== undefined && priceOf(cheapestPending) < costLimit) {
+        this.pending.shift();
+        this.evaluate(cheapestPending);
       } else break;
       yield;
     }
-    const offer = this.known[index];
-    return offer !== undefined && offer.cost < below ? offer : undefined;
+    const offer = this.offers[index];
+    return offer !== undefined && offer.cost < costLimit ? offer : undefined;
   }
 
-  /** Judges a count, and queues the machine's next count: the one that covers the most narrowly missed future. */
-  private judge({ machine, count, reserve, doubtful }: Open): void {
-    const { excess } = this.search.sized(machine, reserve);
-    const short = doubtful.filter((future) => excess(future) > 0).sort((a, b) => excess(a) - excess(b));
-    const missed = new Set(short);
-    const isBeaten = this.known.some((one) => [...one.missed].every((future) => missed.has(future)));
+  /**
+   * Finds the futures that a choice misses, and keeps it as an offer unless it misses too many or a cheaper offer is
+   * as good. Then queues a higher count of the machine, which covers one more future.
+   */
+  private evaluate({ machine, count, reserve, doubtful }: PendingChoice): void {
+    // `excess` returns how far a future overloads these machines, or 0 if they are enough.
+    const { excess } = this.search.countFor(machine, reserve);
+    const missedByExcess = doubtful
+      .filter((future) => excess(future) > 0)
+      .sort((a, b) => excess(a) - excess(b));
+    const missed = new Set(missedByExcess);
+    const isBeaten = this.offers.some((offer) => [...offer.missed].every((future) => missed.has(future)));
     if (missed.size <= this.misses && !isBeaten)
-      this.known.push({ machine, count, cost: priceOf({ machine, count }), missed });
-    // If the count misses too many futures, the next count must cover all futures beyond the allowed number.
-    for (const next of short.slice(Math.max(0, short.length - this.misses - 1))) {
-      const more = Math.max(count, this.search.sized(machine, next).count);
+      this.offers.push({ machine, count, cost: priceOf({ machine, count }), missed });
+    // Raise the count to cover the future that is missed most narrowly. If too many futures are missed, raise it
+    // further, so that only the allowed number stay missed.
+    for (const next of missedByExcess.slice(Math.max(0, missedByExcess.length - this.misses - 1))) {
+      const higherCount = Math.max(count, this.search.countFor(machine, next).count);
       // The machine is too small for this future, but more such machines may still cover another future.
-      if (!Number.isFinite(more)) continue;
-      if (more <= (machine.available ?? more))
-        this.open.push({
+      if (!Number.isFinite(higherCount)) continue;
+      if (higherCount <= (machine.available ?? higherCount))
+        this.pending.push({
           machine,
-          count: more,
+          count: higherCount,
           reserve: next,
-          doubtful: short.filter((one) => one !== next),
+          doubtful: missedByExcess.filter((future) => future !== next),
         });
       return;
     }
@@ -90,25 +106,34 @@ class Offers {
 export type RoleSearch = readonly [search: MachineSearch, banned: readonly CatalogueMachine[]];
 
 /**
- * Returns one choice for each role, or undefined if no combination meets the odds. Unless `tradesTidb` is set, TiDB
- * is counted for its own load, and the other roles share the remaining misses.
+ * Returns one choice for each role, or undefined if every combination misses too many futures. By default, TiDB is
+ * chosen first, for its own load, and the other roles share the remaining misses. With `tradesTidb`, all roles are
+ * chosen together, so that more TiDB servers may allow fewer stores.
  */
 export function* lastingChoices(
   roles: readonly RoleSearch[],
-  { room, misses }: Odds,
+  { futureLoads, misses }: Odds,
   tradesTidb = false,
 ): Steps<Choice[] | undefined> {
-  const offersOf = ([search, banned]: RoleSearch, most = misses) => new Offers(search, banned, room, most);
+  const offersOf = ([search, banned]: RoleSearch, maxMisses = misses) =>
+    new Offers(search, banned, futureLoads, maxMisses);
   const tidb = tradesTidb ? undefined : roles.find(([{ role }]) => role === 'tidb');
-  const others = roles.filter((one) => one !== tidb).map((one) => offersOf(one));
-  if (tidb === undefined) return yield* cheapestTogether(others, misses, room.beyondPd);
-  const own = yield* offersOf(tidb, room.tidbMisses).at(0);
-  if (own === undefined) return undefined;
-  // TiDB keeps its share of the misses even if its rounded count covers them. Otherwise more queries could lead to
-  // fewer stores.
-  const kept = own.cost > tidb[0].leastCost ? room.byTidbLoad.slice(0, room.tidbPartOf(misses)) : [];
-  const chosen = yield* cheapestTogether(others, misses, [...room.beyondPd, ...own.missed, ...kept]);
-  return chosen?.toSpliced(roles.indexOf(tidb), 0, { machine: own.machine, count: own.count });
+  const others = roles.filter((role) => role !== tidb).map((role) => offersOf(role));
+  // `beyondPd` has the futures in which PD issues too few timestamps. Every design misses them.
+  if (tidb === undefined) return yield* cheapestTogether(others, misses, futureLoads.beyondPd);
+  const tidbOffer = yield* offersOf(tidb, futureLoads.tidbMisses).at(0);
+  if (tidbOffer === undefined) return undefined;
+  // If TiDB costs more than its minimum, count its whole share of the misses as used: the futures with the heaviest
+  // load on TiDB. This holds even if its rounded-up count covers these futures. Otherwise more queries could add a
+  // TiDB, which would free some misses and so lead to fewer stores.
+  const tidbReservedMisses =
+    tidbOffer.cost > tidb[0].leastCost ? futureLoads.byTidbLoad.slice(0, futureLoads.tidbPartOf(misses)) : [];
+  const chosen = yield* cheapestTogether(others, misses, [
+    ...futureLoads.beyondPd,
+    ...tidbOffer.missed,
+    ...tidbReservedMisses,
+  ]);
+  return chosen?.toSpliced(roles.indexOf(tidb), 0, { machine: tidbOffer.machine, count: tidbOffer.count });
 }
 
 /** The cost bounds that the search tries in turn, as fractions above the sum of each role's cheapest offer. */
@@ -116,39 +141,44 @@ const margins = [0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28];
 
 /**
  * Returns the cheapest combination of one offer for each role, or undefined if every combination misses more than
- * `misses` futures. The missed futures add up, so spare capacity in one role may save some in another. The `lost`
- * futures are missed by every choice.
+ * `misses` futures. A combination misses every future that one of its offers misses, so spare capacity in one role
+ * may save capacity in another. The futures in `alreadyMissed` count for every combination.
  */
 function* cheapestTogether(
   roles: readonly Offers[],
   misses: number,
-  lost: readonly Reserve[],
+  alreadyMissed: readonly Reserve[],
 ): Steps<Choice[] | undefined> {
-  if (new Set(lost).size > misses) return undefined;
-  const firsts = yield* mapInSteps(roles, (offers) => offers.at(0));
-  if (firsts.includes(undefined)) return undefined;
+  if (new Set(alreadyMissed).size > misses) return undefined;
+  const cheapestOffers = yield* mapInSteps(roles, (offers) => offers.at(0));
+  if (cheapestOffers.includes(undefined)) return undefined;
   let best: { readonly chosen?: Choice[]; readonly cost: number } = { cost: Number.POSITIVE_INFINITY };
+  // Tries each offer of the next role after the offers in `chosen`, and records the cheapest complete combination in
+  // `best`.
   function* extend(chosen: Offer[], missed: ReadonlySet<Reserve>): Steps<void> {
-    const cost = sum(chosen.map((one) => one.cost));
+    const cost = sum(chosen.map((offer) => offer.cost));
     const offers = roles[chosen.length];
     if (offers === undefined) {
       best = { chosen: chosen.map(({ machine, count }) => ({ machine, count })), cost };
       return;
     }
-    const least = cost + sum(firsts.slice(chosen.length + 1).map((one) => one?.cost ?? 0));
+    const minCostOfOtherRoles =
+      cost + sum(cheapestOffers.slice(chosen.length + 1).map((offer) => offer?.cost ?? 0));
     for (let index = 0; ; index++) {
-      const offer = yield* offers.at(index, best.cost - least - 1e-6);
+      const offer = yield* offers.at(index, best.cost - minCostOfOtherRoles - 1e-6);
       if (offer === undefined) return;
-      const all = new Set([...missed, ...offer.missed]);
-      if (all.size <= misses) yield* extend([...chosen, offer], all);
-      if (all.size === missed.size) return;
+      const missedTogether = new Set([...missed, ...offer.missed]);
+      if (missedTogether.size <= misses) yield* extend([...chosen, offer], missedTogether);
+      // This offer misses nothing new, so a more expensive one cannot be better.
+      if (missedTogether.size === missed.size) return;
     }
   }
-  // Without a bound, every offer of a later role would be tried with first offers that already use up all misses.
-  const lowest = sum(firsts.map((one) => one?.cost ?? 0));
-  for (const cost of [...margins.map((margin) => (1 + margin) * lowest), Number.POSITIVE_INFINITY]) {
+  // The cost bound is raised gradually. Without a bound, the cheapest offers of the first roles would use up all
+  // misses, and every offer of a later role would be tried in vain.
+  const lowestCost = sum(cheapestOffers.map((offer) => offer?.cost ?? 0));
+  for (const cost of [...margins.map((margin) => (1 + margin) * lowestCost), Number.POSITIVE_INFINITY]) {
     best = { cost };
-    yield* extend([], new Set(lost));
+    yield* extend([], new Set(alreadyMissed));
     if (best.chosen !== undefined) break;
   }
   return best.chosen;

@@ -1,91 +1,123 @@
 /**
  * Finds the design to recommend: the cheapest sound one. A design is sound if it is likely to last the horizon, and
- * its machines are fit for production.
+ * its machines are fit for production. A design "misses" a future if some resource is too small in that future.
  */
 
-import { futureCount, holdsOf, missesFor, missesOf } from '../../../answers/size/futures';
+import { allowedMisses, futureCount, holdingShareOf, missedFuturesOf } from '../../../answers/size/futures';
 import { remembered } from '../../../base/collections/remembered';
 import type { Steps } from '../../../base/steps';
 import { recommendedShare } from '../../../model/results/design-result';
-import type { Attempt, Found, Search } from '../attempt';
+import type { Attempt, FoundDesign, Search } from '../attempt';
 import { grades, type Wish } from '../wish';
+import { FutureLoads, type Odds } from './future-loads';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './grades';
-import { type Odds, Room } from './room';
 
-/** The step by which the required share is lowered if no design reaches `recommendedShare`. */
+/** The step by which the required share of the futures is lowered if no design lasts in `recommendedShare` of them. */
 const shareStep = 0.05;
 
-const roomOf = remembered(({ cluster }: Found, horizon: string) => new Room(cluster.demand, Number(horizon)));
+/**
+ * Returns the futures of a design's demand. The result is cached, and `horizon` is a string because the cache needs a
+ * string as its key.
+ */
+const futureLoadsOf = remembered(
+  ({ cluster }: FoundDesign, horizon: string) => new FutureLoads(cluster.demand, Number(horizon)),
+);
 
 /**
- * Returns a design whose resources are all enough in this `share` of the futures. TiDB has more servers than its own
- * load needs only if the catalogue or the budget allows no other design.
+ * Returns a design whose resources are all enough in this `share` of the futures. If the first search finds none, a
+ * second search may add more TiDB servers than their own load needs (`tradesTidb`). TiDB then misses fewer futures,
+ * which leaves more of the allowed misses to the stores.
  */
-export function* lasting(wish: Wish, cheapest: Found, share: number, search: Search): Steps<Attempt> {
+export function* lastingDesign(
+  wish: Wish,
+  cheapest: FoundDesign,
+  share: number,
+  search: Search,
+): Steps<Attempt> {
   const { horizon, from } = wish.options;
-  const room = roomOf(cheapest, `${horizon}`);
-  const odds = { room, misses: missesFor(share) };
-  const attempt = yield* keeping(wish, odds, search);
-  const isLast = attempt.found || from || wish.tradesTidb;
-  return isLast ? attempt : yield* keeping({ ...wish, tradesTidb: true }, odds, search);
+  const futureLoads = futureLoadsOf(cheapest, `${horizon}`);
+  const odds = { futureLoads, misses: allowedMisses(share) };
+  const attempt = yield* searchWithinOdds(wish, odds, search);
+  const isFinal = attempt.found || from || wish.tradesTidb;
+  return isFinal ? attempt : yield* searchWithinOdds({ ...wish, tradesTidb: true }, odds, search);
 }
 
-function* keeping(wish: Wish, odds: Odds, search: Search): Steps<Attempt> {
+/** Searches for a design that is too small in at most `odds.misses` futures. */
+function* searchWithinOdds(wish: Wish, odds: Odds, search: Search): Steps<Attempt> {
   const { horizon } = wish.options;
-  // Check the resulting files, because `--from` counts each work alone, and other hardware changes the futures
-  // slightly.
+  // Check each result, and repeat the search with fewer allowed misses until the result is good enough. A design may
+  // miss more futures than the search aimed at, for two reasons: `--from` sizes each resource separately, and
+  // different hardware changes the futures slightly.
   for (let stride = 1, { misses } = odds; ; stride *= 2) {
     const attempt = yield* search(withOdds(wish, { ...odds, misses }));
-    const missed = attempt.found ? futureCount * (1 - holdsOf(attempt.found.cluster, horizon)) : 0;
+    const missed = attempt.found ? futureCount * (1 - holdingShareOf(attempt.found.cluster, horizon)) : 0;
     if (missed <= odds.misses) return attempt;
     if (misses === 0) return { rejected: [] };
     misses = Math.max(0, misses - Math.max(stride, Math.floor((missed - odds.misses) / 2)));
   }
 }
 
-/** Returns the wish for a design that meets these odds. */
+/** Returns the wish for a design that is too small in at most `odds.misses` futures. */
 export function withOdds(wish: Wish, odds: Odds): Wish {
-  return { ...wish, reserve: odds.room.reserve(odds.misses), odds };
+  return { ...wish, reserve: odds.futureLoads.reserve(odds.misses), odds };
 }
 
 /** Returns true if a design meets all requirements for a recommendation. */
-export function isSound(wish: Wish, found: Found): boolean {
+export function isSound(wish: Wish, found: FoundDesign): boolean {
   const { horizon } = wish.options;
   return (
-    unacceptedGradeProblems(wish, found).length === 0 && holdsOf(found.cluster, horizon) >= recommendedShare
+    unacceptedGradeProblems(wish, found).length === 0 &&
+    holdingShareOf(found.cluster, horizon) >= recommendedShare
   );
 }
 
 /** Returns the sound design to order, or the reasons why there is none. */
-export function* soundDesign(wish: Wish, cheapest: Found, search: Search): Steps<Attempt> {
+export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<Attempt> {
   const { horizon, from } = wish.options;
-  const plain = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
-  const tidbMisses = missesOf(cheapest.cluster, horizon, 'tidb');
-  if (plain && (from || tidbMisses === 0 || tidbMisses <= roomOf(cheapest, `${horizon}`).tidbMisses))
-    return plain;
-  const attempt = yield* lasting({ ...wish, grade: wantedGrade(wish) }, cheapest, recommendedShare, search);
-  return plain && (attempt.found?.design.costPerMonth ?? 0) <= cheapest.design.costPerMonth ? plain : attempt;
+  const cheapestIfSound = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
+  const tidbMisses = missedFuturesOf(cheapest.cluster, horizon, 'tidb');
+  // Keep the cheapest design if it is sound, with one exception. TiDB alone may use up only some of the allowed
+  // misses (`FutureLoads.tidbMisses`). If the TiDB servers of a new cluster miss more futures than that, search
+  // again.
+  if (
+    cheapestIfSound &&
+    (from || tidbMisses === 0 || tidbMisses <= futureLoadsOf(cheapest, `${horizon}`).tidbMisses)
+  )
+    return cheapestIfSound;
+  const attempt = yield* lastingDesign(
+    { ...wish, grade: wantedGrade(wish) },
+    cheapest,
+    recommendedShare,
+    search,
+  );
+  // A sound cheapest design is kept if the search found nothing, or only a design that costs no more.
+  return cheapestIfSound && (attempt.found?.design.costPerMonth ?? 0) <= cheapest.design.costPerMonth
+    ? cheapestIfSound
+    : attempt;
 }
 
 /**
- * Returns the nearest design if the catalogue or the budget allows no sound one. It first accepts machines for tests,
- * then less spare capacity, and last machines that are too small even for tests.
+ * Returns the design that comes closest to being sound, if the catalogue or the budget allows no sound one. It first
+ * accepts machines for tests, then less spare capacity, and last machines that are too small even for tests.
  */
-export function* nearestDesign(wish: Wish, cheapest: Found, search: Search): Steps<Found> {
+export function* nearestDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<FoundDesign> {
   const { horizon } = wish.options;
-  const flaws = gradeProblemsOf(wish, cheapest);
-  const holds = holdsOf(cheapest.cluster, horizon);
-  const isWeak = flaws.some(({ grade }) => grade === 'any');
+  const gradeProblems = gradeProblemsOf(wish, cheapest);
+  const cheapestLikelihood = holdingShareOf(cheapest.cluster, horizon);
+  const isTooSmallForTests = gradeProblems.some(({ grade }) => grade === 'any');
   for (const grade of grades.slice(1)) {
-    const own = { ...wish, grade, tradesTidb: true };
-    const plain = isWeak && grade === 'tests' ? (yield* search(own)).found : cheapest;
-    if (plain === undefined) continue;
-    const least = plain === cheapest ? holds : holdsOf(plain.cluster, horizon);
-    for (let share = recommendedShare; share > least; share -= shareStep) {
-      const { found } = yield* lasting(own, cheapest, share, search);
+    // The grades after `production` are `tests` and `any`.
+    const relaxedWish = { ...wish, grade, tradesTidb: true };
+    const baseline = isTooSmallForTests && grade === 'tests' ? (yield* search(relaxedWish)).found : cheapest;
+    if (baseline === undefined) continue;
+    const baselineLikelihood =
+      baseline === cheapest ? cheapestLikelihood : holdingShareOf(baseline.cluster, horizon);
+    // Lower the required share of the futures step by step, as long as it is above the baseline's share.
+    for (let share = recommendedShare; share > baselineLikelihood; share -= shareStep) {
+      const { found } = yield* lastingDesign(relaxedWish, cheapest, share, search);
       if (found !== undefined) return found;
     }
-    return plain;
+    return baseline;
   }
   return cheapest;
 }

@@ -1,28 +1,41 @@
-/** One check that a server makes on its configuration at start-up. This file also builds the usual kinds of check. */
+/**
+ * Defines the checks that model a server's validation of its configuration, and the functions that build them. A
+ * check compares terms. A `Term` is a setting, a constant or a formula, and its function `of` evaluates it to an
+ * `Amount`.
+ */
+
 import type { Severity } from '../../../base/findings/finding';
 import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
 import type { EffectiveConfig } from './in-force';
-import { type Amount, setting, type Term, unitOf } from './terms';
+import { type Amount, settingTerm, type Term, unitOf } from './terms';
 
+/** One check that a server makes on its configuration at start-up. */
 export interface ConfigCheck {
   /** All keys that the check reads. A trailing dot means a whole section. The check runs only if a file sets one of them. */
   readonly keys: readonly string[];
-  /** The releases that introduced the check, in the form that `broughtBy` takes. Undefined if all releases have it. */
+  /**
+   * The server's releases that introduced the check, in ascending order. All but the last got it as a backport.
+   * Undefined if all releases have the check.
+   */
   readonly since?: readonly string[];
-  /** The releases that removed the check. */
+  /** The releases that removed the check, in the same form as `since`. */
   readonly until?: readonly string[];
   /** The code of the rule that reports a failure. The default is `config/contradiction`. */
   readonly code?: string;
+  /** Returns why the server rejects the settings, or undefined if it accepts them. */
   readonly judge: (values: EffectiveConfig) => ConfigRefusal | undefined;
 }
 
-/** The reason why a server rejects a configuration. It has no positions, so equal configurations can share it. */
+/** The reason why a server rejects a configuration. It has no file positions, so equal configurations can share it. */
 export interface ConfigRefusal {
-  /** The message. The hole `{program}` is filled in later. */
+  /** The message. Its placeholder `{program}` is filled in later with the server's name. */
   readonly template: Template;
   readonly args?: Arguments;
-  /** The keys involved; the default is the check's keys. The finding is placed on the first key that a file sets. */
+  /**
+   * The keys involved; the default is the check's keys. The finding is placed on the first of them that a file sets.
+   */
   readonly keys?: readonly string[];
+  /** The hardware figure that the refusal depends on, if any: the cores or the memory. */
   readonly machine?: Amount['machine'];
   /** A lower severity, for cases in which the server still starts. */
   readonly severity?: Severity;
@@ -30,77 +43,92 @@ export interface ConfigRefusal {
   readonly changes?: readonly Change[];
 }
 
+/** A change of one setting. */
 export interface Change {
   readonly key: string;
-  /** Undefined to remove the key. */
+  /** The new value. Undefined removes the key. */
   readonly value?: string | number | boolean;
 }
 
 /** Appends "the program refuses to start" to a sentence that has no full stop. */
-export function refuses(fault: Template): Template {
+export function refusesToStart(fault: Template): Template {
   return tr('{fault}: {program} refuses to start.', { fault });
 }
 
-type Order = '<' | '<=' | '>=' | '>';
+type Comparison = '<' | '<=' | '>=' | '>';
 
-const orders = {
-  '<': { turned: '>', step: -1, template: refuses(tr('{a} must be less than {b}')) },
-  '<=': { turned: '>=', step: 0, template: refuses(tr('{a} must be at most {b}')) },
-  '>=': { turned: '<=', step: 0, template: refuses(tr('{a} must be at least {b}')) },
-  '>': { turned: '<', step: 1, template: refuses(tr('{a} must be more than {b}')) },
+/**
+ * For each comparison: its form with swapped sides, the step from the limit to the nearest valid integer, and the
+ * message.
+ */
+const comparisons = {
+  '<': { swapped: '>', step: -1, template: refusesToStart(tr('{a} must be less than {b}')) },
+  '<=': { swapped: '>=', step: 0, template: refusesToStart(tr('{a} must be at most {b}')) },
+  '>=': { swapped: '<=', step: 0, template: refusesToStart(tr('{a} must be at least {b}')) },
+  '>': { swapped: '<', step: 1, template: refusesToStart(tr('{a} must be more than {b}')) },
 } as const;
 
-/** Returns whether an order is violated. An unknown value (NaN) violates nothing. */
-function isBroken(a: number, order: Order, b: number): boolean {
-  if (order === '<') return a >= b;
-  if (order === '<=') return a > b;
-  return order === '>=' ? a < b : a <= b;
+/** Returns whether `a` fails the comparison with `b`. An unknown value (NaN) never fails. */
+function failsComparison(a: number, comparison: Comparison, b: number): boolean {
+  if (comparison === '<') return a >= b;
+  if (comparison === '<=') return a > b;
+  return comparison === '>=' ? a < b : a <= b;
 }
 
 /**
- * Returns a check such as `must('a', '<=', 'b')`: the server refuses to start unless it holds. A string means
- * `setting(key)`.
+ * Returns a check that the server refuses to start unless a comparison holds, as in `must('a', '<=', 'b')`. A string
+ * is the key of a setting.
  */
-export function must(left: string | Term, order: Order, right: string | Term): ConfigCheck {
-  const [one, other] = [termOf(left), termOf(right)];
+export function must(left: string | Term, comparison: Comparison, right: string | Term): ConfigCheck {
+  const [leftTerm, rightTerm] = [termOf(left), termOf(right)];
   return {
-    keys: [...one.keys, ...other.keys],
+    keys: [...leftTerm.keys, ...rightTerm.keys],
     judge: (values) => {
-      const [a, b] = [one.of(values), other.of(values)];
-      if (!isBroken(a.value, order, b.value)) return undefined;
-      // The message names the setting that the user wrote first.
-      const isTurned = a.keys.length === 0 && b.keys.length > 0;
-      const { turned } = orders[order];
+      const [a, b] = [leftTerm.of(values), rightTerm.of(values)];
+      if (!failsComparison(a.value, comparison, b.value)) return undefined;
+      // The message starts with a setting that a file sets, so the sides are swapped if only the right side depends
+      // on such a setting.
+      const isSwapped = a.keys.length === 0 && b.keys.length > 0;
+      const { swapped } = comparisons[comparison];
       return {
-        template: orders[isTurned ? turned : order].template,
-        args: isTurned ? { a: b.text, b: a.text } : { a: a.text, b: b.text },
+        template: comparisons[isSwapped ? swapped : comparison].template,
+        args: isSwapped ? { a: b.text, b: a.text } : { a: a.text, b: b.text },
         keys: [...a.keys, ...b.keys],
         machine: a.machine ?? b.machine,
-        changes: [...nearest(values, a, order, b.value), ...nearest(values, b, turned, a.value)],
+        changes: [
+          ...changeToNearestValid(values, a, comparison, b.value),
+          ...changeToNearestValid(values, b, swapped, a.value),
+        ],
       };
     },
   };
 }
 
 function termOf(term: string | Term): Term {
-  return typeof term === 'string' ? setting(term) : term;
+  return typeof term === 'string' ? settingTerm(term) : term;
 }
 
 /**
- * Returns the change to the nearest value that satisfies the order. For a strict order, only an integer has such a
- * value.
+ * Returns the change that moves a setting to the nearest value that satisfies the comparison with `limit`. With `<`
+ * and `>`, only an integer has a nearest value.
  */
-function nearest(values: EffectiveConfig, { key, value }: Amount, order: Order, limit: number): Change[] {
+function changeToNearestValid(
+  values: EffectiveConfig,
+  { key, value }: Amount,
+  comparison: Comparison,
+  limit: number,
+): Change[] {
   if (key === undefined) return [];
   const unit = unitOf(values, key);
-  const { step } = orders[order];
+  const { step } = comparisons[comparison];
   if (unit === 'number')
     return Number.isInteger(limit) && Number.isInteger(value) && limit + step > 0
       ? [{ key, value: limit + step }]
       : [];
-  return step === 0 && limit > 0 ? [{ key, value: written(limit, unit) }] : [];
+  return step === 0 && limit > 0 ? [{ key, value: formatSettingAmount(limit, unit) }] : [];
 }
 
+/** The unit symbols with their sizes in bytes or milliseconds, largest first. */
 const units = {
   size: [
     ['GiB', 2 ** 30],
@@ -117,10 +145,10 @@ const units = {
 } as const;
 
 /** Formats bytes or milliseconds for a configuration file, in the largest unit that is exact. */
-export function written(amount: number, unit: keyof typeof units): string {
-  const whole = Math.floor(amount);
-  const [symbol, size] = units[unit].find(([, size]) => whole % size === 0) ?? ['', 1];
-  return `${whole / size}${symbol}`;
+export function formatSettingAmount(amount: number, unit: keyof typeof units): string {
+  const wholeAmount = Math.floor(amount);
+  const [symbol, size] = units[unit].find(([, size]) => wholeAmount % size === 0) ?? ['', 1];
+  return `${wholeAmount / size}${symbol}`;
 }
 
 /** A condition on the settings, with the keys that it reads. */
@@ -138,8 +166,8 @@ export function when({ keys, holds }: ConfigCondition, ...checks: readonly Confi
   }));
 }
 
-/** Returns a check that fails if all conditions hold. */
-export function never(
+/** Returns a check that fails if all conditions hold. `changes` are its candidate fixes. */
+export function forbidCombination(
   conditions: readonly ConfigCondition[],
   template: Template,
   ...changes: Change[]
@@ -151,7 +179,7 @@ export function never(
 }
 
 /** Returns a check with a further sentence appended to its message. */
-export function explained(check: ConfigCheck, reason: Template): ConfigCheck {
+export function withReason(check: ConfigCheck, reason: Template): ConfigCheck {
   return {
     ...check,
     judge: (values) => {

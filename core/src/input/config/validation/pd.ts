@@ -1,16 +1,19 @@
 /**
  * Models PD's checks at start-up, in PD's order: Config.Adjust with the Validate of each section, the logger, the
- * embedded etcd (embed.Config.Validate), and the first election. Source: tikv/pd, every release from v5.0.0 to
- * v26.3.4. Types, enumerations and plain bounds are checked elsewhere, from the catalogue.
+ * embedded etcd (embed.Config.Validate), and the first election. Types, enumerations and plain bounds are checked
+ * elsewhere, from the catalogue of known keys. Source: tikv/pd, every release from v5.0.0 to v26.3.4.
+ *
+ * `must(a, '<', b)` builds a check that compares two terms. A term is a setting, a constant or a formula.
+ * `values.stated` has the settings that the files state.
  */
 import { type Template, tr } from '../../../base/messages/message';
 import { asScalar, asSequence } from '../../../base/text/tree/walk';
 import { parseGoDuration } from '../../../base/units/duration';
 import { pdLogLevels } from '../pd-words';
-import { resolved } from '../value';
-import { type ConfigCheck, must, refuses } from './check';
-import { type EffectiveConfig, flagOf, numberOf, wordOf } from './in-force';
-import { constant, derived, setting, type Term } from './terms';
+import { decodeConfigScalar } from '../value';
+import { type ConfigCheck, must, refusesToStart } from './check';
+import { type EffectiveConfig, flagOf, numberOf, settingTextOf } from './in-force';
+import { constantTerm, formulaTerm, settingTerm, type Term } from './terms';
 
 /** The code of the rule for a single value that PD rejects. */
 export const refusedValueCode = 'pd/refused-value';
@@ -24,124 +27,145 @@ function refusedIf(
   return { keys, judge: (values) => (isRefused(values) ? { template } : undefined) };
 }
 
-function alone(check: ConfigCheck): ConfigCheck {
+/** Makes a check report an invalid value. By default, a check reports a contradiction between settings. */
+function asValueCheck(check: ConfigCheck): ConfigCheck {
   return { ...check, code: refusedValueCode };
 }
 
 /** Returns a check on the text of one key. An unreadable value is left to other rules. */
-function refusedText(key: string, isRefused: (text: string) => boolean, template: Template): ConfigCheck {
-  const holds = (values: EffectiveConfig) => {
-    const text = wordOf(values, key);
+function refusedIfText(key: string, isRefused: (text: string) => boolean, template: Template): ConfigCheck {
+  const hasRefusedText = (values: EffectiveConfig) => {
+    const text = settingTextOf(values, key);
     return text !== undefined && isRefused(text);
   };
-  return alone(refusedIf([key], holds, template));
+  return asValueCheck(refusedIf([key], hasRefusedText, template));
 }
 
-/** Returns a check that rejects 0. PD keeps a 0 for this key, although it uses the default for most other keys. */
+/** Returns a check that rejects 0. For most keys PD replaces 0 with the default, but for this key it does not. */
 function notZero(key: string): ConfigCheck {
-  const template = refuses(tr('{key} must not be 0', { key }));
-  return alone(refusedIf([key], (values) => numberOf(values, key) === 0, template));
+  const template = refusesToStart(tr('{key} must not be 0', { key }));
+  return asValueCheck(refusedIf([key], (values) => numberOf(values, key) === 0, template));
 }
 
-/** Returns the term of a duration. PD's AdjustDuration uses the default for zero and for a negative duration. */
-function duration(key: string): Term {
-  const term = setting(key);
+/**
+ * Returns the term of a duration setting. If the files state zero or a negative duration, the term has the default
+ * value, as in PD's AdjustDuration.
+ */
+function durationTerm(key: string): Term {
+  const term = settingTerm(key);
   return {
     keys: term.keys,
-    of: (values) => term.of(numberOf(values, key) <= 0 ? { ...values, set: new Map() } : values),
+    of: (values) => term.of(numberOf(values, key) <= 0 ? { ...values, stated: new Map() } : values),
   };
 }
 
-const isStated = (values: EffectiveConfig, key: string) =>
-  values.set.has(key) && Boolean(wordOf(values, key));
+const isSetAndNotEmpty = (values: EffectiveConfig, key: string) =>
+  values.stated.has(key) && Boolean(settingTextOf(values, key));
 
-const redaction = 'security.redact-info-log';
+const redactionKey = 'security.redact-info-log';
 
-const quotedSwitch: readonly ConfigCheck[] = [true, false].map((value) =>
-  alone(
+/** Rejects `"true"` and `"false"` in quotes, which PD does not read as booleans for this key. */
+const quotedBooleanChecks: readonly ConfigCheck[] = [true, false].map((value) =>
+  asValueCheck(
     refusedIf(
-      [redaction],
-      ({ set, config }) => {
-        const scalar = asScalar(set.get(redaction)?.value);
-        return scalar?.text === String(value) && resolved(scalar, config).type === 'string';
+      [redactionKey],
+      ({ stated, config }) => {
+        const scalar = asScalar(stated.get(redactionKey)?.value);
+        return scalar?.text === String(value) && decodeConfigScalar(scalar, config).type === 'string';
       },
-      refuses(tr('{redaction} must be {word} without quotes', { redaction, word: String(value) })),
+      refusesToStart(
+        tr('{redaction} must be {word} without quotes', { redaction: redactionKey, word: String(value) }),
+      ),
     ),
   ),
 );
 
-const decoding: readonly ConfigCheck[] = [
-  ...quotedSwitch,
-  // The field is a Go struct, so no text can be decoded into it.
-  refusedText('cluster-version', () => true, refuses(tr('cluster-version cannot be set in the file'))),
+const decodingChecks: readonly ConfigCheck[] = [
+  ...quotedBooleanChecks,
+  // PD's field is a Go struct, into which no text can be decoded, so every value is refused.
+  refusedIfText(
+    'cluster-version',
+    () => true,
+    refusesToStart(tr('cluster-version cannot be set in the file')),
+  ),
 ];
 
-const joining: readonly ConfigCheck[] = [
+const joinChecks: readonly ConfigCheck[] = [
   refusedIf(
     ['join'],
-    (values) => values.config.deployer === 'tiup' && isStated(values, 'join'),
-    refuses(tr('join cannot be combined with the --initial-cluster that TiUP passes')),
+    (values) => values.config.deployer === 'tiup' && isSetAndNotEmpty(values, 'join'),
+    refusesToStart(tr('join cannot be combined with the --initial-cluster that TiUP passes')),
   ),
   refusedIf(
     ['join', 'initial-cluster'],
-    (values) => isStated(values, 'join') && isStated(values, 'initial-cluster'),
-    refuses(tr('join and initial-cluster cannot both be set')),
+    (values) => isSetAndNotEmpty(values, 'join') && isSetAndNotEmpty(values, 'initial-cluster'),
+    refusesToStart(tr('join and initial-cluster cannot both be set')),
   ),
 ];
 
 /** Returns a check that an old `disable-` switch does not contradict its `enable-` successor. */
-function oldSwitch(name: string): ConfigCheck {
-  const [old, current] = [`schedule.disable-${name}`, `schedule.enable-${name}`];
+function oldSwitchCheck(name: string): ConfigCheck {
+  const [disableKey, enableKey] = [`schedule.disable-${name}`, `schedule.enable-${name}`];
   return refusedIf(
-    [old, current],
+    [disableKey, enableKey],
     (values) =>
-      isStated(values, old) && isStated(values, current) && flagOf(values, old) === flagOf(values, current),
-    refuses(tr('{old} contradicts {current}', { old, current })),
+      isSetAndNotEmpty(values, disableKey) &&
+      isSetAndNotEmpty(values, enableKey) &&
+      flagOf(values, disableKey) === flagOf(values, enableKey),
+    refusesToStart(tr('{old} contradicts {current}', { old: disableKey, current: enableKey })),
   );
 }
 
-const ratio = (name: string) => setting(`schedule.${name}-space-ratio`, { zeroIsUnset: true });
+const spaceRatioTerm = (name: string) => settingTerm(`schedule.${name}-space-ratio`, { zeroIsUnset: true });
 
-const ratios = must(ratio('high'), '<', ratio('low'));
+const highBelowLowCheck = must(spaceRatioTerm('high'), '<', spaceRatioTerm('low'));
 
-/** Checks the order of the space ratios. A ratio has no nearest valid integer, so the only fix is to remove it. */
-const spaceRatios: ConfigCheck = {
-  ...ratios,
+/**
+ * Checks that `high-space-ratio` is below `low-space-ratio`. It drops the fixes (`changes`) that `must` suggests,
+ * which suit only integers.
+ */
+const spaceRatioCheck: ConfigCheck = {
+  ...highBelowLowCheck,
   judge: (values) => {
-    const refusal = ratios.judge(values);
+    const refusal = highBelowLowCheck.judge(values);
     return refusal && { ...refusal, changes: [] };
   },
 };
 
-const schedule: readonly ConfigCheck[] = [
-  oldSwitch('remove-down-replica'),
-  oldSwitch('replace-offline-replica'),
-  oldSwitch('make-up-replica'),
-  oldSwitch('remove-extra-replica'),
-  oldSwitch('location-replacement'),
-  spaceRatios,
+const scheduleChecks: readonly ConfigCheck[] = [
+  oldSwitchCheck('remove-down-replica'),
+  oldSwitchCheck('replace-offline-replica'),
+  oldSwitchCheck('make-up-replica'),
+  oldSwitchCheck('remove-extra-replica'),
+  oldSwitchCheck('location-replacement'),
+  spaceRatioCheck,
   notZero('schedule.slow-store-evicting-affected-store-ratio-threshold'),
   notZero('schedule.patrol-region-worker-count'),
 ];
 
-const traceFlow = 'pd-server.trace-region-flow';
-const roundFlow = 'pd-server.flow-round-by-digit';
+const traceFlowKey = 'pd-server.trace-region-flow';
+const roundFlowKey = 'pd-server.flow-round-by-digit';
 
-const server: readonly ConfigCheck[] = [
-  // Releases without the old key refuse it with any value, which config/removed reports.
+const pdServerChecks: readonly ConfigCheck[] = [
+  // Releases without `trace-region-flow` refuse that key with any value. The rule `config/removed` reports that.
   refusedIf(
-    [traceFlow, roundFlow],
+    [traceFlowKey, roundFlowKey],
     (values) =>
-      isStated(values, traceFlow) &&
-      flagOf(values, traceFlow) === true &&
-      isStated(values, roundFlow) &&
-      numberOf(values, roundFlow) === 3,
-    refuses(tr('{traceFlow}: true conflicts with {roundFlow}: 3', { traceFlow, roundFlow })),
+      isSetAndNotEmpty(values, traceFlowKey) &&
+      flagOf(values, traceFlowKey) === true &&
+      isSetAndNotEmpty(values, roundFlowKey) &&
+      numberOf(values, roundFlowKey) === 3,
+    refusesToStart(
+      tr('{traceFlow}: true conflicts with {roundFlow}: 3', {
+        traceFlow: traceFlowKey,
+        roundFlow: roundFlowKey,
+      }),
+    ),
   ),
-  refusedText(
+  refusedIfText(
     'pd-server.dashboard-address',
     (text) => text !== 'auto' && text !== 'none' && !/^[a-z][a-z0-9+.-]*:\/\/[^/\s]+(?:\/|$)/i.test(text),
-    refuses(
+    refusesToStart(
       tr(
         'pd-server.dashboard-address must be auto, none or a URL with its scheme, such as http://10.0.1.1:2379',
       ),
@@ -149,83 +173,88 @@ const server: readonly ConfigCheck[] = [
   ),
 ];
 
-const logger: readonly ConfigCheck[] = [
-  alone(
+const loggerChecks: readonly ConfigCheck[] = [
+  asValueCheck(
     refusedIf(
       ['log-level', 'log.level'],
       (values) =>
-        isStated(values, 'log-level') &&
-        (!values.set.has('log.level') || wordOf(values, 'log.level') === '') &&
-        !pdLogLevels.includes(wordOf(values, 'log-level')?.toLowerCase() ?? ''),
-      refuses(tr('log-level must be debug, info, warn, error or fatal')),
+        isSetAndNotEmpty(values, 'log-level') &&
+        (!values.stated.has('log.level') || settingTextOf(values, 'log.level') === '') &&
+        !pdLogLevels.includes(settingTextOf(values, 'log-level')?.toLowerCase() ?? ''),
+      refusesToStart(tr('log-level must be debug, info, warn, error or fatal')),
     ),
   ),
 ];
 
-const allowedNames = 'security.cert-allowed-cn';
-const tick = duration('tick-interval');
-const election = duration('election-interval');
+const allowedNamesKey = 'security.cert-allowed-cn';
+const tickInterval = durationTerm('tick-interval');
+const electionInterval = durationTerm('election-interval');
 
-const etcd: readonly ConfigCheck[] = [
+const etcdChecks: readonly ConfigCheck[] = [
   {
-    ...alone(
+    ...asValueCheck(
       refusedIf(
-        [allowedNames],
-        ({ set }) => (asSequence(set.get(allowedNames)?.value)?.items.length ?? 0) > 1,
-        refuses(tr('Before v8.4.0, {allowedNames} may list only one name', { allowedNames })),
+        [allowedNamesKey],
+        ({ stated }) => (asSequence(stated.get(allowedNamesKey)?.value)?.items.length ?? 0) > 1,
+        refusesToStart(
+          tr('Before v8.4.0, {allowedNames} may list only one name', { allowedNames: allowedNamesKey }),
+        ),
       ),
     ),
     until: ['v8.4.0'],
   },
-  alone(must(tick, '>=', constant(1, 'duration'))),
-  // etcd counts whole milliseconds.
+  asValueCheck(must(tickInterval, '>=', constantTerm(1, 'duration'))),
+  // etcd counts whole milliseconds, so the tick is rounded down.
   must(
-    derived('5 × {a}', 'duration', [tick], (tickMs) => 5 * Math.floor(tickMs)),
+    formulaTerm('5 × {a}', 'duration', [tickInterval], (tickMs) => 5 * Math.floor(tickMs)),
     '<=',
-    election,
+    electionInterval,
   ),
-  alone(must(election, '<=', constant(50_000, 'duration'))),
-  refusedText(
+  asValueCheck(must(electionInterval, '<=', constantTerm(50_000, 'duration'))),
+  refusedIfText(
     'auto-compaction-retention',
     (text) => !/^[-+]?\d*$/.test(text) && parseGoDuration(text) === undefined,
-    refuses(tr('auto-compaction-retention must be a whole number or a duration with the units h, m, s')),
+    refusesToStart(
+      tr('auto-compaction-retention must be a whole number or a duration with the units h, m, s'),
+    ),
   ),
 ];
 
 /** Returns a check for a value with which PD starts, but then crashes or never elects a leader. */
-function unusable(key: string, isUnusable: (amount: number) => boolean, template: Template): ConfigCheck {
-  return alone(refusedIf([key], (values) => isUnusable(numberOf(values, key)), template));
+function unusableIf(key: string, isUnusable: (amount: number) => boolean, template: Template): ConfigCheck {
+  return asValueCheck(refusedIf([key], (values) => isUnusable(numberOf(values, key)), template));
 }
 
 /** etcd's MaxLeaseTTL. */
-const longestLeaseSeconds = 9e9;
+const maxLeaseSeconds = 9e9;
 
 /** The size of an empty bbolt database, which has four pages. */
 const emptyDatabaseBytes = 16 * 1024;
 
-const method = 'security.encryption.data-encryption-method';
+const encryptionMethodKey = 'security.encryption.data-encryption-method';
 const masterKey = 'security.encryption.master-key';
 
-const serving: readonly ConfigCheck[] = [
-  unusable(
+/** The checks for values that fail only after PD's validation, when PD starts to serve. */
+const servingChecks: readonly ConfigCheck[] = [
+  unusableIf(
     'quota-backend-bytes',
     (bytes) => bytes >= 1 && bytes < emptyDatabaseBytes,
-    refuses(
+    refusesToStart(
       tr('quota-backend-bytes is smaller than an empty database, and a number without a unit counts bytes'),
     ),
   ),
   notZero('max-request-bytes'),
-  unusable(
+  unusableIf(
     'lease',
-    (seconds) => seconds < 0 || seconds > longestLeaseSeconds,
+    (seconds) => seconds < 0 || seconds > maxLeaseSeconds,
     tr('lease must be from 1 to 9000000000 seconds: with this value PD never gets a leader.'),
   ),
   refusedIf(
-    [`${masterKey}.type`, `${masterKey}.path`, method],
+    [`${masterKey}.type`, `${masterKey}.path`, encryptionMethodKey],
     (values) =>
-      /^aes/.test(wordOf(values, method) ?? '') &&
-      wordOf(values, `${masterKey}.type`) === 'file' &&
-      wordOf(values, `${masterKey}.path`) === '',
+      /^aes/.test(settingTextOf(values, encryptionMethodKey) ?? '') &&
+      settingTextOf(values, `${masterKey}.type`) === 'file' &&
+      settingTextOf(values, `${masterKey}.path`) === '',
     tr('A master key of the type file needs {masterKey}.path: without it PD never gets a leader.', {
       masterKey,
     }),
@@ -233,11 +262,11 @@ const serving: readonly ConfigCheck[] = [
 ];
 
 export const pdChecks: readonly ConfigCheck[] = [
-  ...decoding,
-  ...joining,
-  ...schedule,
-  ...server,
-  ...logger,
-  ...etcd,
-  ...serving,
+  ...decodingChecks,
+  ...joinChecks,
+  ...scheduleChecks,
+  ...pdServerChecks,
+  ...loggerChecks,
+  ...etcdChecks,
+  ...servingChecks,
 ];

@@ -1,4 +1,7 @@
-/** Defines terms, the numbers that a server compares: settings, hardware and computed values. Each can explain its value. */
+/**
+ * Defines terms: the numbers that a server compares when it validates its configuration. A term is a setting, a
+ * hardware figure, a constant or a formula. It evaluates to an `Amount`, which has the value and explains its origin.
+ */
 import { type Message, message, type Template, tr, verbatim } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
 import { printBytes, printDuration, printNumber } from '../../../base/units/print';
@@ -10,10 +13,11 @@ export type Unit = 'size' | 'duration' | 'number';
 export interface Amount {
   /** The value in bytes, in milliseconds or as a plain number. NaN if it is unknown. */
   readonly value: number;
-  /** The keys in the files that the value depends on. */
+  /** The keys that the value depends on and that a file sets. */
   readonly keys: readonly string[];
-  /** The key of the setting, unless the amount is computed from other amounts. */
+  /** The key, if the amount is a setting. Undefined for a formula, a constant and a hardware figure. */
   readonly key?: string;
+  /** The hardware figure that the value depends on, if any. */
   readonly machine?: 'cores' | 'memory' | undefined;
   /** A phrase with the name, the value and the origin of the amount. */
   readonly text: Message;
@@ -24,6 +28,7 @@ export interface Amount {
 export interface Term {
   /** All keys that the term may read. */
   readonly keys: readonly string[];
+  /** Evaluates the term for one process. */
   readonly of: (values: EffectiveConfig) => Amount;
 }
 
@@ -45,39 +50,44 @@ export function unitOf({ config }: EffectiveConfig, key: string): Unit {
   return type === 'size' || type === 'duration' ? type : 'number';
 }
 
-interface Unset {
-  /** The value that the server uses if the key is not set. If undefined, the catalogue's default is used. */
+/** What the server does if a key is not set. */
+interface UnsetOptions {
+  /** The value that the server uses if the key is not set. If undefined, the default from the catalogue of keys is used. */
   readonly fallback?: Term;
   /** True if the server treats 0 as "not set". */
   readonly zeroIsUnset?: boolean;
 }
 
 /** Returns a term for the effective value of a key. */
-export function setting(key: string, { fallback, zeroIsUnset = false }: Unset = {}): Term {
+export function settingTerm(key: string, { fallback, zeroIsUnset = false }: UnsetOptions = {}): Term {
   return {
     keys: [key, ...(fallback?.keys ?? [])],
     of: (values) => {
-      const entry = values.set.get(key);
-      const stated = numberOf(values, key);
-      if (entry !== undefined && !(zeroIsUnset && stated === 0)) {
+      const entry = values.stated.get(key);
+      const statedValue = numberOf(values, key);
+      if (entry !== undefined && !(zeroIsUnset && statedValue === 0)) {
         const text = message(texts.stated, { key, value: asScalar(entry.value)?.text ?? '' });
-        return { value: stated, keys: [key], key, text };
+        return { value: statedValue, keys: [key], key, text };
       }
-      const other = fallback?.of(values);
-      if (other?.key !== undefined && other.formula === undefined) return other;
-      const value = other?.value ?? defaultOf(values, key);
+      const fallbackAmount = fallback?.of(values);
+      // If the fallback is another setting, the message names that setting instead of this one.
+      if (fallbackAmount?.key !== undefined && fallbackAmount.formula === undefined) return fallbackAmount;
+      const value = fallbackAmount?.value ?? defaultOf(values, key);
       const args = { key, value: printAmount(value, unitOf(values, key)) };
       const text =
-        other?.formula === undefined
+        fallbackAmount?.formula === undefined
           ? message(texts.default, args)
-          : message(texts.derived, { ...args, formula: other.formula });
-      return { value, keys: other?.keys ?? [], key, machine: other?.machine, text };
+          : message(texts.derived, { ...args, formula: fallbackAmount.formula });
+      return { value, keys: fallbackAmount?.keys ?? [], key, machine: fallbackAmount?.machine, text };
     },
   };
 }
 
-/** Returns a term for a value that the server computes. `formula` names the parts `{a}`, `{b}`, `{c}` and `{d}`. */
-export function derived(
+/**
+ * Returns a term for a value that the server computes from `parts`. `formula` is the text for messages. In it, `{a}`,
+ * `{b}`, `{c}` and `{d}` stand for the parts in order.
+ */
+export function formulaTerm(
   formula: string | Template,
   unit: Unit,
   parts: readonly Term[],
@@ -89,25 +99,28 @@ export function derived(
     of: (values) => {
       const amounts = parts.map((part) => part.of(values));
       const value = compute(...amounts.map((amount) => amount.value));
-      const filled = message(template, Object.fromEntries(amounts.map(({ text }, at) => ['abcd'[at], text])));
+      const filledFormula = message(
+        template,
+        Object.fromEntries(amounts.map(({ text }, index) => ['abcd'[index], text])),
+      );
       return {
         value,
         keys: amounts.flatMap(({ keys }) => keys),
         machine: amounts.find(({ machine }) => machine !== undefined)?.machine,
-        text: message(texts.result, { formula: filled, value: printAmount(value, unit) }),
-        formula: filled,
+        text: message(texts.result, { formula: filledFormula, value: printAmount(value, unit) }),
+        formula: filledFormula,
       };
     },
   };
 }
 
-export function constant(value: number, unit: Unit = 'number'): Term {
+export function constantTerm(value: number, unit: Unit = 'number'): Term {
   const printed = printAmount(value, unit);
   return { keys: [], of: () => ({ value, keys: [], text: message(verbatim(printed)) }) };
 }
 
-/** The cores that the process sees. A quota may be a fraction. */
-export const cores: Term = {
+/** The cores that the process sees. Under a CPU quota, they may be a fraction. */
+export const coresTerm: Term = {
   keys: [],
   of: ({ machine }) => ({
     value: machine.cores,

@@ -1,7 +1,7 @@
-/** Runs the checks of a server over one configuration. */
+/** Runs the checks that a server makes at start-up over one configuration, and selects the fixes that work. */
 
 import { append } from '../../../base/collections/maps';
-import { broughtBy, ltsReleases } from '../../../base/facts/versions';
+import { introducingRelease, ltsReleases } from '../../../base/facts/versions';
 import { tr } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
 import type { ConfigEntry } from '../../formats/keys';
@@ -12,51 +12,62 @@ import { type EffectiveConfig, statedKeys } from './in-force';
 export interface Validation {
   readonly checks: readonly ConfigCheck[];
   /** Returns the indexes in `checks` of the checks that read a key. */
-  readonly readersOf: (key: string) => readonly number[];
+  readonly checksReading: (key: string) => readonly number[];
 }
 
 export function validationOf(checks: readonly ConfigCheck[]): Validation {
-  const readers = new Map<string, number[]>();
-  for (const [at, { keys }] of checks.entries()) for (const key of new Set(keys)) append(readers, key, at);
-  const sections = [...readers.keys()].filter((key) => key.endsWith('.'));
+  const checkIndexesByKey = new Map<string, number[]>();
+  for (const [index, { keys }] of checks.entries())
+    for (const key of new Set(keys)) append(checkIndexesByKey, key, index);
+  // A key that ends with a dot stands for its whole section.
+  const sections = [...checkIndexesByKey.keys()].filter((key) => key.endsWith('.'));
   const readersOf = (key: string) =>
     [key, ...sections.filter((section) => key.startsWith(section))].flatMap(
-      (each) => readers.get(each) ?? [],
+      (keyOrSection) => checkIndexesByKey.get(keyOrSection) ?? [],
     );
-  return { checks, readersOf };
+  return { checks, checksReading: readersOf };
 }
 
+/** A failed check with the reason for the failure. */
 export interface Refused extends ConfigRefusal {
   readonly check: ConfigCheck;
   /** The keys in the files that are involved. There is at least one. */
   readonly keys: readonly string[];
 }
 
-/** An instance's own keys, and the failures of the shared settings. Only the checks that read those keys run again. */
+/** Lets an instance reuse the result for the shared settings. Only the checks that read its own keys run again. */
 export interface Overlay {
+  /** The keys that the instance sets itself. */
   readonly keys: readonly string[];
-  readonly below: readonly Refused[];
+  /** The failures of the shared settings alone. */
+  readonly sharedFailures: readonly Refused[];
 }
 
 /**
- * Returns what the server rejects. The server stops at the first fault, but this function continues, and omits
- * failures that involve a key that is already reported. Each failure keeps only the changes that fix it and break
+ * Returns what the server rejects. The server stops at the first fault, but this function continues. It omits a
+ * failure that involves a key that is already reported. Each failure keeps only the changes that fix it and break
  * nothing else.
  */
-export function validate(validation: Validation, values: EffectiveConfig, over?: Overlay): Refused[] {
-  const all = over === undefined ? refusals(validation, values) : refusalsOver(validation, values, over);
-  const reported = new Set<string>();
-  const first = all.filter(({ keys }) => {
-    if (keys.some((key) => reported.has(key))) return false;
-    for (const key of keys) reported.add(key);
+export function validate(validation: Validation, values: EffectiveConfig, overlay?: Overlay): Refused[] {
+  const allFailures =
+    overlay === undefined ? refusals(validation, values) : refusalsWithOverlay(validation, values, overlay);
+  const reportedKeys = new Set<string>();
+  const failures = allFailures.filter(({ keys }) => {
+    if (keys.some((key) => reportedKeys.has(key))) return false;
+    for (const key of keys) reportedKeys.add(key);
     return true;
   });
-  return first.map((refused) => {
-    const others = new Set(first.filter((other) => other !== refused).map(({ check }) => check));
-    const mends = (change: Change) =>
-      refusals(validation, changed(values, change, refused)).every(({ check }) => others.has(check));
+  return failures.map((refused) => {
+    const otherFailedChecks = new Set(
+      failures.filter((other) => other !== refused).map(({ check }) => check),
+    );
+    const isWorkingFix = (change: Change) =>
+      refusals(validation, applyChange(values, change, refused)).every(({ check }) =>
+        otherFailedChecks.has(check),
+      );
+    // A change without a value removes the key.
     const removal = refused.keys.slice(0, 1).map((key) => ({ key }));
-    const changes = [...(refused.changes ?? []), ...removal].filter(mends);
+    const changes = [...(refused.changes ?? []), ...removal].filter(isWorkingFix);
     return { ...refused, changes, ...downgradeIfGuessed(refused, values) };
   });
 }
@@ -70,62 +81,71 @@ function downgradeIfGuessed(
   values: EffectiveConfig,
 ): Partial<ConfigRefusal> {
   if (!values.config.guessed) return {};
-  const accepting = likelyReleases.find(
+  const acceptingVersion = likelyReleases.find(
     (version) =>
       !isInVersion(check, version) ||
       check.judge({ ...values, config: { ...values.config, version } }) === undefined,
   );
-  if (accepting === undefined) return {};
+  if (acceptingVersion === undefined) return {};
   return {
     severity: 'information',
     template: tr('{template} This holds for {assumed}, not for {accepting}, and no file gives the version.', {
       template,
     }),
-    args: { ...args, assumed: values.config.version, accepting },
+    args: { ...args, assumed: values.config.version, accepting: acceptingVersion },
   };
 }
 
-function refusalsOver(validation: Validation, values: EffectiveConfig, { keys, below }: Overlay): Refused[] {
-  const again = refusals(validation, values, keys);
-  if (below.length === 0) return again;
-  const readers = new Set(keys.flatMap(validation.readersOf));
-  const order = ({ check }: Refused) => validation.checks.indexOf(check);
-  return [...below.filter((refused) => !readers.has(order(refused))), ...again].sort(
-    (a, b) => order(a) - order(b),
-  );
+function refusalsWithOverlay(
+  validation: Validation,
+  values: EffectiveConfig,
+  { keys, sharedFailures: below }: Overlay,
+): Refused[] {
+  const recheckedFailures = refusals(validation, values, keys);
+  if (below.length === 0) return recheckedFailures;
+  const recheckedIndexes = new Set(keys.flatMap(validation.checksReading));
+  const checkIndexOf = ({ check }: Refused) => validation.checks.indexOf(check);
+  return [
+    ...below.filter((refused) => !recheckedIndexes.has(checkIndexOf(refused))),
+    ...recheckedFailures,
+  ].sort((a, b) => checkIndexOf(a) - checkIndexOf(b));
 }
 
-/** Returns the failures of the checks that read one of the keys in `read`, in the order of the checks. */
+/** Returns the failures of the checks that read one of `changedKeys`, in the order of the checks. */
 export function refusals(
-  { checks, readersOf }: Validation,
+  { checks, checksReading: readersOf }: Validation,
   values: EffectiveConfig,
-  read: readonly string[] = [...values.set.keys()],
+  changedKeys: readonly string[] = [...values.stated.keys()],
 ): Refused[] {
-  const concerned = [...new Set(read.flatMap(readersOf))].sort((a, b) => a - b);
-  const found: Refused[] = [];
-  for (const check of concerned.flatMap((at) => checks[at] ?? [])) {
+  const checkIndexes = [...new Set(changedKeys.flatMap(readersOf))].sort((a, b) => a - b);
+  const failures: Refused[] = [];
+  for (const check of checkIndexes.flatMap((index) => checks[index] ?? [])) {
     if (!isInVersion(check, values.config.version)) continue;
     const refusal = check.judge(values);
     if (refusal === undefined) continue;
-    const named = statedKeys(values, refusal.keys ?? check.keys);
-    const keys = new Set(named.length > 0 ? named : statedKeys(values, check.keys));
-    if (keys.size > 0) found.push({ ...refusal, check, keys: [...keys] });
+    // A failure is reported on keys that a file sets: those that the refusal names, or else any that the check reads.
+    const namedKeys = statedKeys(values, refusal.keys ?? check.keys);
+    const keys = new Set(namedKeys.length > 0 ? namedKeys : statedKeys(values, check.keys));
+    if (keys.size > 0) failures.push({ ...refusal, check, keys: [...keys] });
   }
-  return found;
+  return failures;
 }
 
 function isInVersion({ since, until }: ConfigCheck, version: string): boolean {
-  if (since !== undefined && broughtBy(version, since) === undefined) return false;
-  return until === undefined || broughtBy(version, until) === undefined;
+  if (since !== undefined && introducingRelease(version, since) === undefined) return false;
+  return until === undefined || introducingRelease(version, until) === undefined;
 }
 
-/** Returns the configuration after a change. A new entry borrows another entry's position, which no check reads. */
-function changed(values: EffectiveConfig, { key, value }: Change, { keys }: Refused): EffectiveConfig {
-  const set = new Map(values.set);
-  const model: ConfigEntry | undefined = set.get(keys[0] ?? '');
-  const scalar = asScalar(model?.value) ?? model?.pair.key;
+/**
+ * Returns the configuration after a change. The changed setting is a copy of a setting that the failure involves,
+ * with a new key and value. The copy's position in the file is wrong, but no check reads it.
+ */
+function applyChange(values: EffectiveConfig, { key, value }: Change, { keys }: Refused): EffectiveConfig {
+  const set = new Map(values.stated);
+  const entryToCopy: ConfigEntry | undefined = set.get(keys[0] ?? '');
+  const scalar = asScalar(entryToCopy?.value) ?? entryToCopy?.pair.key;
   if (value === undefined) set.delete(key);
-  else if (model !== undefined && scalar !== undefined)
-    set.set(key, { ...model, key, value: { ...scalar, style: 'plain', text: String(value) } });
-  return { ...values, set };
+  else if (entryToCopy !== undefined && scalar !== undefined)
+    set.set(key, { ...entryToCopy, key, value: { ...scalar, style: 'plain', text: String(value) } });
+  return { ...values, stated: set };
 }

@@ -9,32 +9,36 @@ import { asScalar, find } from '../../../base/text/tree/walk';
 import { lineStart } from '../../../base/text/yaml/lexical';
 import { kindOf } from './kind';
 import * as messages from './messages';
-import { problem } from './problem';
+import { manifestError } from './problem';
 
-/** Reports a missing or wrong `apiVersion`. `wanted` is the only version of the kind that TiDB Operator serves. */
-export function checkApiVersion(root: MapNode, wanted: string): Finding[] {
+/** Reports a missing or wrong `apiVersion`. `servedVersion` is the only `apiVersion` that TiDB Operator has for the kind. */
+export function checkApiVersion(root: MapNode, servedVersion: string): Finding[] {
   const pair = find(root, 'apiVersion');
   const scalar = asScalar(pair?.value);
-  if (scalar?.text === wanted || scalar?.template) return [];
-  const kind = find(root, 'kind')?.key ?? root;
+  // A template expression is unknown until it is rendered, so it is accepted.
+  if (scalar?.text === servedVersion || scalar?.template) return [];
+  const kindPlace = find(root, 'kind')?.key ?? root;
   const code = 'operator/api-version';
-  const args = { kind: kindOf(root), api: wanted };
+  const args = { kind: kindOf(root), api: servedVersion };
   if (scalar === undefined || scalar.text === '') {
-    const found = message(messages.apiVersionFound.missing);
-    const fix = scalar === undefined ? addApiVersion(root, wanted) : [];
-    return [problem(code, kind, messages.apiVersion, { ...args, found }, 'apiVersion', fix)];
+    const advice = message(messages.apiVersionFound.missing);
+    const fix = scalar === undefined ? addApiVersion(root, servedVersion) : [];
+    return [
+      manifestError(code, kindPlace, messages.apiVersion, { ...args, found: advice }, 'apiVersion', fix),
+    ];
   }
-  const found = message(messages.apiVersionFound.other, { text: scalar.text });
-  const fix = fixTo(scalar, wanted);
-  return [problem(code, scalar, messages.apiVersion, { ...args, found }, 'apiVersion', [fix])];
+  const advice = message(messages.apiVersionFound.other, { text: scalar.text });
+  const fix = fixTo(scalar, servedVersion);
+  return [manifestError(code, scalar, messages.apiVersion, { ...args, found: advice }, 'apiVersion', [fix])];
 }
 
-/** Returns a fix that inserts `apiVersion` as the first line. Only for manifests in block style. */
-function addApiVersion(root: MapNode, wanted: string): Fix[] {
-  const first = root.pairs[0]?.key;
-  if (root.flow || first === undefined || find(root, 'apiVersion') !== undefined) return [];
-  const at = { block: first.block, from: first.from, to: first.from };
-  const indent = ' '.repeat(first.from - lineStart(first.block.text, first.from));
-  const line = `apiVersion: ${wanted}${lineBreakOf(first.block.text)}${indent}`;
-  return [replacement(message(messages.fixes.addApiVersion), true, at, line)];
+/** Returns a fix that inserts `apiVersion` as the first line. A manifest in flow style (`{…}`) gets no fix. */
+function addApiVersion(root: MapNode, servedVersion: string): Fix[] {
+  const firstKey = root.pairs[0]?.key;
+  if (root.flow || firstKey === undefined || find(root, 'apiVersion') !== undefined) return [];
+  const insertionPlace = { block: firstKey.block, from: firstKey.from, to: firstKey.from };
+  const indent = ' '.repeat(firstKey.from - lineStart(firstKey.block.text, firstKey.from));
+  const line = `apiVersion: ${servedVersion}${lineBreakOf(firstKey.block.text)}${indent}`;
+  const isSafe = true;
+  return [replacement(message(messages.fixes.addApiVersion), isSafe, insertionPlace, line)];
 }

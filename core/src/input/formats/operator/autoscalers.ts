@@ -4,10 +4,10 @@ import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { asMap, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
-import { groupsApi } from '../../schemas/operator/groups';
+import { operatorV2ApiVersion } from '../../schemas/operator/groups';
 import { components } from '../../schemas/operator/tidb-cluster';
 import { detectTidbClusters } from './detect';
-import { risk } from './problem';
+import { manifestRisk } from './problem';
 
 const messages = {
   statefulSet: tr(
@@ -39,25 +39,29 @@ export function checkAutoscalers(parsed: ParsedFile): Finding[] {
   const roots = parsed.documents.map(({ root }) => asMap(root)).filter((root) => root !== undefined);
   const targets = roots.map(targetOf).filter((target) => target !== undefined);
   if (targets.length === 0) return [];
-  const ours = new Set(
+  // TiDB Operator v1 names the StatefulSet of each component CLUSTER-COMPONENT.
+  const managedStatefulSets = new Set(
     parsed.documents
       .flatMap(({ root }) => detectTidbClusters(root))
       .map((cluster) => textAt(mapAt(cluster, 'metadata'), 'name'))
       .flatMap((name) => components.map(({ suffix }) => `${name}-${suffix}`)),
   );
-  return targets.flatMap((target) => judge(target, ours));
+  return targets.flatMap((target) => checkTarget(target, managedStatefulSets));
 }
 
-function judge(target: MapNode, statefulSets: ReadonlySet<string>): Finding[] {
+/** Checks one target: a StatefulSet that TiDB Operator v1 manages, or a group of Pods of v2, such as a TiKVGroup. */
+function checkTarget(target: MapNode, managedStatefulSets: ReadonlySet<string>): Finding[] {
   const kind = textAt(target, 'kind') ?? '';
   const name = textAt(target, 'name') ?? '';
-  const at = scalarAt(target, 'name') ?? target;
-  const group = (textAt(target, 'apiVersion') ?? '').split('/')[0];
+  const place = scalarAt(target, 'name') ?? target;
+  const apiGroup = (textAt(target, 'apiVersion') ?? '').split('/')[0];
   const code = 'k8s/autoscaler';
   const args = { kind, name };
-  if (kind === 'StatefulSet' && statefulSets.has(name)) return [risk(code, at, messages.statefulSet, args)];
-  if (group !== groupsApi.split('/')[0]) return [];
-  if (kind === 'PDGroup' || kind === 'TiKVGroup') return [risk(code, at, messages.stores, args)];
+  if (kind === 'StatefulSet' && managedStatefulSets.has(name))
+    return [manifestRisk(code, place, messages.statefulSet, args)];
+  const isOperatorV2Object = apiGroup === operatorV2ApiVersion.split('/')[0];
+  if (!isOperatorV2Object) return [];
+  if (kind === 'PDGroup' || kind === 'TiKVGroup') return [manifestRisk(code, place, messages.stores, args)];
   if (kind !== 'TiFlashGroup') return [];
-  return [risk(code, at, messages.compute, args, 'information')];
+  return [manifestRisk(code, place, messages.compute, args, 'information')];
 }

@@ -8,11 +8,11 @@ export type JsonType = 'null' | 'boolean' | 'integer' | 'number' | 'string' | 'o
 
 /** Returns the JSON type that the API server sees. A missing value is null, and so is an alias without its anchor. */
 export function jsonType(node: YamlNode | undefined): JsonType {
-  const found = resolve(node);
-  if (found === undefined) return 'null';
-  if (found.kind === 'map') return 'object';
-  if (found.kind === 'sequence') return 'array';
-  const { type } = resolveScalar(found, 'kubernetes');
+  const resolvedNode = resolve(node);
+  if (resolvedNode === undefined) return 'null';
+  if (resolvedNode.kind === 'map') return 'object';
+  if (resolvedNode.kind === 'sequence') return 'array';
+  const { type } = resolveScalar(resolvedNode, 'kubernetes');
   if (type === 'float') return 'number';
   return type === 'timestamp' ? 'string' : type;
 }
@@ -20,8 +20,8 @@ export function jsonType(node: YamlNode | undefined): JsonType {
 /** Returns an integer as the API server reads it. Returns undefined for a quoted number. */
 function integerOf(node: YamlNode | undefined): number | undefined {
   const scalar = asScalar(node);
-  const read = scalar && readInteger(scalar, 'kubernetes');
-  return read?.ok ? read.value : undefined;
+  const result = scalar && readInteger(scalar, 'kubernetes');
+  return result?.ok ? result.value : undefined;
 }
 
 /** Returns the value of a key as an integer, or undefined if the API server would not read it as one. */
@@ -29,7 +29,7 @@ export function integerAt(map: MapNode | undefined, key: string): number | undef
   return integerOf(find(map, key)?.value);
 }
 
-/** Returns a number of replicas, which must not be negative. */
+/** Returns a number of replicas, or undefined if the value is negative or not an integer. */
 export function decodeReplicas(node: YamlNode | undefined): number | undefined {
   const count = integerOf(node);
   return count !== undefined && count >= 0 ? count : undefined;

@@ -4,14 +4,14 @@ import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { textAt } from '../../../base/text/tree/walk';
 import { kindOf, objectsOf } from './kind';
 
-/** Returns the TidbClusters of a document: the document itself, or the items of a `List`. */
+/** Returns the TidbClusters of a YAML document: the document itself, or the items of a Kubernetes `List`. */
 export function detectTidbClusters(root: YamlNode | undefined): MapNode[] {
   return objectsOf(root).filter(isTidbCluster);
 }
 
 /**
- * Returns whether an object is a TidbCluster. A missing or half-typed `apiVersion` is accepted, but not another API
- * group.
+ * Returns whether an object is a TidbCluster. Its `apiVersion` may be missing or half typed, but must not name
+ * another API group.
  */
 function isTidbCluster(map: MapNode): boolean {
   if (kindOf(map) !== 'TidbCluster') return false;

@@ -1,13 +1,17 @@
 /**
- * Derives the labels that Pods get from their Nodes. TiDB Operator copies the values of PD's location labels from
- * each Pod's Node (pkg/manager/member/node.go; v2: pkg/controllers/tikv/tasks/store_labels.go). The plan's `hosts`
- * can state them. Otherwise, evenly spread Pods are assumed to be placed round-robin over the zones, one on each
- * Node.
+ * Derives the location labels of Pods. TiDB Operator copies them from each Pod's Kubernetes Node
+ * (pkg/manager/member/node.go; v2: pkg/controllers/tikv/tasks/store_labels.go), so no manifest has them.
+ *
+ * The plan's `hosts` can state the labels, which are then in the Pod's `plannedDomains`. Otherwise, evenly spread Pods
+ * are assumed to be placed round-robin over the zones, each on its own Node. An assumed label has `where:
+ * 'scheduling'`.
+ *
+ * In this file, a *site* (`PlannedZone`) is a zone from the plan's `sites`, and a *region* is a cloud region.
  */
 import { sum } from '../../../base/collections/sum';
 import type { Cluster, Instance, Label } from '../../cluster/cluster';
 import type { PodSet, Spread, Zone, Zones } from '../../cluster/pod-set';
-import type { Site } from '../plan/plan';
+import type { PlannedZone } from '../plan/plan';
 import { isZoneKey, isZoneSpread } from './scheduling';
 
 /** Returns the cluster with the labels that its manifests alone give to the Pods. */
@@ -16,52 +20,65 @@ export function withDomains(cluster: Cluster): Cluster {
 }
 
 /**
- * Returns the cluster with the labels of its Pods. Labels in `plannedDomains` override every assumption. `sites`
- * supplies the zones for Pods that a manifest spreads evenly without naming any zone.
+ * Returns the cluster with the labels of its Pods. Labels from the plan override every assumption. `sites` supplies
+ * the zones for Pods that a manifest spreads evenly without naming any zone.
  */
-export function withSites(cluster: Cluster, sites: readonly Site[]): Cluster {
+export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Cluster {
   const { kubernetes } = cluster;
   if (kubernetes === undefined) return cluster;
   const levels = cluster.replication.locationLabels.value;
-  const stated = new Map(cluster.instances.map((pod) => [pod.id, statedLabels(pod.plannedDomains, levels)]));
-  const known = [...sites, ...sitesOfPods(stated, sites.length > 0)];
-  const values = [...new Map(known.map(({ zone, at }) => [zone, { name: zone, at, weight: 1 }])).values()];
+  const statedLabelsByPod = new Map(
+    cluster.instances.map((pod) => [pod.id, statedLabels(pod.plannedDomains, levels)]),
+  );
+  const knownSites = [...sites, ...sitesOfPods(statedLabelsByPod, sites.length > 0)];
+  const knownZones = [
+    ...new Map(knownSites.map(({ zone, at }) => [zone, { name: zone, at, weight: 1 }])).values(),
+  ];
+  // Give the known zones to each set of Pods that is spread evenly over zones that the manifest does not name.
   const podSets = kubernetes.podSets.map((set) => {
     const spread = unnamedZoneSpread(set);
-    if (spread === undefined || values.length === 0) return set;
-    const zones = { at: spread.at, values, even: true };
+    if (spread === undefined || knownZones.length === 0) return set;
+    const zones = { at: spread.at, values: knownZones, even: true };
     return { ...set, scheduling: { ...set.scheduling, zones } };
   });
-  const regions = new Map(
-    known.flatMap(({ zone, region }) => (region === undefined ? [] : [[zone, region] as const])),
+  const regionByZone = new Map(
+    knownSites.flatMap(({ zone, region }) => (region === undefined ? [] : [[zone, region] as const])),
   );
-  const assumed = assumedLabels(podSets, levels, regions, stated);
+  const assumedLabelsByPod = assumedLabels(podSets, levels, regionByZone, statedLabelsByPod);
   const instances = cluster.instances.map((pod) =>
-    withLabels(pod, stated.get(pod.id) ?? [], assumed.get(pod.id) ?? []),
+    withLabels(pod, statedLabelsByPod.get(pod.id) ?? [], assumedLabelsByPod.get(pod.id) ?? []),
   );
-  return instances.every((pod, index) => pod === cluster.instances[index]) && values.length === 0
+  return instances.every((pod, index) => pod === cluster.instances[index]) && knownZones.length === 0
     ? cluster
     : { ...cluster, instances, kubernetes: { ...kubernetes, podSets } };
 }
 
 /**
- * Returns the `later` cluster with each Pod in today's location, from the plan or a dump, unless the later plan moves
- * it.
+ * Returns `later`, the cluster after a change, with each existing Pod in the location that it has today. That
+ * location comes from today's dump or plan. Labels in the plan of `later` override it.
  */
-export function withPodsKept(later: Cluster, today: Cluster, sites: readonly Site[]): Cluster {
+export function withTodaysPodLocations(
+  later: Cluster,
+  today: Cluster,
+  sites: readonly PlannedZone[],
+): Cluster {
   if (later.kubernetes === undefined || later.running !== undefined) return later;
   const levels = later.replication.locationLabels.value;
-  const dumped = dumpedPods(today);
-  const known = new Map(
+  const dumpedIds = dumpedPodIds(today);
+  const todaysLabelsByPod = new Map(
     today.instances.map((pod) => [
       pod.id,
-      statedLabels(dumped.has(pod.id) ? pod.labels : pod.plannedDomains, levels),
+      statedLabels(dumpedIds.has(pod.id) ? pod.labels : pod.plannedDomains, levels),
     ]),
   );
   const instances = later.instances.map((pod) => {
-    const own = statedLabels(pod.plannedDomains, levels);
-    const kept = (known.get(pod.id) ?? []).filter(({ key }) => !own.some((label) => label.key === key));
-    return kept.length === 0 ? pod : { ...pod, plannedDomains: [...(pod.plannedDomains ?? []), ...kept] };
+    const laterLabels = statedLabels(pod.plannedDomains, levels);
+    const keptLabels = (todaysLabelsByPod.get(pod.id) ?? []).filter(
+      ({ key }) => !laterLabels.some((label) => label.key === key),
+    );
+    return keptLabels.length === 0
+      ? pod
+      : { ...pod, plannedDomains: [...(pod.plannedDomains ?? []), ...keptLabels] };
   });
   return instances.every((pod, index) => pod === later.instances[index])
     ? later
@@ -69,57 +86,78 @@ export function withPodsKept(later: Cluster, today: Cluster, sites: readonly Sit
 }
 
 /**
- * Returns whether `sites` in a plan would locate any store. Zone names are not enough if PD has levels besides zone
- * and host.
+ * Returns whether adding `sites` to the plan would give a zone to more stores. It finds out by adding one dummy zone.
+ * Zone names do not always help: they are not enough if PD has levels besides zone and host.
  */
-export function takesSites(cluster: Cluster): boolean {
-  const isUnnamed = cluster.kubernetes?.podSets.some((set) => set.role === 'tikv' && unnamedZoneSpread(set));
-  const placed = ({ instances }: Cluster) => instances.filter(({ labels }) => zoneLabel(labels)).length;
+export function wouldSitesLocateStores(cluster: Cluster): boolean {
+  const spreadsOverUnnamedZones = cluster.kubernetes?.podSets.some(
+    (set) => set.role === 'tikv' && unnamedZoneSpread(set),
+  );
+  const countPodsWithZone = ({ instances }: Cluster) =>
+    instances.filter(({ labels }) => zoneLabel(labels)).length;
   return (
-    isUnnamed === true && placed(withSites(cluster, [{ zone: 'any', at: cluster.place }])) > placed(cluster)
+    spreadsOverUnnamedZones === true &&
+    countPodsWithZone(withSites(cluster, [{ zone: 'any', at: cluster.place }])) > countPodsWithZone(cluster)
   );
 }
 
-/** Returns the Pods that may run in several zones, and whose zone neither the plan nor a dump gives. */
-export function podsInTurn(cluster: Cluster): Instance[] {
+/**
+ * Returns the Pods whose zone is only assumed: they may run in several zones, and neither the plan nor a dump says
+ * which.
+ */
+export function podsWithAssumedZone(cluster: Cluster): Instance[] {
   const { kubernetes, instances } = cluster;
-  const sets =
+  const multiZoneSets =
     kubernetes?.podSets.filter(({ scheduling }) => (scheduling.zones?.values.length ?? 0) > 1) ?? [];
-  const dumped = dumpedPods(cluster);
-  const open = new Set(sets.flatMap((set) => set.instances).filter((id) => !dumped.has(id)));
-  return instances.filter(({ id, labels }) => open.has(id) && zoneLabel(labels)?.where === 'scheduling');
+  const dumpedIds = dumpedPodIds(cluster);
+  const undumpedIds = new Set(
+    multiZoneSets.flatMap((set) => set.instances).filter((id) => !dumpedIds.has(id)),
+  );
+  return instances.filter(
+    ({ id, labels }) => undumpedIds.has(id) && zoneLabel(labels)?.where === 'scheduling',
+  );
 }
 
-function dumpedPods({ running }: Cluster): ReadonlySet<string> {
+function dumpedPodIds({ running }: Cluster): ReadonlySet<string> {
   return new Set([...(running?.storeOf.keys() ?? [])].map(({ id }) => id));
 }
 
-/** Returns a Node's labels that match the levels, renamed to the levels. `zone` matches `topology.kubernetes.io/zone`. */
-export function statedLabels(ofNode: readonly Label[] | undefined, levels: readonly string[]): Label[] {
+/**
+ * Returns a Node's label for each level, with the level as its key. The level `zone` also matches the Node's label
+ * `topology.kubernetes.io/zone`, and likewise for the region and the host.
+ */
+export function statedLabels(nodeLabels: readonly Label[] | undefined, levels: readonly string[]): Label[] {
   return levels.flatMap((level) => {
-    const isAlias = [isRegionKey, isZoneKey, isHostKey].find((is) => is(level));
-    const found = ofNode?.find(({ key }) => key === level) ?? ofNode?.find(({ key }) => isAlias?.(key));
-    return found === undefined ? [] : { ...found, key: level };
+    const isAlias = [isRegionKey, isZoneKey, isHostKey].find((matches) => matches(level));
+    const label =
+      nodeLabels?.find(({ key }) => key === level) ?? nodeLabels?.find(({ key }) => isAlias?.(key));
+    return label === undefined ? [] : { ...label, key: level };
   });
 }
 
 type LabelsByPod = ReadonlyMap<string, readonly Label[]>;
 
-/** The fewest zones that count as complete. A plan with fewer is more likely unfinished. */
-const zonesLeast = 3;
+/**
+ * The fewest zones in which a plan must place Pods for these zones to be used for the other Pods too. A plan with
+ * fewer is probably unfinished.
+ */
+const minZones = 3;
 
-/** Returns the zones in which the plan places Pods. They are the fallback if the plan has no `sites`. */
-function sitesOfPods(stated: LabelsByPod, hasSites: boolean): Site[] {
-  const sites = [...stated.values()].flatMap((labels): Site[] => {
+/**
+ * Returns the zones in which the plan places single Pods, as a substitute for `sites`. Returns none if the plan has
+ * `sites`.
+ */
+function sitesOfPods(statedLabelsByPod: LabelsByPod, hasSites: boolean): PlannedZone[] {
+  const sites = [...statedLabelsByPod.values()].flatMap((labels): PlannedZone[] => {
     const [zone, region] = [zoneLabel(labels), labels.find(({ key }) => isRegionKey(key))];
     return zone === undefined
       ? []
       : [{ zone: zone.value, at: zone.valueAt, ...(region && { region: region.value }) }];
   });
-  return !hasSites && new Set(sites.map(({ zone }) => zone)).size >= zonesLeast ? sites : [];
+  return !hasSites && new Set(sites.map(({ zone }) => zone)).size >= minZones ? sites : [];
 }
 
-/** Adds labels to a Pod. Labels from a manifest or a dump override the plan's, which override assumed labels. */
+/** Adds labels to a Pod. Labels from a manifest or a dump come first, then the plan's (`stated`), then `assumed`. */
 function withLabels(pod: Instance, stated: readonly Label[], assumed: readonly Label[]): Instance {
   if (stated.length + assumed.length === 0) return pod;
   const labels = [...pod.labels.filter(({ where }) => where !== 'scheduling')];
@@ -132,44 +170,60 @@ function zoneLabel(labels: readonly Label[] | undefined): Label | undefined {
   return labels?.find(({ key }) => isZoneKey(key));
 }
 
-/** Returns the constraint that spreads Pods over unnamed zones. A skew above 1 is ignored, as it leaves the counts open. */
+/**
+ * Returns the constraint that spreads Pods evenly over zones that the manifest does not name. A constraint with a
+ * `maxSkew` above 1 is ignored, because it does not determine the number of Pods in each zone.
+ */
 export function unnamedZoneSpread({ scheduling: { zones, spread } }: PodSet): Spread | undefined {
-  return zones === undefined ? spread.find((one) => isZoneSpread(one) && one.maxSkew === 1) : undefined;
+  return zones === undefined
+    ? spread.find((constraint) => isZoneSpread(constraint) && constraint.maxSkew === 1)
+    : undefined;
 }
 
-/** Returns a label of each level for each Pod. Returns no labels at all if any level of a TiKV Pod is unknown. */
+/**
+ * Returns a label of each level for each Pod. Returns no labels at all if there is no TiKV Pod, or if any level of a
+ * TiKV Pod is unknown.
+ */
 function assumedLabels(
   podSets: readonly PodSet[],
   levels: readonly string[],
-  regions: ReadonlyMap<string, string>,
-  stated: LabelsByPod,
+  regionByZone: ReadonlyMap<string, string>,
+  statedLabelsByPod: LabelsByPod,
 ): LabelsByPod {
-  const labels = new Map<string, readonly Label[]>();
-  if (!levels.some(isZoneKey)) return labels;
+  const labelsByPod = new Map<string, readonly Label[]>();
+  if (!levels.some(isZoneKey)) return labelsByPod;
   for (const set of podSets) {
-    const own = set.instances.map((id) => zoneLabel(stated.get(id)));
+    const statedZoneLabels = set.instances.map((id) => zoneLabel(statedLabelsByPod.get(id)));
     const { zones } = set.scheduling;
-    const dealt = zones?.even
-      ? zonesInTurn(
-          own.map((label) => label?.value),
+    const assignedZones = zones?.even
+      ? assignZonesRoundRobin(
+          statedZoneLabels.map((label) => label?.value),
           zones,
         )
       : [];
     for (const [index, id] of set.instances.entries()) {
-      const [zone, at] = [own[index]?.value ?? dealt[index]?.name, own[index]?.valueAt ?? dealt[index]?.at];
+      const [zone, zonePlace] = [
+        statedZoneLabels[index]?.value ?? assignedZones[index]?.name,
+        statedZoneLabels[index]?.valueAt ?? assignedZones[index]?.at,
+      ];
       const assumedValue = (level: string) => {
-        if (isRegionKey(level)) return regions.get(zone ?? '');
+        if (isRegionKey(level)) return regionByZone.get(zone ?? '');
         return isZoneKey(level) ? zone : isHostKey(level) ? id : undefined;
       };
-      const all = levels.flatMap((level) => {
-        const value = stated.get(id)?.find(({ key }) => key === level)?.value ?? assumedValue(level);
-        return value === undefined || at === undefined ? [] : placeLabel(level, value, at, set);
+      const podLabels = levels.flatMap((level) => {
+        const value =
+          statedLabelsByPod.get(id)?.find(({ key }) => key === level)?.value ?? assumedValue(level);
+        return value === undefined || zonePlace === undefined
+          ? []
+          : assumedLabel(level, value, zonePlace, set);
       });
-      if (all.length === levels.length) labels.set(id, all);
+      if (podLabels.length === levels.length) labelsByPod.set(id, podLabels);
       else if (set.role === 'tikv') return new Map();
     }
   }
-  return podSets.some(({ role, instances }) => role === 'tikv' && instances.length > 0) ? labels : new Map();
+  return podSets.some(({ role, instances }) => role === 'tikv' && instances.length > 0)
+    ? labelsByPod
+    : new Map();
 }
 
 /** Returns whether a level is `region`, with or without a prefix such as `topology.kubernetes.io/`. */
@@ -181,29 +235,29 @@ function isHostKey(level: string): boolean {
   return /^(?:host|hostname|kubernetes\.io\/hostname)$/.test(level);
 }
 
-function placeLabel(key: string, value: string, at: Label['valueAt'], { head }: PodSet): Label {
+function assumedLabel(key: string, value: string, at: Label['valueAt'], { head }: PodSet): Label {
   return { key, value, keyAt: head, valueAt: at, notString: false, where: 'scheduling' };
 }
 
 /**
- * Returns the zone of each Pod whose zone is not `stated`. Each Pod in turn is placed in the zone that is furthest
- * below its share, empty zones first (pkg/utils/topology/scheduler.go). With equal weights, this matches a strict
- * spread.
+ * Assigns a zone to each Pod whose entry in `statedZones` is undefined. The other Pods get undefined. Each Pod in
+ * turn goes to the zone that is furthest below its share by weight, empty zones first
+ * (pkg/utils/topology/scheduler.go). With equal weights, the result is that of a strict spread constraint.
  */
-export function zonesInTurn(
-  stated: readonly (string | undefined)[],
-  { values }: Zones,
+export function assignZonesRoundRobin(
+  statedZones: readonly (string | undefined)[],
+  { values: zones }: Zones,
 ): (Zone | undefined)[] {
-  const counts = values.map(({ name }) => stated.filter((zone) => zone === name).length);
-  const weights = sum(values.map(({ weight }) => weight));
-  return stated.map((zone) => {
+  const podCounts = zones.map(({ name }) => statedZones.filter((zone) => zone === name).length);
+  const totalWeight = sum(zones.map(({ weight }) => weight));
+  return statedZones.map((zone) => {
     if (zone !== undefined) return undefined;
-    const total = sum(counts);
-    const scores = values.map(({ weight }, index) =>
-      counts[index] ? weight * total - counts[index] * weights : Number.MAX_SAFE_INTEGER,
+    const totalPods = sum(podCounts);
+    const deficits = zones.map(({ weight }, index) =>
+      podCounts[index] ? weight * totalPods - podCounts[index] * totalWeight : Number.MAX_SAFE_INTEGER,
     );
-    const best = scores.indexOf(Math.max(...scores));
-    counts[best] = (counts[best] ?? 0) + 1;
-    return values[best];
+    const bestIndex = deficits.indexOf(Math.max(...deficits));
+    podCounts[bestIndex] = (podCounts[bestIndex] ?? 0) + 1;
+    return zones[bestIndex];
   });
 }

@@ -1,45 +1,48 @@
-/** Validates objects of TiDB Operator v2 as the API server and the chart's admission policies do. */
+/**
+ * Validates objects of TiDB Operator v2 as the API server and the admission policies of its Helm chart do. A group,
+ * such as a TiKVGroup, describes its Pods in `spec.template.spec`. An instance object describes one Pod in `spec`.
+ */
 
 import type { Finding } from '../../../base/findings/finding';
 import { message, tr } from '../../../base/messages/message';
 import type { MapNode } from '../../../base/text/tree/node';
 import { find, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
-import { groupsApi } from '../../schemas/operator/groups';
+import { operatorV2ApiVersion } from '../../schemas/operator/groups';
 import { type Schema, schemaOf } from '../../schemas/operator/schema';
 import { checkApiVersion } from './api-version';
-import { checkConfig } from './config/shape';
+import { checkConfig } from './config/syntax';
 import { fieldSchema } from './json';
 import { kindOf } from './kind';
 import { checkManagedKeys } from './managed-keys';
 import * as messages from './messages';
 import { checkReleases, untypedMounts } from './needs-release';
-import { problem } from './problem';
+import { manifestError } from './problem';
 import { checkSchema } from './schema/check';
 import { itemsOf, textOf } from './validate/component';
 
-const zero = tr(
+const zeroSizeMessage = tr(
   'This volume has a size of {text}, and the admission policy of TiDB Operator’s chart requires more than 0. Give it a size.',
 );
-const shrunk = tr(
+const shrunkVolumeMessage = tr(
   'The volume shrinks from {before} to {text}, which the admission policy of TiDB Operator’s chart refuses. Keep its size.',
 );
 
 /** Returns the errors in an object of `core.pingcap.com`. For an update, `old` is the existing object. */
 export function checkGroup(root: MapNode, old?: MapNode): Finding[] {
   const kind = kindOf(root);
-  const schema = schemaOf(groupsApi, kind);
+  const schema = schemaOf(operatorV2ApiVersion, kind);
   if (schema === undefined) return [];
-  const head = find(root, 'kind')?.key ?? root;
+  const kindPlace = find(root, 'kind')?.key ?? root;
   const spec = podSpec(root);
-  const path = templated(root) ? 'spec.template.spec' : 'spec';
-  const refused = checkSchema({ kind, path: '', schema, head, node: root, old });
-  const ofPods = new Set(templated(root) ? templateFields(schema) : []);
+  const path = hasTemplate(root) ? 'spec.template.spec' : 'spec';
+  const schemaErrors = checkSchema({ kind, path: '', schema, head: kindPlace, node: root, old });
+  const podFields = new Set(hasTemplate(root) ? templateFields(schema) : []);
   return [
-    ...checkApiVersion(root, groupsApi),
-    ...refused
-      .filter((finding) => !isMisplaced(finding, root))
-      .map((finding) => besideTemplate(finding, ofPods)),
+    ...checkApiVersion(root, operatorV2ApiVersion),
+    ...schemaErrors
+      .filter((finding) => !isMissingBecauseMisplaced(finding, root))
+      .map((finding) => rewordMisplacedPodField(finding, podFields)),
     ...checkVolumes(spec, old === undefined ? undefined : podSpec(old), path),
     ...(spec === undefined ? [] : checkConfig(spec, path)),
     ...(spec === undefined ? [] : checkManagedKeys(kind, spec, path)),
@@ -54,21 +57,27 @@ function templateFields(schema: Schema): string[] {
   return Object.keys(fieldSchema(template, 'spec')?.fields ?? {});
 }
 
-/** Rewords the finding for a Pod field that is in `spec` and not in the template, as in some of TiDB Operator's docs. */
-function besideTemplate(finding: Finding, ofPods: ReadonlySet<string>): Finding {
+/**
+ * Rewords an "unknown field" finding if the field belongs in the template but is directly in `spec`. Some of TiDB
+ * Operator's docs make that mistake.
+ */
+function rewordMisplacedPodField(finding: Finding, podFields: ReadonlySet<string>): Finding {
   const key = /^spec\.(\w+)$/.exec(finding.upstreamPath ?? '')?.[1] ?? '';
-  if (finding.code !== 'operator/unknown-field' || !ofPods.has(key)) return finding;
-  return { ...finding, message: message(messages.inTemplate, { key }), fixes: [] };
+  if (finding.code !== 'operator/unknown-field' || !podFields.has(key)) return finding;
+  return { ...finding, message: message(messages.belongsInTemplate, { key }), fixes: [] };
 }
 
-/** Returns whether a missing required field is present in `spec` instead. That mistake has its own finding. */
-function isMisplaced({ code, upstreamPath = '' }: Finding, root: MapNode): boolean {
+/**
+ * Returns whether a finding says that the template lacks a required field which was written directly in `spec` instead.
+ * Such a finding is dropped, because the misplaced field is reported already.
+ */
+function isMissingBecauseMisplaced({ code, upstreamPath = '' }: Finding, root: MapNode): boolean {
   const key = /^spec\.template\.spec\.(\w+)$/.exec(upstreamPath)?.[1];
   if (code !== 'operator/required' || key === undefined) return false;
   return find(mapAt(root, 'spec'), key) !== undefined;
 }
 
-function templated(root: MapNode): boolean {
+function hasTemplate(root: MapNode): boolean {
   return find(mapAt(root, 'spec'), 'template') !== undefined;
 }
 
@@ -79,21 +88,27 @@ export function podSpec(root: MapNode): MapNode | undefined {
   return template === undefined ? spec : mapAt(template, 'spec');
 }
 
-/** Checks volume sizes like charts/tidb-operator/templates/webhook.yaml, which is on unless `webhook.create` is false. */
-function checkVolumes(spec: MapNode | undefined, old: MapNode | undefined, path: string): Finding[] {
-  const sizes = new Map(
-    itemsOf(old, 'volumes').map(({ map }) => [textOf(map, 'name'), textOf(map, 'storage')]),
+/**
+ * Reports volumes of size 0 and volumes that shrink, as the chart's admission policy does. That policy is on unless
+ * `webhook.create` is false (charts/tidb-operator/templates/webhook.yaml).
+ */
+function checkVolumes(spec: MapNode | undefined, oldSpec: MapNode | undefined, path: string): Finding[] {
+  const oldSizeByName = new Map(
+    itemsOf(oldSpec, 'volumes').map(({ map }) => [textOf(map, 'name'), textOf(map, 'storage')]),
   );
   return itemsOf(spec, 'volumes').flatMap(({ index, map }) => {
     const scalar = scalarAt(map, 'storage');
     const bytes = scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text);
     if (scalar === undefined || bytes === undefined || scalar.template) return [];
-    const where = `${path}.volumes[${index}].storage`;
+    const fieldPath = `${path}.volumes[${index}].storage`;
     const { text } = scalar;
-    if (bytes <= 0) return [problem('operator/volume-size', scalar, zero, { text }, where)];
-    const before = sizes.get(textOf(map, 'name'));
-    const beforeBytes = before === undefined ? undefined : parseKubernetesQuantity(before);
-    if (before === undefined || beforeBytes === undefined || bytes >= beforeBytes) return [];
-    return [problem('operator/update', scalar, shrunk, { text, before }, where)];
+    if (bytes <= 0)
+      return [manifestError('operator/volume-size', scalar, zeroSizeMessage, { text }, fieldPath)];
+    const oldSize = oldSizeByName.get(textOf(map, 'name'));
+    const oldBytes = oldSize === undefined ? undefined : parseKubernetesQuantity(oldSize);
+    if (oldSize === undefined || oldBytes === undefined || bytes >= oldBytes) return [];
+    return [
+      manifestError('operator/update', scalar, shrunkVolumeMessage, { text, before: oldSize }, fieldPath),
+    ];
   });
 }

@@ -8,36 +8,36 @@ import { type Schema, schemaRow } from '../../schemas/operator/schema';
 
 /** Returns a value with its schema's defaults. Returns undefined for a missing or null value without a default. */
 export function effectiveJson(node: YamlNode | undefined, schema: Schema | undefined): Json | undefined {
-  const found = resolve(node);
-  switch (found?.kind) {
+  const resolvedNode = resolve(node);
+  switch (resolvedNode?.kind) {
     case undefined:
       return schema?.default;
     case 'scalar': {
-      const read = resolveScalar(found, 'kubernetes');
-      return read.type === 'null' ? schema?.default : read.value;
+      const decoded = resolveScalar(resolvedNode, 'kubernetes');
+      return decoded.type === 'null' ? schema?.default : decoded.value;
     }
     case 'sequence': {
-      const items = schema?.items === undefined ? undefined : schemaRow(schema.items);
-      return found.items.map((item) => effectiveJson(item, items) ?? null);
+      const itemSchema = schema?.items === undefined ? undefined : schemaRow(schema.items);
+      return resolvedNode.items.map((item) => effectiveJson(item, itemSchema) ?? null);
     }
     case 'map': {
-      const made: Record<string, Json> = {};
-      for (const pair of entries(found)) {
+      const object: Record<string, Json> = {};
+      for (const pair of entries(resolvedNode)) {
         const value = effectiveJson(pair.value, fieldSchema(schema, pair.key.text));
-        if (value !== undefined) made[pair.key.text] = value;
+        if (value !== undefined) object[pair.key.text] = value;
       }
-      for (const [name, row] of Object.entries(schema?.fields ?? {})) {
-        const fallback = Object.hasOwn(made, name) ? undefined : schemaRow(row).default;
-        if (fallback !== undefined) made[name] = fallback;
+      for (const [name, schemaId] of Object.entries(schema?.fields ?? {})) {
+        const defaultValue = Object.hasOwn(object, name) ? undefined : schemaRow(schemaId).default;
+        if (defaultValue !== undefined) object[name] = defaultValue;
       }
-      return made;
+      return object;
     }
   }
 }
 
-/** Returns the schema of an object's field: that of the named field, or else the common schema of all values. */
+/** Returns the schema of an object's field. If the schema does not name the field, returns its schema for arbitrary keys. */
 export function fieldSchema(schema: Schema | undefined, name: string): Schema | undefined {
   const fields = schema?.fields;
-  const row = fields !== undefined && Object.hasOwn(fields, name) ? fields[name] : schema?.values;
-  return row === undefined ? undefined : schemaRow(row);
+  const schemaId = fields !== undefined && Object.hasOwn(fields, name) ? fields[name] : schema?.values;
+  return schemaId === undefined ? undefined : schemaRow(schemaId);
 }

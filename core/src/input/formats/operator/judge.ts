@@ -1,10 +1,13 @@
-/** Validates a TidbCluster for `check`. Fields that an excerpt leaves out are not reported. */
+/**
+ * Validates TiDB Operator's objects: a TidbCluster as it is written, and the update of an existing object. The errors
+ * of TiDB Operator's admission webhook become warnings, because the webhook is off by default.
+ */
 
 import type { Finding } from '../../../base/findings/finding';
 import type { MapNode } from '../../../base/text/tree/node';
 import { find, mapAt, textAt } from '../../../base/text/tree/walk';
 import { checkGroup } from './group';
-import { replicas } from './messages';
+import { replicas as replicasMessages } from './messages';
 import { checkTidbCluster } from './shape';
 import { compareTidbClusters } from './update/compare';
 import { compareGroups } from './update/compare-groups';
@@ -15,31 +18,32 @@ import { validateTidbCluster } from './validate/validate';
 import { refusedAtCreation, refusedAtUpdate } from './webhook';
 
 /**
- * Returns the errors of the API server and TiDB Operator. The webhook's errors are warnings, because the webhook is
- * off by default. `fragment` is true if the manifest has only a part of a cluster.
+ * Returns the errors for which the API server, TiDB Operator or the webhook rejects a TidbCluster. `isFragment` is
+ * true if the manifest has only a part of a cluster.
  */
-export function judgeManifest(root: MapNode, fragment: boolean): Finding[] {
+export function judgeManifest(root: MapNode, isFragment: boolean): Finding[] {
   const spec = mapAt(root, 'spec');
-  const isPart = fragment && find(spec, 'cluster') === undefined;
-  // An overlay or an excerpt from a page may omit fields that the full manifest has.
-  const isExcerpt = isPart || (spec !== undefined && lacksReplicas(spec));
-  const refused = [...checkTidbCluster(root), ...validateTidbCluster(root)];
-  const byWebhook = refusedAtCreation(root).filter(
+  // A fragment with `spec.cluster` joins another TidbCluster, so it is a complete manifest.
+  const isIncomplete = isFragment && find(spec, 'cluster') === undefined;
+  // An excerpt, such as a Kustomize patch or an example from the docs, may omit the version and the storage.
+  const isExcerpt = isIncomplete || (spec !== undefined && lacksReplicas(spec));
+  const errors = [...checkTidbCluster(root), ...validateTidbCluster(root)];
+  const webhookErrors = refusedAtCreation(root).filter(
     ({ upstreamPath }) => !isExcerpt || upstreamPath !== 'spec.version',
   );
   return [
-    ...refused.filter(({ code }) => !isExcerpt || code !== 'operator/storage-request'),
-    ...byWebhook.map(asWarning),
+    ...errors.filter(({ code }) => !isExcerpt || code !== 'operator/storage-request'),
+    ...webhookErrors.map(asWarning),
   ];
 }
 
 /** Returns whether a finding is about a missing field. A patch may omit fields that its base manifest has. */
-export function isLeftOut({ code, message: said, upstreamPath }: Finding): boolean {
+export function isAboutMissingField({ code, message, upstreamPath }: Finding): boolean {
   return (
     code === 'operator/required' ||
     code === 'operator/storage-request' ||
     (code === 'operator/webhook' && upstreamPath === 'spec.version') ||
-    (code === 'operator/replicas' && said.template === replicas.missing)
+    (code === 'operator/replicas' && message.template === replicasMessages.missing)
   );
 }
 
@@ -57,8 +61,8 @@ export function judgeUpdate(root: MapNode, old: MapNode): Finding[] {
     ];
     return [...refusedAtUpdate(root, old).map(asWarning), ...risks];
   }
-  const refused = checkGroup(root, old).filter(({ code }) => code === 'operator/update');
-  return [...refused, ...compareGroups(root, old), ...compareVersions(root, old)];
+  const errors = checkGroup(root, old).filter(({ code }) => code === 'operator/update');
+  return [...errors, ...compareGroups(root, old), ...compareVersions(root, old)];
 }
 
 function asWarning(finding: Finding): Finding {

@@ -8,9 +8,9 @@ import { asMap, find, itemsAt, mapAt, scalarAt, textAt } from '../../../base/tex
 import { kindsByGroup } from '../../schemas/operator/kinds';
 import { components } from '../../schemas/operator/tidb-cluster';
 import * as messages from './messages';
-import { problem } from './problem';
+import { manifestError } from './problem';
 
-/** Returns the objects of a document: the document itself, or the items of a `List`. */
+/** Returns the Kubernetes objects of a YAML document: the document itself, or the items of a `List`. */
 export function objectsOf(root: YamlNode | undefined): MapNode[] {
   const map = asMap(root);
   if (map === undefined) return [];
@@ -19,46 +19,58 @@ export function objectsOf(root: YamlNode | undefined): MapNode[] {
   return items.flatMap((item) => asMap(item) ?? []);
 }
 
-/** Returns an object's kind. If its API group has no such kind, returns the only plausible kind, or '' if there is none. */
+/**
+ * Returns an object's kind. If its API group has no such kind, returns the kind that was probably meant, or '' if
+ * that is unclear.
+ */
 export function kindOf(map: MapNode): string {
-  const known = unknownIn(map);
-  if (known === undefined) return textAt(map, 'kind') ?? '';
+  const validKinds = validKindsIfUnknown(map);
+  if (validKinds === undefined) return textAt(map, 'kind') ?? '';
   const spec = mapAt(map, 'spec');
-  const meant = meantBy(textAt(map, 'kind') ?? '', known);
-  if (known.includes('TidbCluster'))
-    return meant.includes('TidbCluster') && hasPods(spec) ? 'TidbCluster' : '';
-  const fitting = meant.filter((kind) => kind.endsWith('Group') === (find(spec, 'template') !== undefined));
-  const [first = '', second] = fitting.toSorted((a, b) => a.length - b.length);
+  const candidates = candidateKinds(textAt(map, 'kind') ?? '', validKinds);
+  // In the API group of TiDB Operator v1, only a TidbCluster is guessed.
+  if (validKinds.includes('TidbCluster'))
+    return candidates.includes('TidbCluster') && hasComponentWithReplicas(spec) ? 'TidbCluster' : '';
+  // In v2, an object has a Pod template if and only if its kind ends in `Group`. Of the kinds that fit, the one with
+  // the shortest name is chosen, unless two are equally short.
+  const fittingKinds = candidates.filter(
+    (kind) => kind.endsWith('Group') === (find(spec, 'template') !== undefined),
+  );
+  const [first = '', second] = fittingKinds.toSorted((a, b) => a.length - b.length);
   return second?.length === first.length ? '' : first;
 }
 
-/** Returns whether a `spec` has components with `replicas`. Only a TidbCluster has those. */
-function hasPods(spec: MapNode | undefined): boolean {
+/** Returns whether a `spec` has a component with `replicas`, which only a TidbCluster has. */
+function hasComponentWithReplicas(spec: MapNode | undefined): boolean {
   return components.some(({ key }) => find(mapAt(spec, key), 'replicas') !== undefined);
 }
 
 /** Returns the kinds that start with `name`, or else the kind that is spelled most like it. */
-function meantBy(name: string, known: readonly string[]): readonly string[] {
-  const begun = known.filter((kind) => kind.toLowerCase().startsWith(name.toLowerCase()));
-  if (begun.length > 0) return begun;
-  const near = nearest(name, known);
-  return near === undefined ? [] : [near];
+function candidateKinds(name: string, validKinds: readonly string[]): readonly string[] {
+  const completions = validKinds.filter((kind) => kind.toLowerCase().startsWith(name.toLowerCase()));
+  if (completions.length > 0) return completions;
+  const nearestKind = nearest(name, validKinds);
+  return nearestKind === undefined ? [] : [nearestKind];
 }
 
-/** Returns the kinds of an object's API group if the object's kind is not among them, and undefined otherwise. */
-function unknownIn(map: MapNode): readonly string[] | undefined {
-  const known = kindsByGroup.get(groupOf(map));
-  if (known === undefined || scalarAt(map, 'kind')?.template) return undefined;
-  return known.includes(textAt(map, 'kind') ?? '') ? undefined : known;
+/**
+ * Returns the valid kinds of an object's API group, but only if the object's kind is invalid. A kind with a template
+ * expression counts as valid.
+ */
+function validKindsIfUnknown(map: MapNode): readonly string[] | undefined {
+  const validKinds = kindsByGroup.get(apiGroupOf(map));
+  if (validKinds === undefined || scalarAt(map, 'kind')?.template) return undefined;
+  return validKinds.includes(textAt(map, 'kind') ?? '') ? undefined : validKinds;
 }
 
-function groupOf(map: MapNode): string {
+function apiGroupOf(map: MapNode): string {
   const apiVersion = textAt(map, 'apiVersion') ?? '';
   return apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')));
 }
 
 /** An object whose kind does not exist in its TiDB Operator API group. */
 export interface UnknownKind {
+  /** The API group, such as `pingcap.com`. */
   readonly group: string;
   readonly finding: Finding;
 }
@@ -68,16 +80,20 @@ export function unknownKinds(parsed: ParsedFile): UnknownKind[] {
 }
 
 function unknownKindOf(map: MapNode): UnknownKind | undefined {
-  const known = unknownIn(map);
-  if (known === undefined) return undefined;
-  const group = groupOf(map);
+  const validKinds = validKindsIfUnknown(map);
+  if (validKinds === undefined) return undefined;
+  const group = apiGroupOf(map);
   const kind = textAt(map, 'kind') ?? '';
   const scalar = scalarAt(map, 'kind');
-  const near = kindOf(map) || (kind === '' ? undefined : meantBy(kind, known)[0]);
-  const args = { kind, group, near: near ?? '', known: known.join(', ') };
-  const sentences = kind === '' ? messages.noKind : messages.unknownKind;
-  const at = kind === '' ? (find(map, 'kind') ?? find(map, 'apiVersion'))?.key : scalar;
-  const fixes = near === undefined || scalar === undefined || kind === '' ? [] : [fixTo(scalar, near)];
-  const template = near === undefined ? sentences.unknown : sentences.nearest;
-  return { group, finding: problem('operator/unknown-kind', at ?? map, template, args, 'kind', fixes) };
+  const suggestedKind = kindOf(map) || (kind === '' ? undefined : candidateKinds(kind, validKinds)[0]);
+  const args = { kind, group, near: suggestedKind ?? '', known: validKinds.join(', ') };
+  const templates = kind === '' ? messages.noKind : messages.unknownKind;
+  const place = kind === '' ? (find(map, 'kind') ?? find(map, 'apiVersion'))?.key : scalar;
+  const fixes =
+    suggestedKind === undefined || scalar === undefined || kind === '' ? [] : [fixTo(scalar, suggestedKind)];
+  const template = suggestedKind === undefined ? templates.unknown : templates.nearest;
+  return {
+    group,
+    finding: manifestError('operator/unknown-kind', place ?? map, template, args, 'kind', fixes),
+  };
 }

@@ -1,4 +1,7 @@
-/** Reports configuration keys that TiDB Operator v2 sets itself. An instance whose configuration has one never starts. */
+/**
+ * Reports managed keys: configuration keys that TiDB Operator v2 sets itself. If the configuration of an instance
+ * sets such a key, the instance never starts.
+ */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { message, tr } from '../../../base/messages/message';
@@ -14,53 +17,69 @@ import {
 } from '../../schemas/operator/managed-keys';
 import type { ConfigEntry } from '../keys';
 import { configLeaves } from './config/config';
-import { problem } from './problem';
+import { manifestError } from './problem';
 import { dataVolume } from './resources';
 import { itemsOf, textOf } from './validate/component';
 
-const managed = tr(
+const managedKeyMessage = tr(
   '“{key}” is TiDB Operator’s to set: it refuses a configuration that has it, and the instance never starts. Remove it.',
 );
 
-const removal = tr('Remove {key}');
+const removalTitle = tr('Remove {key}');
 
-/** Returns a finding for each managed key. `spec` is the spec of a group's template or of an instance. */
+/**
+ * Returns a finding for each managed key. `spec` describes the Pod: it is the template's spec for a group, such as a
+ * TiKVGroup, or the spec of a single instance.
+ */
 export function checkManagedKeys(kind: string, spec: MapNode, path: string): Finding[] {
   const component = kind.replace(/Group$/, '');
-  const keys = managedKeys[component] ?? [];
+  const componentKeys = managedKeys[component] ?? [];
   const isManaged = ({ key, pair }: ConfigEntry) =>
-    keys.includes(key) || (component === 'TiFlash' && isOtherFolder(key, pair.value, spec));
-  const refused = (field: string, test: (leaf: ConfigEntry) => boolean) => {
+    componentKeys.includes(key) || (component === 'TiFlash' && overridesManagedFolder(key, pair.value, spec));
+  const findingsIn = (field: string, isRefused: (setting: ConfigEntry) => boolean) => {
     const config = resolve(find(spec, field)?.value);
     return configLeaves(config)
-      .filter((leaf) => test(leaf) && !isEmpty(leaf.pair.value))
-      .map((leaf) => {
-        const args = { key: leaf.key };
-        const fixes = removalOf(leaf, config);
-        return problem('operator/managed-key', leaf.pair.key, managed, args, `${path}.${field}`, fixes);
+      .filter((setting) => isRefused(setting) && !isEmpty(setting.pair.value))
+      .map((setting) => {
+        const args = { key: setting.key };
+        const fixes = removalFixes(setting, config);
+        return manifestError(
+          'operator/managed-key',
+          setting.pair.key,
+          managedKeyMessage,
+          args,
+          `${path}.${field}`,
+          fixes,
+        );
       });
   };
-  const ofProxy = component === 'TiFlash' ? managedProxyKeys : [];
-  return [...refused('config', isManaged), ...refused('proxyConfig', ({ key }) => ofProxy.includes(key))];
+  // `proxyConfig` configures the TiKV that TiFlash embeds.
+  const proxyKeys = component === 'TiFlash' ? managedProxyKeys : [];
+  return [
+    ...findingsIn('config', isManaged),
+    ...findingsIn('proxyConfig', ({ key }) => proxyKeys.includes(key)),
+  ];
 }
 
 /** Returns a fix that removes the key from the TOML text or the YAML map, if that is possible. */
-function removalOf({ key, map, pair }: ConfigEntry, config: YamlNode | undefined): Fix[] {
+function removalFixes({ key, map, pair }: ConfigEntry, config: YamlNode | undefined): Fix[] {
   const edits = config?.kind === 'scalar' ? removeTomlKey(config, key.split('.')) : removePair(map, pair);
-  return edits.length === 0 ? [] : [{ title: message(removal, { key }), safe: true, edits }];
+  return edits.length === 0 ? [] : [{ title: message(removalTitle, { key }), safe: true, edits }];
 }
 
+/** Returns whether a value is empty or zero, which TiDB Operator treats as not set. */
 function isEmpty(node: YamlNode | undefined): boolean {
-  const found = resolve(node);
-  if (found?.kind === 'scalar') return found.text === '' || found.text === '0';
-  return found === undefined || (found.kind === 'sequence' && found.items.length === 0);
+  const resolvedNode = resolve(node);
+  if (resolvedNode?.kind === 'scalar') return resolvedNode.text === '' || resolvedNode.text === '0';
+  return resolvedNode === undefined || (resolvedNode.kind === 'sequence' && resolvedNode.items.length === 0);
 }
 
-function isOtherFolder(key: string, value: YamlNode | undefined, spec: MapNode): boolean {
+/** Returns whether a folder setting of TiFlash differs from the one folder that TiDB Operator uses on the data volume. */
+function overridesManagedFolder(key: string, value: YamlNode | undefined, spec: MapNode): boolean {
   const folder = managedFolders[key];
   if (folder === undefined) return false;
   const mount = itemsOf(dataVolume(spec), 'mounts').findLast(({ map }) => textOf(map, 'type') === 'data');
-  const written = textOf(mount?.map, 'mountPath') ?? tiflashDataPath;
-  const items = asSequence(value)?.items.map((item) => asScalar(item)?.text) ?? [];
-  return items.length !== 1 || items[0] !== `${written}/${folder}`;
+  const dataPath = textOf(mount?.map, 'mountPath') ?? tiflashDataPath;
+  const statedFolders = asSequence(value)?.items.map((item) => asScalar(item)?.text) ?? [];
+  return statedFolders.length !== 1 || statedFolders[0] !== `${dataPath}/${folder}`;
 }

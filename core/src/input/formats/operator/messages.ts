@@ -1,21 +1,22 @@
 /** Holds the messages for manifests that the API server or TiDB Operator would reject. */
 import { type Template, tr } from '../../../base/messages/message';
 
-type Sentences = Readonly<Record<string, Template>>;
+type Templates = Readonly<Record<string, Template>>;
 
 export const apiVersion = tr(
   'A {kind} needs “apiVersion: {api}”, and the API server refuses it without. {found}',
 );
 
+/** The sentences for `{found}` in `apiVersion`. */
 export const apiVersionFound = {
   missing: tr('Add the line at the top.'),
   other: tr('It is “{text}” here; change it.'),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
 export const unknownKind = {
   nearest: tr('{group} has no kind “{kind}”, so the API server refuses the manifest. Did you mean “{near}”?'),
   unknown: tr('{group} has no kind “{kind}”, so the API server refuses the manifest. Its kinds are {known}.'),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
 export const noKind = {
   nearest: tr(
@@ -24,7 +25,7 @@ export const noKind = {
   unknown: tr(
     'This object of {group} does not say its kind, so the API server refuses the manifest. The kinds are {known}.',
   ),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
 export const missingSpec = tr(
   'This TidbCluster has no “spec”, so the API server refuses it. Put the components under “spec:”.',
@@ -36,19 +37,21 @@ export const besideSpec = tr(
 
 export const besideSpecRelated = tr('“spec” is here');
 
-export const unknown = {
+/** The messages for an unknown field, with and without a similar name to suggest. */
+export const unknownField = {
   nearest: tr(
     '“{key}” is not a field of {where}. The API server’s strict check refuses it, and without the check it is silently dropped. Did you mean “{nearest}”?',
   ),
   unknown: tr(
     '“{key}” is not a field of {where}. The API server’s strict check refuses it, and without the check it is silently dropped. Remove it, or correct its name.',
   ),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
 export const wrongType = tr(
   '“{key}” must be {wanted}, and this is {found}, so the API server refuses the manifest. Write {wanted} here.',
 );
 
+/** The names of JSON types, for `{wanted}` and `{found}`. */
 export const types = {
   null: tr('nothing'),
   boolean: tr('true or false without quotes'),
@@ -58,7 +61,7 @@ export const types = {
   object: tr('a map'),
   array: tr('a list'),
   'int-or-string': tr('a whole number or text'),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
 export const replicas = {
   missing: tr(
@@ -70,7 +73,7 @@ export const replicas = {
   notScalar: tr(
     '“replicas” must be a whole number from 0, and this is {found}, so the API server refuses the manifest.',
   ),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
 export const configSyntax = tr(
   'This line is not valid TOML ({detail}), so TiDB Operator cannot read the configuration of {where}. The lines around it are still checked.',
@@ -98,19 +101,19 @@ export const tooMany = tr(
 
 export const pattern = tr('“{key}” is “{text}”, which the API server refuses: it must match {pattern}.');
 
-export const noVersion = tr(
+export const invalidVersion = tr(
   '“{text}” is not a version that TiDB Operator accepts: write all three numbers, as in v8.5.0. The API server refuses anything else.',
 );
 
-export const noName = tr(
+export const invalidName = tr(
   '“{text}” is not a name that Kubernetes accepts: lowercase letters, digits, “-” and “.”, letters or digits at both ends. The API server refuses it.',
 );
 
-export const inTemplate = tr(
+export const belongsInTemplate = tr(
   '“{key}” belongs to the Pods, in “spec.template.spec”. Here the API server’s strict check refuses it, and without the check it is silently dropped. Move it there.',
 );
 
-export const noQuantity = tr(
+export const invalidQuantity = tr(
   '“{key}” is “{text}”, which is not a Kubernetes quantity. Write 100Gi, 2T or 500m: without B, without a space.',
 );
 
@@ -118,6 +121,7 @@ export const duplicate = tr(
   'An item of “{key}” comes twice, which the API server refuses. Remove one, or give it another name.',
 );
 
+/** The titles of the fixes. */
 export const fixes = {
   rename: tr('Change to “{name}”'),
   unquote: tr('Remove the quotes'),
@@ -125,4 +129,4 @@ export const fixes = {
 
   addApiVersion: tr('Add “apiVersion”'),
   moveUnderSpec: tr('Move “{key}” under “spec”'),
-} as const satisfies Sentences;
+} as const satisfies Templates;

@@ -11,7 +11,7 @@ import { podCount, podsOf } from './pods';
 import { componentContainer, podResources, quantityAt } from './resources';
 import { itemsOf } from './validate/component';
 
-const kinds = ['TidbMonitor', 'TidbNGMonitoring', 'TidbDashboard'];
+const monitorKinds = ['TidbMonitor', 'TidbNGMonitoring', 'TidbDashboard'];
 
 /** Returns the cluster with the monitoring objects that name it in `spec.clusters`. */
 export function withMonitors(cluster: Cluster, files: readonly ParsedFile[]): Cluster {
@@ -23,8 +23,8 @@ export function withMonitors(cluster: Cluster, files: readonly ParsedFile[]): Cl
 }
 
 /**
- * Returns the cluster with its TidbMonitors' Prometheus Pods. A sharded monitor is skipped: no file says what each
- * shard scrapes.
+ * Returns the cluster with the Prometheus Pods of its TidbMonitors in `kubernetes.prometheus`. The Pods are not added
+ * to `instances`, which `withMonitorPods` does.
  */
 export function withPrometheus(cluster: Cluster, files: readonly ParsedFile[]): Cluster {
   const { kubernetes } = cluster;
@@ -34,14 +34,14 @@ export function withPrometheus(cluster: Cluster, files: readonly ParsedFile[]): 
     : cluster;
 }
 
-/** Returns the cluster with the Prometheus Pods added to its instances, for sizing. */
+/** Returns the cluster with the Pods in `kubernetes.prometheus` added to its instances, so that sizing counts them. */
 export const withMonitorPods = remembered((cluster: Cluster): Cluster => {
-  const all = cluster.kubernetes?.prometheus;
-  if (all === undefined) return cluster;
+  const prometheusPods = cluster.kubernetes?.prometheus;
+  if (prometheusPods === undefined) return cluster;
   return {
     ...cluster,
-    instances: [...cluster.instances, ...all.flatMap(({ instances }) => instances)],
-    sections: [...cluster.sections, ...all.map(({ section }) => section)],
+    instances: [...cluster.instances, ...prometheusPods.flatMap(({ instances }) => instances)],
+    sections: [...cluster.sections, ...prometheusPods.map(({ section }) => section)],
   };
 });
 
@@ -50,11 +50,12 @@ export function hasPrometheusOf(cluster: Cluster, file: ParsedFile): boolean {
   return monitorsOf(cluster, [file]).some((root) => prometheusOf(root).length > 0);
 }
 
+/** Returns the monitoring objects that name the cluster. An unknown namespace on either side matches any namespace. */
 function monitorsOf({ kubernetes, name }: Cluster, files: readonly ParsedFile[]): MapNode[] {
   if (kubernetes === undefined) return [];
   return files
     .flatMap(({ documents }) => documents.flatMap(({ root }) => objectsOf(root)))
-    .filter((root) => kinds.includes(kindOf(root)))
+    .filter((root) => monitorKinds.includes(kindOf(root)))
     .filter((root) =>
       itemsOf(mapAt(root, 'spec'), 'clusters').some(({ map }) => {
         const namespace = textAt(map, 'namespace') ?? textAt(mapAt(root, 'metadata'), 'namespace');
@@ -63,44 +64,51 @@ function monitorsOf({ kubernetes, name }: Cluster, files: readonly ParsedFile[])
     );
 }
 
+/** Returns a TidbMonitor's Prometheus Pods. A sharded monitor is skipped, because no file says what each shard scrapes. */
 function prometheusOf(root: MapNode): MonitorPods[] {
   const spec = mapAt(root, 'spec');
-  const pair = find(spec, 'prometheus');
-  if (kindOf(root) !== 'TidbMonitor' || pair === undefined || Number(textAt(spec, 'shards')) > 1) return [];
+  const prometheusPair = find(spec, 'prometheus');
+  if (kindOf(root) !== 'TidbMonitor' || prometheusPair === undefined || Number(textAt(spec, 'shards')) > 1)
+    return [];
   const name = textAt(mapAt(root, 'metadata'), 'name') ?? '';
   const replicas = scalarAt(spec, 'replicas');
-  const node = asMap(pair.value);
-  // Without `persistent`, the metrics are stored on the Node's own disk.
+  const prometheusSpec = asMap(prometheusPair.value);
+  // Without `persistent`, the metrics are stored on the Kubernetes Node's own disk, whose size is unknown.
   const isPersistent = booleanOf(textAt(spec, 'persistent'), 'kubernetes') === true;
   const diskBytes = isPersistent ? quantityAt(spec, 'storage') : undefined;
-  const section = { role: 'monitoring', name: `TidbMonitor ${name}`, key: pair.key, place: pair } as const;
+  const section = {
+    role: 'monitoring',
+    name: `TidbMonitor ${name}`,
+    key: prometheusPair.key,
+    place: prometheusPair,
+  } as const;
   const instances = podsOf(podNames(name, 'monitor', replicas === undefined ? 1 : podCount(replicas)), {
     role: 'monitoring',
     section: section.name,
     port: 9090,
     labels: [],
-    resources: podResources(componentContainer(node, 'prometheus'), diskBytes),
-    place: pair,
-    head: pair.key,
-    node,
+    resources: podResources(componentContainer(prometheusSpec, 'prometheus'), diskBytes),
+    place: prometheusPair,
+    head: prometheusPair.key,
+    node: prometheusSpec,
   });
   return [{ section, instances }];
 }
 
 /**
- * Returns how many days a TidbMonitor's `prometheus` keeps metrics. 0 means 15 days. Source: TiDB Operator v1.6,
- * pkg/monitor/monitor/util.go.
+ * Returns how many days a TidbMonitor's `prometheus` keeps metrics. If the retention is 0 or not set, it is 15 days.
+ * Source: TiDB Operator v1.6, pkg/monitor/monitor/util.go.
  */
-export function keptDays(prometheus: MapNode | undefined): number {
+export function prometheusRetentionDays(prometheus: MapNode | undefined): number {
   return daysOf(textAt(prometheus, 'retentionTime') ?? `${textAt(prometheus, 'reserveDays') ?? 0}d`) || 15;
 }
 
-const unitDays: Readonly<Record<string, number>> = { y: 365, w: 7, d: 1, h: 1 / 24, m: 1 / 1440 };
+const daysPerUnit: Readonly<Record<string, number>> = { y: 365, w: 7, d: 1, h: 1 / 24, m: 1 / 1440 };
 
 /** Converts a Prometheus duration such as `1w3d` to days. */
 export function daysOf(time: string): number {
   return [...time.matchAll(/(\d+)(ms|[a-z])/g)].reduce(
-    (sum, [, count, unit = '']) => sum + Number(count) * (unitDays[unit] ?? 0),
+    (sum, [, count, unit = '']) => sum + Number(count) * (daysPerUnit[unit] ?? 0),
     0,
   );
 }

@@ -19,21 +19,26 @@ const messages: Record<'kind' | 'needs' | 'more' | 'mount', Template> = {
   more: tr('{key} needs {since} too.'),
 };
 
+/** A field that the first release of v2 lacks. `since` is the release that introduced it. */
 interface NewerField {
   readonly key: string;
   readonly pair: Pair;
   readonly since: string;
 }
 
-/** Returns one finding for each required release, at its first field. The file does not say which release is installed. */
+/**
+ * Returns one finding for each release that the object needs, at the first field that needs it. The findings are only
+ * information, because the file does not say which release is installed.
+ */
 export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
+  // The empty path asks for the release that introduced the kind itself.
   const since = fieldSince(kind, '');
-  const named = find(root, 'kind');
-  if (since !== undefined && named !== undefined)
-    return [needsRelease(named.value ?? named.key, messages.kind, { args: { key: kind, since } })];
-  const young = newerFieldsIn(kind, mapAt(root, 'spec'), '');
-  return [...groupBy(young, ({ since }) => since)].map(([since, [first, ...others]]) =>
-    needsRelease(first.pair.key, messages.needs, {
+  const kindPair = find(root, 'kind');
+  if (since !== undefined && kindPair !== undefined)
+    return [releaseFinding(kindPair.value ?? kindPair.key, messages.kind, { args: { key: kind, since } })];
+  const newerFields = newerFieldsIn(kind, mapAt(root, 'spec'), '');
+  return [...groupBy(newerFields, ({ since }) => since)].map(([since, [first, ...others]]) =>
+    releaseFinding(first.pair.key, messages.needs, {
       args: { key: first.key, since },
       related: others.map(({ key, pair }) => ({
         at: pair.key,
@@ -43,21 +48,24 @@ export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
   );
 }
 
-function needsRelease(at: Place, template: Template, details?: Details): Finding {
-  return newFinding('operator/needs-release', 'information', at, template, details);
+function releaseFinding(place: Place, template: Template, details?: Details): Finding {
+  return newFinding('operator/needs-release', 'information', place, template, details);
 }
 
-/** Reports mounts without a `type`. The CRDs of v2.0 require the type, and those of v2.2 do not. */
+/**
+ * Reports volume mounts without a `type`. The CRDs of v2.0 require the type, so these mounts need a later release,
+ * such as v2.2.
+ */
 export function untypedMounts(root: MapNode): Finding[] {
   return itemsOf(asMap(findPath(root, 'spec.template.spec')?.value), 'volumes')
     .flatMap(({ map }) => itemsOf(map, 'mounts'))
     .filter(({ map }) => find(map, 'type') === undefined)
-    .map(({ head }) => needsRelease(head, messages.mount));
+    .map(({ head: mountPlace }) => releaseFinding(mountPlace, messages.mount));
 }
 
-function newerFieldsIn(kind: string, map: MapNode | undefined, above: string): NewerField[] {
+function newerFieldsIn(kind: string, map: MapNode | undefined, prefix: string): NewerField[] {
   return entries(map).flatMap((pair): NewerField[] => {
-    const path = above + pair.key.text;
+    const path = prefix + pair.key.text;
     const key = path.replace(/^template\.spec\./, '');
     const since = fieldSince(kind, key);
     if (since !== undefined) return [{ key, pair, since }];

@@ -1,4 +1,4 @@
-/** Computes the labels of a TidbCluster's Pods, and matches selectors against them. */
+/** Computes the Kubernetes labels of a TidbCluster's Pods, and matches label selectors against them. */
 
 import type { MapNode } from '../../../base/text/tree/node';
 import { asScalar, asSequence, entries, find, mapAt, textAt } from '../../../base/text/tree/walk';
@@ -7,42 +7,49 @@ import { itemsOf } from './validate/component';
 export type PodLabels = ReadonlyMap<string, string>;
 
 /**
- * Returns a Pod's labels. TiDB Operator's own labels override those of the cluster and the component
- * (pkg/apis/label/label.go; component_spec.go, Labels).
+ * Returns the labels of a component's Pods. TiDB Operator's own labels override those that the manifest gives to the
+ * cluster and the component (pkg/apis/label/label.go; component_spec.go, Labels).
  */
-export function podLabels(cluster: string, key: string, component: MapNode, spec: MapNode): PodLabels {
-  const own = [spec, component].flatMap((map) => entries(mapAt(map, 'labels')));
+export function podLabels(
+  clusterName: string,
+  componentName: string,
+  component: MapNode,
+  clusterSpec: MapNode,
+): PodLabels {
+  const manifestLabels = [clusterSpec, component].flatMap((map) => entries(mapAt(map, 'labels')));
   return new Map([
-    ...own.map((pair): [string, string] => [pair.key.text, asScalar(pair.value)?.text ?? '']),
+    ...manifestLabels.map((pair): [string, string] => [pair.key.text, asScalar(pair.value)?.text ?? '']),
     ['app.kubernetes.io/name', 'tidb-cluster'],
     ['app.kubernetes.io/managed-by', 'tidb-operator'],
-    ['app.kubernetes.io/instance', cluster],
-    ['app.kubernetes.io/component', key],
+    ['app.kubernetes.io/instance', clusterName],
+    ['app.kubernetes.io/component', componentName],
   ]);
 }
 
 /** Matches the labels whose values differ from Pod to Pod. */
-const ofSinglePods =
+const perPodLabelKeys =
   /^(?:tidb\.pingcap\.com|apps\.kubernetes\.io|statefulset\.kubernetes\.io)\/|^controller-revision-hash$/;
 
 /**
- * Returns whether a `labelSelector` matches these labels. A missing selector matches no Pod, an empty selector
- * matches all, and a template value is assumed to match.
+ * Returns whether a `labelSelector` matches these labels. A missing selector matches no Pod, and an empty selector
+ * matches all. A condition that cannot be decided from the manifest is assumed to match.
  */
 export function selects(selector: MapNode | undefined, labels: PodLabels): boolean {
   if (selector === undefined) return false;
-  const equal = entries(mapAt(selector, 'matchLabels')).every(({ key, value }) => {
+  const matchesLabels = entries(mapAt(selector, 'matchLabels')).every(({ key, value }) => {
     const scalar = asScalar(value);
-    return isOpen(key.text, scalar?.template) || labels.get(key.text) === scalar?.text;
+    return isUndecidable(key.text, scalar?.template) || labels.get(key.text) === scalar?.text;
   });
-  return equal && itemsOf(selector, 'matchExpressions').every(({ map }) => holds(map, labels));
+  return (
+    matchesLabels && itemsOf(selector, 'matchExpressions').every(({ map }) => matchesExpression(map, labels))
+  );
 }
 
-function holds(expression: MapNode, labels: PodLabels): boolean {
+function matchesExpression(expression: MapNode, labels: PodLabels): boolean {
   const key = textAt(expression, 'key') ?? '';
   const values = asSequence(find(expression, 'values')?.value)?.items.map(asScalar) ?? [];
   const hasTemplate = values.some((value) => value?.template);
-  if (isOpen(key, hasTemplate)) return true;
+  if (isUndecidable(key, hasTemplate)) return true;
   const value = labels.get(key);
   const isListed = value !== undefined && values.some((each) => each?.text === value);
   switch (textAt(expression, 'operator')) {
@@ -59,6 +66,10 @@ function holds(expression: MapNode, labels: PodLabels): boolean {
   }
 }
 
-function isOpen(key: string, template: boolean | undefined): boolean {
-  return template === true || ofSinglePods.test(key);
+/**
+ * Returns whether a condition cannot be decided: its value is a template expression, or its label differs from Pod to
+ * Pod.
+ */
+function isUndecidable(key: string, hasTemplate: boolean | undefined): boolean {
+  return hasTemplate === true || perPodLabelKeys.test(key);
 }

@@ -1,4 +1,4 @@
-/** Converts the Pods of a component to instances. */
+/** Converts the Pods that a TiDB Operator manifest describes to instances. */
 
 import { limits } from '../../../base/text/tree/limits';
 import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tree/node';
@@ -16,7 +16,11 @@ import { decodeReplicas } from './decode';
 import { podNames } from './pod-names';
 import { componentContainer, componentDisk, podResources } from './resources';
 
-/** What all Pods of a component, a group or a TidbMonitor have in common. */
+/**
+ * The properties that all Pods of one set share. A set is one component of a TidbCluster, one group of TiDB Operator
+ * v2, or one TidbMonitor. `node` is the YAML map that describes the Pods, and `head` is the place at which their
+ * findings point.
+ */
 export type PodTemplate = Pick<Instance, 'role' | 'resources' | 'place' | 'head' | 'node'> &
   Partial<Configs> & {
     readonly section: string;
@@ -24,10 +28,10 @@ export type PodTemplate = Pick<Instance, 'role' | 'resources' | 'place' | 'head'
     readonly labels: readonly Label[];
   };
 
-/** TiFlash has two configurations: its own, and that of its learner. */
+/** A Pod's configuration. TiFlash has a second one for its learner, the TiKV that it embeds. */
 export type Configs = Pick<PodSet, 'config' | 'learnerConfig'>;
 
-/** Returns an instance for each name. It has no host, because Kubernetes chooses the Node later. */
+/** Returns an instance for each Pod name. The instances have no host, because Kubernetes chooses their Nodes later. */
 export function podsOf(
   ids: readonly string[],
   { port, config, learnerConfig, ...template }: PodTemplate,
@@ -45,17 +49,22 @@ export function podsOf(
   }));
 }
 
+/** One component of a TidbCluster, with all that is needed to read its Pods. */
 export interface PodSource {
+  /** The name of the TidbCluster. */
   readonly cluster: string;
+  /** The component's part of the Pod names, such as `tikv` in `basic-tikv-0`. */
   readonly suffix: string;
   readonly role: Role;
   readonly port: number;
   readonly component: MapNode | undefined;
   /** The cluster's spec. It is the fallback for settings that the component lacks. */
   readonly spec?: MapNode;
+  /** The component's key and value in the TidbCluster's `spec`. */
   readonly pair: Pair;
+  /** The TidbCluster's annotations, which can change the Pod names. */
   readonly annotations?: MapNode | undefined;
-  /** The settings in a ConfigMap, for a component without its own. */
+  /** The settings in a mounted Kubernetes ConfigMap, for a component without `config`. */
   readonly mounted?: YamlNode | undefined;
 }
 
@@ -83,31 +92,37 @@ export function readPods(source: PodSource): Instance[] {
   });
 }
 
-/** Returns how many Pods `replicas` asks for, or 0 if it is unreadable. A quoted number counts, although it is an error. */
+/**
+ * Returns how many Pods `replicas` asks for, or 0 if it is unreadable. A quoted number counts, although Kubernetes
+ * rejects it.
+ */
 export function requestedPods(replicas: ScalarNode | undefined): number {
   return decodeReplicas(replicas && { ...replicas, style: 'plain' }) ?? 0;
 }
 
-/** Returns how many Pods to model. Above the limit it returns 1, because `exceededLimits` rejects the cluster anyway. */
+/**
+ * Returns how many Pods to model. Returns 1 if the count is above Regionwise's limit, because such a cluster is
+ * rejected later anyway.
+ */
 export function podCount(replicas: ScalarNode | undefined): number {
   const count = requestedPods(replicas);
   return count > limits.pods ? 1 : count;
 }
 
 /**
- * Returns a component's configuration. TiFlash has its own under `config.config`, and its learner's under
- * `config.proxy`.
+ * Returns the part of a component's configuration that TiDB Operator passes to the server. For TiFlash,
+ * `config.config` configures TiFlash itself and `config.proxy` configures its learner.
  */
 export function configsOf(component: MapNode | undefined, role: Role, mounted?: YamlNode) {
   const config = mounted ?? find(component, 'config')?.value;
   if (role !== 'tiflash') {
-    const program = configComponents.find((each) => each === role);
-    const own = program === undefined ? configTree(config) : keptConfig(config, program);
-    return { config: own, learnerConfig: undefined };
+    const program = configComponents.find((name) => name === role);
+    const serverConfig = program === undefined ? configTree(config) : keptConfig(config, program);
+    return { config: serverConfig, learnerConfig: undefined };
   }
-  const both = asMap(config);
+  const tiflashConfigs = asMap(config);
   return {
-    config: keptConfig(find(both, 'config')?.value, 'tiflash'),
-    learnerConfig: keptConfig(find(both, 'proxy')?.value, 'tiflash-learner'),
+    config: keptConfig(find(tiflashConfigs, 'config')?.value, 'tiflash'),
+    learnerConfig: keptConfig(find(tiflashConfigs, 'proxy')?.value, 'tiflash-learner'),
   };
 }

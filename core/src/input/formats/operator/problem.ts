@@ -1,12 +1,12 @@
-/** Creates the findings about a manifest. */
+/** Creates the findings about a TiDB Operator manifest. */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { newFinding, type Severity } from '../../../base/findings/finding';
 import type { Arguments, Template } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 
-/** Returns an error at `at`. `upstreamPath` is spelled as the API server or TiDB Operator spells it. */
-export function problem(
+/** Returns an error at the place `at`. `upstreamPath` is the field's path as the API server or TiDB Operator prints it. */
+export function manifestError(
   code: string,
   at: Place,
   template: Template,
@@ -17,8 +17,8 @@ export function problem(
   return newFinding(code, 'error', at, template, { args, upstreamPath, fixes });
 }
 
-/** Returns a warning about a manifest that passes all validation but harms a running cluster. */
-export function risk(
+/** Returns a finding, by default a warning, about a manifest that passes all validation but harms a running cluster. */
+export function manifestRisk(
   code: string,
   at: Place,
   template: Template,

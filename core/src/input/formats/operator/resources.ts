@@ -1,4 +1,7 @@
-/** Computes the CPU, the memory and the data volume that TiDB Operator gives one Pod. */
+/**
+ * Computes the CPU, the memory and the data volume that TiDB Operator gives one Pod. In v1, a component of a
+ * TidbCluster describes the Pods. In v2, a group such as a TiKVGroup does, and `podSpec` is its `spec.template.spec`.
+ */
 
 import { present } from '../../../base/collections/present';
 import type { Role } from '../../../base/facts/roles';
@@ -14,27 +17,33 @@ import { configTree } from './config/config';
 import { itemsOf, textOf } from './validate/component';
 
 /**
- * Returns the requests and limits of a component of a TidbCluster. An entry of `additionalContainers` with the name of the
- * server's container is merged over them (TiDB Operator v1.6, pkg/manager/member/utils.go, MergePatchContainers).
+ * Returns the requests and limits of a component of a TidbCluster. `containerName` names the server's container. An
+ * item of `additionalContainers` with that name overrides them (v1.6, pkg/manager/member/utils.go,
+ * MergePatchContainers).
  */
-export function componentContainer(component: MapNode | undefined, name: string): Container {
+export function componentContainer(component: MapNode | undefined, containerName: string): Container {
   const [requests, limits] = [mapAt(component, 'requests'), mapAt(component, 'limits')];
-  return containerOf(requests, limits, namedIn(component, 'additionalContainers', name));
+  return containerOf(requests, limits, findItemByName(component, 'additionalContainers', containerName));
 }
 
 /**
- * Returns the requests and limits of a group. TiDB Operator v2 sets both to `resources`, and then merges the container of
- * `overlay.pod` over them (pkg/utils/k8s/pod.go, GetResourceRequirements; pkg/overlay).
+ * Returns the requests and limits of a group. TiDB Operator v2 uses the `resources` field for both. The server's
+ * container in `overlay.pod` overrides them (pkg/utils/k8s/pod.go, GetResourceRequirements; pkg/overlay).
  */
-export function groupContainer(pods: MapNode, name: string): Container {
-  const both = mapAt(pods, 'resources');
-  return containerOf(both, both, namedIn(mapAt(pods, 'overlay', 'pod', 'spec'), 'containers', name));
+export function groupContainer(podSpec: MapNode, containerName: string): Container {
+  const resources = mapAt(podSpec, 'resources');
+  return containerOf(
+    resources,
+    resources,
+    findItemByName(mapAt(podSpec, 'overlay', 'pod', 'spec'), 'containers', containerName),
+  );
 }
 
 function containerOf(requests: MapNode | undefined, limits: MapNode | undefined, patch?: MapNode): Container {
-  const amounts = (own: MapNode | undefined, key: keyof Container) => {
-    const patched = mapAt(patch, 'resources', key);
-    const amount = (resource: string) => asScalar((find(patched, resource) ?? find(own, resource))?.value);
+  const amounts = (baseAmounts: MapNode | undefined, key: keyof Container) => {
+    const patchAmounts = mapAt(patch, 'resources', key);
+    const amount = (resource: string) =>
+      asScalar((find(patchAmounts, resource) ?? find(baseAmounts, resource))?.value);
     return { cpu: amount('cpu'), memory: amount('memory') };
   };
   return { requests: amounts(requests, 'requests'), limits: amounts(limits, 'limits') };
@@ -48,92 +57,104 @@ export function podResources(
   { requests, limits }: Container,
   diskBytes: Sourced<number> | undefined,
 ): Resources {
-  const amount = (scalar: ScalarNode | undefined) => {
+  const nonZeroQuantity = (scalar: ScalarNode | undefined) => {
     const quantity = quantityOf(scalar);
     return quantity?.value ? quantity : undefined;
   };
   return present<Resources>({
-    cpuCores: amount(limits.cpu),
-    memoryBytes: amount(limits.memory),
-    requestedCores: amount(requests.cpu),
-    requestedMemoryBytes: amount(requests.memory),
+    cpuCores: nonZeroQuantity(limits.cpu),
+    memoryBytes: nonZeroQuantity(limits.memory),
+    requestedCores: nonZeroQuantity(requests.cpu),
+    requestedMemoryBytes: nonZeroQuantity(requests.memory),
     diskBytes,
   });
 }
 
 /**
- * Returns whether TiDB Operator v1 claims a volume of `requests.storage` for a component. It ignores the field for
- * the others (pkg/controller/controller_utils.go, ContainerResource and the callers of ParseStorageRequest).
+ * Returns whether TiDB Operator v1 claims a volume with the size `requests.storage` for a component. It ignores that
+ * field for other components (pkg/controller/controller_utils.go, ContainerResource and the callers of
+ * ParseStorageRequest).
  */
 export function claimsRequestedStorage(component: string): boolean {
   return component === 'pd' || component === 'tikv' || component === 'pump';
 }
 
 /** Returns the size of the data volume of a TidbCluster's component, or undefined if it has none. */
-export function componentDisk(component: MapNode | undefined, role: Role, spec?: MapNode) {
-  if (role === 'tiflash') return claimedBytes(component);
+export function componentDisk(component: MapNode | undefined, role: Role, clusterSpec?: MapNode) {
+  if (role === 'tiflash') return tiflashClaimedBytes(component);
   if (role === 'ticdc') {
     const volumes = itemsOf(component, 'storageVolumes').map(({ map }) => ({
       paths: [textOf(map, 'mountPath')],
       size: quantityAt(map, 'storageSize'),
     }));
-    return sorterVolume(component, volumes);
+    return ticdcVolumeSize(component, volumes);
   }
-  const claimed = claimsRequestedStorage(role)
+  const requestedSize = claimsRequestedStorage(role)
     ? quantityAt(mapAt(component, 'requests'), 'storage')
     : undefined;
-  if (claimed === undefined || role !== 'tikv') return claimed;
-  // TiKV uses `limits.storage` as its capacity, and reports the smaller of that and its file system's size to PD
-  // (components/raftstore/src/store/worker/pd.rs). A claim of a local volume gets a whole disk, whatever it requests.
+  if (requestedSize === undefined || role !== 'tikv') return requestedSize;
+  // Return the smaller of the limit and the request. TiKV uses `limits.storage` as its capacity, and reports the
+  // smaller of that and its file system's size to PD (components/raftstore/src/store/worker/pd.rs). A local volume is
+  // the exception: its claim gets a whole disk, whatever it requests, so the limit counts even if it is larger.
   const capacity = quantityAt(mapAt(component, 'limits'), 'storage');
-  if (capacity === undefined || capacity.value <= 0) return claimed;
-  const storageClass = textOf(component, 'storageClassName') ?? textOf(spec, 'storageClassName');
-  return isLocalClass(storageClass ?? '') || capacity.value < claimed.value ? capacity : claimed;
+  if (capacity === undefined || capacity.value <= 0) return requestedSize;
+  const storageClass = textOf(component, 'storageClassName') ?? textOf(clusterSpec, 'storageClassName');
+  return isLocalClass(storageClass ?? '') || capacity.value < requestedSize.value ? capacity : requestedSize;
 }
 
 /** Returns the size of a group's data volume, or undefined if it has none. */
-export function groupDisk(pods: MapNode, role: Role): Sourced<number> | undefined {
+export function groupDisk(podSpec: MapNode, role: Role): Sourced<number> | undefined {
   if (role === 'ticdc') {
-    const volumes = itemsOf(pods, 'volumes').map(({ map }) => ({
+    const volumes = itemsOf(podSpec, 'volumes').map(({ map }) => ({
       paths: itemsOf(map, 'mounts').map((mount) => textOf(mount.map, 'mountPath')),
       size: quantityAt(map, 'storage'),
     }));
-    return sorterVolume(pods, volumes);
+    return ticdcVolumeSize(podSpec, volumes);
   }
   const hasData = role === 'pd' || role === 'tikv' || role === 'tiflash';
-  return hasData ? quantityAt(dataVolume(pods), 'storage') : undefined;
+  return hasData ? quantityAt(dataVolume(podSpec), 'storage') : undefined;
 }
 
-/** Returns the volume with the last mount of type `data`. TiDB Operator v2 uses no other (pkg/apiutil, DataDir). */
-export function dataVolume(pods: MapNode): MapNode | undefined {
-  return itemsOf(pods, 'volumes').findLast(({ map }) =>
+/**
+ * Returns the last volume that has a mount of type `data`. TiDB Operator v2 keeps the data only there (pkg/apiutil,
+ * DataDir).
+ */
+export function dataVolume(podSpec: MapNode): MapNode | undefined {
+  return itemsOf(podSpec, 'volumes').findLast(({ map }) =>
     itemsOf(map, 'mounts').some((mount) => textOf(mount.map, 'type') === 'data'),
   )?.map;
 }
 
 interface Volume {
+  /** The paths at which the volume is mounted. */
   readonly paths: readonly (string | undefined)[];
   readonly size: Sourced<number> | undefined;
 }
 
-/** Returns the size of the volume under TiCDC's `data-dir`. TiDB Operator does not point TiCDC at any volume by itself. */
-function sorterVolume(pods: MapNode | undefined, volumes: readonly Volume[]): Sourced<number> | undefined {
-  const directory = asScalar(findPath(configTree(find(pods, 'config')?.value), 'data-dir')?.value)?.text;
+/**
+ * Returns the size of the volume that contains TiCDC's `data-dir`, where TiCDC sorts changes. Returns undefined
+ * without that setting, because TiDB Operator does not point TiCDC at any volume by itself.
+ */
+function ticdcVolumeSize(
+  ticdcSpec: MapNode | undefined,
+  volumes: readonly Volume[],
+): Sourced<number> | undefined {
+  const directory = asScalar(findPath(configTree(find(ticdcSpec, 'config')?.value), 'data-dir')?.value)?.text;
   if (directory === undefined) return undefined;
   return volumes.find(({ paths }) => paths.some((path) => path && isUnder(directory, path)))?.size;
 }
 
 /** Returns the total size of TiFlash's volumes, or undefined if any size is unreadable. */
-function claimedBytes(component: MapNode | undefined): Sourced<number> | undefined {
+function tiflashClaimedBytes(component: MapNode | undefined): Sourced<number> | undefined {
   const claims = asSequence(find(component, 'storageClaims')?.value);
   if (claims === undefined || claims.items.length === 0) return undefined;
-  let sum = 0;
+  let totalBytes = 0;
   for (const claim of claims.items) {
     const size = quantityAt(mapAt(asMap(claim), 'resources', 'requests'), 'storage');
     if (size === undefined) return undefined;
-    sum += size.value;
+    totalBytes += size.value;
   }
-  return fromFile(sum, claims);
+  return fromFile(totalBytes, claims);
 }
 
 /** Returns the quantity under a key, or undefined if it is missing or invalid. */
@@ -147,8 +168,8 @@ export function quantityOf(scalar: ScalarNode | undefined): Sourced<number> | un
   return scalar === undefined || value === undefined ? undefined : fromFile(value, scalar);
 }
 
-function namedIn(map: MapNode | undefined, list: string, name: string): MapNode | undefined {
-  return itemsOf(map, list).find((item) => textOf(item.map, 'name') === name)?.map;
+function findItemByName(map: MapNode | undefined, listKey: string, name: string): MapNode | undefined {
+  return itemsOf(map, listKey).find((item) => textOf(item.map, 'name') === name)?.map;
 }
 
 /** Returns whether the name of a storage class suggests local disks. This is only a heuristic. */

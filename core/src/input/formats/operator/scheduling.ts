@@ -1,4 +1,4 @@
-/** Reads the scheduling constraints of a manifest: spread constraints, affinity and node selectors. */
+/** Reads the Kubernetes scheduling constraints of a manifest: spread constraints, affinity and node selectors. */
 
 import type { MapNode, ScalarNode } from '../../../base/text/tree/node';
 import {
@@ -16,42 +16,55 @@ import { integerAt } from './decode';
 import { type PodLabels, selects } from './pod-labels';
 import { itemsOf } from './validate/component';
 
-const required = 'requiredDuringSchedulingIgnoredDuringExecution';
-const preferred = 'preferredDuringSchedulingIgnoredDuringExecution';
+const requiredKey = 'requiredDuringSchedulingIgnoredDuringExecution';
+const preferredKey = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 /**
- * Returns the constraints of a TidbCluster's component. Its own spread constraints and affinity replace the
- * cluster's, but both node selectors apply (pkg/apis/pingcap/v1alpha1/component_spec.go).
+ * Returns the constraints of a TidbCluster's component, whose Pods have `labels`. The component's spread constraints
+ * and affinity replace the cluster's, but the node selectors of both apply
+ * (pkg/apis/pingcap/v1alpha1/component_spec.go).
  */
-export function readScheduling(component: MapNode, spec: MapNode, labels: PodLabels): Scheduling {
+export function readScheduling(component: MapNode, clusterSpec: MapNode, labels: PodLabels): Scheduling {
   const hasSpread = itemsOf(component, 'topologySpreadConstraints').length > 0;
-  const spread = spreadOf(hasSpread ? component : spec);
-  const affinity = asMap((find(component, 'affinity') ?? find(spec, 'affinity'))?.value);
-  const scheduler = textAt(component, 'schedulerName') ?? textAt(spec, 'schedulerName');
+  const spread = spreadOf(hasSpread ? component : clusterSpec);
+  const affinity = asMap((find(component, 'affinity') ?? find(clusterSpec, 'affinity'))?.value);
+  const scheduler = textAt(component, 'schedulerName') ?? textAt(clusterSpec, 'schedulerName');
   const zones =
-    selectedZone(component) ?? selectedZone(spec) ?? requiredZones(affinity, spread.some(isZoneSpread));
+    selectedZone(component) ??
+    selectedZone(clusterSpec) ??
+    requiredZones(affinity, spread.some(isZoneSpread));
   const terms = antiAffinityTerms(affinity);
-  const own = terms.filter(({ map }) => selects(mapAt(map, 'labelSelector'), labels));
-  const apart = own.length > 0 || scheduler === 'tidb-scheduler';
+  const selfSelectingTerms = terms.filter(({ map }) => selects(mapAt(map, 'labelSelector'), labels));
+  // TiDB Operator's own scheduler also keeps the Pods on different Nodes.
+  const apart = selfSelectingTerms.length > 0 || scheduler === 'tidb-scheduler';
+  // A stray term selects only other Pods, so it does not keep these Pods apart.
   const stray = apart ? undefined : terms[0]?.map;
-  const isWish = scheduler !== 'tidb-scheduler' && own.every(({ isRequired }) => !isRequired);
-  const wish = isWish ? own[0]?.map : undefined;
+  const isOnlyPreferred =
+    scheduler !== 'tidb-scheduler' && selfSelectingTerms.every(({ isRequired }) => !isRequired);
+  // `wish` is the first term if the Pods only prefer to be apart, so that they may still share a Node.
+  const wish = isOnlyPreferred ? selfSelectingTerms[0]?.map : undefined;
   return {
     spread,
     apart,
-    mustBeApart: own.some(({ isRequired }) => isRequired),
-    avoided: own.flatMap(({ map }) => topologyKeyOf(map) ?? []),
-    ...(wish === undefined ? {} : { wish: topologyKeyOf(wish)?.at ?? wish }),
-    ...(stray === undefined ? {} : { stray: find(stray, 'labelSelector')?.key ?? stray }),
+    mustBeApart: selfSelectingTerms.some(({ isRequired }) => isRequired),
+    // The topology keys, such as the host name, in which the Pods avoid each other.
+    avoided: selfSelectingTerms.flatMap(({ map }) => topologyKeyOf(map) ?? []),
+    ...(wish === undefined ? {} : { preferredAntiAffinity: topologyKeyOf(wish)?.at ?? wish }),
+    ...(stray === undefined ? {} : { ineffectiveAntiAffinity: find(stray, 'labelSelector')?.key ?? stray }),
     ...(zones === undefined ? {} : { zones }),
   };
 }
 
-/** Returns the `topologySpreadConstraints` of a map. TiDB Operator v1 always makes them strict. */
-export function spreadOf(map: MapNode | undefined): Spread[] {
+/**
+ * Returns the strict ones among the `topologySpreadConstraints` of a map. By default all are strict, because TiDB
+ * Operator v1 makes them so.
+ */
+export function spreadOf(map: MapNode | undefined, isStrict = (_constraint: MapNode) => true): Spread[] {
   return itemsOf(map, 'topologySpreadConstraints').flatMap((item): Spread[] => {
     const key = topologyKeyOf(item.map);
-    return key === undefined ? [] : [{ ...key, maxSkew: integerAt(item.map, 'maxSkew') ?? 1 }];
+    return key === undefined || !isStrict(item.map)
+      ? []
+      : [{ ...key, maxSkew: integerAt(item.map, 'maxSkew') ?? 1 }];
   });
 }
 
@@ -60,6 +73,7 @@ function topologyKeyOf(map: MapNode): TopologyKey | undefined {
   return key === undefined ? undefined : { topologyKey: key.text, at: key };
 }
 
+/** Returns whether Pods prefer or require to run apart. Every term is assumed to select these Pods. */
 export function antiAffinityOf(affinity: MapNode | undefined): Pick<Scheduling, 'apart' | 'mustBeApart'> {
   const terms = antiAffinityTerms(affinity);
   return { apart: terms.length > 0, mustBeApart: terms.some(({ isRequired }) => isRequired) };
@@ -69,11 +83,13 @@ export function antiAffinityOf(affinity: MapNode | undefined): Pick<Scheduling, 
 function antiAffinityTerms(
   affinity: MapNode | undefined,
 ): readonly { readonly map: MapNode; readonly isRequired: boolean }[] {
-  const against = mapAt(affinity, 'podAntiAffinity');
-  const wished = itemsOf(against, preferred).flatMap(({ map }) => mapAt(map, 'podAffinityTerm') ?? []);
+  const antiAffinity = mapAt(affinity, 'podAntiAffinity');
+  const preferredTerms = itemsOf(antiAffinity, preferredKey).flatMap(
+    ({ map }) => mapAt(map, 'podAffinityTerm') ?? [],
+  );
   return [
-    ...itemsOf(against, required).map(({ map }) => ({ map, isRequired: true })),
-    ...wished.map((map) => ({ map, isRequired: false })),
+    ...itemsOf(antiAffinity, requiredKey).map(({ map }) => ({ map, isRequired: true })),
+    ...preferredTerms.map((map) => ({ map, isRequired: false })),
   ];
 }
 
@@ -86,12 +102,12 @@ export function isZoneSpread({ topologyKey }: Spread): boolean {
   return isZoneKey(topologyKey);
 }
 
-/** Returns the one zone that a `nodeSelector` names. */
+/** Returns the one zone that a `nodeSelector` names. A template expression counts as no zone. */
 export function selectedZone(map: MapNode | undefined): Zones | undefined {
-  const at = zoneIn(mapAt(map, 'nodeSelector'));
-  return at === undefined || at.template
+  const zoneScalar = zoneIn(mapAt(map, 'nodeSelector'));
+  return zoneScalar === undefined || zoneScalar.template
     ? undefined
-    : { at, values: [{ name: at.text, at, weight: 1 }], even: true };
+    : { at: zoneScalar, values: [{ name: zoneScalar.text, at: zoneScalar, weight: 1 }], even: true };
 }
 
 /** Returns the value of the zone's label among the labels of a Node. */
@@ -100,25 +116,25 @@ export function zoneIn(labels: MapNode | undefined): ScalarNode | undefined {
 }
 
 /**
- * Returns the zones of a required node affinity. Its terms are alternatives, so this is undefined unless there is one
- * term.
+ * Returns the zones that a required node affinity allows. Its terms are alternatives, so only a single term is read.
+ * `isSpread` says whether a constraint spreads the Pods evenly over those zones.
  */
 export function requiredZones(affinity: MapNode | undefined, isSpread: boolean): Zones | undefined {
-  const wanted = mapAt(affinity, 'nodeAffinity', required);
-  const terms = itemsOf(wanted, 'nodeSelectorTerms');
+  const requiredAffinity = mapAt(affinity, 'nodeAffinity', requiredKey);
+  const terms = itemsOf(requiredAffinity, 'nodeSelectorTerms');
   if (terms.length !== 1) return undefined;
   for (const { map } of itemsOf(terms[0]?.map, 'matchExpressions')) {
     const key = textAt(map, 'key') ?? '';
     const list = asSequence(find(map, 'values')?.value);
     if (!isZoneKey(key) || textAt(map, 'operator') !== 'In' || list === undefined) continue;
-    const values = list.items.flatMap((item): Zone[] => {
+    const zones = list.items.flatMap((item): Zone[] => {
       const scalar = asScalar(item);
       return scalar === undefined ? [] : [{ name: scalar.text, at: scalar, weight: 1 }];
     });
-    const distinct = values.filter(
-      (zone, index) => values.findIndex(({ name }) => name === zone.name) === index,
+    const distinctZones = zones.filter(
+      (zone, index) => zones.findIndex(({ name }) => name === zone.name) === index,
     );
-    return { at: list, values: distinct, even: isSpread || distinct.length === 1 };
+    return { at: list, values: distinctZones, even: isSpread || distinctZones.length === 1 };
   }
   return undefined;
 }

@@ -1,4 +1,4 @@
-/** Validates a TidbCluster against the API server's schema, with clearer messages for the most common faults. */
+/** Validates a TidbCluster against the Kubernetes API server's schema, with clearer messages for the most common faults. */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { replacement } from '../../../base/findings/finding';
@@ -6,17 +6,17 @@ import { message } from '../../../base/messages/message';
 import { lineBreakOf } from '../../../base/text/edit/edit';
 import type { MapNode, Pair, Place } from '../../../base/text/tree/node';
 import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
-import { behindLine, lineStart } from '../../../base/text/yaml/lexical';
+import { lineStart, offsetAfterLine } from '../../../base/text/yaml/lexical';
 import { configComponents } from '../../schemas/config/catalogue';
 import { schemaOf } from '../../schemas/operator/schema';
 import { components } from '../../schemas/operator/tidb-cluster';
 import { checkApiVersion } from './api-version';
 import { checkDotted } from './config/dotted';
 import { checkDropped } from './config/dropped';
-import { checkConfig } from './config/shape';
+import { checkConfig } from './config/syntax';
 import { decodeReplicas, jsonType } from './decode';
 import * as messages from './messages';
-import { problem } from './problem';
+import { manifestError } from './problem';
 import { checkSchema } from './schema/check';
 import { itemsOf } from './validate/component';
 
@@ -28,24 +28,34 @@ export function checkTidbCluster(root: MapNode): Finding[] {
   const specPair = find(root, 'spec');
   const spec = asMap(specPair?.value);
   for (const pair of entries(root)) {
-    if (componentsByKey.has(pair.key.text)) findings.push(beside(pair, specPair, spec));
+    if (componentsByKey.has(pair.key.text)) findings.push(misplacedComponentFinding(pair, specPair, spec));
   }
   if (specPair === undefined) {
     findings.push(
-      problem('operator/missing-spec', find(root, 'kind') ?? root, messages.missingSpec, {}, 'spec'),
+      manifestError('operator/missing-spec', find(root, 'kind') ?? root, messages.missingSpec, {}, 'spec'),
     );
   }
   const schema = schemaOf('pingcap.com/v1alpha1', 'TidbCluster');
   if (schema !== undefined) {
-    const head = find(root, 'kind')?.key ?? root;
-    const refused = checkSchema({ kind: 'TidbCluster', path: '', schema, head, node: root, old: undefined });
-    findings.push(...refused.filter((finding) => !isReportedElsewhere(finding)));
+    const kindPlace = find(root, 'kind')?.key ?? root;
+    const schemaErrors = checkSchema({
+      kind: 'TidbCluster',
+      path: '',
+      schema,
+      head: kindPlace,
+      node: root,
+      old: undefined,
+    });
+    findings.push(...schemaErrors.filter((finding) => !isReportedElsewhere(finding)));
   }
   if (spec !== undefined) findings.push(...checkComponents(spec));
   return findings;
 }
 
-/** Returns whether `missing-spec`, `beside-spec` or `replicas` reports the same fault with its own message. */
+/**
+ * Returns whether this module reports a schema error with a clearer finding of its own: a missing `spec`, a component
+ * beside `spec`, or faulty `replicas`. `upstreamPath` is the field's path as the API server names it.
+ */
 function isReportedElsewhere({ code, upstreamPath }: Finding): boolean {
   if (upstreamPath === undefined) return false;
   if (code === 'operator/required' && upstreamPath === 'spec') return true;
@@ -53,7 +63,7 @@ function isReportedElsewhere({ code, upstreamPath }: Finding): boolean {
   return /^spec\.(?:pdms\[\d+\]|\w+)\.replicas$/.test(upstreamPath);
 }
 
-/** Checks the replicas and the configuration of each component. */
+/** Checks the replicas and the configuration of each component, and of each PD microservice in `pdms`. */
 function checkComponents(spec: MapNode): Finding[] {
   const findings: Finding[] = [];
   for (const pair of entries(spec)) {
@@ -61,7 +71,7 @@ function checkComponents(spec: MapNode): Finding[] {
     if (!componentsByKey.has(pair.key.text) || map === undefined) continue;
     findings.push(...checkReplicas(pair.key, map, `spec.${pair.key.text}`));
     findings.push(...checkConfig(map, `spec.${pair.key.text}`));
-    findings.push(...checkPassedOn(map, pair.key.text));
+    findings.push(...checkConfigReachesServer(map, pair.key.text));
   }
   for (const { index, map, head } of itemsOf(spec, 'pdms')) {
     const path = `spec.pdms[${index}]`;
@@ -71,75 +81,109 @@ function checkComponents(spec: MapNode): Finding[] {
 }
 
 /** Reports the parts of a configuration that TiDB Operator cannot read or does not pass on to the server. */
-function checkPassedOn(component: MapNode, name: string): Finding[] {
+function checkConfigReachesServer(component: MapNode, name: string): Finding[] {
   const config = find(component, 'config')?.value;
-  const parts =
+  const configs =
     name === 'tiflash'
-      ? (['tiflash', 'tiflash-learner'] as const).map((program, index) => {
-          const key = index === 0 ? 'config' : 'proxy';
+      ? (['tiflash', 'tiflash-learner'] as const).map((program) => {
+          // TiFlash has a second configuration for its learner, the TiKV that it embeds.
+          const key = program === 'tiflash' ? 'config' : 'proxy';
           return { program, node: find(asMap(config), key)?.value, path: `spec.tiflash.config.${key}` };
         })
       : configComponents
           .filter((program) => program === name)
           .map((program) => ({ program, node: config, path: `spec.${name}.config` }));
-  return parts.flatMap(({ program, node, path }) => [
+  return configs.flatMap(({ program, node, path }) => [
     ...checkDropped(node, program, path),
     ...checkDotted(node, path),
   ]);
 }
 
-function checkReplicas(head: Place, map: MapNode, path: string): Finding[] {
+/** Reports a missing or invalid `replicas`. A missing field is reported at `componentPlace`. */
+function checkReplicas(componentPlace: Place, map: MapNode, path: string): Finding[] {
   const pair = find(map, 'replicas');
-  const where = `${path}.replicas`;
+  const replicasPath = `${path}.replicas`;
   const type = jsonType(pair?.value);
   const code = 'operator/replicas';
   if (pair === undefined || type === 'null') {
-    return [problem(code, pair?.key ?? head, messages.replicas.missing, { where: path }, where)];
+    return [
+      manifestError(
+        code,
+        pair?.key ?? componentPlace,
+        messages.replicas.missing,
+        { where: path },
+        replicasPath,
+      ),
+    ];
   }
   const scalar = asScalar(pair.value);
   if (scalar === undefined) {
     return [
-      problem(code, pair.key, messages.replicas.notScalar, { found: message(messages.types[type]) }, where),
+      manifestError(
+        code,
+        pair.key,
+        messages.replicas.notScalar,
+        { found: message(messages.types[type]) },
+        replicasPath,
+      ),
     ];
   }
   if (decodeReplicas(scalar) !== undefined || scalar.template) return [];
-  const quoted = scalar.style === 'double' || scalar.style === 'single';
+  const isQuoted = scalar.style === 'double' || scalar.style === 'single';
   const fix =
-    quoted && /^[0-9]+$/.test(scalar.text)
+    isQuoted && /^[0-9]+$/.test(scalar.text)
       ? [replacement(message(messages.fixes.unquote), true, scalar, scalar.text)]
       : [];
-  return [problem(code, scalar, messages.replicas.wrong, { text: scalar.text }, where, fix)];
+  return [manifestError(code, scalar, messages.replicas.wrong, { text: scalar.text }, replicasPath, fix)];
 }
 
-/** Returns the finding for a component at the root. Offers to move it if `spec` has no component of that name. */
-function beside(pair: Pair, specPair: Pair | undefined, spec: MapNode | undefined): Finding {
+/**
+ * Returns the finding for a component that is beside `spec` instead of inside it. Offers to move the component if
+ * `spec` has none of that name.
+ */
+function misplacedComponentFinding(
+  pair: Pair,
+  specPair: Pair | undefined,
+  spec: MapNode | undefined,
+): Finding {
   const key = pair.key.text;
   const related =
     specPair === undefined ? [] : [{ at: specPair.key, message: message(messages.besideSpecRelated) }];
-  const fix = spec === undefined || find(spec, key) !== undefined ? [] : moveUnder(pair, spec);
-  return { ...problem('operator/beside-spec', pair.key, messages.besideSpec, { key }, key, fix), related };
+  const fix = spec === undefined || find(spec, key) !== undefined ? [] : moveUnderSpec(pair, spec);
+  return {
+    ...manifestError('operator/beside-spec', pair.key, messages.besideSpec, { key }, key, fix),
+    related,
+  };
 }
 
-/** Returns a fix that moves the lines of `pair` to the end of `spec` and indents them. Only for block style. */
-function moveUnder(pair: Pair, spec: MapNode): Fix[] {
-  const first = spec.pairs[0];
-  if (spec.flow || first === undefined) return [];
+/**
+ * Returns a fix that moves the lines of `pair` to the end of `spec` and indents them. A `spec` in flow style (`{…}`)
+ * gets no fix.
+ */
+function moveUnderSpec(pair: Pair, spec: MapNode): Fix[] {
+  const firstSpecPair = spec.pairs[0];
+  if (spec.flow || firstSpecPair === undefined) return [];
   const { text } = pair.block;
   const from = lineStart(text, pair.key.from);
-  const to = behindLine(text, Math.max(pair.key.to, pair.to - 1));
-  const columns = first.key.from - lineStart(first.block.text, first.key.from) - (pair.key.from - from);
-  const target = behindLine(spec.block.text, Math.max(spec.from, spec.to - 1));
-  if (columns <= 0 || (spec.block === pair.block && target > from && target < to)) return [];
+  const to = offsetAfterLine(text, Math.max(pair.key.to, pair.to - 1));
+  // The lines move right by the difference between the column of the keys in `spec` and the column of this key.
+  const extraIndent =
+    firstSpecPair.key.from -
+    lineStart(firstSpecPair.block.text, firstSpecPair.key.from) -
+    (pair.key.from - from);
+  const targetOffset = offsetAfterLine(spec.block.text, Math.max(spec.from, spec.to - 1));
+  const isTargetInsideMovedLines = spec.block === pair.block && targetOffset > from && targetOffset < to;
+  if (extraIndent <= 0 || isTargetInsideMovedLines) return [];
   const eol = lineBreakOf(pair.block.text);
-  const moved = text.slice(from, to).replace(/^(?=[^\r\n])/gm, ' '.repeat(columns));
-  const lead = spec.block.text.slice(0, target).endsWith('\n') ? '' : eol;
-  const newText = `${lead}${moved.endsWith('\n') ? moved : `${moved}${eol}`}`;
+  const movedText = text.slice(from, to).replace(/^(?=[^\r\n])/gm, ' '.repeat(extraIndent));
+  const leadingLineBreak = spec.block.text.slice(0, targetOffset).endsWith('\n') ? '' : eol;
+  const newText = `${leadingLineBreak}${movedText.endsWith('\n') ? movedText : `${movedText}${eol}`}`;
   return [
     {
       title: message(messages.fixes.moveUnderSpec, { key: pair.key.text }),
       safe: false,
       edits: [
-        { at: { block: spec.block, from: target, to: target }, newText },
+        { at: { block: spec.block, from: targetOffset, to: targetOffset }, newText },
         { at: { block: pair.block, from, to }, newText: '' },
       ],
     },

@@ -16,13 +16,14 @@ import { configsOf, readPods } from './pods';
 import { componentContainer } from './resources';
 import { readScheduling } from './scheduling';
 
-const withoutPdSettings: Shown = {
+/** Marks PD's replication settings as unknown (`unseen`), so that their defaults are not taken as facts. */
+const pdSettingsUnknown: Shown = {
   unseen: new Set(['max-replicas', 'location-labels']),
   seenRoles: new Set(),
   states: new Map(),
 };
 
-/** Reads a detected TidbCluster. `place` is the place of its document. */
+/** Reads a TidbCluster. `place` is the place of its YAML document. */
 export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place): Cluster {
   const metadata = mapAt(root, 'metadata');
   const spec = mapAt(root, 'spec');
@@ -38,11 +39,14 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     sections.push({ role, name: `spec.${key}`, key: pair.key, place: pair });
     const component = asMap(pair.value);
     const hasConfig = jsonType(find(component, 'config')?.value) !== 'null';
+    // Without `config`, the settings may be in a ConfigMap, which the Helm chart names with a digest.
     const mounted = hasConfig ? undefined : mountedConfig(parsed, metadata, key);
+    // A digest without its ConfigMap means that PD has settings which this file does not show.
     if (role === 'pd') lacksPdConfigMap = !hasConfig && !mounted && digestOf(metadata, key) !== undefined;
     const pods = readPods({ cluster: name, suffix, role, port, component, spec, pair, annotations, mounted });
     instances.push(...pods);
     if (component === undefined) continue;
+    // A `PodSet` holds what the Pods of one component share. Findings about the component point at `head`.
     podSets.push({
       ...{ role, name: `spec.${key}`, instances: pods.map(({ id }) => id), head: pair.key },
       countAt: scalarAt(component, 'replicas') ?? pair.key,
@@ -57,10 +61,10 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
   }
   instances.push(...pdServices(name, find(spec, 'pdms')));
   const kubernetes = { ...identityOf(metadata, spec), podSets };
-  const whole = find(spec, 'pd') !== undefined && find(spec, 'tikv') !== undefined;
-  const elsewhere =
+  const hasPdAndTikv = find(spec, 'pd') !== undefined && find(spec, 'tikv') !== undefined;
+  const usesExternalPd =
     kubernetes.joins !== undefined || (asSequence(find(spec, 'pdAddresses')?.value)?.items.length ?? 0) > 0;
-  const fragment = !whole || elsewhere;
+  const fragment = !hasPdAndTikv || usesExternalPd;
   return {
     kind: 'tidbcluster',
     path: parsed.path,
@@ -74,31 +78,36 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     missing: fragment ? missingParts(spec, kubernetes) : [],
     place,
     kubernetes,
-    ...(lacksPdConfigMap && { shown: withoutPdSettings }),
+    ...(lacksPdConfigMap && { shown: pdSettingsUnknown }),
   };
 }
 
-function pdServices(cluster: string, pair: Pair | undefined): Instance[] {
+/** Returns the Pods of PD's microservices. `pair` is `spec.pdms`. */
+function pdServices(clusterName: string, pair: Pair | undefined): Instance[] {
   if (pair === undefined) return [];
   return (asSequence(pair.value)?.items ?? []).map(asMap).flatMap((component) => {
     const name = textAt(component, 'name') ?? '';
     const role = pdServiceRoles[name] ?? 'other';
-    return readPods({ cluster, suffix: name, role, port: 2379, component, pair });
+    return readPods({ cluster: clusterName, suffix: name, role, port: 2379, component, pair });
   });
 }
 
+/** Returns the cluster's namespace, and in `joins` the other TidbCluster that its `spec.cluster` names, if any. */
 function identityOf(
   metadata: MapNode | undefined,
   spec: MapNode | undefined,
 ): Omit<KubernetesIdentity, 'podSets'> {
   const namespace = textAt(metadata, 'namespace') ?? '';
-  const other = mapAt(spec, 'cluster');
-  const name = scalarAt(other, 'name');
+  const joinedCluster = mapAt(spec, 'cluster');
+  const name = scalarAt(joinedCluster, 'name');
   if (name === undefined || name.text === '') return { namespace };
-  const otherNamespace = textAt(other, 'namespace') ?? '';
+  const joinedNamespace = textAt(joinedCluster, 'namespace') ?? '';
   return {
     namespace,
-    joins: { name: fromFile(name.text, name), namespace: otherNamespace === '' ? namespace : otherNamespace },
+    joins: {
+      name: fromFile(name.text, name),
+      namespace: joinedNamespace === '' ? namespace : joinedNamespace,
+    },
   };
 }
 
@@ -106,8 +115,8 @@ function identityOf(
 function statedVersion(spec: MapNode | undefined): Sourced<string> | undefined {
   const tikv = mapAt(spec, 'tikv');
   const pd = mapAt(spec, 'pd');
-  const stated = versionIn([spec, tikv, pd]);
-  if (stated !== undefined) return stated;
+  const version = versionIn([spec, tikv, pd]);
+  if (version !== undefined) return version;
   for (const map of [tikv, pd]) {
     const scalar = scalarAt(map, 'image');
     const tag = /:([^:/]+)$/.exec(scalar?.text ?? '')?.[1];
@@ -116,6 +125,7 @@ function statedVersion(spec: MapNode | undefined): Sourced<string> | undefined {
   return undefined;
 }
 
+/** Returns the names of what a fragment lacks: the TidbCluster that it joins, or else its missing components. */
 function missingParts(spec: MapNode | undefined, { joins }: Pick<KubernetesIdentity, 'joins'>): string[] {
   if (joins !== undefined) return [joins.name.value];
   return ['pd', 'tikv'].filter((key) => find(spec, key) === undefined).map((key) => `spec.${key}`);

@@ -1,4 +1,8 @@
-/** Applies the state from PD's dumps to a cluster. PD's settings and labels override those of the file. */
+/**
+ * Applies the state from PD's dumps to a cluster. PD's settings and labels override those of the file. Each value
+ * records its place in `at`, and its source in `origin`: `state` for a dump, and `default` if nothing states the
+ * value.
+ */
 
 import { atLeast, parseVersion } from '../../../base/facts/versions';
 import type { MapNode } from '../../../base/text/tree/node';
@@ -13,34 +17,36 @@ import { matchStores } from './match';
 import { dumpedPodId } from './match-pods';
 
 /**
- * Returns the cluster with the dumped state. A value that is equal in both keeps its place in the file. Otherwise the
- * dump's value and place are used. Stores that only PD has are added, and `running` lists the stores that either side
- * lacks.
+ * Returns the cluster with the dumped state. A value that is equal in the file and the dump keeps its place in the
+ * file. Otherwise the dump's value and place are used. Stores that only PD has are added as instances, and listed in
+ * `running.unlisted`. Instances that PD lacks or has removed are listed in `running.absent`.
  */
 export function withState(cluster: Cluster, state: RunningState): Cluster {
-  const { storeOf, others } = matchStores(cluster, state.stores ?? []);
-  const made = new Map(
+  const { storeOf, unmatchedStores } = matchStores(cluster, state.stores ?? []);
+  const updatedByOriginal = new Map(
     cluster.instances.map((instance) => [instance, withStore(instance, storeOf.get(instance))]),
   );
-  const unlisted = others
+  const unlisted = unmatchedStores
     .filter((store) => store.state !== 'Tombstone')
     .map((store) => [unlistedStore(store, cluster, state), store] as const);
   const matched = cluster.instances.flatMap((instance) => {
     const store = storeOf.get(instance);
-    const now = made.get(instance);
-    return store === undefined || now === undefined ? [] : [[now, store] as const];
+    const updated = updatedByOriginal.get(instance);
+    return store === undefined || updated === undefined ? [] : [[updated, store] as const];
   });
-  const instances = [...made.values()];
+  const instances = [...updatedByOriginal.values()];
   const absent = instances.filter((instance, index) => {
     const store = storeOf.get(cluster.instances[index] ?? instance);
-    return store === undefined ? isMissing(instance, cluster, state) : store.state === 'Tombstone';
+    return store === undefined ? isExpectedInDump(instance, cluster, state) : store.state === 'Tombstone';
   });
-  const written = withDefaultRule(cluster);
-  const replication = state.config === undefined ? written : inForce(written, state.config);
+  const fileReplication = replicationWithDefaultRule(cluster);
+  const replication =
+    state.config === undefined ? fileReplication : effectiveReplication(fileReplication, state.config);
   return {
     ...cluster,
     version: versionOf(cluster, state),
     instances: [...instances, ...unlisted.map(([instance]) => instance)],
+    // `rulesOff` is the place of PD's reply that placement rules are disabled.
     replication:
       state.rulesOff === undefined || !replication.enablePlacementRules.value
         ? replication
@@ -55,29 +61,36 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
   };
 }
 
-/** Fills in replication settings that an import has not seen from the dumped rule pd/default, which PD keeps in sync. */
-function withDefaultRule({ replication, shown, placement }: Cluster): Replication {
-  const found = placement?.ruleFiles
+/**
+ * Returns the replication settings, with those that an imported cluster lacks filled in. `shown.unseen` lists the
+ * settings that the imported output did not show. Their values come from the dumped placement rule pd/default,
+ * because PD keeps that rule equal to the settings.
+ */
+function replicationWithDefaultRule({ replication, shown, placement }: Cluster): Replication {
+  const defaultRule = placement?.ruleFiles
     .flatMap(({ isDump, rules }) => (isDump === true ? rules : []))
     .find(({ rule }) => rule.groupId === 'pd' && rule.id === 'default');
-  if (found === undefined || shown === undefined) return replication;
+  if (defaultRule === undefined || shown === undefined) return replication;
   const { maxReplicas, locationLabels } = replication;
   return {
     ...replication,
     ...(shown.unseen.has('max-replicas') &&
       maxReplicas.origin === 'default' && {
-        maxReplicas: { value: found.rule.count, origin: 'state', at: found.countAt },
+        maxReplicas: { value: defaultRule.rule.count, origin: 'state', at: defaultRule.countAt },
       }),
     ...(shown.unseen.has('location-labels') &&
       locationLabels.origin === 'default' && {
-        locationLabels: { value: found.rule.locationLabels, origin: 'state', at: found.at },
-        locationLabelPlaces: found.locationLabels,
+        locationLabels: { value: defaultRule.rule.locationLabels, origin: 'state', at: defaultRule.at },
+        locationLabelPlaces: defaultRule.locationLabels,
       }),
   };
 }
 
-/** Returns whether PD should list an instance as a store. New stores of a scale-out and Compute Nodes are not expected. */
-function isMissing(instance: Instance, cluster: Cluster, { stores }: RunningState): boolean {
+/**
+ * Returns whether PD should list an instance as a store. It is not expected to list Compute Nodes, or the instances
+ * of a scale-out file.
+ */
+function isExpectedInDump(instance: Instance, cluster: Cluster, { stores }: RunningState): boolean {
   if (stores === undefined || cluster.kind === 'tiup-scale-out') return false;
   return instance.role === 'tikv' || (instance.role === 'tiflash' && instance.tiflashMode !== 'compute');
 }
@@ -85,12 +98,13 @@ function isMissing(instance: Instance, cluster: Cluster, { stores }: RunningStat
 /** Returns the cluster's version. If no file states it, uses the dump's cluster version or the oldest store's version. */
 function versionOf({ version }: Cluster, { config, stores = [] }: RunningState): Sourced<string> {
   if (version.origin !== 'default') return version;
-  const stated = scalarAt(config, 'cluster-version');
-  if (stated === undefined || !/^v?\d+\.\d+/.test(stated.text)) return oldestVersion(stores) ?? version;
-  return { value: `v${stated.text.replace(/^v/, '')}`, origin: 'state', at: stated };
+  const clusterVersion = scalarAt(config, 'cluster-version');
+  if (clusterVersion === undefined || !/^v?\d+\.\d+/.test(clusterVersion.text))
+    return oldestVersion(stores) ?? version;
+  return { value: `v${clusterVersion.text.replace(/^v/, '')}`, origin: 'state', at: clusterVersion };
 }
 
-/** Returns the version of the oldest store, which is PD's cluster version (`OnStoreVersionChange` of tikv/pd). */
+/** Returns the version of the oldest store. PD uses it as the cluster's version (`OnStoreVersionChange` of tikv/pd). */
 function oldestVersion(stores: readonly RunningStore[]): Sourced<string> | undefined {
   let oldest: Sourced<string> | undefined;
   for (const { version = '', state, at } of stores) {
@@ -101,17 +115,18 @@ function oldestVersion(stores: readonly RunningStore[]): Sourced<string> | undef
   return oldest;
 }
 
+/** Returns the instance with the labels and the capacity of its store, where these differ from the file. */
 function withStore(instance: Instance, store: RunningStore | undefined): Instance {
   if (store === undefined) return instance;
   const { capacityBytes } = store;
-  const labels = placeLabels(store);
-  const planned = instance.resources.diskBytes?.value;
-  const same = planned !== undefined && isNear(planned, capacityBytes?.value);
+  const labels = locationLabelsOfStore(store);
+  const fileDiskBytes = instance.resources.diskBytes?.value;
+  const hasSameCapacity = fileDiskBytes !== undefined && isNear(fileDiskBytes, capacityBytes?.value);
   return {
     ...instance,
     labels: sameLabels(instance.labels, labels) ? instance.labels : labels,
     resources:
-      capacityBytes === undefined || same
+      capacityBytes === undefined || hasSameCapacity
         ? instance.resources
         : { ...instance.resources, diskBytes: capacityBytes },
   };
@@ -122,8 +137,11 @@ function isNear(one: number, other: number | undefined): boolean {
   return other !== undefined && Math.abs(one - other) <= 0.001 * one;
 }
 
-/** Returns a store's labels without the engine labels that TiFlash sets itself. */
-export function placeLabels({ labels }: RunningStore): readonly Label[] {
+/**
+ * Returns a store's location labels. It leaves out the engine labels that TiFlash sets itself, and the labels whose
+ * key starts with `$`.
+ */
+export function locationLabelsOfStore({ labels }: RunningStore): readonly Label[] {
   return labels.filter(({ key }) => !/^(?:engine|engine_role|exclusive-engine)$|^\$/.test(key));
 }
 
@@ -137,25 +155,31 @@ function unlistedStore(store: RunningStore, cluster: Cluster, { stores = [] }: R
   const { capacityBytes } = store;
   return {
     ...unlistedInstance(store.isTiFlash ? 'tiflash' : 'tikv', store, cluster, stores),
-    labels: placeLabels(store),
+    labels: locationLabelsOfStore(store),
     resources: capacityBytes === undefined ? {} : { diskBytes: capacityBytes },
   };
 }
 
-/** Returns an instance for a store or a member that only a dump lists. `dumped` are all entries of that dump. */
+/**
+ * Returns an instance for a store or a PD member that only a dump lists. `dumped` holds all stores or members of that
+ * dump.
+ */
 export function unlistedInstance(
   role: Role,
   { address, at }: Pick<RunningStore, 'address' | 'at'>,
   cluster: Cluster,
   dumped: readonly Pick<RunningStore, 'address'>[],
 ): Instance {
-  const onPods = cluster.instances.every(({ host }) => host === undefined);
-  const colon = address.lastIndexOf(':');
-  const [host, port] = [address.slice(0, colon).replace(/^\[|\]$/g, ''), Number(address.slice(colon + 1))];
+  const runsOnKubernetes = cluster.instances.every(({ host }) => host === undefined);
+  const colonIndex = address.lastIndexOf(':');
+  const [host, port] = [
+    address.slice(0, colonIndex).replace(/^\[|\]$/g, ''),
+    Number(address.slice(colonIndex + 1)),
+  ];
   return {
     role,
-    id: onPods ? dumpedPodId(address, dumped) : address,
-    host: onPods ? undefined : { value: host, origin: 'state', at },
+    id: runsOnKubernetes ? dumpedPodId(address, dumped) : address,
+    host: runsOnKubernetes ? undefined : { value: host, origin: 'state', at },
     port: { value: port, origin: 'state', at },
     labels: [],
     misplacedLabels: [],
@@ -168,40 +192,41 @@ export function unlistedInstance(
 }
 
 /** Returns the effective replication settings. A dumped value replaces the file's value if they differ. */
-function inForce(written: Replication, config: MapNode): Replication {
-  const now = readReplication([config]);
-  const one = <T>(path: string, own: Sourced<T>, dumped: Sourced<T>): Sourced<T> => {
+function effectiveReplication(fromFile: Replication, config: MapNode): Replication {
+  const fromDump = readReplication([config]);
+  const pick = <T>(path: string, fileValue: Sourced<T>, dumpedValue: Sourced<T>): Sourced<T> => {
     const at = findPath(config, path)?.value;
-    const same = JSON.stringify(own.value) === JSON.stringify(dumped.value);
-    return at === undefined || same ? own : { value: dumped.value, origin: 'state', at };
+    const isEqual = JSON.stringify(fileValue.value) === JSON.stringify(dumpedValue.value);
+    return at === undefined || isEqual ? fileValue : { value: dumpedValue.value, origin: 'state', at };
   };
-  const levels = one('replication.location-labels', written.locationLabels, now.locationLabels);
-  const isolation = one('replication.isolation-level', written.isolationLevel, now.isolationLevel);
-  const { isolationLevelNode: node, ...rest } = written;
-  const shown = isolation === written.isolationLevel ? node : now.isolationLevelNode;
+  const levels = pick('replication.location-labels', fromFile.locationLabels, fromDump.locationLabels);
+  const isolation = pick('replication.isolation-level', fromFile.isolationLevel, fromDump.isolationLevel);
+  const { isolationLevelNode: fileIsolationNode, ...rest } = fromFile;
+  const isolationNode =
+    isolation === fromFile.isolationLevel ? fileIsolationNode : fromDump.isolationLevelNode;
   return {
     ...rest,
-    maxReplicas: one('replication.max-replicas', written.maxReplicas, now.maxReplicas),
+    maxReplicas: pick('replication.max-replicas', fromFile.maxReplicas, fromDump.maxReplicas),
     locationLabels: levels,
     locationLabelPlaces:
-      levels === written.locationLabels ? written.locationLabelPlaces : now.locationLabelPlaces,
+      levels === fromFile.locationLabels ? fromFile.locationLabelPlaces : fromDump.locationLabelPlaces,
     isolationLevel: isolation,
-    ...(shown === undefined ? {} : { isolationLevelNode: shown }),
-    maxStoreDownTimeMs: one(
+    ...(isolationNode === undefined ? {} : { isolationLevelNode: isolationNode }),
+    maxStoreDownTimeMs: pick(
       'schedule.max-store-down-time',
-      written.maxStoreDownTimeMs,
-      now.maxStoreDownTimeMs,
+      fromFile.maxStoreDownTimeMs,
+      fromDump.maxStoreDownTimeMs,
     ),
-    lowSpaceRatio: one('schedule.low-space-ratio', written.lowSpaceRatio, now.lowSpaceRatio),
-    enablePlacementRules: one(
+    lowSpaceRatio: pick('schedule.low-space-ratio', fromFile.lowSpaceRatio, fromDump.lowSpaceRatio),
+    enablePlacementRules: pick(
       'replication.enable-placement-rules',
-      written.enablePlacementRules,
-      now.enablePlacementRules,
+      fromFile.enablePlacementRules,
+      fromDump.enablePlacementRules,
     ),
-    strictlyMatchLabel: one(
+    strictlyMatchLabel: pick(
       'replication.strictly-match-label',
-      written.strictlyMatchLabel,
-      now.strictlyMatchLabel,
+      fromFile.strictlyMatchLabel,
+      fromDump.strictlyMatchLabel,
     ),
   };
 }

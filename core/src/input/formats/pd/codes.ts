@@ -1,4 +1,4 @@
-/** The codes that the readers of dumps report. */
+/** Lists the codes of the findings about dumps, each with its severity and title. */
 
 import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';

@@ -7,7 +7,7 @@ import { asMap, find, mapAt } from '../../../base/text/tree/walk';
 const replicationKeys =
   /^(?:max-replicas|location-labels|isolation-level|strictly-match-label|enable-placement-rules(?:-cache)?)$/;
 
-/** Returns the section of a key that was printed without a section. */
+/** Returns the section to which a key belongs, for output that has no section headers. */
 export function sectionOfSetting(key: string): 'replication' | 'schedule' {
   return replicationKeys.test(key) ? 'replication' : 'schedule';
 }
@@ -17,16 +17,17 @@ export function readConfig(root: MapNode): MapNode {
   const sections = ['replication', 'schedule', 'pd-server'];
   if (sections.some((name) => mapAt(root, name) !== undefined)) return root;
   const isReplication = ({ key }: Pair) => sectionOfSetting(key.text) === 'replication';
-  const sectionOf = (name: string, pairs: readonly Pair[]): Pair[] => {
+  const asSection = (name: string, pairs: readonly Pair[]): Pair[] => {
     const [first] = pairs;
     if (first === undefined) return [];
+    // The new section has no text in the file, so it borrows the position of its first key.
     return [{ ...first, key: { ...first.key, text: name }, value: { ...root, pairs } }];
   };
   return {
     ...root,
     pairs: [
-      ...sectionOf('replication', root.pairs.filter(isReplication)),
-      ...sectionOf(
+      ...asSection('replication', root.pairs.filter(isReplication)),
+      ...asSection(
         'schedule',
         root.pairs.filter((pair) => !isReplication(pair)),
       ),
@@ -34,20 +35,25 @@ export function readConfig(root: MapNode): MapNode {
   };
 }
 
-/** Merges two configurations field by field. If both have a value, that of `one` wins. */
-export function mergeConfigs(one: MapNode, other: MapNode): MapNode {
-  const own = one.pairs.map((pair) => {
-    const [map, more] = [asMap(pair.value), mapAt(other, pair.key.text)];
-    return map === undefined || more === undefined ? pair : { ...pair, value: mergeConfigs(map, more) };
+/** Merges two configurations field by field. If both have a value, that of `preferred` wins. */
+export function mergeConfigs(preferred: MapNode, other: MapNode): MapNode {
+  const mergedPairs = preferred.pairs.map((pair) => {
+    const [map, otherMap] = [asMap(pair.value), mapAt(other, pair.key.text)];
+    return map === undefined || otherMap === undefined
+      ? pair
+      : { ...pair, value: mergeConfigs(map, otherMap) };
   });
-  return { ...one, pairs: [...own, ...other.pairs.filter(({ key }) => find(one, key.text) === undefined)] };
+  return {
+    ...preferred,
+    pairs: [...mergedPairs, ...other.pairs.filter(({ key }) => find(preferred, key.text) === undefined)],
+  };
 }
 
 /** Returns whether any setting has different values in the two configurations. */
 export function configsDiffer(one: MapNode, other: MapNode): boolean {
   return one.pairs.some(({ key, value }) => {
-    const more = find(other, key.text)?.value;
-    if (value?.kind === 'map' && more?.kind === 'map') return configsDiffer(value, more);
-    return value?.kind === 'scalar' && more?.kind === 'scalar' && value.text !== more.text;
+    const otherValue = find(other, key.text)?.value;
+    if (value?.kind === 'map' && otherValue?.kind === 'map') return configsDiffer(value, otherValue);
+    return value?.kind === 'scalar' && otherValue?.kind === 'scalar' && value.text !== otherValue.text;
   });
 }

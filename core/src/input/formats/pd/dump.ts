@@ -1,4 +1,7 @@
-/** Reads and validates one file of a folder of dumps. */
+/**
+ * Reads and validates one dump. The JSON's content decides the kind of the dump, and the file's name only says which
+ * kind was expected. The name decides only for a few replies that their content does not identify.
+ */
 
 import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
@@ -23,7 +26,7 @@ import {
 } from '../../../base/text/tree/walk';
 import type { RunningMember, RunningRegions, RunningStore } from '../../cluster/running';
 import { readConfig } from './config';
-import { contentOf, type DumpKind, dumpCommands, jsonStart, kindByName } from './kind';
+import { type DumpKind, dumpCommands, dumpKindByContent, jsonStart, kindByName } from './kind';
 import { dumpCode, messages } from './messages';
 import { readRegions } from './regions';
 import { readStores } from './stores';
@@ -50,74 +53,86 @@ export interface Dump {
 }
 
 /**
- * Reads a dump and never throws. The content decides its kind, and the name only says which kind was expected. A dump
- * of Regions may be too long for a string. `text` is then only the beginning of `whole`.
+ * Reads a dump and never throws. A dump of Regions may be too long for a string. `text` is then only its beginning,
+ * and `fullText` streams all of it.
  */
-export function readDump(path: string, text: string, whole = wholeText(text)): Dump {
+export function readDump(path: string, text: string, fullText = wholeText(text)): Dump {
   const block: Block = { path, text, start: 0 };
   const from = jsonStart(text);
   const place: Place = { block, from, to: Math.min(from + 1, text.length) };
-  const wanted = kindByName(path);
-  const content = contentOf(text, from);
-  const tells = (...findings: readonly Finding[]): Dump => ({ path, place, findings });
-  if (content === undefined || content === 'one') {
-    const contents = contentsByName(wanted, text.slice(from));
+  const expectedKind = kindByName(path);
+  const detectedKind = dumpKindByContent(text, from);
+  const dumpWithOnly = (...findings: readonly Finding[]): Dump => ({ path, place, findings });
+  // The kind `one` is the reply for a single store or Region, which is not usable.
+  if (detectedKind === undefined || detectedKind === 'one') {
+    const contents = contentsByName(expectedKind, text.slice(from));
     if (contents !== undefined) return { path, place, contents, findings: [] };
-    const problem = refusal(block, from, content, wanted ?? partByName(path));
-    if (problem === undefined) return tells();
-    return { ...tells(problem), ...(problem.message.template === messages.noDump && { isForeign: true }) };
+    const problem = unusableFileFinding(block, from, detectedKind, expectedKind ?? partialKindByName(path));
+    if (problem === undefined) return dumpWithOnly();
+    return {
+      ...dumpWithOnly(problem),
+      ...(problem.message.template === messages.noDump && { isForeign: true }),
+    };
   }
-  const { contents, fault, findings } = contentsOf(content, block, from, whole);
-  if (fault !== undefined) return tells(broken(block, fault, content));
-  // An empty `regions/check/miss-peer` is not an error, and `regions/count` never has a list.
-  if (content === 'regions' && contents === undefined && wanted === undefined) return tells();
-  if (contents === undefined && findings.length === 0 && wanted !== undefined)
-    return tells(newFinding(dumpCode.empty, 'warning', place, messages.emptyList));
-  const surprise =
-    wanted === undefined || wanted === content
+  const { contents, fault, findings } = parseDump(detectedKind, block, from, fullText);
+  if (fault !== undefined) return dumpWithOnly(syntaxFinding(block, fault, detectedKind));
+  // An empty list of Regions gets no finding if the file's name is unknown. It may be a reply that is validly empty,
+  // such as that of PD's API `regions/check/miss-peer` or `regions/count`.
+  if (detectedKind === 'regions' && contents === undefined && expectedKind === undefined)
+    return dumpWithOnly();
+  if (contents === undefined && findings.length === 0 && expectedKind !== undefined)
+    return dumpWithOnly(newFinding(dumpCode.empty, 'warning', place, messages.emptyList));
+  const mismatchFindings =
+    expectedKind === undefined || expectedKind === detectedKind
       ? []
       : [
           newFinding(dumpCode.wrongFile, 'warning', place, messages.otherDump, {
-            args: { wanted: dumpCommands[wanted], command: dumpCommands[content] },
+            args: { wanted: dumpCommands[expectedKind], command: dumpCommands[detectedKind] },
           }),
         ];
   return {
     path,
     place,
     ...(contents === undefined ? {} : { contents }),
-    findings: [...surprise, ...findings],
+    findings: [...mismatchFindings, ...findings],
   };
 }
 
-/** Recognizes the two files that hold only a part of PD's settings. The full dump of the settings overrides them. */
-function partByName(path: string): DumpKind | undefined {
+/** Returns `config` for the two file names that hold only a part of PD's settings. */
+function partialKindByName(path: string): DumpKind | undefined {
   return /(?:^|\/)(?:replication|schedule)\.json$/i.test(path) ? 'config' : undefined;
 }
 
-/** Reads the replies that can be interpreted only with the file's name, because the name identifies the command. */
-function contentsByName(wanted: DumpKind | undefined, text: string): DumpContents | undefined {
-  if (wanted === 'paused' || wanted === 'evict-leader' || wanted === 'grant-leader')
-    return readSchedulerDump(wanted, text);
-  return wanted === 'rules' && /^.*placement rules feature is disabled/.test(text)
+/**
+ * Reads the replies whose command only the file's name reveals: those about schedulers, and "placement rules are
+ * disabled".
+ */
+function contentsByName(expectedKind: DumpKind | undefined, text: string): DumpContents | undefined {
+  if (expectedKind === 'paused' || expectedKind === 'evict-leader' || expectedKind === 'grant-leader')
+    return readSchedulerDump(expectedKind, text);
+  return expectedKind === 'rules' && /^.*placement rules feature is disabled/.test(text)
     ? { kind: 'rules-off' }
     : undefined;
 }
 
-/** Returns the finding for an unusable file. A file with an unknown name may be unrelated, so it gets no finding. */
-function refusal(
+/**
+ * Returns the finding for an unusable file. If neither its content nor its name identifies a kind of dump, the file may
+ * be unrelated and gets no finding.
+ */
+function unusableFileFinding(
   block: Block,
   from: number,
-  content: 'one' | undefined,
-  wanted: DumpKind | undefined,
+  detectedKind: 'one' | undefined,
+  expectedKind: DumpKind | undefined,
 ): Finding | undefined {
   const { text } = block;
-  const command = dumpCommands[wanted ?? 'stores'];
-  const at = { block, from, to: Math.min(from + 1, text.length) };
-  if (content === 'one')
-    return newFinding(dumpCode.wrongFile, 'error', at, messages.oneOnly, { args: { command } });
-  if (wanted === undefined) return undefined;
-  const first = text.slice(from).trimStart();
-  if (first === '') {
+  const command = dumpCommands[expectedKind ?? 'stores'];
+  const place = { block, from, to: Math.min(from + 1, text.length) };
+  if (detectedKind === 'one')
+    return newFinding(dumpCode.wrongFile, 'error', place, messages.singleItemReply, { args: { command } });
+  if (expectedKind === undefined) return undefined;
+  const body = text.slice(from).trimStart();
+  if (body === '') {
     return newFinding(dumpCode.empty, 'error', { block, from: 0, to: 0 }, messages.emptyFile, {
       args: { command },
     });
@@ -126,63 +141,72 @@ function refusal(
     return newFinding(dumpCode.broken, 'error', { block, from: 0, to: 0 }, messages.binary, {
       args: { command },
     });
-  // PD's error replies begin like a JSON list: `[500] "…"`, `[PD:apiutil:…]`.
-  if (!/^[[{]/.test(first) || /^\[(?:\d{3}\] |PD:)/.test(first)) {
-    const line = first.split('\n', 1)[0] ?? '';
+  // PD's error replies, such as `[500] "…"` and `[PD:apiutil:…]`, begin like a JSON list, so they need their own
+  // test.
+  if (!/^[[{]/.test(body) || /^\[(?:\d{3}\] |PD:)/.test(body)) {
+    const line = body.split('\n', 1)[0] ?? '';
     const args = { text: line.slice(0, 160).trim(), command };
     return newFinding(dumpCode.broken, 'error', { block, from, to: from + line.length }, replyMessage(line), {
       args,
     });
   }
-  const fault = faultOf(text, from);
-  if (fault !== undefined) return broken(block, fault, wanted);
-  const isEmpty = /^(?:\[\s*\]|\{\s*\})\s*$/.test(first);
+  const fault = syntaxFaultOf(text, from);
+  if (fault !== undefined) return syntaxFinding(block, fault, expectedKind);
+  const isEmpty = /^(?:\[\s*\]|\{\s*\})\s*$/.test(body);
   return isEmpty
-    ? newFinding(dumpCode.empty, 'warning', at, messages.emptyList)
-    : newFinding(dumpCode.wrongFile, 'error', at, messages.noDump, { args: { command } });
+    ? newFinding(dumpCode.empty, 'warning', place, messages.emptyList)
+    : newFinding(dumpCode.wrongFile, 'error', place, messages.noDump, { args: { command } });
 }
 
-/** Returns the message for an error reply. Two errors have their own advice, because repeating the dump does not help. */
+/**
+ * Returns the message for an error reply. "Not bootstrapped" and "no leader" have their own advice, because taking the
+ * dump again does not help.
+ */
 function replyMessage(line: string): Template {
   if (line.includes('ErrNotBootstrapped')) return messages.notBootstrapped;
-  return /ErrRedirectNoLeader|no leader/.test(line) ? messages.noLeader : messages.answer;
+  return /ErrRedirectNoLeader|no leader/.test(line) ? messages.noLeader : messages.errorReply;
 }
 
 /** Returns the first JSON syntax error in a text, if any. */
-function faultOf(text: string, from: number): JsonFault | undefined {
+function syntaxFaultOf(text: string, from: number): JsonFault | undefined {
   const cursor = new JsonCursor(text, from);
   cursor.skip();
+  // Text after the JSON value is an error too.
   if (!cursor.atEnd()) cursor.refuse();
   return cursor.fault;
 }
 
-function broken(block: Block, { kind, from, to }: JsonFault, content: DumpKind): Finding {
-  const template = kind === 'cut' ? messages.cut : messages.stray;
+/** Returns the finding for a JSON syntax error: the text is cut off, or has a stray character. */
+function syntaxFinding(block: Block, { kind, from, to }: JsonFault, detectedKind: DumpKind): Finding {
+  const template = kind === 'cut' ? messages.cutOff : messages.invalidJson;
   // For an error at the end of the text, underline the last character.
   const at = { block, from: Math.max(0, Math.min(from, to - 1)), to };
-  return newFinding(dumpCode.broken, 'error', at, template, { args: { command: dumpCommands[content] } });
+  return newFinding(dumpCode.broken, 'error', at, template, {
+    args: { command: dumpCommands[detectedKind] },
+  });
 }
 
-interface Contents {
+/** The result of parsing a dump. `fault` is its JSON syntax error, if any. */
+interface ParsedDump {
   readonly contents?: DumpContents;
   readonly fault: JsonFault | undefined;
   readonly findings: readonly Finding[];
 }
 
-function contentsOf(
+function parseDump(
   kind: Exclude<DumpKind, SchedulerDump['kind']>,
   block: Block,
   from: number,
-  whole: LongText,
-): Contents {
+  fullText: LongText,
+): ParsedDump {
   if (kind === 'regions') {
-    const { regions, fault, findings } = readRegions(block, from, whole);
+    const { regions, fault, findings } = readRegions(block, from, fullText);
     return { ...(regions === undefined ? {} : { contents: { kind, regions } }), fault, findings };
   }
-  const fault = faultOf(block.text, from);
+  const fault = syntaxFaultOf(block.text, from);
   // The text before the JSON is replaced with spaces, so that positions match the file.
-  const blank = { ...block, text: ' '.repeat(from) + block.text.slice(from) };
-  const root = fault === undefined ? parseJson(blank).documents[0]?.root : undefined;
+  const paddedBlock = { ...block, text: ' '.repeat(from) + block.text.slice(from) };
+  const root = fault === undefined ? parseJson(paddedBlock).documents[0]?.root : undefined;
   const map = asMap(root);
   if (root === undefined) return { fault, findings: [] };
   if (kind === 'rules') return { contents: { kind, root }, fault, findings: [] };
@@ -233,7 +257,7 @@ function readSchedulerDump(kind: SchedulerDump['kind'], text: string): Scheduler
     const names = stringList(value);
     return names && { kind, names };
   }
-  // PD answers 404 for a scheduler that does not run.
+  // PD answers 404 for a scheduler that does not run, so no store is affected by it.
   if (/^\[?404\b/.test(text)) return { kind, storeIds: [] };
   if (typeof value !== 'object' || value === null || !('store-id-ranges' in value)) return undefined;
   return { kind, storeIds: Object.keys(value['store-id-ranges'] ?? {}).map(Number) };

@@ -1,4 +1,4 @@
-/** The kinds of pd-ctl dump. This file detects the kind from the content and from the file's name. */
+/** Detects the kind of a dump from its content and from its file name. */
 import { JsonCursor } from '../../../base/text/json/cursor';
 
 export const dumpKinds = [
@@ -27,10 +27,14 @@ export const dumpCommands: Readonly<Record<DumpKind, string>> = {
   rules: 'pd-ctl config placement-rules rule-bundle load --out=',
 };
 
-/** The kind that is detected from the content. `one` is the reply for a single store or Region, which is not usable. */
+/**
+ * The kind that is detected from the content. The value `'one'` stands for pd-ctl's reply about a single store or
+ * Region, which is not usable as a dump.
+ */
 export type DumpContent = Exclude<DumpKind, 'paused' | 'evict-leader' | 'grant-leader'> | 'one' | undefined;
 
-const deciding: readonly (readonly [string, DumpContent])[] = [
+/** The JSON keys that identify a kind. */
+const distinctiveKeys: readonly (readonly [string, DumpContent])[] = [
   ['stores', 'stores'],
   ['regions', 'regions'],
   ['members', 'members'],
@@ -46,30 +50,35 @@ const deciding: readonly (readonly [string, DumpContent])[] = [
   ['start_key', 'one'],
 ];
 
-/** Detects a dump's kind from its first distinctive key. A top-level list can only be rules or the health of members. */
-export function contentOf(text: string, from: number): DumpContent {
+/**
+ * Detects a dump's kind from its first distinctive key. The JSON begins at the offset `from`. A top-level list can
+ * only be placement rules or the health of PD's members.
+ */
+export function dumpKindByContent(text: string, from: number): DumpContent {
   const cursor = new JsonCursor(text, from);
-  const kind = cursor.kind();
-  if (kind === 'array') {
+  const jsonType = cursor.kind();
+  if (jsonType === 'array') {
     cursor.enter();
-    if (!cursor.item() || cursor.kind() !== 'object') return undefined;
-    const content = firstKey(cursor, [...deciding, ['health', 'health']]);
+    const startsWithObject = cursor.item() && cursor.kind() === 'object';
+    if (!startsWithObject) return undefined;
+    const content = kindByFirstDistinctiveKey(cursor, [...distinctiveKeys, ['health', 'health']]);
     return content === 'rules' || content === 'health' ? content : undefined;
   }
-  return kind === 'object' ? firstKey(cursor) : undefined;
+  return jsonType === 'object' ? kindByFirstDistinctiveKey(cursor) : undefined;
 }
 
-function firstKey(cursor: JsonCursor, keys = deciding): DumpContent {
+/** Reads the object at the cursor, and returns the kind of its first key that `keys` lists. */
+function kindByFirstDistinctiveKey(cursor: JsonCursor, keys = distinctiveKeys): DumpContent {
   cursor.enter();
   for (let key = cursor.key(); key !== undefined; key = cursor.key()) {
-    const found = keys.find(([name]) => name === key);
-    if (found !== undefined) return found[1];
+    const match = keys.find(([name]) => name === key);
+    if (match !== undefined) return match[1];
     cursor.skip();
   }
   return undefined;
 }
 
-const names: readonly (readonly [RegExp, DumpKind])[] = [
+const fileNamePatterns: readonly (readonly [RegExp, DumpKind])[] = [
   [/^stores?(?:-state-\d)*$/, 'stores'],
   [/^(?:pd-?)?config(?:-show)?(?:-all)?$/, 'config'],
   [/^members?$/, 'members'],
@@ -84,11 +93,11 @@ const names: readonly (readonly [RegExp, DumpKind])[] = [
 /** Returns the kind that a file's name suggests, as for `state/store.json`, or undefined if the name is unknown. */
 export function kindByName(path: string): DumpKind | undefined {
   const stem = (path.split('/').at(-1) ?? '').replace(/\.json$/i, '').toLowerCase();
-  return names.find(([pattern]) => pattern.test(stem.replaceAll('_', '-')))?.[1];
+  return fileNamePatterns.find(([pattern]) => pattern.test(stem.replaceAll('_', '-')))?.[1];
 }
 
 /** Returns the offset at which the JSON begins, after any byte order mark and the banner line of `tiup ctl`. */
 export function jsonStart(text: string): number {
-  const found = /^[\s\uFEFF]*(?:Starting component [^\n]*\n\s*)?/.exec(text);
-  return found?.[0].length ?? 0;
+  const match = /^[\s\uFEFF]*(?:Starting component [^\n]*\n\s*)?/.exec(text);
+  return match?.[0].length ?? 0;
 }

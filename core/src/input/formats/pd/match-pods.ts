@@ -4,19 +4,20 @@ import { groupBy } from '../../../base/collections/maps';
 import type { Cluster, Instance } from '../../cluster/cluster';
 import { mayBeSamePod, parsePodAddress, parsePodId, podIds } from '../operator/pod-address';
 
-interface Addressed {
+/** An entry of a dump, such as a store or a PD member. Its address may be only a Pod's name. */
+interface DumpEntry {
   readonly address: string;
-  /** The namespace of a Pod that kubectl lists only by its name. */
+  /** Holds the namespace if kubectl lists the Pod only by its name. */
   readonly owner?: { readonly namespace: string };
 }
 
 /** Returns the dumped entry of each Pod. An entry in the cluster's namespace is preferred, and none is used twice. */
-export function matchPods<T extends Addressed>(
+export function matchPods<T extends DumpEntry>(
   { kind, kubernetes }: Cluster,
   pods: readonly Instance[],
   dumped: readonly T[],
 ): Map<Instance, T> {
-  const all = dumped.map((item) => ({
+  const candidates = dumped.map((item) => ({
     item,
     ...(parsePodAddress(item.address) ?? {
       ...parsePodId(item.address),
@@ -24,41 +25,48 @@ export function matchPods<T extends Addressed>(
       domain: '',
     }),
   }));
-  const byName = groupBy(all, ({ pod }) => pod);
+  const byName = groupBy(candidates, ({ pod }) => pod);
   const matched = new Map<Instance, T>();
-  const taken = new Set<T>();
-  const give = (instance: Instance, fitting: typeof all) => {
-    const free = fitting.filter(({ item }) => !taken.has(item));
-    const best = free.find(({ namespace }) => namespace === kubernetes?.namespace) ?? free[0];
+  const usedEntries = new Set<T>();
+  const assignBestCandidate = (instance: Instance, fittingCandidates: typeof candidates) => {
+    const unused = fittingCandidates.filter(({ item }) => !usedEntries.has(item));
+    const best = unused.find(({ namespace }) => namespace === kubernetes?.namespace) ?? unused[0];
     if (best === undefined) return;
     matched.set(instance, best.item);
-    taken.add(best.item);
+    usedEntries.add(best.item);
   };
   for (const instance of pods) {
-    const own = parsePodId(instance.id);
-    const namesakes = byName.get(own.pod) ?? [];
-    // An import lists a store outside Kubernetes under its address.
-    const fits = (one: (typeof all)[number]) =>
-      instance.id.includes(':') ? one.item.address === instance.id : mayBeSamePod(own, one);
-    give(instance, namesakes.filter(fits));
+    const podAddress = parsePodId(instance.id);
+    const namesakes = byName.get(podAddress.pod) ?? [];
+    // The id of an imported store outside Kubernetes is its address with a port, so it must match exactly.
+    const fits = (candidate: (typeof candidates)[number]) =>
+      instance.id.includes(':')
+        ? candidate.item.address === instance.id
+        : mayBeSamePod(podAddress, candidate);
+    assignBestCandidate(instance, namesakes.filter(fits));
   }
   if (kind !== 'operator-v2') return matched;
-  // TiDB Operator 2 gives each Pod's name a random suffix, so a group's Pods are matched in order.
-  const byGroup = groupBy(all, ({ pod }) => stemOf(pod));
+  // TiDB Operator v2 gives each Pod's name a random suffix. So the Pods that are still unmatched are matched in
+  // order, by their names without that suffix.
+  const byNameWithoutSuffix = groupBy(candidates, ({ pod }) => withoutSuffix(pod));
   for (const instance of pods) {
-    if (!matched.has(instance)) give(instance, byGroup.get(stemOf(instance.id)) ?? []);
+    if (!matched.has(instance))
+      assignBestCandidate(instance, byNameWithoutSuffix.get(withoutSuffix(instance.id)) ?? []);
   }
   return matched;
 }
 
-function stemOf(pod: string): string {
+function withoutSuffix(pod: string): string {
   return pod.slice(0, pod.lastIndexOf('-'));
 }
 
-/** Returns an id, unique within the dump, for a Pod that only the dump lists. Returns any other address unchanged. */
-export function dumpedPodId(address: string, dumped: readonly Addressed[]): string {
-  const own = parsePodAddress(address);
-  return own === undefined
+/**
+ * Returns the id for a Pod that only the dump lists. The id is unique within the dump. An address that is not a Pod's
+ * is returned unchanged.
+ */
+export function dumpedPodId(address: string, dumped: readonly DumpEntry[]): string {
+  const podAddress = parsePodAddress(address);
+  return podAddress === undefined
     ? address
-    : podIds(dumped.flatMap((one) => parsePodAddress(one.address) ?? []))(own);
+    : podIds(dumped.flatMap((one) => parsePodAddress(one.address) ?? []))(podAddress);
 }

@@ -9,7 +9,7 @@ import type { RunningMember, RunningStore } from '../../cluster/running';
 import { findPath } from '../keys';
 import { matchPods } from './match-pods';
 
-/** A node in the output of a program. */
+/** A node as a command such as `tiup cluster display` or `kubectl get pods` lists it. */
 interface PrintedNode {
   readonly component: Instance['role'];
   readonly address: string;
@@ -18,32 +18,34 @@ interface PrintedNode {
 export interface Matched {
   readonly storeOf: ReadonlyMap<Instance, RunningStore>;
   /** The stores that match no instance. */
-  readonly others: readonly RunningStore[];
+  readonly unmatchedStores: readonly RunningStore[];
 }
 
+/** Matches each instance that is a store with PD's store: by Pod on Kubernetes, and otherwise by address. */
 export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): Matched {
-  // If two stores have the same address, prefer the store that is not a Tombstone.
+  // The Tombstone stores are inserted first, so that a live store with the same address replaces them.
   const byAddress = new Map<string, RunningStore>();
-  const living = (store: RunningStore) => (store.state === 'Tombstone' ? 1 : 0);
-  for (const store of [...stores].sort((a, b) => living(b) - living(a)))
-    byAddress.set(plain(store.address), store);
-  const listed = cluster.instances.filter(isStore);
+  const tombstoneRank = (store: RunningStore) => (store.state === 'Tombstone' ? 1 : 0);
+  for (const store of [...stores].sort((a, b) => tombstoneRank(b) - tombstoneRank(a)))
+    byAddress.set(normalizeAddress(store.address), store);
+  const storeInstances = cluster.instances.filter(isStore);
+  // On Kubernetes, `matchPods` fills the map at once. Otherwise the map starts empty, and the loop below fills it.
   const storeOf =
     cluster.kubernetes === undefined
       ? new Map<Instance, RunningStore>()
       : matchPods(
           cluster,
-          listed,
-          [...byAddress.values()].sort((a, b) => living(a) - living(b)),
+          storeInstances,
+          [...byAddress.values()].sort((a, b) => tombstoneRank(a) - tombstoneRank(b)),
         );
-  for (const instance of cluster.kubernetes === undefined ? listed : []) {
-    const found = addressesOf(instance)
-      .map((address) => byAddress.get(plain(address)))
+  for (const instance of cluster.kubernetes === undefined ? storeInstances : []) {
+    const matchingStore = addressesOf(instance)
+      .map((address) => byAddress.get(normalizeAddress(address)))
       .find((store) => store !== undefined);
-    if (found !== undefined) storeOf.set(instance, found);
+    if (matchingStore !== undefined) storeOf.set(instance, matchingStore);
   }
-  const taken = new Set(storeOf.values());
-  return { storeOf, others: stores.filter((store) => !taken.has(store)) };
+  const matchedStores = new Set(storeOf.values());
+  return { storeOf, unmatchedStores: stores.filter((store) => !matchedStores.has(store)) };
 }
 
 /** Returns the PD member of an instance, matched by address or Pod, or else by name. */
@@ -51,7 +53,7 @@ export function memberOf(cluster: Cluster, { role, name, id }: Instance): Runnin
   const members = role === 'pd' ? cluster.running?.state.members : undefined;
   if (members === undefined) return undefined;
   return (
-    members.find(({ address }) => plain(address) === plain(id)) ??
+    members.find(({ address }) => normalizeAddress(address) === normalizeAddress(id)) ??
     membersOfPods(cluster).get(id) ??
     members.find((member) => member.name === (name?.value ?? id))
   );
@@ -65,17 +67,20 @@ export function instanceFinder(
   const byName = new Map(
     cluster.instances.flatMap((instance) =>
       [instance.id, ...addressesOf(instance)].map(
-        (name) => [`${instance.role} ${plain(name)}`, instance] as const,
+        (name) => [`${instance.role} ${normalizeAddress(name)}`, instance] as const,
       ),
     ),
   );
   const pods = cluster.instances.filter(({ host }) => host === undefined);
-  // One paste may list a Pod twice: by its name, and by its address.
-  const lists = [...groupBy(nodes, ({ address }) => address.includes(':')).values()];
-  const matched = lists.flatMap((list) => [...matchPods(cluster, pods, list)]);
-  const ofPods = new Map(matched.map(([instance, node]) => [node, instance]));
+  // Pasted output may list a Pod twice: by its name, and by its address with a port. The two forms are matched
+  // separately, so that both find the Pod.
+  const nodesByForm = [...groupBy(nodes, ({ address }) => address.includes(':')).values()];
+  const matched = nodesByForm.flatMap((list) => [...matchPods(cluster, pods, list)]);
+  const instanceByPodNode = new Map(matched.map(([instance, node]) => [node, instance]));
   return (node) =>
-    pods.length > 0 ? ofPods.get(node) : byName.get(`${node.component} ${plain(node.address)}`);
+    pods.length > 0
+      ? instanceByPodNode.get(node)
+      : byName.get(`${node.component} ${normalizeAddress(node.address)}`);
 }
 
 /** Returns the PD member of each Pod, by the Pod's id. */
@@ -86,7 +91,7 @@ const membersOfPods = remembered((cluster: Cluster): ReadonlyMap<string, Running
 });
 
 /** Normalizes an address. PD writes an IPv6 address in brackets, but an instance's id does not. */
-function plain(address: string): string {
+function normalizeAddress(address: string): string {
   return address.toLowerCase().replace(/[[\]]/g, '');
 }
 

@@ -10,45 +10,52 @@ export interface Merged {
   readonly differ: boolean;
 }
 
-/** Merges two dumps. For a setting `one` wins, and for a node the worse state. Undefined for kinds that cannot be merged. */
-export function mergeContents(one: DumpContents, other: DumpContents): Merged | undefined {
-  if (one.kind === 'config' && other.kind === 'config') {
-    const config = mergeConfigs(one.config, other.config);
-    return { contents: { ...one, config }, differ: configsDiffer(one.config, other.config) };
+/**
+ * Merges two dumps. For a setting, the value in `preferred` wins. For a store or a member, the worse state wins.
+ * Returns undefined for kinds that cannot be merged.
+ */
+export function mergeContents(preferred: DumpContents, other: DumpContents): Merged | undefined {
+  if (preferred.kind === 'config' && other.kind === 'config') {
+    const config = mergeConfigs(preferred.config, other.config);
+    return { contents: { ...preferred, config }, differ: configsDiffer(preferred.config, other.config) };
   }
-  if (one.kind === 'stores' && other.kind === 'stores') {
-    const { items, differ } = united(
-      one.stores,
+  if (preferred.kind === 'stores' && other.kind === 'stores') {
+    const { items, differ } = unionKeepingWorse(
+      preferred.stores,
       other.stores,
       ({ id }) => id,
       (a, b) => isWorse(a.state, b.state),
     );
-    return { contents: { ...one, stores: items }, differ };
+    return { contents: { ...preferred, stores: items }, differ };
   }
-  if (one.kind === 'health' && other.kind === 'health') {
-    const { items, differ } = united(
-      one.members,
+  if (preferred.kind === 'health' && other.kind === 'health') {
+    const { items, differ } = unionKeepingWorse(
+      preferred.members,
       other.members,
       ({ name }) => name,
       (a, b) => a.isHealthy === false && b.isHealthy !== false,
     );
-    return { contents: { ...one, members: items }, differ };
+    return { contents: { ...preferred, members: items }, differ };
   }
   return undefined;
 }
 
-function united<T>(
-  one: readonly T[],
+/**
+ * Returns the items of both lists, and keeps the worse of two items with the same key. `differ` is true if one item
+ * of such a pair is worse than the other.
+ */
+function unionKeepingWorse<T>(
+  preferred: readonly T[],
   other: readonly T[],
   keyOf: (item: T) => string | number,
   isWorseThan: (a: T, b: T) => boolean,
 ): { readonly items: T[]; readonly differ: boolean } {
-  const byKey = new Map(one.map((item) => [keyOf(item), item]));
+  const byKey = new Map(preferred.map((item) => [keyOf(item), item]));
   let differ = false;
   for (const item of other) {
-    const known = byKey.get(keyOf(item));
-    if (known === undefined || isWorseThan(item, known)) byKey.set(keyOf(item), item);
-    differ ||= known !== undefined && (isWorseThan(item, known) || isWorseThan(known, item));
+    const existing = byKey.get(keyOf(item));
+    if (existing === undefined || isWorseThan(item, existing)) byKey.set(keyOf(item), item);
+    differ ||= existing !== undefined && (isWorseThan(item, existing) || isWorseThan(existing, item));
   }
   return { items: [...byKey.values()], differ };
 }

@@ -1,9 +1,15 @@
+/** Holds the messages and the codes of the findings about dumps. */
+
 import { tr } from '../../../base/messages/message';
 
 export const messages = {
-  cut: tr('This dump breaks off before its end, and nothing of it is used. Take it again with `{command}`.'),
-  stray: tr('This is not valid JSON, and the file is not used. Take the dump again with `{command}`.'),
-  answer: tr('This is not a dump but a message of pd-ctl: “{text}”. Take the dump again with `{command}`.'),
+  cutOff: tr(
+    'This dump breaks off before its end, and nothing of it is used. Take it again with `{command}`.',
+  ),
+  invalidJson: tr('This is not valid JSON, and the file is not used. Take the dump again with `{command}`.'),
+  errorReply: tr(
+    'This is not a dump but a message of pd-ctl: “{text}”. Take the dump again with `{command}`.',
+  ),
   binary: tr(
     'This file is binary, for example an archive. Unpack it, or take the dump again with `{command}`.',
   ),
@@ -21,13 +27,15 @@ export const messages = {
   otherDump: tr(
     'The name of this file says output of `{wanted}`, but it contains that of `{command}` and is read as such.',
   ),
-  oneOnly: tr('This is the answer for one store or Region only, and is not used. Take all with `{command}`.'),
+  singleItemReply: tr(
+    'This is the answer for one store or Region only, and is not used. Take all with `{command}`.',
+  ),
   noDump: tr('This is not a known output of pd-ctl, and is not used. Expected the output of `{command}`.'),
   twice: tr('There are two dumps of this kind: {other} is used.'),
   differ: tr(
     'This dump contradicts {other}. The settings of that one are used, and the worse state of each node.',
   ),
-  count: tr(
+  countMismatch: tr(
     '`count` says {count}, but {found} are listed: this is a part only, and shares made from it are wrong. Take it again with `{command}`.',
   ),
   sameStore: tr('Store {id} is listed twice; the later entry is used.'),
@@ -38,8 +46,9 @@ export const messages = {
     'Stores {one} and {other} have the same address {address}: PD counts two, but one process answers. The old one must become Tombstone and be removed (`pd-ctl store delete {one}`, then `store remove-tombstone`).',
   ),
   firstStore: tr('Store {id}.'),
-  noId: tr('This entry has no {what} and is left out.'),
+  missingField: tr('This entry has no {what} and is left out.'),
   badValue: tr('“{text}” cannot be read as {what}; it is left out.'),
+  // This phrase and the next fill `{what}` in `badValue`.
   size: tr('a size'),
   state: tr('the state of a store'),
   needsStores: tr(

@@ -1,9 +1,10 @@
-/** Reads a peer of a Region from PD's JSON with a streaming cursor. */
+/** Reads a peer of a Region from PD's JSON with a streaming cursor. Each function consumes exactly one JSON value. */
 
 import type { JsonCursor } from '../../../base/text/json/cursor';
 import type { Peer, PeerRole } from '../../../engines/placement/model/region';
 
-const roleNames: Readonly<Record<string, PeerRole>> = {
+/** The roles by their lower-case name or their number in PD's JSON. Any other peer is a voter. */
+const roleByName: Readonly<Record<string, PeerRole>> = {
   learner: 'learner',
   incomingvoter: 'incomingVoter',
   demotingvoter: 'demotingVoter',
@@ -24,22 +25,23 @@ export function readPeer(cursor: JsonCursor): Peer {
   }
   cursor.enter();
   for (let key = cursor.key(); key !== undefined; key = cursor.key()) {
-    if (key === 'id') id = numberAt(cursor);
-    else if (key === 'store_id') storeId = numberAt(cursor);
+    if (key === 'id') id = readJsonNumber(cursor);
+    else if (key === 'store_id') storeId = readJsonNumber(cursor);
     else if (key === 'role' || key === 'role_name') {
+      // `plain` returns the source text of a number.
       const text = cursor.kind() === 'string' ? cursor.string() : cursor.plain();
-      role = roleNames[text.toLowerCase()] ?? role;
+      role = roleByName[text.toLowerCase()] ?? role;
     } else if (key === 'is_learner' || key === 'is_witness') {
-      const yes = flagAt(cursor);
-      if (yes && key === 'is_learner') role = 'learner';
-      if (yes && key === 'is_witness') isWitness = true;
+      const isSet = readBoolean(cursor);
+      if (isSet && key === 'is_learner') role = 'learner';
+      if (isSet && key === 'is_witness') isWitness = true;
     } else cursor.skip();
   }
   return { id, storeId, role, isWitness };
 }
 
 /** Reads a number, which may be in quotes. Returns 0 for any other value. */
-export function numberAt(cursor: JsonCursor): number {
+export function readJsonNumber(cursor: JsonCursor): number {
   const kind = cursor.kind();
   if (kind === 'string') return Number(cursor.string());
   if (kind === 'number') return cursor.number();
@@ -47,7 +49,8 @@ export function numberAt(cursor: JsonCursor): number {
   return 0;
 }
 
-function flagAt(cursor: JsonCursor): boolean {
+/** Reads a boolean. The cursor's kind `word` covers `true`, `false` and `null`. */
+function readBoolean(cursor: JsonCursor): boolean {
   if (cursor.kind() === 'word') return cursor.plain() === 'true';
   cursor.skip();
   return false;

@@ -1,4 +1,7 @@
-/** Reads the output of `pd-ctl region` in one pass, and stores the Regions and their peers in columns. */
+/**
+ * Reads the output of `pd-ctl region` in one pass. To save memory, it stores the Regions and their peers in columns:
+ * one typed array for each field.
+ */
 
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
@@ -11,44 +14,51 @@ import { peerRoles, type RunningRegions } from '../../cluster/running';
 import { IdSet } from './id-set';
 import { dumpCommands } from './kind';
 import { dumpCode, messages } from './messages';
-import { numberAt, readPeer } from './peer';
+import { readJsonNumber, readPeer } from './peer';
 
 export interface ReadRegions {
   readonly regions: RunningRegions | undefined;
+  /** The JSON syntax error, if any. */
   readonly fault: JsonFault | undefined;
   readonly findings: readonly Finding[];
 }
 
-/** Reads all Regions of `text`, whose JSON begins at `from`. `block` holds the beginning of the text, for places. */
+/**
+ * Reads all Regions of `text`, whose JSON begins at the offset `from`. `block` holds only the beginning of the text,
+ * and the places of the findings refer to that block.
+ */
 export function readRegions(block: Block, from: number, text: LongText): ReadRegions {
+  // The cursor starts with an empty buffer and streams the text.
   const cursor = new JsonCursor('', 0, text.from(from), from);
   const table = new Table();
-  let count: { readonly value: number; readonly at: Place } | undefined;
+  let statedCount: { readonly value: number; readonly at: Place } | undefined;
   let place: Place = { block, from, to: from + 1 };
+  // `kind` is called only to move the cursor to the opening brace.
   cursor.kind();
   cursor.enter();
   for (let key = cursor.key(); key !== undefined; key = cursor.key()) {
-    const at: Place = { block, from: cursor.from, to: cursor.to };
+    const keyPlace: Place = { block, from: cursor.from, to: cursor.to };
     if (key === 'regions' && cursor.kind() === 'array') {
-      place = at;
+      place = keyPlace;
       cursor.enter();
       while (cursor.item()) readRegion(cursor, table);
     } else if (key === 'count' && cursor.kind() === 'number') {
-      count = { value: cursor.number(), at: { block, from: cursor.from, to: cursor.to } };
+      statedCount = { value: cursor.number(), at: { block, from: cursor.from, to: cursor.to } };
     } else cursor.skip();
   }
+  // Text after the JSON value is an error too.
   if (!cursor.atEnd()) cursor.refuse();
   if (cursor.fault !== undefined) return { regions: undefined, fault: cursor.fault, findings: [] };
   const command = dumpCommands.regions;
   const findings: Finding[] = [];
-  const { listed, twice } = table;
+  const { listed, firstRepeatedId } = table;
   if (listed === 0) findings.push(newFinding(dumpCode.empty, 'warning', place, messages.emptyList));
-  else if (count !== undefined && count.value !== listed) {
-    const args = { count: count.value, found: listed, command };
-    findings.push(newFinding(dumpCode.count, 'warning', count.at, messages.count, { args }));
+  else if (statedCount !== undefined && statedCount.value !== listed) {
+    const args = { count: statedCount.value, found: listed, command };
+    findings.push(newFinding(dumpCode.count, 'warning', statedCount.at, messages.countMismatch, { args }));
   }
-  if (twice !== undefined) {
-    const args = { count: table.repeats, id: twice, command };
+  if (firstRepeatedId !== undefined) {
+    const args = { count: table.repeats, id: firstRepeatedId, command };
     findings.push(newFinding(dumpCode.duplicate, 'warning', place, messages.sameRegion, { args }));
   }
   return { regions: listed === 0 ? undefined : table.columns(place, text), fault: undefined, findings };
@@ -56,13 +66,16 @@ export function readRegions(block: Block, from: number, text: LongText): ReadReg
 
 /** The Regions that have been read so far. If a Region is listed twice, the first entry is kept. */
 class Table {
+  /** The number of Regions in the dump, including repeated ones. */
   listed = 0;
+  /** The number of entries that repeat an earlier Region. */
   repeats = 0;
   /** The id of the first Region that was listed twice. */
-  twice: number | undefined;
+  firstRepeatedId: number | undefined;
   private readonly seen = new IdSet();
   private readonly ids = new Column(Float64Array);
   private readonly offsets = new Column(Float64Array);
+  /** For each Region, the index of its first peer in `stores` and `roles`, which have one entry for each peer. */
   private readonly starts = new Column(Uint32Array);
   private readonly stores = new Column(Float64Array);
   private readonly roles = new Column(Uint8Array);
@@ -73,13 +86,13 @@ class Table {
     this.roles.push(roleIndex(peer));
   }
 
-  /** Adds a Region. `offset` is the start of its object in the dump. */
+  /** Adds a Region, or discards its peers if its id is a repeat. `offset` is the start of its object in the dump. */
   add(id: number, offset: number): void {
-    const start = this.peersBefore;
+    const start = this.addedPeerCount;
     this.listed++;
     if (!Number.isNaN(id) && !this.seen.add(id)) {
       this.repeats++;
-      this.twice ??= id;
+      this.firstRepeatedId ??= id;
       this.stores.length = start;
       this.roles.length = start;
       return;
@@ -87,12 +100,13 @@ class Table {
     this.ids.push(id);
     this.offsets.push(offset);
     this.starts.push(start);
-    this.peersBefore = this.stores.length;
+    this.addedPeerCount = this.stores.length;
   }
 
   /** The number of peers of the Regions that have been added. */
-  private peersBefore = 0;
+  private addedPeerCount = 0;
 
+  /** Finishes the table and returns its arrays. `starts` gets one more entry, which ends the last Region's peers. */
   columns(place: Place, text: LongText): RunningRegions {
     this.starts.push(this.stores.length);
     return {
@@ -117,7 +131,7 @@ function readRegion(cursor: JsonCursor, table: Table): void {
   let id = Number.NaN;
   cursor.enter();
   for (let key = cursor.key(); key !== undefined; key = cursor.key()) {
-    if (key === 'id') id = numberAt(cursor);
+    if (key === 'id') id = readJsonNumber(cursor);
     else if (key === 'peers' && cursor.kind() === 'array') {
       cursor.enter();
       while (cursor.item()) table.addPeer(readPeer(cursor));
@@ -126,12 +140,12 @@ function readRegion(cursor: JsonCursor, table: Table): void {
   if (cursor.fault === undefined) table.add(id, offset);
 }
 
-/** Returns the index of a peer's role. A voting witness has its own role, because it holds no data. */
+/** Returns the index of a peer's role in `peerRoles`. A voting witness has its own role, because it holds no data. */
 function roleIndex({ role, isWitness }: Peer): number {
-  return isWitness && role === 'voter' ? witness : indexOfRole[role];
+  return isWitness && role === 'voter' ? witnessRoleIndex : indexOfRole[role];
 }
 
-const witness = peerRoles.indexOf('witness');
+const witnessRoleIndex = peerRoles.indexOf('witness');
 const indexOfRole: Readonly<Record<Peer['role'], number>> = {
   voter: peerRoles.indexOf('voter'),
   learner: peerRoles.indexOf('learner'),

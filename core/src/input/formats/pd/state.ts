@@ -15,88 +15,94 @@ export interface ReadState {
   readonly findings: readonly Finding[];
 }
 
-type Of<K extends DumpContents['kind']> = DumpContents & { kind: K };
+type ContentsOfKind<K extends DumpContents['kind']> = DumpContents & { kind: K };
 
 /**
- * Combines dumps. Settings merge field by field, and stores and members one by one. Of other kinds, the best dump is
- * used.
+ * Combines dumps. Several dumps of the settings, the stores or the members' health are merged. Of any other kind,
+ * only the best dump is used, as `bestFirst` ranks them.
  */
 export function stateOf(dumps: readonly Dump[]): ReadState {
   const findings: Finding[] = [];
-  const first = new Map<string, Dump>();
+  const dumpByKind = new Map<string, Dump>();
   for (const dump of dumps.toSorted(bestFirst)) {
     const { contents } = dump;
     if (contents === undefined) continue;
-    const before = first.get(contents.kind);
-    if (before?.contents === undefined) {
-      first.set(contents.kind, dump);
+    const betterDump = dumpByKind.get(contents.kind);
+    if (betterDump?.contents === undefined) {
+      dumpByKind.set(contents.kind, dump);
       continue;
     }
-    const merged = mergeContents(before.contents, contents);
-    if (merged !== undefined) first.set(contents.kind, { ...before, contents: merged.contents });
-    // Rule groups may be dumped into one file each, so those files are not duplicates.
-    if (merged === undefined ? contents.kind === 'rules-off' || isOneGroup(dump) : !merged.differ) continue;
+    const merged = mergeContents(betterDump.contents, contents);
+    if (merged !== undefined) dumpByKind.set(contents.kind, { ...betterDump, contents: merged.contents });
+    // Each rule group may be dumped into its own file, so such files are not duplicates.
+    const mayRepeat = contents.kind === 'rules-off' || isOneGroup(dump);
+    const needsWarning = merged === undefined ? !mayRepeat : merged.differ;
+    if (!needsWarning) continue;
     const template = merged === undefined ? messages.twice : messages.differ;
     findings.push(
-      newFinding(dumpCode.wrongFile, 'warning', dump.place, template, { args: { other: before.path } }),
+      newFinding(dumpCode.wrongFile, 'warning', dump.place, template, { args: { other: betterDump.path } }),
     );
   }
-  const head = dumps.find(({ contents }) => contents !== undefined);
-  if (head === undefined) return { state: undefined, findings };
-  const get = <K extends DumpContents['kind']>(kind: K) => first.get(kind)?.contents as Of<K> | undefined;
-  const stores = get('stores')?.stores;
-  const regions = get('regions')?.regions;
+  const firstUsableDump = dumps.find(({ contents }) => contents !== undefined);
+  if (firstUsableDump === undefined) return { state: undefined, findings };
+  const contentsOf = <K extends DumpContents['kind']>(kind: K) =>
+    dumpByKind.get(kind)?.contents as ContentsOfKind<K> | undefined;
+  const stores = contentsOf('stores')?.stores;
+  const regions = contentsOf('regions')?.regions;
   if (regions !== undefined) findings.push(...regionFindings(regions, stores));
   const state = present<RunningState>({
-    place: (first.get('stores') ?? head).place,
+    place: (dumpByKind.get('stores') ?? firstUsableDump).place,
     schedulerStores: {
-      'evict-leader': get('evict-leader')?.storeIds,
-      'grant-leader': get('grant-leader')?.storeIds,
+      'evict-leader': contentsOf('evict-leader')?.storeIds,
+      'grant-leader': contentsOf('grant-leader')?.storeIds,
     },
-    pausedSchedulers: get('paused')?.names,
-    rulesOff: first.get('rules-off')?.place,
+    pausedSchedulers: contentsOf('paused')?.names,
+    rulesOff: dumpByKind.get('rules-off')?.place,
     stores,
-    config: get('config')?.config,
-    members: (get('health') ?? get('members'))?.members,
-    leader: get('members')?.members.find(({ isLeader }) => isLeader)?.name,
+    config: contentsOf('config')?.config,
+    members: (contentsOf('health') ?? contentsOf('members'))?.members,
+    leader: contentsOf('members')?.members.find(({ isLeader }) => isLeader)?.name,
+    // Keep the Regions only if there is a dump of the stores, because Regions name their stores only by id.
     regions: stores && regions,
   });
   return { state, findings };
 }
 
 /**
- * Sorts the file with the usual name first, and then the largest. `regions/check/down-peer` or `config/replicate` is
- * partial.
+ * Orders dumps so that the most complete comes first: a file whose name matches its kind, and then the largest. Other
+ * files may hold a partial reply, such as that of PD's API `regions/check/down-peer`.
  */
 function bestFirst(one: Dump, other: Dump): number {
-  const isNamed = ({ path, contents }: Dump) => Number(kindByName(path) === contents?.kind);
+  const nameScore = ({ path, contents }: Dump) => Number(kindByName(path) === contents?.kind);
   const size = ({ contents, place }: Dump) =>
     contents?.kind === 'regions' ? contents.regions.count : place.block.text.length;
-  return isNamed(other) - isNamed(one) || size(other) - size(one);
+  return nameScore(other) - nameScore(one) || size(other) - size(one);
 }
 
+/** Returns whether a dump holds the placement rules of a single group. */
 function isOneGroup({ contents }: Dump): boolean {
   return contents?.kind === 'rules' && contents.root.kind === 'map';
 }
 
-/** Returns the dumps of rules that a better dump in the same folder replaces. */
+/** Returns the dumps of placement rules that a better one among `dumps` replaces. */
 export function replacedRuleDumps(dumps: readonly Dump[]): readonly Dump[] {
   const [best, ...others] = dumps.filter(({ contents }) => contents?.kind === 'rules').sort(bestFirst);
   return best === undefined || isOneGroup(best) ? [] : others;
 }
 
-/** Reports stores that have peers but are missing from `pd-ctl store`, which omits Tombstone stores. */
+/** Reports stores that have peers but are missing from the dump of the stores. That dump omits Tombstone stores. */
 function regionFindings(regions: RunningRegions, stores: readonly RunningStore[] | undefined): Finding[] {
   if (stores === undefined) {
     return [newFinding(dumpCode.orphan, 'warning', regions.place, messages.needsStores)];
   }
-  const known = new Set(stores.map(({ id }) => id));
-  const peers = new Map<number, number>();
+  const knownStoreIds = new Set(stores.map(({ id }) => id));
+  const peerCountByUnknownStore = new Map<number, number>();
   for (const store of regions.stores) {
-    if (!known.has(store)) peers.set(store, (peers.get(store) ?? 0) + 1);
+    if (!knownStoreIds.has(store))
+      peerCountByUnknownStore.set(store, (peerCountByUnknownStore.get(store) ?? 0) + 1);
   }
   const command = dumpCommands.stores;
-  return [...peers].map(([store, count]) =>
+  return [...peerCountByUnknownStore].map(([store, count]) =>
     newFinding(dumpCode.orphan, 'warning', regions.place, messages.unknownStore, {
       args: { store, count, command },
     }),

@@ -5,10 +5,10 @@ import { textAt } from '../../../base/text/tree/walk';
 import type { NodeState } from '../../../engines/placement/model/store';
 import type { RunningStatus } from '../../cluster/running';
 
-type Numbers = Omit<RunningStatus, 'nodeState' | 'heartbeatMs' | 'isBusy'>;
+type NumericFields = Omit<RunningStatus, 'nodeState' | 'heartbeatMs' | 'isBusy'>;
 
-/** PD's key for each numeric field. A weight that is not printed is 1. */
-const numbers: Readonly<Record<keyof Numbers, string>> = {
+/** PD's JSON key for each numeric field. */
+const jsonKeyByField: Readonly<Record<keyof NumericFields, string>> = {
   leaderSizeMib: 'leader_size',
   regionSizeMib: 'region_size',
   leaderWeight: 'leader_weight',
@@ -21,6 +21,7 @@ const numbers: Readonly<Record<keyof Numbers, string>> = {
   slowScore: 'slow_score',
 };
 
+/** PD's `node_state` of a store, by its lower-case name or its number. */
 export const nodeStates: Readonly<Record<string, NodeState>> = {
   preparing: 'Preparing',
   serving: 'Serving',
@@ -32,17 +33,18 @@ export const nodeStates: Readonly<Record<string, NodeState>> = {
   '3': 'Removed',
 };
 
+/** Reads the status of a store. `meta` and `status` are the objects `store` and `status` of its entry in the dump. */
 export function readStatus(meta: MapNode | undefined, status: MapNode | undefined): RunningStatus {
   const text = (map: MapNode | undefined, key: string) => textAt(map, key) ?? '';
-  const stated = text(meta, 'node_state_name') || text(meta, 'node_state');
-  const nodeState = nodeStates[stated.toLowerCase()];
-  const heartbeatMs = momentOf(text(status, 'last_heartbeat_ts'), text(meta, 'last_heartbeat'));
-  const found = Object.entries(numbers).flatMap(([name, key]) => {
+  const nodeStateText = text(meta, 'node_state_name') || text(meta, 'node_state');
+  const nodeState = nodeStates[nodeStateText.toLowerCase()];
+  const heartbeatMs = epochMsOf(text(status, 'last_heartbeat_ts'), text(meta, 'last_heartbeat'));
+  const numericEntries = Object.entries(jsonKeyByField).flatMap(([name, key]) => {
     const value = text(status, key);
     return value === '' || !Number.isFinite(Number(value)) ? [] : [[name, Number(value)] as const];
   });
   return {
-    ...(Object.fromEntries(found) as Numbers),
+    ...(Object.fromEntries(numericEntries) as NumericFields),
     ...(nodeState === undefined ? {} : { nodeState }),
     ...(heartbeatMs === undefined ? {} : { heartbeatMs }),
     ...(text(status, 'is_busy') === 'true' ? { isBusy: true } : {}),
@@ -50,12 +52,14 @@ export function readStatus(meta: MapNode | undefined, status: MapNode | undefine
 }
 
 /**
- * Returns milliseconds since 1970, from a time as Go prints it (`2026-08-01T10:00:00.123456789+08:00`) or else from
- * nanoseconds. PD prints the year 1 for "never", which gives undefined.
+ * Returns milliseconds since 1970. It reads `printed`, a time as Go prints it
+ * (`2026-08-01T10:00:00.123456789+08:00`), or else `nanoseconds`. PD prints the year 1 for "never", which is ignored.
  */
-function momentOf(printed: string, nanoseconds: string): number | undefined {
-  const short = printed.replace(/(\.\d{3})\d+/, '$1');
-  const moment = /^\d{4}-\d\d-\d\dT.*(?:Z|[+-]\d\d:\d\d)$/.test(short) ? Date.parse(short) : Number.NaN;
-  if (moment > 0) return moment;
+function epochMsOf(printed: string, nanoseconds: string): number | undefined {
+  const cutToMilliseconds = printed.replace(/(\.\d{3})\d+/, '$1');
+  const epochMs = /^\d{4}-\d\d-\d\dT.*(?:Z|[+-]\d\d:\d\d)$/.test(cutToMilliseconds)
+    ? Date.parse(cutToMilliseconds)
+    : Number.NaN;
+  if (epochMs > 0) return epochMs;
   return Number(nanoseconds) > 0 ? Math.floor(Number(nanoseconds) / 1e6) : undefined;
 }

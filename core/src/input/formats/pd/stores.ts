@@ -45,18 +45,22 @@ export function readStores(root: MapNode): ReadStores {
     }
     byId.set(store.id, store);
   }
-  const at = find(root, 'stores')?.key ?? root;
-  if (items.length === 0) findings.push(newFinding(dumpCode.empty, 'warning', at, messages.emptyList));
+  const listPlace = find(root, 'stores')?.key ?? root;
+  if (items.length === 0) findings.push(newFinding(dumpCode.empty, 'warning', listPlace, messages.emptyList));
   else findings.push(...countFindings(root, items.length));
   const stores = [...byId.values()];
+  // If no store has reported to this PD leader, the states say nothing about the stores, so the dump is rejected.
   if (
     stores.some(({ state }) => state === 'Disconnected' || state === 'Down') &&
     stores.every(hasNotReported)
   ) {
     const args = { command: dumpCommands.stores };
-    return { stores: [], findings: [newFinding(dumpCode.broken, 'error', at, messages.noReports, { args })] };
+    return {
+      stores: [],
+      findings: [newFinding(dumpCode.broken, 'error', listPlace, messages.noReports, { args })],
+    };
   }
-  return { stores, findings: [...findings, ...sameAddresses(stores)] };
+  return { stores, findings: [...findings, ...duplicateAddressFindings(stores)] };
 }
 
 /** Returns whether a store has not reported yet. A new PD leader shows sizes of zero until the store's first heartbeat. */
@@ -65,25 +69,26 @@ function hasNotReported({ state, capacityBytes, availableBytes }: RunningStore):
 }
 
 /** Reports a `count` that differs from the number of listed stores. */
-function countFindings(root: MapNode, found: number): Finding[] {
+function countFindings(root: MapNode, listedCount: number): Finding[] {
   const count = scalarAt(root, 'count');
-  if (count === undefined || Number(count.text) === found) return [];
-  const args = { count: count.text, found, command: dumpCommands.stores };
-  return [newFinding(dumpCode.count, 'warning', count, messages.count, { args })];
+  if (count === undefined || Number(count.text) === listedCount) return [];
+  const args = { count: count.text, found: listedCount, command: dumpCommands.stores };
+  return [newFinding(dumpCode.count, 'warning', count, messages.countMismatch, { args })];
 }
 
-function sameAddresses(stores: readonly RunningStore[]): Finding[] {
-  const living = stores.filter(({ state }) => state !== 'Tombstone');
-  return repeats(living, ({ address }) => address).map(({ first, again }) => {
+function duplicateAddressFindings(stores: readonly RunningStore[]): Finding[] {
+  const liveStores = stores.filter(({ state }) => state !== 'Tombstone');
+  return repeats(liveStores, ({ address }) => address).map(({ first, again }) => {
     const args = { one: first.id, other: again.id, address: again.address };
     const related = [{ at: first.at, message: message(messages.firstStore, { id: first.id }) }];
     return newFinding(dumpCode.address, 'error', again.at, messages.sameAddress, { args, related });
   });
 }
 
+/** Reads one item of the list, and appends its faults to `findings`. `item` is `itemNode` if that is a map. */
 function readStore(
   item: MapNode | undefined,
-  whole: YamlNode,
+  itemNode: YamlNode,
   findings: Finding[],
 ): RunningStore | undefined {
   const meta = mapAt(item, 'store');
@@ -91,9 +96,11 @@ function readStore(
   const id = Number(textAt(meta, 'id'));
   const address = scalarAt(meta, 'address');
   if (!Number.isSafeInteger(id) || address === undefined || address.text === '') {
-    const what = address === undefined || address.text === '' ? 'address' : 'id';
+    const missingField = address === undefined || address.text === '' ? 'address' : 'id';
     findings.push(
-      newFinding(dumpCode.value, 'warning', firstToken(whole), messages.noId, { args: { what } }),
+      newFinding(dumpCode.value, 'warning', firstToken(itemNode), messages.missingField, {
+        args: { what: missingField },
+      }),
     );
     return undefined;
   }
@@ -146,22 +153,28 @@ function readLabels(node: YamlNode | undefined): Label[] {
   });
 }
 
-/** The states by name. The next tables cover the numeric states and the node states of other PD versions. */
-const states: Readonly<Record<string, RunningStoreState>> = {
+/** The states by their lower-case name. */
+const stateByName: Readonly<Record<string, RunningStoreState>> = {
   up: 'Up',
   offline: 'Offline',
   tombstone: 'Tombstone',
   disconnected: 'Disconnected',
   down: 'Down',
 };
-const byNumber: readonly RunningStoreState[] = ['Up', 'Offline', 'Tombstone'];
-const byNodeState: Readonly<Record<NodeState, RunningStoreState>> = {
+/** The states by their number, which some versions of PD print instead of the name. */
+const stateByNumber: readonly RunningStoreState[] = ['Up', 'Offline', 'Tombstone'];
+/** The states by PD's newer field `node_state`. */
+const stateByNodeState: Readonly<Record<NodeState, RunningStoreState>> = {
   Preparing: 'Up',
   Serving: 'Up',
   Removing: 'Offline',
   Removed: 'Tombstone',
 };
 
+/**
+ * Returns a store's state and its place, from the first field that can be read. If no field can be read, the state is
+ * Up, and its place is that of the store's address.
+ */
 function stateOf(
   meta: MapNode | undefined,
   address: ScalarNode,
@@ -173,8 +186,8 @@ function stateOf(
     const text = scalar.text.toLowerCase();
     const nodeState = nodeStates[text];
     const state = key.startsWith('node')
-      ? nodeState && byNodeState[nodeState]
-      : (states[text] ?? byNumber[Number(text)]);
+      ? nodeState && stateByNodeState[nodeState]
+      : (stateByName[text] ?? stateByNumber[Number(text)]);
     if (state !== undefined) return { state, stateAt: scalar };
     const args = { text: scalar.text, what: message(messages.state) };
     findings.push(newFinding(dumpCode.value, 'warning', scalar, messages.badValue, { args }));

@@ -1,9 +1,9 @@
-/** The codes that the reader of plans reports. */
+/** Lists the finding codes that the reader of plans reports, with their severities and titles. */
 
 import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';
 
-export const planDescribed: readonly Described[] = [
+export const planCodeDescriptions: readonly Described[] = [
   { code: 'plan/unknown-key', severity: 'error', title: tr('A key that plans do not have') },
   {
     code: 'plan/wrong-type',

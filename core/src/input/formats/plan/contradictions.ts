@@ -9,9 +9,9 @@ import type { Plan } from './plan';
 import { currencyOf, pricesOf } from './plan';
 
 const messages = {
-  currencies: tr('The other prices are in {currency}. Give all in one currency.'),
-  zone: tr('The application’s zone “{zone}” is not in `sites`. Add it there, or name one of {zones}'),
-  budget: tr(
+  mixedCurrencies: tr('The other prices are in {currency}. Give all in one currency.'),
+  unknownZone: tr('The application’s zone “{zone}” is not in `sites`. Add it there, or name one of {zones}'),
+  budgetWithoutPrices: tr(
     'A budget needs prices, and this catalogue has none. Write `catalogue: aws`, or give each machine a price',
   ),
   noCost: tr('This query has no cost. Add `rows`, the rows that it scans, or `cpuTime`'),
@@ -21,64 +21,74 @@ const messages = {
   reads: tr('reads is {reads}, but the statements read {sum}; leave one of them out'),
 };
 
-/** The tolerance for rounding in a sum of shares. */
-const slack = 0.005;
+/** The tolerance for rounding in a sum of shares. A share is a fraction from 0 to 1. */
+const shareTolerance = 0.005;
 
-/** Returns errors for an unknown zone, mixed currencies, and a budget without prices. */
+/** Returns errors for an application zone that `sites` does not list, mixed currencies, and a cost budget without prices. */
 export function checkContradictions(plan: Plan, codes: Codes): Finding[] {
   const { workload, objectives, sites, catalogue, catalogueName, prices } = plan;
   const findings: Finding[] = [];
   const zones = sites.map(({ zone }) => zone);
   const { zone } = workload;
-  if (zone?.at && zones.length > 0 && !zones.some((one) => one.toLowerCase() === zone.value.toLowerCase()))
+  if (
+    zone?.at &&
+    zones.length > 0 &&
+    !zones.some((siteZone) => siteZone.toLowerCase() === zone.value.toLowerCase())
+  )
     findings.push(
-      schemaError(codes.value, zone.at, messages.zone, { zone: zone.value, zones: zones.join(', ') }),
+      schemaError(codes.value, zone.at, messages.unknownZone, { zone: zone.value, zones: zones.join(', ') }),
     );
   const currency = currencyOf(plan);
   for (const { value, at } of pricesOf(plan))
     if (at && value.high > 0 && (value.currency ?? 'USD') !== currency)
-      findings.push(schemaError(codes.value, at, messages.currencies, { currency }));
-  const isUnpriced =
+      findings.push(schemaError(codes.value, at, messages.mixedCurrencies, { currency }));
+  // The built-in catalogue `generic` has only relative costs.
+  const isCatalogueUnpriced =
     catalogueName?.value === 'generic' ||
     (catalogue.length > 0 && catalogue.every(({ price }) => price === undefined));
-  // `design --from` takes the prices of today's nodes from `prices`.
-  if (objectives.budget?.at && isUnpriced && prices.nodes.size === 0)
-    findings.push(schemaError(codes.value, objectives.budget.at, messages.budget));
+  // The `design --from` command takes the prices of existing nodes from `prices`, so a budget is also valid if
+  // `prices` has entries.
+  if (objectives.budget?.at && isCatalogueUnpriced && prices.nodes.size === 0)
+    findings.push(schemaError(codes.value, objectives.budget.at, messages.budgetWithoutPrices));
   return findings;
 }
 
-/** Returns errors if the shares of statements do not add up to 100 %, or contradict `reads`. */
+/**
+ * Returns errors if the shares of point gets, range scans and writes do not add up to 100 %, or contradict the share
+ * in `reads`.
+ */
 export function checkStatements({ workload }: Plan, codes: Codes): Finding[] {
   const { statements, reads } = workload;
   if (statements === undefined) return [];
   const { pointGet, rangeScan, write } = statements;
-  const all = [pointGet, rangeScan, write].filter((share) => share !== undefined);
-  const [first] = all;
-  if (first?.at === undefined || all.some(({ value }) => value.low !== value.high)) return [];
-  const sum = all.reduce((total, { value }) => total + value.mid, 0);
-  if (Math.abs(sum - 1) > slack)
-    return [schemaError(codes.value, first.at, messages.sum, { sum: printShare(sum) })];
-  const reading = 1 - (write?.value.mid ?? 0);
-  if (reads?.at === undefined || Math.abs(reads.value.mid - reading) <= slack) return [];
-  const args = { reads: printShare(reads.value.mid), sum: printShare(reading) };
+  const shares = [pointGet, rangeScan, write].filter((share) => share !== undefined);
+  const [firstShare] = shares;
+  // The sum is checked only if all shares are exact numbers and not intervals.
+  if (firstShare?.at === undefined || shares.some(({ value }) => value.low !== value.high)) return [];
+  const sum = shares.reduce((total, { value }) => total + value.mid, 0);
+  if (Math.abs(sum - 1) > shareTolerance)
+    return [schemaError(codes.value, firstShare.at, messages.sum, { sum: printShare(sum) })];
+  const readShare = 1 - (write?.value.mid ?? 0);
+  if (reads?.at === undefined || Math.abs(reads.value.mid - readShare) <= shareTolerance) return [];
+  const args = { reads: printShare(reads.value.mid), sum: printShare(readShare) };
   return [schemaError(codes.value, reads.at, messages.reads, args)];
 }
 
 /**
- * The shortest deadline allowed. More cores have diminishing returns: twelve times as many made ClickBench 2.8 times
- * as fast.
+ * The shortest deadline that a query may have. Adding nodes cannot guarantee a shorter one, because more cores have
+ * diminishing returns: twelve times as many made the ClickBench benchmark only 2.8 times as fast.
  */
-const deadlineLeastMs = 1000;
+const minDeadlineMs = 1000;
 
 /** Returns errors for analytic queries that give no load, or whose deadline no cluster can meet. */
 export function checkAnalytics({ workload }: Plan, codes: Codes): Finding[] {
   return workload.analytics.flatMap(({ place, within }) => {
     const at = firstToken(place);
     // A value that cannot be read has its own error, so only absent keys count here.
-    const lacks = (...keys: string[]) => keys.every((key) => find(place, key) === undefined);
-    if (lacks('rows', 'cpuTime')) return schemaError(codes.value, at, messages.noCost);
-    if (lacks('perHour', 'within')) return schemaError(codes.value, at, messages.noRate);
-    return within?.at && within.value.mid < deadlineLeastMs
+    const lacksAll = (...keys: string[]) => keys.every((key) => find(place, key) === undefined);
+    if (lacksAll('rows', 'cpuTime')) return schemaError(codes.value, at, messages.noCost);
+    if (lacksAll('perHour', 'within')) return schemaError(codes.value, at, messages.noRate);
+    return within?.at && within.value.mid < minDeadlineMs
       ? schemaError(codes.value, within.at, messages.deadline)
       : [];
   });

@@ -6,7 +6,7 @@ import { asMap, entries, find, mapAt } from '../../../base/text/tree/walk';
 import { planTree } from './keys';
 
 /** The top-level keys of a plan that other files rarely have in combination. */
-const distinctive = [
+const distinctiveKeys = [
   'workload',
   'observed',
   'objectives',
@@ -18,21 +18,24 @@ const distinctive = [
 
 /**
  * Returns whether a file is a plan. A file named `*.plan.yaml` needs one plan key, possibly misspelt. Any other file
- * needs `workload` or `objectives` with a known key inside, and a second distinctive top-level key.
+ * needs two distinctive keys, and one of them must be `workload` or `objectives` with a known key inside.
  */
 export function isPlan(parsed: ParsedFile): boolean {
   const root = asMap(parsed.documents[0]?.root);
+  // A file with `apiVersion` is a Kubernetes manifest.
   if (root === undefined || find(root, 'apiVersion') !== undefined) return false;
   const keys = entries(root).map((pair) => pair.key.text);
   if (/\.plan\.ya?ml$/i.test(parsed.path)) {
-    const known = [...planTree.children.keys()];
-    return keys.some((key) => nearest(key, known) !== undefined);
+    const knownKeys = [...planTree.children.keys()];
+    return keys.some((key) => nearest(key, knownKeys) !== undefined);
   }
-  const ours = distinctive.filter((key) => keys.includes(key));
-  const surely = (['workload', 'objectives'] as const).some((section) => {
-    const inner = mapAt(root, section);
-    const known = planTree.children.get(section)?.children;
-    return inner !== undefined && entries(inner).some((pair) => known?.has(pair.key.text) === true);
+  const presentDistinctiveKeys = distinctiveKeys.filter((key) => keys.includes(key));
+  const hasPlanSection = (['workload', 'objectives'] as const).some((section) => {
+    const sectionMap = mapAt(root, section);
+    const knownKeys = planTree.children.get(section)?.children;
+    return (
+      sectionMap !== undefined && entries(sectionMap).some((pair) => knownKeys?.has(pair.key.text) === true)
+    );
   });
-  return surely && ours.length >= 2;
+  return hasPlanSection && presentDistinctiveKeys.length >= 2;
 }

@@ -1,4 +1,4 @@
-/** Edits the plan of a topology. */
+/** Builds edits of a topology's plan file, and checks and formats the text for them. */
 
 import { syntaxFindings } from '../../../base/findings/syntax';
 import { checkEdits } from '../../../base/text/edit/checked-edits';
@@ -10,15 +10,18 @@ import { absolute } from '../../../base/text/tree/place';
 import { asMap, find, mapAt } from '../../../base/text/tree/walk';
 import type { Plan } from './plan';
 
-/** A placeholder for the value while its key is inserted. */
-const mark = 'REGIONWISE_VALUE';
+/** A temporary value that is inserted with a new key. Its position shows where the real value belongs. */
+const placeholder = 'REGIONWISE_VALUE';
 
 /** Returns the path of a topology's plan: `topology.plan.yaml` for `topology.yaml`. */
 export function planPath(topologyPath: string): string {
   return topologyPath.replace(/(?:\.ya?ml)?$/i, '.plan.yaml');
 }
 
-/** Sets a top-level key. Without a plan, the edit is to an empty file, which the editor creates. */
+/**
+ * Returns the edits that set a top-level key. If there is no plan yet, they apply to an empty file, which the editor
+ * creates.
+ */
 export function setPlanKey(
   topologyPath: string,
   plan: Plan | undefined,
@@ -31,20 +34,20 @@ export function setPlanKey(
 }
 
 /**
- * Adds a key such as `workload.data` to a plan's text. Returns the text and the offset for the value, or undefined on
- * failure.
+ * Adds a key such as `workload.data`, without a value, to a plan's text, unless the key has a value already. Returns
+ * the text and the offset at which the user can type the value, or undefined on failure.
  */
 export function withPlanKey(text: string, key: string): { text: string; offset: number } | undefined {
   const path = key.split('.');
   const file = parseFile('plan.yaml', text);
   const root = asMap(file.documents[0]?.root);
   const parent = mapAt(root, ...path.slice(0, -1));
-  const value = find(parent, path.at(-1) ?? '')?.value;
-  if (value !== undefined) return { text, offset: absolute(value).to };
-  const checked = root && checkEdits(setPath(root, path, mark), [file]);
-  const marked = (checked?.ok && checked.result[0]?.after) || text;
-  const offset = marked.indexOf(mark);
-  return offset < 0 ? undefined : { text: marked.replace(mark, ''), offset };
+  const existingValue = find(parent, path.at(-1) ?? '')?.value;
+  if (existingValue !== undefined) return { text, offset: absolute(existingValue).to };
+  const editResult = root && checkEdits(setPath(root, path, placeholder), [file]);
+  const textWithPlaceholder = (editResult?.ok && editResult.result[0]?.after) || text;
+  const offset = textWithPlaceholder.indexOf(placeholder);
+  return offset < 0 ? undefined : { text: textWithPlaceholder.replace(placeholder, ''), offset };
 }
 
 /** Returns whether a text has a syntax error or is not a map, so that it cannot be edited safely. */
@@ -57,7 +60,7 @@ export function isBrokenPlan(text: string): boolean {
   );
 }
 
-/** Returns a quantity that the user typed as YAML, with quotes only if it needs them. */
+/** Converts a quantity that the user typed to a YAML scalar. Adds quotes only if they are needed. */
 export function quantityText(text: string): string {
   return /^[\p{L}\d][\p{L}\w ./%]*$/u.test(text) ? text : doubleQuoted(text);
 }

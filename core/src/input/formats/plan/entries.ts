@@ -12,66 +12,89 @@ import type { Edit, MapNode, ParsedFile, YamlNode } from '../../../base/text/tre
 import { absolute } from '../../../base/text/tree/place';
 import { asMap, asSequence, find, mapAt } from '../../../base/text/tree/walk';
 
-/** A value for the plan, as YAML on one line. */
+/** A value to write into the plan, with the path of its key. */
 export interface PlanEntry {
   /** The path of keys. A number is a list index. A missing list is created with one item. */
   readonly path: readonly (string | number)[];
-  /** An empty text removes the key. */
+  /** The value, as YAML on one line. An empty text removes the key. */
   readonly yaml: string;
-  /** A sibling of the last key of `path`. The entry replaces that key on its line. */
+  /**
+   * The name of an existing key beside the last key of `path`. That key is renamed, so the new value takes over its
+   * line.
+   */
   readonly insteadOf?: string;
 }
 
-/** Matches the numbered placeholders that the edits write first. Writing a quantity directly would put it in quotes. */
-const marks = /(["']?)REGIONWISE_VALUE_(\d+)\1/g;
+/**
+ * Matches a numbered placeholder, with any quotes around it. The editing functions would put a quantity in quotes, so
+ * each value is first written as a placeholder, which is then replaced with the entry's exact text.
+ */
+const placeholderPattern = /(["']?)REGIONWISE_VALUE_(\d+)\1/g;
 
-const blocked = tr(
+const blockedPathMessage = tr(
   '{key} cannot be written: the plan has an alias, a list or a single value above it. Edit the plan there.',
 );
 
 /**
- * Returns the text of the plan at `path` with all entries set. Refuses if an alias, a list or a scalar blocks an
- * entry's path.
+ * Returns the text of the plan file at `path` with all entries applied. Fails if an alias, a list or a scalar is
+ * where an entry's path needs a map.
  */
-export function withPlanEntries(path: string, text: string, all: readonly PlanEntry[]): Result<string> {
-  const entries = all.filter(({ yaml }) => yaml !== '');
-  const marked = entries.map((entry, at) => ({ path: entry.path, yaml: `REGIONWISE_VALUE_${at}` }));
+export function withPlanEntries(
+  path: string,
+  text: string,
+  allEntries: readonly PlanEntry[],
+): Result<string> {
+  const entriesToSet = allEntries.filter(({ yaml }) => yaml !== '');
+  const placeholderEntries = entriesToSet.map((entry, index) => ({
+    path: entry.path,
+    yaml: `REGIONWISE_VALUE_${index}`,
+  }));
+  // Each step edits the result of the previous one: rename keys, write placeholders, then remove keys.
   const steps = [
-    ...entries.flatMap((entry) =>
+    ...entriesToSet.flatMap((entry) =>
       entry.insteadOf === undefined ? [] : (file: ParsedFile) => renameKey(file, entry),
     ),
-    ...byFirstKey(marked).map(
-      ([key, below]) =>
+    ...byFirstKey(placeholderEntries).map(
+      ([key, subentries]) =>
         (file: ParsedFile) =>
-          writeKey(file, `${key}`, below),
+          writeKey(file, `${key}`, subentries),
     ),
-    ...all.flatMap((entry) => (entry.yaml === '' ? (file: ParsedFile) => removeKey(file, entry) : [])),
+    ...allEntries.flatMap((entry) => (entry.yaml === '' ? (file: ParsedFile) => removeKey(file, entry) : [])),
   ];
-  let result = text;
+  let editedText = text;
   for (const step of steps) {
-    const next = edited(path, result, step);
+    const next = editText(path, editedText, step);
     if (!next.ok) return next;
-    result = next.result;
+    editedText = next.result;
   }
-  const found = [...result.matchAll(marks)];
-  const missing = entries.find((_, at) => !found.some((mark) => mark[2] === `${at}`));
-  if (missing !== undefined) return { ok: false, problem: message(blocked, { key: missing.path.join('.') }) };
-  const block = { path, text: result, start: 0 };
-  return edited(path, result, () =>
-    found.map(({ 0: mark, 2: at, index }) => ({
-      at: { block, from: index, to: index + mark.length },
-      newText: entries[Number(at)]?.yaml ?? '',
+  const placeholders = [...editedText.matchAll(placeholderPattern)];
+  // An entry whose placeholder is missing could not be written.
+  const blockedEntry = entriesToSet.find(
+    (_, index) => !placeholders.some((match) => match[2] === `${index}`),
+  );
+  if (blockedEntry !== undefined)
+    return { ok: false, problem: message(blockedPathMessage, { key: blockedEntry.path.join('.') }) };
+  const block = { path, text: editedText, start: 0 };
+  return editText(path, editedText, () =>
+    placeholders.map(({ 0: placeholder, 2: entryIndex, index }) => ({
+      at: { block, from: index, to: index + placeholder.length },
+      newText: entriesToSet[Number(entryIndex)]?.yaml ?? '',
     })),
   );
 }
 
-function edited(path: string, text: string, editsFor: (file: ParsedFile) => readonly Edit[]): Result<string> {
+/** Parses `text`, applies the edits that `editsFor` returns for it, and returns the new text. */
+function editText(
+  path: string,
+  text: string,
+  editsFor: (file: ParsedFile) => readonly Edit[],
+): Result<string> {
   const file = parseFile(path, text);
   const checked = checkEdits(editsFor(file), [file]);
   return checked.ok ? { ok: true, result: checked.result[0]?.after ?? text } : checked;
 }
 
-/** Returns the value at a path of keys and indexes. */
+/** Returns the YAML node at a path of keys and list indexes. */
 export function planNodeAt(root: YamlNode | undefined, path: PlanEntry['path']): YamlNode | undefined {
   return path.reduce<YamlNode | undefined>(
     (node, key) => asSequence(node)?.items[Number(key)] ?? find(asMap(node), `${key}`)?.value,
@@ -79,69 +102,85 @@ export function planNodeAt(root: YamlNode | undefined, path: PlanEntry['path']):
   );
 }
 
-/** Removes the key of an entry. A trailing comment stays on its line. */
+/** Returns the edits that remove the key of an entry. A trailing comment stays on its line. */
 function removeKey({ text, documents }: ParsedFile, { path }: PlanEntry): readonly Edit[] {
   const map = asMap(planNodeAt(documents[0]?.root, path.slice(0, -1)));
   const pair = find(map, `${path.at(-1)}`);
   if (map === undefined || pair === undefined) return [];
   const { from, to } = absolute(pair);
-  const gap = /^[ \t]+(?=#)/.exec(text.slice(to))?.[0].length;
-  if (gap === undefined || map.flow) return removeBranch(map, pair);
-  return [{ at: { block: { path: pair.block.path, text, start: 0 }, from, to: to + gap }, newText: '' }];
+  const spacesBeforeComment = /^[ \t]+(?=#)/.exec(text.slice(to))?.[0].length;
+  if (spacesBeforeComment === undefined || map.flow) return removeBranch(map, pair);
+  return [
+    {
+      at: { block: { path: pair.block.path, text, start: 0 }, from, to: to + spacesBeforeComment },
+      newText: '',
+    },
+  ];
 }
 
+/** Returns the edit that renames the key `insteadOf` to the entry's key, unless the entry's key exists already. */
 function renameKey({ documents }: ParsedFile, { path, insteadOf = '' }: PlanEntry): Edit[] {
   const map = mapAt(asMap(documents[0]?.root), ...path.slice(0, -1).map(String));
-  const [old, name] = [find(map, insteadOf), `${path.at(-1)}`];
-  return old === undefined || find(map, name) ? [] : [{ at: old.key, newText: name }];
+  const [oldPair, newKey] = [find(map, insteadOf), `${path.at(-1)}`];
+  return oldPair === undefined || find(map, newKey) ? [] : [{ at: oldPair.key, newText: newKey }];
 }
 
+/** Returns the edits that write a top-level key. The paths of `subentries` are relative to that key. */
 function writeKey(
   { path, text, documents }: ParsedFile,
   key: string,
-  below: readonly PlanEntry[],
+  subentries: readonly PlanEntry[],
 ): readonly Edit[] {
   const root = asMap(documents[0]?.root);
-  if (root !== undefined) return editsOf(root, key, below);
+  if (root !== undefined) return editsForKey(root, key, subentries);
   const lineBreak = lineBreakOf(text);
-  const lead = text === '' || text.endsWith('\n') ? '' : lineBreak;
+  const leadingBreak = text === '' || text.endsWith('\n') ? '' : lineBreak;
   const end = { block: { path, text, start: 0 }, from: text.length, to: text.length };
-  return [{ at: end, newText: lead + pairLines(key, nested(below), 0, lineBreak) + lineBreak }];
+  return [
+    { at: end, newText: leadingBreak + pairLines(key, nestedValue(subentries), 0, lineBreak) + lineBreak },
+  ];
 }
 
 /** Groups the entries by their first key, and removes that key from their paths. */
 function byFirstKey(entries: readonly PlanEntry[]): (readonly [string | number, PlanEntry[]])[] {
-  return [...groupBy(entries, ({ path }) => path[0] ?? '')].map(([key, below]) => [
+  return [...groupBy(entries, ({ path }) => path[0] ?? '')].map(([key, subentries]) => [
     key,
-    below.map(({ path, yaml }) => ({ path: path.slice(1), yaml })),
+    subentries.map(({ path, yaml }) => ({ path: path.slice(1), yaml })),
   ]);
 }
 
-function nested(entries: readonly PlanEntry[]): EditValue {
+/** Builds the nested maps and lists that hold the values of the entries. */
+function nestedValue(entries: readonly PlanEntry[]): EditValue {
   const leaf = entries.find(({ path }) => path.length === 0);
   if (leaf !== undefined) return leaf.yaml;
-  const inner = byFirstKey(entries).map(([key, below]) => [key, nested(below)] as const);
-  return typeof inner[0]?.[0] === 'number' ? inner.map(([, item]) => item) : Object.fromEntries(inner);
+  const children = byFirstKey(entries).map(([key, subentries]) => [key, nestedValue(subentries)] as const);
+  return typeof children[0]?.[0] === 'number'
+    ? children.map(([, item]) => item)
+    : Object.fromEntries(children);
 }
 
-function editsOf(map: MapNode, key: string, below: readonly PlanEntry[]): readonly Edit[] {
-  const old = find(map, key)?.value;
+/** Returns the edits that write `subentries` under one key of a map. Their paths are relative to that key. */
+function editsForKey(map: MapNode, key: string, subentries: readonly PlanEntry[]): readonly Edit[] {
+  const oldValue = find(map, key)?.value;
   const isEmpty =
-    old === undefined ||
-    (old.kind === 'map' && old.pairs.length === 0) ||
-    (old.kind === 'sequence' && old.items.length === 0);
-  if (isEmpty || below.some(({ path }) => path.length === 0)) return setPath(map, [key], nested(below));
-  if (old.kind !== 'sequence') return editsBelow(old, below);
-  return byFirstKey(below).flatMap(([at, rest]) =>
-    typeof at === 'number' ? editsBelow(old.items[at], rest) : [],
+    oldValue === undefined ||
+    (oldValue.kind === 'map' && oldValue.pairs.length === 0) ||
+    (oldValue.kind === 'sequence' && oldValue.items.length === 0);
+  if (isEmpty || subentries.some(({ path }) => path.length === 0))
+    return setPath(map, [key], nestedValue(subentries));
+  if (oldValue.kind !== 'sequence') return editsInMap(oldValue, subentries);
+  return byFirstKey(subentries).flatMap(([index, rest]) =>
+    typeof index === 'number' ? editsInMap(oldValue.items[index], rest) : [],
   );
 }
 
-function editsBelow(node: YamlNode | undefined, entries: readonly PlanEntry[]): readonly Edit[] {
-  // An edit through an alias would change the other keys that use its anchor.
+/** Returns the edits that write the entries into `node`. Their paths are relative to it. */
+function editsInMap(node: YamlNode | undefined, entries: readonly PlanEntry[]): readonly Edit[] {
+  // Only a map is edited. An edit through an alias would also change the other keys that use its anchor.
   if (node?.kind !== 'map') return [];
-  // Existing keys come first, because the last key's new values and the new keys are inserted at the same offset.
+  // Edit the existing keys before adding new ones. A new value for the map's last key is inserted at the same offset
+  // as the new keys, and must come before them.
   return byFirstKey(entries)
     .sort(([a], [b]) => Number(!find(node, `${a}`)) - Number(!find(node, `${b}`)))
-    .flatMap(([key, rest]) => editsOf(node, `${key}`, rest));
+    .flatMap(([key, rest]) => editsForKey(node, `${key}`, rest));
 }

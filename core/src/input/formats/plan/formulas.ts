@@ -1,4 +1,7 @@
-/** Reads and validates the formulas with which a plan overrides the built-in formulas. */
+/**
+ * Reads and validates the formulas with which a plan overrides the built-in sizing formulas. The built-in formulas
+ * come in two sets, called profiles.
+ */
 
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo, newFinding } from '../../../base/findings/finding';
@@ -10,11 +13,11 @@ import { asMap, asScalar, entries, scalarAt } from '../../../base/text/tree/walk
 import {
   allInputs,
   formulaNames,
-  formulasOf,
+  formulasByProfile,
   type Profile,
   profiles,
 } from '../../../engines/formula/catalogue';
-import { checkExpression, findCycle, scopeOf } from '../../../engines/formula/check';
+import { checkExpression, dimensionsByName, findCycle } from '../../../engines/formula/check';
 import { type FormulaProblem, messages as formulaMessages } from '../../../engines/formula/problem';
 import { schemaError } from '../schema/messages';
 import type { PlannedFormula } from './plan';
@@ -30,13 +33,15 @@ const messages = {
 
 /** A formula as the plan writes it. `checkFormulas` reports a formula with an invalid shape. */
 export interface WrittenFormula extends PlannedFormula {
+  /** The YAML key, which is the formula's name. */
   readonly key: ScalarNode;
+  /** The YAML value of that key. */
   readonly node: YamlNode | undefined;
-  /** The scalars of the expression, three for an interval. */
+  /** The YAML scalars that hold the expressions: one, or three for an interval. */
   readonly scalars: readonly ScalarNode[];
 }
 
-const ends = ['low', 'mid', 'high'] as const;
+const intervalKeys = ['low', 'mid', 'high'] as const;
 
 export function readFormulas(map: MapNode | undefined): readonly WrittenFormula[] {
   return entries(map).map(({ key, value }) => {
@@ -44,7 +49,7 @@ export function readFormulas(map: MapNode | undefined): readonly WrittenFormula[
     const scalars =
       scalar !== undefined
         ? [scalar]
-        : ends.map((end) => scalarAt(asMap(value), end)).filter((end) => end !== undefined);
+        : intervalKeys.map((end) => scalarAt(asMap(value), end)).filter((end) => end !== undefined);
     const [low, mid, high] = scalars.map(({ text }) => text);
     const expression =
       low !== undefined && mid !== undefined && high !== undefined
@@ -55,20 +60,24 @@ export function readFormulas(map: MapNode | undefined): readonly WrittenFormula[
 }
 
 /** Reports unknown formula names, invalid expressions, wrong dimensions and cycles. */
-export function checkFormulas(written: readonly WrittenFormula[]): Finding[] {
+export function checkFormulas(writtenFormulas: readonly WrittenFormula[]): Finding[] {
   const names = formulaNames();
-  return written.flatMap((formula) => {
+  return writtenFormulas.flatMap((formula) => {
     // The schema check reports an empty value.
     if (formula.node === undefined || asScalar(formula.node)?.text === '') return [];
     if (!names.includes(formula.name)) return [unknownFormula(formula, names)];
     if (formula.scalars.length !== 1 && formula.scalars.length !== 3) {
       return [schemaError('plan/bad-formula', formula.node ?? formula.key, messages.shape)];
     }
-    const found = formula.scalars.flatMap((scalar) => checkScalar(scalar, formula.name));
-    return found.length > 0 ? found : circle(formula, written);
+    const expressionErrors = formula.scalars.flatMap((scalar) => checkFormulaScalar(scalar, formula.name));
+    return expressionErrors.length > 0 ? expressionErrors : checkCycle(formula, writtenFormulas);
   });
 }
 
+/**
+ * Returns the error for a name that no formula has. `allInputs` has the names that formulas can read but a plan
+ * cannot override.
+ */
 function unknownFormula({ name, key }: WrittenFormula, names: readonly string[]): Finding {
   if (allInputs.has(name)) return schemaError('plan/unknown-formula', key, messages.unknown.input, { name });
   const near = nearest(name, names);
@@ -77,10 +86,10 @@ function unknownFormula({ name, key }: WrittenFormula, names: readonly string[])
   return { ...finding, fixes: [fixTo(key, near)] };
 }
 
-/** Checks an expression against every profile that has the formula. */
-function checkScalar(scalar: ScalarNode, name: string): Finding[] {
+/** Checks an expression against every profile that has a formula called `name`. */
+function checkFormulaScalar(scalar: ScalarNode, name: string): Finding[] {
   for (const profile of profilesOf(name)) {
-    const scope = scopeOf(formulasOf[profile], allInputs.values());
+    const scope = dimensionsByName(formulasByProfile[profile], allInputs.values());
     const checked = checkExpression(scalar.text, name, scope);
     if (!checked.ok) return [problemFinding(scalar, checked.problem)];
   }
@@ -88,18 +97,21 @@ function checkScalar(scalar: ScalarNode, name: string): Finding[] {
 }
 
 function profilesOf(name: string): readonly Profile[] {
-  return profiles.filter((profile) => formulasOf[profile].some((formula) => formula.name === name));
+  return profiles.filter((profile) => formulasByProfile[profile].some((formula) => formula.name === name));
 }
 
 function problemFinding(
   scalar: ScalarNode,
   { from, to, message: { template, args } }: FormulaProblem,
 ): Finding {
-  return newFinding('plan/bad-formula', 'error', within(scalar, from, to), template, { args });
+  return newFinding('plan/bad-formula', 'error', placeInScalar(scalar, from, to), template, { args });
 }
 
-/** Returns the place of a range inside a scalar of any style, or the whole scalar if the range cannot be mapped. */
-function within(scalar: ScalarNode, from: number, to: number): Place {
+/**
+ * Returns the place in the file of a range of a scalar's decoded text. Returns the whole scalar if the range cannot
+ * be mapped.
+ */
+function placeInScalar(scalar: ScalarNode, from: number, to: number): Place {
   const offsets = scalarOffsets(scalar);
   const start = offsets?.[from];
   const end = offsets?.[to];
@@ -109,10 +121,10 @@ function within(scalar: ScalarNode, from: number, to: number): Place {
 }
 
 /** Reports a cycle of formulas that an override creates. */
-function circle(formula: WrittenFormula, written: readonly WrittenFormula[]): Finding[] {
+function checkCycle(formula: WrittenFormula, writtenFormulas: readonly WrittenFormula[]): Finding[] {
   for (const profile of profilesOf(formula.name)) {
     const expressions = new Map<string, readonly string[]>();
-    for (const { name, expression } of [...formulasOf[profile], ...written]) {
+    for (const { name, expression } of [...formulasByProfile[profile], ...writtenFormulas]) {
       const texts = typeof expression === 'string' ? [expression] : Object.values(expression);
       expressions.set(name, texts);
     }

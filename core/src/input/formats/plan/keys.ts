@@ -1,24 +1,37 @@
-/** Lists every key of a plan file. */
+/** Lists the specification of every key of a plan file. */
 
 import { type KeySpec, keyTree } from '../schema/key-spec';
-import { catalogue } from './keys/catalogue';
-import { backups, methods, objectives, observed, version } from './keys/goals';
-import { failures, machines, network, prices, schedule } from './keys/surroundings';
-import { workload } from './keys/workload';
+import { catalogueKeySpecs } from './keys/catalogue';
+import {
+  backupKeySpecs,
+  objectiveKeySpecs,
+  observedKeySpecs,
+  sizingMethodKeySpecs,
+  versionKeySpecs,
+} from './keys/goals';
+import {
+  failureKeySpecs,
+  machineKeySpecs,
+  networkKeySpecs,
+  priceKeySpecs,
+  scheduleKeySpecs,
+} from './keys/surroundings';
+import { workloadKeySpecs } from './keys/workload';
 
 export const planKeys: readonly KeySpec[] = [
-  ...version,
-  ...workload,
-  ...observed,
-  ...objectives,
-  ...backups,
-  ...machines,
-  ...catalogue,
-  ...network,
-  ...failures,
-  ...prices,
-  ...schedule,
-  ...methods,
+  ...versionKeySpecs,
+  ...workloadKeySpecs,
+  ...observedKeySpecs,
+  ...objectiveKeySpecs,
+  ...backupKeySpecs,
+  ...machineKeySpecs,
+  ...catalogueKeySpecs,
+  ...networkKeySpecs,
+  ...failureKeySpecs,
+  ...priceKeySpecs,
+  ...scheduleKeySpecs,
+  ...sizingMethodKeySpecs,
 ];
 
+/** The same specifications as a tree of nested keys. */
 export const planTree = keyTree(planKeys);

@@ -1,40 +1,52 @@
-/** Converts sizes that users can look up into logical data, which is one copy with indexes, before compression. */
+/**
+ * Estimates `workload.data` from other sizes that users can look up. `data` is the logical size: one copy with
+ * indexes, before compression.
+ */
 
 import { compressedShare } from '../../../base/facts/compression';
 import { type Template, tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 
-/** The alternative size keys of `workload`. If `data` is missing, the first key that is set replaces it. */
+/** The alternative size keys of `workload`. If `data` is missing, it is estimated from the first of them that is set. */
 export const otherSizeKeys = ['innodbSize', 'exportSize', 'sizeOnDisk'] as const;
 export type OtherSizeKey = (typeof otherSizeKeys)[number];
 
-/** Logical bytes for each byte that one replica takes on disk: compression and amplification of the physical profile. */
+/** The space amplification of RocksDB's leveled compaction with dynamic levels (RocksDB wiki). */
+const spaceAmplification = 1.11;
+
+/**
+ * Logical bytes for each byte that one replica takes on disk. `compressedShare` is the compressed size divided by the
+ * logical size.
+ */
 export const dataPerDiskByte: Interval = {
-  low: 1 / (compressedShare.high * 1.11),
-  mid: 1 / (compressedShare.mid * 1.11),
-  high: 1 / (compressedShare.low * 1.11),
+  low: 1 / (compressedShare.high * spaceAmplification),
+  mid: 1 / (compressedShare.mid * spaceAmplification),
+  high: 1 / (compressedShare.low * spaceAmplification),
 };
 
 /** The assumed replica count of the cluster whose `sizeOnDisk` was measured. The planned cluster may have another count. */
 const measuredReplicas = 3;
 
-interface OtherSize {
-  /** Logical bytes for each byte of this size. */
+interface SizeConversion {
+  /** Logical bytes for each byte of the alternative size. */
   readonly factor: Interval;
+  /** The sentence that tells the user about the factor. */
   readonly assumption: Template;
 }
 
-export const otherSizes: Readonly<Record<OtherSizeKey, OtherSize>> = {
-  // Pages are 1/2 to 15/16 full (MySQL manual, innodb-physical-structure). TiKV's keys are longer than InnoDB's record
-  // headers, most of all in indexes: the middle and the upper end are assumptions.
+export const otherSizes: Readonly<Record<OtherSizeKey, SizeConversion>> = {
+  // InnoDB's pages are 1/2 to 15/16 full (MySQL manual, innodb-physical-structure), which lowers the factor. TiKV's
+  // keys are longer than InnoDB's record headers, most of all in indexes, which raises it. `mid` and `high` are
+  // assumptions.
   innodbSize: {
     factor: { low: 0.5, mid: 0.85, high: 1.3 },
     assumption: tr(
       'The data is assumed to be 0.85 × workload.innodbSize (0.5–1.3): InnoDB’s pages are 1/2 to 15/16 full, and TiKV’s keys are longer.',
     ),
   },
-  // TiDB's documentation (tidb-lightning-requirements) allows twice the source for each replica, for indexes and
-  // amplification. The lower end, for text that is longer than its values, and the middle are assumptions.
+  // `high` is from TiDB's documentation (tidb-lightning-requirements), which allows twice the export's size for each
+  // replica, for indexes and amplification. `mid` and `low` are assumptions. `low` is below 1 because values can be
+  // longer as text.
   exportSize: {
     factor: { low: 0.8, mid: 1.3, high: 2 },
     assumption: tr(
@@ -53,12 +65,13 @@ export const otherSizes: Readonly<Record<OtherSizeKey, OtherSize>> = {
   },
 };
 
-/** Returns the bytes that one replica takes on disk, given the `data` that was estimated from `sizeOnDisk`. */
+/** Returns the bytes that one replica takes on disk, given the logical size that was estimated from `sizeOnDisk`. */
 export function replicaOnDisk({ low, mid, high }: Interval): Interval {
-  const end = (bytes: number, factor: number) => Number((bytes / factor).toPrecision(12));
+  // Rounding to 12 digits removes the floating-point error of multiplying and then dividing by the factor.
+  const toDiskBytes = (bytes: number, factor: number) => Number((bytes / factor).toPrecision(12));
   return {
-    low: end(low, dataPerDiskByte.low),
-    mid: end(mid, dataPerDiskByte.mid),
-    high: end(high, dataPerDiskByte.high),
+    low: toDiskBytes(low, dataPerDiskByte.low),
+    mid: toDiskBytes(mid, dataPerDiskByte.mid),
+    high: toDiskBytes(high, dataPerDiskByte.high),
   };
 }

@@ -1,4 +1,7 @@
-/** Defines the parsed form of a plan. Each value has its place in the file, and quantities are in canonical units. */
+/**
+ * Defines the parsed form of a plan. A `Sourced` value has its origin and its place in the file. Quantities are in
+ * canonical units, such as bytes and milliseconds.
+ */
 
 import type { CostPerQuery } from '../../../base/facts/query-costs';
 import type { MapNode, Place } from '../../../base/text/tree/node';
@@ -11,7 +14,7 @@ import type { SurviveObjective } from '../../cluster/survive-objective';
 
 import type { OtherSizeKey } from './other-sizes';
 
-/** A quantity of the plan. Its origin is always `plan`. */
+/** A quantity that the plan states, with a low, a middle and a high value. */
 export type Planned<D extends DimensionName> = Sourced<Quantity<D>>;
 
 export interface Plan {
@@ -28,22 +31,28 @@ export interface Plan {
   readonly hardware: ReadonlyMap<string, Hardware>;
   /** The machines by their address, as the topology writes it. */
   readonly hosts: ReadonlyMap<string, HostPlan>;
-  readonly sites: readonly Site[];
-  /** Empty if the plan has no catalogue or names a built-in catalogue. */
+  readonly sites: readonly PlannedZone[];
+  /**
+   * The machines from which the `design` command chooses. Empty if the plan has no catalogue or names a built-in
+   * catalogue.
+   */
   readonly catalogue: readonly CatalogueMachine[];
   /** The built-in catalogue that the plan names. */
   readonly catalogueName?: Sourced<string>;
   /** The components that may share a machine in a design. */
   readonly sharing: readonly string[];
-  /** The proxy in front of TiDB that is part of the cluster. */
+  /** `tiproxy` if clients connect through TiProxy. */
   readonly proxy?: Sourced<string>;
   /** `production` or `test`. It decides which machines a design may use. */
   readonly environment?: Sourced<string>;
   readonly network: Network;
   readonly failures: Failures;
   readonly prices: Prices;
+  /** The daily schedule of TiFlash's Compute Nodes. */
   readonly computeNodes: readonly ScheduledNodes[];
+  /** The set of sizing formulas to use. */
   readonly profile?: Sourced<Profile>;
+  /** The sizing formulas that the plan overrides. */
   readonly formulas: readonly PlannedFormula[];
 }
 
@@ -64,11 +73,13 @@ export interface Workload {
   readonly tableCount?: Planned<'count'>;
   /** The changed rows per second that TiCDC reads, or `all` for one row for each write. */
   readonly cdc?: Sourced<Quantity<'rate'> | 'all'>;
+  /** The share of the queries that are reads. */
   readonly reads?: Planned<'share'>;
   readonly statements?: Statements;
   readonly costPerQuery?: Sourced<CostPerQuery>;
   /** The share of the writes that are a transaction of their own. */
   readonly autocommit?: Planned<'share'>;
+  /** The value of TiDB's variable `tidb_replica_read`. */
   readonly replicaRead?: Sourced<string>;
   /** The zone in which the application runs. */
   readonly zone?: Sourced<string>;
@@ -79,12 +90,15 @@ export interface Workload {
 /** One kind of query that runs in TiFlash. */
 export interface AnalyticQuery {
   readonly place: MapNode;
+  /** The number of rows that one query scans. */
   readonly rows?: Planned<'count'>;
   readonly costPerQuery?: Sourced<CostPerQuery>;
   /** The CPU time of one query, summed over all cores. It replaces `rows` and `costPerQuery`. */
   readonly cpuTime?: Planned<'duration'>;
   readonly perHour?: Planned<'count'>;
+  /** The number of these queries that must finish together before the deadline. */
   readonly atOnce?: Sourced<number>;
+  /** The deadline. */
   readonly within?: Planned<'duration'>;
 }
 
@@ -99,11 +113,14 @@ export interface Table {
   readonly place: Place;
   readonly name?: Sourced<string>;
   readonly rows?: Planned<'count'>;
+  /** The mean size of a row. */
   readonly row?: Planned<'bytes'>;
+  /** How primary keys are generated, such as `auto_random`. */
   readonly primary?: Sourced<string>;
   readonly clustered?: Sourced<boolean>;
   readonly indexes?: Sourced<number>;
   readonly partitions?: Sourced<number>;
+  /** The number of TiFlash replicas. */
   readonly tiflash?: Sourced<number>;
 }
 
@@ -118,6 +135,7 @@ export interface Observed extends ObservedMemory {
   readonly regions?: Planned<'count'>;
   /** The mean used bytes of one TiKV store. */
   readonly storeUsed?: Planned<'bytes'>;
+  /** The logical bytes per second that the application writes. */
   readonly ingest?: Planned<'byteRate'>;
   /** The queries per second while the CPU use was measured. */
   readonly qps?: Planned<'rate'>;
@@ -131,19 +149,25 @@ export interface Observed extends ObservedMemory {
 }
 
 export interface Objectives {
+  /** The level, such as `zone`, on which the cluster must survive any one failure. */
   readonly survive?: SurviveObjective;
+  /** The longest downtime after a failure (recovery time objective). */
   readonly rto?: Planned<'duration'>;
+  /** The longest period whose writes may be lost (recovery point objective). */
   readonly rpo?: Planned<'duration'>;
+  /** The longest time to restore a full backup. */
   readonly restore?: Planned<'duration'>;
   readonly p99?: Planned<'duration'>;
+  /** The share of the disks to keep free. */
   readonly headroom?: Planned<'share'>;
+  /** The most that a designed cluster may cost. */
   readonly budget?: Planned<'nodePrice'>;
 }
 
 /** The backups to keep. Both fields are undefined if the plan keeps none. */
 export interface Backups {
   readonly snapshots?: Sourced<number>;
-  /** How long the log is kept. */
+  /** How long the log backup is kept. */
   readonly log?: Planned<'duration'>;
 }
 
@@ -151,6 +175,7 @@ export interface Hardware {
   readonly cpu?: Planned<'cores'>;
   readonly memory?: Planned<'bytes'>;
   readonly disks: readonly Disk[];
+  /** The number of NUMA nodes. */
   readonly numa?: Sourced<number>;
 }
 
@@ -168,8 +193,8 @@ export interface HostPlan extends Hardware {
   readonly labels: readonly WrittenLabel[];
 }
 
-/** A zone in which machines may be placed. */
-export interface Site {
+/** A zone in which machines may be placed: one item of the plan's `sites`. */
+export interface PlannedZone {
   readonly zone: string;
   readonly region?: string;
   readonly at: Place;
@@ -182,16 +207,21 @@ export interface CatalogueMachine {
   readonly memoryBytes: number;
   /** The size of the data disk, or 0 if the machine has none. */
   readonly diskBytes: number;
-  /** The limits of the data disk per second. If undefined, the answer states the required values. */
+  /**
+   * The data disk's operations and bytes per second. If one is undefined, the design states the value that the disk
+   * needs.
+   */
   readonly diskIops?: number | undefined;
   readonly diskBytesPerSecond?: number | undefined;
   /** The price in USD per hour. */
   readonly price?: number;
   /** The components that the machine may run. If undefined, any but monitoring. */
   readonly for?: readonly string[];
+  /** The number of such machines that exist. If undefined, there is no limit. */
   readonly available?: number;
 }
 
+/** The round-trip times between hosts of one zone, between zones and between regions, and the bandwidth of a machine. */
 export interface Network {
   readonly host?: Planned<'duration'>;
   readonly zone?: Planned<'duration'>;
@@ -200,6 +230,7 @@ export interface Network {
 }
 
 export interface Failures {
+  /** The time until a failed domain is replaced or back. */
   readonly repair?: Planned<'duration'>;
   /** The expected failures per year of one domain, by level. */
   readonly levels: ReadonlyMap<string, Planned<'frequency'>>;
@@ -238,7 +269,10 @@ export interface PlannedFormula {
   readonly at: Place;
 }
 
-/** Returns the entry of `disks` that states only a speed: the first with neither a size nor a path. */
+/**
+ * Returns the first entry of `disks` with neither a size nor a path. It states only the speed of a disk whose size is
+ * given elsewhere.
+ */
 export function speedAlone({ disks }: Hardware): Disk | undefined {
   return disks.find(({ size, path }) => size === undefined && path === undefined);
 }

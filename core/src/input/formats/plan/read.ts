@@ -1,4 +1,7 @@
-/** Reads `<topology>.plan.yaml`. Invalid values become findings, and valid values are used. */
+/**
+ * Reads `<topology>.plan.yaml`. Invalid values become findings, and valid values are used. The function `present`
+ * builds an object without its undefined fields.
+ */
 
 import { present } from '../../../base/collections/present';
 import { costsPerQuery } from '../../../base/facts/query-costs';
@@ -31,14 +34,14 @@ import type {
   Hardware,
   HostPlan,
   Plan,
+  PlannedZone,
   ScheduledNodes,
-  Site,
   Statements,
   Table,
   Workload,
 } from './plan';
 import { type AnalyticQuery, memoryRoles } from './plan';
-import { planCodes, Reader } from './reader';
+import { planCodes, TypedMapReader } from './reader';
 
 export interface PlanFile {
   readonly plan: Plan;
@@ -49,31 +52,35 @@ export interface PlanFile {
 export function readPlan(parsed: ParsedFile): PlanFile {
   const root = asMap(parsed.documents[0]?.root);
   const place = firstDocumentPlace(parsed);
-  const at = new Reader(root, planTree);
-  const formulas = readFormulas(at.below('formulas').map);
+  const reader = new TypedMapReader(root, planTree);
+  const formulas = readFormulas(reader.nested('formulas').map);
   const plan = present<Plan>({
     path: parsed.path,
     place,
     root,
-    version: at.text('version'),
-    proxy: at.text('proxy'),
-    environment: at.text('environment'),
-    workload: readWorkload(at.below('workload')),
-    observed: readObserved(at.below('observed')),
-    objectives: readObjectives(at.below('objectives')),
-    backups: readBackups(at.below('backups')),
-    hardware: new Map(at.below('hardware').each((inner, key) => [key, readHardware(inner)] as const)),
-    hosts: new Map(at.below('hosts').each((inner, key, pair) => [key, readHost(inner, pair)] as const)),
-    sites: at.items('sites', readSite),
-    catalogue: at.items('catalogue', readCatalogueMachine),
-    catalogueName: at.text('catalogue'),
+    version: reader.text('version'),
+    proxy: reader.text('proxy'),
+    environment: reader.text('environment'),
+    workload: readWorkload(reader.nested('workload')),
+    observed: readObserved(reader.nested('observed')),
+    objectives: readObjectives(reader.nested('objectives')),
+    backups: readBackups(reader.nested('backups')),
+    hardware: new Map(
+      reader.nested('hardware').mapPairs((child, key) => [key, readHardware(child)] as const),
+    ),
+    hosts: new Map(
+      reader.nested('hosts').mapPairs((child, key, pair) => [key, readHost(child, pair)] as const),
+    ),
+    sites: reader.items('sites', readSite),
+    catalogue: reader.items('catalogue', readCatalogueMachine),
+    catalogueName: reader.text('catalogue'),
     sharing:
       asSequence(find(root, 'sharing')?.value)?.items.flatMap((item) => asScalar(item)?.text ?? []) ?? [],
-    network: readNetwork(at.below('network')),
-    failures: readFailures(at.below('failures')),
-    prices: readPrices(at.below('prices')),
-    computeNodes: at.below('schedule').items('computeNodes', readScheduled),
-    profile: at.word('profile', profiles),
+    network: readNetwork(reader.nested('network')),
+    failures: readFailures(reader.nested('failures')),
+    prices: readPrices(reader.nested('prices')),
+    computeNodes: reader.nested('schedule').items('computeNodes', readScheduledNodes),
+    profile: reader.word('profile', profiles),
     formulas,
   });
   const findings = [
@@ -87,137 +94,144 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   return { plan, findings };
 }
 
-function readWorkload(at: Reader): Workload {
-  const cdc = at.text('cdc');
+function readWorkload(reader: TypedMapReader): Workload {
+  const cdc = reader.text('cdc');
   return present<Workload>({
-    ...readData(at),
-    hotData: at.quantity('hotData', 'share') ?? at.quantity('hotData', 'bytes'),
-    growth: at.quantity('growth', 'growth') ?? at.quantity('growth', 'byteRate'),
-    qps: at.quantity('qps', 'rate'),
-    qpsGrowth: at.quantity('qpsGrowth', 'growth'),
-    connections: at.quantity('connections', 'count'),
-    tableCount: at.quantity('tableCount', 'count'),
-    cdc: cdc?.value === 'all' ? { ...cdc, value: 'all' } : at.quantity('cdc', 'rate'),
-    reads: at.quantity('reads', 'share'),
-    statements: readStatements(at.below('statements')),
-    costPerQuery: at.word('costPerQuery', costsPerQuery),
-    autocommit: at.quantity('autocommit', 'share'),
-    replicaRead: at.text('replicaRead'),
-    zone: at.text('zone'),
-    tables: at.items('tables', readTable),
-    analytics: at.items('analytics', readAnalyticQuery),
+    ...readData(reader),
+    // The second argument is a dimension. These two keys each accept two dimensions.
+    hotData: reader.quantity('hotData', 'share') ?? reader.quantity('hotData', 'bytes'),
+    growth: reader.quantity('growth', 'growth') ?? reader.quantity('growth', 'byteRate'),
+    qps: reader.quantity('qps', 'rate'),
+    qpsGrowth: reader.quantity('qpsGrowth', 'growth'),
+    connections: reader.quantity('connections', 'count'),
+    tableCount: reader.quantity('tableCount', 'count'),
+    cdc: cdc?.value === 'all' ? { ...cdc, value: 'all' } : reader.quantity('cdc', 'rate'),
+    reads: reader.quantity('reads', 'share'),
+    statements: readStatements(reader.nested('statements')),
+    costPerQuery: reader.word('costPerQuery', costsPerQuery),
+    autocommit: reader.quantity('autocommit', 'share'),
+    replicaRead: reader.text('replicaRead'),
+    zone: reader.text('zone'),
+    tables: reader.items('tables', readTable),
+    analytics: reader.items('analytics', readAnalyticQuery),
   });
 }
 
-function readData(at: Reader): Pick<Workload, 'data' | 'dataFrom'> {
-  const data = at.quantity('data', 'bytes');
+/** Reads the logical data size from `data`, or else estimates it from the first alternative key, such as `innodbSize`. */
+function readData(reader: TypedMapReader): Pick<Workload, 'data' | 'dataFrom'> {
+  const data = reader.quantity('data', 'bytes');
   if (data !== undefined) return { data };
   for (const key of otherSizeKeys) {
-    const size = at.quantity(key, 'bytes');
+    const size = reader.quantity(key, 'bytes');
     if (size === undefined) continue;
     const { low, mid, high } = size.value;
     const { factor } = otherSizes[key];
-    const value = { ...size.value, low: low * factor.low, mid: mid * factor.mid, high: high * factor.high };
-    return { data: { ...size, value }, dataFrom: key };
+    const logicalSize = {
+      ...size.value,
+      low: low * factor.low,
+      mid: mid * factor.mid,
+      high: high * factor.high,
+    };
+    return { data: { ...size, value: logicalSize }, dataFrom: key };
   }
   return {};
 }
 
-function readStatements(at: Reader): Statements | undefined {
-  if (at.map === undefined || at.map.pairs.length === 0) return undefined;
+function readStatements(reader: TypedMapReader): Statements | undefined {
+  if (reader.map === undefined || reader.map.pairs.length === 0) return undefined;
   return present<Statements>({
-    pointGet: at.quantity('pointGet', 'share'),
-    rangeScan: at.quantity('rangeScan', 'share'),
-    write: at.quantity('write', 'share'),
+    pointGet: reader.quantity('pointGet', 'share'),
+    rangeScan: reader.quantity('rangeScan', 'share'),
+    write: reader.quantity('write', 'share'),
   });
 }
 
-function readAnalyticQuery(at: Reader, place: MapNode): AnalyticQuery {
+function readAnalyticQuery(reader: TypedMapReader, place: MapNode): AnalyticQuery {
   return present<AnalyticQuery>({
     place,
-    rows: at.quantity('rows', 'count'),
-    costPerQuery: at.word('costPerQuery', costsPerQuery),
-    cpuTime: at.quantity('cpuTime', 'duration'),
-    perHour: at.quantity('perHour', 'count'),
-    atOnce: at.integer('atOnce'),
-    within: at.quantity('within', 'duration'),
+    rows: reader.quantity('rows', 'count'),
+    costPerQuery: reader.word('costPerQuery', costsPerQuery),
+    cpuTime: reader.quantity('cpuTime', 'duration'),
+    perHour: reader.quantity('perHour', 'count'),
+    atOnce: reader.integer('atOnce'),
+    within: reader.quantity('within', 'duration'),
   });
 }
 
-function readTable(at: Reader, place: MapNode): Table {
+function readTable(reader: TypedMapReader, place: MapNode): Table {
   return present<Table>({
     place,
-    name: at.text('name'),
-    rows: at.quantity('rows', 'count'),
-    row: at.quantity('row', 'bytes'),
-    primary: at.text('primary'),
-    clustered: at.boolean('clustered'),
-    indexes: at.integer('indexes'),
-    partitions: at.integer('partitions'),
-    tiflash: at.integer('tiflash'),
+    name: reader.text('name'),
+    rows: reader.quantity('rows', 'count'),
+    row: reader.quantity('row', 'bytes'),
+    primary: reader.text('primary'),
+    clustered: reader.boolean('clustered'),
+    indexes: reader.integer('indexes'),
+    partitions: reader.integer('partitions'),
+    tiflash: reader.integer('tiflash'),
   });
 }
 
-function readObserved(at: Reader): Plan['observed'] {
+function readObserved(reader: TypedMapReader): Plan['observed'] {
   return present<Plan['observed']>({
-    regions: at.quantity('regions', 'count'),
-    storeUsed: at.quantity('storeUsed', 'bytes'),
-    ingest: at.quantity('ingest', 'byteRate'),
-    qps: at.quantity('qps', 'rate'),
-    tidbCpu: at.quantity('tidbCpu', 'share'),
-    tikvCpu: at.quantity('tikvCpu', 'share'),
-    tiflashCpu: at.quantity('tiflashCpu', 'share'),
-    tiflashDiskBandwidth: at.quantity('tiflashDiskBandwidth', 'share'),
-    tiflashNetwork: at.quantity('tiflashNetwork', 'share'),
+    regions: reader.quantity('regions', 'count'),
+    storeUsed: reader.quantity('storeUsed', 'bytes'),
+    ingest: reader.quantity('ingest', 'byteRate'),
+    qps: reader.quantity('qps', 'rate'),
+    tidbCpu: reader.quantity('tidbCpu', 'share'),
+    tikvCpu: reader.quantity('tikvCpu', 'share'),
+    tiflashCpu: reader.quantity('tiflashCpu', 'share'),
+    tiflashDiskBandwidth: reader.quantity('tiflashDiskBandwidth', 'share'),
+    tiflashNetwork: reader.quantity('tiflashNetwork', 'share'),
     ...Object.fromEntries(
-      memoryRoles.map((role) => [`${role}Memory`, at.quantity(`${role}Memory`, 'bytes')]),
+      memoryRoles.map((role) => [`${role}Memory`, reader.quantity(`${role}Memory`, 'bytes')]),
     ),
   });
 }
 
-function readObjectives(at: Reader): Plan['objectives'] {
-  const survive = at.text('survive');
+function readObjectives(reader: TypedMapReader): Plan['objectives'] {
+  const survive = reader.text('survive');
   return present<Plan['objectives']>({
     survive: survive && { ...survive, ...surviveLevel(survive.value) },
-    rto: at.quantity('rto', 'duration'),
-    rpo: at.quantity('rpo', 'duration'),
-    restore: at.quantity('restore', 'duration'),
-    p99: at.quantity('p99', 'duration'),
-    headroom: at.quantity('headroom', 'share'),
-    budget: at.quantity('budget', 'nodePrice'),
+    rto: reader.quantity('rto', 'duration'),
+    rpo: reader.quantity('rpo', 'duration'),
+    restore: reader.quantity('restore', 'duration'),
+    p99: reader.quantity('p99', 'duration'),
+    headroom: reader.quantity('headroom', 'share'),
+    budget: reader.quantity('budget', 'nodePrice'),
   });
 }
 
-function readBackups(at: Reader): Plan['backups'] {
+function readBackups(reader: TypedMapReader): Plan['backups'] {
   return present<Plan['backups']>({
-    snapshots: at.integer('snapshots'),
-    log: at.quantity('log', 'duration'),
+    snapshots: reader.integer('snapshots'),
+    log: reader.quantity('log', 'duration'),
   });
 }
 
-function readHardware(at: Reader): Hardware {
-  const one = at.quantity('disk', 'bytes');
-  const listed = at.items('disks', (inner) =>
+function readHardware(reader: TypedMapReader): Hardware {
+  const singleDiskSize = reader.quantity('disk', 'bytes');
+  const listedDisks = reader.items('disks', (disk) =>
     present<Disk>({
-      path: inner.text('path'),
-      size: inner.quantity('size', 'bytes'),
-      iops: inner.quantity('iops', 'rate'),
-      bandwidth: inner.quantity('bandwidth', 'byteRate'),
+      path: disk.text('path'),
+      size: disk.quantity('size', 'bytes'),
+      iops: disk.quantity('iops', 'rate'),
+      bandwidth: disk.quantity('bandwidth', 'byteRate'),
     }),
   );
   return present<Hardware>({
-    cpu: at.quantity('cpu', 'cores'),
-    memory: at.quantity('memory', 'bytes'),
-    disks: one === undefined ? listed : [{ size: one }, ...listed],
-    numa: at.integer('numa'),
+    cpu: reader.quantity('cpu', 'cores'),
+    memory: reader.quantity('memory', 'bytes'),
+    disks: singleDiskSize === undefined ? listedDisks : [{ size: singleDiskSize }, ...listedDisks],
+    numa: reader.integer('numa'),
   });
 }
 
-function readHost(at: Reader, pair: MapNode['pairs'][number]): HostPlan {
+function readHost(reader: TypedMapReader, pair: MapNode['pairs'][number]): HostPlan {
   return {
-    ...readHardware(at),
+    ...readHardware(reader),
     key: pair.key,
-    labels: entries(at.below('labels').map).flatMap(({ key, value }) => {
+    labels: entries(reader.nested('labels').map).flatMap(({ key, value }) => {
       const scalar = asScalar(value);
       if (scalar === undefined || scalar.text === '') return [];
       return [{ key: key.text, value: scalar.text, keyAt: key, valueAt: scalar }];
@@ -225,59 +239,61 @@ function readHost(at: Reader, pair: MapNode['pairs'][number]): HostPlan {
   };
 }
 
-function readSite(at: Reader): Site | undefined {
-  const zone = at.text('zone');
-  return zone && present<Site>({ zone: zone.value, region: at.text('region')?.value, at: zone.at });
+function readSite(reader: TypedMapReader): PlannedZone | undefined {
+  const zone = reader.text('zone');
+  return (
+    zone && present<PlannedZone>({ zone: zone.value, region: reader.text('region')?.value, at: zone.at })
+  );
 }
 
-function readCatalogueMachine(at: Reader, map: MapNode): CatalogueMachine | undefined {
-  const name = at.text('name')?.value;
-  const cpuCores = at.quantity('cpu', 'cores')?.value.mid;
-  const memoryBytes = at.quantity('memory', 'bytes')?.value.mid;
+function readCatalogueMachine(reader: TypedMapReader, map: MapNode): CatalogueMachine | undefined {
+  const name = reader.text('name')?.value;
+  const cpuCores = reader.quantity('cpu', 'cores')?.value.mid;
+  const memoryBytes = reader.quantity('memory', 'bytes')?.value.mid;
   if (name === undefined || cpuCores === undefined || memoryBytes === undefined) return undefined;
   return present<CatalogueMachine>({
     name,
     cpuCores,
     memoryBytes,
-    diskBytes: at.quantity('disk', 'bytes')?.value.mid ?? 0,
-    diskIops: at.quantity('iops', 'rate')?.value.mid,
-    diskBytesPerSecond: at.quantity('bandwidth', 'byteRate')?.value.mid,
-    price: at.quantity('price', 'nodePrice')?.value.mid,
+    diskBytes: reader.quantity('disk', 'bytes')?.value.mid ?? 0,
+    diskIops: reader.quantity('iops', 'rate')?.value.mid,
+    diskBytesPerSecond: reader.quantity('bandwidth', 'byteRate')?.value.mid,
+    price: reader.quantity('price', 'nodePrice')?.value.mid,
     for: asSequence(find(map, 'for')?.value)?.items.flatMap((item) => asScalar(item)?.text ?? []),
-    available: at.integer('available')?.value,
+    available: reader.integer('available')?.value,
   });
 }
 
-function readNetwork(at: Reader): Plan['network'] {
+function readNetwork(reader: TypedMapReader): Plan['network'] {
   return present<Plan['network']>({
-    host: at.quantity('host', 'duration'),
-    zone: at.quantity('zone', 'duration'),
-    region: at.quantity('region', 'duration'),
-    bandwidth: at.quantity('bandwidth', 'byteRate'),
+    host: reader.quantity('host', 'duration'),
+    zone: reader.quantity('zone', 'duration'),
+    region: reader.quantity('region', 'duration'),
+    bandwidth: reader.quantity('bandwidth', 'byteRate'),
   });
 }
 
-function readFailures(at: Reader): Plan['failures'] {
-  const levels = at.each((_inner, key) => ({ key, value: at.quantity(key, 'frequency') }));
+function readFailures(reader: TypedMapReader): Plan['failures'] {
+  const levels = reader.mapPairs((_child, key) => ({ key, value: reader.quantity(key, 'frequency') }));
   return present<Plan['failures']>({
-    repair: at.quantity('repair', 'duration'),
+    repair: reader.quantity('repair', 'duration'),
     levels: new Map(levels.flatMap(({ key, value }) => (value === undefined ? [] : [[key, value] as const]))),
   });
 }
 
-function readPrices(at: Reader): Plan['prices'] {
-  const nodes = at.each((_inner, key) => ({ key, value: at.quantity(key, 'nodePrice') }));
+function readPrices(reader: TypedMapReader): Plan['prices'] {
+  const nodes = reader.mapPairs((_child, key) => ({ key, value: reader.quantity(key, 'nodePrice') }));
   return present<Plan['prices']>({
     nodes: new Map(nodes.flatMap(({ key, value }) => (value === undefined ? [] : [[key, value] as const]))),
-    s3: at.quantity('s3', 'storagePrice'),
-    traffic: at.quantity('traffic', 'trafficPrice'),
+    s3: reader.quantity('s3', 'storagePrice'),
+    traffic: reader.quantity('traffic', 'trafficPrice'),
   });
 }
 
-function readScheduled(at: Reader): ScheduledNodes | undefined {
-  const hours = at.text('hours');
+function readScheduledNodes(reader: TypedMapReader): ScheduledNodes | undefined {
+  const hours = reader.text('hours');
   const [from, to] = (hours?.value ?? '').split('-').map(Number);
-  const replicas = at.integer('replicas')?.value;
+  const replicas = reader.integer('replicas')?.value;
   if (hours?.at === undefined || from === undefined || to === undefined || replicas === undefined)
     return undefined;
   return { from, to, replicas, at: hours.at };
@@ -295,20 +311,22 @@ function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
   const pair = find(root, 'catalogue');
   if (pair === undefined) return [];
   const value = resolve(pair.value);
+  // The schema check handles a map, which is the wrong type, and a word, which names a built-in catalogue.
   if (value?.kind === 'map' || asScalar(value)?.text) return [];
   const machines = (asSequence(value)?.items ?? []).flatMap((item) => asMap(item) ?? []);
   if (machines.length === 0) return [schemaError(codes.value, pair.key, messages.empty)];
-  const isPriced = machines.some((machine) => find(machine, 'price') !== undefined);
+  const hasAnyPrice = machines.some((machine) => find(machine, 'price') !== undefined);
   const names = new Set<string>();
   return machines.flatMap((machine): Finding[] => {
     const name = scalarAt(machine, 'name');
     const at = name ?? firstToken(machine);
-    const key = ['name', 'cpu', 'memory'].find((one) => find(machine, one) === undefined);
-    if (key !== undefined) return [schemaError(codes.value, at, messages.missing, { key })];
+    const missingKey = ['name', 'cpu', 'memory'].find((one) => find(machine, one) === undefined);
+    if (missingKey !== undefined)
+      return [schemaError(codes.value, at, messages.missing, { key: missingKey })];
     if (name === undefined) return [];
     if (names.has(name.text)) return [schemaError(codes.value, at, messages.twice, { name: name.text })];
     names.add(name.text);
-    return isPriced && find(machine, 'price') === undefined
+    return hasAnyPrice && find(machine, 'price') === undefined
       ? [schemaError(codes.value, at, messages.noPrice)]
       : [];
   });

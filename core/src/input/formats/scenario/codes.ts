@@ -1,10 +1,10 @@
-/** The codes that the reader of scenarios reports. */
+/** Lists the finding codes about scenario files, with their severities and titles. */
 
 import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';
 
 /** The codes of the faults that can be found only by comparing a scenario with its topology. */
-export const scriptCodes = {
+export const scenarioTopologyCodes = {
   noFile: { code: 'scenario/no-topology', severity: 'warning' },
   unknownName: { code: 'scenario/unknown-name', severity: 'error' },
   notDown: { code: 'scenario/heal-without-failure', severity: 'error' },
@@ -13,13 +13,13 @@ export const scriptCodes = {
   incomplete: { code: 'scenario/incomplete-operation', severity: 'error' },
 } as const;
 
-export const scenarioDescribed: readonly Described[] = [
-  { ...scriptCodes.noFile, title: tr('A scenario names a topology that is not there') },
-  { ...scriptCodes.unknownName, title: tr('A store or a domain that the cluster does not have') },
-  { ...scriptCodes.notDown, title: tr('`heal` names something that has not failed') },
-  { ...scriptCodes.overlap, title: tr('An event overlaps another, or comes after the end') },
-  { ...scriptCodes.badSetting, title: tr('A setting that PD refuses') },
-  { ...scriptCodes.incomplete, title: tr('An operation without anything to work on') },
+export const scenarioCodeDescriptions: readonly Described[] = [
+  { ...scenarioTopologyCodes.noFile, title: tr('A scenario names a topology that is not there') },
+  { ...scenarioTopologyCodes.unknownName, title: tr('A store or a domain that the cluster does not have') },
+  { ...scenarioTopologyCodes.notDown, title: tr('`heal` names something that has not failed') },
+  { ...scenarioTopologyCodes.overlap, title: tr('An event overlaps another, or comes after the end') },
+  { ...scenarioTopologyCodes.badSetting, title: tr('A setting that PD refuses') },
+  { ...scenarioTopologyCodes.incomplete, title: tr('An operation without anything to work on') },
   { code: 'scenario/unknown-key', severity: 'error', title: tr('A key that scenarios do not have') },
   {
     code: 'scenario/wrong-type',

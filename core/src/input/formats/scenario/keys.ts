@@ -1,10 +1,13 @@
-/** Defines every key of a scenario file. */
+/**
+ * Defines every key of a scenario file. In a `path`, `*` is any key and `[]` is any item of a list. `fallback` is a
+ * key's default value.
+ */
 import { type Template, tr } from '../../../base/messages/message';
 import type { DimensionName } from '../../../base/units/dimension';
 import { type KeySpec, keyTree, type QuantityType } from '../schema/key-spec';
 import { writeKeys, writeMetrics } from './write-keys';
 
-const time: QuantityType = {
+const durationType: QuantityType = {
   kind: 'quantity',
   dimension: 'duration',
   min: '0',
@@ -22,7 +25,8 @@ const failureKinds = [
   'fullDisk',
   'clock',
 ] as const;
-export const actions = [
+/** The operations that an event's `do` may name. */
+export const scenarioOperations = [
   'set',
   'scaleIn',
   'scaleOut',
@@ -36,8 +40,11 @@ export const actions = [
   'split',
 ] as const;
 
-/** The metrics that `expect` may name: keys of the result of `simulate`, and short names for the common keys. */
-export const metrics: readonly {
+/**
+ * The metrics that `expect` may name. Each is a key of the `simulate` command's result, or a short name for a common
+ * key.
+ */
+export const scenarioMetrics: readonly {
   readonly name: string;
   readonly dimension: DimensionName;
   readonly description: Template;
@@ -94,7 +101,7 @@ export const metrics: readonly {
   ...writeMetrics,
 ];
 
-const event: readonly KeySpec[] = [
+const eventKeys: readonly KeySpec[] = [
   {
     path: 'events',
     type: { kind: 'list' },
@@ -107,7 +114,7 @@ const event: readonly KeySpec[] = [
   },
   {
     path: 'events[].at',
-    type: time,
+    type: durationType,
     description: tr('When, from the start.'),
     example: '45 min',
   },
@@ -163,7 +170,7 @@ const event: readonly KeySpec[] = [
   },
   {
     path: 'events[].how.clock.by',
-    type: { ...time, min: '-1 year', max: '1 year' },
+    type: { ...durationType, min: '-1 year', max: '1 year' },
     description: tr('How far the clock jumps.'),
     example: '5 s',
   },
@@ -175,7 +182,7 @@ const event: readonly KeySpec[] = [
   },
   {
     path: 'events[].do',
-    type: { kind: 'word', words: actions },
+    type: { kind: 'word', words: scenarioOperations },
     description: tr('What an operator does.'),
     example: 'set',
   },
@@ -206,14 +213,15 @@ const event: readonly KeySpec[] = [
   },
 ];
 
-const examples: Partial<Record<DimensionName, string>> = {
+/** An example expectation for each dimension. Durations use `< 30 s`. */
+const comparisonExamples: Partial<Record<DimensionName, string>> = {
   share: '= 0',
   bytes: '< 1 TB',
   byteRate: '> 10 MB/s',
   count: '< 100000',
 };
 
-const expectation: readonly KeySpec[] = [
+const expectationKeys: readonly KeySpec[] = [
   {
     path: 'expect',
     type: { kind: 'list' },
@@ -224,13 +232,13 @@ const expectation: readonly KeySpec[] = [
     type: { kind: 'map' },
     description: tr('A key of the result and what it must be.'),
   },
-  ...metrics.map(
+  ...scenarioMetrics.map(
     ({ name, dimension, description }): KeySpec => ({
       // Escape the dots, which are part of the metric's name and do not separate keys.
       path: `expect[].${name.replaceAll('.', '\\.')}`,
       type: { kind: 'comparison', dimension },
       description,
-      example: examples[dimension] ?? '< 30 s',
+      example: comparisonExamples[dimension] ?? '< 30 s',
     }),
   ),
   {
@@ -241,7 +249,7 @@ const expectation: readonly KeySpec[] = [
   },
   {
     path: 'expect[].from',
-    type: time,
+    type: durationType,
     description: tr('From when on it must hold.'),
     example: '30 s',
   },
@@ -291,17 +299,17 @@ const scenarioKeys: readonly KeySpec[] = [
     description: tr('Regions of the cluster.'),
     example: '20000',
   },
-  ...event,
+  ...eventKeys,
   ...writeKeys,
   {
     path: 'until',
-    type: time,
+    type: durationType,
     description: tr(
       'How long to simulate: at most 30 days, or 10 years with writes. Default: 10 min after the last event.',
     ),
     example: '6 h',
   },
-  ...expectation,
+  ...expectationKeys,
 ];
 
 export const scenarioTree = keyTree(scenarioKeys);

@@ -1,4 +1,7 @@
-/** Reads `<name>.scenario.yaml`. Invalid values become findings, and valid values are used. */
+/**
+ * Reads `<name>.scenario.yaml`. Invalid values become findings, and valid values are used. The function `present`
+ * builds an object without its undefined fields.
+ */
 
 import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
@@ -25,16 +28,16 @@ import { parseQuantity } from '../../../base/units/parse-quantity';
 import type { Sourced } from '../../cluster/source';
 import { codesOf, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
-import { actions, metrics, scenarioTree } from './keys';
+import { scenarioMetrics, scenarioOperations, scenarioTree } from './keys';
 import {
   type Comparison,
   type DoEvent,
+  defaultDiskSlowdown,
   type Expectation,
   type FailureMode,
   type Scenario,
   type ScenarioEvent,
   type Setting,
-  usualSlowness,
 } from './scenario';
 import { writeMetrics } from './write-keys';
 
@@ -45,11 +48,11 @@ const messages = {
     'The scenario has {count} events. Regionwise simulates at most {limit}. Split it into several files',
   ),
   noTime: tr('An event needs `at`: when it happens'),
-  noWhat: tr('An event needs one of `fail`, `heal` and `do`'),
-  twoWhats: tr('An event does one thing; make two of it'),
-  noMoment: tr('“{text}” is not a time; write `45 min` or `end`'),
+  noKind: tr('An event needs one of `fail`, `heal` and `do`'),
+  severalKinds: tr('An event does one thing; make two of it'),
+  badTime: tr('“{text}” is not a time; write `45 min` or `end`'),
   noMetric: tr('An expectation names downtime or one of {known}'),
-  domain: tr('“{text}” is not a failure domain; write its path, such as zone=z3 or machine=10.0.1.5'),
+  badDomain: tr('“{text}” is not a failure domain; write its path, such as zone=z3 or machine=10.0.1.5'),
   noTopology: tr('A scenario names the topology to simulate: `topology: topology.yaml`'),
 };
 
@@ -62,27 +65,27 @@ export interface ScenarioFile {
 export function readScenario(parsed: ParsedFile): ScenarioFile {
   const root = asMap(parsed.documents[0]?.root);
   const place = firstDocumentPlace(parsed);
-  const items = itemsOf(root, 'events');
-  const isTooLong = items.length > limits.events;
-  const events = isTooLong ? [] : items.map(readEvent);
-  const expectations = itemsOf(root, 'expect').flatMap(readExpectations);
+  const eventMaps = mapItemsAt(root, 'events');
+  const hasTooManyEvents = eventMaps.length > limits.events;
+  const events = hasTooManyEvents ? [] : eventMaps.map(readEvent);
+  const expectations = mapItemsAt(root, 'expect').flatMap(readExpectations);
   const state = mapAt(root, 'state');
   const seed = textAt(root, 'seed');
   const scenario = present<Scenario>({
     path: parsed.path,
     place,
-    topology: wordAt(root, 'topology'),
+    topology: sourcedTextAt(root, 'topology'),
     seed: seed !== undefined && /^[0-9]{1,10}$/.test(seed) ? Number(seed) : 1,
     fill: quantityAt(state, 'fill', 'share'),
     regions: quantityAt(state, 'regions', 'count'),
-    writes: wordAt(root, 'writes'),
+    writes: sourcedTextAt(root, 'writes'),
     events: events.flatMap(({ event }) => event ?? []).sort((a, b) => a.atMs - b.atMs),
     untilMs: quantityAt(root, 'until', 'duration'),
     expectations: expectations.flatMap(({ expectation }) => expectation ?? []),
   });
-  if (isTooLong) {
+  if (hasTooManyEvents) {
     const at = find(root, 'events')?.key ?? place;
-    const args = { count: items.length, limit: limits.events };
+    const args = { count: eventMaps.length, limit: limits.events };
     return { scenario, findings: [schemaError(scenarioCodes.value, at, messages.tooMany, args)] };
   }
   const findings = [
@@ -90,8 +93,8 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
     ...(scenario.topology === undefined && root !== undefined
       ? [schemaError(scenarioCodes.value, firstToken(root), messages.noTopology)]
       : []),
-    ...events.flatMap((read) => read.findings),
-    ...expectations.flatMap((read) => read.findings),
+    ...events.flatMap((result) => result.findings),
+    ...expectations.flatMap((result) => result.findings),
   ];
   return { scenario, findings };
 }
@@ -102,25 +105,27 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
  */
 export function isScenario(parsed: ParsedFile): boolean {
   const root = asMap(parsed.documents[0]?.root);
-  const events = itemsOf(root, 'events');
-  const named = /\.scenario\.ya?ml$/i.test(parsed.path);
-  const ours = (map: MapNode) => ['fail', 'heal', 'do'].some((key) => find(map, key) !== undefined);
-  if (named)
+  const events = mapItemsAt(root, 'events');
+  const hasScenarioName = /\.scenario\.ya?ml$/i.test(parsed.path);
+  const hasEventKind = (map: MapNode) => ['fail', 'heal', 'do'].some((key) => find(map, key) !== undefined);
+  if (hasScenarioName)
     return ['events', 'topology', 'expect', 'until', 'writes'].some((key) => find(root, key) !== undefined);
   return (
     find(root, 'topology') !== undefined &&
-    (wordAt(root, 'writes')?.value === 'plan' ||
-      events.some((map) => find(map, 'at') !== undefined && ours(map)))
+    (sourcedTextAt(root, 'writes')?.value === 'plan' ||
+      events.some((map) => find(map, 'at') !== undefined && hasEventKind(map)))
   );
 }
 
-function itemsOf(map: MapNode | undefined, key: string): MapNode[] {
+/** Returns the items of the list under `key` that are maps. */
+function mapItemsAt(map: MapNode | undefined, key: string): MapNode[] {
   return itemsAt(map, key)
     .map(asMap)
     .filter((item) => item !== undefined);
 }
 
-function wordAt(map: MapNode | undefined, key: string): Sourced<string> | undefined {
+/** Returns the text under `key` with its place, or undefined if it is missing or empty. */
+function sourcedTextAt(map: MapNode | undefined, key: string): Sourced<string> | undefined {
   const scalar = scalarAt(map, key);
   return scalar === undefined || scalar.text === ''
     ? undefined
@@ -139,22 +144,22 @@ function quantityAt(
     : { value: parsed.value.mid, origin: 'file', at: scalar };
 }
 
-interface ReadEvent {
+interface EventResult {
   readonly event: ScenarioEvent | undefined;
   readonly findings: readonly Finding[];
 }
 
-function readEvent(map: MapNode): ReadEvent {
+function readEvent(map: MapNode): EventResult {
   const at = firstToken(map);
-  const whats = ['fail', 'heal', 'do'].filter((key) => find(map, key) !== undefined);
+  const kindKeys = ['fail', 'heal', 'do'].filter((key) => find(map, key) !== undefined);
   const findings: Finding[] = [];
   if (find(map, 'at') === undefined) findings.push(schemaError(scenarioCodes.value, at, messages.noTime));
-  if (whats.length === 0) findings.push(schemaError(scenarioCodes.value, at, messages.noWhat));
-  if (whats.length > 1) findings.push(schemaError(scenarioCodes.value, at, messages.twoWhats));
+  if (kindKeys.length === 0) findings.push(schemaError(scenarioCodes.value, at, messages.noKind));
+  if (kindKeys.length > 1) findings.push(schemaError(scenarioCodes.value, at, messages.severalKinds));
   for (const key of ['fail', 'heal']) {
     const scalar = scalarAt(map, key);
-    if (scalar !== undefined && scalar.text !== '' && !isDomain(scalar)) {
-      findings.push(schemaError(scenarioCodes.value, scalar, messages.domain, { text: scalar.text }));
+    if (scalar !== undefined && scalar.text !== '' && !isDomainList(scalar)) {
+      findings.push(schemaError(scenarioCodes.value, scalar, messages.badDomain, { text: scalar.text }));
     }
   }
   const atMs = quantityAt(map, 'at', 'duration')?.value;
@@ -165,18 +170,18 @@ function readEvent(map: MapNode): ReadEvent {
  * Returns whether a scalar is a comma-separated list of names or paths such as `zone=z1/host=h2`. Checks only the
  * syntax.
  */
-function isDomain(scalar: ScalarNode): boolean {
+function isDomainList(scalar: ScalarNode): boolean {
   return scalar.text.split(',').every((path) => /^\s*[^=\s,]+(=[^=,]+(\/[^=,]+=[^=,]+)*)?\s*$/.test(path));
 }
 
 function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
   const base = { atMs, place: map };
-  const fail = wordAt(map, 'fail');
-  if (fail !== undefined) return { ...base, kind: 'fail', domains: fail, how: modeOf(map) };
-  const heal = wordAt(map, 'heal');
+  const fail = sourcedTextAt(map, 'fail');
+  if (fail !== undefined) return { ...base, kind: 'fail', domains: fail, how: failureModeOf(map) };
+  const heal = sourcedTextAt(map, 'heal');
   if (heal !== undefined) return { ...base, kind: 'heal', domains: heal };
-  const word = wordAt(map, 'do')?.value;
-  const action = actions.find((known) => known === word);
+  const word = sourcedTextAt(map, 'do')?.value;
+  const action = scenarioOperations.find((known) => known === word);
   if (action === undefined) return undefined;
   const config = mapAt(map, 'config');
   return present<DoEvent>({
@@ -184,9 +189,9 @@ function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
     kind: 'do',
     action,
     config: settingsOf(config),
-    store: wordAt(map, 'store'),
-    topology: wordAt(map, 'topology'),
-    table: wordAt(map, 'table'),
+    store: sourcedTextAt(map, 'store'),
+    topology: sourcedTextAt(map, 'topology'),
+    table: sourcedTextAt(map, 'table'),
     rate: quantityAt(map, 'rate', 'byteRate'),
     forMs: quantityAt(map, 'for', 'duration'),
     share: quantityAt(map, 'share', 'share'),
@@ -195,16 +200,19 @@ function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
 }
 
 /** Flattens settings as pd-ctl takes them: nested maps become dotted keys, and lists become comma-separated values. */
-function settingsOf(map: MapNode | undefined, above = ''): Setting[] {
+function settingsOf(map: MapNode | undefined, prefix = ''): Setting[] {
   return entries(map).flatMap(({ key, value }) => {
-    if (asMap(value) !== undefined) return settingsOf(asMap(value), `${above}${key.text}.`);
+    if (asMap(value) !== undefined) return settingsOf(asMap(value), `${prefix}${key.text}.`);
     const texts = (asSequence(value)?.items ?? [value]).map((item) => asScalar(item)?.text ?? '');
-    return [{ key: above + key.text, value: texts.join(','), at: key }];
+    return [{ key: prefix + key.text, value: texts.join(','), at: key }];
   });
 }
 
-/** Reads `how`. A plain word gets the default details of its failure mode. */
-function modeOf(map: MapNode): FailureMode {
+/**
+ * Reads an event's `how`, which is a word such as `slowDisk`, or a map with details such as
+ * `{slowDisk: {factor: 10}}`. Missing details get their defaults.
+ */
+function failureModeOf(map: MapNode): FailureMode {
   const how = resolve(find(map, 'how')?.value);
   const pair = how?.kind === 'map' ? how.pairs[0] : undefined;
   const kind = pair?.key.text ?? (how?.kind === 'scalar' ? how.text : 'crash');
@@ -216,12 +224,12 @@ function modeOf(map: MapNode): FailureMode {
     case 'fullDisk':
       return { kind };
     case 'partition': {
-      const [from, to] = [wordAt(details, 'from')?.value, wordAt(details, 'to')?.value];
-      const oneWay = booleanOf(wordAt(details, 'oneWay')?.value) === true;
+      const [from, to] = [sourcedTextAt(details, 'from')?.value, sourcedTextAt(details, 'to')?.value];
+      const oneWay = booleanOf(sourcedTextAt(details, 'oneWay')?.value) === true;
       return { kind, ...(from && { from }), ...(to && { to }), oneWay };
     }
     case 'slowDisk':
-      return { kind, factor: quantityAt(details, 'factor', 'factor')?.value ?? usualSlowness };
+      return { kind, factor: quantityAt(details, 'factor', 'factor')?.value ?? defaultDiskSlowdown };
     case 'clock':
       return { kind, byMs: quantityAt(details, 'by', 'duration')?.value ?? 0 };
     default:
@@ -229,18 +237,22 @@ function modeOf(map: MapNode): FailureMode {
   }
 }
 
-interface ReadExpectation {
+interface ExpectationResult {
   readonly expectation: Expectation | undefined;
   readonly findings: readonly Finding[];
 }
 
-/** Returns one expectation for each metric that the item names. */
-function readExpectations(map: MapNode): ReadExpectation[] {
-  const asked = metrics.filter(({ name }) => find(map, name) !== undefined);
-  if (asked.length > 0) return asked.map((metric) => readExpectation(map, metric));
-  // The list is part of the finding's fingerprint in released baselines, so later metrics go into the sentence.
-  const known = metrics
-    .flatMap(({ name }) => (name === 'downtime' || writeMetrics.some((one) => one.name === name) ? [] : name))
+/** Returns one expectation for each metric that an item of `expect` names. */
+function readExpectations(map: MapNode): ExpectationResult[] {
+  const namedMetrics = scenarioMetrics.filter(({ name }) => find(map, name) !== undefined);
+  if (namedMetrics.length > 0) return namedMetrics.map((metric) => readExpectation(map, metric));
+  // `known` lists the metrics for the message. It omits `downtime`, which the message's own text names, and the
+  // metrics of writes. The list must stay the same in every release of Regionwise, because users' baseline files
+  // (lists of accepted findings) identify this finding by its arguments.
+  const known = scenarioMetrics
+    .flatMap(({ name }) =>
+      name === 'downtime' || writeMetrics.some((metric) => metric.name === name) ? [] : name,
+    )
     .join(', ');
   return [
     {
@@ -250,37 +262,39 @@ function readExpectations(map: MapNode): ReadExpectation[] {
   ];
 }
 
-function readExpectation(map: MapNode, metric: (typeof metrics)[number]): ReadExpectation {
+function readExpectation(map: MapNode, metric: (typeof scenarioMetrics)[number]): ExpectationResult {
   const text = textAt(map, metric.name) ?? '';
-  const compared = /^\s*(<=|>=|<|>|=|!=)?\s*(.*)$/.exec(text);
-  const parsed = parseQuantity(compared?.[2] ?? '', metric.dimension);
+  const comparisonMatch = /^\s*(<=|>=|<|>|=|!=)?\s*(.*)$/.exec(text);
+  const parsed = parseQuantity(comparisonMatch?.[2] ?? '', metric.dimension);
+  // The schema check reports an invalid comparison.
   if (!parsed.ok) return { expectation: undefined, findings: [] };
-  const when = textAt(map, 'at');
-  const at: number | 'end' | undefined = when === 'end' ? when : quantityAt(map, 'at', 'duration')?.value;
-  if (at === undefined && when !== undefined && /^\d/.test(when)) {
+  const atText = textAt(map, 'at');
+  const at: number | 'end' | undefined = atText === 'end' ? atText : quantityAt(map, 'at', 'duration')?.value;
+  // The schema accepts any `at` that starts with a digit, so an invalid time is reported here.
+  if (at === undefined && atText !== undefined && /^\d/.test(atText)) {
     return {
       expectation: undefined,
       findings: [
-        schemaError(scenarioCodes.value, find(map, 'at')?.value ?? map, messages.noMoment, { text: when }),
+        schemaError(scenarioCodes.value, find(map, 'at')?.value ?? map, messages.badTime, { text: atText }),
       ],
     };
   }
-  const written = [metric.name, 'store', 'percentile', 'from', 'at'].flatMap((key) => {
-    const value = wordAt(map, key)?.value;
+  const writtenParts = [metric.name, 'store', 'percentile', 'from', 'at'].flatMap((key) => {
+    const value = sourcedTextAt(map, key)?.value;
     return value === undefined ? [] : [`${key} ${value}`];
   });
   return {
     findings: [],
     expectation: present<Expectation>({
       place: map,
-      text: written.join(', '),
+      text: writtenParts.join(', '),
       metric: metric.name,
-      comparison: comparisonOf(compared?.[1]),
+      comparison: comparisonOf(comparisonMatch?.[1]),
       value: parsed.value.mid,
       percentile: quantityAt(map, 'percentile', 'count')?.value,
       fromMs: quantityAt(map, 'from', 'duration')?.value,
       at,
-      store: wordAt(map, 'store')?.value,
+      store: sourcedTextAt(map, 'store')?.value,
     }),
   };
 }

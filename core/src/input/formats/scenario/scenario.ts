@@ -1,21 +1,23 @@
 /**
  * Defines the parsed form of a scenario: timed failures, recoveries and operations, and expectations. Times are in
- * milliseconds.
+ * milliseconds. A `Sourced` value has its place in the file.
  */
 
 import type { Place } from '../../../base/text/tree/node';
 import type { Sourced } from '../../cluster/source';
-import type { actions } from './keys';
+import type { scenarioOperations } from './keys';
 
 export interface Scenario {
   readonly path: string;
   readonly place: Place;
+  /** The path of the topology file to simulate. */
   readonly topology?: Sourced<string>;
   readonly seed: number;
-  /** The fraction of the disks that is in use at the start, from 0 to 1. */
+  /** The fraction of the disk space that is in use at the start, from 0 to 1. */
   readonly fill?: Sourced<number>;
+  /** The number of Regions at the start. */
   readonly regions?: Sourced<number>;
-  /** `plan` if the plan's writes and growth continue during the whole simulation. */
+  /** The word `plan` if the writes and the growth that the plan describes continue during the whole simulation. */
   readonly writes?: Sourced<string>;
   /** The events, sorted by time. */
   readonly events: readonly ScenarioEvent[];
@@ -35,19 +37,24 @@ export type ScenarioEvent =
   | { readonly kind: 'heal'; readonly atMs: number; readonly place: Place; readonly domains: Sourced<string> }
   | DoEvent;
 
+/** An operation, written as `do: scaleIn` and so on. `action` decides which of the other fields apply. */
 export interface DoEvent {
   readonly kind: 'do';
   readonly atMs: number;
   readonly place: Place;
-  readonly action: Action;
+  readonly action: ScenarioOperation;
+  /** For `set`: the settings to change. */
   readonly config: readonly Setting[];
   readonly store?: Sourced<string>;
   readonly topology?: Sourced<string>;
   readonly table?: Sourced<string>;
-  /** The write rate in bytes per second. */
+  /** For `write`: the rate in bytes per second. */
   readonly rate?: Sourced<number>;
+  /** For `write`: how long the writes last. */
   readonly forMs?: Sourced<number>;
+  /** For `delete`: the fraction of the rows to remove. */
   readonly share?: Sourced<number>;
+  /** For `split`: the number of Regions to cut the table into. */
   readonly regions?: Sourced<number>;
 }
 
@@ -58,9 +65,9 @@ export type FailureMode =
   | { readonly kind: 'clock'; readonly byMs: number };
 
 /** The default slowdown factor of a slow disk. It is large enough for every version of TiKV to detect. */
-export const usualSlowness = 1000;
+export const defaultDiskSlowdown = 1000;
 
-export type Action = (typeof actions)[number];
+export type ScenarioOperation = (typeof scenarioOperations)[number];
 
 /** A setting such as `schedule.max-store-down-time: 2h`, with its value as written. */
 export interface Setting {
@@ -75,15 +82,17 @@ export interface Expectation {
   readonly place: Place;
   /** The expectation as written, on one line. */
   readonly text: string;
-  /** A key of the result of `simulate`, or a short name. */
+  /** A key of the `simulate` command's result, or a short name such as `downtime`. */
   readonly metric: string;
   readonly comparison: Comparison;
   /** The value in the metric's unit: milliseconds, bytes or a fraction from 0 to 1. */
   readonly value: number;
-  /** The percentile, from 0 to 100. */
+  /** For the metric `rto`: the percentile over the Regions, from 0 to 100. */
   readonly percentile?: number;
+  /** The time from which the expectation must hold. */
   readonly fromMs?: number;
   /** The time at which the expectation must hold, in milliseconds, or the end of the run. */
   readonly at?: number | 'end';
+  /** For the metric `usedShare`: the store to measure. */
   readonly store?: string;
 }

@@ -1,4 +1,4 @@
-/** The keys of a scenario that are about writes. */
+/** The keys of a scenario file that are about writes. In a `path`, `events[]` is any item of the list `events`. */
 import { tr } from '../../../base/messages/message';
 import type { KeySpec } from '../schema/key-spec';
 
@@ -43,7 +43,7 @@ export const writeKeys: readonly KeySpec[] = [
   },
 ];
 
-/** The further metrics that `expect` may name if the scenario writes data. */
+/** The additional metrics that a scenario's `expect` list may name if the scenario writes data. */
 export const writeMetrics = [
   {
     name: 'accepted',

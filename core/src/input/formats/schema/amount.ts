@@ -1,4 +1,7 @@
-/** Reads and validates one quantity, which is a scalar or a map of low, mid and high. */
+/**
+ * Reads and validates one quantity, which is a scalar such as `5 GB` or an interval `{low, mid, high}`. Every parsed
+ * `Quantity` has `low`, `mid` and `high`. For a scalar they are equal.
+ */
 
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
@@ -12,45 +15,56 @@ import type { Quantity } from '../../../base/units/quantity';
 import type { QuantityType } from './key-spec';
 import { type Codes, messages, schemaError } from './messages';
 
-export type Amount =
+/** The result of reading a quantity: its value, or the findings that say why it is invalid. */
+export type QuantityResult =
   | { readonly ok: true; readonly value: Quantity }
   | { readonly ok: false; readonly findings: readonly Finding[] };
 
-const ends = ['low', 'mid', 'high'] as const;
+const intervalKeys = ['low', 'mid', 'high'] as const;
 
 /** Reads a quantity of `type`. If it is invalid, returns findings at the smallest faulty token. */
-export function readAmount(node: YamlNode | undefined, type: QuantityType, codes: Codes): Amount {
-  const found = resolve(node);
-  if (found === undefined) return { ok: false, findings: [] };
-  if (found.kind === 'scalar') return readScalar(found, type, codes);
-  if (found.kind === 'map' && type.interval) return readInterval(found, type, codes);
-  const wanted = { example: dimensions[type.dimension].example };
-  return { ok: false, findings: [schemaError(codes.quantity, found, messages.notAQuantity, wanted)] };
+export function readQuantityNode(
+  node: YamlNode | undefined,
+  type: QuantityType,
+  codes: Codes,
+): QuantityResult {
+  const resolved = resolve(node);
+  if (resolved === undefined) return { ok: false, findings: [] };
+  if (resolved.kind === 'scalar') return readScalar(resolved, type, codes);
+  if (resolved.kind === 'map' && type.interval) return readInterval(resolved, type, codes);
+  const args = { example: dimensions[type.dimension].example };
+  return { ok: false, findings: [schemaError(codes.quantity, resolved, messages.notAQuantity, args)] };
 }
 
+/** Matches the currency in a price, such as `EUR` in `1.2 EUR/h`. */
 const currencyCode = /[A-Z]{3}(?=\s*\/)/;
 
-function readScalar(node: ScalarNode, type: QuantityType, codes: Codes): Amount {
+function readScalar(node: ScalarNode, type: QuantityType, codes: Codes): QuantityResult {
   const currency = (type.anyCurrency && currencyCode.exec(node.text)?.[0]) ?? 'USD';
   if (currency !== 'USD') {
-    const read = parseQuantity(node.text.replace(currency, 'USD'), type.dimension);
-    // The upper limit is in USD, so it does not apply to another currency.
-    if (read.ok) return bounded(node, { ...read.value, currency }, { ...type, max: '' }, codes);
+    // The parser knows only USD, so the price is parsed as USD and then gets its own currency back.
+    const parsedAsUsd = parseQuantity(node.text.replace(currency, 'USD'), type.dimension);
+    // Pass an empty `max` to turn the type's upper limit off, because that limit is in USD.
+    if (parsedAsUsd.ok)
+      return checkBounds(node, { ...parsedAsUsd.value, currency }, { ...type, max: '' }, codes);
   }
-  const tried = dimensionsOf(type).map((dimension) => parseQuantity(node.text, dimension));
-  const good = tried.find((parsed) => parsed.ok);
-  const [bad] = tried.filter((parsed) => !parsed.ok).sort((a, b) => weight(a.problem) - weight(b.problem));
-  if (good?.ok) return bounded(node, good.value, type, codes);
-  if (bad === undefined || bad.ok) return { ok: false, findings: [] };
-  return { ok: false, findings: [problemFinding(node, bad.problem, type, codes)] };
+  const attempts = dimensionsOf(type).map((dimension) => parseQuantity(node.text, dimension));
+  const success = attempts.find((parsed) => parsed.ok);
+  const [failure] = attempts
+    .filter((parsed) => !parsed.ok)
+    .sort((a, b) => problemRank(a.problem) - problemRank(b.problem));
+  if (success?.ok) return checkBounds(node, success.value, type, codes);
+  if (failure === undefined || failure.ok) return { ok: false, findings: [] };
+  return { ok: false, findings: [problemFinding(node, failure.problem, type, codes)] };
 }
 
+/** Returns the dimensions that a type accepts. `type.or` is a second one, as for a growth in percent or in bytes. */
 function dimensionsOf(type: QuantityType): readonly DimensionName[] {
   return type.or === undefined ? [type.dimension] : [type.dimension, type.or];
 }
 
-/** Returns a sort key. If both dimensions fail to parse, the problem that has suggestions is reported. */
-function weight(problem: QuantityProblem): number {
+/** Returns a sort key that puts a problem with suggested spellings first. */
+function problemRank(problem: QuantityProblem): number {
   return problem.suggestions.length > 0 ? 0 : 1;
 }
 
@@ -72,8 +86,8 @@ function problemFinding(
   return { ...finding, fixes: problem.suggestions.map((text) => fixTo(node, text)) };
 }
 
-/** Checks a value against the type's limits. A limit of another dimension is ignored. */
-function bounded(node: ScalarNode, value: Quantity, type: QuantityType, codes: Codes): Amount {
+/** Checks a value against the type's limits. A limit is ignored if it is empty or of another dimension than the value. */
+function checkBounds(node: ScalarNode, value: Quantity, type: QuantityType, codes: Codes): QuantityResult {
   const min = parseQuantity(type.min, value.dimension);
   const max = parseQuantity(type.max, value.dimension);
   if (min.ok && value.mid < min.value.mid) {
@@ -84,29 +98,32 @@ function bounded(node: ScalarNode, value: Quantity, type: QuantityType, codes: C
     };
   }
   if (max.ok && value.mid > max.value.mid) {
-    const asShare =
+    // A share such as `70` was probably meant as `70 %`.
+    const asPercentage =
       value.dimension === 'share' && value.mid <= 100 ? parseQuantity(`${node.text} %`, 'share') : undefined;
-    const fixes = asShare?.ok ? [fixTo(node, `${node.text} %`)] : [];
+    const fixes = asPercentage?.ok ? [fixTo(node, `${node.text} %`)] : [];
     const finding = schemaError(codes.quantity, node, messages.tooLarge, { text: node.text, most: type.max });
     return { ok: false, findings: [{ ...finding, fixes }] };
   }
   return { ok: true, value };
 }
 
-function readInterval(map: MapNode, type: QuantityType, codes: Codes): Amount {
+function readInterval(map: MapNode, type: QuantityType, codes: Codes): QuantityResult {
   const findings: Finding[] = [];
   for (const { key } of entries(map)) {
-    if (ends.some((end) => end === key.text)) continue;
-    const near = nearest(key.text, ends);
+    if (intervalKeys.some((intervalKey) => intervalKey === key.text)) continue;
+    const near = nearest(key.text, intervalKeys);
     const finding = schemaError(codes.interval, key, messages.intervalKey, { key: key.text });
     findings.push({ ...finding, fixes: near === undefined ? [] : [fixTo(key, near)] });
   }
-  const missing = ends.filter((end) => find(map, end) === undefined);
-  if (missing.length > 0 && findings.length === 0) {
+  const missingKeys = intervalKeys.filter((intervalKey) => find(map, intervalKey) === undefined);
+  if (missingKeys.length > 0 && findings.length === 0) {
     const at = entries(map)[0]?.key ?? map;
-    findings.push(schemaError(codes.interval, at, messages.intervalMissing, { missing: missing.join(', ') }));
+    findings.push(
+      schemaError(codes.interval, at, messages.intervalMissing, { missing: missingKeys.join(', ') }),
+    );
   }
-  const values = ends.map((end) => readEnd(map, end, type, codes));
+  const values = intervalKeys.map((intervalKey) => readIntervalValue(map, intervalKey, type, codes));
   for (const value of values) if (value !== undefined && !value.ok) findings.push(...value.findings);
   const [low, mid, high] = values.map((value) => (value?.ok ? value.value : undefined));
   if (findings.length > 0 || low === undefined || mid === undefined || high === undefined) {
@@ -117,26 +134,34 @@ function readInterval(map: MapNode, type: QuantityType, codes: Codes): Amount {
   ) {
     return { ok: false, findings: [schemaError(codes.interval, map, messages.intervalMixed)] };
   }
+  // Each of the three was read from a scalar, so its `.mid` is simply its value.
   if (low.mid > mid.mid || mid.mid > high.mid)
-    return { ok: false, findings: [disordered(map, [low, mid, high], codes)] };
+    return { ok: false, findings: [wrongOrderError(map, [low, mid, high], codes)] };
   return { ok: true, value: { ...mid, low: low.mid, high: high.mid } };
 }
 
-function readEnd(map: MapNode, end: string, type: QuantityType, codes: Codes): Amount | undefined {
-  const scalar = scalarAt(map, end);
+/** Reads `low`, `mid` or `high` of an interval. Returns undefined if the key is missing. */
+function readIntervalValue(
+  map: MapNode,
+  intervalKey: string,
+  type: QuantityType,
+  codes: Codes,
+): QuantityResult | undefined {
+  const scalar = scalarAt(map, intervalKey);
   if (scalar !== undefined) return readScalar(scalar, type, codes);
-  const pair = find(map, end);
+  const pair = find(map, intervalKey);
   if (pair === undefined) return undefined;
   return {
     ok: false,
-    findings: [schemaError(codes.interval, pair.key, messages.intervalMissing, { missing: end })],
+    findings: [schemaError(codes.interval, pair.key, messages.intervalMissing, { missing: intervalKey })],
   };
 }
 
-function disordered(map: MapNode, values: readonly Quantity[], codes: Codes): Finding {
+/** Returns the error for an interval whose `values` (low, mid, high) are not in ascending order. */
+function wrongOrderError(map: MapNode, values: readonly Quantity[], codes: Codes): Finding {
   const [low, mid, high] = values.map((value) => printValue(value.mid, value.dimension, value.family));
-  const first = (values[0]?.mid ?? 0) > (values[1]?.mid ?? 0) ? 'low' : 'high';
-  const at = find(map, first)?.value ?? map;
+  const faultyKey = (values[0]?.mid ?? 0) > (values[1]?.mid ?? 0) ? 'low' : 'high';
+  const at = find(map, faultyKey)?.value ?? map;
   return schemaError(codes.interval, at, messages.intervalOrder, {
     low: `${low}`,
     mid: `${mid}`,

@@ -1,24 +1,26 @@
 /**
- * The type of a key's value in our own files (plan, scenario). Each key has one `KeySpec`, from which validation, the
- * JSON Schema, completion and hover are all derived.
+ * Defines how the keys of Regionwise's own files (plans, scenarios and settings) are specified. Each key has one
+ * `KeySpec`, from which validation, the JSON Schema, completion and hover are all derived.
  */
+
 import type { Template } from '../../../base/messages/message';
 import type { DimensionName } from '../../../base/units/dimension';
 
+/** The type of a key's value. */
 export type ValueType =
   | QuantityType
   | { readonly kind: 'integer'; readonly min: number; readonly max: number }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'word'; readonly words: readonly string[] }
-  /** A word, or a map with one of the words and its details: `{slowDisk: {factor: 10}}`. */
+  /** One of the words, or a map from one of the words to its details, such as `{slowDisk: {factor: 10}}`. */
   | { readonly kind: 'word-or-map'; readonly words: readonly string[] }
   | { readonly kind: 'text'; readonly pattern?: RegExp }
   | { readonly kind: 'map' }
-  /** A list. One of the `words` may replace the whole list. */
+  /** A list. The file may have one of the `words` instead of a list. */
   | { readonly kind: 'list'; readonly words?: readonly string[] }
   /** An expression, a number or an interval. The formula engine validates it. */
   | { readonly kind: 'formula' }
-  /** An operator and a quantity, such as `< 30 s`. */
+  /** A comparison sign and a quantity, such as `< 30 s`. */
   | { readonly kind: 'comparison'; readonly dimension: DimensionName }
   | { readonly kind: 'any' };
 
@@ -40,8 +42,8 @@ export interface QuantityType {
 
 export interface KeySpec {
   /**
-   * The path, such as `workload.tables[].rows` or `hosts.*.cpu`. `*` is any key, `[]` is any item, and `\\.` is a
-   * literal dot.
+   * The path, such as `workload.tables[].rows` or `hosts.*.cpu`. `*` is any key, and `[]` is any item of a list. A
+   * backslash escapes a dot that is part of a key.
    */
   readonly path: string;
   readonly type: ValueType;
@@ -51,7 +53,7 @@ export interface KeySpec {
   readonly example?: string;
 }
 
-/** The key specifications as a tree, which is walked in parallel with the tree of a file. */
+/** A node of the tree of key specifications. Validation walks this tree in parallel with the YAML tree of a file. */
 export interface KeyNode {
   readonly spec: KeySpec | undefined;
   readonly children: ReadonlyMap<string, KeyNode>;
@@ -61,32 +63,34 @@ export interface KeyNode {
   readonly item: KeyNode | undefined;
 }
 
-interface Growing {
+/** A `KeyNode` while the tree is being built. */
+interface MutableKeyNode {
   spec: KeySpec | undefined;
-  readonly children: Map<string, Growing>;
-  wildcard: Growing | undefined;
-  item: Growing | undefined;
+  readonly children: Map<string, MutableKeyNode>;
+  wildcard: MutableKeyNode | undefined;
+  item: MutableKeyNode | undefined;
 }
 
-export function keyTree(rows: readonly KeySpec[]): KeyNode {
-  const root = grow();
-  for (const row of rows) {
-    let at = root;
-    for (const step of stepsOf(row.path)) {
-      if (step === '*') at = at.wildcard ??= grow();
-      else if (step === '[]') at = at.item ??= grow();
+/** Builds the tree of specifications from their paths. */
+export function keyTree(specs: readonly KeySpec[]): KeyNode {
+  const root = emptyNode();
+  for (const spec of specs) {
+    let node = root;
+    for (const step of stepsOf(spec.path)) {
+      if (step === '*') node = node.wildcard ??= emptyNode();
+      else if (step === '[]') node = node.item ??= emptyNode();
       else {
-        const next = at.children.get(step) ?? grow();
-        at.children.set(step, next);
-        at = next;
+        const next = node.children.get(step) ?? emptyNode();
+        node.children.set(step, next);
+        node = next;
       }
     }
-    at.spec = row;
+    node.spec = spec;
   }
   return root;
 }
 
-function grow(): Growing {
+function emptyNode(): MutableKeyNode {
   return { spec: undefined, children: new Map(), wildcard: undefined, item: undefined };
 }
 

@@ -5,7 +5,10 @@ import { newFinding } from '../../../base/findings/finding';
 import { type Arguments, type Template, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 
-/** The codes of one kind of file: `plan/…`, `scenario/…`. */
+/**
+ * The finding codes of one kind of file, such as `plan/wrong-type`. Each field is named after what is wrong with a
+ * key or a value.
+ */
 export interface Codes {
   readonly unknownKey: string;
   readonly type: string;
@@ -26,19 +29,25 @@ export function codesOf(file: 'plan' | 'scenario' | 'settings'): Codes {
   };
 }
 
-/** Returns an error. Every fault in our own files is an error, because the value would otherwise be silently ignored. */
+/**
+ * Returns a finding with the severity `error`. Every fault in a plan, a scenario or the settings is an error, because
+ * the value would otherwise be silently ignored.
+ */
 export function schemaError(code: string, at: Place, template: Template, args: Arguments = {}): Finding {
-  const shown = Object.entries(args).map(([name, value]) => [name, clipped(value)] as const);
-  return newFinding(code, 'error', at, template, { args: Object.fromEntries(shown) });
+  const clippedArgs = Object.entries(args).map(([name, value]) => [name, clipped(value)] as const);
+  return newFinding(code, 'error', at, template, { args: Object.fromEntries(clippedArgs) });
 }
 
-/** The longest argument that a message shows. Our own lists of allowed words are shorter. */
-const shownMax = 300;
+/** The maximum length of an argument in a message. The lists of allowed words are shorter, so only users' texts are cut. */
+const maxArgumentLength = 300;
 
 function clipped(value: Arguments[string]): Arguments[string] {
-  return typeof value === 'string' && value.length > shownMax ? `${value.slice(0, shownMax)}…` : value;
+  return typeof value === 'string' && value.length > maxArgumentLength
+    ? `${value.slice(0, maxArgumentLength)}…`
+    : value;
 }
 
+/** The messages. Where a message has two forms, `near` suggests a similar valid text, and `plain` has no suggestion. */
 export const messages = {
   'no-number': {
     plain: tr('“{text}” is not a quantity; write a number with its unit, such as {example}'),

@@ -1,9 +1,9 @@
-/** The codes that the reader of settings reports. */
+/** Lists the finding codes that the reader of `.regionwise.yaml` reports, with their severities and titles. */
 
 import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';
 
-export const settingsDescribed: readonly Described[] = [
+export const settingsCodeDescriptions: readonly Described[] = [
   {
     code: 'settings/unknown-key',
     severity: 'error',

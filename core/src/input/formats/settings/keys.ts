@@ -1,9 +1,12 @@
-/** The specification of every key of `.regionwise.yaml`. */
+/**
+ * The specification of every key of `.regionwise.yaml`. In a `path`, `[]` is any item of a list. `fallback` is the
+ * default value.
+ */
 import { languages } from '../../../base/messages/catalogues';
 import { tr } from '../../../base/messages/message';
 import { type KeySpec, keyTree } from '../schema/key-spec';
 
-const rows: readonly KeySpec[] = [
+const settingsKeys: readonly KeySpec[] = [
   {
     path: 'ignore',
     type: { kind: 'list' },
@@ -18,6 +21,7 @@ const rows: readonly KeySpec[] = [
   },
   {
     path: 'ignore[].path',
+    // A relative path without `..` and without backslashes.
     type: { kind: 'text', pattern: /^(?!\/)(?!(?:.*\/)?\.\.(?:\/|$))[^\\]+$/ },
     description: tr('Files, seen from this folder: `staging/`, `*.scale-out.yaml`, `prod/**/topology.yaml`.'),
     fallback: '**',
@@ -54,4 +58,4 @@ const rows: readonly KeySpec[] = [
   },
 ];
 
-export const settingsTree = keyTree(rows);
+export const settingsTree = keyTree(settingsKeys);

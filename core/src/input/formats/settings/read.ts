@@ -6,7 +6,7 @@ import { languages } from '../../../base/messages/catalogues';
 import { tr } from '../../../base/messages/message';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { asMap, find, firstToken } from '../../../base/text/tree/walk';
-import { Reader } from '../plan/reader';
+import { TypedMapReader } from '../plan/reader';
 import { codesOf, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { settingsTree } from './keys';
@@ -14,7 +14,7 @@ import type { Ignore, Settings } from './settings';
 
 export const settingsCodes = codesOf('settings');
 
-const words = {
+const messages = {
   noCode: tr('An entry of `ignore` needs `code`: the finding to silence, such as labels/value-slip'),
   noDate: tr('“{text}” is not a date; write it as in 2027-06-30'),
 };
@@ -31,33 +31,39 @@ export function isSettings(path: string): boolean {
 
 export function readSettings(parsed: ParsedFile): SettingsFile {
   const root = parsed.documents[0]?.root;
-  const at = new Reader(asMap(root), settingsTree);
-  const ignores = at.items('ignore', readIgnore);
+  const reader = new TypedMapReader(asMap(root), settingsTree);
+  const ignoreResults = reader.items('ignore', readIgnore);
   const settings = present<Settings>({
-    ignore: ignores.flatMap(({ ignore }) => ignore ?? []),
-    failOn: at.word('failOn', ['error', 'warning', 'information', 'hint', 'never'] as const)?.value,
-    clusterVersion: at.text('clusterVersion')?.value.replace(/^\d/, 'v$&'),
-    language: at.word('language', languages)?.value,
+    ignore: ignoreResults.flatMap(({ ignore }) => ignore ?? []),
+    failOn: reader.word('failOn', ['error', 'warning', 'information', 'hint', 'never'] as const)?.value,
+    // A version such as `8.5.0` gets the prefix `v`.
+    clusterVersion: reader.text('clusterVersion')?.value.replace(/^\d/, 'v$&'),
+    language: reader.word('language', languages)?.value,
   });
   const findings = validate(root, settingsTree, settingsCodes, '.regionwise.yaml');
-  return { settings, findings: [...findings, ...ignores.flatMap((one) => one.findings)] };
+  return { settings, findings: [...findings, ...ignoreResults.flatMap((result) => result.findings)] };
 }
 
-interface ReadIgnore {
-  /** Undefined if any part is invalid, because silencing more than the user meant would hide mistakes. */
+interface IgnoreResult {
+  /**
+   * The entry of `ignore`. Undefined if any part is invalid, because silencing more than the user meant would hide
+   * mistakes.
+   */
   readonly ignore: Ignore | undefined;
   readonly findings: readonly Finding[];
 }
 
-function readIgnore(at: Reader, map: MapNode): ReadIgnore {
-  const [code, path, until] = ['code', 'path', 'until'].map((key) => at.text(key));
+function readIgnore(reader: TypedMapReader, map: MapNode): IgnoreResult {
+  const [code, path, until] = ['code', 'path', 'until'].map((key) => reader.text(key));
   const findings: Finding[] = [];
   if (find(map, 'code') === undefined)
-    findings.push(schemaError(settingsCodes.value, firstToken(map), words.noCode));
-  if (until !== undefined && !isDay(until.value))
-    findings.push(schemaError(settingsCodes.value, until.at, words.noDate, { text: until.value }));
-  const isBroken = ['path', 'until'].some((key) => find(map, key) && !at.text(key));
-  if (code === undefined || isBroken || findings.length > 0) return { ignore: undefined, findings };
+    findings.push(schemaError(settingsCodes.value, firstToken(map), messages.noCode));
+  if (until !== undefined && !isExistingDate(until.value))
+    findings.push(schemaError(settingsCodes.value, until.at, messages.noDate, { text: until.value }));
+  // The reader returns undefined for an invalid value, so such a key is in the map but has no text.
+  const hasInvalidRestriction = ['path', 'until'].some((key) => find(map, key) && !reader.text(key));
+  if (code === undefined || hasInvalidRestriction || findings.length > 0)
+    return { ignore: undefined, findings };
   const ignore = present<Ignore>({
     code: code.value,
     codeAt: code.at,
@@ -68,9 +74,9 @@ function readIgnore(at: Reader, map: MapNode): ReadIgnore {
 }
 
 /** Returns whether a date in the form `YYYY-MM-DD` exists. `2027-02-30` does not. */
-function isDay(text: string): boolean {
+function isExistingDate(text: string): boolean {
   const [year = 0, month = 0, day = 0] = text.split('-').map(Number);
-  const leap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
-  const days = [31, leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
-  return day >= 1 && day <= (days[month - 1] ?? 0);
+  const isLeapYear = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
+  const daysInMonth = [31, isLeapYear ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
+  return day >= 1 && day <= (daysInMonth[month - 1] ?? 0);
 }

@@ -1,80 +1,98 @@
 /**
- * Translates a policy with constraint options into placement rules. Source: pingcap/tidb,
- * pkg/ddl/placement/bundle.go, NewBundleFromConstraintsOptions; rule.go, newRules.
+ * Translates an SQL placement policy with constraint options into drafts of PD's placement rules. Such an option is
+ * either a list of constraints, `[+zone=z1]`, or a dictionary that gives a number of replicas for each set of
+ * constraints, `{+zone=z1: 2}`. Source: pingcap/tidb, pkg/ddl/placement/bundle.go, NewBundleFromConstraintsOptions;
+ * rule.go, newRules.
  */
 import type { Finding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 import type { RuleRole } from '../../../engines/placement/model/rule';
-import type { Translated } from './by-regions';
-import { type PolicyConstraint, readConstraints, together } from './constraint';
+import type { TranslatedPolicy } from './by-regions';
+import { combineConstraints, type PolicyConstraint, readConstraints } from './constraint';
 import { type ConstraintText, type DictionaryEntry, readConstraintText } from './constraint-list';
-import type { Draft } from './draft';
+import type { DraftRule } from './draft';
 import { messages, policyFinding, writeFix } from './messages';
-import { constraintOptions, followersDefault, type OptionName, regionOptions } from './options';
+import { constraintOptions, defaultPolicyFollowers, type OptionName, regionOptions } from './options';
 import type { PolicySettings } from './settings';
 
 const listExample = '"[+zone=z1]"';
 const dictionaryExample = '"[+zone=z1]", "{+zone=z1: 1, +zone=z2: 2}"';
 
-export function statesConstraints({ texts, counts }: PolicySettings): boolean {
+/**
+ * Returns whether a policy has a constraint option. `texts` holds its options with a string value, and `counts` those
+ * with a number.
+ */
+export function hasConstraintOptions({ texts, counts }: PolicySettings): boolean {
   return constraintOptions.some((name) => texts.has(name) || counts.has(name));
 }
 
-export function byConstraints(settings: PolicySettings, head: Place): Translated {
+/**
+ * Returns the draft rules of a policy. `policyNameAt` is the place of the findings and rules that belong to no single
+ * option.
+ */
+export function translateConstraintOptions(settings: PolicySettings, policyNameAt: Place): TranslatedPolicy {
   const { texts, counts } = settings;
-  const mixed = checkMixed(settings);
-  const common = readOption(settings, 'CONSTRAINTS', 'voter', head);
-  const isDictionary = common.drafts.length > 0;
-  const leader = readOption(settings, 'LEADER_CONSTRAINTS', 'leader', head);
-  const followers = readOption(settings, 'FOLLOWER_CONSTRAINTS', 'voter', head);
-  const learners = readOption(settings, 'LEARNER_CONSTRAINTS', 'learner', head);
-  const parts = [common, leader, followers, learners];
-  const findings = [...mixed, ...parts.flatMap((part) => part.findings)];
-  const drafts: Draft[] = [...common.drafts];
+  const mixedFindings = checkMixed(settings);
+  const common = readOption(settings, 'CONSTRAINTS', 'voter', policyNameAt);
+  const isCommonDictionary = common.drafts.length > 0;
+  const leader = readOption(settings, 'LEADER_CONSTRAINTS', 'leader', policyNameAt);
+  const followers = readOption(settings, 'FOLLOWER_CONSTRAINTS', 'voter', policyNameAt);
+  const learners = readOption(settings, 'LEARNER_CONSTRAINTS', 'learner', policyNameAt);
+  const parsedOptions = [common, leader, followers, learners];
+  const findings = [...mixedFindings, ...parsedOptions.flatMap((parsed) => parsed.findings)];
+  const drafts: DraftRule[] = [...common.drafts];
 
-  if (!isDictionary || texts.has('LEADER_CONSTRAINTS')) {
-    const at = texts.get('LEADER_CONSTRAINTS')?.name.at ?? texts.get('CONSTRAINTS')?.name.at ?? head;
+  // A CONSTRAINTS dictionary gives the voters, so a leader and followers are added only if their options are set.
+  if (!isCommonDictionary || texts.has('LEADER_CONSTRAINTS')) {
+    const at = texts.get('LEADER_CONSTRAINTS')?.name.at ?? texts.get('CONSTRAINTS')?.name.at ?? policyNameAt;
     drafts.push({ role: 'leader', count: 1, constraints: leader.list, at, countAt: at });
   }
-  const counted = counts.get('FOLLOWERS');
-  if (isDictionary && !texts.has('FOLLOWER_CONSTRAINTS')) {
-    if (counted !== undefined)
-      findings.push(policyFinding(['bad-count', 'error'], counted.name.at, messages.followersAlone));
+  const followersOption = counts.get('FOLLOWERS');
+  if (isCommonDictionary && !texts.has('FOLLOWER_CONSTRAINTS')) {
+    if (followersOption !== undefined)
+      findings.push(policyFinding(['bad-count', 'error'], followersOption.name.at, messages.followersAlone));
   } else if (followers.drafts.length > 0) {
     drafts.push(...followers.drafts);
     // If CONSTRAINTS is a dictionary and FOLLOWERS is missing, TiDB compares the sum with its default of two.
-    const fallback = isDictionary ? followersDefault : undefined;
+    const fallback = isCommonDictionary ? defaultPolicyFollowers : undefined;
     findings.push(...checkSum(settings, followers.drafts, 'FOLLOWER', fallback));
   } else {
     const option = texts.get('FOLLOWER_CONSTRAINTS') ?? texts.get('CONSTRAINTS');
-    const at = counted?.name.at ?? option?.name.at ?? head;
-    const count = counted?.value ?? followersDefault;
-    const countAt = counted?.count.at ?? at;
+    const at = followersOption?.name.at ?? option?.name.at ?? policyNameAt;
+    const count = followersOption?.value ?? defaultPolicyFollowers;
+    const countAt = followersOption?.count.at ?? at;
     drafts.push({ role: 'voter', count, constraints: followers.list, at, countAt });
   }
-  drafts.push(...learners.drafts, ...uncountedLearners(settings, learners));
+  drafts.push(...learners.drafts, ...learnersFromCount(settings, learners));
   findings.push(...checkLearners(settings, learners));
-  const whole = drafts.map((draft) => withCommon(draft, isDictionary ? [] : common.list, findings));
-  const leads = whole.some(({ role }) => role === 'leader' || role === 'voter');
-  if (!leads && findings.length === 0)
-    findings.push(policyFinding(['no-leader', 'error'], head, messages.noLeader));
-  return { drafts: whole, findings };
+  const completeDrafts = drafts.map((draft) =>
+    withCommonConstraints(draft, isCommonDictionary ? [] : common.list, findings),
+  );
+  const canHaveLeader = completeDrafts.some(({ role }) => role === 'leader' || role === 'voter');
+  if (!canHaveLeader && findings.length === 0)
+    findings.push(policyFinding(['no-leader', 'error'], policyNameAt, messages.noLeader));
+  return { drafts: completeDrafts, findings };
 }
 
-interface ReadOption {
+interface ParsedOption {
   /** The constraints, if the option is a list. */
   readonly list: readonly PolicyConstraint[];
   /** One draft rule for each entry, if the option is a dictionary. */
-  readonly drafts: readonly Draft[];
+  readonly drafts: readonly DraftRule[];
   readonly findings: readonly Finding[];
 }
 
-function readOption(settings: PolicySettings, name: OptionName, role: RuleRole, head: Place): ReadOption {
+function readOption(
+  settings: PolicySettings,
+  name: OptionName,
+  role: RuleRole,
+  policyNameAt: Place,
+): ParsedOption {
   const option = settings.texts.get(name);
   if (option === undefined) return { list: [], drafts: [], findings: [] };
-  const read = readConstraintText(option.literal);
-  const wrong = (): ReadOption => {
+  const parsedText = readConstraintText(option.literal);
+  const wrongShape = (): ParsedOption => {
     const template = role === 'leader' ? messages.listOnly : messages.listOrDictionary;
     const args = { option: name, example: role === 'leader' ? listExample : dictionaryExample };
     const at = option.literal.at;
@@ -84,16 +102,16 @@ function readOption(settings: PolicySettings, name: OptionName, role: RuleRole, 
       findings: [policyFinding(['bad-constraint', 'error'], at, template, { args })],
     };
   };
-  switch (read.kind) {
+  switch (parsedText.kind) {
     case 'neither':
-      return wrong();
+      return wrongShape();
     case 'list': {
-      const { constraints, findings } = readConstraints(read.items);
+      const { constraints, findings } = readConstraints(parsedText.items);
       return { list: constraints, drafts: [], findings };
     }
     case 'dictionary':
-      if (role === 'leader') return wrong();
-      return readDictionary(read, role, option.name.at ?? head);
+      if (role === 'leader') return wrongShape();
+      return readDictionary(parsedText, role, option.name.at ?? policyNameAt);
   }
 }
 
@@ -101,20 +119,21 @@ function readDictionary(
   { entries }: Extract<ConstraintText, { kind: 'dictionary' }>,
   role: RuleRole,
   at: Place,
-): ReadOption {
+): ParsedOption {
   const findings: Finding[] = [];
-  const drafts = entries.flatMap((entry): Draft[] => {
-    const isEvicted = entry.parts.some(({ text }) => text === '#evict-leader');
-    const read = readConstraints(entry.parts.filter(({ text }) => text !== '#evict-leader'));
-    const wrong = [...checkCount(entry), ...read.findings];
-    findings.push(...wrong);
-    if (entry.count === undefined || wrong.length > 0) return [];
+  const drafts = entries.flatMap((entry): DraftRule[] => {
+    // The attribute `#evict-leader` means that these replicas vote but never lead, which is PD's role `follower`.
+    const neverLeads = entry.parts.some(({ text }) => text === '#evict-leader');
+    const parsed = readConstraints(entry.parts.filter(({ text }) => text !== '#evict-leader'));
+    const entryFindings = [...checkCount(entry), ...parsed.findings];
+    findings.push(...entryFindings);
+    if (entry.count === undefined || entryFindings.length > 0) return [];
     return [
       {
-        role: isEvicted && role === 'voter' ? 'follower' : role,
+        role: neverLeads && role === 'voter' ? 'follower' : role,
         count: entry.count.value,
-        constraints: read.constraints,
-        at: read.constraints[0]?.places.at ?? at,
+        constraints: parsed.constraints,
+        at: parsed.constraints[0]?.places.at ?? at,
         countAt: entry.count.at,
       },
     ];
@@ -122,8 +141,12 @@ function readDictionary(
   return { list: [], drafts, findings };
 }
 
-function checkCount({ key, count, swallowed }: DictionaryEntry): Finding[] {
-  if (swallowed) {
+/**
+ * Checks that a dictionary's entry has a positive count. A count without a space before it, as in `{+zone=z1:2}`, is
+ * parsed as a part of the key (`isCountInKey`).
+ */
+function checkCount({ key, count, isCountInKey }: DictionaryEntry): Finding[] {
+  if (isCountInKey) {
     const fixed = key.text.replace(/:(\d+)$/, ': $1');
     const args = { text: key.text, example: fixed };
     const fixes = [writeFix(key.at, fixed)];
@@ -139,52 +162,72 @@ function checkCount({ key, count, swallowed }: DictionaryEntry): Finding[] {
 /** Checks that a dictionary's counts add up to FOLLOWERS or LEARNERS. `fallback` is used if that option is missing. */
 function checkSum(
   settings: PolicySettings,
-  drafts: readonly Draft[],
-  what: 'FOLLOWER' | 'LEARNER',
+  drafts: readonly DraftRule[],
+  prefix: 'FOLLOWER' | 'LEARNER',
   fallback?: number,
 ): Finding[] {
-  const [option, counter] = [`${what}_CONSTRAINTS`, `${what}S`] as const;
-  const counted = settings.counts.get(counter);
-  const wanted = counted?.value ?? fallback;
+  const [option, countOptionName] = [`${prefix}_CONSTRAINTS`, `${prefix}S`] as const;
+  const countOption = settings.counts.get(countOptionName);
+  const expectedSum = countOption?.value ?? fallback;
   const sum = drafts.reduce((total, { count }) => total + count, 0);
-  const at = counted?.count.at ?? settings.texts.get(option)?.name.at;
-  if (wanted === undefined || wanted === sum || at === undefined) return [];
-  const args = { option, counter, sum, count: wanted };
-  const fixes = counted === undefined ? [] : [writeFix(at, String(sum))];
+  const at = countOption?.count.at ?? settings.texts.get(option)?.name.at;
+  if (expectedSum === undefined || expectedSum === sum || at === undefined) return [];
+  const args = { option, counter: countOptionName, sum, count: expectedSum };
+  const fixes = countOption === undefined ? [] : [writeFix(at, String(sum))];
   return [policyFinding(['bad-count', 'error'], at, messages.sum, { args, fixes })];
 }
 
-function checkLearners(settings: PolicySettings, { drafts, list }: ReadOption): Finding[] {
+function checkLearners(settings: PolicySettings, { drafts, list }: ParsedOption): Finding[] {
   const option = settings.texts.get('LEARNER_CONSTRAINTS');
   if (drafts.length > 0) return checkSum(settings, drafts, 'LEARNER');
   if (option === undefined || list.length === 0 || settings.counts.has('LEARNERS')) return [];
   return [policyFinding(['bad-count', 'error'], option.name.at, messages.learnersMissing)];
 }
 
-function uncountedLearners(settings: PolicySettings, { drafts, list }: ReadOption): Draft[] {
-  const counted = settings.counts.get('LEARNERS');
-  if (counted === undefined || drafts.length > 0) return [];
-  const { name, count, value } = counted;
+/** Returns the draft for the LEARNERS option, unless a dictionary in LEARNER_CONSTRAINTS already gives the learners. */
+function learnersFromCount(settings: PolicySettings, { drafts, list }: ParsedOption): DraftRule[] {
+  const learnersOption = settings.counts.get('LEARNERS');
+  if (learnersOption === undefined || drafts.length > 0) return [];
+  const { name, count, value } = learnersOption;
   return [{ role: 'learner', count: value, constraints: list, at: name.at, countAt: count.at }];
 }
 
+/** Reports a policy that has both a constraint option and a region option, such as PRIMARY_REGION. */
 function checkMixed({ texts, counts }: PolicySettings): Finding[] {
-  const other = constraintOptions.find((name) => texts.has(name) || counts.has(name));
-  const option = regionOptions.find((name) => texts.has(name));
-  const found = option === undefined ? undefined : texts.get(option)?.name.at;
-  const at = other === undefined ? undefined : (texts.get(other) ?? counts.get(other))?.name.at;
-  if (option === undefined || other === undefined || found === undefined || at === undefined) return [];
-  const args = { option, other };
-  const related = [{ at, message: message(messages.other, args) }];
-  return [policyFinding(['mixed-options', 'error'], found, messages.mixed, { args, related })];
+  const constraintOption = constraintOptions.find((name) => texts.has(name) || counts.has(name));
+  const regionOption = regionOptions.find((name) => texts.has(name));
+  const regionOptionAt = regionOption === undefined ? undefined : texts.get(regionOption)?.name.at;
+  const constraintOptionAt =
+    constraintOption === undefined
+      ? undefined
+      : (texts.get(constraintOption) ?? counts.get(constraintOption))?.name.at;
+  if (
+    regionOption === undefined ||
+    constraintOption === undefined ||
+    regionOptionAt === undefined ||
+    constraintOptionAt === undefined
+  )
+    return [];
+  const args = { option: regionOption, other: constraintOption };
+  const related = [{ at: constraintOptionAt, message: message(messages.other, args) }];
+  return [policyFinding(['mixed-options', 'error'], regionOptionAt, messages.mixed, { args, related })];
 }
 
-/** Adds the constraints of a `CONSTRAINTS` list, which apply to every role, and reports conflicts. */
-function withCommon(draft: Draft, common: readonly PolicyConstraint[], findings: Finding[]): Draft {
-  const joined = together([...draft.constraints, ...common]);
-  for (const finding of joined.findings) {
-    const isTold = findings.some(({ at }) => at.from === finding.at.from && at.block === finding.at.block);
-    if (!isTold) findings.push(finding);
+/**
+ * Returns the draft with the constraints of a `CONSTRAINTS` list, which apply to every role. Appends new conflicts to
+ * `findings`.
+ */
+function withCommonConstraints(
+  draft: DraftRule,
+  common: readonly PolicyConstraint[],
+  findings: Finding[],
+): DraftRule {
+  const combined = combineConstraints([...draft.constraints, ...common]);
+  for (const finding of combined.findings) {
+    const isReported = findings.some(
+      ({ at }) => at.from === finding.at.from && at.block === finding.at.block,
+    );
+    if (!isReported) findings.push(finding);
   }
-  return { ...draft, constraints: joined.constraints };
+  return { ...draft, constraints: combined.constraints };
 }

@@ -1,5 +1,6 @@
 /**
- * Translates a policy with region options into placement rules. Source: pingcap/tidb, pkg/ddl/placement/bundle.go,
+ * Translates an SQL placement policy with the options PRIMARY_REGION, REGIONS and SCHEDULE into drafts of PD's
+ * placement rules. A region here is a geographic region. Source: pingcap/tidb, pkg/ddl/placement/bundle.go,
  * NewBundleFromSugarOptions.
  */
 
@@ -9,63 +10,75 @@ import { nearest } from '../../../base/findings/nearest';
 import type { Place } from '../../../base/text/tree/node';
 import type { PlacedWord } from '../../cluster/placement';
 import type { PolicyConstraint } from './constraint';
-import { split } from './constraint-list';
-import type { Draft } from './draft';
+import { splitWord } from './constraint-list';
+import type { DraftRule } from './draft';
 import { messages, policyFinding, writeFix } from './messages';
-import { followersDefault, schedules } from './options';
+import { defaultPolicyFollowers, schedules } from './options';
 import type { PolicySettings, TextOption } from './settings';
 
-export interface Translated {
-  readonly drafts: readonly Draft[];
+export interface TranslatedPolicy {
+  readonly drafts: readonly DraftRule[];
   readonly findings: readonly Finding[];
 }
 
-/** Returns the draft rules of a policy. `head` is the place of the policy's name. */
-export function byRegions(settings: PolicySettings, head: Place): Translated {
+/**
+ * Returns the draft rules of a policy. `policyNameAt` is the place of the policy's name. It serves as the place of a
+ * rule or a count that comes from no single option.
+ */
+export function translateRegionOptions(settings: PolicySettings, policyNameAt: Place): TranslatedPolicy {
   const followers = settings.counts.get('FOLLOWERS');
-  const replicas = (followers?.value ?? followersDefault) + 1;
-  const countAt = followers?.count.at ?? head;
-  const primary = trimmed(settings.texts.get('PRIMARY_REGION'));
+  const replicas = (followers?.value ?? defaultPolicyFollowers) + 1;
+  const countAt = followers?.count.at ?? policyNameAt;
+  const primary = trimmedValue(settings.texts.get('PRIMARY_REGION'));
   const regionsOption = settings.texts.get('REGIONS');
-  const written = trimmed(regionsOption);
-  const regions = written === undefined ? [] : split(written, ',');
+  const regionsText = trimmedValue(regionsOption);
+  const regions = regionsText === undefined ? [] : splitWord(regionsText, ',');
   const schedule = settings.texts.get('SCHEDULE');
   if (primary === undefined && regions.length === 0) {
     const findings =
       schedule === undefined
         ? []
         : [policyFinding(['useless-schedule', 'warning'], schedule.name.at, messages.scheduleAlone)];
-    return { drafts: [{ role: 'voter', count: replicas, constraints: [], at: head, countAt }], findings };
+    return {
+      drafts: [{ role: 'voter', count: replicas, constraints: [], at: policyNameAt, countAt }],
+      findings,
+    };
   }
-  const wrong = [...checkPrimary(primary, regions, settings), ...checkSchedule(schedule)];
-  if (primary === undefined || wrong.length > 0) return { drafts: [], findings: wrong };
-  const atHome = isMajority(schedule) ? majority(replicas) : Math.ceil(replicas / regions.length);
-  const others = regions.filter((_, at) => at !== regions.findIndex(({ text }) => text === primary.text));
-  const home = inRegions([primary]);
-  const draft = { at: primary.at, countAt, constraints: home };
-  const away = { at: others[0]?.at ?? primary.at, countAt, constraints: inRegions(others) };
+  const errors = [...checkPrimary(primary, regions, settings), ...checkSchedule(schedule)];
+  if (primary === undefined || errors.length > 0) return { drafts: [], findings: errors };
+  // The default schedule, EVEN, spreads the replicas evenly over the regions.
+  const replicasInPrimary = isMajorityInPrimary(schedule)
+    ? majority(replicas)
+    : Math.ceil(replicas / regions.length);
+  const otherRegions = regions.filter(
+    (_, index) => index !== regions.findIndex(({ text }) => text === primary.text),
+  );
+  const primaryConstraints = inRegions([primary]);
+  const primaryDraft = { at: primary.at, countAt, constraints: primaryConstraints };
+  const otherDraft = { at: otherRegions[0]?.at ?? primary.at, countAt, constraints: inRegions(otherRegions) };
   return {
     drafts: [
-      { ...draft, role: 'leader', count: 1 },
-      { ...draft, role: 'voter', count: atHome - 1 },
-      { ...away, role: 'voter', count: replicas - atHome },
+      { ...primaryDraft, role: 'leader', count: 1 },
+      { ...primaryDraft, role: 'voter', count: replicasInPrimary - 1 },
+      { ...otherDraft, role: 'voter', count: replicas - replicasInPrimary },
     ],
-    findings: checkMajority(primary, atHome, replicas),
+    findings: checkMajority(primary, replicasInPrimary, replicas),
   };
 }
 
 /** Reports a primary region that holds the majority. If that region fails, the other regions have no quorum. */
-function checkMajority(primary: PlacedWord, atHome: number, replicas: number): Finding[] {
-  if (atHome === replicas || atHome < majority(replicas)) return [];
-  const args = { primary: primary.text, atHome, replicas };
+function checkMajority(primary: PlacedWord, replicasInPrimary: number, replicas: number): Finding[] {
+  if (replicasInPrimary === replicas || replicasInPrimary < majority(replicas)) return [];
+  const args = { primary: primary.text, atHome: replicasInPrimary, replicas };
   return [policyFinding(['majority-in-primary', 'information'], primary.at, messages.majority, { args })];
 }
 
-function trimmed(option: TextOption | undefined): PlacedWord | undefined {
-  return option && split(option.literal, '\n')[0];
+/** Returns the first line of an option's value, without the white space around it. */
+function trimmedValue(option: TextOption | undefined): PlacedWord | undefined {
+  return option && splitWord(option.literal, '\n')[0];
 }
 
-function isMajority(schedule: TextOption | undefined): boolean {
+function isMajorityInPrimary(schedule: TextOption | undefined): boolean {
   return schedule?.literal.text.toLowerCase() === 'majority_in_primary';
 }
 
@@ -83,9 +96,9 @@ function checkPrimary(
     return [policyFinding(['primary-not-in-regions', 'error'], option.name.at, template, { args })];
   }
   if (names.includes(primary.text)) return [];
-  const near = nearest(primary.text, names);
+  const suggestion = nearest(primary.text, names);
   const args = { primary: primary.text, regions: names.join(', ') };
-  const fixes = near === undefined ? [] : [writeFix(primary.at, near)];
+  const fixes = suggestion === undefined ? [] : [writeFix(primary.at, suggestion)];
   return [
     policyFinding(['primary-not-in-regions', 'error'], primary.at, messages.primaryNotInRegions, {
       args,
@@ -98,9 +111,9 @@ function checkSchedule(schedule: TextOption | undefined): Finding[] {
   if (schedule === undefined) return [];
   const { text } = schedule.literal;
   if (schedules.some((known) => known === text.toUpperCase())) return [];
-  const near = nearest(text, schedules);
+  const suggestion = nearest(text, schedules);
   const at = schedule.literal.at;
-  const fixes = near === undefined ? [] : [writeFix(at, near)];
+  const fixes = suggestion === undefined ? [] : [writeFix(at, suggestion)];
   return [policyFinding(['bad-schedule', 'error'], at, messages.schedule, { args: { text }, fixes })];
 }
 

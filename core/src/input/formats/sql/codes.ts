@@ -1,9 +1,9 @@
-/** The codes that the reader of SQL policies reports. */
+/** Lists the finding codes about SQL placement policies, with their severities and titles. */
 
 import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';
 
-export const policyDescribed: readonly Described[] = [
+export const policyCodeDescriptions: readonly Described[] = [
   { code: 'policies/bad-statement', severity: 'error', title: tr('A statement without a name or options') },
   {
     code: 'policies/full-width',

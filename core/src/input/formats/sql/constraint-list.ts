@@ -1,6 +1,7 @@
 /**
- * Parses the YAML text of constraints: a list `[+zone=z1, -disk=hdd]` for all replicas, or a dictionary
- * `{"+zone=z1,+disk=ssd": 2}` with the number of replicas for each. Source: pingcap/tidb, pkg/ddl/placement,
+ * Parses the value of a constraint option of an SQL placement policy. The value is YAML inside an SQL string: a list
+ * `[+zone=z1, -disk=hdd]` for all replicas, or a dictionary `{"+zone=z1,+disk=ssd": 2}` with the number of replicas
+ * for each key. A `PlacedWord` is a text with its place in the SQL file. Source: pingcap/tidb, pkg/ddl/placement,
  * NewConstraintsFromYaml, newRulesWithDictConstraints.
  */
 
@@ -12,14 +13,14 @@ import type { PlacedWord } from '../../cluster/placement';
 import type { Literal } from './literal';
 
 export interface DictionaryEntry {
-  /** The constraints and attributes between the commas of the key. */
+  /** The comma-separated parts of the key: constraints, and attributes such as `#evict-leader`. */
   readonly parts: readonly PlacedWord[];
   /** The whole key. */
   readonly key: PlacedWord;
   /** Undefined if the count is not an integer. */
   readonly count: { readonly value: number; readonly at: Place } | undefined;
   /** True if the count became part of the key, as in `+zone=z1:2`, because no space follows the colon. */
-  readonly swallowed: boolean;
+  readonly isCountInKey: boolean;
 }
 
 export type ConstraintText =
@@ -30,7 +31,7 @@ export type ConstraintText =
 
 export function readConstraintText(literal: Literal): ConstraintText {
   if (literal.text.trim() === '') return { kind: 'list', items: [] };
-  // The text is not a file, so it is parsed without a path and without reusing an earlier parse.
+  // The text is not a file, so its path is empty.
   const { documents, problems } = parseFile('', literal.text);
   const root = documents[0]?.root;
   if (documents.length > 1 || problems.some(({ code }) => code !== 'yaml/duplicate-key'))
@@ -41,7 +42,7 @@ export function readConstraintText(literal: Literal): ConstraintText {
     if (items.some((item) => item === undefined)) return { kind: 'neither' };
     return {
       kind: 'list',
-      items: items.flatMap((item) => (item === undefined ? [] : [piece(item, literal)])),
+      items: items.flatMap((item) => (item === undefined ? [] : [placedWordOf(item, literal)])),
     };
   }
   const map = asMap(root);
@@ -50,42 +51,45 @@ export function readConstraintText(literal: Literal): ConstraintText {
     const scalar = asScalar(value);
     const number = scalar !== undefined && /^[+-]?\d+$/.test(scalar.text) ? Number(scalar.text) : undefined;
     return {
-      key: piece(key, literal),
-      parts: split(piece(key, literal), ','),
+      key: placedWordOf(key, literal),
+      parts: splitWord(placedWordOf(key, literal), ','),
       count:
         scalar === undefined || number === undefined
           ? undefined
-          : { value: number, at: piece(scalar, literal).at },
-      swallowed: key.style === 'plain' && number === undefined && /:\d+$/.test(key.text),
+          : { value: number, at: placedWordOf(scalar, literal).at },
+      isCountInKey: key.style === 'plain' && number === undefined && /:\d+$/.test(key.text),
     };
   });
   return { kind: 'dictionary', entries };
 }
 
-/** Returns a scalar's text with its place in the SQL. If the scalar has escapes, the place includes its quotes. */
-function piece(node: ScalarNode, literal: Literal): PlacedWord {
+/** Returns a YAML scalar's text with its place in the SQL file. If the scalar has escapes, the place includes its quotes. */
+function placedWordOf(node: ScalarNode, literal: Literal): PlacedWord {
   const { from, to } = absolute(node);
-  const quote = node.style === 'plain' ? 0 : 1;
-  const isPlain = to - from - 2 * quote === node.text.length;
+  const quoteLength = node.style === 'plain' ? 0 : 1;
+  const hasNoEscapes = to - from - 2 * quoteLength === node.text.length;
   return {
     text: node.text,
-    at: isPlain ? literal.place(from + quote, to - quote) : literal.place(from, to),
+    at: hasNoEscapes ? literal.place(from + quoteLength, to - quoteLength) : literal.place(from, to),
   };
 }
 
 /** Splits a word at a separator, and trims the white space around each part. */
-export function split(whole: PlacedWord, separator: string): PlacedWord[] {
+export function splitWord(word: PlacedWord, separator: string): PlacedWord[] {
   let from = 0;
-  return whole.text.split(separator).map((part) => {
-    const lead = part.length - part.trimStart().length;
-    const found = slice(whole, from + lead, from + lead + part.trim().length);
+  return word.text.split(separator).map((part) => {
+    const leadingSpaces = part.length - part.trimStart().length;
+    const trimmedPart = sliceWord(word, from + leadingSpaces, from + leadingSpaces + part.trim().length);
     from += part.length + separator.length;
-    return found;
+    return trimmedPart;
   });
 }
 
-/** Returns a part of a word. If the word's place does not map to its text letter by letter, the whole place is kept. */
-export function slice({ text, at }: PlacedWord, from: number, to: number): PlacedWord {
+/**
+ * Returns a part of a word. If escapes make the word's place longer than its text, the part gets the place of the
+ * whole word.
+ */
+export function sliceWord({ text, at }: PlacedWord, from: number, to: number): PlacedWord {
   const isExact = at.to - at.from === text.length;
   return {
     text: text.slice(from, to),

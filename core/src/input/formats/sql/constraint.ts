@@ -1,86 +1,92 @@
 /**
- * Parses a policy's constraints, such as `+zone=z1`, and checks that they are compatible. Source: pingcap/tidb,
- * pkg/ddl/placement/constraint.go, NewConstraint, ConstraintCompatibleWith.
+ * Parses the constraints of an SQL placement policy, such as `+zone=z1`, and checks that they are compatible. A
+ * `PlacedWord` is a text with its place in the file. Source: pingcap/tidb, pkg/ddl/placement/constraint.go,
+ * NewConstraint, ConstraintCompatibleWith.
  */
 
 import type { Finding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
 import type { LabelConstraint } from '../../../engines/placement/model/rule';
 import type { ConstraintPlaces, PlacedWord } from '../../cluster/placement';
-import { slice, split } from './constraint-list';
+import { sliceWord, splitWord } from './constraint-list';
 import { messages, policyFinding } from './messages';
 
+/** A constraint in PD's form, with the places of its parts and its text as written. */
 export interface PolicyConstraint {
   readonly constraint: LabelConstraint;
   readonly places: ConstraintPlaces;
   readonly text: string;
 }
 
-export interface ReadConstraints {
+export interface ConstraintsResult {
   readonly constraints: readonly PolicyConstraint[];
   readonly findings: readonly Finding[];
 }
 
-export function readConstraints(pieces: readonly PlacedWord[]): ReadConstraints {
+export function readConstraints(words: readonly PlacedWord[]): ConstraintsResult {
   const findings: Finding[] = [];
   const constraints: PolicyConstraint[] = [];
-  for (const piece of pieces) {
-    const read = readConstraint(piece);
-    if ('code' in read) findings.push(read);
-    else constraints.push(read);
+  for (const word of words) {
+    const parsed = readConstraint(word);
+    const isFinding = 'code' in parsed;
+    if (isFinding) findings.push(parsed);
+    else constraints.push(parsed);
   }
-  const joined = together(constraints);
-  return { constraints: joined.constraints, findings: [...findings, ...joined.findings] };
+  const combined = combineConstraints(constraints);
+  return { constraints: combined.constraints, findings: [...findings, ...combined.findings] };
 }
 
 const example = '+zone=z1';
 
 /** Parses one constraint. Returns a finding if it is invalid. */
-export function readConstraint(piece: PlacedWord): PolicyConstraint | Finding {
-  const wrong = () =>
-    policyFinding(['bad-constraint', 'error'], piece.at, messages.constraint, {
-      args: { text: piece.text, example },
+export function readConstraint(word: PlacedWord): PolicyConstraint | Finding {
+  const syntaxError = () =>
+    policyFinding(['bad-constraint', 'error'], word.at, messages.constraint, {
+      args: { text: word.text, example },
     });
-  const { text } = piece;
+  const { text } = word;
+  // The caller has removed `#evict-leader` where it is allowed, so any attribute that remains is an error.
   if (text.startsWith('#'))
-    return policyFinding(['bad-constraint', 'error'], piece.at, messages.attribute, { args: { text } });
+    return policyFinding(['bad-constraint', 'error'], word.at, messages.attribute, { args: { text } });
   const sign = text[0];
-  const [key, value, ...more] = split(slice(piece, 1, text.length), '=');
-  if ((sign !== '+' && sign !== '-') || key === undefined || value === undefined || more.length > 0)
-    return wrong();
-  if (key.text === '' || value.text === '') return wrong();
+  const [key, value, ...extraParts] = splitWord(sliceWord(word, 1, text.length), '=');
+  if ((sign !== '+' && sign !== '-') || key === undefined || value === undefined || extraParts.length > 0)
+    return syntaxError();
+  if (key.text === '' || value.text === '') return syntaxError();
   if (sign === '+' && key.text === 'engine' && value.text.toLowerCase() === 'tiflash')
-    return policyFinding(['bad-constraint', 'error'], piece.at, messages.tiflash);
+    return policyFinding(['bad-constraint', 'error'], word.at, messages.tiflash);
   const values = value.text.split(',');
   return {
     text,
     constraint: { key: key.text, op: sign === '+' ? 'in' : 'notIn', values },
-    places: { at: piece.at, key: key.at, values: split(value, ',').map(({ at }) => at) },
+    places: { at: word.at, key: key.at, values: splitWord(value, ',').map(({ at }) => at) },
   };
 }
 
 /** Combines constraints that must all hold. Drops duplicates and reports contradictions. */
-export function together(all: readonly PolicyConstraint[]): ReadConstraints {
+export function combineConstraints(candidates: readonly PolicyConstraint[]): ConstraintsResult {
   const constraints: PolicyConstraint[] = [];
   const findings: Finding[] = [];
-  for (const added of all) {
-    const relations = constraints.map((other) => relation(added.constraint, other.constraint));
-    const clash = constraints[relations.indexOf('contradicts')];
-    if (clash !== undefined) {
-      const args = { text: added.text, other: clash.text };
-      const related = [{ at: clash.places.at, message: message(messages.other, args) }];
+  for (const candidate of candidates) {
+    const relations = constraints.map((other) => relation(candidate.constraint, other.constraint));
+    const conflicting = constraints[relations.indexOf('contradicts')];
+    if (conflicting !== undefined) {
+      const args = { text: candidate.text, other: conflicting.text };
+      const related = [{ at: conflicting.places.at, message: message(messages.other, args) }];
       findings.push(
-        policyFinding(['conflict', 'error'], added.places.at, messages.conflict, { args, related }),
+        policyFinding(['conflict', 'error'], candidate.places.at, messages.conflict, { args, related }),
       );
-    } else if (!relations.includes('same')) constraints.push(added);
+    } else if (!relations.includes('same')) constraints.push(candidate);
   }
   return { constraints, findings };
 }
 
 function relation(a: LabelConstraint, b: LabelConstraint): 'same' | 'contradicts' | 'compatible' {
   if (a.key !== b.key) return 'compatible';
+  // As in TiDB, only the values at the indexes that both lists have are compared.
   const sameValues = a.values.every((value, index) => index >= b.values.length || value === b.values[index]);
   if (a.op === b.op && sameValues) return 'same';
   if (a.op !== b.op) return sameValues ? 'contradicts' : 'compatible';
+  // One label cannot have two different values, but it can differ from both.
   return a.op === 'in' ? 'contradicts' : 'compatible';
 }

@@ -1,10 +1,13 @@
-/** Defines the draft rules that a policy is translated into, and merges drafts that select the same stores. */
+/**
+ * Defines the draft rules that an SQL placement policy is translated into, and merges drafts that select the same
+ * stores. A draft is one of PD's placement rules without its ID and key range.
+ */
 
 import type { Place } from '../../../base/text/tree/node';
 import type { RuleRole } from '../../../engines/placement/model/rule';
 import type { PolicyConstraint } from './constraint';
 
-export interface Draft {
+export interface DraftRule {
   readonly role: RuleRole;
   readonly count: number;
   readonly constraints: readonly PolicyConstraint[];
@@ -14,39 +17,46 @@ export interface Draft {
 }
 
 /**
- * Merges drafts with the same role and constraints, and keeps their order. If only the leader's stores may lead, the
- * leader and the other voting peers on those stores become one voter rule. Source: pingcap/tidb,
- * pkg/ddl/placement/bundle.go, Tidy.
+ * Merges drafts with the same role and constraints, and keeps their order. If all drafts that may lead (the roles
+ * `leader` and `voter`) have the leader's constraints, a separate leader rule is needless. All voting drafts with
+ * those constraints then become one voter rule. Source: pingcap/tidb, pkg/ddl/placement/bundle.go, Tidy.
  */
-export function tidy(drafts: readonly Draft[]): Draft[] {
-  const byRole = merge(
+export function mergeDraftRules(drafts: readonly DraftRule[]): DraftRule[] {
+  const mergedDrafts = merge(
     drafts.filter(({ count }) => count > 0),
     (draft) => `${fingerprint(draft)}\n${draft.role}`,
   );
-  const mayLead = byRole.filter(({ role }) => role === 'leader' || role === 'voter');
-  const leading = new Set(mayLead.map(fingerprint));
-  const leader = byRole.find(({ role }) => role === 'leader');
-  if (leader === undefined || leading.size !== 1) return byRole;
-  const own = fingerprint(leader);
-  const joins = (draft: Draft) => draft.role !== 'learner' && fingerprint(draft) === own;
-  const joined = byRole.filter(joins).length > 1;
+  const draftsThatMayLead = mergedDrafts.filter(({ role }) => role === 'leader' || role === 'voter');
+  const leadingFingerprints = new Set(draftsThatMayLead.map(fingerprint));
+  const leader = mergedDrafts.find(({ role }) => role === 'leader');
+  if (leader === undefined || leadingFingerprints.size !== 1) return mergedDrafts;
+  const leaderFingerprint = fingerprint(leader);
+  const votesOnLeaderStores = (draft: DraftRule) =>
+    draft.role !== 'learner' && fingerprint(draft) === leaderFingerprint;
+  const canMergeLeader = mergedDrafts.filter(votesOnLeaderStores).length > 1;
   return merge(
-    byRole.map((draft) => (joined && joins(draft) ? { ...draft, role: 'voter' as const } : draft)),
+    mergedDrafts.map((draft) =>
+      canMergeLeader && votesOnLeaderStores(draft) ? { ...draft, role: 'voter' as const } : draft,
+    ),
     (draft) => `${fingerprint(draft)}\n${draft.role}`,
   );
 }
 
-function merge(drafts: readonly Draft[], keyOf: (draft: Draft) => string): Draft[] {
-  const merged = new Map<string, Draft>();
+/** Merges the drafts that have the same key, and adds up their counts. */
+function merge(drafts: readonly DraftRule[], keyOf: (draft: DraftRule) => string): DraftRule[] {
+  const merged = new Map<string, DraftRule>();
   for (const draft of drafts) {
-    const known = merged.get(keyOf(draft));
-    merged.set(keyOf(draft), known === undefined ? draft : { ...known, count: known.count + draft.count });
+    const earlier = merged.get(keyOf(draft));
+    merged.set(
+      keyOf(draft),
+      earlier === undefined ? draft : { ...earlier, count: earlier.count + draft.count },
+    );
   }
   return [...merged.values()];
 }
 
 /** Returns a key that is equal for drafts with the same constraints, in any order. */
-function fingerprint({ constraints }: Draft): string {
+function fingerprint({ constraints }: DraftRule): string {
   return constraints
     .map(({ constraint: { key, op, values } }) => `${key}|${op}|${[...values].sort().join(',')}`)
     .sort()

@@ -1,63 +1,69 @@
 /**
- * Collects the label keys and values in the options of all policy statements, even of policies that are invalid or
- * dropped.
+ * Collects the label keys and values that SQL statements mention, even in placement policies that are invalid or
+ * dropped. Each becomes a `LabelWord`. Its flag `bare` means that it is inside an SQL string, so a replacement needs
+ * no quotes.
  */
 
 import type { LabelWord, PlacedWord } from '../../cluster/placement';
 import { setsReplicas, type TiflashStatement } from '../../cluster/tiflash-statements';
 import { readConstraint } from './constraint';
-import { readConstraintText, split } from './constraint-list';
+import { readConstraintText, splitWord } from './constraint-list';
 import type { Literal } from './literal';
 import type { PolicyStatement } from './statements';
 
 export function labelWords(statements: readonly PolicyStatement[]): LabelWord[] {
   return statements.flatMap(({ options }) =>
     options.flatMap(({ name, value }) => {
-      if (value === undefined || !('whole' in value)) return [];
+      // Only a string literal has `whole`, its place including the quotes.
+      const isString = value !== undefined && 'whole' in value;
+      if (!isString) return [];
       const option = name.text.toUpperCase();
-      if (option === 'PRIMARY_REGION' || option === 'REGIONS') return [implied(name), ...regions(value)];
-      if (option === 'SURVIVAL_PREFERENCES') return listed(value).map(keyIn);
-      return option.endsWith('CONSTRAINTS') ? listed(value).flatMap(wordsOf) : [];
+      if (option === 'PRIMARY_REGION' || option === 'REGIONS')
+        return [impliedRegionKey(name), ...regionValues(value)];
+      if (option === 'SURVIVAL_PREFERENCES') return listedItems(value).map(asLabelKey);
+      return option.endsWith('CONSTRAINTS') ? listedItems(value).flatMap(constraintWords) : [];
     }),
   );
 }
 
-/** Returns the keys in LOCATION LABELS. */
+/** Returns the label keys in the LOCATION LABELS clauses of `SET TIFLASH REPLICA` statements. */
 export function tiflashWords(statements: readonly TiflashStatement[]): LabelWord[] {
-  return statements.filter(setsReplicas).flatMap(({ labels }) => labels.map(keyIn));
+  return statements.filter(setsReplicas).flatMap(({ labels }) => labels.map(asLabelKey));
 }
 
-/** Returns the label key that a region option implies. TiDB always uses the label `region`. */
-function implied({ at }: PlacedWord): LabelWord {
+/** Returns the label key that the option PRIMARY_REGION or REGIONS implies. TiDB always uses the label `region`. */
+function impliedRegionKey({ at }: PlacedWord): LabelWord {
   return { kind: 'label-key', text: 'region', at, bare: true };
 }
 
-function regions(literal: Literal): LabelWord[] {
-  return split(literal, ',').map((piece) => valueIn(piece, 'region'));
+function regionValues(literal: Literal): LabelWord[] {
+  return splitWord(literal, ',').map((word) => asLabelValue(word, 'region'));
 }
 
-function listed(literal: Literal): readonly PlacedWord[] {
-  const read = readConstraintText(literal);
-  if (read.kind === 'neither') return [];
-  return read.kind === 'list' ? read.items : read.entries.flatMap(({ parts }) => parts);
+/** Returns the items of a list such as `[+zone=z1]`, or the parts of the keys of a dictionary such as `{+zone=z1: 2}`. */
+function listedItems(literal: Literal): readonly PlacedWord[] {
+  const parsed = readConstraintText(literal);
+  if (parsed.kind === 'neither') return [];
+  return parsed.kind === 'list' ? parsed.items : parsed.entries.flatMap(({ parts }) => parts);
 }
 
-function wordsOf(piece: PlacedWord): LabelWord[] {
-  const read = readConstraint(piece);
-  if ('code' in read) return [];
-  const { constraint, places } = read;
+function constraintWords(word: PlacedWord): LabelWord[] {
+  const parsed = readConstraint(word);
+  const isFinding = 'code' in parsed;
+  if (isFinding) return [];
+  const { constraint, places } = parsed;
   const { key } = constraint;
   const values = constraint.values.flatMap((text, index) => {
     const at = places.values[index];
-    return at === undefined ? [] : [valueIn({ text: text.trim(), at }, key)];
+    return at === undefined ? [] : [asLabelValue({ text: text.trim(), at }, key)];
   });
-  return [keyIn({ text: key, at: places.key }), ...values];
+  return [asLabelKey({ text: key, at: places.key }), ...values];
 }
 
-function keyIn({ text, at }: PlacedWord): LabelWord {
+function asLabelKey({ text, at }: PlacedWord): LabelWord {
   return { kind: 'label-key', text, at, bare: true };
 }
 
-function valueIn({ text, at }: PlacedWord, of: string): LabelWord {
-  return { kind: 'label-value', text, of, at, bare: true };
+function asLabelValue({ text, at }: PlacedWord, labelKey: string): LabelWord {
+  return { kind: 'label-value', text, of: labelKey, at, bare: true };
 }

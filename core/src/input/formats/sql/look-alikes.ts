@@ -1,7 +1,7 @@
 /**
- * Replaces characters that look like SQL's ASCII punctuation. They come from Chinese input methods and web pages.
- * TiDB treats them as letters, so `FOLLOWERS＝2` is one word. Each is replaced with one character, so positions do not
- * shift.
+ * Replaces and reports look-alikes: characters that look like SQL's ASCII punctuation. They come from Chinese input
+ * methods and web pages. TiDB treats them as letters, so `FOLLOWERS＝2` is one word. Each is replaced with one
+ * character, so positions do not shift.
  */
 
 import type { Finding } from '../../../base/findings/finding';
@@ -13,7 +13,7 @@ import { messages, policyFinding } from './messages';
 import type { PolicyStatement } from './statements';
 import { tokensOf } from './tokens';
 
-const anywhere = {
+const commonLookAlikes = {
   '＝': '=',
   '，': ',',
   '、': ',',
@@ -27,8 +27,8 @@ const anywhere = {
   '\ufeff': ' ',
 } as const;
 
-const outsideOfStrings: Readonly<Record<string, string>> = {
-  ...anywhere,
+const lookAlikesOutsideStrings: Readonly<Record<string, string>> = {
+  ...commonLookAlikes,
   '；': ';',
   '＂': '"',
   '“': '"',
@@ -38,8 +38,8 @@ const outsideOfStrings: Readonly<Record<string, string>> = {
   '’': "'",
 };
 
-const inConstraints: Readonly<Record<string, string>> = {
-  ...anywhere,
+const lookAlikesInConstraints: Readonly<Record<string, string>> = {
+  ...commonLookAlikes,
   '：': ':',
   '［': '[',
   '］': ']',
@@ -51,8 +51,10 @@ const inConstraints: Readonly<Record<string, string>> = {
   '－': '-',
 };
 
-const any = new RegExp(`[${Object.keys({ ...outsideOfStrings, ...inConstraints }).join('')}]`);
-const quotes = /["']/;
+const anyLookAlike = new RegExp(
+  `[${Object.keys({ ...lookAlikesOutsideStrings, ...lookAlikesInConstraints }).join('')}]`,
+);
+const asciiQuote = /["']/;
 
 export interface AsciiSql {
   readonly block: Block;
@@ -60,86 +62,97 @@ export interface AsciiSql {
   readonly replaced: readonly number[];
 }
 
-/** Returns the text with look-alikes replaced outside comments and strings, and inside strings that hold constraints. */
+/**
+ * Returns the text with look-alikes replaced. Comments and strings stay unchanged, except for strings that hold
+ * placement constraints.
+ */
 export function asAscii(block: Block): AsciiSql {
   const { text } = block;
-  if (!any.test(text)) return { block, replaced: [] };
-  const letters = text.split('');
+  if (!anyLookAlike.test(text)) return { block, replaced: [] };
+  const characters = text.split('');
   const replaced: number[] = [];
-  const replace = (at: number, meant: string | undefined) => {
-    if (meant === undefined) return;
-    letters[at] = meant;
-    replaced.push(at);
+  const replace = (offset: number, ascii: string | undefined) => {
+    if (ascii === undefined) return;
+    characters[offset] = ascii;
+    replaced.push(offset);
   };
-  const replaceAll = (from: number, to: number, signs: Readonly<Record<string, string>>) => {
-    for (let at = from; at < to; at++) replace(at, signs[text[at] ?? '']);
+  const replaceAll = (from: number, to: number, replacements: Readonly<Record<string, string>>) => {
+    for (let offset = from; offset < to; offset++) replace(offset, replacements[text[offset] ?? '']);
   };
-  /** The end of the last string whose quotes were look-alikes. */
-  let behind = 0;
+  /**
+   * The end offset of the last string in look-alike quotes. The tokenizer does not recognize such a string, so the
+   * loop skips the tokens inside it.
+   */
+  let skipUntil = 0;
   for (const { kind, from, to } of tokensOf(text)) {
-    if (kind === 'string' && from >= behind && holdsConstraints(text, from))
-      replaceAll(from, to, inConstraints);
+    if (kind === 'string' && from >= skipUntil && holdsConstraints(text, from))
+      replaceAll(from, to, lookAlikesInConstraints);
+    // A `name` token is an identifier in backquotes.
     if (kind === 'string' || kind === 'name') continue;
-    for (let at = Math.max(from, behind); at < to; at++) {
-      const meant = outsideOfStrings[text[at] ?? ''];
-      if (meant === undefined || !quotes.test(meant)) {
-        replace(at, meant);
+    for (let offset = Math.max(from, skipUntil); offset < to; offset++) {
+      const ascii = lookAlikesOutsideStrings[text[offset] ?? ''];
+      if (ascii === undefined || !asciiQuote.test(ascii)) {
+        replace(offset, ascii);
         continue;
       }
-      const close = closingQuote(text, at + 1, meant);
-      if (close === undefined) continue;
-      replace(at, meant);
-      if (holdsConstraints(text, at)) replaceAll(at + 1, close, inConstraints);
-      replace(close, outsideOfStrings[text[close] ?? '']);
-      behind = close + 1;
-      at = close;
+      // This is a look-alike quote. If it is closed on the same line, replace both quotes and treat the text between
+      // them as a string.
+      const closingOffset = closingQuote(text, offset + 1, ascii);
+      if (closingOffset === undefined) continue;
+      replace(offset, ascii);
+      if (holdsConstraints(text, offset)) replaceAll(offset + 1, closingOffset, lookAlikesInConstraints);
+      replace(closingOffset, lookAlikesOutsideStrings[text[closingOffset] ?? '']);
+      skipUntil = closingOffset + 1;
+      offset = closingOffset;
     }
   }
-  return { block: { ...block, text: letters.join('') }, replaced };
+  return { block: { ...block, text: characters.join('') }, replaced };
 }
 
-/** Returns whether a list or a dictionary begins after the quote. */
-function holdsConstraints(text: string, quote: number): boolean {
-  return /^\s*[[{［【｛]/.test(text.slice(quote + 1, quote + 9));
+/** Returns whether a list or a dictionary of constraints begins after the quote at this offset. */
+function holdsConstraints(text: string, quoteOffset: number): boolean {
+  return /^\s*[[{［【｛]/.test(text.slice(quoteOffset + 1, quoteOffset + 9));
 }
 
 /** Returns the offset of the next quote of this kind on the same line, whether it is ASCII or a look-alike. */
 function closingQuote(text: string, from: number, quote: string): number | undefined {
-  for (let at = from; at < text.length && text[at] !== '\n'; at++) {
-    if ((outsideOfStrings[text[at] ?? ''] ?? text[at]) === quote) return at;
+  for (let offset = from; offset < text.length && text[offset] !== '\n'; offset++) {
+    if ((lookAlikesOutsideStrings[text[offset] ?? ''] ?? text[offset]) === quote) return offset;
   }
   return undefined;
 }
 
-/**
- * Returns a finding for each look-alike in a statement about policies or TiFlash replicas. A wide space after
- * punctuation is not reported, because TiDB accepts it as a space.
- */
+/** Returns a finding for each look-alike in a statement about placement policies, or in a `SET TIFLASH REPLICA` clause. */
 export function lookAlikeFindings(
-  written: Block,
-  read: Block,
-  replaced: readonly number[],
+  originalBlock: Block,
+  asciiBlock: Block,
+  replacedOffsets: readonly number[],
   statements: readonly PolicyStatement[],
-  clauses: readonly Place[],
+  tiflashClauses: readonly Place[],
 ): readonly Finding[] {
-  const { text } = written;
-  const ofPolicies = statements.map(({ head, name, options, strays }) => ({
+  const { text } = originalBlock;
+  // A statement extends from its first keywords (`head`) to its name, its last option or its last unexpected token.
+  const policySpans = statements.map(({ head, name, options, strays }) => ({
     from: head.from,
     to: Math.max(
       head.to,
       ...[name, ...strays].map((word) => word?.at.to ?? 0),
-      options.at(-1)?.whole.to ?? 0,
+      options.at(-1)?.fullPlace.to ?? 0,
     ),
   }));
-  const spans = [...ofPolicies, ...clauses];
-  return replaced.flatMap((from) => {
+  const spans = [...policySpans, ...tiflashClauses];
+  return replacedOffsets.flatMap((from) => {
     if (!spans.some((span) => span.from <= from && from <= span.to)) return [];
-    const found = text[from] ?? '';
-    if (/[^\S\ufeff]/.test(found) && !/[\w$\u0080-\uffff]/.test(text[from - 1] ?? ' ')) return [];
-    const wanted = read.text[from] ?? '';
-    const at = { block: written, from, to: from + 1 };
-    const args = { found: visible(found), wanted: visible(wanted) };
-    const fixes = [replacement(message(messages.writeSign, args), true, at, wanted)];
+    const lookAlike = text[from] ?? '';
+    // Report a non-ASCII space only directly after a word, where TiDB reads it as a part of that word. Elsewhere TiDB
+    // accepts it.
+    const isSpace = /[^\S\ufeff]/.test(lookAlike);
+    const followsWord = /[\w$\u0080-\uffff]/.test(text[from - 1] ?? ' ');
+    if (isSpace && !followsWord) return [];
+    const ascii = asciiBlock.text[from] ?? '';
+    const at = { block: originalBlock, from, to: from + 1 };
+    const args = { found: visible(lookAlike), wanted: visible(ascii) };
+    const fixes = [replacement(message(messages.replaceCharacter, args), true, at, ascii)];
     return [policyFinding(['full-width', 'error'], at, messages.fullWidth, { args, fixes })];
   });
 }

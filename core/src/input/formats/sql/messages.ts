@@ -1,4 +1,7 @@
-/** Holds the messages of the findings about placement policies. */
+/**
+ * Holds the messages of the findings about placement policies and TiFlash replicas in SQL files, and builds those
+ * findings.
+ */
 
 import type { Finding, Fix, Severity } from '../../../base/findings/finding';
 import { type Details, newFinding, replacement } from '../../../base/findings/finding';
@@ -19,12 +22,12 @@ export const messages = {
   ),
   twice: tr('{option} occurs twice: TiDB uses only this one.'),
   first: tr('The first one.'),
-  wantsText: tr('{option} takes a text in quotes, such as {example}.'),
-  wantsCount: tr('{option} takes a number without quotes, such as {option}={example}.'),
+  needsText: tr('{option} takes a text in quotes, such as {example}.'),
+  needsCount: tr('{option} takes a number without quotes, such as {option}={example}.'),
   followersZero: tr(
     'FOLLOWERS must be at least 1: TiDB refuses 0. FOLLOWERS=2 makes three replicas, with the leader.',
   ),
-  followersMany: tr('FOLLOWERS is at most {most}: TiDB refuses {count}.'),
+  tooManyFollowers: tr('FOLLOWERS is at most {most}: TiDB refuses {count}.'),
   mixed: tr(
     '{option} does not go with {other}: TiDB refuses a policy that has both. Say where by regions, or by constraints.',
   ),
@@ -83,11 +86,11 @@ export const messages = {
   tiflashLabels: tr(
     'Write the labels as LOCATION LABELS "zone", "host", each in quotes. TiDB refuses the statement.',
   ),
-  writeSign: tr('Replace it by “{wanted}”'),
+  replaceCharacter: tr('Replace it by “{wanted}”'),
   rename: tr('Write {near}'),
 };
 
-/** Returns a finding of the family `policies`. */
+/** Returns a finding whose code is `policies/` followed by `code`. */
 export function policyFinding(
   [code, severity]: readonly [code: string, severity: Severity],
   at: Place,
@@ -97,6 +100,7 @@ export function policyFinding(
   return newFinding(`policies/${code}`, severity, at, template, details);
 }
 
-export function writeFix(at: Place, near: string, safe = false): Fix {
-  return replacement(message(messages.rename, { near }), safe, at, near);
+/** Returns a fix that replaces the text at a place with `newText`. A safe fix may be applied without the user's review. */
+export function writeFix(at: Place, newText: string, safe = false): Fix {
+  return replacement(message(messages.rename, { near: newText }), safe, at, newText);
 }

@@ -1,5 +1,6 @@
-/** Lists the options of a placement policy. Source: pingcap/tidb, pkg/parser/parser.y, PlacementOption. */
+/** Lists the options of an SQL placement policy. Source: pingcap/tidb, pkg/parser/parser.y, PlacementOption. */
 
+/** The type of each option's value: a text in quotes, or a number. */
 export const policyOptions = {
   PRIMARY_REGION: 'text',
   REGIONS: 'text',
@@ -17,9 +18,10 @@ export type OptionName = keyof typeof policyOptions;
 
 export const optionNames = Object.keys(policyOptions) as readonly OptionName[];
 
-/** The options that place replicas by region. They cannot be combined with `constraintOptions`. */
+/** The options that place replicas by geographic region. They cannot be combined with `constraintOptions`. */
 export const regionOptions: readonly OptionName[] = ['PRIMARY_REGION', 'REGIONS', 'SCHEDULE'];
 
+/** The options with which TiDB places replicas by label constraints. TiDB counts LEARNERS among them. */
 export const constraintOptions: readonly OptionName[] = [
   'CONSTRAINTS',
   'LEADER_CONSTRAINTS',
@@ -28,8 +30,9 @@ export const constraintOptions: readonly OptionName[] = [
   'LEARNERS',
 ];
 
+/** The values of the option SCHEDULE. */
 export const schedules = ['EVEN', 'MAJORITY_IN_PRIMARY'] as const;
 
-/** The largest value of FOLLOWERS that TiDB accepts, and its default. */
-export const followersMost = 8;
-export const followersDefault = 2;
+/** The largest value of FOLLOWERS that TiDB accepts. */
+export const maxPolicyFollowers = 8;
+export const defaultPolicyFollowers = 2;

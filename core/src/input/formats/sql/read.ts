@@ -1,6 +1,7 @@
 /**
- * Reads the placement statements of an SQL file and ignores all other statements. Valid statements become policies,
- * with the rules that TiDB derives from them, and TiFlash replica settings. Invalid statements become findings.
+ * Reads the placement statements of an SQL file and ignores all other statements. Valid statements become TiFlash
+ * replica settings, or placement policies with the rules that TiDB derives from them. Invalid statements become
+ * findings. A `PlacedWord` is a text with its place in the file.
  */
 
 import type { Finding } from '../../../base/findings/finding';
@@ -15,15 +16,15 @@ import type {
   WrittenRule,
 } from '../../cluster/placement';
 import type { TiflashStatement } from '../../cluster/tiflash-statements';
-import { byConstraints, statesConstraints } from './by-constraints';
-import { byRegions } from './by-regions';
+import { hasConstraintOptions, translateConstraintOptions } from './by-constraints';
+import { translateRegionOptions } from './by-regions';
 import { readConstraintText } from './constraint-list';
-import { type Draft, tidy } from './draft';
+import { type DraftRule, mergeDraftRules } from './draft';
 import { labelWords, tiflashWords } from './label-words';
 import { asAscii, lookAlikeFindings } from './look-alikes';
 import { messages, policyFinding, writeFix } from './messages';
 import { type OptionName, optionNames } from './options';
-import { type PolicySettings, readSettings } from './settings';
+import { type PolicySettings, readPolicySettings } from './settings';
 import { type PolicyStatement, placementStatements } from './statements';
 import { readTiflash } from './tiflash';
 import { tokensOf } from './tokens';
@@ -31,14 +32,16 @@ import { tokensOf } from './tokens';
 export interface SqlFile {
   /** The policies that exist after the last statement. */
   readonly policies: readonly PlacementPolicy[];
+  /** The `PLACEMENT POLICY = p` clauses, each of which attaches a policy to a table or another object. */
   readonly attachments: readonly Attachment[];
+  /** The label keys and values that the statements mention. */
   readonly words: readonly LabelWord[];
   readonly tiflash: readonly TiflashStatement[];
   /** True if the file has statements about policies, and not only about TiFlash replicas. */
   readonly hasPolicies: boolean;
 }
 
-export interface ReadSql {
+export interface SqlReadResult {
   readonly file: SqlFile;
   readonly findings: readonly Finding[];
   /** True if the file has any statement about policies or TiFlash replicas. */
@@ -46,15 +49,19 @@ export interface ReadSql {
 }
 
 /** Reads an SQL file. Never throws. */
-export function readSql(written: Block): ReadSql {
-  const { block, replaced } = asAscii(written);
+export function readSql(originalBlock: Block): SqlReadResult {
+  // Characters that only look like ASCII punctuation are replaced first, and reported below.
+  const { block, replaced } = asAscii(originalBlock);
   const tokens = [...tokensOf(block.text)];
   const { policies: statements, attachments } = placementStatements(block, tokens);
   const tiflash = readTiflash(block, tokens);
   const hasPolicies = statements.length > 0 || attachments.length > 0;
-  const read = readPolicies(statements);
-  const policies = read.policies.map((policy) => ({ ...policy, tables: tablesOf(policy, attachments) }));
-  const names = [...statements].flatMap(({ kind, name }) =>
+  const policyResult = readPolicies(statements);
+  const policies = policyResult.policies.map((policy) => ({
+    ...policy,
+    tables: tablesOf(policy, attachments),
+  }));
+  const createdNames = [...statements].flatMap(({ kind, name }) =>
     kind === 'create' && name !== undefined ? [name.text] : [],
   );
   return {
@@ -66,31 +73,36 @@ export function readSql(written: Block): ReadSql {
       hasPolicies,
     },
     findings: [
-      ...lookAlikeFindings(written, block, replaced, statements, tiflash.clauses),
-      ...read.findings,
+      ...lookAlikeFindings(originalBlock, block, replaced, statements, tiflash.clauses),
+      ...policyResult.findings,
       ...tiflash.findings,
-      ...attachments.flatMap(({ policy }) => (policy === undefined ? [] : checkAttachment(policy, names))),
+      ...attachments.flatMap(({ policy }) =>
+        policy === undefined ? [] : checkAttachment(policy, createdNames),
+      ),
     ],
     isOurs: hasPolicies || tiflash.clauses.length > 0,
   };
 }
 
-/** Returns the tables that use a policy. The last attachment of each table counts. */
+/**
+ * Returns the names of the tables that use a policy, without their databases. If a table is given several policies,
+ * the last one counts.
+ */
 function tablesOf({ name }: PlacementPolicy, attachments: readonly Attachment[]): readonly string[] {
-  const last = new Map(
+  const policyByTable = new Map(
     attachments.flatMap(({ target, policy }) =>
       target?.kind === 'TABLE' && target.partition === undefined
         ? [[target.name.replace(/.*\./, ''), policy]]
         : [],
     ),
   );
-  return [...last].flatMap(([table, policy]) =>
+  return [...policyByTable].flatMap(([table, policy]) =>
     policy?.text.toLowerCase() === name.toLowerCase() ? [table] : [],
   );
 }
 
 /** The state of a policy after the statements that have been read so far. */
-interface Known {
+interface ExistingPolicy {
   readonly name: PlacedWord;
   readonly settings: PolicySettings;
   readonly policy: PlacementPolicy;
@@ -100,7 +112,7 @@ function readPolicies(statements: readonly PolicyStatement[]): {
   readonly policies: readonly PlacementPolicy[];
   readonly findings: readonly Finding[];
 } {
-  const known = new Map<string, Known>();
+  const existingPolicies = new Map<string, ExistingPolicy>();
   const findings: Finding[] = [];
   for (const statement of statements) {
     const { name, kind, head } = statement;
@@ -109,63 +121,75 @@ function readPolicies(statements: readonly PolicyStatement[]): {
       continue;
     }
     const key = name.text.toLowerCase();
-    const before = known.get(key);
+    const existing = existingPolicies.get(key);
     if (kind === 'drop') {
-      known.delete(key);
+      existingPolicies.delete(key);
       continue;
     }
-    findings.push(...checkName(statement, name, before));
-    if (kind === 'create' && before !== undefined && statement.ifExists) continue;
-    const made = readPolicy(statement, name);
-    findings.push(...made.findings);
-    if (kind === 'alter' && before !== undefined) findings.push(...checkLost(name, before, made.settings));
-    known.set(key, { name, settings: made.settings, policy: made.policy });
+    findings.push(...checkName(statement, name, existing));
+    // `CREATE … IF NOT EXISTS` leaves an existing policy unchanged.
+    if (kind === 'create' && existing !== undefined && statement.ifExists) continue;
+    const parsed = readPolicy(statement, name);
+    findings.push(...parsed.findings);
+    if (kind === 'alter' && existing !== undefined)
+      findings.push(...checkDroppedOptions(name, existing, parsed.settings));
+    existingPolicies.set(key, { name, settings: parsed.settings, policy: parsed.policy });
   }
-  return { policies: [...known.values()].map(({ policy }) => policy), findings };
+  return { policies: [...existingPolicies.values()].map(({ policy }) => policy), findings };
 }
 
-function checkName(statement: PolicyStatement, name: PlacedWord, before: Known | undefined): Finding[] {
+/** Reports a CREATE with the reserved name `default`, or with the name of an existing policy. */
+function checkName(
+  statement: PolicyStatement,
+  name: PlacedWord,
+  existing: ExistingPolicy | undefined,
+): Finding[] {
   const { kind, orReplace, ifExists } = statement;
   if (kind === 'create' && name.text.toLowerCase() === 'default')
     return [policyFinding(['reserved-name', 'error'], name.at, messages.reserved)];
-  if (kind !== 'create' || before === undefined || orReplace || ifExists) return [];
-  const related = [{ at: before.name.at, message: message(messages.first) }];
+  if (kind !== 'create' || existing === undefined || orReplace || ifExists) return [];
+  const related = [{ at: existing.name.at, message: message(messages.first) }];
   const args = { name: name.text };
   return [policyFinding(['duplicate', 'error'], name.at, messages.duplicate, { args, related })];
 }
 
-interface MadePolicy {
+interface ParsedPolicy {
   readonly settings: PolicySettings;
   readonly policy: PlacementPolicy;
   readonly findings: readonly Finding[];
 }
 
-function readPolicy(statement: PolicyStatement, name: PlacedWord): MadePolicy {
-  const settings = readSettings(statement);
+function readPolicy(statement: PolicyStatement, name: PlacedWord): ParsedPolicy {
+  const settings = readPolicySettings(statement);
+  // `strays` are unexpected tokens among the options, and have their own findings.
   const isEmpty = statement.options.length === 0 && statement.strays.length === 0;
-  const empty = isEmpty ? [policyFinding(['bad-statement', 'error'], name.at, messages.noOptions)] : [];
+  const emptyFindings = isEmpty
+    ? [policyFinding(['bad-statement', 'error'], name.at, messages.noOptions)]
+    : [];
   const preferences = survivalPreferences(settings);
-  const { drafts, findings } = statesConstraints(settings)
-    ? byConstraints(settings, name.at)
-    : byRegions(settings, name.at);
-  const all = [...empty, ...settings.findings, ...findings, ...preferences.findings];
-  const isRefused = all.some(({ severity }) => severity === 'error');
-  const rules = isRefused ? [] : tidy(drafts).map((draft, at) => toRule(draft, at, preferences.labels));
+  const { drafts, findings } = hasConstraintOptions(settings)
+    ? translateConstraintOptions(settings, name.at)
+    : translateRegionOptions(settings, name.at);
+  const allFindings = [...emptyFindings, ...settings.findings, ...findings, ...preferences.findings];
+  const isRefused = allFindings.some(({ severity }) => severity === 'error');
+  const rules = isRefused
+    ? []
+    : mergeDraftRules(drafts).map((draft, index) => toRule(draft, index, preferences.labels));
   return {
     settings,
-    findings: all,
+    findings: allFindings,
     policy: {
       name: name.text,
       at: name.at,
       rules,
       tables: [],
       survivalPreferences: preferences.labels,
-      end: behind(statement.options.at(-1)?.whole ?? name.at),
+      end: endOf(statement.options.at(-1)?.fullPlace ?? name.at),
     },
   };
 }
 
-function behind({ block, to }: Place): Place {
+function endOf({ block, to }: Place): Place {
   return { block, from: to, to };
 }
 
@@ -175,15 +199,18 @@ function survivalPreferences({ texts }: PolicySettings): {
 } {
   const option = texts.get('SURVIVAL_PREFERENCES');
   if (option === undefined) return { labels: [], findings: [] };
-  const read = readConstraintText(option.literal);
-  if (read.kind === 'list') return { labels: read.items, findings: [] };
+  const parsed = readConstraintText(option.literal);
+  if (parsed.kind === 'list') return { labels: parsed.items, findings: [] };
   const at = option.literal.at;
   const args = { example: '"[zone, host]"' };
   return { labels: [], findings: [policyFinding(['bad-value', 'error'], at, messages.survival, { args })] };
 }
 
-/** Converts a draft to a rule. The group and the key range are placeholders, because they depend on the table. */
-function toRule(draft: Draft, index: number, labels: readonly PlacedWord[]): WrittenRule {
+/**
+ * Converts a draft, which has only a role, a count and constraints, to a rule. The group and the key range are
+ * placeholders, because they depend on the table.
+ */
+function toRule(draft: DraftRule, index: number, labels: readonly PlacedWord[]): WrittenRule {
   return {
     at: draft.at,
     countAt: draft.countAt,
@@ -206,24 +233,30 @@ function toRule(draft: Draft, index: number, labels: readonly PlacedWord[]): Wri
   };
 }
 
-/** Reports the options that an `ALTER` drops. It replaces the whole policy and does not add to it. */
-function checkLost(name: PlacedWord, before: Known, after: PolicySettings): Finding[] {
+/** Reports the options that an `ALTER` drops. That statement replaces the whole policy and does not add to it. */
+function checkDroppedOptions(
+  name: PlacedWord,
+  existing: ExistingPolicy,
+  newSettings: PolicySettings,
+): Finding[] {
   const has = ({ texts, counts }: PolicySettings, option: OptionName) =>
     texts.has(option) || counts.has(option);
-  const lost = optionNames.filter((option) => has(before.settings, option) && !has(after, option));
+  const lost = optionNames.filter((option) => has(existing.settings, option) && !has(newSettings, option));
   if (lost.length === 0) return [];
   const args = { name: name.text, lost: lost.join(', ') };
-  const related = [{ at: before.name.at, message: message(messages.before, args) }];
+  const related = [{ at: existing.name.at, message: message(messages.before, args) }];
   return [policyFinding(['alter-replaces', 'warning'], name.at, messages.alterDrops, { args, related })];
 }
 
 /**
- * Reports an attached policy that looks like a misspelling of a policy in the file. Other names may exist in the
- * cluster.
+ * Reports an attached policy whose name looks like a misspelling of a policy that the file creates. Other unknown
+ * names are accepted, because they may exist in the cluster.
  */
-function checkAttachment(policy: PlacedWord, names: readonly string[]): Finding[] {
-  if (names.some((name) => name.toLowerCase() === policy.text.toLowerCase())) return [];
-  const near = names.find((name) => isNearMatch(policy.text, name) && letters(policy.text) !== letters(name));
+function checkAttachment(policy: PlacedWord, createdNames: readonly string[]): Finding[] {
+  if (createdNames.some((name) => name.toLowerCase() === policy.text.toLowerCase())) return [];
+  const near = createdNames.find(
+    (name) => isNearMatch(policy.text, name) && withoutDigits(policy.text) !== withoutDigits(name),
+  );
   if (near === undefined) return [];
   const args = { name: policy.text, near };
   const fixes = [writeFix(policy.at, near)];
@@ -231,6 +264,6 @@ function checkAttachment(policy: PlacedWord, names: readonly string[]): Finding[
 }
 
 /** Returns a name without its digits, so that `p1` is not reported as a misspelling of `p2`. */
-function letters(name: string): string {
+function withoutDigits(name: string): string {
   return name.toLowerCase().replace(/\d+/g, '');
 }

@@ -1,4 +1,7 @@
-/** Reads and validates the options of a policy. If an option is repeated, the last wins, as in TiDB. */
+/**
+ * Reads and validates the options of an SQL placement policy. If an option is repeated, the last wins, as in TiDB. A
+ * `PlacedWord` is a text with its place in the file.
+ */
 
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
@@ -6,7 +9,7 @@ import { message } from '../../../base/messages/message';
 import type { PlacedWord } from '../../cluster/placement';
 import type { Literal } from './literal';
 import { messages, policyFinding, writeFix } from './messages';
-import { followersMost, type OptionName, optionNames, policyOptions } from './options';
+import { maxPolicyFollowers, type OptionName, optionNames, policyOptions } from './options';
 import type { PolicyStatement, WrittenOption } from './statements';
 
 export interface TextOption {
@@ -14,13 +17,14 @@ export interface TextOption {
   readonly literal: Literal;
 }
 
+/** An option with a number. `count` is the number as written, and `value` is the parsed number. */
 export interface CountOption {
   readonly name: PlacedWord;
   readonly count: PlacedWord;
   readonly value: number;
 }
 
-/** The options of a policy. An empty option is treated as missing. */
+/** The valid options of a policy, by the type of their value. An empty text and the count 0 are treated as missing. */
 export interface PolicySettings {
   readonly texts: ReadonlyMap<OptionName, TextOption>;
   readonly counts: ReadonlyMap<OptionName, CountOption>;
@@ -40,72 +44,80 @@ const examples: Readonly<Record<OptionName, string>> = {
   SURVIVAL_PREFERENCES: '"[zone, host]"',
 };
 
-export function readSettings(statement: PolicyStatement): PolicySettings {
+export function readPolicySettings(statement: PolicyStatement): PolicySettings {
   const texts = new Map<OptionName, TextOption>();
   const counts = new Map<OptionName, CountOption>();
-  const findings: Finding[] = statement.strays.map((stray) => unknownOption(stray));
+  // `strays` are unexpected tokens among the options.
+  const findings: Finding[] = statement.strays.map((stray) => unknownOptionError(stray));
   const seen = new Map<OptionName, PlacedWord>();
   for (const option of statement.options) {
     const name = optionNames.find((known) => known === option.name.text.toUpperCase());
     if (name === undefined) {
-      findings.push(unknownOption(option.name));
+      findings.push(unknownOptionError(option.name));
       continue;
     }
     const earlier = seen.get(name);
-    if (earlier !== undefined) findings.push(twice(name, option.name, earlier));
+    if (earlier !== undefined) findings.push(repeatedOptionWarning(name, option.name, earlier));
     seen.set(name, option.name);
     const { value } = option;
     if (policyOptions[name] === 'text') {
-      if (value === undefined || !('whole' in value)) findings.push(wrongValue(option, name));
+      // Only a quoted string has the field `whole`, and only a number has `count`.
+      const isString = value !== undefined && 'whole' in value;
+      if (!isString) findings.push(wrongValueError(option, name));
       else if (value.text.trim() === '') texts.delete(name);
       else texts.set(name, { name: option.name, literal: value });
     } else if (value === undefined || !('count' in value)) {
-      findings.push(wrongValue(option, name));
+      findings.push(wrongValueError(option, name));
     } else {
-      const read = { name: option.name, count: value.count, value: Number(value.count.text) };
-      findings.push(...checkFollowers(name, read));
-      if (read.value > 0) counts.set(name, read);
+      const countOption = { name: option.name, count: value.count, value: Number(value.count.text) };
+      findings.push(...checkFollowers(name, countOption));
+      if (countOption.value > 0) counts.set(name, countOption);
     }
   }
   return { texts, counts, findings };
 }
 
-function unknownOption(word: PlacedWord): Finding {
-  const near = nearest(word.text, optionNames);
-  const args = { text: word.text, near: near ?? '', known: optionNames.join(', ') };
-  if (near === undefined)
+function unknownOptionError(word: PlacedWord): Finding {
+  const suggestion = nearest(word.text, optionNames);
+  const args = { text: word.text, near: suggestion ?? '', known: optionNames.join(', ') };
+  if (suggestion === undefined)
     return policyFinding(['unknown-option', 'error'], word.at, messages.unknownOption, { args });
-  const fixes = [writeFix(word.at, near)];
+  const fixes = [writeFix(word.at, suggestion)];
   return policyFinding(['unknown-option', 'error'], word.at, messages.unknownOptionNear, { args, fixes });
 }
 
-function twice(option: OptionName, again: PlacedWord, first: PlacedWord): Finding {
+function repeatedOptionWarning(option: OptionName, again: PlacedWord, first: PlacedWord): Finding {
   const related = [{ at: first.at, message: message(messages.first) }];
   return policyFinding(['option-twice', 'warning'], again.at, messages.twice, { args: { option }, related });
 }
 
-function wrongValue({ name: { at }, value }: WrittenOption, name: OptionName): Finding {
+/**
+ * Returns the error for a missing value or a value of the wrong type, with a fix that adds or removes quotes. A
+ * string has the field `whole`, which is its place with the quotes. A number has `count`, and a bare word has
+ * `other`.
+ */
+function wrongValueError({ name: { at }, value }: WrittenOption, name: OptionName): Finding {
   const wantsText = policyOptions[name] === 'text';
   const args = { option: name, example: examples[name] };
   if (value === undefined)
-    return policyFinding(['bad-value', 'error'], at, wantsText ? messages.wantsText : messages.wantsCount, {
+    return policyFinding(['bad-value', 'error'], at, wantsText ? messages.needsText : messages.needsCount, {
       args,
     });
   if (wantsText) {
     const word = 'count' in value ? value.count : 'other' in value ? value.other : undefined;
     const fixes = word === undefined ? [] : [writeFix(word.at, `"${word.text}"`)];
-    return policyFinding(['bad-value', 'error'], word?.at ?? at, messages.wantsText, { args, fixes });
+    return policyFinding(['bad-value', 'error'], word?.at ?? at, messages.needsText, { args, fixes });
   }
-  const isNumber = 'whole' in value && /^\d+$/.test(value.text);
-  const fixes = isNumber ? [writeFix(value.whole, value.text, true)] : [];
+  const isQuotedNumber = 'whole' in value && /^\d+$/.test(value.text);
+  const fixes = isQuotedNumber ? [writeFix(value.whole, value.text, true)] : [];
   const place = 'whole' in value ? value.whole : 'other' in value ? value.other.at : at;
-  return policyFinding(['bad-value', 'error'], place, messages.wantsCount, { args, fixes });
+  return policyFinding(['bad-value', 'error'], place, messages.needsCount, { args, fixes });
 }
 
 function checkFollowers(name: OptionName, { value, count }: CountOption): Finding[] {
   if (name !== 'FOLLOWERS') return [];
   if (value === 0) return [policyFinding(['bad-count', 'error'], count.at, messages.followersZero)];
-  if (value <= followersMost) return [];
-  const args = { most: followersMost, count: value };
-  return [policyFinding(['bad-count', 'error'], count.at, messages.followersMany, { args })];
+  if (value <= maxPolicyFollowers) return [];
+  const args = { most: maxPolicyFollowers, count: value };
+  return [policyFinding(['bad-count', 'error'], count.at, messages.tooManyFollowers, { args })];
 }

@@ -1,4 +1,8 @@
-/** Finds the statements that create, alter or drop placement policies, and the clauses that attach a policy. */
+/**
+ * Finds the SQL statements that create, alter or drop placement policies, and the attachments: clauses such as
+ * `PLACEMENT POLICY = p`, which give a policy to a table or another object. A `PlacedWord` is a text with its place
+ * in the file.
+ */
 
 import type { Block, Place } from '../../../base/text/tree/node';
 import type { Attachment, PlacedWord, PolicyTarget } from '../../cluster/placement';
@@ -6,12 +10,13 @@ import { type Literal, readLiteral } from './literal';
 import { TokenReader } from './token-reader';
 import type { Token } from './tokens';
 
-/** An option as it is written. `value` is undefined if none follows the name. */
+/** An option as it is written. */
 export interface WrittenOption {
   readonly name: PlacedWord;
+  /** A string, a number (`count`) or a bare word (`other`). Undefined if no value follows the name. */
   readonly value?: Literal | { readonly count: PlacedWord } | { readonly other: PlacedWord };
   /** The place from the option's name to the end of its value. */
-  readonly whole: Place;
+  readonly fullPlace: Place;
 }
 
 export interface PolicyStatement {
@@ -19,7 +24,7 @@ export interface PolicyStatement {
   readonly orReplace: boolean;
   /** True for `IF NOT EXISTS` or `IF EXISTS`. */
   readonly ifExists: boolean;
-  /** The place to underline for the statement as a whole. */
+  /** The place of the opening keywords, such as `CREATE PLACEMENT POLICY`. Findings about the whole statement go there. */
   readonly head: Place;
   readonly name: PlacedWord | undefined;
   readonly options: readonly WrittenOption[];
@@ -39,27 +44,30 @@ export function placementStatements(block: Block, tokens: readonly Token[]): Pla
 
 const targetKinds = ['TABLE', 'DATABASE', 'RANGE'] as const;
 
+/** Reads the statements with a cursor, `tokenIndex`. `peekKeyword(n)` and `peekSymbol(n)` look n tokens ahead of it. */
 class StatementReader extends TokenReader {
-  /** The object that the current statement creates or alters. */
+  /** The table, database or range that the current statement creates or alters. An attachment applies to it. */
   private target: PolicyTarget | undefined;
 
   read(): PlacementStatements {
     const policies: PolicyStatement[] = [];
     const attachments: Attachment[] = [];
-    for (; this.at < this.tokens.length; this.at++) {
-      if (this.upper(0) === 'SHOW' && this.upper(1) === 'CREATE') {
-        this.at += 3;
+    for (; this.tokenIndex < this.tokens.length; this.tokenIndex++) {
+      if (this.peekKeyword(0) === 'SHOW' && this.peekKeyword(1) === 'CREATE') {
+        // Skip `SHOW CREATE PLACEMENT POLICY`, which creates nothing.
+        this.tokenIndex += 3;
         continue;
       }
       const statement = this.policyStatement();
       if (statement !== undefined) {
         policies.push(statement);
-        this.at--;
+        // The cursor is already after the statement, so undo the loop's increment.
+        this.tokenIndex--;
         continue;
       }
       const attachment = this.attachment();
       if (attachment !== undefined) attachments.push(attachment);
-      else this.followTarget();
+      else this.updateTarget();
     }
     // A statement with placeholders cannot be checked until a program fills them in.
     return {
@@ -69,97 +77,106 @@ class StatementReader extends TokenReader {
   }
 
   private policyStatement(): PolicyStatement | undefined {
-    const start = this.at;
-    const kind = this.upper(0);
+    const start = this.tokenIndex;
+    const kind = this.peekKeyword(0);
     if (kind !== 'CREATE' && kind !== 'ALTER' && kind !== 'DROP') return undefined;
-    const orReplace = kind === 'CREATE' && this.upper(1) === 'OR' && this.upper(2) === 'REPLACE';
-    const skip = orReplace ? 3 : 1;
-    if (this.upper(skip) !== 'PLACEMENT' || this.upper(skip + 1) !== 'POLICY') return undefined;
-    this.at += skip + 2;
-    const ifExists = this.upper(0) === 'IF';
-    if (ifExists) this.at += this.upper(1) === 'NOT' ? 3 : 2;
-    const last = this.tokens[start + skip + 1];
-    const first = this.tokens[start];
-    const head = this.place(first?.from ?? 0, last?.to ?? 0);
-    // If the name is missing, the next word is the first option.
-    const name = this.symbol(1) === '=' ? undefined : this.identifier();
+    const orReplace = kind === 'CREATE' && this.peekKeyword(1) === 'OR' && this.peekKeyword(2) === 'REPLACE';
+    const verbLength = orReplace ? 3 : 1;
+    if (this.peekKeyword(verbLength) !== 'PLACEMENT' || this.peekKeyword(verbLength + 1) !== 'POLICY')
+      return undefined;
+    this.tokenIndex += verbLength + 2;
+    const ifExists = this.peekKeyword(0) === 'IF';
+    if (ifExists) this.tokenIndex += this.peekKeyword(1) === 'NOT' ? 3 : 2;
+    const lastKeyword = this.tokens[start + verbLength + 1];
+    const firstKeyword = this.tokens[start];
+    const head = this.place(firstKeyword?.from ?? 0, lastKeyword?.to ?? 0);
+    // A word before `=` is the first option, so the policy's name is missing.
+    const name = this.peekSymbol(1) === '=' ? undefined : this.takeIdentifier();
     const { options, strays } = this.options();
-    const lower = kind === 'CREATE' ? 'create' : kind === 'ALTER' ? 'alter' : 'drop';
-    return { kind: lower, orReplace, ifExists, head, name, options, strays };
+    const lowerCaseKind = kind === 'CREATE' ? 'create' : kind === 'ALTER' ? 'alter' : 'drop';
+    return { kind: lowerCaseKind, orReplace, ifExists, head, name, options, strays };
   }
 
-  /** Reads options up to the end of the statement, which is a semicolon, another delimiter or the next statement. */
+  /**
+   * Reads options up to the end of the statement, which is a semicolon, another delimiter or the next statement. The
+   * symbols of placeholders, such as `{` and `?`, do not end it.
+   */
   private options(): Pick<PolicyStatement, 'options' | 'strays'> {
     const options: WrittenOption[] = [];
     const strays: PlacedWord[] = [];
     for (;;) {
-      if (this.symbol(0) === ',') this.at++;
-      const token = this.tokens[this.at];
+      if (this.peekSymbol(0) === ',') this.tokenIndex++;
+      const token = this.tokens[this.tokenIndex];
       if (token === undefined) break;
       if (token.kind === 'symbol' && !'={}[]<>%:?@'.includes(this.text(token))) break;
-      if (['CREATE', 'ALTER', 'DROP'].includes(this.upper(0))) break;
-      this.at++;
-      if (token.kind === 'word') options.push(this.option(this.word(token)));
-      else strays.push(this.word(token));
+      if (['CREATE', 'ALTER', 'DROP'].includes(this.peekKeyword(0))) break;
+      this.tokenIndex++;
+      if (token.kind === 'word') options.push(this.option(this.placedWord(token)));
+      else strays.push(this.placedWord(token));
     }
     return { options, strays };
   }
 
   private option(name: PlacedWord): WrittenOption {
     const { from } = name.at;
-    const hasEquals = this.symbol(0) === '=';
-    if (hasEquals) this.at++;
-    const token = this.tokens[this.at];
-    const bare = (whole: number): WrittenOption => ({ name, whole: this.place(from, whole) });
-    if (token === undefined || token.kind === 'symbol') return bare(name.at.to);
+    const hasEquals = this.peekSymbol(0) === '=';
+    if (hasEquals) this.tokenIndex++;
+    const token = this.tokens[this.tokenIndex];
+    const withoutValue = (end: number): WrittenOption => ({ name, fullPlace: this.place(from, end) });
+    if (token === undefined || token.kind === 'symbol') return withoutValue(name.at.to);
     // Without `=`, a word begins the next option.
-    if (!hasEquals && (token.kind === 'word' || token.kind === 'name')) return bare(name.at.to);
-    this.at++;
+    if (!hasEquals && (token.kind === 'word' || token.kind === 'name')) return withoutValue(name.at.to);
+    this.tokenIndex++;
     const whole = this.place(from, token.to);
-    if (token.kind === 'string') return { name, value: readLiteral(this.block, token.from, token.to), whole };
-    const word = this.word(token);
-    return { name, value: token.kind === 'number' ? { count: word } : { other: word }, whole };
+    if (token.kind === 'string')
+      return { name, value: readLiteral(this.block, token.from, token.to), fullPlace: whole };
+    const word = this.placedWord(token);
+    return { name, value: token.kind === 'number' ? { count: word } : { other: word }, fullPlace: whole };
   }
 
+  /** Reads a `PLACEMENT POLICY = p` clause at the cursor, and leaves the cursor on its last token. */
   private attachment(): Attachment | undefined {
-    if (this.upper(0) !== 'PLACEMENT' || this.upper(1) !== 'POLICY') return undefined;
-    this.at += this.symbol(2) === '=' ? 3 : 2;
-    const token = this.tokens[this.at];
-    const policy = token?.kind === 'string' ? this.word(token) : this.identifier();
-    if (token?.kind !== 'string') this.at--;
+    if (this.peekKeyword(0) !== 'PLACEMENT' || this.peekKeyword(1) !== 'POLICY') return undefined;
+    this.tokenIndex += this.peekSymbol(2) === '=' ? 3 : 2;
+    const token = this.tokens[this.tokenIndex];
+    const policy = token?.kind === 'string' ? this.placedWord(token) : this.takeIdentifier();
+    if (token?.kind !== 'string') this.tokenIndex--;
     if (policy === undefined) return undefined;
+    // `PLACEMENT POLICY = DEFAULT` and `PLACEMENT POLICY SET DEFAULT` remove the policy.
     const isDefault = ['DEFAULT', 'SET'].includes(policy.text.toUpperCase());
     return { policy: isDefault ? undefined : policy, target: this.target };
   }
 
   /**
-   * Tracks the current target, as in `CREATE TABLE db.orders`, `ALTER DATABASE db`, `ALTER RANGE global` or
+   * Updates `target` at words such as `CREATE TABLE db.orders`, `ALTER DATABASE db`, `ALTER RANGE global` or
    * `PARTITION p0`.
    */
-  private followTarget(): void {
-    const word = this.upper(0);
-    const next = this.tokens[this.at + 1];
-    if (this.symbol(0) === ';') this.target = undefined;
+  private updateTarget(): void {
+    const word = this.peekKeyword(0);
+    const next = this.tokens[this.tokenIndex + 1];
+    if (this.peekSymbol(0) === ';') this.target = undefined;
     if (word === 'PARTITION' && next !== undefined)
-      this.target &&= { ...this.target, partition: this.word(next).text };
+      this.target &&= { ...this.target, partition: this.placedWord(next).text };
     const kind = word === 'SCHEMA' ? 'DATABASE' : targetKinds.find((known) => known === word);
-    if (kind === undefined || !['CREATE', 'ALTER', 'TEMPORARY'].includes(this.upper(-1))) return;
-    const start = this.at;
-    this.at += 1;
-    if (this.upper(0) === 'IF') this.at += this.upper(1) === 'NOT' ? 3 : 2;
-    const parts = [this.upper(1) === 'POLICY' ? undefined : this.identifier()?.text];
-    while (this.symbol(0) === '.') {
-      this.at++;
-      parts.push(this.identifier()?.text);
+    if (kind === undefined || !['CREATE', 'ALTER', 'TEMPORARY'].includes(this.peekKeyword(-1))) return;
+    const start = this.tokenIndex;
+    this.tokenIndex += 1;
+    if (this.peekKeyword(0) === 'IF') this.tokenIndex += this.peekKeyword(1) === 'NOT' ? 3 : 2;
+    // In `ALTER DATABASE PLACEMENT POLICY …` the name is omitted, so the target is unknown.
+    const parts = [this.peekKeyword(1) === 'POLICY' ? undefined : this.takeIdentifier()?.text];
+    while (this.peekSymbol(0) === '.') {
+      this.tokenIndex++;
+      parts.push(this.takeIdentifier()?.text);
     }
     this.target = parts.includes(undefined)
       ? undefined
       : {
           kind,
           name: parts.join('.'),
+          // If a quoted part contains a dot, `name` cannot be split again, so the parts are kept too.
           ...(parts.some((part) => part?.includes('.')) ? { parts: parts.map(String) } : {}),
         };
-    this.at = this.target === undefined ? start : this.at - 1;
+    this.tokenIndex = this.target === undefined ? start : this.tokenIndex - 1;
   }
 }
 

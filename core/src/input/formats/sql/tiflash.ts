@@ -1,4 +1,7 @@
-/** Reads `SET TIFLASH REPLICA`, and the statements that decide which tables it affects. Source: pingcap/tidb, parser.y. */
+/**
+ * Reads the SQL clause `SET TIFLASH REPLICA`, and the statements that decide which tables it affects: USE, CREATE,
+ * DROP and RENAME. Source: pingcap/tidb, parser.y.
+ */
 
 import type { Finding } from '../../../base/findings/finding';
 import type { Block, Place } from '../../../base/text/tree/node';
@@ -9,7 +12,7 @@ import { messages, policyFinding, writeFix } from './messages';
 import { TokenReader } from './token-reader';
 import type { Token } from './tokens';
 
-export interface ReadTiflash {
+export interface TiflashReadResult {
   /** The statements that TiDB would accept. */
   readonly statements: readonly TiflashStatement[];
   /** The place of each `SET TIFLASH REPLICA` clause, including its count and labels. */
@@ -21,13 +24,14 @@ export interface ReadTiflash {
  * Reads the statements about TiFlash replicas. Returns no statements if the text sets no replicas, even if it creates
  * tables.
  */
-export function readTiflash(block: Block, tokens: readonly Token[]): ReadTiflash {
+export function readTiflash(block: Block, tokens: readonly Token[]): TiflashReadResult {
   return new TiflashReader(block, tokens).read();
 }
 
 /** Matches the start of a placeholder, such as `{{ n }}`, `${n}`, `%d`, `?` or `:n`. */
-const hole = /^[{[<%:?@$]/;
+const placeholderStart = /^[{[<%:?@$]/;
 
+/** Reads the statements with a cursor, `tokenIndex`. `peekKeyword(n)` and `peekSymbol(n)` look n tokens ahead of it. */
 class TiflashReader extends TokenReader {
   /** The database of the last USE. */
   private database: string | undefined;
@@ -37,24 +41,26 @@ class TiflashReader extends TokenReader {
   private readonly clauses: Place[] = [];
   private readonly findings: Finding[] = [];
 
-  read(): ReadTiflash {
-    while (this.at < this.tokens.length) {
-      const start = this.at;
+  read(): TiflashReadResult {
+    while (this.tokenIndex < this.tokens.length) {
+      const start = this.tokenIndex;
       this.step();
-      this.at = Math.max(this.at, start + 1);
+      this.tokenIndex = Math.max(this.tokenIndex, start + 1);
     }
     const { statements, clauses, findings } = this;
     return { statements: clauses.length === 0 ? [] : statements, clauses, findings };
   }
 
+  /** Reads the statement or clause that starts at the cursor, if it is relevant. */
   private step(): void {
-    const start = this.at;
-    const word = this.upper(0);
-    if (this.symbol(0) === ';') this.altered = undefined;
+    const start = this.tokenIndex;
+    const word = this.peekKeyword(0);
+    if (this.peekSymbol(0) === ';') this.altered = undefined;
+    // `SHOW CREATE TABLE` creates nothing, so its CREATE is skipped.
     else if (word === 'SHOW') this.take('SHOW', 'CREATE');
-    else if (word === 'USE' && !/^(?:INDEX|KEY)$/.test(this.upper(1))) {
-      this.at++;
-      this.database = this.identifier()?.text;
+    else if (word === 'USE' && !/^(?:INDEX|KEY)$/.test(this.peekKeyword(1))) {
+      this.tokenIndex++;
+      this.database = this.takeIdentifier()?.text;
     } else if (word === 'ALTER') this.alter();
     else if (word === 'CREATE' && this.take('CREATE', 'TABLE')) this.create();
     else if (word === 'DROP' && this.take('DROP', 'TABLE')) this.drop();
@@ -63,23 +69,24 @@ class TiflashReader extends TokenReader {
   }
 
   private alter(): void {
-    this.at++;
+    this.tokenIndex++;
     this.take('IGNORE');
     if (this.take('TABLE')) {
       const name = this.tableName();
       this.altered = name && { kind: 'table', name };
     } else if (this.take('DATABASE') || this.take('SCHEMA')) {
-      const database = this.upper(0) === 'SET' ? this.database : this.identifier()?.text;
+      // Without a name, the statement alters the current database.
+      const database = this.peekKeyword(0) === 'SET' ? this.database : this.takeIdentifier()?.text;
       this.altered = { kind: 'database', name: { database, table: '*' } };
     }
   }
 
   private create(): void {
-    const isOptional = this.take('IF', 'NOT', 'EXISTS');
+    const hasIfNotExists = this.take('IF', 'NOT', 'EXISTS');
     const name = this.tableName();
     this.takeSymbol('(');
     const like = this.take('LIKE') ? this.tableName() : undefined;
-    if (name !== undefined) this.statements.push({ kind: 'create', name, like, isOptional });
+    if (name !== undefined) this.statements.push({ kind: 'create', name, like, isOptional: hasIfNotExists });
   }
 
   private drop(): void {
@@ -90,19 +97,23 @@ class TiflashReader extends TokenReader {
     } while (this.takeSymbol(','));
   }
 
-  /** Reads `RENAME TABLE a TO b, c TO d`, and the clause `RENAME TO b` of ALTER TABLE. */
+  /**
+   * Reads `RENAME TABLE a TO b, c TO d`, and the clause `RENAME TO b` of ALTER TABLE. A rename is recorded as
+   * `CREATE TABLE b LIKE a` and `DROP TABLE a`.
+   */
   private rename(): void {
-    this.at++;
-    const renameTo = (like: SqlTableName | undefined) => {
-      const name = like && this.tableName();
-      if (like && name) this.statements.push({ kind: 'create', name, like }, { kind: 'drop', name: like });
+    this.tokenIndex++;
+    const renameTo = (oldName: SqlTableName | undefined) => {
+      const name = oldName && this.tableName();
+      if (oldName && name)
+        this.statements.push({ kind: 'create', name, like: oldName }, { kind: 'drop', name: oldName });
     };
     if (this.take('TABLE')) {
       do {
-        const old = this.tableName();
-        if (this.take('TO')) renameTo(old);
+        const source = this.tableName();
+        if (this.take('TO')) renameTo(source);
       } while (this.takeSymbol(','));
-    } else if (this.altered?.kind === 'table' && !/^(?:COLUMN|INDEX|KEY)$/.test(this.upper(0))) {
+    } else if (this.altered?.kind === 'table' && !/^(?:COLUMN|INDEX|KEY)$/.test(this.peekKeyword(0))) {
       if (!this.take('TO')) this.take('AS');
       renameTo(this.altered.name);
     }
@@ -111,66 +122,69 @@ class TiflashReader extends TokenReader {
   /** Reads the count and labels of `SET TIFLASH REPLICA`. `start` is the index of the token SET. */
   private setReplicas(start: number): void {
     const from = this.tokens[start]?.from ?? 0;
-    const clause = () => this.place(from, this.tokens[this.at - 1]?.to ?? from);
-    const token = this.tokens[this.at];
-    if (token !== undefined && hole.test(this.text(token))) return;
+    const clauseSoFar = () => this.place(from, this.tokens[this.tokenIndex - 1]?.to ?? from);
+    const token = this.tokens[this.tokenIndex];
+    if (token !== undefined && placeholderStart.test(this.text(token))) return;
     if (token?.kind !== 'number') {
-      const at = token === undefined || token.kind === 'symbol' ? clause() : this.word(token).at;
+      const at = token === undefined || token.kind === 'symbol' ? clauseSoFar() : this.placedWord(token).at;
       this.findings.push(policyFinding(['bad-value', 'error'], at, messages.tiflashCount));
-      this.clauses.push(clause());
+      this.clauses.push(clauseSoFar());
       return;
     }
-    this.at++;
-    const { text, at: countAt } = this.word(token);
-    const labels = this.upper(0) === 'LOCATION' ? this.labels() : [];
-    this.clauses.push(clause());
+    this.tokenIndex++;
+    const { text, at: countAt } = this.placedWord(token);
+    const labels = this.peekKeyword(0) === 'LOCATION' ? this.labels() : [];
+    this.clauses.push(clauseSoFar());
     if (labels !== undefined && this.altered !== undefined)
       this.statements.push({ ...this.altered, count: Number(text), countAt, labels });
   }
 
   /** Reads `LOCATION LABELS "a", "b"`. Returns undefined if the list has a placeholder or is invalid. */
   private labels(): PlacedWord[] | undefined {
-    const isSpelt = this.upper(1) === 'LABELS';
-    this.at += isSpelt ? 2 : 1;
+    const hasLabelsKeyword = this.peekKeyword(1) === 'LABELS';
+    this.tokenIndex += hasLabelsKeyword ? 2 : 1;
     const labels: PlacedWord[] = [];
     do {
-      const token = this.tokens[this.at];
-      if (token !== undefined && hole.test(this.text(token))) return undefined;
-      if (!isSpelt || token?.kind !== 'string') return this.refuseLabel(isSpelt);
+      const token = this.tokens[this.tokenIndex];
+      if (token !== undefined && placeholderStart.test(this.text(token))) return undefined;
+      if (!hasLabelsKeyword || token?.kind !== 'string') return this.reportBadLabel(hasLabelsKeyword);
       const { text, at, whole } = readLiteral(this.block, token.from, token.to);
       labels.push({ text, at: text === '' ? whole : at });
-      this.at++;
+      this.tokenIndex++;
     } while (this.takeSymbol(','));
     return labels;
   }
 
-  private refuseLabel(mayBeLabel: boolean): undefined {
-    const token = this.tokens[this.at] ?? this.tokens.at(-1);
+  /** Reports the token at the cursor as an invalid label. If it may be a label without quotes, a fix adds them. */
+  private reportBadLabel(mayBeLabel: boolean): undefined {
+    const token = this.tokens[this.tokenIndex] ?? this.tokens.at(-1);
     if (token === undefined) return;
-    const { text, at } = this.word(token);
-    const isBare = mayBeLabel && token === this.tokens[this.at] && /^(?:word|name)$/.test(token.kind);
-    const fixes = isBare ? [writeFix(at, JSON.stringify(text))] : [];
+    const { text, at } = this.placedWord(token);
+    const isUnquoted =
+      mayBeLabel && token === this.tokens[this.tokenIndex] && /^(?:word|name)$/.test(token.kind);
+    const fixes = isUnquoted ? [writeFix(at, JSON.stringify(text))] : [];
     this.findings.push(policyFinding(['bad-value', 'error'], at, messages.tiflashLabels, { fixes }));
   }
 
   private tableName(): SqlTableName | undefined {
-    const first = this.identifier()?.text;
+    const first = this.takeIdentifier()?.text;
     const isQualified = first !== undefined && this.takeSymbol('.');
-    const table = isQualified ? this.identifier()?.text : first;
+    const table = isQualified ? this.takeIdentifier()?.text : first;
+    // A lone `$` is the start of a placeholder such as `${table}`.
     if (table === undefined || table === '$') return undefined;
     return { database: isQualified ? first : this.database, table };
   }
 
   /** Consumes these words if they come next, and returns whether they did. */
   private take(...words: string[]): boolean {
-    const isThere = words.every((word, ahead) => this.upper(ahead) === word);
-    if (isThere) this.at += words.length;
-    return isThere;
+    const isNext = words.every((word, ahead) => this.peekKeyword(ahead) === word);
+    if (isNext) this.tokenIndex += words.length;
+    return isNext;
   }
 
   private takeSymbol(symbol: string): boolean {
-    const isThere = this.symbol(0) === symbol;
-    if (isThere) this.at++;
-    return isThere;
+    const isNext = this.peekSymbol(0) === symbol;
+    if (isNext) this.tokenIndex++;
+    return isNext;
   }
 }

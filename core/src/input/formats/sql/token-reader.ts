@@ -6,34 +6,40 @@ import { readLiteral } from './literal';
 import type { Token } from './tokens';
 
 export class TokenReader {
-  protected at = 0;
+  /** The index of the next token to read. */
+  protected tokenIndex = 0;
 
   constructor(
     protected readonly block: Block,
     protected readonly tokens: readonly Token[],
   ) {}
 
-  protected identifier(): PlacedWord | undefined {
-    const token = this.tokens[this.at];
+  /** Consumes and returns the next token if it is a bare word or a name in backquotes. */
+  protected takeIdentifier(): PlacedWord | undefined {
+    const token = this.tokens[this.tokenIndex];
     if (token?.kind !== 'word' && token?.kind !== 'name') return undefined;
-    this.at++;
-    return this.word(token);
+    this.tokenIndex++;
+    return this.placedWord(token);
   }
 
-  protected word(token: Token): PlacedWord {
+  /** Returns a token's text without quotes, and its place. */
+  protected placedWord(token: Token): PlacedWord {
     const at = this.place(token.from, token.to);
-    const quoted = token.kind === 'name' || token.kind === 'string';
-    return { text: quoted ? readLiteral(this.block, token.from, token.to).text : this.text(token), at };
+    const isQuoted = token.kind === 'name' || token.kind === 'string';
+    return { text: isQuoted ? readLiteral(this.block, token.from, token.to).text : this.text(token), at };
   }
 
-  protected upper(ahead: number): string {
-    const token = this.tokens[this.at + ahead];
-    // No keyword is this long. The check avoids copying the megabyte-long words of a generated file.
+  /** Returns the word that is `ahead` tokens after the cursor in upper case, or '' if that token cannot be a keyword. */
+  protected peekKeyword(ahead: number): string {
+    const token = this.tokens[this.tokenIndex + ahead];
+    // No keyword has 16 or more characters. The length check avoids copying the megabyte-long words of a generated
+    // file.
     return token?.kind === 'word' && token.to - token.from < 16 ? this.text(token).toUpperCase() : '';
   }
 
-  protected symbol(ahead: number): string {
-    const token = this.tokens[this.at + ahead];
+  /** Returns the symbol that is `ahead` tokens after the cursor, or '' if that token is not a symbol. */
+  protected peekSymbol(ahead: number): string {
+    const token = this.tokens[this.tokenIndex + ahead];
     return token?.kind === 'symbol' ? this.text(token) : '';
   }
 

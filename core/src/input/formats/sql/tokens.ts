@@ -1,6 +1,7 @@
 /**
- * Splits SQL into tokens, in just enough detail to find placement statements. Comments are skipped, except those that
- * TiDB reads as code: TiDB's feature comments and MySQL's versioned comments.
+ * Splits SQL into tokens, in just enough detail to find placement statements. White space and comments are trivia,
+ * and are skipped. TiDB executes the content of its feature comments and of MySQL's versioned comments, so only the
+ * delimiters of these executable comments are trivia.
  */
 
 export type TokenKind = 'word' | 'name' | 'string' | 'number' | 'symbol';
@@ -14,13 +15,13 @@ export interface Token {
 
 const space = /\s+/y;
 const lineComment = /--(?=\s|$)[^\n]*|#[^\n]*/y;
-/** Matches the opening mark of a comment that holds code. The closing mark is skipped separately. */
-const codeHead = /\/\*(?:T!(?:\[[\w,]*\])?|M?!\d*)/y;
+/** Matches the opening delimiter of an executable comment. The closing delimiter is skipped separately. */
+const executableCommentStart = /\/\*(?:T!(?:\[[\w,]*\])?|M?!\d*)/y;
 /** A table by ASCII code: 1 if the character can be part of a word. All non-ASCII characters can. */
 const isInWord = Uint8Array.from({ length: 128 }, (_, code) =>
   /[\w$]/.test(String.fromCharCode(code)) ? 1 : 0,
 );
-/** A table by ASCII code: 1 if the character cannot start white space, a comment or a comment mark. */
+/** A table by ASCII code: 1 if the character cannot start trivia. */
 const neverStartsTrivia = Uint8Array.from({ length: 128 }, (_, code) =>
   /[\s#*/-]/.test(String.fromCharCode(code)) ? 0 : 1,
 );
@@ -33,54 +34,57 @@ export function* tokensOf(text: string, from = 0): Generator<Token> {
 /** Returns the first token at or after an offset. */
 export function tokenFrom(text: string, start: number): Token | undefined {
   let from = start;
-  for (let past = endOfTrivia(text, from); past > from; past = endOfTrivia(text, from)) from = past;
+  for (let triviaEnd = endOfTrivia(text, from); triviaEnd > from; triviaEnd = endOfTrivia(text, from))
+    from = triviaEnd;
   if (from >= text.length) return undefined;
-  const letter = text[from];
-  if (letter === "'" || letter === '"' || letter === '`')
-    return { kind: letter === '`' ? 'name' : 'string', from, to: endOfQuoted(text, from, letter) };
+  const character = text[from];
+  if (character === "'" || character === '"' || character === '`')
+    return { kind: character === '`' ? 'name' : 'string', from, to: endOfQuoted(text, from, character) };
   let to = from;
   let isNumber = true;
   for (; to < text.length; to++) {
     const code = text.charCodeAt(to);
     if (code < 128 && isInWord[code] === 0) break;
-    isNumber &&= code >= 48 && code <= 57;
+    isNumber &&= code >= 48 && code <= 57; // The digits 0 to 9.
   }
   return to === from
     ? { kind: 'symbol', from, to: from + 1 }
     : { kind: isNumber ? 'number' : 'word', from, to };
 }
 
-/** Returns the end of the white space, comment or code-comment mark at `at`, or `at` itself if there is none. */
-function endOfTrivia(text: string, at: number): number {
-  if (at >= text.length) return at;
+/** Returns the end of the white space, comment or comment delimiter at `offset`, or `offset` itself if there is none. */
+function endOfTrivia(text: string, offset: number): number {
+  if (offset >= text.length) return offset;
   // A large schema has millions of tokens, so the patterns are tried only if one of them can match.
-  const first = text.charCodeAt(at);
-  if (first === 32) return at + 1;
-  if (neverStartsTrivia[first] === 1) return at;
-  const short =
-    matchLength(space, text, at) || matchLength(lineComment, text, at) || matchLength(codeHead, text, at);
-  if (short > 0) return at + short;
-  if (text.startsWith('*/', at)) return at + 2;
-  if (!text.startsWith('/*', at)) return at;
-  const end = text.indexOf('*/', at + 2);
+  const firstCode = text.charCodeAt(offset);
+  if (firstCode === 32) return offset + 1; // A space.
+  if (neverStartsTrivia[firstCode] === 1) return offset;
+  const matchedLength =
+    matchLength(space, text, offset) ||
+    matchLength(lineComment, text, offset) ||
+    matchLength(executableCommentStart, text, offset);
+  if (matchedLength > 0) return offset + matchedLength;
+  if (text.startsWith('*/', offset)) return offset + 2;
+  if (!text.startsWith('/*', offset)) return offset;
+  const end = text.indexOf('*/', offset + 2);
   return end < 0 ? text.length : end + 2;
 }
 
 /** Returns the offset after the closing quote, or the end of the text. */
 export function endOfQuoted(text: string, from: number, quote: string): number {
-  for (let at = from + 1; at < text.length; at++) {
-    const letter = text[at];
-    if (letter === '\\' && quote !== '`') at++;
-    else if (letter === quote) {
-      if (text[at + 1] !== quote) return at + 1;
-      at++;
+  for (let offset = from + 1; offset < text.length; offset++) {
+    const character = text[offset];
+    if (character === '\\' && quote !== '`') offset++;
+    else if (character === quote) {
+      if (text[offset + 1] !== quote) return offset + 1;
+      offset++;
     }
   }
   return text.length;
 }
 
 /** Returns the length of what a sticky pattern matches at an offset, or 0. */
-export function matchLength(pattern: RegExp, text: string, at: number): number {
-  pattern.lastIndex = at;
-  return pattern.test(text) ? pattern.lastIndex - at : 0;
+export function matchLength(pattern: RegExp, text: string, offset: number): number {
+  pattern.lastIndex = offset;
+  return pattern.test(text) ? pattern.lastIndex - offset : 0;
 }

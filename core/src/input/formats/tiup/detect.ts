@@ -1,4 +1,7 @@
-/** Detects from its content whether a document is a TiUP topology. */
+/**
+ * Detects from its content whether a document is a TiUP topology, and of which kind. Each top-level key adds to a
+ * score. A server section, such as `tikv_servers`, lists instances. A map section, such as `global`, holds settings.
+ */
 
 import { isNearMatch } from '../../../base/findings/nearest';
 import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
@@ -8,45 +11,51 @@ import { mapSections, serverSections } from '../../schemas/tiup/topology';
 import { readReplication } from '../replication';
 import { serverItems } from './items';
 
-/** The score from which a map is a topology. One or two TiUP sections reach it, but `global` or one common word does not. */
-const enough = 3;
+/**
+ * The lowest score at which a document counts as a topology. One or two TiUP sections reach it. `global` alone does
+ * not, nor does one key that other formats use too.
+ */
+const minTopologyScore = 3;
 
-const serverFields = new Map(
+const serverSectionFields = new Map(
   serverSections.map((section) => [section.name, new Set(section.fields.map((field) => field.name))]),
 );
-const mapKeys = new Map(
+const mapSectionFields = new Map(
   mapSections.map((section) => [section.name, new Set(section.fields.map((field) => field.name))]),
 );
 /** The section names that only TiUP uses. */
-const distinctive = new Set(['tikv_servers', 'tidb_servers', 'pd_servers', 'tiflash_servers']);
+const tiupOnlySections = new Set(['tikv_servers', 'tidb_servers', 'pd_servers', 'tiflash_servers']);
 /** Keys that mark a similar but different format: TiDB Data Migration, TiDB Enterprise Manager or Kubernetes. */
-const foreign = ['master_servers', 'worker_servers', 'em_cluster_servers', 'apiVersion'];
+const foreignKeys = ['master_servers', 'worker_servers', 'em_cluster_servers', 'apiVersion'];
 
-/** Returns a score for how much a map looks like a topology. A score of `enough` or more means that it is one. */
+/** Returns a score for how much a map looks like a topology. A key that settles the question alone adds 3. */
 function topologyScore(map: MapNode | undefined): number {
-  if (map === undefined || foreign.some((key) => find(map, key) !== undefined)) return 0;
+  if (map === undefined || foreignKeys.some((key) => find(map, key) !== undefined)) return 0;
   let score = 0;
-  // Ansible's variable files have lists of names under the same keys, next to keys of their own.
-  const hasOthers = entries(map).some(({ key }) => !serverFields.has(key.text) && !mapKeys.has(key.text));
+  // Ansible's variable files have lists of names under TiUP's section names, next to keys of their own. So a list of
+  // scalars does not count if the map has unknown keys.
+  const hasUnknownKeys = entries(map).some(
+    ({ key }) => !serverSectionFields.has(key.text) && !mapSectionFields.has(key.text),
+  );
   for (const pair of entries(map)) {
     const name = pair.key.text;
-    if (hasOthers && holdsTexts(pair.value)) continue;
-    if (serverFields.has(name)) score += sectionScore(name, pair.value);
-    else if (mapKeys.has(name)) score += mapScore(name, pair.value, map);
-    else if (holdsHosts(pair.value)) score += misspelt(name);
+    if (hasUnknownKeys && holdsScalars(pair.value)) continue;
+    if (serverSectionFields.has(name)) score += serverSectionScore(name, pair.value);
+    else if (mapSectionFields.has(name)) score += mapSectionScore(name, pair.value, map);
+    else if (holdsHosts(pair.value)) score += unknownSectionScore(name);
   }
   return score;
 }
 
-function sectionScore(name: string, value: YamlNode | undefined): number {
-  if (holdsHosts(value) || holdsFields(value, serverFields.get(name))) return 3;
-  // Under a TiUP-only name, an undefined alias must be a mistake in a topology.
-  if (distinctive.has(name) && value?.kind === 'alias' && resolve(value) === undefined) return 3;
+function serverSectionScore(name: string, value: YamlNode | undefined): number {
+  if (holdsHosts(value) || holdsFields(value, serverSectionFields.get(name))) return 3;
+  // An alias without an anchor, under a name that only TiUP uses, is taken as a mistake in a topology.
+  if (tiupOnlySections.has(name) && value?.kind === 'alias' && resolve(value) === undefined) return 3;
   const map = asMap(value);
-  // Ansible inventories have groups of the same names, as maps with `hosts`.
+  // Ansible inventories have groups of the same names, as maps with these keys, so such a map does not count.
   if (map !== undefined && ['hosts', 'children', 'vars'].some((key) => find(map, key) !== undefined))
     return 0;
-  return distinctive.has(name) ? 2 : 1;
+  return tiupOnlySections.has(name) ? 2 : 1;
 }
 
 /** Returns whether a value is a list in which at least one map has a `host`. */
@@ -56,14 +65,17 @@ function holdsHosts(value: YamlNode | undefined): boolean {
   return list.items.some((item) => find(asMap(item), 'host') !== undefined);
 }
 
-function holdsTexts(value: YamlNode | undefined): boolean {
+function holdsScalars(value: YamlNode | undefined): boolean {
   const list = resolve(value);
   return (
     list?.kind === 'sequence' && list.items.length > 0 && list.items.every(({ kind }) => kind === 'scalar')
   );
 }
 
-/** Returns whether a value is a list of maps with only the section's fields. Such items may lack only their host. */
+/**
+ * Returns whether a value is a list of maps whose keys are all in `fields`. Such a list is a server section even
+ * without a `host`.
+ */
 function holdsFields(value: YamlNode | undefined, fields: ReadonlySet<string> | undefined): boolean {
   const list = resolve(value);
   if (list?.kind !== 'sequence' || fields === undefined) return false;
@@ -73,48 +85,58 @@ function holdsFields(value: YamlNode | undefined, fields: ReadonlySet<string> | 
 }
 
 /**
- * Returns the score of an unknown section. A near miss such as `tidb_server` is decisive, and another server list
- * adds 1.
+ * Returns the score of an unknown key that lists hosts: 3 for a misspelt section such as `tidb_server`, and 1 for any
+ * other name that ends like `_servers`.
  */
-function misspelt(name: string): number {
-  if ([...serverFields.keys()].some((known) => isNearMatch(name, known))) return 3;
+function unknownSectionScore(name: string): number {
+  if ([...serverSectionFields.keys()].some((known) => isNearMatch(name, known))) return 3;
   return /_(server|servers|masters|workers)$/.test(name) ? 1 : 0;
 }
 
-function mapScore(name: string, value: YamlNode | undefined, topology: MapNode): number {
+function mapSectionScore(name: string, value: YamlNode | undefined, topology: MapNode): number {
   const map = asMap(value);
-  const known = mapKeys.get(name);
+  const knownFields = mapSectionFields.get(name);
   // A top-level `tidb` next to an empty `server_configs` suggests settings with the wrong indentation.
   if (map === undefined && name === 'server_configs') return find(topology, 'tidb') === undefined ? 1 : 3;
-  if (map === undefined || known === undefined) return 0;
-  const recognised = entries(map).filter((pair) => known.has(pair.key.text) && pair.key.text !== 'grafana');
+  if (map === undefined || knownFields === undefined) return 0;
+  // `grafana` is a common key in other formats too, so it does not count.
+  const recognised = entries(map).filter(
+    (pair) => knownFields.has(pair.key.text) && pair.key.text !== 'grafana',
+  );
   if (recognised.length === 0) return 0;
   return name === 'server_configs' || name === 'monitored' ? 3 : 1;
 }
 
-export interface Detected {
+export interface DetectedTopology {
   readonly kind: Extract<DocumentKind, 'tiup' | 'tiup-meta' | 'tiup-scale-out'>;
   readonly topology: MapNode;
   /** The outer map of a `meta.yaml`, which contains the topology. */
   readonly meta: MapNode | undefined;
   /** True if the file is only a part of a cluster, so that cluster-wide rules do not apply. */
   readonly fragment: boolean;
-  /** True if the file lacks sections that a cluster needs. A cluster of only stores is incomplete, but not a fragment. */
+  /**
+   * True if the file may lack sections that a cluster needs. A cluster that lists only stores is incomplete, but not
+   * a fragment.
+   */
   readonly isIncomplete: boolean;
 }
 
-export function detectTopology(root: YamlNode | undefined, file: ParsedFile): Detected | undefined {
+export function detectTopology(root: YamlNode | undefined, file: ParsedFile): DetectedTopology | undefined {
   const map = asMap(root);
   if (map === undefined) return undefined;
-  const wrapped = mapAt(map, 'topology');
+  // The `meta.yaml` that TiUP keeps for a deployed cluster has the topology under the key `topology`.
+  const innerTopology = mapAt(map, 'topology');
   const isMeta =
-    wrapped !== undefined && ['user', 'tidb_version'].some((key) => find(map, key) !== undefined);
-  if (isMeta && topologyScore(wrapped) >= enough) {
-    return { kind: 'tiup-meta', topology: wrapped, meta: map, fragment: false, isIncomplete: false };
+    innerTopology !== undefined && ['user', 'tidb_version'].some((key) => find(map, key) !== undefined);
+  if (isMeta && topologyScore(innerTopology) >= minTopologyScore) {
+    return { kind: 'tiup-meta', topology: innerTopology, meta: map, fragment: false, isIncomplete: false };
   }
-  if (topologyScore(map) < enough) return undefined;
-  const found = shapeOf(map);
-  const shape = found === 'servers' && isClusterOfStores(map) && !isCalledScaleOut(file) ? 'stores' : found;
+  if (topologyScore(map) < minTopologyScore) return undefined;
+  const shapeBySections = shapeOf(map);
+  const shape =
+    shapeBySections === 'servers' && isClusterOfStores(map) && !isCalledScaleOut(file)
+      ? 'stores'
+      : shapeBySections;
   return {
     kind: shape === 'servers' ? 'tiup-scale-out' : 'tiup',
     topology: map,
@@ -125,8 +147,9 @@ export function detectTopology(root: YamlNode | undefined, file: ParsedFile): De
 }
 
 /**
- * Returns whether a file has location labels, which a scale-out file cannot set, and a store for each replica. TiDB's
- * page "Schedule Replicas by Topology Labels" shows such a file without PD.
+ * Returns whether a file that looks like a scale-out file is really a cluster that lists only its stores. Such a
+ * cluster has location labels, which a scale-out file cannot set, and a store for each replica. TiDB's page "Schedule
+ * Replicas by Topology Labels" shows such a file without PD.
  */
 function isClusterOfStores(topology: MapNode): boolean {
   const pd = mapAt(topology, 'server_configs', 'pd');
@@ -137,8 +160,8 @@ function isClusterOfStores(topology: MapNode): boolean {
 }
 
 /**
- * Returns whether the name or a `base` directive marks a scale-out file. Its content can mislead, as users copy
- * settings into it.
+ * Returns whether the file's name or a `# regionwise: base=…` comment marks it as a scale-out file. This takes
+ * priority over the content, because users copy settings into scale-out files.
  */
 function isCalledScaleOut({ path, directives }: ParsedFile): boolean {
   return /scale[-_ .]?out[^/]*$/i.test(path) || directives.some(({ name }) => name === 'base');
@@ -149,17 +172,18 @@ function isCalledScaleOut({ path, directives }: ParsedFile): boolean {
  * `edit-config`), or has servers under a half-typed section name.
  */
 function shapeOf(topology: MapNode): 'whole' | 'servers' | 'part' {
-  const names = new Set(serverItems(topology).map(({ section }) => section.name));
-  const has = (key: string) => names.has(key) || find(topology, key) !== undefined;
-  const anyServers = entries(topology).some((pair) =>
+  const sectionNames = new Set(serverItems(topology).map(({ section }) => section.name));
+  const has = (key: string) => sectionNames.has(key) || find(topology, key) !== undefined;
+  const hasServerSection = entries(topology).some((pair) =>
     /_(server|servers|masters|workers)$/.test(pair.key.text),
   );
-  if (!anyServers) return 'part';
-  const workers = has('tikv_servers') || has('tidb_servers');
-  const isTyping = entries(topology).some(
-    ({ key, value }) => !serverFields.has(key.text) && !names.has(key.text) && holdsHosts(value),
+  if (!hasServerSection) return 'part';
+  const hasTikvOrTidb = has('tikv_servers') || has('tidb_servers');
+  const hasHalfTypedSection = entries(topology).some(
+    ({ key, value }) =>
+      !serverSectionFields.has(key.text) && !sectionNames.has(key.text) && holdsHosts(value),
   );
-  if (isTyping && has('global') && !has('pd_servers')) return 'part';
-  if (has('pd_servers')) return workers || has('global') ? 'whole' : 'servers';
+  if (hasHalfTypedSection && has('global') && !has('pd_servers')) return 'part';
+  if (has('pd_servers')) return hasTikvOrTidb || has('global') ? 'whole' : 'servers';
   return has('global') && has('tikv_servers') && has('tidb_servers') ? 'whole' : 'servers';
 }

@@ -1,6 +1,7 @@
 /**
- * Computes the effective values of a topology, with TiUP's defaults and derived names and directories, as after
- * `Specification.UnmarshalYAML`. Untyped maps such as `config` stay in the tree and are read on demand.
+ * Computes the effective values of a TiUP topology: the written values plus TiUP's defaults and its derived names and
+ * directories, as after TiUP's `Specification.UnmarshalYAML`. Only scalar fields are decoded. Free-form maps such as
+ * `config` stay in the YAML tree and are read on demand.
  */
 
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
@@ -14,17 +15,17 @@ import {
   global as globalSection,
   monitored as monitoredSection,
 } from '../../schemas/tiup/map-sections';
-import { decodeBool, isNull, meantInt } from './decode';
+import { decodeBool, decodeIntLeniently, isNull } from './decode';
 import { joinDirs } from './dirs';
 import { tiflashDataDir } from './tiflash-dirs';
 
-export type Value = string | number | boolean;
+export type TiupFieldValue = string | number | boolean;
 /** The values by field name. A missing field means empty, zero or false. */
-export type Values = Readonly<Record<string, Value>>;
+export type TiupFieldValues = Readonly<Record<string, TiupFieldValue>>;
 
 export interface EffectiveInstance {
   readonly section: ServerSection;
-  readonly values: Values;
+  readonly values: TiupFieldValues;
   readonly node: MapNode;
   readonly host: string;
   /** The address that TiUP connects to. Instances with the same address share one file system. */
@@ -34,12 +35,12 @@ export interface EffectiveInstance {
 }
 
 export interface EffectiveTopology {
-  readonly global: Values;
-  readonly monitored: Values;
-  readonly componentVersions: Values;
-  readonly componentSources: Values;
+  readonly global: TiupFieldValues;
+  readonly monitored: TiupFieldValues;
+  readonly componentVersions: TiupFieldValues;
+  readonly componentSources: TiupFieldValues;
   /**
-   * The instances in the file's order, with those of a scale-out last, so that a conflict is reported on the later
+   * The instances in the file's order. Those of a scale-out file come last, so that a conflict is reported on the new
    * instance.
    */
   readonly instances: readonly EffectiveInstance[];
@@ -49,8 +50,8 @@ export interface EffectiveTopology {
   readonly place: Place;
 }
 
-/** An item of a server section, as it is written. */
-export interface Item {
+/** An item of a server section such as `tikv_servers`, as it is written. */
+export interface ServerItem {
   readonly section: ServerSection;
   readonly node: MapNode;
 }
@@ -58,69 +59,78 @@ export interface Item {
 /** Returns the effective values. `root` has the values that instances inherit. `items` may come from several files. */
 export function effectiveTopology(
   root: MapNode | undefined,
-  items: readonly Item[],
+  items: readonly ServerItem[],
   place: Place,
 ): EffectiveTopology {
   const global = valuesOf(mapAt(root, 'global'), globalSection.fields);
-  const inherited = JSON.stringify(global);
+  const globalJson = JSON.stringify(global);
   return {
     global,
     monitored: monitoredValues(valuesOf(mapAt(root, 'monitored'), monitoredSection.fields), global),
     componentVersions: valuesOf(mapAt(root, 'component_versions'), componentVersions.fields),
     componentSources: valuesOf(mapAt(root, 'component_sources'), componentSources.fields),
-    instances: eachInstance(items, inherited, (item) => effectiveInstance(item, global, inherited)),
+    instances: mapToInstances(items, globalJson, (item) => effectiveInstance(item, global, globalJson)),
     root,
     place,
   };
 }
 
-function monitoredValues(own: Values, global: Values): Values {
-  const name = `monitor-${own.node_exporter_port}`;
-  const deployDir = textOf(own, 'deploy_dir') || joinDirs(textOf(global, 'deploy_dir'), name);
-  const logDir = textOf(own, 'log_dir') || 'log';
-  const placed = logDir.startsWith('/') || logDir.startsWith(deployDir);
+/** Adds the derived directories to the values of `monitored`, the section for the exporters on every machine. */
+function monitoredValues(ownValues: TiupFieldValues, global: TiupFieldValues): TiupFieldValues {
+  const name = `monitor-${ownValues.node_exporter_port}`;
+  const deployDir = textOf(ownValues, 'deploy_dir') || joinDirs(textOf(global, 'deploy_dir'), name);
+  const logDir = textOf(ownValues, 'log_dir') || 'log';
+  const isLogDirResolved = logDir.startsWith('/') || logDir.startsWith(deployDir);
   return {
-    ...own,
+    ...ownValues,
     deploy_dir: deployDir,
-    data_dir: textOf(own, 'data_dir') || joinDirs(textOf(global, 'data_dir'), name),
-    log_dir: placed ? logDir : joinDirs(deployDir, logDir),
+    data_dir: textOf(ownValues, 'data_dir') || joinDirs(textOf(global, 'data_dir'), name),
+    log_dir: isLogDirResolved ? logDir : joinDirs(deployDir, logDir),
   };
 }
 
-/** A cache of instances by their nodes. A keystroke changes only one item, so the others are reused. */
-const known = new WeakMap<MapNode, { readonly inherited: string; readonly instance: EffectiveInstance }>();
+/**
+ * The effective instances by their YAML nodes. A keystroke changes only one item, so the others are reused.
+ * `globalJson` identifies the global values that an instance was computed with.
+ */
+const instanceCache = new WeakMap<
+  MapNode,
+  { readonly globalJson: string; readonly instance: EffectiveInstance }
+>();
 
-const eachInstance = rememberedEach<Item, EffectiveInstance>();
+/** Maps items to instances, and reuses the previous results for unchanged items. */
+const mapToInstances = rememberedEach<ServerItem, EffectiveInstance>();
 
-function effectiveInstance(item: Item, global: Values, inherited: string): EffectiveInstance {
-  const before = known.get(item.node);
-  if (before?.inherited === inherited && before.instance.section === item.section) return before.instance;
+function effectiveInstance(item: ServerItem, global: TiupFieldValues, globalJson: string): EffectiveInstance {
+  const cached = instanceCache.get(item.node);
+  if (cached?.globalJson === globalJson && cached.instance.section === item.section) return cached.instance;
   const instance = resolveInstance(item, global);
-  known.set(item.node, { inherited, instance });
+  instanceCache.set(item.node, { globalJson, instance });
   return instance;
 }
 
-function resolveInstance({ section, node }: Item, global: Values): EffectiveInstance {
-  const own = valuesOf(node, section.fields);
-  const values: Record<string, Value> = { ...own };
-  const port = numberOf(own, section.mainPort);
-  for (const { name, derived } of prepared(section.fields).derived) {
-    if (Object.hasOwn(own, name)) continue;
-    const value = derive(derived, section, `${section.prefix}-${port}`, own, global);
+function resolveInstance({ section, node }: ServerItem, global: TiupFieldValues): EffectiveInstance {
+  const ownValues = valuesOf(node, section.fields);
+  const values: Record<string, TiupFieldValue> = { ...ownValues };
+  const port = numberOf(ownValues, section.mainPort);
+  for (const { name, derived } of fieldIndexOf(section.fields).derived) {
+    if (Object.hasOwn(ownValues, name)) continue;
+    const value = derive(derived, section, `${section.prefix}-${port}`, ownValues, global);
     if (value !== undefined && value !== '') values[name] = value;
   }
   for (const name of ['arch', 'os']) {
-    if (Object.hasOwn(own, name)) values[name] = platformName(textOf(own, name));
+    if (Object.hasOwn(ownValues, name)) values[name] = platformName(textOf(ownValues, name));
   }
-  const override = section.role === 'tiflash' ? tiflashDataDir(node).dirs : undefined;
-  if (override !== undefined) values.data_dir = override;
-  const host = textOf(own, 'host');
+  // TiFlash's `storage` lists replace its `data_dir`.
+  const storageDirs = section.role === 'tiflash' ? tiflashDataDir(node).dirs : undefined;
+  if (storageDirs !== undefined) values.data_dir = storageDirs;
+  const host = textOf(ownValues, 'host');
   return {
     section,
     values,
     node,
     host,
-    machine: textOf(own, 'manage_host') || host,
+    machine: textOf(ownValues, 'manage_host') || host,
     id: `${host}:${port}`,
   };
 }
@@ -133,28 +143,29 @@ function derive(
   derivation: Derivation,
   section: ServerSection,
   directory: string,
-  own: Values,
-  global: Values,
-): Value | undefined {
-  const from = (name: string) => textOf(global, name);
+  ownValues: TiupFieldValues,
+  global: TiupFieldValues,
+): TiupFieldValue | undefined {
+  const globalText = (name: string) => textOf(global, name);
   switch (derivation) {
     case 'global-ssh-port':
       return global.ssh_port;
     case 'deploy-dir':
-      return joinDirs(from('deploy_dir'), directory);
+      return joinDirs(globalText('deploy_dir'), directory);
     case 'data-dir':
-      return from('data_dir').startsWith('/')
-        ? `${from('data_dir')}/${directory}`
-        : from('data_dir') || 'data';
+      return globalText('data_dir').startsWith('/')
+        ? `${globalText('data_dir')}/${directory}`
+        : globalText('data_dir') || 'data';
     case 'log-dir':
-      return from('log_dir').startsWith('/')
-        ? joinDirs(from('log_dir'), directory)
-        : from('log_dir') || 'log';
+      return globalText('log_dir').startsWith('/')
+        ? joinDirs(globalText('log_dir'), directory)
+        : globalText('log_dir') || 'log';
     case 'member-name': {
       const prefix = section.memberPrefix ?? section.prefix;
-      return `${prefix}-${textOf(own, 'host')}-${numberOf(own, section.mainPort)}`;
+      return `${prefix}-${textOf(ownValues, 'host')}-${numberOf(ownValues, section.mainPort)}`;
     }
-    // TiUP derives these two later: once the version is known, and when it writes the configurations.
+    // TiUP derives these two later: `ng-port` once the version is known, and `listen-host` when it writes the
+    // configurations.
     case 'ng-port':
     case 'listen-host':
       return undefined;
@@ -168,8 +179,11 @@ function platformName(name: string): string {
   return lower === 'aarch64' ? 'arm64' : lower;
 }
 
-/** Indexes the fields of a typed map by name, and collects their defaults and derivations. */
-const prepared = remembered((fields: readonly Field[]) => ({
+/**
+ * Indexes a section's fields by name, and collects their constant defaults (`fallbacks`) and the rules for their
+ * derived defaults.
+ */
+const fieldIndexOf = remembered((fields: readonly Field[]) => ({
   byName: new Map(fields.map((field) => [field.name, field])),
   fallbacks: Object.fromEntries(
     fields.flatMap(({ name, fallback }) => (fallback === undefined ? [] : [[name, fallback] as const])),
@@ -177,16 +191,16 @@ const prepared = remembered((fields: readonly Field[]) => ({
   derived: fields.flatMap(({ name, derived }) => (derived === undefined ? [] : [{ name, derived }])),
 }));
 
-/** Returns the scalar fields of a typed map, with defaults. A value that TiUP cannot decode is left out. */
-function valuesOf(map: MapNode | undefined, fields: readonly Field[]): Values {
-  const { byName, fallbacks } = prepared(fields);
-  const values: Record<string, Value> = { ...fallbacks };
+/** Returns the values of a map's scalar `fields`, with defaults. A value that TiUP cannot decode is left out. */
+function valuesOf(map: MapNode | undefined, fields: readonly Field[]): TiupFieldValues {
+  const { byName, fallbacks } = fieldIndexOf(fields);
+  const values: Record<string, TiupFieldValue> = { ...fallbacks };
 
   // If a key is repeated, the last value wins.
   for (const { key, value: node } of entries(map)) {
     const field = byName.get(key.text);
     if (field === undefined) continue;
-    const value = written(node, field) ?? field.fallback;
+    const value = decodeField(node, field) ?? field.fallback;
     if (value === undefined || value === unreadable) delete values[field.name];
     else values[field.name] = value;
   }
@@ -196,7 +210,11 @@ function valuesOf(map: MapNode | undefined, fields: readonly Field[]): Values {
 /** Marks a value that cannot be decoded, so that the default does not replace it. */
 const unreadable = Symbol('unreadable');
 
-function written(node: YamlNode | undefined, { type }: Field): Value | typeof unreadable | undefined {
+/** Decodes the value of a field. Returns undefined for null, an empty text and 0, for which TiUP uses the default. */
+function decodeField(
+  node: YamlNode | undefined,
+  { type }: Field,
+): TiupFieldValue | typeof unreadable | undefined {
   const scalar = asScalar(node);
   if (scalar === undefined) return node === undefined ? undefined : unreadable;
   if (isNull(scalar)) return undefined;
@@ -206,7 +224,7 @@ function written(node: YamlNode | undefined, { type }: Field): Value | typeof un
     case 'int':
     case 'port':
     case 'ng-port': {
-      const number = meantInt(scalar);
+      const number = decodeIntLeniently(scalar);
       if (number === undefined) return unreadable;
       return number === 0 ? undefined : number;
     }
@@ -217,12 +235,12 @@ function written(node: YamlNode | undefined, { type }: Field): Value | typeof un
   }
 }
 
-export function textOf(values: Values, name: string): string {
+export function textOf(values: TiupFieldValues, name: string): string {
   const value = values[name];
   return typeof value === 'string' ? value : '';
 }
 
-export function numberOf(values: Values, name: string): number {
+export function numberOf(values: TiupFieldValues, name: string): number {
   const value = values[name];
   return typeof value === 'number' ? value : 0;
 }
@@ -244,16 +262,17 @@ export function placeOf({ node }: EffectiveInstance, field: string): Place {
   return find(node, field)?.value ?? find(node, 'host')?.value ?? firstToken(node);
 }
 
-/** Groups the instances by machine, in the file's order. `hostsOf` groups them by host. */
+/** Groups the instances by machine, in the file's order. */
 export const machinesOf = rememberedGroups(machineOf);
 export const hostsOf = rememberedGroups(hostOf);
 
 /** Returns, for each instance, whether it is the only instance on its host. */
-function areAlone(instances: readonly EffectiveInstance[]): readonly boolean[] {
-  return areUnique(eachHost(instances, '', hostOf));
+function areAloneOnHost(instances: readonly EffectiveInstance[]): readonly boolean[] {
+  return areUnique(mapToHosts(instances, '', hostOf));
 }
 
-const eachHost = rememberedEach<EffectiveInstance, string>();
+/** Maps instances to hosts. It returns the previous array if no host changed, so that `areUnique` can reuse its result. */
+const mapToHosts = rememberedEach<EffectiveInstance, string>();
 
 const areUnique = remembered((hosts: readonly string[]) => {
   const isUnique = new Map<string, boolean>();
@@ -262,19 +281,19 @@ const areUnique = remembered((hosts: readonly string[]) => {
 });
 
 /** Returns the instances that share their host with another instance, in the file's order. */
-export function sharingHosts(instances: readonly EffectiveInstance[]): readonly EffectiveInstance[] {
-  const alone = areAlone(instances);
-  return instances.filter((_, at) => !alone[at]);
+export function instancesSharingHosts(instances: readonly EffectiveInstance[]): readonly EffectiveInstance[] {
+  const isAlone = areAloneOnHost(instances);
+  return instances.filter((_, index) => !isAlone[index]);
 }
 
 /**
- * Returns the instances that may have a conflict: those that share a host, and those that conflict with themselves.
- * `tidy` is true for each instance that has no conflict with itself.
+ * Returns the instances that may have a conflict of ports or directories: those that share a host, and those whose
+ * own fields conflict. `isSelfConsistent` is true at the index of each instance whose own fields do not conflict.
  */
-export function comparable(
+export function conflictCandidates(
   instances: readonly EffectiveInstance[],
-  tidy: readonly boolean[],
+  isSelfConsistent: readonly boolean[],
 ): readonly EffectiveInstance[] {
-  const alone = areAlone(instances);
-  return instances.filter((_, at) => !alone[at] || !tidy[at]);
+  const isAlone = areAloneOnHost(instances);
+  return instances.filter((_, index) => !isAlone[index] || !isSelfConsistent[index]);
 }

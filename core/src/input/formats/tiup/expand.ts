@@ -1,10 +1,10 @@
 /** Expands relative directories as TiUP does after its validation and before it deploys. */
-import { absDir, below } from './dirs';
-import { type EffectiveInstance, type EffectiveTopology, textOf, type Values } from './effective';
+import { absDir, resolveDir } from './dirs';
+import { type EffectiveInstance, type EffectiveTopology, type TiupFieldValues, textOf } from './effective';
 
 /**
- * Makes every directory absolute. A deploy directory is relative to the user's home, and the others to the deploy
- * directory.
+ * Makes every directory absolute. A deploy directory is relative to the user's home. Data and log directories are
+ * relative to the deploy directory.
  */
 export function expandRelativeDirs(topology: EffectiveTopology): EffectiveTopology {
   const user = textOf(topology.global, 'user');
@@ -15,31 +15,31 @@ export function expandRelativeDirs(topology: EffectiveTopology): EffectiveTopolo
   };
 }
 
-function expand(values: Values, user: string): Values {
-  const deploy = absDir(user, textOf(values, 'deploy_dir'));
-  const [data, log] = [textOf(values, 'data_dir'), textOf(values, 'log_dir')];
+function expand(values: TiupFieldValues, user: string): TiupFieldValues {
+  const deployDir = absDir(user, textOf(values, 'deploy_dir'));
+  const [dataDirList, logDirValue] = [textOf(values, 'data_dir'), textOf(values, 'log_dir')];
   return {
     ...values,
-    deploy_dir: deploy,
-    ...(data === ''
+    deploy_dir: deployDir,
+    ...(dataDirList === ''
       ? {}
       : {
-          data_dir: data
+          data_dir: dataDirList
             .split(',')
-            .map((dir) => below(deploy, dir))
+            .map((dir) => resolveDir(deployDir, dir))
             .join(','),
         }),
-    ...(log === '' ? {} : { log_dir: below(deploy, log) }),
+    ...(logDirValue === '' ? {} : { log_dir: resolveDir(deployDir, logDirValue) }),
   };
 }
 
 /** Returns the absolute data directories of an instance. */
 export function dataDirs({ values }: EffectiveInstance): string[] {
   const dirs = textOf(values, 'data_dir');
-  return dirs === '' ? [] : dirs.split(',').map((dir) => below(textOf(values, 'deploy_dir'), dir));
+  return dirs === '' ? [] : dirs.split(',').map((dir) => resolveDir(textOf(values, 'deploy_dir'), dir));
 }
 
 /** Returns the log directory of an instance. The default is `log` in its deploy directory. */
 export function logDir({ values }: EffectiveInstance): string {
-  return below(textOf(values, 'deploy_dir'), textOf(values, 'log_dir') || 'log');
+  return resolveDir(textOf(values, 'deploy_dir'), textOf(values, 'log_dir') || 'log');
 }

@@ -1,23 +1,29 @@
-/** Decides which changes TiUP's `edit-config` allows. */
+/** Decides which changes of a deployed topology the command `tiup cluster edit-config` allows. */
 import type { Field } from '../../schemas/tiup/field';
-import type { Values } from './effective';
+import type { TiupFieldValues } from './effective';
 
-/** Returns whether `edit-config` allows a field to change from one value to another. */
+/**
+ * Returns whether `edit-config` allows a field to change from one value to another. An `expandable` field is a list
+ * of directories that may only grow.
+ */
 export function isEditable(
   { mutability }: Field,
-  before: Values[string] | undefined,
-  after: Values[string] | undefined,
+  before: TiupFieldValues[string] | undefined,
+  after: TiupFieldValues[string] | undefined,
 ): boolean {
-  return mutability === 'expandable' ? grows(before, after) : mutability !== 'immutable';
+  return mutability === 'expandable' ? onlyAddsDirs(before, after) : mutability !== 'immutable';
 }
 
-/** Returns whether a list of directories keeps its first entry and loses none of the others. */
-function grows(before: Values[string] | undefined, after: Values[string] | undefined): boolean {
-  const [from, to] = [dirsOf(before), dirsOf(after)];
-  return from[0] === to[0] && from.every((dir) => to.includes(dir));
+/** Returns whether a comma-separated list of directories keeps its first entry and loses none of the others. */
+function onlyAddsDirs(
+  before: TiupFieldValues[string] | undefined,
+  after: TiupFieldValues[string] | undefined,
+): boolean {
+  const [oldDirs, newDirs] = [dirsOf(before), dirsOf(after)];
+  return oldDirs[0] === newDirs[0] && oldDirs.every((dir) => newDirs.includes(dir));
 }
 
-function dirsOf(value: Values[string] | undefined): string[] {
+function dirsOf(value: TiupFieldValues[string] | undefined): string[] {
   return String(value ?? '')
     .split(',')
     .map((dir) => dir.trim().replace(/\/$/, ''));

@@ -1,4 +1,7 @@
-/** Converts one item of a server section to an `Instance`. */
+/**
+ * Converts one item of a TiUP server section, such as `tikv_servers`, to an `Instance`. `InheritedValues` holds the
+ * values that instances inherit from `global` and `server_configs`.
+ */
 
 import { present } from '../../../base/collections/present';
 import { remembered, rememberedPair } from '../../../base/collections/remembered';
@@ -10,17 +13,20 @@ import { byDefault, fromFile, type Origin, type Sourced } from '../../cluster/so
 import type { ServerSection } from '../../schemas/tiup/field';
 import { findPath } from '../keys';
 import { tiflashModeIn } from '../tiflash-mode';
-import { isNull, meantInt } from './decode';
+import { decodeIntLeniently, isNull } from './decode';
 import { mergeLabels, readLabels } from './labels';
-import { labelPath, type Shared } from './shared';
+import { type InheritedValues, labelPath } from './shared';
 import { tiflashDataDir } from './tiflash-dirs';
 
-/** Returns the values that an item states itself. They are cached by node, because a keystroke changes only one item. */
-const readOwn = rememberedPair((section: ServerSection, item: MapNode) => {
+/**
+ * Returns the values that an item states itself. They are cached by YAML node, because a keystroke changes only one
+ * item.
+ */
+const readOwnValues = rememberedPair((section: ServerSection, item: MapNode) => {
   const config = mapAt(item, 'config');
   const learnerConfig = mapAt(item, 'learner_config');
-  const path = labelPath[section.role];
-  const underConfig = path === undefined ? [] : readLabels(config, path, 'config');
+  const labelsKey = labelPath[section.role];
+  const configLabels = labelsKey === undefined ? [] : readLabels(config, labelsKey, 'config');
   const isTiFlash = section.role === 'tiflash';
   return {
     item,
@@ -28,61 +34,72 @@ const readOwn = rememberedPair((section: ServerSection, item: MapNode) => {
     host: textOf(find(item, 'host')?.value),
     port: portOf(item, section),
     name: textOf(find(item, 'name')?.value),
-    labels: isTiFlash ? readLabels(learnerConfig, 'server.labels', 'learner-config') : underConfig,
-    misplacedLabels: isTiFlash ? underConfig : [],
+    // TiFlash reads its labels from `learner_config`, so labels under its `config` have no effect.
+    labels: isTiFlash ? readLabels(learnerConfig, 'server.labels', 'learner-config') : configLabels,
+    misplacedLabels: isTiFlash ? configLabels : [],
     config,
     learnerConfig,
   };
 });
 
-type Own = ReturnType<typeof readOwn>;
+type OwnValues = ReturnType<typeof readOwnValues>;
 
-/** Reads an item, with the values that it inherits from `shared`. An item without a host is still an instance. */
-export function readInstance(item: MapNode, section: ServerSection, shared: Shared): Instance {
-  return instanceOf(shared, readOwn(section, item));
+/** Reads an item, together with the values that it inherits. An item without a host is still an instance. */
+export function readInstance(item: MapNode, section: ServerSection, inherited: InheritedValues): Instance {
+  return instanceOf(inherited, readOwnValues(section, item));
 }
 
-/** The same item gives the same object, so that caches keyed by the instance stay valid. */
+/** Memoizes `makeInstance`. An unchanged item gives the same object, so that caches keyed by the instance stay valid. */
 const instanceOf = rememberedPair(makeInstance);
 
-function makeInstance(shared: Shared, own: Own): Instance {
-  const { item, section } = own;
-  const host = own.host?.value ?? '';
-  const name = memberName(own, section, host);
+function makeInstance(inherited: InheritedValues, ownValues: OwnValues): Instance {
+  const { item, section } = ownValues;
+  const host = ownValues.host?.value ?? '';
+  const name = memberName(ownValues, section, host);
 
   return {
     role: section.role,
     section: section.name,
-    id: `${host}:${own.port.value}`,
-    host: own.host,
-    port: own.port,
+    id: `${host}:${ownValues.port.value}`,
+    host: ownValues.host,
+    port: ownValues.port,
     ...(name === undefined ? {} : { name }),
-    labels: mergeLabels(own.labels, shared.labels.get(section.role) ?? []),
-    misplacedLabels: mergeLabels(own.misplacedLabels, shared.misplacedLabels.get(section.role) ?? []),
+    labels: mergeLabels(ownValues.labels, inherited.labels.get(section.role) ?? []),
+    misplacedLabels: mergeLabels(
+      ownValues.misplacedLabels,
+      inherited.misplacedLabels.get(section.role) ?? [],
+    ),
     ...(section.role === 'tiflash' && {
       tiflashMode:
-        tiflashModeIn(own.config) ?? tiflashModeIn(mapAt(shared.serverConfigs, 'tiflash')) ?? 'coupled',
+        tiflashModeIn(ownValues.config) ??
+        tiflashModeIn(mapAt(inherited.serverConfigs, 'tiflash')) ??
+        'coupled',
       storageDirs: tiflashDataDir(item).dirs,
     }),
     resources: readResources(
       mapAt(item, 'resource_control'),
-      shared.globalResources,
-      own.config,
-      section.role === 'tikv' ? mapAt(shared.serverConfigs, 'tikv') : undefined,
+      inherited.globalResources,
+      ownValues.config,
+      section.role === 'tikv' ? mapAt(inherited.serverConfigs, 'tikv') : undefined,
     ),
     place: item,
-    head: own.host?.at ?? firstToken(item),
+    // The token to underline in a finding about the whole instance.
+    head: ownValues.host?.at ?? firstToken(item),
     node: item,
-    config: own.config,
-    ...(own.learnerConfig === undefined ? {} : { learnerConfig: own.learnerConfig }),
+    config: ownValues.config,
+    ...(ownValues.learnerConfig === undefined ? {} : { learnerConfig: ownValues.learnerConfig }),
   };
 }
 
-function memberName(own: Own, section: ServerSection, host: string): Sourced<string> | undefined {
-  if (own.name !== undefined) return own.name;
-  const named = section.fields.some((field) => field.derived === 'member-name');
-  if (!named || host === '') return undefined;
-  return { value: `${section.memberPrefix ?? section.prefix}-${host}-${own.port.value}`, origin: 'derived' };
+/** Returns the instance's `name`, or else the name that TiUP derives for members of PD and its services. */
+function memberName(ownValues: OwnValues, section: ServerSection, host: string): Sourced<string> | undefined {
+  if (ownValues.name !== undefined) return ownValues.name;
+  const hasDerivedName = section.fields.some((field) => field.derived === 'member-name');
+  if (!hasDerivedName || host === '') return undefined;
+  return {
+    value: `${section.memberPrefix ?? section.prefix}-${host}-${ownValues.port.value}`,
+    origin: 'derived',
+  };
 }
 
 /** Returns a non-empty scalar as text. TiUP accepts any scalar for a string. */
@@ -95,30 +112,33 @@ function textOf(node: YamlNode | undefined): Sourced<string> | undefined {
 /** Returns the main port. Falls back to the section's default if the port is missing, zero or invalid. */
 function portOf(item: MapNode, section: ServerSection): Sourced<number> {
   const scalar = scalarAt(item, section.mainPort);
-  const value = scalar === undefined ? undefined : meantInt(scalar);
+  const value = scalar === undefined ? undefined : decodeIntLeniently(scalar);
   if (scalar !== undefined && value !== undefined && value !== 0) return fromFile(value, scalar);
   const fallback = section.fields.find((field) => field.name === section.mainPort)?.fallback;
   return byDefault(typeof fallback === 'number' ? fallback : 0);
 }
 
-/** Returns an instance's limits. As in TiUP, `own` overrides `global` key by key, and `config` overrides `sharedConfig`. */
+/**
+ * Returns an instance's resource limits. As in TiUP, its own `resource_control` overrides the global one key by key,
+ * and its `config` overrides `sharedConfig`.
+ */
 function readResources(
-  own: MapNode | undefined,
-  global: MapNode | undefined,
+  ownLimits: MapNode | undefined,
+  globalLimits: MapNode | undefined,
   config: MapNode | undefined,
   sharedConfig: MapNode | undefined,
 ): Resources {
   const limit = (key: string, parse: (text: string) => number | undefined) =>
-    limitOf(own, key, parse, 'file') ?? limitOf(global, key, parse, 'global');
+    limitOf(ownLimits, key, parse, 'file') ?? limitOf(globalLimits, key, parse, 'global');
   return present<Resources>({
     cpuCores: limit('cpu_quota', parseCpuQuota),
     memoryBytes: limit('memory_limit', parseSystemdSize),
-    diskBytes: capacity(config) ?? (sharedConfig && sharedCapacity(sharedConfig)),
+    diskBytes: readCapacity(config) ?? (sharedConfig && sharedCapacity(sharedConfig)),
   });
 }
 
-/** The shared capacity is memoized, because every store reads it. */
-const sharedCapacity = remembered((config: MapNode) => capacity(config));
+/** Memoizes the capacity in `server_configs`, because every store reads it. */
+const sharedCapacity = remembered((config: MapNode) => readCapacity(config));
 
 function limitOf(
   map: MapNode | undefined,
@@ -135,7 +155,7 @@ function limitOf(
  * Returns `raftstore.capacity`, the disk size that TiKV reports to PD. Returns undefined for 0, which means the whole
  * disk.
  */
-function capacity(config: MapNode | undefined): Sourced<number> | undefined {
+function readCapacity(config: MapNode | undefined): Sourced<number> | undefined {
   const scalar = asScalar(findPath(config, 'raftstore.capacity')?.value);
   const value = scalar === undefined ? undefined : parseReadableSize(scalar.text);
   return scalar === undefined || !value ? undefined : { value, origin: 'file', at: scalar };

@@ -1,4 +1,4 @@
-/** Lists the server sections of a topology with their items, in the file's order. */
+/** Lists the server sections of a TiUP topology, such as `tikv_servers`, with their items, in the file's order. */
 
 import { isNearMatch } from '../../../base/findings/nearest';
 import type { MapNode, Pair } from '../../../base/text/tree/node';
@@ -8,15 +8,16 @@ import { serverSections } from '../../schemas/tiup/topology';
 
 export interface SectionItems {
   readonly section: ServerSection;
+  /** The section's key and value in the file. */
   readonly pair: Pair;
-  /** The items that are maps. Any other item is reported and is not an instance. */
+  /** The items that are maps. Any other item is not an instance, and is reported elsewhere. */
   readonly items: readonly MapNode[];
 }
 
 const sectionsByName = new Map(serverSections.map((section) => [section.name, section]));
 
-/** The most keys of a map in which misspelt names are looked for. A larger map is not written by hand. */
-export const handWrittenKeysMax = 200;
+/** Misspelt keys are looked for only in maps with at most this many keys. A larger map is not written by hand. */
+export const maxHandWrittenKeys = 200;
 
 /**
  * Returns the section that a top-level key names. A key with one typo counts too, unless the correct key is also
@@ -24,19 +25,21 @@ export const handWrittenKeysMax = 200;
  */
 export function sectionOf(key: string, topology: MapNode): ServerSection | undefined {
   const exact = sectionsByName.get(key);
-  if (exact !== undefined || topology.pairs.length > handWrittenKeysMax) return exact;
-  const meant = serverSections.find((section) => isNearMatch(key, section.name));
-  return meant !== undefined && find(topology, meant.name) === undefined ? meant : undefined;
+  if (exact !== undefined || topology.pairs.length > maxHandWrittenKeys) return exact;
+  const similarSection = serverSections.find((section) => isNearMatch(key, section.name));
+  return similarSection !== undefined && find(topology, similarSection.name) === undefined
+    ? similarSection
+    : undefined;
 }
 
 export function serverItems(topology: MapNode | undefined): SectionItems[] {
-  const found: SectionItems[] = [];
-  if (topology === undefined) return found;
+  const sections: SectionItems[] = [];
+  if (topology === undefined) return sections;
   for (const pair of entries(topology)) {
     const section = sectionOf(pair.key.text, topology);
     if (section === undefined) continue;
     const items = (asSequence(pair.value)?.items ?? []).map(asMap).filter((item) => item !== undefined);
-    found.push({ section, pair, items });
+    sections.push({ section, pair, items });
   }
-  return found;
+  return sections;
 }

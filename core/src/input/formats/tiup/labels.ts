@@ -9,24 +9,25 @@ import { isString } from './decode';
 import { textLabels } from './text-labels';
 
 /**
- * Returns the labels below `path` (`server.labels`), or in a string at that path. Entries without a scalar value are
- * skipped.
+ * Returns the labels below a dotted `path` such as `server.labels`, or in a text such as `zone=z1,host=h1` at that
+ * path. Labels without a scalar value are skipped. `where` records which part of the topology `map` is.
  */
 export function readLabels(map: MapNode | undefined, path: string, where: LabelHome): Label[] {
   const labels: Label[] = [];
-  const found = findBelow(map, path);
-  if (found.length === 0) {
-    const texts = textLabels(findPath(map, path)?.value) ?? [];
-    return texts.map((label) => ({ ...label, notString: false, where }));
+  const labelPairs = findBelow(map, path);
+  if (labelPairs.length === 0) {
+    const labelsFromText = textLabels(findPath(map, path)?.value) ?? [];
+    return labelsFromText.map((label) => ({ ...label, notString: false, where }));
   }
-  for (const { pair, value, rest } of found) {
+  for (const { pair, value, rest: labelKey } of labelPairs) {
     const scalar = asScalar(value);
     if (scalar === undefined) continue;
     labels.push({
-      key: rest,
+      key: labelKey,
       value: scalar.text,
       keyAt: pair.key,
       valueAt: scalar,
+      // TiUP passes an unquoted number or `on` to the process as a number or a boolean, not as a string.
       notString: !isString(scalar),
       where,
     });

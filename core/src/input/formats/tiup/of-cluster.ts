@@ -1,26 +1,31 @@
-/** Computes the effective values of a `Cluster`. For a scale-out file, they describe the cluster after the scale-out. */
+/**
+ * Computes the effective TiUP topology of a `Cluster`: its written values plus TiUP's defaults. For a scale-out file,
+ * it describes the cluster after the scale-out.
+ */
 
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import { asMap } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../cluster/cluster';
 import { serverSections } from '../../schemas/tiup/topology';
-import { type EffectiveTopology, effectiveTopology, type Item } from './effective';
+import { type EffectiveTopology, effectiveTopology, type ServerItem } from './effective';
 
-const sections = new Map(serverSections.map((section) => [section.name, section]));
+const sectionsByName = new Map(serverSections.map((section) => [section.name, section]));
 
-const eachItem = rememberedEach<Instance, Item | undefined>();
+/** Maps instances to their items in the file, and reuses the previous results for unchanged instances. */
+const mapToItems = rememberedEach<Instance, ServerItem | undefined>();
 
-function itemOf(instance: Instance): Item | undefined {
-  const section = sections.get(instance.section ?? '');
+function itemOf(instance: Instance): ServerItem | undefined {
+  const section = sectionsByName.get(instance.section ?? '');
   const node = asMap(instance.node);
   return section === undefined || node === undefined ? undefined : { section, node };
 }
 
 /** Returns the effective topology of a cluster. It is memoized, because rules, completion and hover all use it. */
 export const topologyOf = remembered((cluster: Cluster): EffectiveTopology => {
-  const items = eachItem(cluster.instances, '', itemOf).filter((item) => item !== undefined);
-  // TiUP ignores the `global` of a scale-out file, and without a base the cluster's own `global` is unknown.
-  const isLone = cluster.kind === 'tiup-scale-out' && cluster.fragment;
-  const root = isLone ? undefined : asMap(cluster.root);
+  const items = mapToItems(cluster.instances, '', itemOf).filter((item) => item !== undefined);
+  // TiUP ignores the `global` section of a scale-out file. If the cluster that the file extends is unknown, there are
+  // no global values at all.
+  const isScaleOutWithoutCluster = cluster.kind === 'tiup-scale-out' && cluster.fragment;
+  const root = isScaleOutWithoutCluster ? undefined : asMap(cluster.root);
   return effectiveTopology(root, items, cluster.sections[0]?.key ?? cluster.place);
 });

@@ -4,24 +4,25 @@ import { asMap } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../cluster/cluster';
 import { readInstance } from './instance';
 import { serverItems } from './items';
-import { readShared } from './shared';
+import { readInheritedValues } from './shared';
 
 /**
- * Returns the cluster after the scale-out, with the base's instances and the file's. TiUP ignores the `global`,
- * `monitored` and `server_configs` of a scale-out file, so the new instances inherit only from the base.
+ * Returns the cluster after the scale-out, with the instances of both `base` and `scaleOut`. TiUP ignores the
+ * `global`, `monitored` and `server_configs` of a scale-out file, so the new instances inherit only from the base.
  */
-export function joinScaleOut(addition: Cluster, base: Cluster): Cluster {
-  const shared = readShared(asMap(base.root));
-  const added = serverItems(asMap(addition.root)).flatMap(({ section, items }) =>
-    items.map((item) => readInstance(item, section, shared)),
+export function joinScaleOut(scaleOut: Cluster, base: Cluster): Cluster {
+  const inheritedValues = readInheritedValues(asMap(base.root));
+  const addedInstances = serverItems(asMap(scaleOut.root)).flatMap(({ section, items }) =>
+    items.map((item) => readInstance(item, section, inheritedValues)),
   );
   return {
-    ...addition,
+    ...scaleOut,
     name: base.name,
-    version: addition.version.origin === 'default' ? base.version : addition.version,
-    instances: [...base.instances, ...added],
+    version: scaleOut.version.origin === 'default' ? base.version : scaleOut.version,
+    instances: [...base.instances, ...addedInstances],
     replication: base.replication,
     root: base.root,
+    // The base also decides which parts are missing, and what pasted output says of the running cluster (`shown`).
     fragment: base.fragment,
     missing: base.missing,
     shown: base.shown,

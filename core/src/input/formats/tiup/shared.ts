@@ -1,17 +1,21 @@
-/** Reads the values that instances inherit from `global` and `server_configs`. */
+/** Reads the values that the instances of a TiUP topology inherit from its sections `global` and `server_configs`. */
 
 import type { MapNode } from '../../../base/text/tree/node';
 import { mapAt } from '../../../base/text/tree/walk';
 import type { Label, Role } from '../../cluster/cluster';
 import { readLabels } from './labels';
 
-export interface Shared {
+export interface InheritedValues {
   readonly global: MapNode | undefined;
+  /** The map `global.resource_control`. */
   readonly globalResources: MapNode | undefined;
   readonly serverConfigs: MapNode | undefined;
   /** Labels that `server_configs` gives to every instance of a role. */
   readonly labels: ReadonlyMap<Role, readonly Label[]>;
-  /** Labels in a place that the component does not read: `server.labels` under `server_configs.tiflash`. */
+  /**
+   * Labels under a key that the component does not read: `server.labels` under `server_configs.tiflash`. TiFlash
+   * reads its labels from `server_configs.tiflash-learner`.
+   */
   readonly misplacedLabels: ReadonlyMap<Role, readonly Label[]>;
 }
 
@@ -24,38 +28,41 @@ export const labelPath: Partial<Record<Role, string>> = {
   pd: 'labels',
 };
 
-/** A cache by the source maps. While they are unchanged, the instances that inherit from them can be reused. */
-const known = new WeakMap<MapNode, Shared>();
+/**
+ * The cached results, keyed by the YAML map `server_configs`, or by `global` if there is no `server_configs`. While
+ * both maps are unchanged, the same object is returned, so the instances that inherit from it can be reused.
+ */
+const inheritedCache = new WeakMap<MapNode, InheritedValues>();
 
-export function readShared(topology: MapNode | undefined): Shared {
+export function readInheritedValues(topology: MapNode | undefined): InheritedValues {
   const global = mapAt(topology, 'global');
   const serverConfigs = mapAt(topology, 'server_configs');
-  const key = serverConfigs ?? global;
-  if (key === undefined) return nothingShared;
-  const before = known.get(key);
-  if (before !== undefined && before.global === global && before.serverConfigs === serverConfigs)
-    return before;
-  const shared = sharedFrom(global, serverConfigs);
-  known.set(key, shared);
-  return shared;
+  const cacheKey = serverConfigs ?? global;
+  if (cacheKey === undefined) return nothingInherited;
+  const cached = inheritedCache.get(cacheKey);
+  if (cached !== undefined && cached.global === global && cached.serverConfigs === serverConfigs)
+    return cached;
+  const inherited = inheritedFrom(global, serverConfigs);
+  inheritedCache.set(cacheKey, inherited);
+  return inherited;
 }
 
-function sharedFrom(global: MapNode | undefined, serverConfigs: MapNode | undefined): Shared {
-  const of = (component: string, role: Role): readonly Label[] =>
-    readLabels(mapAt(serverConfigs, component), labelPath[role] ?? 'labels', 'server-configs');
+function inheritedFrom(global: MapNode | undefined, serverConfigs: MapNode | undefined): InheritedValues {
+  const labelsOf = (configKey: string, role: Role): readonly Label[] =>
+    readLabels(mapAt(serverConfigs, configKey), labelPath[role] ?? 'labels', 'server-configs');
   return {
     global,
     globalResources: mapAt(global, 'resource_control'),
     serverConfigs,
     labels: new Map<Role, readonly Label[]>([
-      ['tikv', of('tikv', 'tikv')],
-      ['tiflash', of('tiflash-learner', 'tiflash')],
-      ['tidb', of('tidb', 'tidb')],
-      ['tiproxy', of('tiproxy', 'tiproxy')],
-      ['pd', of('pd', 'pd')],
+      ['tikv', labelsOf('tikv', 'tikv')],
+      ['tiflash', labelsOf('tiflash-learner', 'tiflash')],
+      ['tidb', labelsOf('tidb', 'tidb')],
+      ['tiproxy', labelsOf('tiproxy', 'tiproxy')],
+      ['pd', labelsOf('pd', 'pd')],
     ]),
-    misplacedLabels: new Map<Role, readonly Label[]>([['tiflash', of('tiflash', 'tiflash')]]),
+    misplacedLabels: new Map<Role, readonly Label[]>([['tiflash', labelsOf('tiflash', 'tiflash')]]),
   };
 }
 
-const nothingShared = sharedFrom(undefined, undefined);
+const nothingInherited = inheritedFrom(undefined, undefined);

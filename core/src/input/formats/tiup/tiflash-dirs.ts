@@ -1,13 +1,17 @@
-/** Reads TiFlash's `storage` lists, which replace `data_dir`. TiUP recognizes only their dotted spelling. */
+/**
+ * Reads the directory lists `storage.main.dir` and `storage.latest.dir` in the `config` of a TiFlash instance. They
+ * replace its `data_dir`. TiUP recognizes them only as dotted keys, and not as nested maps.
+ */
 
 import { remembered } from '../../../base/collections/remembered';
 import { stringList } from '../../../base/text/json/value';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import { asSequence, find, mapAt } from '../../../base/text/tree/walk';
-import { plain } from './decode';
+import { decodeUntyped } from './decode';
 
-const storageLists = ['storage.main.dir', 'storage.latest.dir'] as const;
+const storageListKeys = ['storage.main.dir', 'storage.latest.dir'] as const;
 
+/** A directory that is relative, or that occurs twice in one list. `list` is the key of that list. */
 export interface StorageFault {
   readonly kind: 'relative' | 'twice';
   readonly list: string;
@@ -29,25 +33,29 @@ interface StorageDir {
 }
 
 /**
- * Reads the lists of one instance. The first directory of `latest`, or else of `main`, comes first, and the rest are
- * sorted.
+ * Reads the lists of one instance. As in TiUP, the result starts with the first directory of `latest`, or else of
+ * `main`. The other directories follow in sorted order.
  */
 export const tiflashDataDir = remembered((instance: MapNode): TiFlashDirs => {
   const config = mapAt(instance, 'config');
-  const lists = storageLists.map((list) => ({ list, dirs: listOf(config, list) }));
+  const lists = storageListKeys.map((list) => ({ list, dirs: readDirList(config, list) }));
   const faults = lists.flatMap(({ list, dirs }) => faultsOf(list, dirs));
   const [main = [], latest = []] = lists.map(({ dirs }) => dirs.map(({ dir }) => dir));
   const [first] = [...latest, ...main];
-  const rest = new Set([...latest, ...main].filter((dir) => dir !== first));
+  const otherDirs = new Set([...latest, ...main].filter((dir) => dir !== first));
   if (first === undefined || main.length === 0) return { faults };
-  return { dirs: [first, ...[...rest].sort()].join(','), faults };
+  return { dirs: [first, ...[...otherDirs].sort()].join(','), faults };
 });
 
-function listOf(config: MapNode | undefined, list: string): StorageDir[] {
+/**
+ * Returns the directories under the key `list`, without trailing slashes. Returns none unless the value is a list of
+ * strings.
+ */
+function readDirList(config: MapNode | undefined, list: string): StorageDir[] {
   const node = find(config, list)?.value;
-  if (stringList(plain(node)) === undefined) return [];
+  if (stringList(decodeUntyped(node)) === undefined) return [];
   return (asSequence(node)?.items ?? []).flatMap((item) => {
-    const text = plain(item);
+    const text = decodeUntyped(item);
     if (typeof text !== 'string') return [];
     const trimmed = text.trim();
     return [{ dir: trimmed.endsWith('/') ? trimmed.slice(0, -1) : trimmed, at: item }];
@@ -55,13 +63,13 @@ function listOf(config: MapNode | undefined, list: string): StorageDir[] {
 }
 
 function faultsOf(list: string, dirs: readonly StorageDir[]): StorageFault[] {
-  const seen = new Map<string, Place>();
+  const firstPlaces = new Map<string, Place>();
   const faults: StorageFault[] = [];
   for (const { dir, at } of dirs) {
-    const first = seen.get(dir);
+    const first = firstPlaces.get(dir);
     if (!dir.startsWith('/')) faults.push({ kind: 'relative', list, dir, at });
     else if (first !== undefined) faults.push({ kind: 'twice', list, dir, at, first });
-    else seen.set(dir, at);
+    else firstPlaces.set(dir, at);
   }
   return faults;
 }

@@ -8,68 +8,71 @@ import type { Cluster, Instance, Section } from '../../cluster/cluster';
 import type { ServerSection } from '../../schemas/tiup/field';
 import { readReplication } from '../replication';
 import { versionIn, versionOf } from '../version';
-import type { Detected } from './detect';
+import type { DetectedTopology } from './detect';
 import { readInstance } from './instance';
 import { type SectionItems, serverItems } from './items';
-import { readShared, type Shared } from './shared';
+import { type InheritedValues, readInheritedValues } from './shared';
 
 /** Reads a detected topology. Unreadable parts are skipped, and the rest is kept. */
-export function readTopology(parsed: ParsedFile, detected: Detected, place: Place): Cluster {
+export function readTopology(parsed: ParsedFile, detected: DetectedTopology, place: Place): Cluster {
   const { topology, kind, meta, fragment, isIncomplete } = detected;
-  const shared = readShared(topology);
-  const items = serverItems(topology);
+  const inherited = readInheritedValues(topology);
+  const sectionItems = serverItems(topology);
   const instances = concat(
-    items.map(({ section, items: all }) =>
-      eachOf(section)(all, shared, (item) => readInstance(item, section, shared)),
+    sectionItems.map(({ section, items }) =>
+      instanceMapperOf(section)(items, inherited, (item) => readInstance(item, section, inherited)),
     ),
   );
-  const sections = items.map(toSection);
+  const sections = sectionItems.map(toSection);
   return {
     kind,
     path: parsed.path,
     name: nameOf(parsed.path, kind),
+    // The name in TiUP's commands, from the comment `# regionwise: name=…`.
     tiupName: parsed.directives.find(({ name }) => name === 'name')?.value,
     version: versionOf(parsed, versionIn([meta], 'tidb_version')),
     instances,
-    replication: readReplication(pdConfigs(shared, instances)),
+    replication: readReplication(pdConfigs(inherited, instances)),
     sections,
     root: topology,
     fragment,
-    missing: isIncomplete ? missingParts(sections) : [],
+    missing: isIncomplete ? missingSections(sections) : [],
     place,
   };
 }
 
-const eachOf = remembered((_: ServerSection) => rememberedEach<MapNode, Instance>());
+/** Returns a section's own mapping function, which reuses the instances of unchanged items. */
+const instanceMapperOf = remembered((_: ServerSection) => rememberedEach<MapNode, Instance>());
 
 function toSection({ section, pair }: SectionItems): Section {
   return { role: section.role, name: section.name, key: pair.key, place: pair };
 }
 
 /**
- * Returns PD's configurations in order of precedence. The instances' own come first, as the first PD bootstraps the
- * cluster.
+ * Returns PD's configurations in order of precedence. Those of the PD instances come before `server_configs`, in the
+ * file's order, because the first PD bootstraps the cluster.
  */
-function pdConfigs(shared: Shared, instances: readonly Instance[]): (MapNode | undefined)[] {
-  const own = instances
+function pdConfigs(inherited: InheritedValues, instances: readonly Instance[]): (MapNode | undefined)[] {
+  const instanceConfigs = instances
     .filter((instance) => instance.role === 'pd')
     .map((instance) => asMap(instance.config));
-  return [...own, mapAt(shared.serverConfigs, 'pd')];
+  return [...instanceConfigs, mapAt(inherited.serverConfigs, 'pd')];
 }
 
 /**
- * Returns a cluster's name, which a topology does not contain: the file's name, or the folder's if the file's is
- * generic.
+ * Returns a name for the cluster, because a topology contains none. It is the file's name, or the folder's name if
+ * the file has a generic name such as `topology.yaml`.
  */
 function nameOf(path: string, kind: Cluster['kind']): string {
   const parts = path.split('/');
   const file = (parts.at(-1) ?? path).replace(/\.(ya?ml|json)$/i, '');
   const folder = parts.at(-2) ?? '';
-  const ordinary = kind === 'tiup-meta' ? file === 'meta' : /^(topology|topo|cluster|deploy)$/i.test(file);
-  return ordinary && !['', '.', '..'].includes(folder) ? folder : file;
+  const isGenericName =
+    kind === 'tiup-meta' ? file === 'meta' : /^(topology|topo|cluster|deploy)$/i.test(file);
+  return isGenericName && !['', '.', '..'].includes(folder) ? folder : file;
 }
 
-function missingParts(sections: readonly Section[]): string[] {
-  const wanted = ['pd_servers', 'tikv_servers', 'tidb_servers'];
-  return wanted.filter((name) => !sections.some((section) => section.name === name));
+function missingSections(sections: readonly Section[]): string[] {
+  const requiredSections = ['pd_servers', 'tikv_servers', 'tidb_servers'];
+  return requiredSections.filter((name) => !sections.some((section) => section.name === name));
 }

@@ -1,30 +1,32 @@
-/** Decides which features a version supports, as TiUP does. `nightly` supports all of them. */
+/** Decides which features a cluster version supports, as TiUP does. `nightly` supports all of them. */
 import { atLeast, parseVersion } from '../../../base/facts/versions';
 
 /**
- * Returns whether a version is the release `wanted` or later. A pre-release is older than its release. False for
- * `latest`.
+ * Returns whether `version` is `release` or later. A pre-release is older than its release. Returns false for a text
+ * that is not a version, such as `latest`.
  */
-function from(version: string, wanted: string): boolean {
+function isAtOrAfter(version: string, release: string): boolean {
   if (version === 'nightly' || version.includes('-nightly')) return true;
   const parsed = parseVersion(version);
   if (parsed === undefined) return false;
-  return parsed.preRelease === '' ? atLeast(version, wanted) : !atLeast(wanted, version);
+  // `atLeast` ignores the pre-release suffix, so a pre-release passes only if its number is strictly higher than
+  // `release`.
+  return parsed.preRelease === '' ? atLeast(version, release) : !atLeast(release, version);
 }
 
 export function tiflashSupportsTls(version: string): boolean {
-  return from(version, 'v4.0.5');
+  return isAtOrAfter(version, 'v4.0.5');
 }
 
 /** Returns whether TiCDC accepts a configuration file and a data directory in this version. */
 export function supportsCdcConfig(version: string): boolean {
-  return from(version, 'v4.0.13') && version !== 'v5.0.0-rc';
+  return isAtOrAfter(version, 'v4.0.13') && version !== 'v5.0.0-rc';
 }
 
 export function supportsCdcClusterId(version: string): boolean {
-  return from(version, 'v6.2.0');
+  return isAtOrAfter(version, 'v6.2.0');
 }
 
 export function supportsTiKVCdc(version: string): boolean {
-  return from(version, 'v6.2.0');
+  return isAtOrAfter(version, 'v6.2.0');
 }

@@ -1,6 +1,6 @@
 /**
- * Names the ports in the column Ports of `tiup cluster display`. Source: TiUP, pkg/cluster/spec, `Instances` of each
- * component.
+ * Gives each number in the column Ports of `tiup cluster display` its key in a topology, such as `status_port`.
+ * Source: TiUP, pkg/cluster/spec, `Instances` of each component.
  */
 
 import { sum } from '../../../base/collections/sum';
@@ -8,8 +8,8 @@ import type { Role } from '../../cluster/cluster';
 import { tiflashServers } from '../../schemas/tiup/storage-sections';
 import type { ImportedNode, Inventory, Ports } from '../inventory';
 
-/** The keys of the ports after the first. The other components list one port. */
-const otherPorts: Partial<Record<Role, readonly string[]>> = {
+/** The keys of the ports after the first. TiFlash and Prometheus are handled below. All other components list one port. */
+const otherPortKeys: Partial<Record<Role, readonly string[]>> = {
   pd: ['peer_port'],
   tidb: ['status_port'],
   tikv: ['status_port'],
@@ -17,9 +17,13 @@ const otherPorts: Partial<Record<Role, readonly string[]>> = {
   alertmanager: ['cluster_port'],
 };
 
+/** The keys of TiFlash's ports after the first, without `http_port`, which is not always listed. */
 const tiflashKeys = ['flash_service_port', 'flash_proxy_port', 'flash_proxy_status_port', 'metrics_port'];
-/** The order of TiFlash's ports since TiUP v1.16.1, and before it. The output does not name TiUP's version. */
-const [httpLast, httpSecond] = [
+/**
+ * The two possible orders of TiFlash's ports if `http_port` is listed. That port is last since TiUP v1.16.1, and
+ * second in older versions. The output does not name TiUP's version, so the order must be guessed.
+ */
+const [httpLastKeys, httpSecondKeys] = [
   [...tiflashKeys, 'http_port'],
   ['http_port', ...tiflashKeys],
 ];
@@ -35,26 +39,34 @@ export interface ListedPorts {
 
 interface NamedPorts extends Pick<Inventory, 'exporterPorts'> {
   /** The named ports of each row, in the order of the rows. */
-  readonly ofRows: readonly Pick<ImportedNode, 'ports' | 'portsOtherwise'>[];
+  readonly portsByRow: readonly Pick<ImportedNode, 'ports' | 'alternativePorts'>[];
 }
 
 /** Names the ports of all rows of one output. One TiUP version printed them, so all TiFlash rows use the same order. */
 export function namePorts(rows: readonly ListedPorts[]): NamedPorts {
-  const withHttp = rows.filter(
-    ({ component, numbers }) => component === 'tiflash' && numbers.length > httpLast.length,
+  const rowsWithHttpPort = rows.filter(
+    ({ component, numbers }) => component === 'tiflash' && numbers.length > httpLastKeys.length,
   );
-  const oddity = (keys: readonly string[]) =>
-    sum(withHttp.map(({ numbers }) => distanceFromDefaults(numbers, keys)));
-  const [likely, unlikely] =
-    oddity(httpSecond) < oddity(httpLast) ? [httpSecond, httpLast] : [httpLast, httpSecond];
-  const ofRows = rows.map((row) => {
-    if (withHttp.includes(row))
-      return { ports: named(row.numbers, likely), portsOtherwise: named(row.numbers, unlikely) };
-    const ports = named(row.numbers, keysOf(row));
+  const totalDistance = (keys: readonly string[]) =>
+    sum(rowsWithHttpPort.map(({ numbers }) => distanceFromDefaults(numbers, keys)));
+  const [likelyKeys, unlikelyKeys] =
+    totalDistance(httpSecondKeys) < totalDistance(httpLastKeys)
+      ? [httpSecondKeys, httpLastKeys]
+      : [httpLastKeys, httpSecondKeys];
+  const portsByRow = rows.map((row) => {
+    if (rowsWithHttpPort.includes(row))
+      return {
+        ports: portsByKey(row.numbers, likelyKeys),
+        alternativePorts: portsByKey(row.numbers, unlikelyKeys),
+      };
+    const ports = portsByKey(row.numbers, keysOf(row));
     return Object.keys(ports).length === 0 ? {} : { ports };
   });
   const prometheus = rows.find(listsExporters);
-  return { ofRows, ...(prometheus && { exporterPorts: named(prometheus.numbers, exporterKeys) }) };
+  return {
+    portsByRow,
+    ...(prometheus && { exporterPorts: portsByKey(prometheus.numbers, exporterKeys) }),
+  };
 }
 
 function listsExporters({ component, numbers }: ListedPorts): boolean {
@@ -65,10 +77,11 @@ function listsExporters({ component, numbers }: ListedPorts): boolean {
 function keysOf(row: ListedPorts): readonly (string | undefined)[] {
   if (row.component === 'monitoring')
     return listsExporters(row) ? [undefined, undefined, 'ng_port'] : ['ng_port'];
-  return row.component === 'tiflash' ? tiflashKeys : (otherPorts[row.component] ?? []);
+  return row.component === 'tiflash' ? tiflashKeys : (otherPortKeys[row.component] ?? []);
 }
 
-function named(numbers: readonly number[], keys: readonly (string | undefined)[]): Ports {
+/** Pairs the ports after the first with `keys`. */
+function portsByKey(numbers: readonly number[], keys: readonly (string | undefined)[]): Ports {
   return Object.fromEntries(
     keys.flatMap((key, index) => {
       const port = numbers[index + 1];
@@ -77,18 +90,22 @@ function named(numbers: readonly number[], keys: readonly (string | undefined)[]
   );
 }
 
-/** The cap on a port's distance from its default. A larger distance is no further evidence against a key. */
-const far = 100;
+/** The cap on a port's distance from its default. All ports that are further away count as equally unlikely. */
+const maxDistance = 100;
 
 /**
- * Returns how far TiFlash's ports are from their defaults in this order of keys. A common offset or a leading digit
- * is free.
+ * Returns how far TiFlash's ports are from their defaults, assuming that they are in the order of `keys`. A port has
+ * the distance 0 if it differs from its default by whole thousands, or by the same amount as the first port.
  */
 function distanceFromDefaults(numbers: readonly number[], keys: readonly string[]): number {
-  const [moved = 0, ...offsets] = ['tcp_port', ...keys].map(
+  const [firstPortOffset = 0, ...offsets] = ['tcp_port', ...keys].map(
     (key, index) =>
       (numbers[index] ?? 0) - Number(tiflashServers.fields.find(({ name }) => name === key)?.fallback),
   );
-  const fromThousands = (offset: number) => Math.abs(offset - 1000 * Math.round(offset / 1000));
-  return sum(offsets.map((offset) => Math.min(far, fromThousands(offset), Math.abs(offset - moved))));
+  const distanceFromThousands = (offset: number) => Math.abs(offset - 1000 * Math.round(offset / 1000));
+  return sum(
+    offsets.map((offset) =>
+      Math.min(maxDistance, distanceFromThousands(offset), Math.abs(offset - firstPortOffset)),
+    ),
+  );
 }

@@ -2,15 +2,18 @@
 
 import { message } from '../../../base/messages/message';
 import { parseReadableSize } from '../../../base/units/bytes';
-import type { ImportedNode, Inventory, Read } from '../inventory';
+import type { ImportedNode, ImportResult, Inventory } from '../inventory';
 import type { Table } from '../tables/table';
-import { found, type Row, refused } from '../terminal/block';
+import { importedResult, importProblem, type Row } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import { namePorts } from './display-ports';
 import { componentOf, isAddress, labelsOf, storeNode, versionOf } from './node';
 
-/** Reads the header and the rows of the output. Returns undefined for a DM cluster. */
-export function readDisplayRows(head: Row, { columns, rows }: Table, command: string): Read {
+/**
+ * Reads the output. `head` has the `key: value` lines above the table, and `command` is the command line that printed
+ * it. Returns undefined for a cluster of another type, such as TiDB Data Migration.
+ */
+export function readDisplayRows(head: Row, { columns, rows }: Table, command: string): ImportResult {
   if ((head.get('cluster_type') ?? 'tidb') !== 'tidb') return undefined;
   const name = head.get('cluster_name');
   const hasTls = head.get('tls_encryption') === 'enabled' || head.get('tls_enabled') === 'true';
@@ -18,18 +21,26 @@ export function readDisplayRows(head: Row, { columns, rows }: Table, command: st
     ...(name === undefined ? {} : { name, hasTls }),
     ...versionOf(head.get('cluster_version')),
   };
-  if (columns.includes('machine')) return found({ ...cluster, ...readLabelled(head, rows) });
-  const bad = rows.find(({ cells }) => !isAddress(cells.get('id') ?? ''));
-  if (bad !== undefined) {
-    return refused(message(messages.badValue, { column: 'ID', value: bad.cells.get('id') ?? '' }), bad.line);
+  // Only the output of `--labels` has the column Machine.
+  if (columns.includes('machine')) return importedResult({ ...cluster, ...readLabelsOutput(head, rows) });
+  const badRow = rows.find(({ cells }) => !isAddress(cells.get('id') ?? ''));
+  if (badRow !== undefined) {
+    return importProblem(
+      message(messages.badValue, { column: 'ID', value: badRow.cells.get('id') ?? '' }),
+      badRow.line,
+    );
   }
+  // With `--role` or `--node`, the output lists only some of the nodes.
   const isFiltered = /\sdisplay\s/.test(command) && /\s(?:-[RN]|--role|--node)/.test(command);
-  const listed = rows.map(({ cells }) => ({ node: nodeOf(cells), ports: cells.get('ports') ?? '' }));
-  const { ofRows, ...exporters } = namePorts(
-    listed.map(({ node, ports }) => ({ component: node.component, numbers: ports.split('/').map(Number) })),
+  const nodesWithPorts = rows.map(({ cells }) => ({ node: nodeOf(cells), ports: cells.get('ports') ?? '' }));
+  const { portsByRow, ...exporters } = namePorts(
+    nodesWithPorts.map(({ node, ports }) => ({
+      component: node.component,
+      numbers: ports.split('/').map(Number),
+    })),
   );
-  const nodes = listed.map(({ node }, index) => ({ ...node, ...ofRows[index] }));
-  return found({
+  const nodes = nodesWithPorts.map(({ node }, index) => ({ ...node, ...portsByRow[index] }));
+  return importedResult({
     ...cluster,
     ...exporters,
     nodes,
@@ -38,42 +49,47 @@ export function readDisplayRows(head: Row, { columns, rows }: Table, command: st
 }
 
 function nodeOf(cells: Row): ImportedNode {
-  const value = (key: string) => (/^-?$/.test(cells.get(key) ?? '') ? undefined : cells.get(key));
+  const filledCell = (key: string) => (/^-?$/.test(cells.get(key) ?? '') ? undefined : cells.get(key));
   const role = cells.get('role') ?? '';
   const component = componentOf(role.split(' ')[0] ?? '');
   const mode = (['write', 'compute'] as const).find((word) => role.includes(`(${word})`));
-  // PD adds `|L` for its leader and `|UI` for the dashboard.
-  const [state, ...marks] = value('status')?.split('|') ?? [];
-  const [dataDir, deployDir] = [value('data_dir'), value('deploy_dir')];
+  // The status of a PD member ends with `|L` for the leader, and with `|UI` for the member that runs the dashboard.
+  const [state, ...stateSuffixes] = filledCell('status')?.split('|') ?? [];
+  const [dataDir, deployDir] = [filledCell('data_dir'), filledCell('deploy_dir')];
   return {
     component,
     address: cells.get('id') ?? '',
     ...(mode === undefined ? {} : { tiflashMode: mode }),
     ...(state === undefined ? {} : { state }),
-    ...(component === 'pd' && marks.includes('L') ? { isLeader: true } : {}),
+    ...(component === 'pd' && stateSuffixes.includes('L') ? { isLeader: true } : {}),
     ...(dataDir === undefined ? {} : { dataDir }),
     ...(deployDir === undefined ? {} : { deployDir }),
   };
 }
 
-/** Reads the output of `--labels`. Its status is ignored, because it shows dead stores as `Up` (TiUP, api/pdapi.go). */
-function readLabelled(head: Row, rows: Table['rows']): Inventory {
+/**
+ * Reads the output of `--labels`, where a row with a machine precedes the rows of its stores. The status is ignored,
+ * because it shows dead stores as `Up` (TiUP, api/pdapi.go).
+ */
+function readLabelsOutput(head: Row, rows: Table['rows']): Inventory {
   const nodes: ImportedNode[] = [];
   let machine = '';
   for (const { cells } of rows) {
     machine = cells.get('machine') || machine;
     const port = cells.get('port');
     if (!port) continue;
+    // An IPv6 address needs brackets before the port.
     const address = `${/^[^[].*:/.test(machine) ? `[${machine}]` : machine}:${port}`;
     const diskBytes = parseReadableSize(cells.get('capacity') ?? '');
     const labels = labelsOf((cells.get('labels') ?? '').slice(1, -1), ':');
     nodes.push({ ...storeNode(address, labels), ...(diskBytes ? { diskBytes } : {}) });
   }
-  const levels = head.get('location_labels') ?? head.get('location_label');
-  const text = JSON.stringify({ replication: { 'location-labels': levels } }, undefined, 2);
+  const locationLabels = head.get('location_labels') ?? head.get('location_label');
+  // The keys of the location labels are passed on as a minimal dump of PD's configuration.
+  const text = JSON.stringify({ replication: { 'location-labels': locationLabels } }, undefined, 2);
   return {
     nodes,
     warnings: [message(messages.labelsOnly)],
-    ...(levels ? { dumps: [{ kind: 'config', text, isDerived: true }] } : {}),
+    ...(locationLabels ? { dumps: [{ kind: 'config', text, isDerived: true }] } : {}),
   };
 }

@@ -1,71 +1,86 @@
 /** Parses the text output of `tiup cluster display`. Source: TiUP, pkg/cluster/manager/display.go. */
 
 import { message } from '../../../base/messages/message';
-import { type Block, broken, type Position, type Row, rowOf } from '../terminal/block';
-import { cellsBelow, isBlank, isPrompt, nextFilled } from '../terminal/lines';
+import { brokenBlock, type OutputBlock, type PastePosition, type Row, rowOf } from '../terminal/block';
+import { cellsByTitlePosition, isBlank, isPrompt, nextNonBlank } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { readDisplayRows } from './display-rows';
 
 const tableHeader = /^(?:ID\s+Role\s+Host|Machine\s+Port\s+Store)\s/;
+/** Matches the title of one column. Some titles have two words. */
 const columnName = /(?:Manage|Data|Deploy|Numa|CPU) \w+|Memory Limit|\S+/g;
 
-/** Reads the output from its header lines, or from its table if the paste starts there. */
-export function readDisplay({ lines, at, command }: Position): Block | undefined {
-  const text = (index: number) => lines[index]?.text.trimEnd() ?? '';
-  if (/^Total nodes: \d+$/.test(text(at))) return broken(lines, at, message(messages.cutDisplay));
-  const hasHead =
-    /^Cluster (?:type|name): +\S+$/.test(text(at)) && /^Cluster /.test(text(nextFilled(lines, at + 1)));
-  if (!hasHead && !tableHeader.test(text(at))) return undefined;
-  const head = new Map<string, string>();
-  let index = at;
-  for (; !tableHeader.test(text(index)); index++) {
-    // `deploy` and `scale-out` print the same header lines above a different table.
-    if (/^(?:Role|Type)\s+Host\s/.test(text(index))) return { end: index, read: undefined };
-    if (index >= lines.length || isPrompt(text(index)))
-      return broken(lines, index - 1, message(messages.cutDisplay));
-    const [, key, value = ''] = /^([A-Z][\w ]+):\s*(.*)$/.exec(text(index)) ?? [];
-    if (key !== undefined) head.set(keyOf(key), value);
+/**
+ * Reads the output that starts in the given line: `key: value` lines and then a table, or only the table. Returns
+ * undefined if no such output starts there.
+ */
+export function readDisplay({
+  lines,
+  lineIndex: startIndex,
+  command,
+}: PastePosition): OutputBlock | undefined {
+  const textAt = (index: number) => lines[index]?.text.trimEnd() ?? '';
+  // `Total nodes` is the last line of the output. If the output starts there, its beginning is missing.
+  if (/^Total nodes: \d+$/.test(textAt(startIndex)))
+    return brokenBlock(lines, startIndex, message(messages.truncatedDisplay));
+  const startsWithFields =
+    /^Cluster (?:type|name): +\S+$/.test(textAt(startIndex)) &&
+    /^Cluster /.test(textAt(nextNonBlank(lines, startIndex + 1)));
+  if (!startsWithFields && !tableHeader.test(textAt(startIndex))) return undefined;
+  const headerFields = new Map<string, string>();
+  let index = startIndex;
+  for (; !tableHeader.test(textAt(index)); index++) {
+    // `tiup cluster deploy` and `scale-out` print the same `key: value` lines above a different table, which is not
+    // read.
+    if (/^(?:Role|Type)\s+Host\s/.test(textAt(index))) return { end: index, content: undefined };
+    if (index >= lines.length || isPrompt(textAt(index)))
+      return brokenBlock(lines, index - 1, message(messages.truncatedDisplay));
+    const [, key, value = ''] = /^([A-Z][\w ]+):\s*(.*)$/.exec(textAt(index)) ?? [];
+    if (key !== undefined) headerFields.set(keyOf(key), value);
   }
-  const header = text(index);
-  const columns = (header.match(columnName) ?? []).map(keyOf);
+  const titleLine = textAt(index);
+  const columns = (titleLine.match(columnName) ?? []).map(keyOf);
   const rows: { cells: Row; line: number }[] = [];
-  for (index++; !/^Total nodes: *\d/.test(text(index)); index++) {
-    const row = text(index);
-    if (index >= lines.length || isPrompt(row)) return broken(lines, index - 1, message(messages.cutDisplay));
+  for (index++; !/^Total nodes: *\d/.test(textAt(index)); index++) {
+    const row = textAt(index);
+    if (index >= lines.length || isPrompt(row))
+      return brokenBlock(lines, index - 1, message(messages.truncatedDisplay));
     if (isBlank(row) || /^-[-\s]*$/.test(row)) continue;
-    const cells = columns[0] === 'machine' ? storeCells(row) : instanceCells(header, row, columns.length);
+    const cells = columns[0] === 'machine' ? storeCells(row) : instanceCells(titleLine, row, columns.length);
     if (cells === undefined) {
-      const isLast = nextFilled(lines, index + 1) === lines.length;
-      return broken(lines, index, message(isLast ? messages.cutDisplay : messages.badRow));
+      const isLast = nextNonBlank(lines, index + 1) === lines.length;
+      return brokenBlock(lines, index, message(isLast ? messages.truncatedDisplay : messages.badRow));
     }
     rows.push({ cells: rowOf(columns, cells), line: lines[index]?.number ?? 0 });
   }
-  const count = Number(/\d+/.exec(text(index))?.[0]);
-  if (count !== rows.length)
-    return broken(lines, index, message(messages.rowCount, { count, found: rows.length }));
-  return { end: index + 1, read: readDisplayRows(head, { columns, rows }, command) };
+  const totalNodes = Number(/\d+/.exec(textAt(index))?.[0]);
+  if (totalNodes !== rows.length)
+    return brokenBlock(lines, index, message(messages.rowCount, { count: totalNodes, found: rows.length }));
+  return { end: index + 1, content: readDisplayRows(headerFields, { columns, rows }, command) };
 }
 
-/** Converts a title to the key that the JSON output uses. */
+/** Converts a title to the key that `tiup cluster display --format json` uses for it. */
 function keyOf(title: string): string {
   return title.toLowerCase().replace(/\W/g, '_');
 }
 
-function instanceCells(header: string, row: string, count: number): string[] | undefined {
-  // The second attempt handles a page that collapsed the spaces, and the third handles empty cells.
-  const tries = [
+/** Splits the row of an instance into `columnCount` cells. Returns undefined if no way of splitting gives that many. */
+function instanceCells(titleLine: string, row: string, columnCount: number): string[] | undefined {
+  // Cells are normally two or more spaces apart. The second attempt handles text from a web page that collapsed the
+  // spaces. The third cuts the row at the positions of the titles, which handles empty cells.
+  const attempts = [
     row.split(/\s{2,}/),
     row.match(/Pending Offline|\S+(?: \(\w+\))*/g) ?? [],
-    cellsBelow(header, row),
+    cellsByTitlePosition(titleLine, row),
   ];
-  return tries.find((cells) => cells.length === count && cells.at(-1) !== '');
+  return attempts.find((cells) => cells.length === columnCount && cells.at(-1) !== '');
 }
 
 /** Splits a row of `--labels` into cells. Each machine has a row of its own above the rows of its stores. */
 function storeCells(row: string): string[] | undefined {
   if (/^\S+$/.test(row)) return [row];
-  const [, figures, labels] = /^\s*((?:\S+\s+){7})(\{.*\})$/.exec(row) ?? [];
-  return figures === undefined || labels === undefined
+  const [, cellsBeforeLabels, labels] = /^\s*((?:\S+\s+){7})(\{.*\})$/.exec(row) ?? [];
+  return cellsBeforeLabels === undefined || labels === undefined
     ? undefined
-    : ['', ...figures.trim().split(/\s+/), labels];
+    : ['', ...cellsBeforeLabels.trim().split(/\s+/), labels];
 }

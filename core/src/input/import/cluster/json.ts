@@ -3,9 +3,16 @@
 import { message } from '../../../base/messages/message';
 import { JsonCursor } from '../../../base/text/json/cursor';
 import { asObject, type JsonObject, parseJsonValue } from '../../../base/text/json/value';
-import { contentOf } from '../../formats/pd/kind';
-import type { Read } from '../inventory';
-import { type Block, broken, found, type Position, type Row, refused } from '../terminal/block';
+import { dumpKindByContent } from '../../formats/pd/kind';
+import type { ImportResult } from '../inventory';
+import {
+  brokenBlock,
+  importedResult,
+  importProblem,
+  type OutputBlock,
+  type PastePosition,
+  type Row,
+} from '../terminal/block';
 import type { Line } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { readDisplayRows } from './display-rows';
@@ -14,69 +21,87 @@ import { isKubectlList, readKubectlList } from './kubectl-json';
 /** Matches the curly quotes that forums and word processors substitute for `"`. */
 const curlyQuotes = /[“”„]/g;
 
-export function readJson({ lines, at, command }: Position): Block | undefined {
-  const first = /^(?:» *)*((?:\{\s*(?:["“”„]|$)|\[\s*(?:\{|$)).*)/s.exec(lines[at]?.text ?? '')?.[1];
-  if (first === undefined) return undefined;
-  const written = takeValue(first, lines, at, (line) => line);
+/**
+ * Reads the JSON value that starts in the given line, possibly after pd-ctl's prompt `»`. Returns undefined if none
+ * starts there. `command` is the command line above it.
+ */
+export function readJson({ lines, lineIndex, command }: PastePosition): OutputBlock | undefined {
+  const firstLine = /^(?:» *)*((?:\{\s*(?:["“”„]|$)|\[\s*(?:\{|$)).*)/s.exec(
+    lines[lineIndex]?.text ?? '',
+  )?.[1];
+  if (firstLine === undefined) return undefined;
+  const unchanged = takeValue(firstLine, lines, lineIndex, (line) => line);
   // Valid JSON may have curly quotes inside a string, so they are replaced only after a syntax error.
-  const { text, end, isWhole } =
-    written.isWhole || written.text.search(curlyQuotes) < 0
-      ? written
-      : takeValue(first, lines, at, (line) => line.replace(curlyQuotes, '"'));
+  const { text, end, isComplete } =
+    unchanged.isComplete || unchanged.text.search(curlyQuotes) < 0
+      ? unchanged
+      : takeValue(firstLine, lines, lineIndex, (line) => line.replace(curlyQuotes, '"'));
   const isDisplay = /^\{\s*"(?:cluster_meta|instances)"/.test(text) && text.includes('"cluster_meta"');
-  const isList = !isDisplay && isKubectlList(text);
-  const kind = isDisplay || isList ? undefined : contentOf(text, 0);
-  const isDump = kind !== undefined && kind !== 'one';
-  if (!isWhole) {
-    const isKnown =
+  const isKubectl = !isDisplay && isKubectlList(text);
+  const dumpKind = isDisplay || isKubectl ? undefined : dumpKindByContent(text, 0);
+  // The kind `one` is the output for a single store or Region, which does not describe a cluster.
+  const isDump = dumpKind !== undefined && dumpKind !== 'one';
+  if (!isComplete) {
+    // Broken JSON is an error only if its start or its command shows that it comes from pd-ctl, TiUP or kubectl.
+    // Other broken JSON is skipped.
+    const isKnownOutput =
       isDisplay ||
-      isList ||
+      isKubectl ||
       isDump ||
       /^\{\s*"(?:count|header)"/.test(text) ||
       /»|ctl\S* pd|pd-ctl/.test(command);
-    return isKnown
-      ? broken(lines, end - 1, message(messages.cutJson))
-      : { end: Math.max(end - 1, at + 1), read: undefined };
+    return isKnownOutput
+      ? brokenBlock(lines, end - 1, message(messages.truncatedJson))
+      : { end: Math.max(end - 1, lineIndex + 1), content: undefined };
   }
-  if (!isDisplay && !isList)
-    return { end, read: isDump ? found({ dumps: [{ kind, text: `${text}\n` }] }) : undefined };
-  const line = lines[at]?.number ?? 0;
+  if (!isDisplay && !isKubectl)
+    return {
+      end,
+      content: isDump ? importedResult({ dumps: [{ kind: dumpKind, text: `${text}\n` }] }) : undefined,
+    };
+  const line = lines[lineIndex]?.number ?? 0;
   const root = asObject(parseJsonValue(text));
-  if (root === undefined) return { end, read: refused(message(messages.cutJson), line) };
-  return { end, read: isList ? readKubectlList(root, line) : readDisplayJson(root, line, command) };
+  if (root === undefined) return { end, content: importProblem(message(messages.truncatedJson), line) };
+  return { end, content: isKubectl ? readKubectlList(root, line) : readDisplayJson(root, line, command) };
 }
 
 /**
- * Returns the text of the JSON value that begins with `first` in line `at`. After a syntax error, it ends with that
- * line.
+ * Returns the text of the JSON value that begins with `firstLine` in line `startIndex`, and the index of the line
+ * after it. `fixLine` is applied to each line first. After a syntax error, the text ends with the faulty line.
  */
-function takeValue(first: string, lines: readonly Line[], at: number, mend: (line: string) => string) {
-  const taken = [mend(first)];
-  function* following(): Generator<string, undefined> {
-    for (let line = lines[at + 1]; line !== undefined; line = lines[at + taken.length]) {
-      const text = `\n${mend(line.text)}`;
-      taken.push(text);
+function takeValue(
+  firstLine: string,
+  lines: readonly Line[],
+  startIndex: number,
+  fixLine: (line: string) => string,
+) {
+  const takenLines = [fixLine(firstLine)];
+  function* followingLines(): Generator<string, undefined> {
+    for (let line = lines[startIndex + 1]; line !== undefined; line = lines[startIndex + takenLines.length]) {
+      const text = `\n${fixLine(line.text)}`;
+      takenLines.push(text);
       yield text;
     }
   }
-  const cursor = new JsonCursor(mend(first), 0, following());
+  const cursor = new JsonCursor(fixLine(firstLine), 0, followingLines());
   cursor.skip();
-  const isWhole = cursor.fault === undefined;
+  const isComplete = cursor.fault === undefined;
   return {
-    text: taken.join('').slice(0, isWhole ? cursor.offset : undefined),
-    end: at + taken.length,
-    isWhole,
+    text: takenLines.join('').slice(0, isComplete ? cursor.offset : undefined),
+    end: startIndex + takenLines.length,
+    isComplete,
   };
 }
 
-function readDisplayJson(root: JsonObject, line: number, command: string): Read {
+function readDisplayJson(root: JsonObject, line: number, command: string): ImportResult {
   const list = root.instances ?? root.labels;
   if (!Array.isArray(list)) return undefined;
   const rows = list.map((item) => ({ cells: plainValues(item), line }));
-  const head = new Map([...plainValues(root), ...plainValues(root.cluster_meta)]);
-  return readDisplayRows(head, { columns: [...(rows[0]?.cells.keys() ?? [])], rows }, command);
+  const headerFields = new Map([...plainValues(root), ...plainValues(root.cluster_meta)]);
+  return readDisplayRows(headerFields, { columns: [...(rows[0]?.cells.keys() ?? [])], rows }, command);
 }
 
+/** Returns the strings, numbers and booleans of an object as text, by their keys. */
 function plainValues(object: unknown): Row {
   const entries = Object.entries(object ?? {}).filter(([, value]) => typeof value !== 'object');
   return new Map(entries.map(([key, value]) => [key, String(value)]));

@@ -1,8 +1,8 @@
 /** Reads the output of `kubectl get pods -o json` and `kubectl get nodes -o json`. */
 
 import { asArray, asObject, type Json, valueAt } from '../../../base/text/json/value';
-import type { Labels, Read } from '../inventory';
-import { found, type Row } from '../terminal/block';
+import type { ImportResult, Labels } from '../inventory';
+import { importedResult, type Row } from '../terminal/block';
 import { readPods } from './pods';
 
 /** Returns whether a JSON text, even a truncated one, begins like a list of Pods or Nodes. */
@@ -14,29 +14,39 @@ export function isKubectlList(text: string): boolean {
   );
 }
 
-/** Reads a list of Pods and Nodes. Returns undefined if it has neither a Node nor a Pod of a TiDB cluster. */
-export function readKubectlList(root: Json, line: number): Read {
-  const ofKind = (kind: string) =>
+/**
+ * Reads a list of Pods and Kubernetes Nodes that starts in line `line`. Returns undefined if the list has no Node,
+ * and also no Pod of a TiDB cluster.
+ */
+export function readKubectlList(root: Json, line: number): ImportResult {
+  const itemsOfKind = (kind: string) =>
     asArray(valueAt(root, ['items'])).filter((item) => textAt(item, 'kind') === kind);
-  const rows = ofKind('Pod').map((pod) => ({ cells: cellsOf(pod), line }));
-  const pods = readPods({ columns: [], rows }, '');
-  const machines = new Map(ofKind('Node').map((node) => [textAt(node, 'metadata', 'name'), labelsIn(node)]));
-  return machines.size === 0 || pods?.ok === false ? pods : found(...(pods?.result ?? []), { machines });
+  const podRows = itemsOfKind('Pod').map((pod) => ({ cells: cellsOf(pod), line }));
+  const podsResult = readPods({ columns: [], rows: podRows }, '');
+  const machines = new Map(
+    itemsOfKind('Node').map((node) => [textAt(node, 'metadata', 'name'), labelsIn(node)]),
+  );
+  // The labels of the Nodes are added to the result for the Pods, unless reading the Pods failed.
+  return machines.size === 0 || podsResult?.ok === false
+    ? podsResult
+    : importedResult(...(podsResult?.result ?? []), { machines });
 }
 
 /** Returns the cells that kubectl's table would show for a Pod (Kubernetes, printers.go, printPod). */
 function cellsOf(pod: Json): Row {
   const containers = asArray(valueAt(pod, ['status', 'containerStatuses']));
-  const ready = containers.filter((container) => valueAt(container, ['ready']) === true);
+  const readyContainers = containers.filter((container) => valueAt(container, ['ready']) === true);
+  // The first of these values that is set is the status.
   const [status = ''] = [
     textAt(pod, 'metadata', 'deletionTimestamp') && 'Terminating',
     textAt(pod, 'status', 'reason'),
-    ...containers.flatMap((one) =>
-      ['waiting', 'terminated'].map((state) => textAt(one, 'state', state, 'reason')),
+    ...containers.flatMap((container) =>
+      ['waiting', 'terminated'].map((state) => textAt(container, 'state', state, 'reason')),
     ),
     textAt(pod, 'status', 'phase'),
   ].filter(Boolean);
-  // The containers of a Pod on a lost Node stay ready. Only the Pod's condition changes.
+  // The containers of a Pod on a lost Node stay ready, and only the Pod's Ready condition changes. Such a Pod is
+  // shown with no ready container.
   const isUnready = asArray(valueAt(pod, ['status', 'conditions'])).some(
     (condition) => textAt(condition, 'type') === 'Ready' && textAt(condition, 'status') !== 'True',
   );
@@ -44,7 +54,7 @@ function cellsOf(pod: Json): Row {
   return new Map([
     ['name', textAt(pod, 'metadata', 'name')],
     ['namespace', textAt(pod, 'metadata', 'namespace')],
-    ['ready', `${isUnready ? 0 : ready.length}/${Math.max(containers.length, isUnready ? 1 : 0)}`],
+    ['ready', `${isUnready ? 0 : readyContainers.length}/${Math.max(containers.length, isUnready ? 1 : 0)}`],
     ['status', status],
     ['node', textAt(pod, 'spec', 'nodeName') || '<none>'],
     ['labels', labels.join(',')],

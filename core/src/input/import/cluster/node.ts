@@ -3,7 +3,8 @@
 import type { Role } from '../../cluster/cluster';
 import type { ImportedNode, Labels } from '../inventory';
 
-const sameName: readonly Role[] = [
+/** The roles that the sources spell as Regionwise does. */
+const sameNameRoles: readonly Role[] = [
   'pd',
   'tidb',
   'tikv',
@@ -17,15 +18,15 @@ const sameName: readonly Role[] = [
   'grafana',
   'alertmanager',
 ];
-const roles = new Map<string, Role>([
-  ...sameName.map((role) => [role, role] as const),
+const roleByName = new Map<string, Role>([
+  ...sameNameRoles.map((role) => [role, role] as const),
   ['cdc', 'ticdc'],
   ['prometheus', 'monitoring'],
 ]);
 
 /** Returns the role for a component's name in TiUP, in SQL or in a Pod's name. */
 export function componentOf(name: string): Role {
-  return roles.get(name.toLowerCase()) ?? 'other';
+  return roleByName.get(name.toLowerCase()) ?? 'other';
 }
 
 export function isAddress(text: string): boolean {
@@ -39,19 +40,21 @@ export function versionOf(text: string | undefined): { version?: string } {
 }
 
 /** Returns the node of a store. The label `engine` marks TiFlash, and is dropped because it is not a location. */
-export function storeNode(address: string, all: Labels): ImportedNode {
-  const { engine, engine_role: engineRole, ...labels } = all;
-  if (!engine?.startsWith('tiflash')) return { component: 'tikv', address, labels: all };
+export function storeNode(address: string, storeLabels: Labels): ImportedNode {
+  const { engine, engine_role: engineRole, ...labels } = storeLabels;
+  if (!engine?.startsWith('tiflash')) return { component: 'tikv', address, labels: storeLabels };
   const mode = engine === 'tiflash_compute' ? 'compute' : engineRole === 'write' ? 'write' : undefined;
   return { component: 'tiflash', address, labels, ...(mode === undefined ? {} : { tiflashMode: mode }) };
 }
 
-/** Parses labels from a list such as `a=1,b=2`. */
+/** Parses labels from a list such as `a=1,b=2`. `separator` stands between a key and its value. */
 export function labelsOf(list: string, separator: string): Labels {
   return Object.fromEntries(
     list.split(',').flatMap((pair) => {
-      const at = pair.indexOf(separator);
-      return at < 1 ? [] : [[pair.slice(0, at).trim(), pair.slice(at + 1).trim()]];
+      const separatorIndex = pair.indexOf(separator);
+      return separatorIndex < 1
+        ? []
+        : [[pair.slice(0, separatorIndex).trim(), pair.slice(separatorIndex + 1).trim()]];
     }),
   );
 }

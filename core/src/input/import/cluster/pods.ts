@@ -2,52 +2,70 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
-import type { ImportedNode, Read } from '../inventory';
+import type { ImportedNode, ImportResult } from '../inventory';
 import type { Table } from '../tables/table';
-import { found, type Row, refused } from '../terminal/block';
+import { importedResult, importProblem, type Row } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import { componentOf, labelsOf } from './node';
 
-/** Matches a Pod's name. TiDB Operator v1 uses `CLUSTER-tikv-0`. v2 uses `GROUP-tikv-` and six letters or digits. */
+/**
+ * Matches a Pod's name. TiDB Operator v1 uses `CLUSTER-tikv-0`. Operator v2 uses `GROUP-tikv-` and six letters or
+ * digits, where GROUP names a group of instances and not the cluster.
+ */
 const podName = /^(.+)-(pd|tidb|tikv|tiflash|tiproxy|ticdc|pump|tso|scheduling)-(?:(\d{1,4})|[a-z\d]{6})$/;
 
 interface Pod {
   readonly node: ImportedNode;
   readonly namespace: string;
+  /** The name of the TiDB cluster. Undefined for a Pod of Operator v2 whose labels are not listed. */
   readonly cluster: string | undefined;
+  /** The part of the name before the component: CLUSTER or GROUP. */
   readonly prefix: string;
 }
 
-/** Returns one inventory for each cluster, or undefined if no Pod belongs to a TiDB cluster. */
-export function readPods({ rows }: Table, command: string): Read {
-  const asked = /\s(?:-n|--namespace)[= ]*([a-z\d][a-z\d-]*)(?:\s|$)/.exec(command)?.[1] ?? '';
-  const named = rows.flatMap(({ cells }) => podOf(cells, asked) ?? []);
-  // `my-tidb-client` looks like a Pod of v2. Accept such a name only if its namespace has a PD or a TiKV of v2.
-  const storing = named.filter(
+/**
+ * Returns the name and the nodes of each cluster, or undefined if no Pod belongs to a TiDB cluster. `command` is the
+ * command line that printed the table.
+ */
+export function readPods({ rows }: Table, command: string): ImportResult {
+  const commandNamespace = /\s(?:-n|--namespace)[= ]*([a-z\d][a-z\d-]*)(?:\s|$)/.exec(command)?.[1] ?? '';
+  const candidates = rows.flatMap(({ cells }) => podOf(cells, commandNamespace) ?? []);
+  // Accept a name in the style of Operator v2 only if its namespace has a PD or a TiKV of v2. An unrelated Pod such
+  // as `my-tidb-client` matches that style too.
+  const v2PdOrTikvPods = candidates.filter(
     ({ cluster, node }) => cluster === undefined && /^(?:pd|tikv)$/.test(node.component),
   );
-  const ofV2 = new Set(storing.map(({ namespace }) => namespace));
-  const pods = named.filter(({ cluster, namespace }) => cluster !== undefined || ofV2.has(namespace));
+  const v2Namespaces = new Set(v2PdOrTikvPods.map(({ namespace }) => namespace));
+  const pods = candidates.filter(
+    ({ cluster, namespace }) => cluster !== undefined || v2Namespaces.has(namespace),
+  );
   if (pods.length === 0) return undefined;
   const clusters = [...groupBy(pods, ({ namespace, cluster }) => `${namespace}/${cluster}`).values()];
-  for (const own of clusters.filter(([{ cluster }]) => cluster === undefined)) {
-    const groups = new Set(own.filter(({ node }) => node.component === 'pd').map(({ prefix }) => prefix));
-    if (groups.size > 1)
-      return refused(message(messages.severalGroups, { names: [...groups].join(', ') }), rows[0]?.line);
+  // Pods without a cluster's name are grouped by namespace. Report a problem if such a namespace has several groups
+  // of PD, because it then has several clusters whose Pods cannot be told apart.
+  for (const clusterPods of clusters.filter(([{ cluster }]) => cluster === undefined)) {
+    const pdGroups = new Set(
+      clusterPods.filter(({ node }) => node.component === 'pd').map(({ prefix }) => prefix),
+    );
+    if (pdGroups.size > 1)
+      return importProblem(
+        message(messages.severalGroups, { names: [...pdGroups].join(', ') }),
+        rows[0]?.line,
+      );
   }
-  return found(
-    ...clusters.map((own) => {
-      const [{ cluster, namespace }] = own;
+  return importedResult(
+    ...clusters.map((clusterPods) => {
+      const [{ cluster, namespace }] = clusterPods;
       return {
         ...(cluster === undefined ? {} : { name: cluster }),
         namespace,
-        nodes: own.map(({ node }) => node),
+        nodes: clusterPods.map(({ node }) => node),
       };
     }),
   );
 }
 
-function podOf(cells: Row, namespace: string): Pod | undefined {
+function podOf(cells: Row, defaultNamespace: string): Pod | undefined {
   const [address, prefix = '', component = '', ordinal] =
     podName.exec(cells.get('name')?.replace(/^pod\//, '') ?? '') ?? [];
   if (address === undefined) return undefined;
@@ -61,7 +79,7 @@ function podOf(cells: Row, namespace: string): Pod | undefined {
     state: status === 'Running' && ready !== containers ? 'NotReady' : status,
     ...(machine === '<none>' ? {} : { machine }),
   };
-  const labelled = labelsOf(cells.get('labels') ?? '', '=')['pingcap.com/cluster'];
-  const cluster = labelled ?? (ordinal === undefined ? undefined : prefix);
-  return { node, namespace: cells.get('namespace') ?? namespace, cluster, prefix };
+  const clusterLabel = labelsOf(cells.get('labels') ?? '', '=')['pingcap.com/cluster'];
+  const cluster = clusterLabel ?? (ordinal === undefined ? undefined : prefix);
+  return { node, namespace: cells.get('namespace') ?? defaultNamespace, cluster, prefix };
 }

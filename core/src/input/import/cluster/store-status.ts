@@ -3,17 +3,18 @@
 import { message } from '../../../base/messages/message';
 import { isObject, parseJsonValue } from '../../../base/text/json/value';
 import { parseReadableSize } from '../../../base/units/bytes';
-import type { ImportedNode, Labels, Read } from '../inventory';
+import type { ImportedNode, ImportResult, Labels } from '../inventory';
 import { cellOf, numberOf, type Table } from '../tables/table';
-import { found, type Row, refused } from '../terminal/block';
+import { importedResult, importProblem, type Row } from '../terminal/block';
 import { messages } from '../terminal/messages';
 import { isAddress, storeNode, versionOf } from './node';
 
-const figures = ['leader', 'region'].flatMap((of) =>
-  ['count', 'weight', 'score', 'size'].map((what) => `${of}_${what}`),
+/** The numeric columns, such as `leader_count`, that have the same name in a dump. */
+const numericColumns = ['leader', 'region'].flatMap((prefix) =>
+  ['count', 'weight', 'score', 'size'].map((suffix) => `${prefix}_${suffix}`),
 );
 const isSize = (text: string) => /B$/i.test(text) && parseReadableSize(text) !== undefined;
-const checks: Readonly<Record<string, (text: string) => boolean>> = {
+const validatorByColumn: Readonly<Record<string, (text: string) => boolean>> = {
   store_id: (text) => /^\d+$/.test(text),
   address: isAddress,
   store_state_name: (text) => /^(?:up|offline|tombstone|disconnected|down)$/i.test(text),
@@ -22,49 +23,56 @@ const checks: Readonly<Record<string, (text: string) => boolean>> = {
   available: isSize,
 };
 
+/** Returns whether the columns are those of TIKV_STORE_STATUS. A query may have selected only some of them. */
 export function isStoreStatus(columns: readonly string[]): boolean {
-  const own = ['store_id', 'store_state', 'store_state_name', 'leader_count', 'region_count'];
+  const distinctiveColumns = ['store_id', 'store_state', 'store_state_name', 'leader_count', 'region_count'];
   const has = (column: string) => columns.includes(column);
   return (
     has('address') &&
     !has('region_id') &&
-    (own.some(has) || has('label') || (has('capacity') && has('available')))
+    (distinctiveColumns.some(has) || has('label') || (has('capacity') && has('available')))
   );
 }
 
-/** Returns the stores as nodes, and also as a dump if they have ids. Times are omitted, because SQL prints no time zone. */
-export function readStoreStatus({ columns, rows }: Table): Read {
+/**
+ * Returns the stores as nodes, and also as a dump if they have ids. The dump omits the timestamps, because SQL prints
+ * no time zone.
+ */
+export function readStoreStatus({ columns, rows }: Table): ImportResult {
   for (const { cells, line } of rows) {
-    for (const [column, isValid] of Object.entries(checks)) {
+    for (const [column, isValid] of Object.entries(validatorByColumn)) {
       const value = cells.get(column);
       if (value === undefined || isValid(value)) continue;
-      return refused(message(messages.badValue, { column: column.toUpperCase(), value }), line);
+      return importProblem(message(messages.badValue, { column: column.toUpperCase(), value }), line);
     }
   }
   const stores = rows.map(({ cells }) => storeOf(cells));
-  const living = stores.filter(({ node }) => node.state?.toLowerCase() !== 'tombstone');
-  const lacking = [
+  const nonTombstones = stores.filter(({ node }) => node.state?.toLowerCase() !== 'tombstone');
+  const warningsIfMissing = [
     ['store_state_name', messages.noStateColumn],
     ['label', messages.noLabelColumn],
     ['store_id', messages.noIdColumn],
   ] as const;
   const dump = { count: stores.length, stores: stores.map(({ entry }) => entry) };
   const text = `${JSON.stringify(dump, undefined, 2)}\n`;
-  return found({
-    ...versionOf(living.find(({ node }) => node.component === 'tikv')?.entry.store.version),
-    nodes: living.map(({ node }) => node),
+  return importedResult({
+    ...versionOf(nonTombstones.find(({ node }) => node.component === 'tikv')?.entry.store.version),
+    nodes: nonTombstones.map(({ node }) => node),
     ...(columns.includes('store_id') ? { dumps: [{ kind: 'stores', text, isDerived: true }] } : {}),
-    warnings: lacking
+    warnings: warningsIfMissing
       .filter(([column]) => !columns.includes(column))
       .map(([, template]) => message(template)),
   });
 }
 
+/** Converts a row to a node, and to the store's entry in the output of `pd-ctl store`. */
 function storeOf(cells: Row) {
   const address = cells.get('address') ?? '';
-  const byPort: Labels = address.endsWith(':3930') ? { engine: 'tiflash' } : {};
-  const labels = cells.has('label') ? (labelsIn(cells.get('label') ?? '') ?? {}) : byPort;
-  // STORE_STATE is 0 for Up, Down and Disconnected alike, so 0 gives no state.
+  // Without the column LABEL, only TiFlash's default port shows that a store is TiFlash.
+  const labelsFromPort: Labels = address.endsWith(':3930') ? { engine: 'tiflash' } : {};
+  const labels = cells.has('label') ? (labelsIn(cells.get('label') ?? '') ?? {}) : labelsFromPort;
+  // Without STORE_STATE_NAME, the state comes from the number in STORE_STATE: 1 is Offline and 2 is Tombstone. The
+  // number 0 gives no state, because it stands for Up, Down and Disconnected alike.
   const state =
     cellOf(cells, 'store_state_name') ??
     [undefined, 'Offline', 'Tombstone'][numberOf(cells, 'store_state') ?? 0];
@@ -88,7 +96,7 @@ function storeOf(cells: Row) {
     capacity,
     available,
     used_size: usedBytes === undefined ? undefined : `${Number((usedBytes / 2 ** 30).toFixed(3))}GiB`,
-    ...Object.fromEntries(figures.map((column) => [column, numberOf(cells, column)])),
+    ...Object.fromEntries(numericColumns.map((column) => [column, numberOf(cells, column)])),
     uptime: cellOf(cells, 'uptime'),
   };
   return { node, entry: { store, status } };

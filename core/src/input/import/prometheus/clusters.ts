@@ -13,32 +13,39 @@ export interface MonitoredCluster {
 }
 
 /**
- * The labels that name a cluster. TiDB Operator sets `tidb_cluster`. TiUP's `cluster` appears only if one Prometheus
- * collects from several.
+ * The labels that name a cluster. TiDB Operator sets `tidb_cluster`. TiUP's label `cluster` appears only if one
+ * Prometheus collects from several clusters.
  */
 const namingLabels = ['k8s_cluster', 'tidb_cluster', 'cluster'];
 
-/** Returns the cluster with this name, or the only cluster. Otherwise returns a message that lists the clusters. */
-export function* chooseCluster(wanted: string | undefined): QuerySteps<MonitoredCluster | Message> {
+/**
+ * Returns the cluster called `wantedName`, or the only cluster if no name is given. Otherwise returns a message that
+ * lists the clusters. Each `yield` sends a query to Prometheus and receives its series.
+ */
+export function* chooseCluster(wantedName: string | undefined): QuerySteps<MonitoredCluster | Message> {
   const metrics = '{__name__=~"tidb_server_maxprocs|tidb_executor_statement_total|tikv_store_size_bytes"}';
-  const all = yield { query: `count by (${namingLabels.join(', ')}, kubernetes_namespace) (${metrics})` };
-  if (all.length === 0) return message(messages.noData);
-  const byName = new Map(all.map(({ labels }) => [nameOf(labels), labels]));
-  const names = [...byName.keys()].sort();
-  const listed = names.map((name) => name || '""').join(', ');
-  const [labels, other] =
-    wanted !== undefined && byName.has(wanted)
-      ? [byName.get(wanted)]
-      : [...byName.values()].filter(({ cluster }) => wanted === undefined || cluster === wanted);
-  if (other !== undefined) return message(messages.severalClusters, { names: listed });
+  const series = yield { query: `count by (${namingLabels.join(', ')}, kubernetes_namespace) (${metrics})` };
+  if (series.length === 0) return message(messages.noData);
+  const labelsByName = new Map(series.map(({ labels }) => [nameOf(labels), labels]));
+  const names = [...labelsByName.keys()].sort();
+  const nameList = names.map((name) => name || '""').join(', ');
+  // A name matches the full name from `nameOf`, or else the label `cluster` alone.
+  const [labels, secondMatch] =
+    wantedName !== undefined && labelsByName.has(wantedName)
+      ? [labelsByName.get(wantedName)]
+      : [...labelsByName.values()].filter(
+          ({ cluster }) => wantedName === undefined || cluster === wantedName,
+        );
+  if (secondMatch !== undefined) return message(messages.severalClusters, { names: nameList });
   if (labels === undefined) {
     return names.join('') === ''
       ? message(messages.noClusterNames)
-      : message(messages.noSuchCluster, { name: wanted ?? '', names: listed });
+      : message(messages.noSuchCluster, { name: wantedName ?? '', names: nameList });
   }
-  const naming = labels.tidb_cluster === undefined ? namingLabels : namingLabels.slice(0, 2);
+  // `tidb_cluster` identifies the cluster, so `cluster` is left out of the selector if both exist.
+  const selectingLabels = labels.tidb_cluster === undefined ? namingLabels : namingLabels.slice(0, 2);
   return {
-    labels: Object.fromEntries(naming.map((name) => [name, labels[name] ?? ''])),
+    labels: Object.fromEntries(selectingLabels.map((name) => [name, labels[name] ?? ''])),
     namespace: labels.kubernetes_namespace,
     name: labels.cluster,
   };

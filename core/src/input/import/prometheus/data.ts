@@ -1,68 +1,79 @@
-/** Measures how much data a cluster holds, and how fast the data grows. */
+/**
+ * Measures how much data a cluster holds, and how fast the data grows. Each `yield` sends a query to Prometheus and
+ * receives its series. The `survey` builds the selectors and collects the results.
+ */
 
 import { printBytes, printDuration } from '../../../base/units/print';
 import { messages } from './messages';
-import { lastValue, type QuerySteps, type Sample } from './query';
+import { lastValue, type QuerySteps, type TimeSample } from './query';
 import { dateOf, daySeconds, type Survey } from './survey';
 
 const mib = 1024 ** 2;
-const pointsMost = 240;
-const storeStatus = 'pd_scheduler_store_status';
-const storeSize = 'tikv_store_size_bytes';
+/** The number of steps into which a query of the history is divided. */
+const maxSteps = 240;
+const storeStatusMetric = 'pd_scheduler_store_status';
+const storeSizeMetric = 'tikv_store_size_bytes';
 
 /** Measures `workload.data`, `workload.growth`, `observed.regions` and `observed.storeUsed`. */
 export function* measureData(survey: Survey): QuerySteps<void> {
-  // PD's leader sizes are one copy before compression, in MiB. `max` removes duplicates from a former PD leader.
-  const logical = `sum(max by (store) (${survey.select(storeStatus, { type: 'leader_size' })})) * ${mib} > 0`;
-  const used = survey.once(survey.select(storeSize, { type: 'used' }));
-  const regions = `max(${survey.select('pd_cluster_status', { type: 'leader_count' })})`;
-  const values = [
-    ['workload.data', logical, storeStatus, printBytes],
-    ['observed.regions', regions, 'pd_cluster_status', String],
-    ['observed.storeUsed', `avg(${used})`, storeSize, printBytes],
+  // The logical size is that of one copy before compression, which is the sum of PD's leader sizes, in MiB. `max`
+  // removes duplicates from a former PD leader.
+  const logicalBytesQuery = `sum(max by (store) (${survey.select(storeStatusMetric, { type: 'leader_size' })})) * ${mib} > 0`;
+  const usedBytesQuery = survey.deduplicated(survey.select(storeSizeMetric, { type: 'used' }));
+  const regionCountQuery = `max(${survey.select('pd_cluster_status', { type: 'leader_count' })})`;
+  const measurements = [
+    ['workload.data', logicalBytesQuery, storeStatusMetric, printBytes],
+    ['observed.regions', regionCountQuery, 'pd_cluster_status', String],
+    ['observed.storeUsed', `avg(${usedBytesQuery})`, storeSizeMetric, printBytes],
   ] as const;
-  for (const [key, query, metric, print] of values) {
+  for (const [key, query, metric, print] of measurements) {
     const value = lastValue((yield { query, time: survey.now })[0]) ?? 0;
     if (value > 0) survey.add(key, print(value), messages.metric, { metric });
     else survey.warn(messages.noMetric, { metric, key });
   }
-  const ofLeaders = yield* historyOf(logical, survey);
-  const history = ofLeaders ?? (yield* historyOf(`sum(${used}) > 0`, survey));
-  if (history === undefined) survey.warn(messages.noMetric, { metric: storeSize, key: 'workload.growth' });
-  else addGrowth(survey, history, ofLeaders !== undefined);
+  const logicalHistory = yield* historyOf(logicalBytesQuery, survey);
+  const history = logicalHistory ?? (yield* historyOf(`sum(${usedBytesQuery}) > 0`, survey));
+  if (history === undefined)
+    survey.warn(messages.noMetric, { metric: storeSizeMetric, key: 'workload.growth' });
+  else addGrowth(survey, history, logicalHistory !== undefined);
 }
 
 interface History {
-  readonly samples: readonly Sample[];
+  /** Pairs of a time in seconds and a value. */
+  readonly samples: readonly TimeSample[];
   /** Seconds between two samples. */
   readonly step: number;
 }
 
-/** Queries the history of a value. If it covers less than half of the period, queries that part again with a finer step. */
+/**
+ * Queries the history of a value. If data exists for less than half of the period, queries the part with data again
+ * with a finer step.
+ */
 function* historyOf(query: string, { start, now }: Survey): QuerySteps<History | undefined> {
-  function* since(from: number): QuerySteps<History | undefined> {
-    const step = Math.max(1, Math.ceil((now - from) / pointsMost));
-    const [series] = yield { query, range: { start: now - step * pointsMost, end: now, step } };
+  function* querySince(from: number): QuerySteps<History | undefined> {
+    const step = Math.max(1, Math.ceil((now - from) / maxSteps));
+    const [series] = yield { query, range: { start: now - step * maxSteps, end: now, step } };
     return series && { samples: series.samples, step };
   }
   for (let from = start; ; ) {
-    const history = yield* since(from);
-    const first = history?.samples[0]?.[0] ?? from;
-    if (history === undefined || history.step === 1 || first - history.step <= (from + now) / 2)
+    const history = yield* querySince(from);
+    const firstTime = history?.samples[0]?.[0] ?? from;
+    if (history === undefined || history.step === 1 || firstTime - history.step <= (from + now) / 2)
       return history;
-    from = first - history.step;
+    from = firstTime - history.step;
   }
 }
 
 /**
- * Records `workload.growth`. Bytes on disk differ from the plan's logical bytes, so their growth is given as a
- * percentage.
+ * Records `workload.growth`. The growth of the logical size is given in bytes a day. A history of bytes on disk gives a
+ * percentage a year instead, because the plan counts logical bytes.
  */
 function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolean): void {
-  // One sample covers no time, however long the step is.
-  const covered = (samples.length - 1) * step + Math.min(step, 3600);
-  if (covered < 7 * daySeconds) {
-    survey.warn(messages.shortGrowth, { duration: printDuration(covered * 1000, 'exact') });
+  // A history covers the time between its samples, plus one step of at most an hour. So a single sample with a long
+  // step does not count as a long history.
+  const coveredSeconds = (samples.length - 1) * step + Math.min(step, 3600);
+  if (coveredSeconds < 7 * daySeconds) {
+    survey.warn(messages.shortGrowth, { duration: printDuration(coveredSeconds * 1000, 'exact') });
     return;
   }
   const { slope, last } = fitLine(samples);
@@ -71,26 +82,28 @@ function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolea
     survey.warn(messages.shrinks, { since });
     return;
   }
-  const value =
+  const growthText =
     isLogical && slope > 0
       ? `${printBytes(slope * daySeconds)}/day`
       : `${Number(((slope * 365 * daySeconds * 100) / last).toPrecision(3))} %/year`;
-  survey.add('workload.growth', value, messages.fitted, {
-    metric: isLogical ? storeStatus : storeSize,
+  survey.add('workload.growth', growthText, messages.fitted, {
+    metric: isLogical ? storeStatusMetric : storeSizeMetric,
     since,
   });
-  // A jump in the history gives the whole a slope that its two halves do not have.
+  // Warn if the growth is uneven, as after a bulk load. The fitted slope is compared with three other slopes: those of
+  // the two halves of the history, and that from the first to the last sample. The growth is uneven if any of them
+  // differs by more than 50 %. A change of 1 % of the size is tolerated as noise.
   const middle = samples.length >> 1;
   const halves = [samples.slice(0, middle), samples.slice(middle)];
-  const noise = (0.01 * last) / covered;
-  const apart = halves.map((half) => Math.abs(fitLine(half).slope - slope));
+  const noiseSlope = (0.01 * last) / coveredSeconds;
+  const halfDeviations = halves.map((half) => Math.abs(fitLine(half).slope - slope));
   const [first = [0, 0], latest = first] = [samples[0], samples.at(-1)];
-  const overall = (latest[1] - first[1]) / (latest[0] - first[0]);
-  if (Math.max(...apart, Math.abs(overall - slope)) > slope / 2 + noise)
+  const endToEndSlope = (latest[1] - first[1]) / (latest[0] - first[0]);
+  if (Math.max(...halfDeviations, Math.abs(endToEndSlope - slope)) > slope / 2 + noiseSlope)
     survey.warn(messages.uneven, { since });
 }
 
-interface Line {
+interface FittedLine {
   /** The change of the value per second. */
   readonly slope: number;
   /** The line's value at the last sample. */
@@ -101,7 +114,7 @@ interface Line {
  * Fits a Theil-Sen line, whose slope is the median of the slopes between all pairs of samples. It is robust to gaps
  * and outliers. It needs two samples at different times, and takes quadratic time.
  */
-function fitLine(samples: readonly Sample[]): Line {
+function fitLine(samples: readonly TimeSample[]): FittedLine {
   const slope = median(
     samples.flatMap(([time, value], index) =>
       samples.slice(index + 1).map(([laterTime, laterValue]) => (laterValue - value) / (laterTime - time)),

@@ -1,87 +1,115 @@
-/** Measures the peak query rate, and the cluster's load at that peak. */
+/**
+ * Measures the peak query rate, and the cluster's load at that peak. Each `yield` sends a query to Prometheus and
+ * receives its series. The `survey` builds the selectors and collects the results.
+ */
 
 import { sum } from '../../../base/collections/sum';
 import { roleName } from '../../../base/facts/roles';
 import { printDuration, printNumber, printShare } from '../../../base/units/print';
 import { coresMetric, type Machines } from './machines';
 import { messages } from './messages';
-import { lastValue, type QuerySteps, type Sample, valuesBy } from './query';
+import { lastValue, type QuerySteps, type TimeSample, valuesBy } from './query';
 import { dateOf, daySeconds, type Survey, timeOf } from './survey';
 
-const statements = 'tidb_executor_statement_total';
+const statementsMetric = 'tidb_executor_statement_total';
+/** The seconds between two samples, which is also the window of each rate. */
 const step = 300;
-/** The period of one range query. It keeps the query far below Prometheus's limits on steps, samples and time. */
+/**
+ * The period of one range query. The history is queried in such parts, to stay far below Prometheus's limits on
+ * steps, samples and time.
+ */
 const partSeconds = 3 * daySeconds;
 
 /** Measures `qps`, `reads` and `connections` of the workload, and the CPU use at the peak. */
 export function* measureLoad(survey: Survey, { cores, counts }: Machines): QuerySteps<void> {
-  const ratesOf = (metric: string) => survey.once(`rate(${survey.select(metric)}[${step}s])`);
-  const rates = ratesOf(statements);
-  const history: Sample[] = [];
+  const ratesOf = (metric: string) => survey.deduplicated(`rate(${survey.select(metric)}[${step}s])`);
+  const rates = ratesOf(statementsMetric);
+  const history: TimeSample[] = [];
   for (let start = Math.ceil(survey.start / step) * step; start <= survey.now; start += partSeconds) {
     const range = { start, end: Math.min(start + partSeconds - step, survey.now), step };
     history.push(...((yield { query: `sum(${rates})`, range })[0]?.samples ?? []));
   }
   const [first] = history;
   if (first === undefined) {
-    survey.warn(messages.noMetric, { metric: statements, key: 'workload.qps' });
+    survey.warn(messages.noMetric, { metric: statementsMetric, key: 'workload.qps' });
     return;
   }
   const since = dateOf(first[0]);
+  // A sample is a pair of a time and a value. Find the sample with the highest value.
   const [time, qps] = history.reduce((peak, sample) => (sample[1] >= peak[1] ? sample : peak));
   if (qps < 1) {
     survey.warn(messages.idle, { since });
     return;
   }
   warnOfGaps(survey, history);
-  const at = { time: timeOf(time) };
-  survey.add('workload.qps', String(Math.round(qps)), messages.peak, { since, ...at });
-  const mix = valuesBy('type', yield { query: `sum by (type) (${rates})`, time });
-  if (mix.size > 0)
-    survey.add('workload.reads', printShare(readShare(mix), 'exact').text, messages.atPeak, at);
-  const [open] = yield { query: `sum(${survey.once(survey.select('tidb_server_connections'))})`, time };
-  const connections = Math.round(lastValue(open) ?? 0);
-  if (connections > 0) survey.add('workload.connections', String(connections), messages.atPeak, at);
-  survey.add('observed.qps', String(Math.round(qps)), messages.atPeak, at);
-  for (const [role, all] of cores) {
+  const peakTimeArgs = { time: timeOf(time) };
+  survey.add('workload.qps', String(Math.round(qps)), messages.peak, { since, ...peakTimeArgs });
+  const ratesByType = valuesBy('type', yield { query: `sum by (type) (${rates})`, time });
+  if (ratesByType.size > 0)
+    survey.add(
+      'workload.reads',
+      printShare(readShare(ratesByType), 'exact').text,
+      messages.atPeak,
+      peakTimeArgs,
+    );
+  const [connectionSeries] = yield {
+    query: `sum(${survey.deduplicated(survey.select('tidb_server_connections'))})`,
+    time,
+  };
+  const connections = Math.round(lastValue(connectionSeries) ?? 0);
+  if (connections > 0) survey.add('workload.connections', String(connections), messages.atPeak, peakTimeArgs);
+  survey.add('observed.qps', String(Math.round(qps)), messages.atPeak, peakTimeArgs);
+  for (const [role, totalCores] of cores) {
     const [key, metric] = [`observed.${role}Cpu`, 'process_cpu_seconds_total'];
     const query = `sum by (instance) (${ratesOf(metric)} and on (instance) ${survey.select(coresMetric[role])})`;
-    const byInstance = valuesBy('instance', yield { query, time });
-    const used = sum([...byInstance.values()]);
-    const count = counts.get(role) ?? 0;
-    if (byInstance.size > count)
-      survey.warn(messages.fewerNodes, { name: roleName(role), before: byInstance.size, count, key });
-    // The plan's share refers to today's machines, even if the cluster was resized since the peak.
-    const args = { used: printNumber(used), cores: all };
-    if (used > 0)
-      survey.add(key, printShare(Math.min(1, used / all), 'exact').text, messages.cpuAtPeak, args);
+    const usedCoresByInstance = valuesBy('instance', yield { query, time });
+    const usedCores = sum([...usedCoresByInstance.values()]);
+    const instancesToday = counts.get(role) ?? 0;
+    if (usedCoresByInstance.size > instancesToday)
+      survey.warn(messages.fewerNodes, {
+        name: roleName(role),
+        before: usedCoresByInstance.size,
+        count: instancesToday,
+        key,
+      });
+    // The plan gives the CPU use as a share of today's machines, so divide by today's cores even if the cluster was
+    // resized since the peak.
+    const args = { used: printNumber(usedCores), cores: totalCores };
+    if (usedCores > 0)
+      survey.add(
+        key,
+        printShare(Math.min(1, usedCores / totalCores), 'exact').text,
+        messages.cpuAtPeak,
+        args,
+      );
     else survey.warn(messages.noMetric, { metric, key });
   }
 }
 
 /**
- * Returns the share of statements that do not write, from their rates by type. The cost of a write is fitted to
- * sysbench, which counts BEGIN and COMMIT as writes. They count here too, but at most two for each statement that
- * changes rows.
+ * Returns the share of statements that do not write, from their rates by type. BEGIN and COMMIT count as writes, but
+ * at most two of them for each statement that changes rows. The reason is that Regionwise's cost of a write is fitted
+ * to sysbench, which counts them as writes.
  */
 export function readShare(rates: ReadonlyMap<string, number>): number {
   const rateOf = (types: Iterable<string>) => sum([...types].map((type) => rates.get(type) ?? 0));
-  const changes = rateOf(['Insert', 'Replace', 'Update', 'Delete', 'LoadData']);
-  const writes = changes + Math.min(2 * changes, rateOf(['Begin', 'Commit', 'Rollback']));
+  const rowChanges = rateOf(['Insert', 'Replace', 'Update', 'Delete', 'LoadData']);
+  const writes = rowChanges + Math.min(2 * rowChanges, rateOf(['Begin', 'Commit', 'Rollback']));
   return Math.max(0, Number((1 - writes / rateOf(rates.keys())).toFixed(3)));
 }
 
-function warnOfGaps(survey: Survey, history: readonly Sample[]): void {
+/** Warns if samples are missing from the history, and if it is shorter than a week. */
+function warnOfGaps(survey: Survey, history: readonly TimeSample[]): void {
   const gaps = history
     .map(([time], index) => ({ time, seconds: (history[index + 1]?.[0] ?? survey.now) - time - step }))
     .filter(({ seconds }) => seconds > 0);
-  const missing = gaps.reduce((all, { seconds }) => all + seconds, 0);
+  const missingSeconds = gaps.reduce((total, { seconds }) => total + seconds, 0);
   if (gaps[0] !== undefined)
     survey.warn(messages.gaps, {
-      duration: printDuration(missing * 1000, 'exact'),
+      duration: printDuration(missingSeconds * 1000, 'exact'),
       time: timeOf(gaps[0].time + step),
     });
-  const covered = history.length * step;
-  if (covered + missing < 7 * daySeconds - step)
-    survey.warn(messages.shortPeak, { duration: printDuration(covered * 1000, 'exact') });
+  const coveredSeconds = history.length * step;
+  if (coveredSeconds + missingSeconds < 7 * daySeconds - step)
+    survey.warn(messages.shortPeak, { duration: printDuration(coveredSeconds * 1000, 'exact') });
 }

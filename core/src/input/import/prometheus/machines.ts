@@ -1,4 +1,7 @@
-/** Measures the current hardware of TiDB and TiKV from their metrics. */
+/**
+ * Measures the current hardware of TiDB and TiKV from their metrics. Each `yield` sends a query to Prometheus and
+ * receives its series. The `survey` builds the selectors and collects the results.
+ */
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
@@ -11,13 +14,19 @@ import { daySeconds, type Survey } from './survey';
 const measuredRoles = ['tidb', 'tikv'] as const;
 export type MeasuredRole = (typeof measuredRoles)[number];
 
-/** The metric of the cores that a process may use. Only that component has it, so it also identifies the instances. */
+/**
+ * For each role, the metric of the cores that a process may use. No other role has that metric, so it also identifies
+ * the role's instances.
+ */
 export const coresMetric = { tidb: 'tidb_server_maxprocs', tikv: 'tikv_server_cpu_cores_quota' } as const;
 
 export interface Machines {
-  /** The total cores of each component's machines, as written to the plan. */
+  /**
+   * The total cores of each role: its number of machines times the cores of its smallest machine. The plan gets the
+   * cores of the smallest machine too.
+   */
   readonly cores: ReadonlyMap<MeasuredRole, number>;
-  /** The number of instances of each component, including those that are down. */
+  /** The number of instances of each role, including those that are down. */
   readonly counts: ReadonlyMap<MeasuredRole, number>;
   /** The TiDB instances, as `HOST:STATUS_PORT` or as Pod names. */
   readonly tidbInstances: readonly string[];
@@ -26,12 +35,12 @@ export interface Machines {
 }
 
 /** How far back, in seconds, to search for the cores of an instance that is down. */
-const downSecondsMost = 30 * daySeconds;
+const downLookbackSeconds = 30 * daySeconds;
 
 /** Measures `cpu` and `memory` below `hardware.tidb` and `hardware.tikv`, and `hardware.tikv.disk`. */
 export function* measureMachines(survey: Survey): QuerySteps<Machines> {
   function* byInstance(metric: string, labels = {}, aggregate = 'max'): QuerySteps<Map<string, number>> {
-    const query = `${aggregate} by (instance) (${survey.once(survey.select(metric, labels))})`;
+    const query = `${aggregate} by (instance) (${survey.deduplicated(survey.select(metric, labels))})`;
     return valuesBy('instance', yield { query, time: survey.now });
   }
   const hostCores = byHost(yield* byInstance('node_cpu_seconds_total', { mode: 'idle' }, 'count'));
@@ -48,20 +57,21 @@ export function* measureMachines(survey: Survey): QuerySteps<Machines> {
     const instances = new Map([...running, ...stopped]);
     counts.set(role, instances.size);
     if (role === 'tidb') tidbInstances = [...instances.keys()].sort();
-    const quotas = byHost(instances);
-    const hosts = [...quotas.keys()];
+    const coreQuotas = byHost(instances);
+    const hosts = [...coreQuotas.keys()];
     // A machine that is down does not report its cores, so only the running machines are measured.
-    const answering = running.size === 0 ? hosts : [...byHost(running).keys()];
-    const cpu = answering.map((host) => usable(quotas.get(host), hostCores.get(host)));
-    const least = addSmallest(survey, `hardware.${role}.cpu`, cpu, coresMetric[role], String);
-    if (least !== undefined) cores.set(role, least * hosts.length);
+    const runningHosts = running.size === 0 ? hosts : [...byHost(running).keys()];
+    const cpu = runningHosts.map((host) => usableAmount(coreQuotas.get(host), hostCores.get(host)));
+    const minCores = addSmallest(survey, `hardware.${role}.cpu`, cpu, coresMetric[role], String);
+    if (minCores !== undefined) cores.set(role, minCores * hosts.length);
     const memory = hosts.map((host) =>
-      usable(role === 'tikv' ? memoryQuotas.get(host) : undefined, hostMemory.get(host)),
+      usableAmount(role === 'tikv' ? memoryQuotas.get(host) : undefined, hostMemory.get(host)),
     );
     addSmallest(survey, `hardware.${role}.memory`, memory, 'node_memory_MemTotal_bytes', printBinary);
   }
   const disks = [...byHost(yield* byInstance('tikv_store_size_bytes', { type: 'capacity' })).values()];
-  // The metrics do not show whether the stores of one machine share a disk.
+  // The metrics do not show whether the stores of one machine share a disk, so the disk is measured only if each
+  // machine has one store.
   if (disks.every(({ length }) => length === 1))
     addSmallest(survey, 'hardware.tikv.disk', disks.flat(), 'tikv_store_size_bytes', printBinary);
   if (down.size > 0) survey.warn(messages.down, { instances: [...down].sort().join(', ') });
@@ -69,17 +79,17 @@ export function* measureMachines(survey: Survey): QuerySteps<Machines> {
 }
 
 /**
- * Returns the last known cores of the instances that are down. These have `up` at 0, while a removed instance has no
- * `up`.
+ * Returns the last known cores of the instances that are down. Their metric `up` is 0, while a removed instance has
+ * no such metric.
  */
 function* coresOfDown(survey: Survey, role: MeasuredRole): QuerySteps<Map<string, number>> {
-  const isDown = `max by (instance) (${survey.select('up')}) == 0`;
+  const downQuery = `max by (instance) (${survey.select('up')}) == 0`;
   const time = survey.now;
-  if ((yield { query: isDown, time }).length === 0) return new Map();
-  const before = `max_over_time(${survey.select(coresMetric[role])}[${downSecondsMost}s])`;
+  if ((yield { query: downQuery, time }).length === 0) return new Map();
+  const pastCoresQuery = `max_over_time(${survey.select(coresMetric[role])}[${downLookbackSeconds}s])`;
   return valuesBy(
     'instance',
-    yield { query: `max by (instance) (${before}) and on (instance) (${isDown})`, time },
+    yield { query: `max by (instance) (${pastCoresQuery}) and on (instance) (${downQuery})`, time },
   );
 }
 
@@ -88,6 +98,7 @@ export function tidbNodes(survey: Survey, { tidbInstances, down }: Machines): Im
   return tidbInstances.map((instance) => {
     const state = down.has(instance) && { state: 'Down' };
     const host = hostOf(instance);
+    // An instance without a port is a Pod.
     if (host === instance) return { component: 'tidb', address: instance, ...state };
     const statusPort = Number(instance.slice(host.length + 1));
     const port = statusPort > 6080 ? statusPort - 6080 : 4000;
@@ -104,15 +115,26 @@ function hostOf(instance: string): string {
 
 function byHost(values: ReadonlyMap<string, number>): Map<string, number[]> {
   const hosts = groupBy([...values], ([instance]) => hostOf(instance));
-  return new Map([...hosts].map(([host, own]) => [host, own.map(([, value]) => value)]));
+  return new Map([...hosts].map(([host, hostValues]) => [host, hostValues.map(([, value]) => value)]));
 }
 
-/** Returns the sum of the quotas, capped at the machine's size. An instance without a limit reports its whole machine. */
-function usable(quotas: readonly number[] | undefined, machine: readonly number[] | undefined): number {
-  if (quotas === undefined) return machine?.[0] ?? 0;
-  return Math.min(sum(quotas), machine?.[0] ?? Math.max(...quotas));
+/**
+ * Returns how much of a resource the instances of one machine may use: the sum of their quotas, capped at the
+ * machine's size. That size is the first of `machineSizes`. If it is unknown, the largest quota is the cap, because an
+ * instance without a limit reports its whole machine as its quota.
+ */
+function usableAmount(
+  quotas: readonly number[] | undefined,
+  machineSizes: readonly number[] | undefined,
+): number {
+  if (quotas === undefined) return machineSizes?.[0] ?? 0;
+  return Math.min(sum(quotas), machineSizes?.[0] ?? Math.max(...quotas));
 }
 
+/**
+ * Records the smallest positive value under the plan's `key`, and returns it. Warns if there is none, or if the
+ * values differ by more than 5 %.
+ */
 function addSmallest(
   survey: Survey,
   key: string,
@@ -120,13 +142,14 @@ function addSmallest(
   metric: string,
   print: (value: number) => string,
 ): number | undefined {
-  const known = values.filter((value) => value > 0);
-  if (known.length === 0) {
+  const positiveValues = values.filter((value) => value > 0);
+  if (positiveValues.length === 0) {
     survey.warn(messages.noMetric, { metric, key });
     return undefined;
   }
-  const [least, most] = [Math.min(...known), Math.max(...known)];
-  survey.add(key, print(least), messages.machines, { count: known.length });
-  if (most > least * 1.05) survey.warn(messages.differ, { key, least: print(least), most: print(most) });
+  const [least, most] = [Math.min(...positiveValues), Math.max(...positiveValues)];
+  survey.add(key, print(least), messages.smallestMachine, { count: positiveValues.length });
+  if (most > least * 1.05)
+    survey.warn(messages.machinesDiffer, { key, least: print(least), most: print(most) });
   return least;
 }

@@ -1,8 +1,11 @@
-/** Measures a cluster through Prometheus, and returns the results as values for the plan. */
+/**
+ * Measures a cluster through Prometheus, and returns the results as values for the plan. Each `yield` sends a query
+ * to Prometheus and receives its series.
+ */
 
 import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
-import type { Inventory, Read } from '../inventory';
+import type { ImportResult, Inventory } from '../inventory';
 import { chooseCluster } from './clusters';
 import { measureData } from './data';
 import { measureLoad } from './load';
@@ -13,38 +16,43 @@ import { lastValue, type QuerySteps, valuesBy } from './query';
 import { daySeconds, Survey } from './survey';
 
 export interface MeasureOptions {
+  /** The name of the cluster, which is needed if Prometheus monitors several. */
   readonly cluster: string | undefined;
   /** The number of days of history to query. */
   readonly days: number;
-  /** The addresses of the stores, if PD was read. */
+  /** The addresses of the stores, if PD was read. They are used to check that Prometheus monitors the same cluster. */
   readonly stores: readonly string[] | undefined;
   /** True if the TiDB servers are imported as nodes. PD does not list them. */
   readonly listsTidb: boolean;
 }
 
 /** About the year 5000, in seconds since 1970. A later time in a reply is invalid. */
-const latestTime = 1e11;
+const maxValidTime = 1e11;
 
-/** Measures a cluster. Fails without current data or a unique cluster. A missing metric gives a warning and no value. */
+/**
+ * Measures a cluster. Fails if Prometheus has no current data, or if no single cluster can be chosen. A missing
+ * metric gives a warning and no value.
+ */
 export function* measureCluster({
   cluster: name,
   days,
   stores,
   listsTidb,
-}: MeasureOptions): QuerySteps<NonNullable<Read>> {
+}: MeasureOptions): QuerySteps<NonNullable<ImportResult>> {
   const cluster = yield* chooseCluster(name);
+  // If no cluster can be chosen, the result is a message that says why. Only a message has a `template`.
   if ('template' in cluster) return { ok: false, problem: cluster };
   const now = Math.floor(lastValue((yield { query: 'vector(time())' })[0]) ?? 0);
-  if (now <= 0 || now > latestTime) return { ok: false, problem: message(messages.noData) };
+  if (now <= 0 || now > maxValidTime) return { ok: false, problem: message(messages.noData) };
   const survey = new Survey(cluster.labels, now - days * daySeconds, now);
   if (stores !== undefined) {
     const query = `count by (address) (${survey.select('pd_scheduler_store_status')})`;
-    const known = [...valuesBy('address', yield { query, time: now }).keys()];
-    const [address] = known;
-    if (address !== undefined && !known.some((one) => stores.includes(one)))
+    const monitoredStores = [...valuesBy('address', yield { query, time: now }).keys()];
+    const [address] = monitoredStores;
+    if (address !== undefined && !monitoredStores.some((store) => stores.includes(store)))
       return { ok: false, problem: message(messages.otherCluster, { address }) };
   }
-  yield* findReplicas(survey);
+  yield* findReplicaLabels(survey);
   const machines = yield* measureMachines(survey);
   yield* measureData(survey);
   yield* measureLoad(survey, machines);
@@ -59,34 +67,42 @@ export function* measureCluster({
   return { ok: true, result: [{ measured, warnings, ...(nodes.length === 0 ? {} : { nodes, ...names }) }] };
 }
 
-/** Marks all measurements as partial after a partial reply. The mark is written to the plan, which outlives the warning. */
-export function asPartial(part: Inventory, reason: string): Inventory {
-  const { measured = [], warnings = [] } = part;
+/**
+ * Flags all measurements as possibly too low, because Prometheus answered with only a part of its data. Besides a
+ * warning, each value gets a note, which stays in the plan as a comment.
+ */
+export function asPartial(inventory: Inventory, reason: string): Inventory {
+  const { measured = [], warnings = [] } = inventory;
   return {
-    ...part,
-    measured: measured.map((one) => ({
-      ...one,
-      source: message(messages.partialSource, { source: one.source }),
+    ...inventory,
+    measured: measured.map((measurement) => ({
+      ...measurement,
+      source: message(messages.partialSource, { source: measurement.source }),
     })),
     warnings: [message(messages.partial, { reason }), ...warnings],
   };
 }
 
-/** Finds the labels that distinguish duplicates of a series, and adds them to the labels that `survey` ignores. */
-function* findReplicas(survey: Survey): QuerySteps<void> {
-  const found = new Set<string>();
+/**
+ * Finds the labels in which the duplicates of a series differ, as when several Prometheus replicas scrape one
+ * instance. Adds them to the labels that `survey` ignores, so that each instance counts once.
+ */
+function* findReplicaLabels(survey: Survey): QuerySteps<void> {
+  const differingLabels = new Set<string>();
   // An instance has one series of each of these metrics, so any further series is a duplicate.
   for (const metric of Object.values(coresMetric)) {
-    const all = yield { query: survey.select(metric), time: survey.now };
-    for (const [first, ...copies] of groupBy(all, ({ labels }) => labels.instance).values()) {
-      for (const { labels } of copies) {
+    const series = yield { query: survey.select(metric), time: survey.now };
+    for (const [first, ...duplicates] of groupBy(series, ({ labels }) => labels.instance).values()) {
+      for (const { labels } of duplicates) {
         for (const name of Object.keys({ ...first.labels, ...labels }))
-          if (labels[name] !== first.labels[name]) found.add(name);
+          if (labels[name] !== first.labels[name]) differingLabels.add(name);
       }
     }
   }
   // These names come from a reply and are inserted into queries, so accept only valid label names.
-  const unusual = [...found].filter((name) => /^[a-z_]\w*$/i.test(name) && !survey.replicaLabels.has(name));
-  for (const name of unusual) survey.replicaLabels.add(name);
-  if (unusual.length > 0) survey.warn(messages.copies, { labels: unusual.join(', ') });
+  const newLabels = [...differingLabels].filter(
+    (name) => /^[a-z_]\w*$/i.test(name) && !survey.replicaLabels.has(name),
+  );
+  for (const name of newLabels) survey.replicaLabels.add(name);
+  if (newLabels.length > 0) survey.warn(messages.duplicateSeries, { labels: newLabels.join(', ') });
 }

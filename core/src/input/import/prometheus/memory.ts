@@ -1,4 +1,4 @@
-/** Measures the resident memory of each role. */
+/** Measures the resident memory of each role. Each `yield` sends a query to Prometheus and receives its series. */
 
 import { printBytes } from '../../../base/units/print';
 import { type MemoryRole, memoryRoles } from '../../formats/plan/plan';
@@ -7,25 +7,28 @@ import { messages } from './messages';
 import { lastValue, type QuerySteps } from './query';
 import { daySeconds, type Survey } from './survey';
 
-/** A metric that only one role has, to identify its instances. All roles report their memory under the same name. */
-const ownMetrics: Readonly<Record<Exclude<MemoryRole, 'tiflash'>, string>> = {
+/**
+ * For each role, a metric that only this role has. It identifies the role's instances, because these roles all report
+ * their memory in the same metric. TiFlash needs no entry, because its memory metric has a name of its own.
+ */
+const identifyingMetrics: Readonly<Record<Exclude<MemoryRole, 'tiflash'>, string>> = {
   ...coresMetric,
   pd: 'etcd_server_has_leader',
   ticdc: 'ticdc_server_go_max_procs',
   tiproxy: 'tiproxy_server_maxprocs',
 };
 
-const resident = 'process_resident_memory_bytes';
+const residentMemoryMetric = 'process_resident_memory_bytes';
 
 /** Measures `observed.tikvMemory` and the similar keys: the peak memory of any process of the role in the last day. */
 export function* measureMemory(survey: Survey): QuerySteps<void> {
-  const peaksOf = (metric: string) => `max_over_time(${survey.select(metric)}[${daySeconds}s])`;
+  const dailyPeakQuery = (metric: string) => `max_over_time(${survey.select(metric)}[${daySeconds}s])`;
   for (const role of memoryRoles) {
     const peaks =
       role === 'tiflash'
-        ? peaksOf(`tiflash_proxy_${resident}`)
-        : `${peaksOf(resident)} and on (instance) ${survey.select(ownMetrics[role])}`;
+        ? dailyPeakQuery(`tiflash_proxy_${residentMemoryMetric}`)
+        : `${dailyPeakQuery(residentMemoryMetric)} and on (instance) ${survey.select(identifyingMetrics[role])}`;
     const bytes = lastValue((yield { query: `max(${peaks})`, time: survey.now })[0]);
-    if (bytes) survey.add(`observed.${role}Memory`, printBytes(bytes, 'binary'), messages.mostOfDay);
+    if (bytes) survey.add(`observed.${role}Memory`, printBytes(bytes, 'binary'), messages.dailyMaximum);
   }
 }

@@ -1,3 +1,8 @@
+/**
+ * Holds the texts of an import from Prometheus: first the notes on where a measured value comes from, then the errors
+ * and warnings.
+ */
+
 import { tr } from '../../../base/messages/message';
 
 export const messages = {
@@ -5,9 +10,9 @@ export const messages = {
   peak: tr('the busiest 5 minutes since {since}, at {time}'),
   atPeak: tr('at the peak, {time}'),
   cpuAtPeak: tr('{used} cores in use at the peak, of {cores} today'),
-  mostOfDay: tr('the most that one process has used in the last day'),
+  dailyMaximum: tr('the most that one process has used in the last day'),
   metric: tr('from {metric}'),
-  machines: tr('the smallest of the machines ({count})'),
+  smallestMachine: tr('the smallest of the machines ({count})'),
   fitted: tr('a straight line through {metric} since {since}'),
   noData: tr(
     'Prometheus has no current metrics of TiDB or TiKV. Check that it monitors this cluster and that its targets are up.',
@@ -31,12 +36,12 @@ export const messages = {
   uneven: tr(
     'The data grew unevenly since {since}, as after a bulk load or a cleanup. Check workload.growth.',
   ),
-  differ: tr('The machines differ in {key}: from {least} to {most}. The plan has the smallest.'),
+  machinesDiffer: tr('The machines differ in {key}: from {least} to {most}. The plan has the smallest.'),
   partial: tr(
     'Prometheus answered with only a part of its data ({reason}). The measured values may be too low. Import again when all its sources are up.',
   ),
   partialSource: tr('{source}; the replies were partial, so it may be too low'),
-  copies: tr(
+  duplicateSeries: tr(
     'Prometheus has several series of one instance, which differ in {labels}. Each instance is counted once.',
   ),
   down: tr('Prometheus cannot reach {instances} now. The shares of the CPU count their cores too.'),

@@ -7,12 +7,13 @@ export interface Query {
   readonly range?: { readonly start: number; readonly end: number; readonly step: number };
 }
 
-export type Sample = readonly [seconds: number, value: number];
+/** One point of a time series. */
+export type TimeSample = readonly [seconds: number, value: number];
 
 export interface Series {
   readonly labels: Readonly<Record<string, string | undefined>>;
   /** The finite samples, in order of time. */
-  readonly samples: readonly Sample[];
+  readonly samples: readonly TimeSample[];
 }
 
 /** A generator that yields one query at a time and receives the series of its reply. */
@@ -47,15 +48,24 @@ interface RawSeries {
 export interface Reply {
   readonly series: readonly Series[];
   /** The server's warning, if one of its data sources did not answer. */
-  readonly partial?: string;
+  readonly partialWarning?: string;
 }
 
-/** The most series in a valid reply. No query returns more than the cluster's instances and their duplicates. */
-const seriesMost = 50_000;
-/** The tolerance in steps, because a cache in front of Prometheus may round both ends of a range. */
+/**
+ * The most series in a valid reply. A query returns at most one series for each pair of an instance and a Prometheus
+ * that scrapes it.
+ */
+const maxSeries = 50_000;
+/**
+ * The number of steps by which a reply may exceed the queried range, because a cache in front of Prometheus may round
+ * both ends.
+ */
 const spareSteps = 2;
 
-/** Parses a reply with a vector or a matrix. Returns undefined for any other text. */
+/**
+ * Parses a reply that has series with one value (a vector) or with several (a matrix). Returns undefined for any
+ * other text.
+ */
 export function readReply(text: string): Reply | undefined {
   try {
     const { status, data, warnings, isPartial } = JSON.parse(text) as RawReply;
@@ -66,15 +76,15 @@ export function readReply(text: string): Reply | undefined {
           Object.entries(metric ?? {}).map(([name, label]) => [name, String(label)]),
         ),
         samples: values
-          .map(([seconds, number]): Sample => [Number(seconds), Number(number)])
+          .map(([seconds, number]): TimeSample => [Number(seconds), Number(number)])
           .filter((sample) => sample.every(Number.isFinite)),
       }))
       .filter(({ samples }) => samples.length > 0);
-    // Thanos and remote reads send a warning, and VictoriaMetrics sets a flag. Warnings about the query begin with
-    // `PromQL`.
-    const warning = warnings?.map(String).find((one) => !/^PromQL (?:info|warning)/.test(one));
+    // If data is missing, Thanos and remote reads send a warning, and VictoriaMetrics sets `isPartial`. A warning
+    // that begins with `PromQL` is about the query instead, and is ignored.
+    const warning = warnings?.map(String).find((line) => !/^PromQL (?:info|warning)/.test(line));
     const partial = warning ?? (isPartial === true ? 'isPartial' : undefined);
-    return { series, ...(partial !== undefined && { partial }) };
+    return { series, ...(partial !== undefined && { partialWarning: partial }) };
   } catch {
     return undefined;
   }
@@ -82,12 +92,13 @@ export function readReply(text: string): Reply | undefined {
 
 /** Returns whether a reply is plausible for its query: at most one sample for each step, all within the range. */
 export function fitsQuery({ series }: Reply, { range }: Query): boolean {
-  if (series.length > seriesMost) return false;
+  if (series.length > maxSeries) return false;
   if (range === undefined) return series.every(({ samples }) => samples.length === 1);
   const { start, end, step } = range;
-  const isInRange = ([time]: Sample) => time >= start - spareSteps * step && time <= end + spareSteps * step;
-  const most = (end - start) / step + 1 + spareSteps;
-  return series.every(({ samples }) => samples.length <= most && samples.every(isInRange));
+  const isInRange = ([time]: TimeSample) =>
+    time >= start - spareSteps * step && time <= end + spareSteps * step;
+  const maxSamples = (end - start) / step + 1 + spareSteps;
+  return series.every(({ samples }) => samples.length <= maxSamples && samples.every(isInRange));
 }
 
 /** Returns the newest value of a series. */
@@ -96,6 +107,6 @@ export function lastValue(series: Series | undefined): number | undefined {
 }
 
 /** Returns the newest value of each series, keyed by one of its labels. */
-export function valuesBy(label: string, all: readonly Series[]): Map<string, number> {
-  return new Map(all.map((series) => [series.labels[label] ?? '', lastValue(series) ?? 0]));
+export function valuesBy(label: string, seriesList: readonly Series[]): Map<string, number> {
+  return new Map(seriesList.map((series) => [series.labels[label] ?? '', lastValue(series) ?? 0]));
 }

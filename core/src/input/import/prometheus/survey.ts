@@ -1,4 +1,4 @@
-/** Collects the measurements and warnings for one cluster of a Prometheus. */
+/** Builds the queries for one of the clusters that a Prometheus monitors, and collects its measurements and warnings. */
 
 import { type Arguments, type Message, message, type Template } from '../../../base/messages/message';
 import type { Measurement } from '../inventory';
@@ -10,28 +10,35 @@ export const daySeconds = 86_400;
 export class Survey {
   readonly measured: Measurement[] = [];
   readonly warnings: Message[] = [];
-  /** The labels that identify only the scraper. The usual names are preset, because they may occur only in the history. */
+  /**
+   * The labels that distinguish several Prometheus replicas that scrape the same instance. The set starts with the
+   * common names, because a label that occurs only in past data would not be detected.
+   */
   readonly replicaLabels = new Set(['prometheus_replica', 'prometheus', 'replica', 'receive_replica']);
 
-  /** `start` and `now` are seconds since 1970, by the clock of Prometheus. */
+  /**
+   * `clusterLabels` select the cluster's metrics. `start` and `now` bound the measured period, in seconds since 1970
+   * by the clock of Prometheus.
+   */
   constructor(
-    private readonly cluster: Readonly<Record<string, string>>,
+    private readonly clusterLabels: Readonly<Record<string, string>>,
     readonly start: number,
     readonly now: number,
   ) {}
 
   /** Returns the selector of a metric of this cluster. */
   select(metric: string, labels: Readonly<Record<string, string>> = {}): string {
-    return selector(metric, { ...this.cluster, ...labels });
+    return selector(metric, { ...this.clusterLabels, ...labels });
   }
 
   /** Wraps an expression to remove duplicate series. Use it inside every sum, count and mean. */
-  once(expression: string): string {
+  deduplicated(expression: string): string {
     return `max without (${[...this.replicaLabels].join(', ')}) (${expression})`;
   }
 
-  add(key: string, value: string, what: Template, args: Arguments = {}): void {
-    const source = message(messages.source, { date: dateOf(this.now), what: message(what, args) });
+  /** Records a value for the plan's `key`. `sourceTemplate` says how it was measured. */
+  add(key: string, value: string, sourceTemplate: Template, args: Arguments = {}): void {
+    const source = message(messages.source, { date: dateOf(this.now), what: message(sourceTemplate, args) });
     this.measured.push({ key, value, source });
   }
 

@@ -1,34 +1,44 @@
-/** Looks up tables by name. One source may name a table's database while another omits it. */
+/**
+ * Holds the tables of an imported schema, and looks them up by name. One source may name a table's database while
+ * another omits it.
+ */
 
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable } from '../inventory';
 import type { Definition } from './definition';
 import type { TiflashReplicas } from './script';
 
+/** What the imported files say about one table. */
 export interface Entry {
   name: SqlTableName;
   definition?: Definition | undefined;
-  /** The numbers of the file and the script that defined the table. All migrations count as one script. */
+  /**
+   * Where the table was defined. `file` is the index of the file. `script` is the same number, except that all
+   * migration files share one, because they run as one script.
+   */
   origin?: { readonly file: number; readonly script: number } | undefined;
   /** The table's row in information_schema.TABLES. */
   sizes?: ImportedTable | undefined;
-  /** True if the sizes came before the definition, and no ALTER has followed them. */
+  /**
+   * True if the sizes were read before the definition, and no ALTER has followed them. The sizes then win where they
+   * disagree with the definition.
+   */
   sizesFirst?: boolean;
-  /** The TiFlash replicas. A definition never shows them, so they are kept when the table is defined again. */
+  /** The TiFlash replicas. CREATE TABLE never shows them, so they are kept when the table is defined again. */
   tiflash?: TiflashReplicas | undefined;
 }
 
 export class Catalogue {
   /** The tables in the order in which they were added. */
   readonly entries = new Set<Entry>();
-  /** The entries by table name and then by database, both in lower case. */
+  /** The entries by table name and then by database, both in lower case. A missing database has the key ''. */
   private readonly byName = new Map<string, Map<string, Entry[]>>();
 
-  /** `isShared` returns whether the sources have a table of this lower-case name in several databases. */
-  constructor(private readonly isShared: (table: string) => boolean) {}
+  /** `isInSeveralDatabases` returns whether the sources have a table of this lower-case name in several databases. */
+  constructor(private readonly isInSeveralDatabases: (table: string) => boolean) {}
 
   add(entry: Entry): Entry {
-    const [table, database] = keysOf(entry.name);
+    const [table, database] = lookupKeysOf(entry.name);
     const databases = this.byName.get(table) ?? new Map<string, Entry[]>();
     this.byName.set(table, databases.set(database, [...(databases.get(database) ?? []), entry]));
     this.entries.add(entry);
@@ -47,23 +57,28 @@ export class Catalogue {
   }
 
   /**
-   * Returns the table with exactly this name. The fallback is the only table whose name differs just in letter case
-   * or in a missing database, among those that `mayDiffer` accepts.
+   * Returns the table with exactly this name. Otherwise looks for tables whose name differs only in letter case, or
+   * in that one of the two names lacks the database. Returns such a table if it is the only one that `acceptsInexact`
+   * accepts.
    */
-  find(name: SqlTableName, mayDiffer: (entry: Entry) => boolean = () => true): Entry | undefined {
-    const [table, database] = keysOf(name);
+  find(name: SqlTableName, acceptsInexact: (entry: Entry) => boolean = () => true): Entry | undefined {
+    const [table, database] = lookupKeysOf(name);
     const databases = this.byName.get(table);
     if (databases === undefined) return undefined;
-    const alike = databases.get(database) ?? [];
-    const exact = alike.find(
+    const matchesIgnoringCase = databases.get(database) ?? [];
+    const exact = matchesIgnoringCase.find(
       (entry) => entry.name.table === name.table && entry.name.database === name.database,
     );
     if (exact !== undefined) return exact;
-    const others = () => {
+    // A name without a database matches only if all tables of that name are in one database. A name with a database
+    // matches the entries that lack one, unless several databases have such a table.
+    const matchesIgnoringDatabase = () => {
       if (database === '') return databases.size === 1 ? [...databases.values()].flat() : [];
-      return this.isShared(table) ? [] : (databases.get('') ?? []);
+      return this.isInSeveralDatabases(table) ? [] : (databases.get('') ?? []);
     };
-    const [only, second] = (alike.length > 0 ? alike : others()).filter(mayDiffer);
+    const [only, second] = (
+      matchesIgnoringCase.length > 0 ? matchesIgnoringCase : matchesIgnoringDatabase()
+    ).filter(acceptsInexact);
     return second === undefined ? only : undefined;
   }
 
@@ -72,8 +87,9 @@ export class Catalogue {
     return database === undefined && (this.byName.get(table.toLowerCase())?.size ?? 0) > 1;
   }
 
+  /** Removes an entry from `byName` only. */
   private unlist(entry: Entry): void {
-    const [table, database] = keysOf(entry.name);
+    const [table, database] = lookupKeysOf(entry.name);
     const databases = this.byName.get(table);
     const others = databases?.get(database)?.filter((other) => other !== entry) ?? [];
     if (others.length > 0) databases?.set(database, others);
@@ -81,7 +97,7 @@ export class Catalogue {
   }
 }
 
-function keysOf({ database = '', table }: SqlTableName): [string, string] {
+function lookupKeysOf({ database = '', table }: SqlTableName): [string, string] {
   return [table.toLowerCase(), database.toLowerCase()];
 }
 

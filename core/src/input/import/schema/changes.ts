@@ -1,19 +1,23 @@
-/** Reads what one statement does to tables, databases and placement policies. */
+/**
+ * Reads what one SQL statement does to tables, databases and placement policies. The statement is given as terms:
+ * words, quoted names and symbols. A term in parentheses has its content in `inner`.
+ */
 
 import { message } from '../../../base/messages/message';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import { indexClause, policyIn, readAlterations, readItem, readOptions, tiflashIn } from './clauses';
-import { type Column, packed } from './columns';
+import { type Column, packColumns } from './columns';
 import { messages } from './messages';
 import type { Change, Clause, IfExists } from './script';
 import { Cursor, splitAtCommas, type Term } from './terms';
 
+/** The words that begin the query of `CREATE TABLE … SELECT`. */
 const queryStarts = new Set(['SELECT', 'AS', 'WITH']);
 const notUnderstood: readonly Change[] = [{ kind: 'unread', reason: message(messages.notUnderstood) }];
 
 /**
- * Returns the changes of a statement. `database` is the current database. Undefined if a CREATE TABLE ends before its
- * columns.
+ * Returns the changes that a statement makes. `database` is the current database. Returns undefined if a CREATE TABLE
+ * ends before its columns.
  */
 export function changesOf(
   terms: readonly Term[],
@@ -21,92 +25,112 @@ export function changesOf(
 ): readonly Change[] | undefined {
   const cursor = new Cursor(terms);
   const verb = cursor.next()?.word;
+  // The words between the verb and the kind of object, such as OR REPLACE, TEMPORARY or UNIQUE.
   const modifiers = new Set<string>();
   while (!/^(?:TABLES?|INDEX|DATABASE|SCHEMA|VIEW|POLICY|RANGE)$/.test(cursor.word())) {
     const term = cursor.next();
     if (term === undefined) return notUnderstood;
     modifiers.add(term.word);
   }
-  const object = cursor.next()?.word.replace('TABLES', 'TABLE').replace('SCHEMA', 'DATABASE');
-  const isOptional = cursor.take('IF', 'EXISTS') || cursor.take('IF', 'NOT', 'EXISTS');
-  const ifExists = modifiers.has('REPLACE') || verb === 'ALTER' ? 'replace' : isOptional ? 'keep' : 'refuse';
+  const objectKind = cursor.next()?.word.replace('TABLES', 'TABLE').replace('SCHEMA', 'DATABASE');
+  const hasIfClause = cursor.take('IF', 'EXISTS') || cursor.take('IF', 'NOT', 'EXISTS');
+  // What the statement does if the object exists already.
+  const ifExists = modifiers.has('REPLACE') || verb === 'ALTER' ? 'replace' : hasIfClause ? 'keep' : 'refuse';
   const isTemporary = modifiers.has('TEMPORARY');
-  const tableName = (from = cursor) => readName(from, database);
-  const each = (read: (item: Cursor) => Change | undefined) => {
+  const readTableName = (from = cursor) => readName(from, database);
+  const readCommaList = (read: (item: Cursor) => Change | undefined) => {
     const changes = splitAtCommas(cursor.rest()).map((item) => read(new Cursor(item)));
     return changes.every((change) => change !== undefined) ? changes : notUnderstood;
   };
-  switch (`${verb} ${object}`) {
+  switch (`${verb} ${objectKind}`) {
     case 'CREATE TABLE':
       return readCreation(cursor, database, { ifExists, isTemporary });
     case 'ALTER TABLE': {
-      const name = tableName();
+      const name = readTableName();
       skipWait(cursor);
-      const { clauses, renamed } = readAlterations(cursor.rest());
-      if (renamed?.rest().length === 0) return notUnderstood;
+      // `newNameCursor` is set if there is a RENAME TO clause, and points at the new name.
+      const { clauses, renamed: newNameCursor } = readAlterations(cursor.rest());
+      if (newNameCursor?.rest().length === 0) return notUnderstood;
       const altered: Change[] =
-        clauses.length === 0 ? [] : [{ kind: 'alterTable', name, clauses, isOptional }];
-      return renamed === undefined
+        clauses.length === 0 ? [] : [{ kind: 'alterTable', name, clauses, isOptional: hasIfClause }];
+      return newNameCursor === undefined
         ? altered
-        : [...altered, { kind: 'renameTable', name, to: tableName(renamed), isOptional }];
+        : [
+            ...altered,
+            { kind: 'renameTable', name, to: readTableName(newNameCursor), isOptional: hasIfClause },
+          ];
     }
     case 'DROP TABLE':
-      return each((item) => {
-        const name = tableName(item);
+      return readCommaList((item) => {
+        const name = readTableName(item);
         skipWait(item);
         item.takeOne('RESTRICT', 'CASCADE');
-        return item.next() === undefined ? { kind: 'dropTable', name, isOptional, isTemporary } : undefined;
+        return item.next() === undefined
+          ? { kind: 'dropTable', name, isOptional: hasIfClause, isTemporary }
+          : undefined;
       });
     case 'RENAME TABLE':
-      return each((item) => {
-        const name = tableName(item);
+      return readCommaList((item) => {
+        const name = readTableName(item);
         skipWait(item);
-        return item.take('TO') ? { kind: 'renameTable', name, to: tableName(item), isOptional } : undefined;
+        return item.take('TO')
+          ? { kind: 'renameTable', name, to: readTableName(item), isOptional: hasIfClause }
+          : undefined;
       });
     case 'CREATE INDEX':
     case 'DROP INDEX': {
       const index = cursor.name().toLowerCase();
       if (cursor.takeOne('USING', 'TYPE')) cursor.next();
       if (!cursor.take('ON')) return notUnderstood;
-      const name = tableName();
-      const word = ['UNIQUE', 'FULLTEXT', 'SPATIAL', 'VECTOR', 'COLUMNAR'].find((one) => modifiers.has(one));
+      const name = readTableName();
+      const indexKind = ['UNIQUE', 'FULLTEXT', 'SPATIAL', 'VECTOR', 'COLUMNAR'].find((one) =>
+        modifiers.has(one),
+      );
       const clauses: Clause[] = [];
+      // CREATE OR REPLACE INDEX first drops the old index, if there is one.
       if (verb === 'DROP' || ifExists === 'replace')
-        clauses.push({ kind: 'dropIndex', name: index, isOptional: isOptional || verb === 'CREATE' });
-      if (verb === 'CREATE') clauses.push(indexClause(word ?? 'INDEX', index, cursor.rest(), isOptional));
+        clauses.push({ kind: 'dropIndex', name: index, isOptional: hasIfClause || verb === 'CREATE' });
+      if (verb === 'CREATE')
+        clauses.push(indexClause(indexKind ?? 'INDEX', index, cursor.rest(), hasIfClause));
       return [{ kind: 'alterTable', name, clauses, isOptional: false }];
     }
     case 'CREATE VIEW':
-      return [{ kind: 'createView', name: tableName() }];
+      return [{ kind: 'createView', name: readTableName() }];
     case 'ALTER VIEW':
     case 'DROP VIEW':
       return [];
     case 'DROP DATABASE':
-      return [{ kind: 'dropDatabase', database: cursor.name(), isOptional }];
+      return [{ kind: 'dropDatabase', database: cursor.name(), isOptional: hasIfClause }];
     case 'CREATE DATABASE':
     case 'ALTER DATABASE': {
+      // ALTER DATABASE may omit the name, and then means the current database.
       const target = /^(?:PLACEMENT|DEFAULT|SET)$/.test(cursor.word()) ? (database ?? '') : cursor.name();
-      const placed = policyIn(cursor.rest());
+      const policyClause = policyIn(cursor.rest());
       const changes: Change[] = [];
       if (modifiers.has('REPLACE'))
         changes.push({ kind: 'dropDatabase', database: target, isOptional: true });
       if (verb === 'CREATE') changes.push({ kind: 'createDatabase', database: target });
       const replicas = tiflashIn(cursor.rest());
       if (replicas) changes.push({ kind: 'replicateDatabase', database: target || undefined, replicas });
-      return placed === undefined ? changes : [...changes, { kind: 'placeDatabase', target, ...placed }];
+      return policyClause === undefined
+        ? changes
+        : [...changes, { kind: 'placeDatabase', target, ...policyClause }];
     }
     case 'ALTER RANGE': {
       const target = cursor.name().toLowerCase();
-      const placed = policyIn(cursor.rest());
-      return placed === undefined ? notUnderstood : [{ kind: 'placeRange', target, ...placed }];
+      const policyClause = policyIn(cursor.rest());
+      return policyClause === undefined ? notUnderstood : [{ kind: 'placeRange', target, ...policyClause }];
     }
     case 'CREATE POLICY':
     case 'ALTER POLICY': {
       const policy = cursor.name();
+      // Rebuild the text of the options, with no space around `=` or before a comma.
       const options = cursor
         .rest()
-        .map(({ word, text }, at, all) =>
-          word === '=' || word === ',' || at === 0 || all[at - 1]?.word === '=' ? text : ` ${text}`,
+        .map(({ word, text }, termIndex, optionTerms) =>
+          word === '=' || word === ',' || termIndex === 0 || optionTerms[termIndex - 1]?.word === '='
+            ? text
+            : ` ${text}`,
         );
       return [{ kind: 'definePolicy', policy, options: options.join(''), ifExists }];
     }
@@ -117,6 +141,7 @@ export function changesOf(
   }
 }
 
+/** Reads a CREATE TABLE from its name on. The columns come from a list in parentheses, from LIKE, or from a query. */
 function readCreation(
   cursor: Cursor,
   database: string | undefined,
@@ -126,26 +151,38 @@ function readCreation(
   const rest = cursor.rest();
   const [first] = rest;
   if (first === undefined) return undefined;
-  const inner = new Cursor(first.inner ?? rest);
-  const like = inner.take('LIKE') ? readName(inner, database) : undefined;
-  const queryAt = rest.findIndex(
+  const likeCursor = new Cursor(first.inner ?? rest);
+  const likeTable = likeCursor.take('LIKE') ? readName(likeCursor, database) : undefined;
+  // Find the term at which a query starts, if any. A WITH outside parentheses does not count, because it is a table
+  // option, as in WITH SYSTEM VERSIONING.
+  const queryIndex = rest.findIndex(
     (term) => queryStarts.has(term.inner?.[0]?.word ?? term.word) && term.word !== 'WITH',
   );
-  const body = queryAt === 0 || like !== undefined ? undefined : first.inner;
-  if (body === undefined && like === undefined && queryAt < 0) return notUnderstood;
-  const options = rest.slice(body === undefined ? 0 : 1, queryAt < 0 ? undefined : queryAt);
+  // `body` is the list of columns and indexes in parentheses. The table options stand between it and the query.
+  const body = queryIndex === 0 || likeTable !== undefined ? undefined : first.inner;
+  if (body === undefined && likeTable === undefined && queryIndex < 0) return notUnderstood;
+  const options = rest.slice(body === undefined ? 0 : 1, queryIndex < 0 ? undefined : queryIndex);
   if (body !== undefined && isDumplingView(body, options)) return [{ kind: 'createView', name }];
-  const own: Column[] = [];
+  const ownColumns: Column[] = [];
   const clauses = readOptions(options);
   for (const item of splitAtCommas(body ?? [])) {
     for (const clause of readItem(item)) {
-      if (clause.kind === 'addColumn') own.push(clause);
+      if (clause.kind === 'addColumn') ownColumns.push(clause);
       else clauses.push(clause);
     }
   }
-  const columns = packed(own);
+  const columns = packColumns(ownColumns);
   return [
-    { kind: 'createTable', name, ifExists, isTemporary, like, hasQuery: queryAt >= 0, columns, clauses },
+    {
+      kind: 'createTable',
+      name,
+      ifExists,
+      isTemporary,
+      like: likeTable,
+      hasQuery: queryIndex >= 0,
+      columns,
+      clauses,
+    },
   ];
 }
 

@@ -1,9 +1,14 @@
-/** Reads the items of CREATE TABLE and the clauses of ALTER TABLE. Source: the manuals of MySQL 8.4, MariaDB and TiDB. */
+/**
+ * Reads the items of CREATE TABLE and the clauses of ALTER TABLE. The input is a list of terms: words, quoted names
+ * and symbols. A pair of parentheses is one term, with its content in `inner`. `isOptional` is true after IF EXISTS
+ * or IF NOT EXISTS. Source: the manuals of MySQL 8.4, MariaDB and TiDB.
+ */
 
 import type { Pattern } from './columns';
 import type { Clause, Index, Partition, TiflashReplicas } from './script';
-import { Cursor, nameOf, splitAtCommas, type Term } from './terms';
+import { Cursor, splitAtCommas, type Term, unquotedName } from './terms';
 
+/** The column types whose values are taken to grow with time. */
 const timeTypes = new Set(['DATE', 'DATETIME', 'TIMESTAMP']);
 const constraintWords = ['PRIMARY', 'UNIQUE', 'FOREIGN', 'CHECK'];
 const keyStarts = new Set([...constraintWords, 'CONSTRAINT', 'KEY', 'INDEX', 'FULLTEXT', 'SPATIAL']);
@@ -14,9 +19,9 @@ const withoutEffect =
 const listClause =
   /^(?:(?:DROP|REORGANIZE|TRUNCATE|ANALYZE|CHECK|OPTIMIZE|REBUILD|REPAIR|EXCHANGE|COMPACT) PARTITION|ORDER BY)$/;
 /** The most partitions that MySQL and TiDB allow. */
-const partitionsMost = 8192;
+const maxPartitions = 8192;
 
-const lower = (term: Term | undefined) => nameOf(term).toLowerCase();
+const lowerNameOf = (term: Term | undefined) => unquotedName(term).toLowerCase();
 
 /** Reads a column, an index or a constraint, as in CREATE TABLE and after ADD. */
 export function readItem(item: readonly Term[], isOptional = false): Clause[] {
@@ -37,61 +42,74 @@ export function readItem(item: readonly Term[], isOptional = false): Clause[] {
   return [{ kind: 'addColumn', name, pattern, isOptional }, ...keys];
 }
 
+/** Returns a column's name, how its values are generated (`pattern`), and the indexes that its attributes add (`keys`). */
 function readColumn(item: readonly Term[], isOptional: boolean) {
-  const name = lower(item[0]);
+  const name = lowerNameOf(item[0]);
   const type = item[1]?.word ?? '';
   let pattern: Pattern = timeTypes.has(type) ? 'sequential' : undefined;
   let isPrimary = false;
   let isUnique = false;
-  for (let at = 1; at < item.length; at++) {
-    const word = item[at]?.inner?.[0]?.word === 'NEXTVAL' ? 'NEXTVAL' : item[at]?.word;
-    // MySQL 8 and TiDB ignore REFERENCES in a column.
-    if (word === 'AFTER' || word === 'REFERENCES') at++;
+  for (let position = 1; position < item.length; position++) {
+    const word = item[position]?.inner?.[0]?.word === 'NEXTVAL' ? 'NEXTVAL' : item[position]?.word;
+    // Skip the name after AFTER or REFERENCES. MySQL 8 and TiDB ignore REFERENCES in a column, so it adds no index.
+    if (word === 'AFTER' || word === 'REFERENCES') position++;
     else if (word === 'AUTO_RANDOM') pattern = 'auto_random';
     else if (word === 'AUTO_INCREMENT') pattern = 'auto_increment';
     else if (word === 'SERIAL') [pattern, isUnique] = ['auto_increment', true];
-    else if (word === 'NEXTVAL' || (word === 'NEXT' && item[at + 1]?.word === 'VALUE'))
+    else if (word === 'NEXTVAL' || (word === 'NEXT' && item[position + 1]?.word === 'VALUE'))
       pattern ??= 'sequential';
     else if (word === 'UNIQUE') isUnique = true;
     // In a column, KEY alone means PRIMARY KEY.
-    else if (word === 'KEY' && item[at - 1]?.word !== 'UNIQUE') isPrimary = true;
+    else if (word === 'KEY' && item[position - 1]?.word !== 'UNIQUE') isPrimary = true;
   }
   const keys: Clause[] = [];
-  const add = (index: Omit<Index, 'parts'>) =>
+  const addIndex = (index: Omit<Index, 'parts'>) =>
     keys.push({
       kind: 'addIndex',
       index: { ...index, parts: [{ column: name, isPrefix: false }] },
       isOptional,
     });
-  if (isPrimary) add({ name: 'primary', kind: 'primary', ...clusteringOf(item) });
-  if (isUnique) add({ name: '', kind: 'unique' });
+  if (isPrimary) addIndex({ name: 'primary', kind: 'primary', ...clusteringOf(item) });
+  if (isUnique) addIndex({ name: '', kind: 'unique' });
   return { name, pattern, keys };
 }
 
+/** Reads an index or a constraint. A CHECK constraint adds no index, so it returns no clause. */
 function readKey(item: readonly Term[]): Clause[] {
   const cursor = new Cursor(item);
   const isConstraint = cursor.take('CONSTRAINT');
   let isOptional = cursor.take('IF', 'NOT', 'EXISTS');
-  const constraint = isConstraint && !constraintWords.includes(cursor.word()) ? lower(cursor.next()) : '';
-  const word = cursor.next()?.word ?? '';
-  if (word === 'CHECK') return [];
+  const constraintName =
+    isConstraint && !constraintWords.includes(cursor.word()) ? lowerNameOf(cursor.next()) : '';
+  const kindWord = cursor.next()?.word ?? '';
+  if (kindWord === 'CHECK') return [];
   cursor.takeOne('KEY', 'INDEX');
   isOptional = cursor.take('IF', 'NOT', 'EXISTS') || isOptional;
-  const own = cursor.word() === '(' || cursor.word() === 'USING' ? '' : lower(cursor.next());
+  const indexName = cursor.word() === '(' || cursor.word() === 'USING' ? '' : lowerNameOf(cursor.next());
   // MySQL names the index of a foreign key after its constraint.
-  const name = word === 'PRIMARY' ? 'primary' : word === 'FOREIGN' ? constraint || own : own || constraint;
-  return [indexClause(word, name, cursor.rest(), isOptional)];
+  const name =
+    kindWord === 'PRIMARY'
+      ? 'primary'
+      : kindWord === 'FOREIGN'
+        ? constraintName || indexName
+        : indexName || constraintName;
+  return [indexClause(kindWord, name, cursor.rest(), isOptional)];
 }
 
 /**
- * Returns the clause that adds an index. `word` precedes KEY or INDEX. The first parentheses in `terms` list the
- * columns.
+ * Returns the clause that adds an index. `kindWord` is a word such as PRIMARY, UNIQUE or INDEX. The first parentheses
+ * in `terms` list the columns. An unlisted kind, such as FULLTEXT, is a search index.
  */
-export function indexClause(word: string, name: string, terms: readonly Term[], isOptional: boolean): Clause {
+export function indexClause(
+  kindWord: string,
+  name: string,
+  terms: readonly Term[],
+  isOptional: boolean,
+): Clause {
   const columns = terms.find(({ inner }) => inner)?.inner;
-  if (columns === undefined) return { kind: 'unknown', text: `${word} ${name}` };
+  if (columns === undefined) return { kind: 'unknown', text: `${kindWord} ${name}` };
   const parts = splitAtCommas(columns).map(([first, second]) => ({
-    column: first?.inner === undefined ? lower(first) : undefined,
+    column: first?.inner === undefined ? lowerNameOf(first) : undefined,
     isPrefix: second?.inner !== undefined,
   }));
   const kinds: Record<string, Index['kind']> = {
@@ -103,7 +121,7 @@ export function indexClause(word: string, name: string, terms: readonly Term[], 
   };
   return {
     kind: 'addIndex',
-    index: { name, kind: kinds[word] ?? 'search', parts, ...clusteringOf(terms) },
+    index: { name, kind: kinds[kindWord] ?? 'search', parts, ...clusteringOf(terms) },
     isOptional,
   };
 }
@@ -118,76 +136,83 @@ export function readOptions(terms: readonly Term[]): Clause[] {
   const clauses: Clause[] = [];
   const bits = numberAfter('SHARD_ROW_ID_BITS', terms);
   if (bits !== undefined) clauses.push({ kind: 'shardBits', bits });
-  const placed = policyIn(terms);
-  if (placed !== undefined) clauses.push({ kind: 'policy', ...placed });
+  const policyClause = policyIn(terms);
+  if (policyClause !== undefined) clauses.push({ kind: 'policy', ...policyClause });
   if (indexOfPair('REMOVE', 'PARTITIONING', terms) >= 0)
     clauses.push({ kind: 'setPartitions', partitions: undefined });
-  const at = indexOfPair('PARTITION', 'BY', terms);
-  if (at < 0) return clauses;
-  // TiDB has no subpartitions, so they are not counted.
-  const isHashed = /^(?:HASH|KEY|LINEAR)$/.test(terms[at + 2]?.word ?? '');
+  const partitionByIndex = indexOfPair('PARTITION', 'BY', terms);
+  if (partitionByIndex < 0) return clauses;
+  // HASH and KEY partitioning default to one partition. TiDB has no subpartitions, so they are not counted.
+  const isHashed = /^(?:HASH|KEY|LINEAR)$/.test(terms[partitionByIndex + 2]?.word ?? '');
   const count = numberAfter('PARTITIONS', terms) ?? (isHashed ? 1 : undefined);
-  const partitions = partitionsIn(terms) ?? (count === undefined ? undefined : numbered(0, count));
+  const partitions = partitionsIn(terms) ?? (count === undefined ? undefined : numberedPartitions(0, count));
   return [...clauses, { kind: 'setPartitions', partitions }];
 }
 
 /** Returns the partitions from `from` up to, but not including, `to`, with the server's default names. */
-export function numbered(from: number, to: number): Partition[] {
-  return Array.from({ length: Math.min(to, partitionsMost) - from }, (_, at) => ({ name: `p${from + at}` }));
+export function numberedPartitions(from: number, to: number): Partition[] {
+  return Array.from({ length: Math.min(to, maxPartitions) - from }, (_, offset) => ({
+    name: `p${from + offset}`,
+  }));
 }
 
 function partitionsIn(terms: readonly Term[]): Partition[] | undefined {
   const list = terms.find(({ inner }) => inner?.[0]?.word === 'PARTITION')?.inner;
-  return list && splitAtCommas(list).map((item) => ({ name: lower(item[1]), ...policyIn(item) }));
+  return list && splitAtCommas(list).map((item) => ({ name: lowerNameOf(item[1]), ...policyIn(item) }));
 }
 
 /** Returns the policy of a `PLACEMENT POLICY = name` clause among the terms, or undefined if there is no such clause. */
 export function policyIn(terms: readonly Term[]): { readonly policy: string | undefined } | undefined {
-  const at = indexOfPair('PLACEMENT', 'POLICY', terms);
-  if (at < 0) return undefined;
-  const policy = nameOf(terms[at + (/^(?:=|SET)$/.test(terms[at + 2]?.word ?? '') ? 3 : 2)]);
+  const start = indexOfPair('PLACEMENT', 'POLICY', terms);
+  if (start < 0) return undefined;
+  // The name may follow `=` or `SET`. The name `default` means that there is no policy.
+  const policy = unquotedName(terms[start + (/^(?:=|SET)$/.test(terms[start + 2]?.word ?? '') ? 3 : 2)]);
   return { policy: /^(?:default|)$/i.test(policy) ? undefined : policy };
 }
 
 /** Returns the setting of a `SET TIFLASH REPLICA` clause among the terms, or undefined if it is missing or invalid. */
 export function tiflashIn(terms: readonly Term[]): TiflashReplicas | undefined {
-  const at = indexOfPair('SET', 'TIFLASH', terms);
-  const count = at < 0 ? undefined : numberAfter('REPLICA', terms.slice(at));
+  const start = indexOfPair('SET', 'TIFLASH', terms);
+  const count = start < 0 ? undefined : numberAfter('REPLICA', terms.slice(start));
   if (count === undefined) return undefined;
-  const rest = terms.slice(at + 4);
+  // `SET TIFLASH REPLICA count` is four terms. `LOCATION LABELS` and a list of quoted labels may follow.
+  const rest = terms.slice(start + 4);
   if (rest[0]?.word !== 'LOCATION') return { count, labels: [] };
   const end = rest.findIndex(({ word, text }, index) => index > 1 && word !== ',' && !/^["']/.test(text));
   const labels = rest.slice(2, end < 0 ? undefined : end).filter(({ word }) => word !== ',');
-  return rest[1]?.word === 'LABELS' && labels.length > 0 ? { count, labels: labels.map(nameOf) } : undefined;
+  return rest[1]?.word === 'LABELS' && labels.length > 0
+    ? { count, labels: labels.map(unquotedName) }
+    : undefined;
 }
 
 function indexOfPair(first: string, second: string, terms: readonly Term[]): number {
-  return terms.findIndex(({ word }, at) => word === first && terms[at + 1]?.word === second);
+  return terms.findIndex(({ word }, index) => word === first && terms[index + 1]?.word === second);
 }
 
 function numberAfter(option: string, terms: readonly Term[]): number | undefined {
-  const at = terms.findIndex(({ word }) => word === option);
-  const value = at < 0 ? '' : (terms[at + (terms[at + 1]?.word === '=' ? 2 : 1)]?.word ?? '');
+  const index = terms.findIndex(({ word }) => word === option);
+  const value = index < 0 ? '' : (terms[index + (terms[index + 1]?.word === '=' ? 2 : 1)]?.word ?? '');
   return /^\d+$/.test(value) ? Number(value) : undefined;
 }
 
-/** Reads the clauses after `ALTER TABLE name`. `renamed` points at the new name of a `RENAME TO` clause. */
+/** Reads the clauses after `ALTER TABLE name`. `renamed` is a cursor at the new name of a `RENAME TO` clause. */
 export function readAlterations(terms: readonly Term[]): { clauses: Clause[]; renamed: Cursor | undefined } {
   const clauses: Clause[][] = [];
   let renamed: Cursor | undefined;
   const items = splitAtCommas(terms);
-  for (const [at, item] of items.entries()) {
+  for (const [index, item] of items.entries()) {
     const cursor = new Cursor(item);
     if (listClause.test(`${cursor.word()} ${cursor.word(1)}`)) {
-      clauses.push(readListClause(new Cursor(items.slice(at).flat())));
+      clauses.push(readListClause(new Cursor(items.slice(index).flat())));
       break;
     }
     if (cursor.word() === 'SET' && cursor.word(1) === 'TIFLASH' && cursor.word(2) === 'REPLICA') {
-      const replicas = tiflashIn(items.slice(at).flat());
+      const replicas = tiflashIn(items.slice(index).flat());
       clauses.push([
         replicas ? { kind: 'tiflash', replicas } : { kind: 'unknown', text: 'SET TIFLASH REPLICA' },
       ]);
-      // The rest is its comma-separated list of labels. TiDB allows no other change in the same statement.
+      // The remaining items are the comma-separated labels of this clause. TiDB allows no other change in the same
+      // statement.
       break;
     }
     if (cursor.word() === 'RENAME' && !/^(?:COLUMN|INDEX|KEY)$/.test(cursor.word(1))) {
@@ -206,17 +231,19 @@ export function readAlterations(terms: readonly Term[]): { clauses: Clause[]; re
           },
         ],
       );
-    // PARTITION BY follows the last clause without a comma.
+    // Table options and PARTITION BY may follow a clause without a comma, so each item is also searched for them. An
+    // item about a single partition is skipped, because its options are not the table's.
     if (item[0]?.word !== 'PARTITION' || item[1]?.word === 'BY') clauses.push(readOptions(item));
   }
   return { clauses: clauses.flat(), renamed };
 }
 
+/** Reads a clause that ends in a list. Only DROP PARTITION and REORGANIZE PARTITION change the table. */
 function readListClause(cursor: Cursor): Clause[] {
   if (!cursor.take('DROP', 'PARTITION') && !cursor.take('REORGANIZE', 'PARTITION')) return [];
   const isOptional = cursor.take('IF', 'EXISTS');
   const rest = cursor.rest();
-  const dropped = rest.filter(({ word }) => word !== 'INTO' && word !== '(').map(lower);
+  const dropped = rest.filter(({ word }) => word !== 'INTO' && word !== '(').map(lowerNameOf);
   return [{ kind: 'changePartitions', dropped, added: partitionsIn(rest) ?? [], isOptional }];
 }
 
@@ -232,14 +259,14 @@ function readAlteration(cursor: Cursor): Clause[] | undefined {
     case 'CHANGE': {
       cursor.take('COLUMN');
       const isOptional = cursor.take('IF', 'EXISTS');
-      const old = verb === 'CHANGE' ? lower(cursor.next()) : undefined;
+      const oldName = verb === 'CHANGE' ? lowerNameOf(cursor.next()) : undefined;
       const { name, pattern, keys } = readColumn(cursor.rest(), false);
-      return [{ kind: 'changeColumn', name: old ?? name, to: name, pattern, isOptional }, ...keys];
+      return [{ kind: 'changeColumn', name: oldName ?? name, to: name, pattern, isOptional }, ...keys];
     }
     case 'RENAME': {
       const isColumn = cursor.next()?.word === 'COLUMN';
       const isOptional = cursor.take('IF', 'EXISTS');
-      const [name = '', , to] = cursor.rest().map(lower);
+      const [name = '', , to] = cursor.rest().map(lowerNameOf);
       if (to === undefined) return undefined;
       return [
         isColumn
@@ -252,8 +279,10 @@ function readAlteration(cursor: Cursor): Clause[] | undefined {
       return count === undefined ? undefined : [{ kind: 'resizePartitions', by: -count }];
     }
     case 'PARTITION': {
-      const placed = cursor.word() === 'BY' ? undefined : policyIn(cursor.rest());
-      return placed === undefined ? [] : [{ kind: 'policy', ...placed, partition: lower(cursor.next()) }];
+      const policyClause = cursor.word() === 'BY' ? undefined : policyIn(cursor.rest());
+      return policyClause === undefined
+        ? []
+        : [{ kind: 'policy', ...policyClause, partition: lowerNameOf(cursor.next()) }];
     }
     case 'CONVERT':
       return cursor.word() === 'TO' ? [] : undefined;
@@ -268,9 +297,9 @@ function readAddition(cursor: Cursor): Clause[] | undefined {
   const isOptional = cursor.take('IF', 'NOT', 'EXISTS');
   const rest = cursor.rest();
   if (isPartition) {
-    const [added, by] = [partitionsIn(rest), numberAfter('PARTITIONS', rest)];
+    const [added, addedCount] = [partitionsIn(rest), numberAfter('PARTITIONS', rest)];
     if (added !== undefined) return [{ kind: 'changePartitions', dropped: [], added, isOptional }];
-    return by === undefined ? undefined : [{ kind: 'resizePartitions', by }];
+    return addedCount === undefined ? undefined : [{ kind: 'resizePartitions', by: addedCount }];
   }
   const list = rest[0]?.inner;
   if (list !== undefined) return splitAtCommas(list).flatMap((item) => readItem(item, isOptional));
@@ -290,7 +319,7 @@ function readRemoval(cursor: Cursor): Clause[] | undefined {
     return [];
   const word = cursor.takeOne('INDEX', 'KEY', 'CONSTRAINT', 'COLUMN') ?? 'COLUMN';
   const isOptional = cursor.take('IF', 'EXISTS');
-  const name = lower(cursor.next());
+  const name = lowerNameOf(cursor.next());
   const kind = word === 'COLUMN' ? 'dropColumn' : word === 'CONSTRAINT' ? 'dropConstraint' : 'dropIndex';
   return name === '' ? undefined : [{ kind, name, isOptional }];
 }

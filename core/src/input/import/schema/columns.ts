@@ -1,6 +1,12 @@
-/** Stores the columns of a table compactly. A large schema has hundreds of thousands, and few are ever read. */
+/**
+ * Stores the columns of a table compactly, because a large schema has hundreds of thousands of columns, and few are
+ * ever read.
+ */
 
-/** How a column's values are generated, as a value of the plan's `workload.tables[].primary`. */
+/**
+ * How a column's values are generated, in the words of the plan's `workload.tables[].primary`. Undefined for an
+ * ordinary column.
+ */
 export type Pattern = 'auto_increment' | 'auto_random' | 'sequential' | undefined;
 
 export interface Columns {
@@ -15,7 +21,7 @@ export interface Column {
   readonly pattern: Pattern;
 }
 
-export function packed(columns: readonly Column[]): Columns {
+export function packColumns(columns: readonly Column[]): Columns {
   return {
     names: columns.map(({ name }) => name).join('\0'),
     patterns: columns
@@ -25,7 +31,7 @@ export function packed(columns: readonly Column[]): Columns {
 }
 
 /** Returns the pattern of each column by its name. */
-export function unpacked({ names, patterns }: Columns): Map<string, Pattern> {
+export function unpackColumns({ names, patterns }: Columns): Map<string, Pattern> {
   const columns = new Map<string, Pattern>(names.split('\0').map((name) => [name, undefined]));
   for (const { name, pattern } of patterns) columns.set(name, pattern);
   return columns;

@@ -1,20 +1,23 @@
-/** Reads the statements of a dump, a migration or `SHOW CREATE TABLE`. `schema.ts` applies them. */
+/**
+ * Reads the SQL statements of a schema dump, a migration or `SHOW CREATE TABLE`. `schema.ts` applies them. A piece
+ * here is one part of the text: a statement, a comment, a prompt or a line that is not SQL.
+ */
 
 import { message, type Template } from '../../../base/messages/message';
-import type { Read } from '../inventory';
+import type { ImportResult } from '../inventory';
 import type { Line } from '../terminal/lines';
 import { changesOf } from './changes';
 import { messages } from './messages';
 import type { Change, Statement } from './script';
 import { type Piece, piecesOf } from './split';
-import { nameOf } from './terms';
+import { unquotedName } from './terms';
 
 interface Options {
   /** The current database at the start. */
   readonly database?: string | undefined;
   /**
-   * If set, also accepts placement statements alone and SQL that changes no table. `always` accepts even queries and
-   * comments.
+   * Accepts more than a schema. `changes` also accepts placement statements alone, and SQL that changes no table,
+   * such as INSERT. `always` accepts even a text with only queries and comments.
    */
   readonly anySql?: 'changes' | 'always';
 }
@@ -23,13 +26,13 @@ interface Options {
  * Matches the comments with which goose, dbmate, sql-migrate, MyBatis and Play mark the up and down halves of a
  * migration.
  */
-const direction = /^(?:--|#) *(?:\+goose |\+migrate |migrate:|--- !|\/\/ ?@)(up|down|undo)/i;
+const directionComment = /^(?:--|#) *(?:\+goose |\+migrate |migrate:|--- !|\/\/ ?@)(up|down|undo)/i;
 const changesTables = /\b(?:(?:CREATE|ALTER|DROP|RENAME)\s+TABLE|(?:CREATE|DROP)\s+(?:\w+\s+)?INDEX)\b/i;
 /** Matches the error that the client prints if the server rejects a statement. */
 const serverError = /\s*ERROR \d+ /y;
 
 /** Reads DDL. Returns undefined if the lines affect no table, database or view. A truncated statement gives a problem. */
-export function readDdl(lines: readonly Line[], options: Options = {}): Read {
+export function readDdl(lines: readonly Line[], options: Options = {}): ImportResult {
   // Remove the client's continuation prompts.
   const joined = lines.map((line) => line.text).join('\n');
   const text = joined.includes('> ') ? joined.replace(/^ +[-'"`]> /gm, '') : joined;
@@ -37,33 +40,37 @@ export function readDdl(lines: readonly Line[], options: Options = {}): Read {
   const lacksEnd = hasHeader && !/^-- Dump completed/m.test(text);
   const reader = new ScriptReader(text, options.database);
   const statements: Statement[] = [];
-  let [index, lineEnd] = [0, text.indexOf('\n')];
+  let [lineIndex, lineEnd] = [0, text.indexOf('\n')];
   for (const piece of piecesOf(text)) {
-    for (; lineEnd >= 0 && lineEnd < piece.from; index++) lineEnd = text.indexOf('\n', lineEnd + 1);
-    const line = (lines[index] ?? lines.at(-1))?.number ?? 1;
+    // Advance to the line in which the piece starts.
+    for (; lineEnd >= 0 && lineEnd < piece.from; lineIndex++) lineEnd = text.indexOf('\n', lineEnd + 1);
+    const line = (lines[lineIndex] ?? lines.at(-1))?.number ?? 1;
     const start = text.slice(piece.from, Math.min(piece.to, piece.from + 100));
-    const isCut =
+    // If a dump lacks its closing comment, a last statement without a delimiter is truncated.
+    const isTruncated =
       lacksEnd &&
       piece.kind === 'schema' &&
       !piece.read?.hasDelimiter &&
       /^\s*\S*$/.test(text.slice(piece.to));
-    const changes = isCut ? undefined : reader.read(piece);
+    const changes = isTruncated ? undefined : reader.read(piece);
     if (changes === undefined)
-      return { ok: false, problem: message(messages.notClosed, { start: shortened(start) }), line };
+      return { ok: false, problem: message(messages.notClosed, { start: shortenStatement(start) }), line };
     if (changes.length > 0) statements.push({ line, start, changes });
   }
-  const isSql =
-    !reader.hasText && (options.anySql === 'always' || (options.anySql === 'changes' && reader.hasSql));
-  const counts = (change: Change) =>
-    options.anySql === undefined ? isOfSchema(change) : change.kind !== 'unread';
-  if (!hasHeader && !isSql && !statements.some(({ changes }) => changes.some(counts))) return undefined;
+  const isAcceptedSql =
+    !reader.hasNonSql &&
+    (options.anySql === 'always' || (options.anySql === 'changes' && reader.hasNonQuery));
+  const isRelevant = (change: Change) =>
+    options.anySql === undefined ? isSchemaChange(change) : change.kind !== 'unread';
+  if (!hasHeader && !isAcceptedSql && !statements.some(({ changes }) => changes.some(isRelevant)))
+    return undefined;
   const isDump = hasHeader || text.includes('-- phpMyAdmin SQL Dump');
   const warnings = lacksEnd ? [message(messages.noEnd)] : [];
   return { ok: true, result: [{ script: { statements, isDump, database: reader.database }, warnings }] };
 }
 
 /** Returns the start of a statement on one line, up to its first parenthesis. */
-export function shortened(start: string): string {
+export function shortenStatement(start: string): string {
   return start
     .replace(/[(;].*|`|\*\//gs, '')
     .replace(/\s+/g, ' ')
@@ -72,7 +79,7 @@ export function shortened(start: string): string {
 }
 
 /** Returns whether a change makes a file a schema. A file with only placement statements is read with a topology instead. */
-function isOfSchema(change: Change): boolean {
+function isSchemaChange(change: Change): boolean {
   if (change.kind === 'alterTable')
     return change.clauses.some(({ kind }) => kind !== 'policy' && kind !== 'tiflash' && kind !== 'unknown');
   return /^(?:create|drop|rename)/.test(change.kind);
@@ -87,14 +94,15 @@ function procedureIn(source: string): string {
 /** Reads the statements of a text in order, and keeps the state that affects later statements. */
 class ScriptReader {
   /** True if some of the text is not SQL. */
-  hasText = false;
-  /** True if some statement is not just a query. */
-  hasSql = false;
-  private isUndoing = false;
+  hasNonSql = false;
+  /** True if some statement is more than a query or a USE. */
+  hasNonQuery = false;
+  /** True inside the down half of a migration, whose statements are ignored. */
+  private isInDownMigration = false;
   /** True if a string since the last EXECUTE contains a statement that changes tables. */
   private hasDynamicSql = false;
   /** The procedures whose bodies change tables, in lower case. */
-  private readonly procedures = new Set<string>();
+  private readonly tableChangingProcedures = new Set<string>();
 
   constructor(
     private readonly text: string,
@@ -105,42 +113,47 @@ class ScriptReader {
   read(piece: Piece): readonly Change[] | undefined {
     const source = this.text.slice(piece.from, piece.to);
     if (piece.kind === 'comment' || piece.kind === 'prompt') {
-      const named = /^-- Host: .{0,300}?Database: (.*)|^\w+ \[([^\]()]+)\]>/.exec(source);
-      if (named !== null) this.database = (named[1] ?? named[2])?.trim() || undefined;
-      const way = direction.exec(source)?.[1];
-      if (way !== undefined) this.isUndoing = way.toLowerCase() !== 'up';
+      // The header of a dump and the prompt of a client name the current database.
+      const databaseMatch = /^-- Host: .{0,300}?Database: (.*)|^\w+ \[([^\]()]+)\]>/.exec(source);
+      if (databaseMatch !== null) this.database = (databaseMatch[1] ?? databaseMatch[2])?.trim() || undefined;
+      const direction = directionComment.exec(source)?.[1];
+      if (direction !== undefined) this.isInDownMigration = direction.toLowerCase() !== 'up';
       return [];
     }
-    if (piece.kind === 'text') this.hasText = true;
-    else this.hasSql ||= !/^(?:SELECT|SHOW|EXPLAIN|WITH|USE)/i.test(source);
+    if (piece.kind === 'text') this.hasNonSql = true;
+    else this.hasNonQuery ||= !/^(?:SELECT|SHOW|EXPLAIN|WITH|USE)/i.test(source);
     if (piece.kind !== 'schema') {
-      const reason = this.isUndoing ? undefined : this.reasonToWarn(piece.kind, source);
+      const reason = this.isInDownMigration ? undefined : this.reasonToWarn(piece.kind, source);
       return reason === undefined ? [] : [{ kind: 'unread', reason: message(reason) }];
     }
+    // A schema statement that is never closed has no parsed form.
     if (piece.read === undefined) return undefined;
     serverError.lastIndex = piece.to;
     const { terms, hasDelimiter } = piece.read;
-    if (this.isUndoing || (hasDelimiter && serverError.test(this.text))) return [];
+    if (this.isInDownMigration || (hasDelimiter && serverError.test(this.text))) return [];
     if (terms[0]?.word !== 'USE') return changesOf(terms, this.database);
-    this.database = nameOf(terms[1]);
+    this.database = unquotedName(terms[1]);
     return [];
   }
 
-  /** Returns the reason why a statement that may change tables cannot be applied, if there is one. */
+  /**
+   * Returns a warning for a piece that may change tables but cannot be applied, such as a `source` command or dynamic
+   * SQL. Also records the procedures and strings that change tables, for a later CALL or EXECUTE.
+   */
   private reasonToWarn(kind: Piece['kind'], source: string): Template | undefined {
     if (kind === 'text') {
-      if (/^(?:source|\\\.) +\S+\s*$/i.test(source)) return messages.sourced;
+      if (/^(?:source|\\\.) +\S+\s*$/i.test(source)) return messages.sourceCommand;
       return /^(?:CREATE|ALTER|DROP|RENAME|FLASHBACK|RECOVER|create|alter|drop|rename) /.test(source)
         ? messages.notUnderstood
         : undefined;
     }
     if (kind === 'routine') {
       if (!changesTables.test(source)) return undefined;
-      this.procedures.add(procedureIn(source));
+      this.tableChangingProcedures.add(procedureIn(source));
       return /^BEGIN/i.test(source) ? messages.dynamic : undefined;
     }
     if (/^CALL/i.test(source))
-      return this.procedures.has(procedureIn(source)) || changesTables.test(source)
+      return this.tableChangingProcedures.has(procedureIn(source)) || changesTables.test(source)
         ? messages.dynamic
         : undefined;
     this.hasDynamicSql ||= /^(?:SET|SELECT|PREPARE|EXECUTE)/i.test(source) && changesTables.test(source);

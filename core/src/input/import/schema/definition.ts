@@ -2,8 +2,8 @@
 
 import { type Message, message, type Template } from '../../../base/messages/message';
 import type { ImportedTable } from '../inventory';
-import { numbered } from './clauses';
-import { type Columns, type Pattern, packed, unpacked } from './columns';
+import { numberedPartitions } from './clauses';
+import { type Columns, type Pattern, packColumns, unpackColumns } from './columns';
 import { messages } from './messages';
 import type { Clause, Index, Partition } from './script';
 
@@ -14,7 +14,9 @@ export interface Definition {
   /** The indexes, including the primary key. */
   indexes: readonly Index[];
   partitions: readonly Partition[] | undefined;
+  /** The table's SHARD_ROW_ID_BITS. */
   shardBits: number;
+  /** The name of the table's placement policy. */
   policy: string | undefined;
 }
 
@@ -30,13 +32,14 @@ export function bareDefinition(columns: Columns, hasQuery: boolean): Definition 
   };
 }
 
+/** Records why a clause cannot be applied. `name` is the column, index or partition that it concerns. */
 type Refuse = (reason: Template, name: string) => void;
 
 /**
  * Applies the clauses of one statement, and returns the reasons for those that failed. As on the server, drops and
  * changes refer to the old names, and additions are applied last. Source: MySQL, sql/sql_table.cc.
  */
-export function alter(definition: Definition, clauses: readonly Clause[]): Message[] {
+export function applyClauses(definition: Definition, clauses: readonly Clause[]): Message[] {
   const reasons: Message[] = [];
   const refuse: Refuse = (reason, name) => reasons.push(message(reason, { name }));
   changeIndexes(definition, clauses, refuse);
@@ -52,101 +55,110 @@ export function alter(definition: Definition, clauses: readonly Clause[]): Messa
   return reasons;
 }
 
+/** Drops and renames indexes. */
 function changeIndexes(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
-  const changed = new Map<Index, Index[]>();
+  // An empty list drops the index.
+  const replacements = new Map<Index, Index[]>();
   for (const clause of clauses) {
     if (clause.kind !== 'dropIndex' && clause.kind !== 'dropConstraint' && clause.kind !== 'renameIndex')
       continue;
     const index = definition.indexes.find(({ name }) => name === clause.name);
     if (clause.kind === 'dropConstraint') {
-      // Any other constraint is a check or a foreign key.
-      if (index?.kind === 'unique' || index?.kind === 'primary') changed.set(index, []);
+      // Only a unique or primary key is dropped. Any other constraint is a check or a foreign key, and dropping that
+      // removes no index.
+      if (index?.kind === 'unique' || index?.kind === 'primary') replacements.set(index, []);
     } else if (index === undefined) {
       if (clause.kind === 'renameIndex' || !clause.isOptional) refuse(messages.noIndex, clause.name);
     } else if (clause.kind === 'renameIndex') {
-      // The server no longer replaces the index of a foreign key once a user has named it.
-      changed.set(index, [
+      // The server creates an index for a foreign key, and drops it when another index covers it. A renamed one is
+      // kept, so it becomes a plain index.
+      replacements.set(index, [
         { ...index, name: clause.to, kind: index.kind === 'foreign' ? 'plain' : index.kind },
       ]);
-    } else changed.set(index, []);
+    } else replacements.set(index, []);
   }
-  if (changed.size > 0)
-    definition.indexes = definition.indexes.flatMap((index) => changed.get(index) ?? index);
+  if (replacements.size > 0)
+    definition.indexes = definition.indexes.flatMap((index) => replacements.get(index) ?? index);
 }
 
+/** Drops, changes and adds columns. A pattern says how a column's values are generated, such as `auto_increment`. */
 function changeColumns(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
   if (!clauses.some(({ kind }) => kind.endsWith('Column'))) return;
   const { hasQuery } = definition;
-  const columns = unpacked(definition.columns);
+  const columns = unpackColumns(definition.columns);
   const additions = clauses.filter((clause) => clause.kind === 'addColumn');
-  const added = new Set(additions.map(({ name }) => name));
-  const renamed = new Map<string, string>();
-  const changed: [string, Pattern][] = [];
-  const removed: string[] = [];
+  const addedNames = new Set(additions.map(({ name }) => name));
+  const newNameByOld = new Map<string, string>();
+  const changedColumns: [string, Pattern][] = [];
+  const removedNames: string[] = [];
   for (const clause of clauses) {
     if (clause.kind !== 'dropColumn' && clause.kind !== 'changeColumn') continue;
     const { name, isOptional } = clause;
-    if (!columns.has(name) && !hasQuery && !added.has(name)) {
+    if (!columns.has(name) && !hasQuery && !addedNames.has(name)) {
       if (!isOptional) refuse(messages.noColumn, name);
       continue;
     }
-    removed.push(name);
+    removedNames.push(name);
     if (clause.kind !== 'changeColumn') continue;
-    renamed.set(name, clause.to);
-    changed.push([clause.to, clause.pattern === 'same' ? columns.get(name) : clause.pattern]);
+    newNameByOld.set(name, clause.to);
+    changedColumns.push([clause.to, clause.pattern === 'same' ? columns.get(name) : clause.pattern]);
   }
-  for (const name of removed) columns.delete(name);
+  for (const name of removedNames) columns.delete(name);
   for (const clause of additions) {
     if (!columns.has(clause.name)) columns.set(clause.name, clause.pattern);
-    else if (!clause.isOptional) refuse(messages.hasColumn, clause.name);
+    else if (!clause.isOptional) refuse(messages.columnExists, clause.name);
   }
-  const gone = new Set(removed.filter((name) => !renamed.has(name) && !columns.has(name)));
-  for (const [name, pattern] of changed) columns.set(name, pattern);
-  definition.columns = packed([...columns].map(([name, pattern]) => ({ name, pattern })));
-  if (removed.length === 0) return;
+  const droppedNames = new Set(removedNames.filter((name) => !newNameByOld.has(name) && !columns.has(name)));
+  for (const [name, pattern] of changedColumns) columns.set(name, pattern);
+  definition.columns = packColumns([...columns].map(([name, pattern]) => ({ name, pattern })));
+  if (removedNames.length === 0) return;
   // An index loses a dropped column, and is dropped with its last column.
   definition.indexes = definition.indexes.flatMap((index) => {
     const parts = index.parts
-      .filter(({ column }) => column === undefined || !gone.has(column))
-      .map((part) => ({ ...part, column: renamed.get(part.column ?? '') ?? part.column }));
+      .filter(({ column }) => column === undefined || !droppedNames.has(column))
+      .map((part) => ({ ...part, column: newNameByOld.get(part.column ?? '') ?? part.column }));
     return parts.length === 0 ? [] : { ...index, parts };
   });
 }
 
 /** MySQL allows 64 indexes on a table, and TiDB up to 512. Source: TiDB documentation, tidb-limitations. */
-const indexesMost = 512;
+const maxIndexes = 512;
 
+/** Adds indexes, drops the indexes of foreign keys that others now cover, and names the indexes whose name is empty. */
 function addIndexes(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
-  const all = [...definition.indexes];
-  const old = new Set(all.map(({ name }) => name));
+  const indexes = [...definition.indexes];
+  const existingNames = new Set(indexes.map(({ name }) => name));
   for (const clause of clauses) {
     if (clause.kind !== 'addIndex') continue;
-    if (all.length > indexesMost) refuse(messages.tooManyIndexes, '');
-    else if (!clause.isOptional || !old.has(clause.index.name || baseName(clause.index)))
-      all.push(clause.index);
+    if (indexes.length > maxIndexes) refuse(messages.tooManyIndexes, '');
+    else if (!clause.isOptional || !existingNames.has(clause.index.name || baseName(clause.index)))
+      indexes.push(clause.index);
   }
-  const isCovered = (index: Index, at: number) =>
+  const isCovered = (index: Index, position: number) =>
     index.kind === 'foreign' &&
-    all.some((other, otherAt) => otherAt !== at && replaces(other, index, otherAt > at));
-  const kept = all.filter((index, at) => !isCovered(index, at));
+    indexes.some(
+      (other, otherPosition) =>
+        otherPosition !== position && replaces(other, index, otherPosition > position),
+    );
+  const remainingIndexes = indexes.filter((index, position) => !isCovered(index, position));
   const names = new Set<string>();
-  const lastNumbers = new Map<string, number>();
-  const named: Index[] = [];
-  for (const index of kept) {
+  const lastSuffixByBase = new Map<string, number>();
+  const namedIndexes: Index[] = [];
+  for (const index of remainingIndexes) {
     if (names.has(index.name)) {
-      refuse(messages.hasIndex, index.name);
+      refuse(messages.indexExists, index.name);
       continue;
     }
     const base = baseName(index);
     let name = index.name || base;
     while (index.name === '' && (names.has(name) || name === 'primary')) {
-      lastNumbers.set(base, (lastNumbers.get(base) ?? 1) + 1);
-      name = `${base}_${lastNumbers.get(base)}`;
+      lastSuffixByBase.set(base, (lastSuffixByBase.get(base) ?? 1) + 1);
+      name = `${base}_${lastSuffixByBase.get(base)}`;
     }
     names.add(name);
-    named.push(name === index.name ? index : { ...index, name });
+    namedIndexes.push(name === index.name ? index : { ...index, name });
   }
-  definition.indexes = named;
+  definition.indexes = namedIndexes;
 }
 
 /** Returns the default name of an index, which is its first column. Duplicates get `_2`, `_3` and so on. */
@@ -155,8 +167,8 @@ function baseName({ parts }: Index): string {
 }
 
 /**
- * Returns whether `other` replaces a foreign key's own index because it starts with the same columns. Of equal ones,
- * the later stays.
+ * Returns whether `other` replaces the index that the server created for a foreign key, because it starts with the
+ * same columns. Of two equal indexes of foreign keys, the later one stays.
  */
 function replaces(other: Index, { parts }: Index, isLater: boolean): boolean {
   if (
@@ -165,7 +177,8 @@ function replaces(other: Index, { parts }: Index, isLater: boolean): boolean {
   )
     return false;
   return parts.every(
-    ({ column }, at) => other.parts[at]?.column === column && other.parts[at]?.isPrefix === false,
+    ({ column }, position) =>
+      other.parts[position]?.column === column && other.parts[position]?.isPrefix === false,
   );
 }
 
@@ -174,13 +187,13 @@ function changePartitions(definition: Definition, clause: Clause, refuse: Refuse
     return;
   const { partitions } = definition;
   if (partitions === undefined) {
-    refuse(messages.noPartitions, '');
+    refuse(messages.partitionsUnknown, '');
     return;
   }
   const names = new Set(partitions.map(({ name }) => name));
   if (clause.kind === 'resizePartitions') {
     const count = Math.max(1, partitions.length + clause.by);
-    definition.partitions = [...partitions.slice(0, count), ...numbered(partitions.length, count)];
+    definition.partitions = [...partitions.slice(0, count), ...numberedPartitions(partitions.length, count)];
   } else if (clause.kind === 'policy') {
     const { partition = '', policy } = clause;
     if (!names.has(partition)) refuse(messages.noPartition, partition);
@@ -200,21 +213,23 @@ function changePartitions(definition: Definition, clause: Clause, refuse: Refuse
  * Without a primary key, TiDB stores rows by a hidden ID. Source: TiDB documentation, clustered-indexes and
  * shard-row-id-bits.
  */
-export function keysOf({
+export function summarizeKeys({
   columns,
   indexes,
   shardBits,
   partitions,
   policy,
 }: Definition): Omit<ImportedTable, 'name'> {
-  const key = indexes.find(({ kind }) => kind === 'primary');
-  const isSharded = shardBits > 0 && key?.clustered !== true;
+  const primaryKey = indexes.find(({ kind }) => kind === 'primary');
+  const isSharded = shardBits > 0 && primaryKey?.clustered !== true;
   const primary = isSharded
     ? 'shard_row_id'
-    : columns.patterns.find(({ name }) => name === key?.parts[0]?.column)?.pattern;
-  const clustered = isSharded || key === undefined ? false : primary === 'auto_random' || key.clustered;
+    : columns.patterns.find(({ name }) => name === primaryKey?.parts[0]?.column)?.pattern;
+  // AUTO_RANDOM implies a clustered key. The value stays undefined if the statement does not decide it.
+  const clustered =
+    isSharded || primaryKey === undefined ? false : primary === 'auto_random' || primaryKey.clustered;
   return {
-    indexes: indexes.length - (key === undefined ? 0 : 1),
+    indexes: indexes.length - (primaryKey === undefined ? 0 : 1),
     ...(primary === undefined ? {} : { primary }),
     ...(clustered === undefined ? {} : { clustered }),
     ...(partitions === undefined ? {} : { partitions: partitions.length }),

@@ -9,7 +9,7 @@ export const messages = {
   ),
   notApplied: tr('{where}: `{start}` was not applied. {reason}'),
   partlyApplied: tr('{where}: `{start}` was not applied in full. {reason}'),
-  more: tr(
+  moreNotApplied: tr(
     'More statements were not applied: {count}, from {where} on. Import `mysqldump --no-data` of the database instead.',
   ),
   notUnderstood: tr('The statement is not understood.'),
@@ -17,26 +17,26 @@ export const messages = {
   dynamic: tr(
     'It runs SQL that only a server can evaluate. If that changes keys or tables, import `mysqldump --no-data` instead.',
   ),
-  sourced: tr('Name that file in the import.'),
+  sourceCommand: tr('Name that file in the import.'),
   noTable: tr(
     'No statement before it creates the table {name}. Give all files, in the order in which they ran.',
   ),
   severalTables: tr('Several databases have a table {name}. Put `USE` before the statement.'),
-  hasTable: tr('The table {name} exists already.'),
+  tableExists: tr('The table {name} exists already.'),
   noColumn: tr('The table has no column {name}.'),
-  hasColumn: tr('The table has a column {name} already.'),
+  columnExists: tr('The table has a column {name} already.'),
   noIndex: tr('The table has no index {name}.'),
-  hasIndex: tr('The table has an index {name} already.'),
+  indexExists: tr('The table has an index {name} already.'),
   tooManyIndexes: tr('The table has more indexes than TiDB allows.'),
   noPartition: tr('The table has no partition {name}.'),
-  noPartitions: tr('The partitions of the table are not known.'),
-  hasPolicy: tr('The placement policy {name} exists already.'),
+  partitionsUnknown: tr('The partitions of the table are not known.'),
+  policyExists: tr('The placement policy {name} exists already.'),
   definedTwice: tr(
     '{path} defines tables differently from an earlier file: {names}. The first definition is used.',
   ),
   sizesDropped: tr(
     '{path} drops tables, so their sizes are left out: {names}. If the sizes are newer, name their file last.',
   ),
-  undoing: tr('Files that undo a migration are left out: {names}.'),
+  downMigrationsSkipped: tr('Files that undo a migration are left out: {names}.'),
   andMore: tr('{names} and {count} more'),
 };

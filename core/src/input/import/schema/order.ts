@@ -1,17 +1,20 @@
 /** Derives the order and the databases of SQL files from their names. */
 
 /**
- * Matches Flyway's `V1_2__name.sql`, golang-migrate's `12_name.up.sql`, and `012_name.sql`. A longer number may be a
- * date.
+ * Matches Flyway's `V1_2__name.sql`, golang-migrate's `12_name.up.sql`, and `012_name.sql`. In the last form, a
+ * number of four or more digits must start with 0, because it might otherwise be a date.
  */
-const versioned = /^[VB](\d+(?:[._]\d+)*)__|^(\d+)_.*\.up\.sql$|^(\d{1,3}|0\d{3,5})[_-].*\.sql$/i;
+const migrationName = /^[VB](\d+(?:[._]\d+)*)__|^(\d+)_.*\.up\.sql$|^(\d{1,3}|0\d{3,5})[_-].*\.sql$/i;
 
 const fileName = (path: string) => path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
 
-/** Returns the parts of a migration's version. Flyway runs `R__name.sql` after all others. */
+/**
+ * Returns the parts of a migration's version, or undefined for another file. Flyway runs `R__name.sql` after all
+ * others, so it gets a huge version.
+ */
 function versionOf(path: string): readonly bigint[] | undefined {
   if (fileName(path).startsWith('R__')) return [10n ** 30n];
-  const version = versioned.exec(fileName(path))?.slice(1).find(Boolean);
+  const version = migrationName.exec(fileName(path))?.slice(1).find(Boolean);
   return version?.split(/[._]/).map(BigInt);
 }
 
@@ -20,12 +23,15 @@ export function isMigration(path: string): boolean {
   return versionOf(path) !== undefined;
 }
 
-/** Returns whether a file's name is that of a down migration. */
-export function isUndoing(path: string): boolean {
+/** Returns whether a file's name is that of a down migration, which undoes another migration. */
+export function isDownMigration(path: string): boolean {
   return /^U\d+(?:[._]\d+)*__|(?:^|\.)down\.sql$/.test(fileName(path));
 }
 
-/** Sorts migrations by their versions, because a shell puts `V10` before `V2`. All other files keep their places. */
+/**
+ * Sorts migrations by their versions, because a shell puts `V10` before `V2`. All other files keep their positions in
+ * the list.
+ */
 export function inRunningOrder<File extends { readonly path: string }>(files: readonly File[]): File[] {
   const migrations = files
     .flatMap((file) => {
@@ -33,13 +39,13 @@ export function inRunningOrder<File extends { readonly path: string }>(files: re
       return version === undefined ? [] : { file, version };
     })
     .sort((a, b) => compare(a.version, b.version));
-  let next = 0;
-  return files.map((file) => (isMigration(file.path) ? (migrations[next++]?.file ?? file) : file));
+  let nextMigration = 0;
+  return files.map((file) => (isMigration(file.path) ? (migrations[nextMigration++]?.file ?? file) : file));
 }
 
 function compare(a: readonly bigint[], b: readonly bigint[]): number {
-  for (let at = 0; at < Math.max(a.length, b.length); at++) {
-    const difference = (a[at] ?? 0n) - (b[at] ?? 0n);
+  for (let index = 0; index < Math.max(a.length, b.length); index++) {
+    const difference = (a[index] ?? 0n) - (b[index] ?? 0n);
     if (difference !== 0n) return Number(difference);
   }
   return 0;

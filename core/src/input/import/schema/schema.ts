@@ -1,19 +1,24 @@
-/** Applies the statements of all files in order, and returns the resulting tables and placement policies. */
+/**
+ * Applies the statements of all files in order, and returns the resulting tables and placement policies. A `Server`
+ * holds the state that the files share, and a `Session` applies one file to it. A table's sizes are its row in
+ * information_schema.TABLES.
+ */
 
 import { type Message, message } from '../../../base/messages/message';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import { sqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable, Inventory } from '../inventory';
 import { Catalogue, type Entry } from './catalogue';
-import { shortened } from './ddl';
-import { keysOf } from './definition';
+import { shortenStatement } from './ddl';
+import { summarizeKeys } from './definition';
 import { messages } from './messages';
-import { dumplingDatabase, inRunningOrder, isMigration, isUndoing } from './order';
+import { dumplingDatabase, inRunningOrder, isDownMigration, isMigration } from './order';
 import type { Statement } from './script';
-import { type Placed, type Replicated, type Server, Session } from './session';
+import { type PolicyAssignment, type Server, Session, type TiflashAssignment } from './session';
 
 export interface SchemaFile {
   readonly path: string;
+  /** What was read from the file: scripts of SQL statements, and table sizes. */
   readonly parts: readonly Inventory[];
 }
 
@@ -21,26 +26,31 @@ export interface Schema {
   readonly tables: readonly ImportedTable[];
   readonly policies: readonly { readonly name: string; readonly options: string }[];
   /** The tables and partitions that have a policy. */
-  readonly placed: readonly Placed[];
+  readonly placed: readonly PolicyAssignment[];
   /** The tables whose TiFlash replicas a statement sets, including to 0. */
-  readonly replicated: readonly Replicated[];
-  /** The policies of the ranges `global` and `meta`. */
+  readonly replicated: readonly TiflashAssignment[];
+  /** The placement policies that `ALTER RANGE` sets for the key ranges `global` and `meta`. */
   readonly ranges: readonly { readonly range: string; readonly policy: string }[];
   readonly warnings: readonly Message[];
 }
 
-const statementsNamedMost = 20;
-const tablesNamedMost = 5;
+/** The most failed statements that get a warning of their own. */
+const maxListedStatements = 20;
+/** The most names that one warning lists. */
+const maxListedNames = 5;
 
 /**
  * Returns the schema of all files. If two files define one table, the first wins. ALTER, RENAME and DROP apply to the
  * definitions and sizes of earlier files. A statement that cannot be applied gives a warning.
  */
-export function schemaOf(given: readonly SchemaFile[]): Schema {
-  const undoing = given.filter(({ path, parts }) => isUndoing(path) && parts.some(({ script }) => script));
-  const files = inRunningOrder(given.filter((file) => !undoing.includes(file)));
+export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
+  // A down migration undoes another migration, so it is skipped.
+  const downMigrations = allFiles.filter(
+    ({ path, parts }) => isDownMigration(path) && parts.some(({ script }) => script),
+  );
+  const files = inRunningOrder(allFiles.filter((file) => !downMigrations.includes(file)));
   const server: Server = {
-    tables: new Catalogue(sharedNames(files)),
+    tables: new Catalogue(sharedNameTest(files)),
     views: new Set(),
     policies: new Map(),
     databases: new Map(),
@@ -49,88 +59,110 @@ export function schemaOf(given: readonly SchemaFile[]): Schema {
     replicated: [],
   };
   const warnings: Message[] = [];
-  const failed: { where: string; statement: Statement; reason: Message }[] = [];
-  // The databases in Dumpling's file names matter only if there are several.
-  const isOfSeveral = new Set(files.flatMap(({ path }) => dumplingDatabase(path) ?? [])).size > 1;
-  let used: string | undefined;
-  for (const [file, { path, parts }] of files.entries()) {
+  const failures: { where: string; statement: Statement; reason: Message }[] = [];
+  // Dumpling, TiDB's export tool, puts the database into each file's name. That database is used only if the files
+  // name several.
+  const hasSeveralDatabases = new Set(files.flatMap(({ path }) => dumplingDatabase(path) ?? [])).size > 1;
+  // The current database carries over from one migration to the next.
+  let migrationDatabase: string | undefined;
+  for (const [fileIndex, { path, parts }] of files.entries()) {
     const scripts = parts.flatMap(({ script }) => script ?? []);
     const kind = isMigration(path) ? 'migration' : scripts.some(({ isDump }) => isDump) ? 'dump' : 'other';
+    // All migrations count as one script, which has the number -1.
     const session = new Session(server, {
-      origin: { file, script: kind === 'migration' ? -1 : file },
+      origin: { file: fileIndex, script: kind === 'migration' ? -1 : fileIndex },
       kind,
-      database: kind === 'migration' ? used : isOfSeveral ? dumplingDatabase(path) : undefined,
+      database:
+        kind === 'migration' ? migrationDatabase : hasSeveralDatabases ? dumplingDatabase(path) : undefined,
     });
     for (const statement of scripts.flatMap(({ statements }) => statements).sort((a, b) => a.line - b.line)) {
       const [reason] = statement.changes.flatMap((change) => session.apply(change));
-      if (reason !== undefined) failed.push({ where: `${path}:${statement.line}`, statement, reason });
+      if (reason !== undefined) failures.push({ where: `${path}:${statement.line}`, statement, reason });
     }
     for (const { tables = [] } of parts)
       for (const sizes of tables) session.addSizes(nameOfSizes(sizes), sizes);
-    const { differing, unsized } = session.close();
-    if (differing.length > 0) warnings.push(message(messages.definedTwice, { path, names: some(differing) }));
-    if (unsized.length > 0) warnings.push(message(messages.sizesDropped, { path, names: some(unsized) }));
-    if (kind === 'migration') used = scripts.at(-1)?.database ?? used;
+    const { differing: redefinedTables, unsized: droppedSizedTables } = session.close();
+    if (redefinedTables.length > 0)
+      warnings.push(message(messages.definedTwice, { path, names: abbreviatedList(redefinedTables) }));
+    if (droppedSizedTables.length > 0)
+      warnings.push(message(messages.sizesDropped, { path, names: abbreviatedList(droppedSizedTables) }));
+    if (kind === 'migration') migrationDatabase = scripts.at(-1)?.database ?? migrationDatabase;
   }
-  if (undoing.length > 0)
-    warnings.push(message(messages.undoing, { names: some(undoing.map(({ path }) => path)) }));
+  if (downMigrations.length > 0)
+    warnings.push(
+      message(messages.downMigrationsSkipped, {
+        names: abbreviatedList(downMigrations.map(({ path }) => path)),
+      }),
+    );
   const entries = [...server.tables.entries];
-  const undefinedTables = replicateLater(server);
+  const unmatchedReplicas = applyPendingTiflash(server);
   return {
     tables: entries.map(tableOf),
     policies: [...server.policies.values()],
-    placed: [...entries.flatMap(placedOf), ...server.placed],
+    placed: [...entries.flatMap(policiesOf), ...server.placed],
     replicated: [
-      ...undefinedTables,
+      ...unmatchedReplicas,
       ...entries.flatMap(({ name, tiflash }) =>
         tiflash === undefined ? [] : { ...name, replicas: tiflash },
       ),
     ],
     ranges: [...server.ranges].flatMap(([range, policy]) => (policy === undefined ? [] : { range, policy })),
     warnings: [
-      ...failed.slice(0, statementsNamedMost).map(({ where, statement, reason }) =>
+      ...failures.slice(0, maxListedStatements).map(({ where, statement, reason }) =>
         message(isCompound(statement) ? messages.partlyApplied : messages.notApplied, {
           where,
-          start: shortened(statement.start),
+          start: shortenStatement(statement.start),
           reason,
         }),
       ),
-      ...failed
-        .slice(statementsNamedMost, statementsNamedMost + 1)
-        .map(({ where }) => message(messages.more, { where, count: failed.length - statementsNamedMost })),
+      ...failures
+        .slice(maxListedStatements, maxListedStatements + 1)
+        .map(({ where }) =>
+          message(messages.moreNotApplied, { where, count: failures.length - maxListedStatements }),
+        ),
       ...warnings,
     ],
   };
 }
 
-/** Applies TiFlash settings to tables that only a later file lists. Returns the settings that match no table. */
-function replicateLater({ tables, replicated }: Server): Replicated[] {
-  const open = new Set([...tables.entries].filter(({ tiflash }) => tiflash === undefined));
+/**
+ * Applies the TiFlash settings whose table was unknown when they were read, but which a later file lists. Returns the
+ * settings that still match no table.
+ */
+function applyPendingTiflash({ tables, replicated }: Server): TiflashAssignment[] {
+  const tablesWithoutSetting = new Set([...tables.entries].filter(({ tiflash }) => tiflash === undefined));
   return replicated.filter(({ database, table, replicas }) => {
-    // A CREATE TABLE after ALTER DATABASE makes a new table, but a row of sizes shows one that exists.
-    const isListed = ({ name, definition }: Entry) =>
+    // A setting for a whole database affects only the tables that existed when it ran. A table that is known only
+    // from its sizes counts as existing then. A table that a later file creates does not.
+    const existedInDatabase = ({ name, definition }: Entry) =>
       definition === undefined && name.database?.toLowerCase() === database?.toLowerCase();
-    const found =
-      table === undefined ? [...open].filter(isListed) : [tables.find({ database, table }) ?? []].flat();
-    for (const entry of found) if (open.has(entry)) entry.tiflash = replicas;
-    return found.length === 0;
+    const matches =
+      table === undefined
+        ? [...tablesWithoutSetting].filter(existedInDatabase)
+        : [tables.find({ database, table }) ?? []].flat();
+    for (const entry of matches) if (tablesWithoutSetting.has(entry)) entry.tiflash = replicas;
+    return matches.length === 0;
   });
 }
 
+/** Returns true if a statement makes several changes, so that some may be applied although one fails. */
 function isCompound({ changes }: Statement): boolean {
   return (
     changes.length > 1 || changes.some((change) => change.kind === 'alterTable' && change.clauses.length > 1)
   );
 }
 
-/** Returns a test for table names that occur in several databases. Such a name matches no table without its database. */
-function sharedNames(files: readonly SchemaFile[]): (table: string) => boolean {
-  const [first, shared] = [new Map<string, string>(), new Set<string>()];
+/**
+ * Returns a test for whether a table name occurs in several databases. Such a name must come with its database to
+ * match a table.
+ */
+function sharedNameTest(files: readonly SchemaFile[]): (table: string) => boolean {
+  const [firstDatabaseByTable, shared] = [new Map<string, string>(), new Set<string>()];
   const note = ({ database, table }: SqlTableName) => {
     if (database === undefined) return;
     const key = table.toLowerCase();
-    if (!first.has(key)) first.set(key, database);
-    else if (first.get(key)?.toLowerCase() !== database.toLowerCase()) shared.add(key);
+    if (!firstDatabaseByTable.has(key)) firstDatabaseByTable.set(key, database);
+    else if (firstDatabaseByTable.get(key)?.toLowerCase() !== database.toLowerCase()) shared.add(key);
   };
   for (const { tables = [], script } of files.flatMap(({ parts }) => parts)) {
     for (const sizes of tables) note(nameOfSizes(sizes));
@@ -145,28 +177,33 @@ function nameOfSizes({ name }: ImportedTable): SqlTableName {
   return { database: dot < 0 ? undefined : name.slice(0, dot), table: name.slice(dot + 1) };
 }
 
+/**
+ * Merges the keys from a table's definition with its sizes. If both give a field, the source that was read first
+ * wins.
+ */
 function tableOf(entry: Entry): ImportedTable {
   const { definition, sizes, sizesFirst, tiflash } = entry;
-  const keys = definition && keysOf(definition);
+  const keys = definition && summarizeKeys(definition);
   const name = sqlTableName(entry.name);
   const [first, second] = sizesFirst ? [sizes, keys] : [keys, sizes];
   return Object.assign({ name }, second, first, { name }, tiflash?.count ? { tiflash: tiflash.count } : {});
 }
 
-function placedOf({ name, definition, sizes, sizesFirst }: Entry): Placed[] {
+/** Returns the placement policies of a table and of its partitions. */
+function policiesOf({ name, definition, sizes, sizesFirst }: Entry): PolicyAssignment[] {
   const policy = (sizesFirst ? sizes?.policy : undefined) ?? definition?.policy ?? sizes?.policy;
   return [
     ...(policy === undefined ? [] : [{ name, policy }]),
-    ...(definition?.partitions ?? []).flatMap((one) =>
-      one.policy === undefined ? [] : { name, partition: one.name, policy: one.policy },
+    ...(definition?.partitions ?? []).flatMap((partition) =>
+      partition.policy === undefined ? [] : { name, partition: partition.name, policy: partition.policy },
     ),
   ];
 }
 
 /** Returns the first few names, and how many more there are. */
-function some(all: readonly string[]): Message | string {
-  const names = all.slice(0, tablesNamedMost).join(', ');
-  return all.length > tablesNamedMost
-    ? message(messages.andMore, { names, count: all.length - tablesNamedMost })
+function abbreviatedList(allNames: readonly string[]): Message | string {
+  const names = allNames.slice(0, maxListedNames).join(', ');
+  return allNames.length > maxListedNames
+    ? message(messages.andMore, { names, count: allNames.length - maxListedNames })
     : names;
 }

@@ -1,15 +1,24 @@
-/** Defines the effects of schema statements, independent of their syntax. Names of columns and indexes are in lower case. */
+/**
+ * Defines the effects of SQL schema statements, independent of their syntax. Names of columns and indexes are in
+ * lower case. A policy is a placement policy.
+ */
 
 import type { Message } from '../../../base/messages/message';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import type { Columns, Pattern } from './columns';
 
 export interface Index {
-  /** Empty until the server would assign a name. The primary key is named `primary`. */
+  /**
+   * Empty if the statement gives no name. The server's default name is filled in when the statement is applied. The
+   * primary key is named `primary`.
+   */
   readonly name: string;
   /** `foreign` is an index that the server created for a foreign key. `search` is a full-text, spatial or vector index. */
   readonly kind: 'primary' | 'unique' | 'plain' | 'foreign' | 'search';
-  /** The parts of the index. `column` is undefined for an expression. */
+  /**
+   * The parts of the index. `column` is undefined for an expression. `isPrefix` is true if only the first characters
+   * are indexed.
+   */
   readonly parts: readonly { readonly column: string | undefined; readonly isPrefix: boolean }[];
   readonly clustered?: boolean;
 }
@@ -25,7 +34,10 @@ export interface TiflashReplicas {
   readonly labels: readonly string[];
 }
 
-/** An item of CREATE TABLE, or a clause of ALTER TABLE. `isOptional` is true for IF EXISTS and IF NOT EXISTS. */
+/**
+ * An item of CREATE TABLE, or a clause of ALTER TABLE. `isOptional` is true for IF EXISTS and IF NOT EXISTS. A
+ * `pattern` says how a column's values are generated, such as `auto_increment`.
+ */
 export type Clause =
   | {
       readonly kind: 'addColumn';
@@ -67,6 +79,7 @@ export type Clause =
 /** What CREATE does if the object exists. */
 export type IfExists = 'refuse' | 'keep' | 'replace';
 
+/** One effect of a statement. `isOptional` is true for IF EXISTS, and `like` is the table of `CREATE TABLE … LIKE`. */
 export type Change =
   | {
       readonly kind: 'createTable';
@@ -74,7 +87,7 @@ export type Change =
       readonly ifExists: IfExists;
       readonly isTemporary: boolean;
       readonly like: SqlTableName | undefined;
-      /** True if a query adds unknown columns. */
+      /** True for `CREATE TABLE … SELECT`, whose query adds unknown columns. */
       readonly hasQuery: boolean;
       readonly columns: Columns;
       /** All items of the statement except the columns. */
@@ -101,7 +114,10 @@ export type Change =
   | { readonly kind: 'createView'; readonly name: SqlTableName }
   | { readonly kind: 'createDatabase'; readonly database: string }
   | { readonly kind: 'dropDatabase'; readonly database: string; readonly isOptional: boolean }
-  /** Attaches a policy to the future tables of a database, or to a range of the cluster. */
+  /**
+   * Attaches a policy to the future tables of the database `target`, or to the key range `target`, which is `global`
+   * or `meta`.
+   */
   | {
       readonly kind: 'placeDatabase' | 'placeRange';
       readonly target: string;
@@ -131,6 +147,7 @@ export interface Statement {
   readonly changes: readonly Change[];
 }
 
+/** The schema statements of one text. */
 export interface Script {
   readonly statements: readonly Statement[];
   /** True if a dump tool wrote the script, so that it describes tables and does not change them. */

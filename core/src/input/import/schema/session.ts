@@ -1,23 +1,31 @@
-/** Applies the statements of one file to the catalogue, as one connection to a server would. */
+/**
+ * Applies the SQL statements of one file to the known tables, as one connection to a server would. The terms are:
+ *
+ * - An entry is a table with its definition (from CREATE TABLE) and its sizes (from information_schema.TABLES).
+ *   Either may be missing.
+ * - A script is one file, or all migration files together.
+ * - A dump is here an SQL dump, such as the output of mysqldump.
+ * - A change is one parsed statement. Its `isOptional` is true for IF EXISTS.
+ */
 
 import { type Message, message } from '../../../base/messages/message';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import { sqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable } from '../inventory';
 import { Catalogue, type Entry, isSystemSchema } from './catalogue';
-import { alter, bareDefinition, type Definition, keysOf } from './definition';
+import { applyClauses, bareDefinition, type Definition, summarizeKeys } from './definition';
 import { messages } from './messages';
 import type { Change, TiflashReplicas } from './script';
 
-/** A table or a partition with its policy, which is undefined for DEFAULT. */
-export interface Placed {
+/** A table or a partition with its placement policy, which is undefined for DEFAULT. */
+export interface PolicyAssignment {
   readonly name: SqlTableName;
   readonly partition?: string | undefined;
   readonly policy: string | undefined;
 }
 
 /** A table with its TiFlash replicas. Without `table`, it applies to all tables of the database. */
-export interface Replicated {
+export interface TiflashAssignment {
   readonly database: string | undefined;
   readonly table?: string;
   readonly replicas: TiflashReplicas;
@@ -28,15 +36,18 @@ export interface Server {
   readonly tables: Catalogue;
   readonly views: Set<string>;
   readonly policies: Map<string, { readonly name: string; readonly options: string }>;
-  /** The policies of databases and of ranges. */
+  /** The placement policy of each database. */
   readonly databases: Map<string, string | undefined>;
+  /** The placement policies of the key ranges `global` and `meta`. */
   readonly ranges: Map<string, string | undefined>;
-  /** The policies and TiFlash replicas of tables that no file defines. */
-  readonly placed: Placed[];
-  readonly replicated: Replicated[];
+  /** The placement policies of tables that no file defines. */
+  readonly placed: PolicyAssignment[];
+  /** The TiFlash replicas of tables that no file has defined so far. */
+  readonly replicated: TiflashAssignment[];
 }
 
 export interface CurrentFile {
+  /** The numbers of the file and of its script. */
   readonly origin: NonNullable<Entry['origin']>;
   /** A dump describes tables and a migration changes them. Any other file may do either. */
   readonly kind: 'dump' | 'migration' | 'other';
@@ -44,15 +55,23 @@ export interface CurrentFile {
   readonly database: string | undefined;
 }
 
-type Of<Kind extends Change['kind']> = Extract<Change, { kind: Kind }>;
+type ChangeOf<Kind extends Change['kind']> = Extract<Change, { kind: Kind }>;
 
 export class Session {
+  /** The temporary tables, which last only for this file. */
   private readonly temporary = new Catalogue(() => true);
-  /** Tables of earlier files that `DROP … IF EXISTS` removed. A dump does that before it describes them again. */
+  /**
+   * Tables of earlier files that `DROP … IF EXISTS` removed. A dump drops each table before it defines the table
+   * again, so a later CREATE TABLE restores the entry from here.
+   */
   private readonly setAside = new Catalogue(() => false);
-  /** The definitions from earlier files of tables that this file defines again. `close` restores them. */
-  private readonly firstAccounts = new Map<Entry, Pick<Entry, 'definition' | 'origin'>>();
+  /**
+   * The definitions from earlier files of tables that this file defines again. The first definition wins, so `close`
+   * restores them.
+   */
+  private readonly earlierDefinitions = new Map<Entry, Pick<Entry, 'definition' | 'origin'>>();
   private readonly dropped: Entry[] = [];
+  /** The tables for which this file has given sizes. */
   private readonly sized = new Set<Entry>();
 
   constructor(
@@ -60,7 +79,7 @@ export class Session {
     private readonly file: CurrentFile,
   ) {}
 
-  /** Returns why the change, or a part of it, could not be applied. */
+  /** Applies a change. Returns the reasons why it, or a part of it, could not be applied. */
   apply(change: Change): readonly Message[] {
     const { tables, views, databases, ranges } = this.server;
     if ('name' in change && isSystemSchema(change.name.database)) return [];
@@ -78,9 +97,10 @@ export class Session {
       case 'unread':
         return [change.reason];
       case 'createView': {
-        // An old mysqldump first writes a placeholder table for each view.
-        const standIn = tables.find(this.qualified(change.name), () => false);
-        if (standIn?.origin?.file === this.file.origin.file) tables.remove(standIn);
+        // An old mysqldump first writes a placeholder table for each view. Remove it, if this file made a table of
+        // exactly this name.
+        const placeholder = tables.find(this.qualified(change.name), () => false);
+        if (placeholder?.origin?.file === this.file.origin.file) tables.remove(placeholder);
         views.add(change.name.table.toLowerCase());
         break;
       }
@@ -104,72 +124,85 @@ export class Session {
 
   /** Adds a row of information_schema.TABLES. The values of an earlier row take precedence. */
   addSizes(name: SqlTableName, sizes: ImportedTable): void {
-    const entry = this.named(
-      this.server.tables.find(name, (one) => !this.sized.has(one)),
+    const entry = this.ensureEntry(
+      this.server.tables.find(name, (candidate) => !this.sized.has(candidate)),
       name,
     );
     this.sized.add(entry);
+    // `countedBy` names the engine that counted the bytes, so it comes from the row that provides them.
     const countedBy =
       entry.sizes?.dataBytes === undefined && sizes.dataBytes !== undefined && sizes.countedBy;
+    // `sizesFirst` makes the sizes win where they disagree with a definition that is read later.
     if (entry.sizes === undefined) entry.sizesFirst = entry.definition === undefined;
     entry.sizes = { ...sizes, ...entry.sizes, ...(countedBy && { countedBy }) };
   }
 
-  /** Ends the file. Returns the tables that it defines differently from an earlier file, and those whose sizes it dropped. */
+  /**
+   * Ends the file. Returns the tables that the file defines differently from an earlier file (`differing`), and the
+   * tables that it dropped although their sizes were known (`unsized`).
+   */
   close(): { readonly differing: string[]; readonly unsized: string[] } {
     const differing: string[] = [];
-    for (const [entry, first] of this.firstAccounts) {
-      if (!isAlike(entry.definition, first.definition)) differing.push(sqlTableName(entry.name));
+    for (const [entry, first] of this.earlierDefinitions) {
+      if (!haveSameKeys(entry.definition, first.definition)) differing.push(sqlTableName(entry.name));
       Object.assign(entry, first);
     }
-    const gone = [...this.dropped, ...this.setAside.entries];
+    const droppedEntries = [...this.dropped, ...this.setAside.entries];
     return {
       differing,
-      unsized: gone.flatMap(({ name, sizes }) => (sizes === undefined ? [] : sqlTableName(name))),
+      unsized: droppedEntries.flatMap(({ name, sizes }) => (sizes === undefined ? [] : sqlTableName(name))),
     };
   }
 
-  private create(change: Of<'createTable'>): readonly Message[] {
+  private create(change: ChangeOf<'createTable'>): readonly Message[] {
     const { tables, databases } = this.server;
     const { origin, kind } = this.file;
     const name = this.qualified(change.name);
-    const model = change.like && this.existing(change.like)?.definition;
-    const definition = model ? { ...model } : bareDefinition(change.columns, change.hasQuery);
+    // `change.like` is the table that CREATE TABLE … LIKE copies.
+    const likeDefinition = change.like && this.findTable(change.like)?.definition;
+    const definition = likeDefinition
+      ? { ...likeDefinition }
+      : bareDefinition(change.columns, change.hasQuery);
     definition.policy ??= databases.get(name.database?.toLowerCase() ?? '');
-    const reasons = change.like && !model ? [this.notFound(change.like)] : alter(definition, change.clauses);
-    const known = change.like && !model ? undefined : definition;
+    const reasons =
+      change.like && !likeDefinition
+        ? [this.notFound(change.like)]
+        : applyClauses(definition, change.clauses);
+    const knownDefinition = change.like && !likeDefinition ? undefined : definition;
     if (change.isTemporary) {
-      (this.temporary.find(name) ?? this.temporary.add({ name })).definition = known;
+      (this.temporary.find(name) ?? this.temporary.add({ name })).definition = knownDefinition;
       return reasons;
     }
-    const present = tables.find(name, this.isOfOtherScript);
-    const aside = present === undefined ? this.setAside.find(name) : undefined;
-    if (aside !== undefined) {
-      this.setAside.remove(aside);
-      tables.add(aside);
+    const existingEntry = tables.find(name, this.isOfOtherScript);
+    const setAsideEntry = existingEntry === undefined ? this.setAside.find(name) : undefined;
+    if (setAsideEntry !== undefined) {
+      this.setAside.remove(setAsideEntry);
+      tables.add(setAsideEntry);
     }
-    const entry = this.named(present ?? aside, name);
+    const entry = this.ensureEntry(existingEntry ?? setAsideEntry, name);
     if (entry.definition !== undefined) {
-      const ifExists = aside === undefined ? change.ifExists : 'replace';
-      const isEarlier = entry.origin?.script !== origin.script;
-      const isChange =
-        kind === 'migration' || (kind === 'other' && aside === undefined && ifExists !== 'refuse');
-      if (isEarlier && !isChange)
-        this.firstAccounts.set(entry, { definition: entry.definition, origin: entry.origin });
+      // The table is defined already. `ifExists` says what the statement does then: refuse, keep or replace.
+      const ifExists = setAsideEntry === undefined ? change.ifExists : 'replace';
+      const isFromEarlierScript = entry.origin?.script !== origin.script;
+      // The file either changes the table on purpose, or merely describes it again, as a dump does.
+      const isIntendedChange =
+        kind === 'migration' || (kind === 'other' && setAsideEntry === undefined && ifExists !== 'refuse');
+      if (isFromEarlierScript && !isIntendedChange)
+        this.earlierDefinitions.set(entry, { definition: entry.definition, origin: entry.origin });
       else if (ifExists === 'keep') return [];
       else if (ifExists === 'refuse')
-        return isAlike(entry.definition, known)
+        return haveSameKeys(entry.definition, knownDefinition)
           ? []
-          : [message(messages.hasTable, { name: sqlTableName(name) })];
+          : [message(messages.tableExists, { name: sqlTableName(name) })];
     }
-    if (change.like) entry.tiflash = this.existing(change.like)?.tiflash;
-    entry.definition = known;
+    if (change.like) entry.tiflash = this.findTable(change.like)?.tiflash;
+    entry.definition = knownDefinition;
     entry.origin = origin;
     return reasons;
   }
 
-  private alter({ name, clauses, isOptional }: Of<'alterTable'>): readonly Message[] {
-    const entry = this.existing(name);
+  private alter({ name, clauses, isOptional }: ChangeOf<'alterTable'>): readonly Message[] {
+    const entry = this.findTable(name);
     const replicas = clauses.find((clause) => clause.kind === 'tiflash')?.replicas;
     if (replicas !== undefined) {
       if (entry !== undefined) entry.tiflash = replicas;
@@ -177,46 +210,54 @@ export class Session {
       else this.server.replicated.push({ ...this.qualified(name), replicas });
       if (clauses.length === 1) return [];
     }
-    const placed = clauses.find((clause) => clause.kind === 'policy');
-    if (entry?.sizes !== undefined && placed !== undefined && placed.partition === undefined) {
+    const policyClause = clauses.find((clause) => clause.kind === 'policy');
+    if (entry?.sizes !== undefined && policyClause !== undefined && policyClause.partition === undefined) {
       const { policy: _, ...sizes } = entry.sizes;
-      entry.sizes = placed.policy === undefined ? sizes : { ...sizes, policy: placed.policy };
+      entry.sizes = policyClause.policy === undefined ? sizes : { ...sizes, policy: policyClause.policy };
       if (entry.definition === undefined && clauses.length === 1) return [];
     }
     if (entry?.definition !== undefined) {
       entry.sizesFirst = false;
-      return alter(entry.definition, clauses);
+      return applyClauses(entry.definition, clauses);
     }
-    // A file of policies names tables that it does not define.
-    if (placed === undefined || clauses.length > 1)
+    // The table has no definition. A lone policy clause is still kept, because a file of policies names tables that
+    // it does not define.
+    if (policyClause === undefined || clauses.length > 1)
       return isOptional && entry === undefined ? [] : [this.notFound(name)];
     this.server.placed.push({
       name: this.qualified(name),
-      partition: placed.partition,
-      policy: placed.policy,
+      partition: policyClause.partition,
+      policy: policyClause.policy,
     });
     return [];
   }
 
   /**
-   * Sets the TiFlash replicas of a database's tables. Tables without a database count too, unless there are other
-   * databases.
+   * Sets the TiFlash replicas of a database's tables. Tables without a database count too, unless some table is in
+   * another database.
    */
-  private replicateDatabase({ database = this.file.database, replicas }: Of<'replicateDatabase'>): void {
+  private replicateDatabase({
+    database = this.file.database,
+    replicas,
+  }: ChangeOf<'replicateDatabase'>): void {
     const { tables, replicated } = this.server;
-    const isOwn = (other: string | undefined) => other?.toLowerCase() === database?.toLowerCase();
+    const isThisDatabase = (other: string | undefined) => other?.toLowerCase() === database?.toLowerCase();
     const entries = [...tables.entries];
-    const isOnlyOne = entries.every(({ name }) => name.database === undefined || isOwn(name.database));
-    const reached = isOnlyOne ? entries : entries.filter(({ name }) => isOwn(name.database));
-    for (const entry of reached) entry.tiflash = replicas;
-    for (const [at, one] of replicated.entries())
-      if (isOwn(one.database)) replicated[at] = { ...one, replicas };
-    if (reached.length === 0) replicated.push({ database, replicas });
+    const isOnlyDatabase = entries.every(
+      ({ name }) => name.database === undefined || isThisDatabase(name.database),
+    );
+    const affectedEntries = isOnlyDatabase
+      ? entries
+      : entries.filter(({ name }) => isThisDatabase(name.database));
+    for (const entry of affectedEntries) entry.tiflash = replicas;
+    for (const [index, setting] of replicated.entries())
+      if (isThisDatabase(setting.database)) replicated[index] = { ...setting, replicas };
+    if (affectedEntries.length === 0) replicated.push({ database, replicas });
   }
 
-  private rename({ name, to, isOptional }: Of<'renameTable'>): readonly Message[] {
+  private rename({ name, to, isOptional }: ChangeOf<'renameTable'>): readonly Message[] {
     const { tables, views } = this.server;
-    const entry = this.existing(name);
+    const entry = this.findTable(name);
     if (entry === undefined) {
       if (!views.delete(name.table.toLowerCase())) return isOptional ? [] : [this.notFound(name)];
       views.add(to.table.toLowerCase());
@@ -229,29 +270,33 @@ export class Session {
       this.temporary.rename(entry, target);
       return [];
     }
-    const other = tables.find(target, (one) => one !== entry && this.isOfOtherScript(one));
-    if (other !== undefined && other !== entry) {
-      // Sizes that were measured after the migration already have the new name.
-      if (other.definition !== undefined || (entry.sizes !== undefined && entry.definition === undefined))
-        return [message(messages.hasTable, { name: sqlTableName(target) })];
-      entry.sizes = other.sizes ?? entry.sizes;
-      tables.remove(other);
+    const entryAtTarget = tables.find(target, (other) => other !== entry && this.isOfOtherScript(other));
+    if (entryAtTarget !== undefined && entryAtTarget !== entry) {
+      // The new name is taken. That is no conflict if the entry with that name has only sizes, because those were
+      // measured after the migration. The sizes then move to the renamed table.
+      if (
+        entryAtTarget.definition !== undefined ||
+        (entry.sizes !== undefined && entry.definition === undefined)
+      )
+        return [message(messages.tableExists, { name: sqlTableName(target) })];
+      entry.sizes = entryAtTarget.sizes ?? entry.sizes;
+      tables.remove(entryAtTarget);
     }
-    tables.rename(entry, { ...target, database: database ?? other?.name.database });
+    tables.rename(entry, { ...target, database: database ?? entryAtTarget?.name.database });
     return [];
   }
 
-  private dropTable(change: Of<'dropTable'>): readonly Message[] {
+  private dropTable(change: ChangeOf<'dropTable'>): readonly Message[] {
     const name = this.qualified(change.name);
     const temporary = this.temporary.find(name);
     if (temporary !== undefined) this.temporary.remove(temporary);
     if (temporary !== undefined || change.isTemporary) return [];
     const entry = this.server.tables.find(name, change.isOptional ? this.isOfOtherScript : undefined);
     if (entry !== undefined) this.drop(entry, change.isOptional);
-    const isKnown =
+    const isAccepted =
       entry !== undefined ||
       (change.isOptional && (this.file.kind === 'dump' || !this.server.tables.isAmbiguous(name)));
-    return isKnown ? [] : [this.notFound(change.name)];
+    return isAccepted ? [] : [this.notFound(change.name)];
   }
 
   private drop(entry: Entry, isOptional: boolean): void {
@@ -260,30 +305,30 @@ export class Session {
     else this.dropped.push(entry);
   }
 
-  private definePolicy({ policy: name, options, ifExists }: Of<'definePolicy'>): readonly Message[] {
+  private definePolicy({ policy: name, options, ifExists }: ChangeOf<'definePolicy'>): readonly Message[] {
     const { policies } = this.server;
-    const known = policies.get(name.toLowerCase());
+    const existingPolicy = policies.get(name.toLowerCase());
     if (options === undefined) policies.delete(name.toLowerCase());
-    else if (known === undefined || ifExists === 'replace')
+    else if (existingPolicy === undefined || ifExists === 'replace')
       policies.set(name.toLowerCase(), { name, options });
-    else if (ifExists === 'refuse' && known.options !== options)
-      return [message(messages.hasPolicy, { name })];
+    else if (ifExists === 'refuse' && existingPolicy.options !== options)
+      return [message(messages.policyExists, { name })];
     return [];
   }
 
   /**
-   * Returns whether another script defined a table. Within one script, `orders` and `archive.orders` are different
-   * tables.
+   * Returns whether a table comes from another script. Only such a table may match a name inexactly: within one
+   * script, `orders` and `archive.orders` are different tables.
    */
   private readonly isOfOtherScript = (entry: Entry) => entry.origin?.script !== this.file.origin.script;
 
   /** Returns the table of a name. A temporary table hides a permanent table of the same name. */
-  private existing(name: SqlTableName): Entry | undefined {
+  private findTable(name: SqlTableName): Entry | undefined {
     return this.temporary.find(this.qualified(name)) ?? this.server.tables.find(this.qualified(name));
   }
 
   /** Returns the entry, with a missing database filled in from the name. Creates the entry if it is undefined. */
-  private named(entry: Entry | undefined, name: SqlTableName): Entry {
+  private ensureEntry(entry: Entry | undefined, name: SqlTableName): Entry {
     if (entry === undefined) return this.server.tables.add({ name });
     if (entry.name.database === undefined && name.database !== undefined)
       this.server.tables.rename(entry, name);
@@ -302,7 +347,9 @@ export class Session {
   }
 }
 
-function isAlike(one: Definition | undefined, other: Definition | undefined): boolean {
-  const [first, second] = [one, other].map((definition) => definition && JSON.stringify(keysOf(definition)));
+function haveSameKeys(one: Definition | undefined, other: Definition | undefined): boolean {
+  const [first, second] = [one, other].map(
+    (definition) => definition && JSON.stringify(summarizeKeys(definition)),
+  );
   return first === second;
 }

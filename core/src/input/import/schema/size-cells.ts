@@ -3,33 +3,35 @@
 import { cellOf } from '../tables/table';
 import type { Row } from '../terminal/block';
 
-const namesListed = 5;
+const maxListedNames = 5;
 
 /** Returns `database.table`, or only the table if the row has no database. */
-export function nameOf(row: Row): string {
+export function rowTableName(row: Row): string {
   const [database, table] = [cellOf(row, 'table_schema'), row.get('table_name') || 'NULL'];
   return database === undefined ? table : `${database}.${table}`;
 }
 
 /** Returns the first few names, for a message. */
-export function listOf(names: readonly string[]): string {
-  return names.slice(0, namesListed).join(', ') + (names.length > namesListed ? ', …' : '');
+export function abbreviateNames(names: readonly string[]): string {
+  return names.slice(0, maxListedNames).join(', ') + (names.length > maxListedNames ? ', …' : '');
 }
 
 /**
  * Parses a count, also in spreadsheet formats such as `3,3471E+11`, `1.234.567` and `412,00`. Returns NaN if it is
- * invalid.
+ * invalid, and undefined for a missing cell.
  */
-export function countOf(text: string | undefined): number | undefined {
+export function parseCount(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
-  const grouped = /^(\d{1,3}([,.'\s])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,]0+)?$/.exec(text)?.[1];
-  if (grouped !== undefined) return Number(grouped.replace(/\D/g, ''));
+  // Match groups of three digits with the same separator. Zeros may follow after a different, decimal separator.
+  const groupedDigits = /^(\d{1,3}([,.'\s])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,]0+)?$/.exec(text)?.[1];
+  if (groupedDigits !== undefined) return Number(groupedDigits.replace(/\D/g, ''));
   const count = /^\d+(?:[.,]0+|(?:[.,]\d+)?E\+?\d+)?$/i.test(text)
     ? Number(text.replace(',', '.'))
     : Number.NaN;
   return count <= 1e18 ? Math.round(count) : Number.NaN;
 }
 
+/** Returns whether a table's format or engine compresses its data. */
 export function isCompressed(row: Row): boolean {
   return ['row_format', 'create_options', 'engine'].some((column) =>
     /compress|rocksdb|tokudb|archive/i.test(cellOf(row, column) ?? ''),

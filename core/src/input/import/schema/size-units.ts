@@ -1,9 +1,9 @@
-/** Detects table sizes that a query converted from bytes to KB, MB or GB. */
+/** Detects table sizes from information_schema.TABLES that the user's query converted from bytes to KB, MB or GB. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import { cellOf } from '../tables/table';
 import type { Row } from '../terminal/block';
-import { countOf, isCompressed, nameOf } from './size-cells';
+import { isCompressed, parseCount, rowTableName } from './size-cells';
 
 const messages = {
   notBytes: tr(
@@ -14,10 +14,10 @@ const messages = {
   ),
 };
 
-/** The smallest plausible row, which is one INT. Lengths in KB give less than this for all rows below 4 KB. */
-const rowBytesLeast = 4;
-/** The fewest rows of a table that is checked. Stale statistics of a smaller table change no answer. */
-const rowsLeast = 1000;
+/** The smallest plausible row, which is one INT. If the lengths are in KB, any row below 4 KB appears smaller than this. */
+const minRowBytes = 4;
+/** Tables with fewer rows are not checked. Their statistics may be stale, and they are too small to change an answer. */
+const minCheckedRows = 1000;
 
 export interface UnitFault {
   /** True if most tables have fewer bytes than rows, which stale statistics cannot explain. */
@@ -31,31 +31,40 @@ export function checkUnits(rows: readonly Row[]): UnitFault | undefined {
   const tables = rows
     .filter((row) => !isCompressed(row))
     .map((row) => {
-      const count = (column: string) => countOf(cellOf(row, column));
-      const [data, index, mean] = [count('data_length'), count('index_length'), count('avg_row_length')];
-      return { row, count: count('table_rows') ?? 0, data, index, mean };
+      const numberIn = (column: string) => parseCount(cellOf(row, column));
+      const [dataBytes, indexBytes] = [numberIn('data_length'), numberIn('index_length')];
+      const meanRowBytes = numberIn('avg_row_length');
+      return { row, rowCount: numberIn('table_rows') ?? 0, dataBytes, indexBytes, meanRowBytes };
     })
-    .filter(({ count }) => count >= rowsLeast)
-    .sort((a, b) => b.count - a.count);
+    .filter(({ rowCount }) => rowCount >= minCheckedRows)
+    .sort((a, b) => b.rowCount - a.rowCount);
   const fault = (table: (typeof tables)[number], column: string, isCertain: boolean): UnitFault => {
-    const { row, count } = table;
+    const { row, rowCount } = table;
     const args = {
       column: column.toUpperCase(),
-      table: nameOf(row),
+      table: rowTableName(row),
       length: cellOf(row, column) ?? '',
-      rows: count,
+      rows: rowCount,
     };
     return { isCertain, row, problem: message(isCertain ? messages.notBytes : messages.fewBytes, args) };
   };
-  // TiDB reports 0 until a table is analysed, and InnoDB one page.
-  const [impossible, ...more] = tables.filter(({ data, count }) => data && data < count && data !== 16_384);
-  if (impossible !== undefined && (more.length + 1) * 2 > tables.length)
-    return fault(impossible, 'data_length', true);
-  const small = tables.find(
-    ({ data, count, mean = 0 }) => data !== undefined && data < count * Math.max(rowBytesLeast, mean / 100),
+  // The unit is certainly wrong if most tables have less than one byte for each row, which is impossible. Tables
+  // without statistics do not count: for them TiDB reports 0 bytes, and InnoDB one page of 16 KiB.
+  const [largestImpossible, ...otherImpossible] = tables.filter(
+    ({ dataBytes, rowCount }) => dataBytes && dataBytes < rowCount && dataBytes !== 16_384,
   );
-  if (small !== undefined) return fault(small, 'data_length', false);
-  // MyISAM reports one page of index even for a table without an index.
-  const smallIndex = tables.find(({ index, count }) => index && index < count && index % 1024 !== 0);
+  if (largestImpossible !== undefined && (otherImpossible.length + 1) * 2 > tables.length)
+    return fault(largestImpossible, 'data_length', true);
+  // A table is also suspicious if its rows would have less than 1 % of their reported mean length.
+  const smallData = tables.find(
+    ({ dataBytes, rowCount, meanRowBytes = 0 }) =>
+      dataBytes !== undefined && dataBytes < rowCount * Math.max(minRowBytes, meanRowBytes / 100),
+  );
+  if (smallData !== undefined) return fault(smallData, 'data_length', false);
+  // An index with less than one byte for each row is suspicious too. MyISAM reports one page of 1 KiB even for a
+  // table without an index, so a multiple of 1024 is accepted.
+  const smallIndex = tables.find(
+    ({ indexBytes, rowCount }) => indexBytes && indexBytes < rowCount && indexBytes % 1024 !== 0,
+  );
   return smallIndex && fault(smallIndex, 'index_length', false);
 }

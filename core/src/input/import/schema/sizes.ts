@@ -1,11 +1,11 @@
 /** Reads table sizes from the rows of information_schema.TABLES in MySQL, MariaDB or TiDB. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
-import type { ImportedTable, Read } from '../inventory';
+import type { ImportedTable, ImportResult } from '../inventory';
 import { cellOf } from '../tables/table';
 import type { Row } from '../terminal/block';
 import { isSystemSchema } from './catalogue';
-import { countOf, isCompressed, listOf, nameOf } from './size-cells';
+import { abbreviateNames, isCompressed, parseCount, rowTableName } from './size-cells';
 import { withoutSums } from './size-sums';
 import { checkUnits } from './size-units';
 
@@ -15,7 +15,7 @@ const messages = {
   ),
   noIndexLength: tr('The sizes lack INDEX_LENGTH, so indexes are not counted. Select that column too.'),
   repeated: tr('The sizes repeat the same row for {tables}. It is counted once.'),
-  added: tr(
+  summed: tr(
     'The sizes have several rows for {tables}. They are added up, as for partitions or for tables of several databases.',
   ),
   compressed: tr(
@@ -27,61 +27,77 @@ const countColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_leng
 const keyColumns = ['tidb_pk_type', 'tidb_row_id_sharding_info'];
 
 /**
- * Reads rows with lower-case column names, except views, system schemas and totals. Returns undefined for another
- * table's rows.
+ * Reads the sizes from rows whose column names are in lower case. Skips views, system schemas and totals. Returns
+ * undefined if the rows are not from TABLES. A problem's `line` is the number of its row.
  */
-export function readTableSizes(rows: readonly Row[]): Read {
+export function readTableSizes(rows: readonly Row[]): ImportResult {
   const [first] = rows;
   if (!first?.has('table_name') || ![...countColumns, ...keyColumns].some((column) => first.has(column)))
     return undefined;
-  const listed = withoutSums(rows);
-  const own = listed.rows.filter(holdsData);
-  const countedBy = counterOf(own);
+  const withoutTotals = withoutSums(rows);
+  const tableRows = withoutTotals.rows.filter(holdsData);
+  const countedBy = countingEngineOf(tableRows);
   const tables = new Map<string, ImportedTable>();
-  const [seen, repeated, added] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  for (const row of own) {
-    const name = nameOf(row);
-    const counts = countColumns.map((column) => countOf(cellOf(row, column)));
+  const [seenRowKeys, duplicatedNames, summedNames] = [
+    new Set<string>(),
+    new Set<string>(),
+    new Set<string>(),
+  ];
+  for (const row of tableRows) {
+    const name = rowTableName(row);
+    const counts = countColumns.map((column) => parseCount(cellOf(row, column)));
     const column = countColumns[counts.findIndex(Number.isNaN)];
     if (column !== undefined) {
       const args = { column: column.toUpperCase(), table: name, text: cellOf(row, column) ?? '' };
       return { ok: false, problem: message(messages.notNumber, args), line: rows.indexOf(row) + 1 };
     }
-    const [count, rowBytes, data, index = 0] = counts;
-    // A name repeats for each partition, or if TABLE_SCHEMA was not selected.
-    const before = tables.get(name);
-    const key = `${counts} ${name}`;
-    if (seen.has(key) && cellOf(row, 'table_schema') !== undefined) {
-      repeated.add(name);
+    const [rowCount, rowBytes, dataLength, indexLength = 0] = counts;
+    // A table's name repeats for each of its partitions, and for tables of several databases if TABLE_SCHEMA was not
+    // selected. Such rows are added up. If a row has a schema and equals an earlier row, it is a duplicate and is
+    // skipped.
+    const earlier = tables.get(name);
+    const rowKey = `${counts} ${name}`;
+    if (seenRowKeys.has(rowKey) && cellOf(row, 'table_schema') !== undefined) {
+      duplicatedNames.add(name);
       continue;
     }
-    seen.add(key);
-    if (before !== undefined) added.add(name);
-    const meanBytes = rowBytes ?? (data !== undefined && count ? Math.round(data / count) : undefined);
+    seenRowKeys.add(rowKey);
+    if (earlier !== undefined) summedNames.add(name);
+    const meanBytes =
+      rowBytes ?? (dataLength !== undefined && rowCount ? Math.round(dataLength / rowCount) : undefined);
     tables.set(name, {
       name,
-      ...(meanBytes === undefined ? {} : { rowBytes: meanBytes || (before?.rowBytes ?? 0) }),
-      ...(count === undefined ? {} : { rows: count + (before?.rows ?? 0) }),
-      ...(data === undefined ? {} : { dataBytes: data + index + (before?.dataBytes ?? 0) }),
-      ...keyOf(row),
+      ...(meanBytes === undefined ? {} : { rowBytes: meanBytes || (earlier?.rowBytes ?? 0) }),
+      ...(rowCount === undefined ? {} : { rows: rowCount + (earlier?.rows ?? 0) }),
+      ...(dataLength === undefined
+        ? {}
+        : { dataBytes: dataLength + indexLength + (earlier?.dataBytes ?? 0) }),
+      ...primaryKeyOf(row),
       ...policyOf(row),
       countedBy,
     });
   }
-  const units = checkUnits(own);
-  if (units?.isCertain) return { ok: false, problem: units.problem, line: rows.indexOf(units.row) + 1 };
-  const warnings: Message[] = [...listed.warnings, ...(units === undefined ? [] : [units.problem])];
-  if (repeated.size > 0) warnings.push(message(messages.repeated, { tables: listOf([...repeated]) }));
-  if (added.size > 0) warnings.push(message(messages.added, { tables: listOf([...added]) }));
+  const unitFault = checkUnits(tableRows);
+  if (unitFault?.isCertain)
+    return { ok: false, problem: unitFault.problem, line: rows.indexOf(unitFault.row) + 1 };
+  const warnings: Message[] = [
+    ...withoutTotals.warnings,
+    ...(unitFault === undefined ? [] : [unitFault.problem]),
+  ];
+  if (duplicatedNames.size > 0)
+    warnings.push(message(messages.repeated, { tables: abbreviateNames([...duplicatedNames]) }));
+  if (summedNames.size > 0)
+    warnings.push(message(messages.summed, { tables: abbreviateNames([...summedNames]) }));
   if (first.has('data_length') && !first.has('index_length')) warnings.push(message(messages.noIndexLength));
-  const compressed = own.find(isCompressed);
-  if (compressed !== undefined) warnings.push(message(messages.compressed, { table: nameOf(compressed) }));
+  const compressed = tableRows.find(isCompressed);
+  if (compressed !== undefined)
+    warnings.push(message(messages.compressed, { table: rowTableName(compressed) }));
   return { ok: true, result: [{ tables: [...tables.values()], warnings }] };
 }
 
 /**
- * Returns whether a row is a user's table. Without TABLE_TYPE, a row without counts is a view. SYSTEM VERSIONED is
- * MariaDB's.
+ * Returns whether a row is a user's table. MariaDB calls some tables SYSTEM VERSIONED. If the column TABLE_TYPE is
+ * missing, a row without any figures is taken for a view.
  */
 function holdsData(row: Row): boolean {
   if (isSystemSchema(cellOf(row, 'table_schema'))) return false;
@@ -91,20 +107,20 @@ function holdsData(row: Row): boolean {
 }
 
 /**
- * Returns the source of the sizes. TiDB also reports InnoDB, but has its own columns and lengths that are not whole
- * pages.
+ * Returns which engine counted the bytes. The column ENGINE cannot tell, because TiDB also reports InnoDB. TiDB is
+ * recognized by its own columns, or by lengths that are mostly not whole pages.
  */
-function counterOf(rows: readonly Row[]): 'innodb' | 'tidb' {
+function countingEngineOf(rows: readonly Row[]): 'innodb' | 'tidb' {
   if ([...(rows[0]?.keys() ?? [])].some((column) => column.startsWith('tidb_'))) return 'tidb';
   const lengths = rows.flatMap((row) => {
     const text = cellOf(row, 'data_length') ?? '';
     return /^[1-9]\d*$/.test(text) ? [Number(text)] : [];
   });
-  const inPages = lengths.filter((bytes) => bytes % 1024 === 0);
-  return inPages.length * 2 < lengths.length ? 'tidb' : 'innodb';
+  const wholePageLengths = lengths.filter((bytes) => bytes % 1024 === 0);
+  return wholePageLengths.length * 2 < lengths.length ? 'tidb' : 'innodb';
 }
 
-function keyOf(row: Row): Pick<ImportedTable, 'primary' | 'clustered'> {
+function primaryKeyOf(row: Row): Pick<ImportedTable, 'primary' | 'clustered'> {
   const sharding = cellOf(row, 'tidb_row_id_sharding_info') ?? '';
   if (sharding.startsWith('PK_AUTO_RANDOM_BITS')) return { primary: 'auto_random', clustered: true };
   if (/^SHARD_BITS=[1-9]/.test(sharding)) return { primary: 'shard_row_id', clustered: false };

@@ -1,22 +1,26 @@
 /**
- * Splits a text into statements as the `mysql` client does. Anything between statements becomes a piece of the kind
- * `text`.
+ * Splits a text into statements as the `mysql` client does. A piece here is a range of the text: a statement, a
+ * comment, a prompt, or other text between statements.
  */
 
 import { endOfQuoted, matchLength, tokensOf } from '../../formats/sql/tokens';
 import { sqlPrompt } from '../terminal/lines';
-import { otherLine, type ReadTerms, readTerms } from './terms';
+import { foreignLineStart, type ParsedStatement, readTerms } from './terms';
 
 export type Piece = { readonly from: number; readonly to: number } & (
   | {
-      /** A statement about tables, indexes, views, databases or placement. */ readonly kind: 'schema';
-      readonly read: ReadTerms | undefined;
+      /** A statement about tables, indexes, views, databases or placement. */
+      readonly kind: 'schema';
+      readonly read: ParsedStatement | undefined;
     }
   /** `routine` has statements in its body, and `other` is any other statement. `text` is not SQL. */
   | { readonly kind: 'routine' | 'other' | 'comment' | 'prompt' | 'text' }
 );
 
-/** Matches white space, empty statements, and the marks around code in a comment. */
+/**
+ * Matches what is skipped between pieces: white space, empty statements, the opening and closing of a comment that
+ * holds code, client commands such as `\G`, and MariaDB's prefix SET STATEMENT.
+ */
 const gap =
   /(?:[\s;]|\/\*(?:T!(?:\[[\w,]*\])?|M?!\d*)|\*\/|\\[Gg-](?: enable the sandbox mode)?|SET STATEMENT [\w=, ]{1,200} FOR ){1,999}/y;
 const otherVerb =
@@ -28,15 +32,18 @@ const routineObjects = /^(?:PROCEDURE|FUNCTION|TRIGGER|EVENT|PACKAGE)$/;
 const otherObjects =
   /^(?:USER|ROLE|SEQUENCE|PREPARE|TABLESPACE|UNDO|LOGFILE|SERVER|RESOURCE|INSTANCE|BINDING|SESSION|STATS)$/;
 /** Matches the start of an anonymous block, which MariaDB runs immediately. */
-const block = /BEGIN NOT ATOMIC/iy;
+const anonymousBlock = /BEGIN NOT ATOMIC/iy;
 /** Matches a column heading or a sentence that begins like a statement. */
 const notStatement =
   /^Create (?:Table|Database)(?:\s*$|["\t]| *[:|])|^(?:Create|Alter|Drop|Rename) [a-z]+ [\w ]+\.(?:\s|$)/;
-/** Matches the text before the statement in a row of `SHOW CREATE` that was pasted without its heading. */
+/** Matches the text before the statement in a row of `SHOW CREATE` that was pasted without its column titles. */
 const cellStart =
   /(?:[|\t>]|(?:^|[,;\t])"|(?:Table|Database|Policy):) {0,16}(?=CREATE (?:TABLE [^(]{1,200}\(|DATABASE |PLACEMENT POLICY ))/i;
 
-/** Yields the pieces of a text, and never throws. An unclosed schema statement has no `read`, and is the last piece. */
+/**
+ * Yields the pieces of a text, and never throws. A schema statement has its parsed terms in `read`. If it is never
+ * closed, `read` is undefined and it is the last piece.
+ */
 export function* piecesOf(text: string): Generator<Piece> {
   let delimiter = ';';
   let lineEnd = -1;
@@ -80,106 +87,120 @@ function pieceAt(position: Position): Piece {
     if (read?.terms.length === 2) return { kind: 'schema', from, to: from + read.end, read };
   }
   const isDefinition = /^(?:CREATE|ALTER|DROP|RENAME)\b/i.test(line) && !notStatement.test(line);
-  const object = isDefinition ? objectAt(text, from) : '';
+  const object = isDefinition ? objectKindAt(text, from) : '';
   if (schemaObjects.test(object)) {
     // `mysql -B` prints a statement in one line, with its line breaks escaped.
-    if (/^[^(']*\(\\n/.test(line)) return inCell(unescaped(text.slice(from, lineEnd)), from, lineEnd);
+    if (/^[^(']*\(\\n/.test(line)) return pieceFromCell(unescaped(text.slice(from, lineEnd)), from, lineEnd);
     const read = readTerms(text, from, delimiter);
     return { kind: 'schema', from, to: read?.end ?? text.length, read };
   }
-  if ((routineObjects.test(object) && !/^DROP/i.test(line)) || matchLength(block, text, from) > 0)
+  if ((routineObjects.test(object) && !/^DROP/i.test(line)) || matchLength(anonymousBlock, text, from) > 0)
     return { kind: 'routine', from, to: endOfRoutine(position) };
   if (routineObjects.test(object) || otherObjects.test(object) || matchLength(otherVerb, text, from) > 0)
-    return { kind: 'other', from, to: endOfOther(position) };
+    return { kind: 'other', from, to: endOfStatement(position) };
+  // The line is no statement, but a cell in it may hold one. An unquoted cell is read as the next piece.
   const cell = cellStart.exec(line);
   if (cell === null) return { kind: 'text', from, to: lineEnd };
   const start = from + cell.index + cell[0].length;
   if (!cell[0].includes('"')) return { kind: 'text', from, to: start };
   const to = endOfQuoted(text, text.lastIndexOf('"', start), '"');
-  return inCell(unescaped(text.slice(start, to - 1).replaceAll('""', '"')), start, to);
+  return pieceFromCell(unescaped(text.slice(start, to - 1).replaceAll('""', '"')), start, to);
 }
 
-function inCell(statement: string, from: number, to: number): Piece {
+function pieceFromCell(statement: string, from: number, to: number): Piece {
   const read = readTerms(statement, 0);
   return { kind: 'schema', from, to, read };
 }
 
 /** Returns the kind of object that a CREATE, ALTER, DROP or RENAME affects, such as `TABLE`. */
-function objectAt(text: string, from: number): string {
+function objectKindAt(text: string, from: number): string {
   if (text.startsWith('CREATE TABLE ', from) || text.startsWith('DROP TABLE ', from)) return 'TABLE';
-  let [count, hasOptions] = [0, false];
+  let [tokenCount, hasOptions] = [0, false];
   for (const token of tokensOf(text, from)) {
     const word = text.slice(token.from, Math.min(token.to, token.from + 16)).toUpperCase();
-    if (++count === 1 || modifiers.test(word)) continue;
+    // Skip the verb and its modifiers. After an option such as DEFINER, also skip all words up to VIEW or a routine.
+    if (++tokenCount === 1 || modifiers.test(word)) continue;
     hasOptions ||= word === 'DEFINER' || word === 'ALGORITHM' || word === 'SQL';
-    if (!hasOptions || word === 'VIEW' || routineObjects.test(word) || count > 40) return word;
+    if (!hasOptions || word === 'VIEW' || routineObjects.test(word) || tokenCount > 40) return word;
   }
   return '';
 }
 
 /**
- * The pattern of a quote or a comment. It excludes an apostrophe as in “it's”, because a sentence may begin with an
- * SQL word.
+ * The pattern of a quote, the start of a comment, or an escaped character. It excludes an apostrophe as in “it's”,
+ * because a sentence that begins with an SQL word is scanned like a statement.
  */
 const quoteOrComment = String.raw`(?<![a-zI])'|'(?!(?:s|t|re|ve|ll|m|d) )|["\x60#]|--(?=\s)|/\*(?![TM]?!)|\\.`;
-const marksOf = (delimiters: readonly string[]) =>
+/**
+ * Returns a pattern for all that matters to the end of a statement: a delimiter (group 1), a quote, a comment or a
+ * line break.
+ */
+const boundaryPattern = (delimiters: readonly string[]) =>
   new RegExp(`(${delimiters.map((one) => one.replace(/\W/g, '\\$&')).join('|')})|${quoteOrComment}|\\n`, 'g');
-const usualMarks = marksOf([';']);
+const defaultBoundaries = boundaryPattern([';']);
 
-/** Returns the end of a statement without tokenizing it, because a dump may have hundreds of megabytes of rows. */
-function endOfOther({ text, from, delimiter }: Position, isBody = false): number {
-  const marks = delimiter === ';' ? usualMarks : marksOf(isBody ? [delimiter] : [delimiter, ';']);
-  marks.lastIndex = from;
-  for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
-    const { 0: found, 1: end, index } = mark;
-    if (end !== undefined || found === '\\G' || found === '\\g') return marks.lastIndex;
-    if (found === '\n') {
-      if (matchLength(isBody ? /DELIMITER /iy : otherLine, text, index + 1) > 0) return index;
-    } else if (found === '#' || found === '--') marks.lastIndex = endOf('\n', text, index);
-    else if (found === '/*') marks.lastIndex = endOf('*/', text, index + 2) + 2;
-    else if (found.length === 1) {
-      marks.lastIndex = endOfQuoted(text, index, found);
+/**
+ * Returns the end of a statement without tokenizing it, because a dump may have hundreds of megabytes of rows. A
+ * statement ends at the current delimiter or at `;`. The body of a routine ends only at the current delimiter.
+ */
+function endOfStatement({ text, from, delimiter }: Position, isRoutineBody = false): number {
+  const pattern =
+    delimiter === ';' ? defaultBoundaries : boundaryPattern(isRoutineBody ? [delimiter] : [delimiter, ';']);
+  pattern.lastIndex = from;
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+    const { 0: matchedText, 1: matchedDelimiter, index } = match;
+    if (matchedDelimiter !== undefined || matchedText === '\\G' || matchedText === '\\g')
+      return pattern.lastIndex;
+    if (matchedText === '\n') {
+      // A statement without a delimiter ends before a line that cannot continue it.
+      if (matchLength(isRoutineBody ? /DELIMITER /iy : foreignLineStart, text, index + 1) > 0) return index;
+    } else if (matchedText === '#' || matchedText === '--') pattern.lastIndex = endOf('\n', text, index);
+    else if (matchedText === '/*') pattern.lastIndex = endOf('*/', text, index + 2) + 2;
+    else if (matchedText.length === 1) {
+      pattern.lastIndex = endOfQuoted(text, index, matchedText);
       // A quote that is never closed must not hide the statements after it.
-      if (marks.lastIndex === text.length && !text.endsWith(found)) return endOf('\n', text, index);
+      if (pattern.lastIndex === text.length && !text.endsWith(matchedText)) return endOf('\n', text, index);
     }
   }
   return text.length;
 }
 
 /**
- * Returns the end of a routine. Migration tools allow a body without DELIMITER, which ends at the END of its first
- * BEGIN.
+ * Returns the end of a routine. Migration tools allow a routine without a DELIMITER command before it. Such a routine
+ * ends at the END that closes its first BEGIN.
  */
 function endOfRoutine(position: Position): number {
   const { text, from, delimiter } = position;
-  if (delimiter !== ';') return endOfOther(position, true);
-  let [depth, before] = [0, ''];
+  if (delimiter !== ';') return endOfStatement(position, true);
+  let [depth, previousWord] = [0, ''];
   // The fallback if the depth never returns to zero, as when a column is named `begin`.
   let likelyEnd: number | undefined;
   for (const token of tokensOf(text, from)) {
     const word = text.slice(token.from, Math.min(token.to, token.from + 16)).toUpperCase();
     if (word === ';' && depth <= 0) return token.to;
-    if (word === ';' && before === 'END') likelyEnd = token.to;
+    if (word === ';' && previousWord === 'END') likelyEnd = token.to;
     // Routines do not nest, so the next routine ends this one.
-    if (token.from > from && isRoutine(word, text, token.from)) return likelyEnd ?? token.from;
-    if (before === 'END' && /^(?:IF|LOOP|WHILE|REPEAT|FOR)$/.test(word)) depth++;
-    else if (before !== '.' && before !== 'END' && (word === 'BEGIN' || word === 'CASE')) depth++;
-    else if (before !== '.' && word === 'END') depth--;
-    before = word;
+    if (token.from > from && startsRoutine(word, text, token.from)) return likelyEnd ?? token.from;
+    // END IF, END LOOP and the like close no BEGIN or CASE, so undo the decrement of their END.
+    if (previousWord === 'END' && /^(?:IF|LOOP|WHILE|REPEAT|FOR)$/.test(word)) depth++;
+    else if (previousWord !== '.' && previousWord !== 'END' && (word === 'BEGIN' || word === 'CASE')) depth++;
+    else if (previousWord !== '.' && word === 'END') depth--;
+    previousWord = word;
   }
-  return likelyEnd ?? endOfOther(position);
+  return likelyEnd ?? endOfStatement(position);
 }
 
-function isRoutine(word: string, text: string, from: number): boolean {
-  if (word === 'BEGIN') return matchLength(block, text, from) > 0;
-  return word === 'CREATE' && routineObjects.test(objectAt(text, from));
+function startsRoutine(word: string, text: string, from: number): boolean {
+  if (word === 'BEGIN') return matchLength(anonymousBlock, text, from) > 0;
+  return word === 'CREATE' && routineObjects.test(objectKindAt(text, from));
 }
 
 function unescaped(line: string): string {
   return line.replace(/\\([nt\\])/g, (_, letter: string) => ({ n: '\n', t: '\t' })[letter] ?? letter);
 }
 
-function endOf(mark: string, text: string, from: number): number {
-  const at = text.indexOf(mark, from);
-  return at < 0 ? text.length : at;
+/** Returns the offset of the next `terminator`, or the end of the text. */
+function endOf(terminator: string, text: string, from: number): number {
+  const offset = text.indexOf(terminator, from);
+  return offset < 0 ? text.length : offset;
 }

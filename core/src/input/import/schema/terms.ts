@@ -1,4 +1,4 @@
-/** Parses one statement into a tree of terms, nested by its parentheses. */
+/** Parses one SQL statement into a tree of terms, nested by its parentheses. */
 
 import { readLiteral } from '../../formats/sql/literal';
 import { tokenFrom } from '../../formats/sql/tokens';
@@ -12,7 +12,7 @@ export interface Term {
   readonly inner?: readonly Term[];
 }
 
-export interface ReadTerms {
+export interface ParsedStatement {
   readonly terms: readonly Term[];
   /** The offset after the statement and its delimiter. */
   readonly end: number;
@@ -20,72 +20,88 @@ export interface ReadTerms {
 }
 
 /** Matches a line that cannot continue a statement: another statement, or the output of a client or a shell. */
-export const otherLine =
+export const foreignLineStart =
   /(?:(?:CREATE|ALTER|DROP|RENAME) +TABLE\b|CREATE +(?:UNIQUE +)?INDEX\b|DROP +INDEX +\S+ +ON\b|DELIMITER +\S+\s*$|(?:mysql|mariadb|tidb)(?: ?\[.{0,80}\])?> |\d+ rows? in set|Query OK|ERROR \d|\*{3}|\+--|\| |\x60{3}|Create Table:|GO\s*$)/imy;
 
-/** Matches the words that can start a line of CREATE TABLE after its columns. Without `;`, any other line is prose. */
+/**
+ * Matches the words that can start a line of CREATE TABLE after its columns. Any other line is taken to be prose, and
+ * ends a statement that has no `;`.
+ */
 const optionStart =
   /^(?:[(),=]|(?:SUB)?PARTITIONS?|ENGINE|DEFAULT|CHAR(?:SET|ACTER)|COLLATE|COMMENT|\w+_\w+|PLACEMENT|TTL|TABLESPACE|STORAGE|COMPRESSION|ENCRYPTION|CHECKSUM|INTERVAL|FIRST|LAST|WITH|ON|IGNORE|REPLACE|AS|SELECT|BY)$/;
+/** Matches the words after which a statement must continue, even on the next line. */
 const needsMore = /^(?:[,=]|BY|AS|PARTITIONS|POLICY|SET|COLLATE|COMMENT)$/;
 
-/** Matches the column attributes that affect no key. They are half of a dump's tokens, so skipping them saves time. */
+/**
+ * Matches the column attributes that affect no key. They are half of the tokens in a schema dump, so skipping them
+ * saves time.
+ */
 const plainAttributes =
   /(?: (?:NOT NULL|DEFAULT NULL|(?:DEFAULT|COMMENT) '[^'\\]*'|(?:CHARACTER SET|COLLATE) \w+)(?=[\s,)])){1,9}/y;
 
 /**
- * Reads the statement at `from`. It ends at `;`, at `delimiter`, or where other text begins. Undefined if a parenthesis
- * or a quote is never closed.
+ * Reads the statement at `from`. It ends at `;`, at `delimiter`, or where other text begins. Returns undefined if a
+ * parenthesis or a quote is never closed.
  */
-export function readTerms(text: string, from: number, delimiter = ';'): ReadTerms | undefined {
-  const top: Term[] = [];
-  const open: Term[][] = [];
-  let terms = top;
-  let before = '';
+export function readTerms(text: string, from: number, delimiter = ';'): ParsedStatement | undefined {
+  const topLevel: Term[] = [];
+  const enclosingLists: Term[][] = [];
+  let terms = topLevel;
+  let previousWord = '';
   let end = from;
+  // True from the column list of a CREATE TABLE on, where only table options can follow.
   let isInOptions = false;
   for (let token = tokenFrom(text, from); token !== undefined; token = tokenFrom(text, end)) {
     const isQuoted = token.kind === 'name' || token.kind === 'string';
     const source = text.slice(token.from, token.to);
     const word = isQuoted ? '' : token.kind === 'word' ? source.toUpperCase() : source;
-    if (open.length > 0) {
-      if (word === ';' || (word === 'TABLE' && before === 'CREATE')) return undefined;
+    // Inside parentheses, a `;` or another CREATE TABLE shows that a parenthesis was never closed.
+    if (enclosingLists.length > 0) {
+      if (word === ';' || (word === 'TABLE' && previousWord === 'CREATE')) return undefined;
     } else {
-      if (word === ';') return { terms: top, end: token.to, hasDelimiter: true };
+      if (word === ';') return { terms: topLevel, end: token.to, hasDelimiter: true };
       // A delimiter such as `$$` may be the end of a word.
-      const inWord =
+      const delimiterOffset =
         isQuoted || delimiter === ';'
           ? -1
           : text.slice(token.from, token.to + delimiter.length - 1).indexOf(delimiter);
-      if (inWord > 0) top.push({ word: word.slice(0, inWord), text: source.slice(0, inWord) });
-      if (inWord >= 0) return { terms: top, end: token.from + inWord + delimiter.length, hasDelimiter: true };
-      if (word === '\\' || (word === '|' && text[token.to] !== '|' && before !== '|')) break;
-      if (top.length > 1 && token.from > end && text.slice(end, token.from).includes('\n')) {
-        otherLine.lastIndex = token.from;
-        if (otherLine.test(text)) break;
+      if (delimiterOffset > 0)
+        topLevel.push({ word: word.slice(0, delimiterOffset), text: source.slice(0, delimiterOffset) });
+      if (delimiterOffset >= 0)
+        return { terms: topLevel, end: token.from + delimiterOffset + delimiter.length, hasDelimiter: true };
+      // A backslash starts a client command such as `\G`. A single `|` is the border of a result table.
+      if (word === '\\' || (word === '|' && text[token.to] !== '|' && previousWord !== '|')) break;
+      // The first token of a line may show that the statement ended without a delimiter.
+      if (topLevel.length > 1 && token.from > end && text.slice(end, token.from).includes('\n')) {
+        foreignLineStart.lastIndex = token.from;
+        if (foreignLineStart.test(text)) break;
         const isOption = optionStart.test(word) || /^\s*=/.test(text.slice(token.to, token.to + 9));
-        if (isInOptions && !isOption && !needsMore.test(before)) break;
+        if (isInOptions && !isOption && !needsMore.test(previousWord)) break;
       }
       if (word === 'SELECT') isInOptions = false;
-      else if (word === '(' && top[0]?.word === 'CREATE' && top.length < 12) isInOptions = isTableHead(top);
+      else if (word === '(' && topLevel[0]?.word === 'CREATE' && topLevel.length < 12)
+        isInOptions = isTableHead(topLevel);
     }
     if (isQuoted && (source.length < 2 || text[token.to - 1] !== text[token.from])) return undefined;
     end = token.to;
-    before = word;
+    previousWord = word;
     if (word === '(') {
       const inner: Term[] = [];
       terms.push({ word, text: source, inner });
-      open.push(terms);
+      enclosingLists.push(terms);
       terms = inner;
-    } else if (word === ')') terms = open.pop() ?? top;
+    } else if (word === ')') terms = enclosingLists.pop() ?? topLevel;
     else terms.push({ word, text: source });
-    if (open.length === 1 && text[end] === ' ') {
+    // In the list of columns, skip the attributes that affect no key.
+    if (enclosingLists.length === 1 && text[end] === ' ') {
       plainAttributes.lastIndex = end;
       if (plainAttributes.test(text)) end = plainAttributes.lastIndex;
     }
   }
-  return open.length > 0 ? undefined : { terms: top, end, hasDelimiter: false };
+  return enclosingLists.length > 0 ? undefined : { terms: topLevel, end, hasDelimiter: false };
 }
 
+/** Returns whether the terms before a `(` are `CREATE TABLE name`, so that the parentheses list the columns. */
 function isTableHead(terms: readonly Term[]): boolean {
   return (
     terms.some(({ word }) => word === 'TABLE') &&
@@ -94,40 +110,40 @@ function isTableHead(terms: readonly Term[]): boolean {
 }
 
 /** Returns a term's name without its quotes. */
-export function nameOf(term: Term | undefined): string {
+export function unquotedName(term: Term | undefined): string {
   if (term === undefined) return '';
   const { word, text } = term;
   if (word !== '') return text;
-  const inner = text.slice(1, -1);
-  return /[\\`"']/.test(inner) ? readLiteral({ path: '', text, start: 0 }, 0, text.length).text : inner;
+  const unquoted = text.slice(1, -1);
+  return /[\\`"']/.test(unquoted) ? readLiteral({ path: '', text, start: 0 }, 0, text.length).text : unquoted;
 }
 
 export function splitAtCommas(terms: readonly Term[]): Term[][] {
   const items: Term[][] = [];
   let from = 0;
-  for (let at = 0; at <= terms.length; at++) {
-    if (at < terms.length && terms[at]?.word !== ',') continue;
-    items.push(terms.slice(from, at));
-    from = at + 1;
+  for (let index = 0; index <= terms.length; index++) {
+    if (index < terms.length && terms[index]?.word !== ',') continue;
+    items.push(terms.slice(from, index));
+    from = index + 1;
   }
   return items;
 }
 
 /** Reads terms from left to right. */
 export class Cursor {
-  private at = 0;
+  private position = 0;
 
   constructor(private readonly terms: readonly Term[]) {}
 
   /** Returns the keyword `ahead` terms further on, or '' for a quoted name and at the end. */
   word(ahead = 0): string {
-    return this.terms[this.at + ahead]?.word ?? '';
+    return this.terms[this.position + ahead]?.word ?? '';
   }
 
   /** Consumes these words if they come next in this order, and returns whether they did. */
   take(...words: readonly string[]): boolean {
     if (!words.every((word, ahead) => this.word(ahead) === word)) return false;
-    this.at += words.length;
+    this.position += words.length;
     return true;
   }
 
@@ -137,14 +153,14 @@ export class Cursor {
   }
 
   next(): Term | undefined {
-    return this.terms[this.at++];
+    return this.terms[this.position++];
   }
 
   name(): string {
-    return nameOf(this.next());
+    return unquotedName(this.next());
   }
 
   rest(): readonly Term[] {
-    return this.terms.slice(this.at);
+    return this.terms.slice(this.position);
   }
 }

@@ -1,58 +1,77 @@
-/** Parses the table that `mysql` draws with `+`, `-` and `|`. */
+/**
+ * Parses the table that `mysql` draws with `+`, `-` and `|`, in pasted text. A stray line is a line between the rows
+ * that is not a row, such as a warning of the client.
+ */
 
 import { message } from '../../../base/messages/message';
-import { type Block, broken, type Position, rowOf } from '../terminal/block';
-import { isPrompt, type Line, nextFilled } from '../terminal/lines';
+import { brokenBlock, type OutputBlock, type PastePosition, rowOf } from '../terminal/block';
+import { isPrompt, type Line, nextNonBlank } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { addStray, endOfNotes, withStrayLines } from './stray';
 import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table } from './table';
 
-/** The most cells in a row. The limit keeps one huge line from filling the memory. */
-const piecesMost = 100_000;
+/** The most parts into which a row is split. The limit keeps one huge line from filling the memory. */
+const maxRowParts = 100_000;
 
-/** Reads a table from its top border, or from its header if the paste starts there. */
-export function readBox({ lines, at }: Position, readerFor: ReaderFor): Block | undefined {
-  const text = (index: number) => lines[index]?.text.trimEnd() ?? '';
-  const hasTop = text(at).startsWith('+--');
-  if (!hasTop && !text(at).startsWith('| ')) return undefined;
-  const header = hasTop ? nextFilled(lines, at + 1) : at;
-  const rule = nextFilled(lines, header + 1);
-  const columns = namesOf(text(header));
+/**
+ * Reads a table from its top border, or from its header if the paste starts there. Returns undefined if no table starts
+ * in the given line. `readerFor` takes a table's columns and returns the function that converts the table, or undefined
+ * if the columns are not recognised.
+ */
+export function readBox(
+  { lines, lineIndex: startIndex }: PastePosition,
+  readerFor: ReaderFor,
+): OutputBlock | undefined {
+  const textAt = (index: number) => lines[index]?.text.trimEnd() ?? '';
+  const hasTopBorder = textAt(startIndex).startsWith('+--');
+  if (!hasTopBorder && !textAt(startIndex).startsWith('| ')) return undefined;
+  const headerIndex = hasTopBorder ? nextNonBlank(lines, startIndex + 1) : startIndex;
+  const headerBorderIndex = nextNonBlank(lines, headerIndex + 1);
+  const columns = columnNamesOf(textAt(headerIndex));
   const reader = readerFor(columns);
-  if (reader === undefined && !hasTop) return undefined;
-  if (reader === undefined) return { end: endOfOther(lines, header), read: undefined };
-  if (!isBorder(text(rule))) return broken(lines, rule, message(messages.cutBox));
+  if (reader === undefined && !hasTopBorder) return undefined;
+  if (reader === undefined) return { end: endOfUnknownTable(lines, headerIndex), content: undefined };
+  if (!isBorder(textAt(headerBorderIndex)))
+    return brokenBlock(lines, headerBorderIndex, message(messages.truncatedTable));
 
   const rows: Table['rows'][number][] = [];
-  let index = nextFilled(lines, rule + 1);
-  const stray: number[] = [];
-  const isRow = (at: number) => isWholeRow(text(at), columns) && readerFor(namesOf(text(at))) === undefined;
-  // Some clients draw a border below each row, or above a row of sums.
-  while (!isBorder(text(index)) || isRow(index + 1)) {
-    if (isBorder(text(index))) index++;
-    if (!text(index).startsWith('|')) {
+  let index = nextNonBlank(lines, headerBorderIndex + 1);
+  const strayLineNumbers: number[] = [];
+  // A line whose cells are known column names is the header of another table, and not a row.
+  const isRow = (lineIndex: number) =>
+    isWholeRow(textAt(lineIndex), columns) && readerFor(columnNamesOf(textAt(lineIndex))) === undefined;
+  // A border ends the table only if no row follows it, because some clients draw a border below each row, or above a
+  // row of sums.
+  while (!isBorder(textAt(index)) || isRow(index + 1)) {
+    if (isBorder(textAt(index))) index++;
+    if (!textAt(index).startsWith('|')) {
       const next = endOfNotes(lines, index, (line) => line.includes('|'));
-      if (!isRow(next)) return broken(lines, index - 1, message(messages.cutBox));
-      addStray(stray, lines.slice(index, next));
+      if (!isRow(next)) return brokenBlock(lines, index - 1, message(messages.truncatedTable));
+      addStray(strayLineNumbers, lines.slice(index, next));
       index = next;
     }
     const end = columns.some(isFreeText) ? endOfRow(lines, index, columns) : index + 1;
     const row = lines.slice(index, end).map((line) => line.text);
-    const cells = cellsOf(row.join('\n').trimEnd(), columns, text(rule));
-    if (cells === undefined) return broken(lines, end - 1, message(messages.badRow));
+    const cells = cellsOf(row.join('\n').trimEnd(), columns, textAt(headerBorderIndex));
+    if (cells === undefined) return brokenBlock(lines, end - 1, message(messages.badRow));
     rows.push({ cells: rowOf(columns, cells), line: lines[index]?.number ?? 0 });
-    index = nextFilled(lines, end);
+    index = nextNonBlank(lines, end);
   }
-  const footer = nextFilled(lines, index + 1);
-  const count = rowsInSet(text(footer));
-  if (count !== undefined && count !== rows.length) {
-    return broken(lines, footer, message(messages.rowCount, { count, found: rows.length }));
+  const footerIndex = nextNonBlank(lines, index + 1);
+  const reportedRowCount = rowsInSet(textAt(footerIndex));
+  if (reportedRowCount !== undefined && reportedRowCount !== rows.length) {
+    return brokenBlock(
+      lines,
+      footerIndex,
+      message(messages.rowCount, { count: reportedRowCount, found: rows.length }),
+    );
   }
-  const read = withStrayLines(reader({ columns, rows }), stray);
-  return { end: count === undefined ? index + 1 : footer + 1, read };
+  const read = withStrayLines(reader({ columns, rows }), strayLineNumbers);
+  return { end: reportedRowCount === undefined ? index + 1 : footerIndex + 1, content: read };
 }
 
-function endOfOther(lines: readonly Line[], from: number): number {
+/** Returns the index of the line after a table with unknown columns, whose header is in line `from`. */
+function endOfUnknownTable(lines: readonly Line[], from: number): number {
   let borders = 0;
   for (let index = from; index < lines.length; index++) {
     const text = lines[index]?.text ?? '';
@@ -63,15 +82,15 @@ function endOfOther(lines: readonly Line[], from: number): number {
 }
 
 /**
- * Returns the index after a row's last line. A cell may have line breaks, so a row ends at a `|` before a row or a
- * border.
+ * Returns the index after a row's last line. A cell may have line breaks, so a row can span several lines. It ends
+ * before a border or a prompt, or where a line ends in `|` and the next line starts a row.
  */
 function endOfRow(lines: readonly Line[], from: number, columns: readonly string[]): number {
-  const isWhole = (index: number) => isWholeRow(lines[index]?.text.trimEnd() ?? '', columns);
+  const isWholeRowAt = (index: number) => isWholeRow(lines[index]?.text.trimEnd() ?? '', columns);
   for (let index = from; index < lines.length; index++) {
     // A cell never extends into a line that is a complete row.
-    if (index > from && isWhole(index)) return from + 1;
-    const next = lines[nextFilled(lines, index + 1)]?.text ?? '';
+    if (index > from && isWholeRowAt(index)) return from + 1;
+    const next = lines[nextNonBlank(lines, index + 1)]?.text ?? '';
     const isClosed = lines[index]?.text.trimEnd().endsWith('|');
     if (next === '' || isBorder(next) || isPrompt(next) || (isClosed && next.startsWith('| ')))
       return index + 1;
@@ -80,29 +99,34 @@ function endOfRow(lines: readonly Line[], from: number, columns: readonly string
 }
 
 function isWholeRow(text: string, columns: readonly string[]): boolean {
-  return text.startsWith('| ') && text.endsWith(' |') && piecesOf(text).length >= columns.length;
+  return text.startsWith('| ') && text.endsWith(' |') && splitAtBars(text).length >= columns.length;
 }
 
-function namesOf(header: string): string[] {
-  return piecesOf(header).map((name) => name.trim().toLowerCase());
+function columnNamesOf(header: string): string[] {
+  return splitAtBars(header).map((name) => name.trim().toLowerCase());
 }
 
-function piecesOf(row: string): string[] {
-  return row.slice(1, -1).split(/(?<= )\|(?= )/, piecesMost);
+function splitAtBars(row: string): string[] {
+  return row.slice(1, -1).split(/(?<= )\|(?= )/, maxRowParts);
 }
 
+/**
+ * Splits a row into cells. If a cell contains a `|`, the `+` signs of the border show the real boundaries. Returns
+ * undefined if the row does not fit the columns.
+ */
 function cellsOf(row: string, columns: readonly string[], border: string): string[] | undefined {
-  const pieces = piecesOf(row);
-  const extra = pieces.length - columns.length;
-  if (!row.endsWith(' |') || extra < 0) return undefined;
-  if (extra === 0) return pieces.map((piece) => piece.trim());
+  const parts = splitAtBars(row);
+  const extraBars = parts.length - columns.length;
+  if (!row.endsWith(' |') || extraBars < 0) return undefined;
+  if (extraBars === 0) return parts.map((part) => part.trim());
   const corners = [...border.matchAll(/\+/g)].map(({ index }) => index);
   if (corners.every((corner) => row[corner] === '|')) {
     return columns.map((_, column) => row.slice((corners[column] ?? 0) + 1, corners[column + 1]).trim());
   }
-  // Wide characters misalign the bars. The extra bars are then assumed to be part of the free-text cell.
-  const free = columns.findIndex(isFreeText);
-  if (free < 0) return undefined;
-  const joined = pieces.slice(free, free + extra + 1).join('|');
-  return pieces.toSpliced(free, extra + 1, joined).map((piece) => piece.trim());
+  // Wide characters shift the bars against the border. The extra bars are then assumed to be part of the free-text
+  // cell.
+  const freeTextColumn = columns.findIndex(isFreeText);
+  if (freeTextColumn < 0) return undefined;
+  const joined = parts.slice(freeTextColumn, freeTextColumn + extraBars + 1).join('|');
+  return parts.toSpliced(freeTextColumn, extraBars + 1, joined).map((part) => part.trim());
 }

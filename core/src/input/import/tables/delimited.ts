@@ -1,40 +1,60 @@
-/** Parses tab-separated rows, as `mysql -B` prints them, and CSV with commas or semicolons. */
+/**
+ * Parses tab-separated rows, as `mysql -B` prints them, and CSV with commas or semicolons. The text is pasted, so
+ * other lines may stand between and after the rows. In this file, "comment" means the cell TABLE_COMMENT, which may
+ * span lines.
+ */
 
 import { message } from '../../../base/messages/message';
-import { type Block, broken, type Position, rowOf, withOpenEnd } from '../terminal/block';
-import { isBlank, isPrompt, type Line, nextFilled } from '../terminal/lines';
+import {
+  brokenBlock,
+  type OutputBlock,
+  type PastePosition,
+  rowOf,
+  warnIfUnterminated,
+} from '../terminal/block';
+import { isBlank, isPrompt, type Line, nextNonBlank } from '../terminal/lines';
 import { messages } from '../terminal/messages';
-import { cellsOf, type DelimitedRecord, type Layout, recordAt } from './records';
+import { type DelimitedRecord, type Layout, recordAt, splitCells } from './records';
 import { RowShape } from './row-shape';
 import { addStray, isOtherOutput, withStrayLines } from './stray';
 import { isFreeText, type ReaderFor, type Table } from './table';
 
 const headerStart = /^"?[a-z_][\w ]{0,40}"? *([\t;,])/i;
-const headerLengthMost = 16_384;
+const maxHeaderLength = 16_384;
 
-interface Reading {
+/** The state of reading one table. */
+interface TableContext {
   readonly lines: readonly Line[];
   readonly layout: Layout;
+  /** What the rows so far look like: their width, and the columns that hold figures, such as numbers or addresses. */
   readonly shape: RowShape;
+  /** Returns whether a line is the header of a table that the import can read. */
   readonly isKnownHeader: (index: number) => boolean;
 }
 
-/** Reads a delimited table. Every line up to the last row is read, rejected, or named in a warning. */
-export function readDelimited({ lines, at }: Position, readerFor: ReaderFor): Block | undefined {
+/**
+ * Reads a delimited table, or returns undefined if the given line is not a known header. No line up to the last row
+ * is dropped silently: it is read as a row, causes an error, or is named in a warning.
+ */
+export function readDelimited(
+  { lines, lineIndex: at }: PastePosition,
+  readerFor: ReaderFor,
+): OutputBlock | undefined {
   const layout = headerAt(lines, at);
   const reader = layout && readerFor(layout.columns);
   if (layout === undefined || reader === undefined) return undefined;
   const { columns } = layout;
   const isKnownHeader = (index: number) => readerFor(headerAt(lines, index)?.columns ?? []) !== undefined;
   const shape = new RowShape(layout);
-  const reading = { lines, layout, shape, isKnownHeader };
+  const context = { lines, layout, shape, isKnownHeader };
   const rows: Table['rows'][number][] = [];
-  const stray: number[] = [];
-  let apart: number | undefined;
+  const strayLineNumbers: number[] = [];
+  // The number of the line at which more rows follow, if other output separates them from this table.
+  let detachedRowsLine: number | undefined;
   let end = at + 1;
-  for (let index = nextFilled(lines, end); index < lines.length; index = nextFilled(lines, end)) {
+  for (let index = nextNonBlank(lines, end); index < lines.length; index = nextNonBlank(lines, end)) {
     if (isKnownHeader(index)) break;
-    const record = rowAt(reading, index);
+    const record = rowAt(context, index);
     if (record !== undefined) {
       const { cells } = record;
       shape.learn(cells);
@@ -42,63 +62,70 @@ export function readDelimited({ lines, at }: Position, readerFor: ReaderFor): Bl
       end = record.end;
       continue;
     }
-    // `mysql -B --raw` prints the further lines of a comment below its row.
+    // This line is not a row. It may continue the comment of the row above, because `mysql -B --raw` does not escape
+    // line breaks.
     const isInComment =
       layout.delimiter === '\t' &&
       columns.at(-1) === 'table_comment' &&
       !!rows.at(-1)?.cells.get('table_comment');
-    const next = nextRow(reading, index);
-    const gap = lines.slice(index, next ?? index);
-    if (next === undefined || gap.some(({ text }) => isOtherOutput(text))) {
-      if (breaksOff(reading, index, isInComment)) return broken(lines, index, message(messages.badRow));
-      apart = next === undefined ? undefined : lines[next]?.number;
+    const nextRowIndex = findNextRow(context, index);
+    const linesBeforeNextRow = lines.slice(index, nextRowIndex ?? index);
+    // The table ends here if no row follows, or if other output comes before the next row.
+    if (nextRowIndex === undefined || linesBeforeNextRow.some(({ text }) => isOtherOutput(text))) {
+      if (isTruncatedRow(context, index, isInComment))
+        return brokenBlock(lines, index, message(messages.badRow));
+      detachedRowsLine = nextRowIndex === undefined ? undefined : lines[nextRowIndex]?.number;
       break;
     }
-    const damaged = gap.findIndex(({ text }) => shape.isDamagedRow(text, isInComment));
-    if (damaged >= 0) return broken(lines, index + damaged, message(messages.badRow));
-    if (!isInComment) addStray(stray, gap);
-    end = next;
+    // Otherwise skip the lines before the next row. A damaged row among them is an error.
+    const damagedOffset = linesBeforeNextRow.findIndex(({ text }) => shape.isDamagedRow(text, isInComment));
+    if (damagedOffset >= 0) return brokenBlock(lines, index + damagedOffset, message(messages.badRow));
+    if (!isInComment) addStray(strayLineNumbers, linesBeforeNextRow);
+    end = nextRowIndex;
   }
-  if (rows.length === 0) return broken(lines, at, message(messages.badRow));
-  const block = { end, read: withStrayLines(reader({ columns, rows }), stray, apart) };
-  return isFreeText(columns.at(-1)) ? block : withOpenEnd(lines, block);
+  if (rows.length === 0) return brokenBlock(lines, at, message(messages.badRow));
+  const block = {
+    end,
+    content: withStrayLines(reader({ columns, rows }), strayLineNumbers, detachedRowsLine),
+  };
+  return isFreeText(columns.at(-1)) ? block : warnIfUnterminated(lines, block);
 }
 
 function headerAt(lines: readonly Line[], at: number): Layout | undefined {
   const text = lines[at]?.text ?? '';
-  const delimiter = text.length > headerLengthMost ? undefined : headerStart.exec(text)?.[1];
+  const delimiter = text.length > maxHeaderLength ? undefined : headerStart.exec(text)?.[1];
   if (delimiter !== '\t' && delimiter !== ',' && delimiter !== ';') return undefined;
-  // A query's list of columns looks like a header, but no values follow it.
+  // The list of columns in a SELECT looks like a header too. Accept such a line only if the next line has values.
   if (delimiter === ',' && /^\w+ *, |[^,], *$/.test(text)) {
-    const below = cellsOf(lines[nextFilled(lines, at + 1)]?.text ?? '', delimiter);
+    const nextCells = splitCells(lines[nextNonBlank(lines, at + 1)]?.text ?? '', delimiter);
     const isValue = (cell: string) => /^(?:[\d.E+]+|NULL|(?:NON)?CLUSTERED|CREATE .*)$|:\d+$/.test(cell);
-    if (!below.some(isValue)) return undefined;
+    if (!nextCells.some(isValue)) return undefined;
   }
-  return { delimiter, columns: cellsOf(text, delimiter).map((name) => name.toLowerCase()) };
+  return { delimiter, columns: splitCells(text, delimiter).map((name) => name.toLowerCase()) };
 }
 
-function rowAt({ lines, layout, shape }: Reading, index: number): DelimitedRecord | undefined {
+function rowAt({ lines, layout, shape }: TableContext, index: number): DelimitedRecord | undefined {
   const text = lines[index]?.text ?? '';
   if (!text.includes(layout.delimiter)) return undefined;
   const record = recordAt(lines, index, layout);
   if (record === undefined) return undefined;
   const { cells, end } = record;
-  // Editors trim the tab before an empty comment.
+  // Editors trim the tab before an empty comment, so such a row may lack its last cell.
   const isTrimmed =
     cells.length === layout.columns.length - 1 &&
     layout.columns.at(-1) === 'table_comment' &&
     end < lines.length;
   if (!shape.hasWidth(cells) && !isTrimmed) return undefined;
-  // A row of the schema `mysql` may look like a prompt.
+  // A row of the database `mysql` may look like a prompt, so a line with figures is a row in any case.
   return isOtherOutput(text) && !shape.hasFigures(cells) ? undefined : record;
 }
 
 /** Returns the index of the next line that is a row, or undefined if another result's header comes first. */
-function nextRow(reading: Reading, from: number): number | undefined {
-  const { lines, layout, shape, isKnownHeader } = reading;
+function findNextRow(context: TableContext, from: number): number | undefined {
+  const { lines, layout, shape, isKnownHeader } = context;
   for (let index = from + 1; index < lines.length; index++) {
     if (isKnownHeader(index)) return undefined;
-    const cells = rowAt(reading, index)?.cells;
+    const cells = rowAt(context, index)?.cells;
     if (cells === undefined) continue;
     if (shape.hasFigures(cells)) return index;
     if (shape.isOtherHeader(cells)) return undefined;
@@ -109,19 +136,20 @@ function nextRow(reading: Reading, from: number): number | undefined {
 }
 
 /** Returns whether the first line after the last row is a truncated row, and not other output. */
-function breaksOff(reading: Reading, index: number, isInComment: boolean): boolean {
-  const { lines, layout, shape } = reading;
+function isTruncatedRow(context: TableContext, index: number, isInComment: boolean): boolean {
+  const { lines, layout, shape } = context;
   const text = lines[index]?.text ?? '';
-  if (isOtherOutput(text) || beginsOther(text, lines[index + 1]?.text ?? '')) return false;
+  if (isOtherOutput(text) || isOtherResultHeader(text, lines[index + 1]?.text ?? '')) return false;
   if (isBlank(lines[index - 1]?.text ?? ''))
-    return shape.isDamagedRow(text, isInComment) && shape.hasFigures(cellsOf(text, layout.delimiter));
-  // A single word may be the remainder of a row. A complete comment line ends in a line break.
-  const isWord = /^"?[\w.:-]+"?$/.test(text) && !(isInComment && index < lines.length - 1);
-  return isWord || shape.isDamagedRow(text, isInComment);
+    return shape.isDamagedRow(text, isInComment) && shape.hasFigures(splitCells(text, layout.delimiter));
+  // A single word may be what is left of a row. The exception is a word that may continue a comment and is followed
+  // by a line break.
+  const isLoneWord = /^"?[\w.:-]+"?$/.test(text) && !(isInComment && index < lines.length - 1);
+  return isLoneWord || shape.isDamagedRow(text, isInComment);
 }
 
 /** Returns whether a line is the header of another `mysql -B` result: only names, as many as the next line has cells. */
-function beginsOther(text: string, next: string): boolean {
+function isOtherResultHeader(text: string, next: string): boolean {
   return (
     /^[a-z_@()*\t ]+$/i.test(text) &&
     !isBlank(next) &&

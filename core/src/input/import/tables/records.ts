@@ -1,4 +1,8 @@
-/** Splits one delimited record into cells. A record may span several lines. */
+/**
+ * Splits one record of CSV or of tab-separated `mysql -B` output into cells. A record may span several lines. Two kinds
+ * of cell hold free text: a *comment* is the value of the column TABLE_COMMENT, and a *statement* is the text that
+ * `SHOW CREATE TABLE` prints.
+ */
 
 import { dsvFormat } from 'd3-dsv';
 import { isPrompt, type Line } from '../terminal/lines';
@@ -18,10 +22,15 @@ export interface DelimitedRecord {
   readonly end: number;
 }
 
-/** The longest line that is split, far above any `CREATE TABLE`. The cells of a longer line could fill the memory. */
-const lengthMost = 2 * 2 ** 20;
+/**
+ * The length of the longest line that is split into cells. It is far above the length of any `CREATE TABLE`. The cells
+ * of a longer line could fill the memory.
+ */
+const maxLineLength = 2 * 2 ** 20;
 const batchEscapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '0': '\0', '\\': '\\' };
+/** The pattern of the text between two quotes, in which a quote is doubled. */
 const inQuotes = '[^"]*(?:""[^"]*)*';
+/** Matches the text after an opening quote that is not closed. */
 const openToEnd = new RegExp(`^${inQuotes}$`);
 
 function syntaxOf(delimiter: Delimiter) {
@@ -35,8 +44,8 @@ function syntaxOf(delimiter: Delimiter) {
 const syntaxes = { '\t': syntaxOf('\t'), ',': syntaxOf(','), ';': syntaxOf(';') };
 
 /** Returns the cells of a text, without the spaces and quotes around them. */
-export function cellsOf(text: string, delimiter: Delimiter): string[] {
-  if (text.length > lengthMost) return [];
+export function splitCells(text: string, delimiter: Delimiter): string[] {
+  if (text.length > maxLineLength) return [];
   const { parser, quotedCell } = syntaxes[delimiter];
   // `mysql -B` uses backslash escapes instead of quoting, so its quotes are plain text.
   if (delimiter === '\t' && quotingOf(text, delimiter) !== 'closed') return text.split('\t').map(unescaped);
@@ -48,34 +57,42 @@ export function recordAt(lines: readonly Line[], from: number, layout: Layout): 
   const quoted = quotedRecord(lines, from, layout.delimiter);
   if (layout.delimiter !== '\t') return quoted;
   const { length: width } = layout.columns;
-  if (quoted?.cells.length !== width || isRawStatement(lines[from]?.text ?? ''))
+  // Tab-separated text may or may not use quotes. Read it without quotes if they give the wrong number of cells.
+  if (quoted?.cells.length !== width || startsRawStatement(lines[from]?.text ?? ''))
     return rawRecord(lines, from, layout);
   if (quoted.end === from + 1 || joined(lines, from, quoted.end).split('\t').length === width) return quoted;
-  // A comment of `mysql -B` may begin with a quote, which must not join the rows up to the next quote.
+  // The quotes have joined several lines. That may be a mistake, because a comment in `mysql -B` output can begin with
+  // a quote. So prefer the reading without quotes if it has the right number of cells.
   const raw = rawRecord(lines, from, layout);
   return raw.cells.length === width ? raw : quoted;
 }
 
-function isRawStatement(text: string): boolean {
+function startsRawStatement(text: string): boolean {
   return text.endsWith('(') && text.includes('\tCREATE ');
 }
 
 function unescaped(cell: string): string {
-  return cell.replace(/\\([nt0\\])/g, (all, letter: string) => batchEscapes[letter] ?? all).trim();
+  return cell.replace(/\\([nt0\\])/g, (sequence, letter: string) => batchEscapes[letter] ?? sequence).trim();
 }
 
 /**
- * Returns the state of a text's quoting. Only a quote at the start of a cell counts (RFC 4180), so `5" disks` is
- * plain text.
+ * Returns how a text is quoted:
+ *
+ * - `none`: it has no quoted cell.
+ * - `closed`: all its quoted cells are closed.
+ * - `open`: a quoted cell is still open at its end.
+ * - `broken`: a closing quote is in the middle of a cell.
+ *
+ * Only a quote at the start of a cell opens a quoted cell (RFC 4180), so `5" disks` is plain text.
  */
 function quotingOf(text: string, delimiter: Delimiter): 'none' | 'closed' | 'open' | 'broken' {
   const { quotedCell, quote } = syntaxes[delimiter];
-  if (text.length > lengthMost) return 'broken';
+  if (text.length > maxLineLength) return 'broken';
   if (!quote.test(text)) return 'none';
   const rest = text.replace(quotedCell, '$1');
-  const open = quote.exec(rest);
-  if (open === null) return 'closed';
-  return openToEnd.test(rest.slice(open.index + open[0].length)) ? 'open' : 'broken';
+  const openingQuote = quote.exec(rest);
+  if (openingQuote === null) return 'closed';
+  return openToEnd.test(rest.slice(openingQuote.index + openingQuote[0].length)) ? 'open' : 'broken';
 }
 
 function quotedRecord(
@@ -84,33 +101,47 @@ function quotedRecord(
   delimiter: Delimiter,
 ): DelimitedRecord | undefined {
   for (let index = from; index < lines.length; index++) {
+    // A later line continues an open cell, so it is checked with an opening quote before it.
     const quoting = quotingOf((index === from ? '' : '"') + (lines[index]?.text ?? ''), delimiter);
     if (quoting === 'broken') return undefined;
     if (quoting !== 'open')
-      return { cells: cellsOf(joined(lines, from, index + 1), delimiter), end: index + 1 };
+      return { cells: splitCells(joined(lines, from, index + 1), delimiter), end: index + 1 };
   }
   return undefined;
 }
 
 /** Reads a record of `mysql -B --raw`, which does not escape the line breaks and tabs in a comment or a statement. */
 function rawRecord(lines: readonly Line[], from: number, { columns }: Layout): DelimitedRecord {
-  const text = (index: number) => lines[index]?.text ?? '';
-  const free = columns.findIndex(isFreeText);
+  const textAt = (index: number) => lines[index]?.text ?? '';
+  const freeTextColumn = columns.findIndex(isFreeText);
   let end = from + 1;
-  if (isRawStatement(text(from))) {
-    while (/^(?:[ ()]|PARTITION|\/\*)/.test(text(end))) end++;
-  } else if (free < columns.length - 1 && text(from).split('\t', free + 2).length === free + 1) {
-    // The rest of the row follows the last line of the comment.
-    let last = end;
-    while (last < lines.length && !text(last).includes('\t') && !isPrompt(text(last))) last++;
-    if (text(last).split('\t').length === columns.length - free) end = last + 1;
+  if (startsRawStatement(textAt(from))) {
+    while (/^(?:[ ()]|PARTITION|\/\*)/.test(textAt(end))) end++;
+  } else if (
+    freeTextColumn < columns.length - 1 &&
+    textAt(from).split('\t', freeTextColumn + 2).length === freeTextColumn + 1
+  ) {
+    // The line ends inside the comment, although more columns must follow. Look for them on the comment's last line,
+    // which is the next line with a tab.
+    let lastIndex = end;
+    while (lastIndex < lines.length && !textAt(lastIndex).includes('\t') && !isPrompt(textAt(lastIndex)))
+      lastIndex++;
+    if (textAt(lastIndex).split('\t').length === columns.length - freeTextColumn) end = lastIndex + 1;
   }
   const record = joined(lines, from, end);
-  const cells = record.length > lengthMost ? [] : record.split('\t').map(unescaped);
-  const extra = cells.length - columns.length;
-  // Very many extra cells may be two rows that lost their line break, so they are not merged.
-  if (free < 0 || extra <= 0 || extra >= columns.length - 1) return { cells, end };
-  return { cells: cells.toSpliced(free, extra + 1, cells.slice(free, free + extra + 1).join('\t')), end };
+  const cells = record.length > maxLineLength ? [] : record.split('\t').map(unescaped);
+  const extraCells = cells.length - columns.length;
+  // Extra cells come from tabs in the free text, and are merged into it. If there are almost enough for a second row,
+  // they are not merged, because they may be a row that lost its line break.
+  if (freeTextColumn < 0 || extraCells <= 0 || extraCells >= columns.length - 1) return { cells, end };
+  return {
+    cells: cells.toSpliced(
+      freeTextColumn,
+      extraCells + 1,
+      cells.slice(freeTextColumn, freeTextColumn + extraCells + 1).join('\t'),
+    ),
+    end,
+  };
 }
 
 function joined(lines: readonly Line[], from: number, end: number): string {

@@ -1,66 +1,82 @@
 /** Learns the shape of a delimited table's rows, to distinguish rows from headings and other output. */
 
 import { isBlank } from '../terminal/lines';
-import { cellsOf, type Layout } from './records';
+import { type Layout, splitCells } from './records';
 import { isEllipsis } from './stray';
 
+/** Matches a warning or a comment that an SQL client prints between rows. */
 const clientNote = /^(?:(?:mysql|mariadb)\w*: |(?:warning|note|error)[ :]|#|-- )/i;
 
-/** Returns whether a cell is a figure: a number, a size, a version or an address. */
+/** Returns whether a cell is a figure, which here means a number, a size, a version or an address. */
 function isFigure(cell: string | undefined): boolean {
   return cell !== undefined && /^\d\S*$|^\d[\d ,.]*$|:\d+$/.test(cell);
 }
 
 export class RowShape {
   /** The columns in which a row had a figure. */
-  private readonly figures = new Set<number>();
+  private readonly figureColumns = new Set<number>();
   /** The number of columns up to the last named column. */
-  private readonly named: number;
+  private readonly namedColumnCount: number;
   /** True if the rows end in a delimiter that the header lacks. The first row decides. */
-  private hasOwnEnd: boolean | undefined;
+  private hasTrailingDelimiter: boolean | undefined;
 
   constructor(private readonly layout: Layout) {
-    this.named = layout.columns.findLastIndex((name) => name !== '') + 1;
+    this.namedColumnCount = layout.columns.findLastIndex((name) => name !== '') + 1;
   }
 
+  /** Records the shape of one more valid row. */
   learn(cells: readonly string[]): void {
-    this.hasOwnEnd ??= cells.length > this.layout.columns.length;
+    this.hasTrailingDelimiter ??= cells.length > this.layout.columns.length;
     for (const [column, cell] of cells.entries()) {
-      if (!this.figures.has(column) && isFigure(cell)) this.figures.add(column);
+      if (!this.figureColumns.has(column) && isFigure(cell)) this.figureColumns.add(column);
     }
   }
 
+  /**
+   * Returns whether the number of cells fits. Unnamed columns at the end may be missing, and a trailing delimiter may
+   * add an empty cell.
+   */
   hasWidth(cells: readonly string[]): boolean {
     const { length } = this.layout.columns;
-    if (cells.length === length + 1) return this.hasOwnEnd !== false && cells.at(-1) === '';
-    return cells.length >= this.named && cells.length <= length;
+    if (cells.length === length + 1) return this.hasTrailingDelimiter !== false && cells.at(-1) === '';
+    return cells.length >= this.namedColumnCount && cells.length <= length;
   }
 
   /** Returns whether the cells have a figure or NULL in a column of figures. Until a row has a figure, any column counts. */
   hasFigures(cells: readonly string[]): boolean {
     const isValue = (cell: string | undefined) => isFigure(cell) || cell === 'NULL';
-    return this.figures.size === 0 ? cells.some(isValue) : [...this.figures].some((at) => isValue(cells[at]));
+    return this.figureColumns.size === 0
+      ? cells.some(isValue)
+      : [...this.figureColumns].some((column) => isValue(cells[column]));
   }
 
   /** Returns whether the cells are the header of another result: all are names, even in the columns of figures. */
   isOtherHeader(cells: readonly string[]): boolean {
-    return this.figures.size > 0 && cells.every((cell) => /^(?!NULL$)[a-z_@][\w@()* ]*$/i.test(cell));
+    return this.figureColumns.size > 0 && cells.every((cell) => /^(?!NULL$)[a-z_@][\w@()* ]*$/i.test(cell));
   }
 
   /**
-   * Returns whether a line is a damaged row, which is truncated, wrapped, or has other delimiters. More evidence is
-   * needed if the line may continue a comment.
+   * Returns whether a line that is not a valid row is a damaged row: truncated, wrapped, or with other delimiters.
+   * `isInComment` is true if the line may continue the TABLE_COMMENT of the row above. Such a line can be any text,
+   * so more evidence is needed to call it a row.
    */
   isDamagedRow(text: string, isInComment: boolean): boolean {
     if (isBlank(text) || clientNote.test(text)) return false;
     if (text.includes(this.layout.delimiter)) {
-      const cells = cellsOf(text, this.layout.delimiter);
+      const cells = splitCells(text, this.layout.delimiter);
       const isProse = cells[0]?.includes(' ') && !cells.some(isFigure);
       return !isProse;
     }
-    const words = text.trim().split(/[\s,;]+/, this.named + 1);
+    // The line lacks the delimiter. Split it at other separators, and test whether its figures are in the right
+    // columns.
+    const words = text.trim().split(/[\s,;]+/, this.namedColumnCount + 1);
     if (!isInComment && (isEllipsis(text) || (words.length === 1 && isFigure(words[0])))) return true;
-    const hasAllFigures = [...this.figures].every((column) => isFigure(words[column]));
-    return this.figures.size > Number(isInComment) && words.length >= this.named - 1 && hasAllFigures;
+    const hasAllFigures = [...this.figureColumns].every((column) => isFigure(words[column]));
+    const minFigureColumns = isInComment ? 2 : 1;
+    return (
+      this.figureColumns.size >= minFigureColumns &&
+      words.length >= this.namedColumnCount - 1 &&
+      hasAllFigures
+    );
   }
 }

@@ -1,19 +1,19 @@
 /** Handles stray lines between the rows of a table, such as headings and the client's warnings. */
 
 import { message, tr } from '../../../base/messages/message';
-import type { Read } from '../inventory';
+import type { ImportResult } from '../inventory';
 import { isBlank, isPrompt, type Line } from '../terminal/lines';
 import { rowsInSet } from './table';
 
 const messages = {
   one: tr('Line {line} is not a row of its table, and is left out. The rows after it were read.'),
   several: tr('Lines {lines} are not rows of their table, and are left out. The rows after them were read.'),
-  apart: tr(
+  detachedRows: tr(
     'The rows from line {line} on are left out, because other output separates them from their header. Put the header above them.',
   ),
 };
 
-const linesNamed = 5;
+const maxListedLines = 5;
 /** Matches the start of a boxed table, `\G` output, JSON, a statement, `tiup cluster display` or kubectl's output. */
 const otherOutput =
   /^(?:\+--|\*{3,} \d|\{\s*(?:"|$)|\[\s*(?:\{|$)|(?:CREATE|ALTER|DROP|RENAME|USE) |(?:create|alter|drop|rename) table |Cluster (?:type|name):|ID +Role |NAME(?:SPACE)? +[A-Z]{4})/;
@@ -29,29 +29,42 @@ export function isEllipsis(text: string): boolean {
 }
 
 /**
- * Skips headings and warnings from `from` on. Returns the index of the first line that `isOwn` accepts or that is
- * other output.
+ * Skips notes, such as headings and warnings, from line `from` on. Returns the index of the first line that
+ * `belongsToTable` accepts, or that is other output or an ellipsis.
  */
-export function endOfNotes(lines: readonly Line[], from: number, isOwn: (text: string) => boolean): number {
-  const isNote = (text: string) => !isOwn(text) && !isOtherOutput(text) && !isEllipsis(text);
+export function endOfNotes(
+  lines: readonly Line[],
+  from: number,
+  belongsToTable: (text: string) => boolean,
+): number {
+  const isNote = (text: string) => !belongsToTable(text) && !isOtherOutput(text) && !isEllipsis(text);
   let index = from;
   while (index < lines.length && isNote(lines[index]?.text ?? '')) index++;
   return index;
 }
 
-/** Adds the line numbers of the non-blank lines to `stray`. */
-export function addStray(stray: number[], lines: readonly Line[]): void {
-  for (const { text, number } of lines) if (!isBlank(text)) stray.push(number);
+/** Appends the numbers of the non-blank lines to `strayLineNumbers`. */
+export function addStray(strayLineNumbers: number[], lines: readonly Line[]): void {
+  for (const { text, number } of lines) if (!isBlank(text)) strayLineNumbers.push(number);
 }
 
-/** Adds warnings for a table's `stray` lines, and for the separated rows that begin at `apart`. Both are line numbers. */
-export function withStrayLines(read: Read, stray: readonly number[], apart?: number): Read {
-  const [line, second] = stray;
-  const lines = stray.slice(0, linesNamed).join(', ') + (stray.length > linesNamed ? ', …' : '');
-  const template = second === undefined ? messages.one : messages.several;
+/**
+ * Adds warnings to a table's result: one for its stray lines, and one if other output separates further rows from
+ * their header. Those rows begin in line `detachedRowsLine`.
+ */
+export function withStrayLines(
+  result: ImportResult,
+  strayLineNumbers: readonly number[],
+  detachedRowsLine?: number,
+): ImportResult {
+  const [line, secondLine] = strayLineNumbers;
+  const lines =
+    strayLineNumbers.slice(0, maxListedLines).join(', ') +
+    (strayLineNumbers.length > maxListedLines ? ', …' : '');
+  const template = secondLine === undefined ? messages.one : messages.several;
   const warnings = [
     ...(line === undefined ? [] : [message(template, { line, lines })]),
-    ...(apart === undefined ? [] : [message(messages.apart, { line: apart })]),
+    ...(detachedRowsLine === undefined ? [] : [message(messages.detachedRows, { line: detachedRowsLine })]),
   ];
-  return read?.ok && warnings.length > 0 ? { ok: true, result: [...read.result, { warnings }] } : read;
+  return result?.ok && warnings.length > 0 ? { ok: true, result: [...result.result, { warnings }] } : result;
 }

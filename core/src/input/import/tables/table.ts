@@ -1,16 +1,20 @@
 /** Defines the result of an SQL query, independent of the format in which a client printed it. */
 
-import type { Read } from '../inventory';
+import type { ImportResult } from '../inventory';
 import type { Row } from '../terminal/block';
 
 export interface Table {
   /** The column names in lower case. */
   readonly columns: readonly string[];
+  /** Each row has its cells by column name, and its line number in the pasted text. */
   readonly rows: readonly { readonly cells: Row; readonly line: number }[];
 }
 
-/** Returns the reader for a table with these columns, or undefined if the table is unknown. */
-export type ReaderFor = (columns: readonly string[]) => ((table: Table) => Read) | undefined;
+/**
+ * Returns the function that converts a table with these columns to the facts of an import, or undefined if the
+ * columns are unknown.
+ */
+export type ReaderFor = (columns: readonly string[]) => ((table: Table) => ImportResult) | undefined;
 
 /** Returns whether a column holds free text, which may contain `|` and line breaks. */
 export function isFreeText(column: string | undefined): boolean {
@@ -33,11 +37,14 @@ export function cellOf(cells: Row, column: string): string | undefined {
   return value === undefined || /^(?:|null|\(null\)|<null>|\\N)$/i.test(value) ? undefined : value;
 }
 
-/** Returns a cell's number. It also accepts spreadsheet formats such as `12,000` and `3,3471E+11`. */
+/**
+ * Returns a cell's number, or undefined if it has none. Also accepts spreadsheet formats such as `12,000` and
+ * `3,3471E+11`.
+ */
 export function numberOf(cells: Row, column: string): number | undefined {
   const value = Number(
     cellOf(cells, column)
-      ?.replace(/^\d{1,3}(?:,\d{3})+$/, (all) => all.replaceAll(',', ''))
+      ?.replace(/^\d{1,3}(?:,\d{3})+$/, (groupedDigits) => groupedDigits.replaceAll(',', ''))
       .replace(',', '.'),
   );
   return Number.isFinite(value) ? value : undefined;

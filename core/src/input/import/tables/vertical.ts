@@ -1,78 +1,100 @@
-/** Parses the numbered rows of `NAME: value` lines that `mysql` prints for `\G`. */
+/**
+ * Parses the numbered rows of `NAME: value` lines that `mysql` prints for `\G`, in pasted text. A stray line is a
+ * line in between that belongs to no row, such as a warning of the client.
+ */
 
 import { message } from '../../../base/messages/message';
-import { type Block, broken, type Position, withOpenEnd } from '../terminal/block';
-import { isBlank, isPrompt, type Line, nextFilled, sqlPrompt } from '../terminal/lines';
+import { brokenBlock, type OutputBlock, type PastePosition, warnIfUnterminated } from '../terminal/block';
+import { isBlank, isPrompt, type Line, nextNonBlank, sqlPrompt } from '../terminal/lines';
 import { messages } from '../terminal/messages';
 import { addStray, endOfNotes, withStrayLines } from './stray';
 import { isBorder, isFreeText, type ReaderFor, rowsInSet } from './table';
 
-const field = /^ *(\w+|Create \w+):(?: (.*))?$/;
+const fieldLine = /^ *(\w+|Create \w+):(?: (.*))?$/;
 
+/** Returns the number in a row's heading, such as `*** 2. row ***`, or undefined for any other line. */
 function rowNumber(line: Line | undefined): number | undefined {
   const number = /^\*{3,} (\d+)\. row \*+\s*$/.exec(line?.text ?? '')?.[1];
   return number === undefined ? undefined : Number(number);
 }
 
-export function readVertical({ lines, at, command }: Position, readerFor: ReaderFor): Block | undefined {
-  if (rowNumber(lines[at]) === undefined) return undefined;
+/**
+ * Reads the query result that starts at `lineIndex`, or returns undefined if none starts there. The result ends where
+ * the row numbers stop rising. `readerFor` takes the names of the columns and returns the function that converts such
+ * a table, or undefined for an unknown table.
+ */
+export function readVertical(
+  { lines, lineIndex, command }: PastePosition,
+  readerFor: ReaderFor,
+): OutputBlock | undefined {
+  if (rowNumber(lines[lineIndex]) === undefined) return undefined;
   const rows: { cells: Map<string, string>; line: number; end: number }[] = [];
-  const stray: number[] = [];
-  let [index, last] = [at, 0];
-  for (let number = rowNumber(lines[index]); number !== undefined && (number > last || index === at); ) {
-    const row = readRow(lines, index + 1, stray);
+  const strayLineNumbers: number[] = [];
+  let [index, lastRowNumber] = [lineIndex, 0];
+  for (
+    let number = rowNumber(lines[index]);
+    number !== undefined && (number > lastRowNumber || index === lineIndex);
+  ) {
+    const row = readRow(lines, index + 1, strayLineNumbers);
     rows.push({ ...row, line: lines[index + 1]?.number ?? 0 });
-    last = number;
-    const next = endOfNotes(lines, row.end, () => false);
-    const goesOn = rowNumber(lines[next]) === last + 1;
-    if (goesOn) addStray(stray, lines.slice(row.end, next));
-    index = goesOn ? next : nextFilled(lines, row.end);
+    lastRowNumber = number;
+    // Skip notes, such as warnings, after the row. They count as stray lines only if the next row follows them.
+    const indexAfterNotes = endOfNotes(lines, row.end, () => false);
+    const hasNextRow = rowNumber(lines[indexAfterNotes]) === lastRowNumber + 1;
+    if (hasNextRow) addStray(strayLineNumbers, lines.slice(row.end, indexAfterNotes));
+    index = hasNextRow ? indexAfterNotes : nextNonBlank(lines, row.end);
     number = rowNumber(lines[index]);
   }
   const columns = [...(rows[0]?.cells.keys() ?? [])];
-  const count = rowsInSet(lines[index]?.text);
-  const end = count === undefined ? index : index + 1;
+  const reportedRowCount = rowsInSet(lines[index]?.text);
+  const end = reportedRowCount === undefined ? index : index + 1;
   const reader = readerFor(columns);
-  if (reader === undefined) return { end, read: undefined };
-  const short = rows.find(({ cells }) => cells.size !== columns.length);
-  if (short !== undefined) return broken(lines, short.end - 1, message(messages.badRow));
-  if ((count ?? last) !== rows.length) {
-    return broken(lines, end - 1, message(messages.rowCount, { count: count ?? last, found: rows.length }));
+  if (reader === undefined) return { end, content: undefined };
+  const incompleteRow = rows.find(({ cells }) => cells.size !== columns.length);
+  if (incompleteRow !== undefined) return brokenBlock(lines, incompleteRow.end - 1, message(messages.badRow));
+  if ((reportedRowCount ?? lastRowNumber) !== rows.length) {
+    return brokenBlock(
+      lines,
+      end - 1,
+      message(messages.rowCount, { count: reportedRowCount ?? lastRowNumber, found: rows.length }),
+    );
   }
-  // An interactive client always prints the row count. A CREATE TABLE needs no count, as its syntax shows if it is
-  // complete.
+  // An interactive client always prints the row count, so a result without it is truncated. A CREATE TABLE needs no
+  // count, because its syntax shows whether it is complete.
   const needsCount = sqlPrompt.test(command) && !columns.includes('create table');
-  const isInRowMark = /^\*/.test(lines[index]?.text ?? '') && rowNumber(lines[index]) === undefined;
-  if (count === undefined && (needsCount || isInRowMark)) {
-    return broken(lines, index - 1, message(messages.cutResult));
+  const endsInRowHeading = /^\*/.test(lines[index]?.text ?? '') && rowNumber(lines[index]) === undefined;
+  if (reportedRowCount === undefined && (needsCount || endsInRowHeading)) {
+    return brokenBlock(lines, index - 1, message(messages.truncatedResult));
   }
-  const block = { end, read: withStrayLines(reader({ columns, rows }), stray) };
-  return count === undefined ? withOpenEnd(lines, block) : block;
+  const block = { end, content: withStrayLines(reader({ columns, rows }), strayLineNumbers) };
+  return reportedRowCount === undefined ? warnIfUnterminated(lines, block) : block;
 }
 
+/** Reads the fields of one row, and returns them with the index of the line after it. Appends to `strayLineNumbers`. */
 function readRow(
   lines: readonly Line[],
   from: number,
-  stray: number[],
+  strayLineNumbers: number[],
 ): { cells: Map<string, string>; end: number } {
   const cells = new Map<string, string>();
   let column = '';
-  // The client aligns the names at their colons.
-  const colon = lines[from]?.text.indexOf(':');
-  const isField = (text: string) => text.indexOf(':') === colon && field.test(text);
+  // The client aligns the names at their colons, so all fields of a row have the colon in the same position.
+  const colonOffset = lines[from]?.text.indexOf(':');
+  const isField = (text: string) => text.indexOf(':') === colonOffset && fieldLine.test(text);
   let end = from;
   for (; end < lines.length; end++) {
     const text = lines[end]?.text ?? '';
-    const [, name, value = ''] = field.exec(text) ?? [];
+    const [, name, value = ''] = fieldLine.exec(text) ?? [];
     if (name !== undefined && !cells.has(name.toLowerCase()) && !text.startsWith('mysql: ')) {
       column = name.toLowerCase();
       cells.set(column, value.trim());
     } else if (isFreeText(column) && !endsCell(text)) cells.set(column, `${cells.get(column)}\n${text}`);
     else {
-      const next = endOfNotes(lines, end, isField);
-      if (next === end || !isField(lines[next]?.text ?? '')) break;
-      addStray(stray, lines.slice(end, next));
-      end = next - 1;
+      // The line is no part of a field. Skip it as a stray line if more fields follow, and otherwise end the row.
+      const indexAfterNotes = endOfNotes(lines, end, isField);
+      if (indexAfterNotes === end || !isField(lines[indexAfterNotes]?.text ?? '')) break;
+      addStray(strayLineNumbers, lines.slice(end, indexAfterNotes));
+      end = indexAfterNotes - 1;
     }
   }
   return { cells, end };

@@ -1,49 +1,53 @@
-/** Defines a block, which is the output of one command within a pasted text. */
+/** Defines a block, which here is the output of one command within a pasted text, and builds the results of reading one. */
 
 import { type Message, message } from '../../../base/messages/message';
-import type { Inventory, Read } from '../inventory';
+import type { ImportResult, Inventory } from '../inventory';
 import type { Line } from './lines';
 import { messages } from './messages';
 
-export interface Position {
+/** The line of a pasted text at which a reader tries to read a block. */
+export interface PastePosition {
   readonly lines: readonly Line[];
   /** The index of the line to read. */
-  readonly at: number;
+  readonly lineIndex: number;
   /** The prompt and the command above the line. Empty if the paste has none. */
   readonly command: string;
 }
 
-export interface Block {
+export interface OutputBlock {
   /** The index of the first line after the block. */
   readonly end: number;
   /** The block's content, or undefined if the output is of an unknown kind. */
-  readonly read: Read;
+  readonly content: ImportResult;
 }
 
+/** The cells of a table's row, by column name. */
 export type Row = ReadonlyMap<string, string>;
 
-export function found(...parts: Inventory[]): Read {
-  return { ok: true, result: parts };
+export function importedResult(...inventories: Inventory[]): ImportResult {
+  return { ok: true, result: inventories };
 }
 
-export function refused(problem: Message, line: number | undefined): Read {
+export function importProblem(problem: Message, line: number | undefined): ImportResult {
   return { ok: false, problem, ...(line === undefined ? {} : { line }) };
 }
 
-/** Returns a block with a problem at the line `at`, or at the last non-blank line before it. */
-export function broken(lines: readonly Line[], at: number, problem: Message): Block {
-  const line = lines.findLast(({ text }, index) => index <= at && text.trim() !== '');
-  return { end: Math.max(at, 1), read: refused(problem, line?.number) };
+/** Returns a block with a problem. It is reported for the line at `lineIndex`, or for the last non-blank line before it. */
+export function brokenBlock(lines: readonly Line[], lineIndex: number, problem: Message): OutputBlock {
+  const line = lines.findLast(({ text }, index) => index <= lineIndex && text.trim() !== '');
+  return { end: Math.max(lineIndex, 1), content: importProblem(problem, line?.number) };
 }
 
 /** Adds a warning if a block ends the text without a line break, because its last value may then be truncated. */
-export function withOpenEnd(lines: readonly Line[], block: Block): Block {
-  const { end, read } = block;
-  const last = lines.at(-1);
-  if (!read?.ok || end < lines.length || last === undefined || last.text.trim() === '') return block;
+export function warnIfUnterminated(lines: readonly Line[], block: OutputBlock): OutputBlock {
+  const { end, content: read } = block;
+  const lastLine = lines.at(-1);
+  if (!read?.ok || end < lines.length || lastLine === undefined || lastLine.text.trim() === '') return block;
   return {
     end,
-    read: found(...read.result, { warnings: [message(messages.openEnd, { line: last.number })] }),
+    content: importedResult(...read.result, {
+      warnings: [message(messages.noFinalLineBreak, { line: lastLine.number })],
+    }),
   };
 }
 

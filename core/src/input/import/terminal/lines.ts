@@ -10,17 +10,18 @@ export interface Line {
 const escapes =
   // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals write these
   /\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b\n]*(?:\x07|\x1b\\)|\x1b(?:\(B|[=>])|(?:\^\[|ESC)\[[\d;]*m/g;
+/** Matches the status line of `more` or `less`. */
 const pager = /^(?:--More--(?:\(\d+%\))?|\(END\)|:|lines \d+-\d+\S*(?: \S+)?)\s*$/;
 
 /** Returns the cleaned lines of a text. A text that ends in a line break has an empty last line. */
 export function linesOf(pasted: string): Line[] {
   const plain = pasted.replace(escapes, '').replaceAll('\uFEFF', '').replaceAll('\u00A0', ' ');
   const lines: Line[] = [];
-  plain.split(plain.includes('\n') ? '\n' : '\r').forEach((written, index) => {
+  plain.split(plain.includes('\n') ? '\n' : '\r').forEach((rawLine, index) => {
     // A terminal shows what was written after the last carriage return.
-    const text = written.includes('\r')
-      ? (written.split('\r').findLast((part) => part !== '') ?? '')
-      : written;
+    const text = rawLine.includes('\r')
+      ? (rawLine.split('\r').findLast((part) => part !== '') ?? '')
+      : rawLine;
     if (!pager.test(text)) lines.push({ text, number: index + 1 });
   });
   return withoutIndent(lines);
@@ -30,14 +31,15 @@ export function linesOf(pasted: string): Line[] {
 function withoutIndent(lines: Line[]): Line[] {
   let indent = Number.POSITIVE_INFINITY;
   for (const { text } of lines) {
-    const first = text.search(/[^ ]/);
-    if (first === 0) return lines;
-    if (first > 0) indent = Math.min(indent, first);
+    const textStart = text.search(/[^ ]/);
+    if (textStart === 0) return lines;
+    if (textStart > 0) indent = Math.min(indent, textStart);
   }
   return lines.map(({ text, number }) => ({ text: text.slice(indent), number }));
 }
 
 export const sqlPrompt = /^(?:mysql|(?:mysql|mariadb|tidb) ?[^>\t]{0,80})>(?: |$)/i;
+/** Matches the prompt that an SQL client shows for the further lines of a statement. */
 export const continuedPrompt = /^ +-> /;
 const shellPrompt =
   /^(?:\(\S{1,40}\) )?(?:\[[^\]]{1,200}\] ?[$#]|[\w.-]{1,40}@[^\t,;$#%]{1,200}[$#%]|(?:\w{0,4}sh-[\d.]+|\/ )[$#]|[$%»➜❯]|PS [^>]{1,200}>|#(?= (?:tiup|kubectl|mysql|pd-ctl) ))(?: |$)/;
@@ -51,15 +53,15 @@ export function isBlank(text: string): boolean {
   return text.trim() === '';
 }
 
-/** Returns the index of the first non-blank line from `at` on, or the number of lines if there is none. */
-export function nextFilled(lines: readonly Line[], at: number): number {
-  let index = at;
+/** Returns the index of the first non-blank line at or after `from`, or the number of lines if there is none. */
+export function nextNonBlank(lines: readonly Line[], from: number): number {
+  let index = from;
   while (index < lines.length && isBlank(lines[index]?.text ?? '')) index++;
   return index;
 }
 
-/** Splits a row at the columns where the titles of `header` begin. Titles are at least two spaces apart. */
-export function cellsBelow(header: string, row: string): string[] {
+/** Splits a row at the positions where the titles of `header` begin. Titles are at least two spaces apart. */
+export function cellsByTitlePosition(header: string, row: string): string[] {
   const starts = [...header.matchAll(/\S+(?: \S+)*/g)].map(({ index }) => index);
   return starts.map((start, column) => row.slice(start, starts[column + 1]).trim());
 }

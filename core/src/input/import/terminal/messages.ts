@@ -1,9 +1,9 @@
-/** Holds the messages of the readers of pasted output. */
+/** Holds the errors and warnings for command output that the user pastes into an import. */
 
 import { tr } from '../../../base/messages/message';
 
 export const messages = {
-  cutDisplay: tr(
+  truncatedDisplay: tr(
     'The output of `tiup cluster display` is not complete. Copy it again, from its head down to the line `Total nodes`.',
   ),
   rowCount: tr(
@@ -12,13 +12,15 @@ export const messages = {
   badRow: tr(
     'This row breaks off or does not fit its columns. Redirect the command to a file, so that no line is cut or wrapped.',
   ),
-  cutBox: tr(
+  truncatedTable: tr(
     'This table breaks off before its closing line. Copy all of it again, or redirect the query to a file.',
   ),
-  cutResult: tr(
+  truncatedResult: tr(
     'This result is not complete. Copy it again, from its first row down to the line `rows in set`.',
   ),
-  cutJson: tr('The JSON breaks off or is not valid here. Run the command again, and redirect it to a file.'),
+  truncatedJson: tr(
+    'The JSON breaks off or is not valid here. Run the command again, and redirect it to a file.',
+  ),
   badValue: tr('“{value}” is not a value of {column}. Run the command again, and redirect it to a file.'),
   severalClusters: tr(
     'These Pods belong to several clusters: {names}. List one with `kubectl get pods -o wide -n NAMESPACE -l app.kubernetes.io/instance=NAME`. If they share their PD, add the output of `pd-ctl member`.',
@@ -26,8 +28,10 @@ export const messages = {
   severalGroups: tr(
     'These Pods may belong to several clusters, with the PD groups {names}. List one with `kubectl get pods -o wide --show-labels -l pingcap.com/cluster=NAME`.',
   ),
-  openEnd: tr('The text ends in line {line} without a line break. Check that its last row is complete.'),
-  leftOut: tr('The output that begins in line {line} is of no known kind, and is left out.'),
+  noFinalLineBreak: tr(
+    'The text ends in line {line} without a line break. Check that its last row is complete.',
+  ),
+  unknownOutput: tr('The output that begins in line {line} is of no known kind, and is left out.'),
   filtered: tr(
     '`tiup cluster display` ran with a filter, so nodes may be missing. Run it without `-R` and `-N`.',
   ),

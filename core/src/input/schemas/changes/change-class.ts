@@ -1,40 +1,47 @@
-/** Defines change classes, which say how a setting or a field can be changed in a running cluster. */
+/**
+ * Defines change classes, which say how a setting or a field can be changed in a running cluster: online, with a
+ * restart, by a procedure, or never. Also provides the functions that build and search tables of these classes.
+ */
 
 import { cached } from '../../../base/collections/maps';
 
 /** Changes that take several steps in a fixed order. */
 export type Procedure = 'api-version' | 'encryption' | 'tls' | 'tiflash-bucket';
 
-/** The reason why a value cannot change. */
-export type Dependence =
+/** The reason why a value can never change. */
+export type ImmutabilityReason =
   /** The value is read only when the cluster is created. */
   | 'bootstrap'
   /** The value determines the format of the whole cluster's stored data. */
   | 'format'
   /** The value determines the location or the format of one node's files. */
   | 'files'
-  /** Titan's blob files hold stored values that depend on the setting. */
+  /** Stored values in the blob files of Titan, TiKV's store for large values, depend on the setting. */
   | 'blobs'
   /** Other nodes identify the node or its cluster by the value. */
   | 'identity'
   /** All nodes must have the same value at the same time. */
   | 'peers';
 
-/** How a value can be changed. `source` names the function or the page of the manual that is the evidence. */
+/** How a value can be changed. `source` names the evidence: a function in the program's code, or a page of its manual. */
 export type ChangeClass =
   | { readonly how: 'online' | 'restart'; readonly source: string }
   | { readonly how: 'procedure'; readonly procedure: Procedure; readonly source: string }
-  | { readonly how: 'never'; readonly because: Dependence; readonly source: string };
+  | { readonly how: 'never'; readonly because: ImmutabilityReason; readonly source: string };
 
-/** The one direction in which a restart is enough for a value that otherwise needs a procedure, or cannot change. */
+/**
+ * A kind of change, such as raising the value. `first-set` sets a value that was empty, `replaced` swaps one value
+ * for another, and `taken-out` removes the key from the file.
+ */
 export type Direction = 'switched-on' | 'raised' | 'appended' | 'first-set' | 'replaced' | 'taken-out';
 
 /** The files or names that must exist before a server starts with the new value. */
-export type Need = 'certificates' | 'common-names';
+export type RestartPrerequisite = 'certificates' | 'common-names';
 
 export type SettingClass = ChangeClass & {
+  /** The one kind of change for which a restart is enough, whatever `how` and `isDoubtful` say. */
   readonly except?: Direction;
-  readonly needs?: Need;
+  readonly needs?: RestartPrerequisite;
   /**
    * True if a restart applies the change, but its safety depends on facts that no file shows. Such a change gets no
    * tick.
@@ -43,16 +50,17 @@ export type SettingClass = ChangeClass & {
 };
 
 /**
- * A table of space-separated keys with their class. `*` matches one part of a key, and `**` one or more. The first
- * matching row wins. `restart` becomes `online` for a key that the program can change while it runs.
+ * A table whose rows each have space-separated key patterns and their class. `*` matches one part of a dotted key,
+ * and `**` one or more parts. The first matching row wins. A row may say `restart` for a key that the program can
+ * change while it runs, because `settingClass` turns that into `online`.
  */
-export type Rows<Class = SettingClass> = readonly (readonly [keys: string, Class])[];
+export type ChangeRows<Class = SettingClass> = readonly (readonly [keys: string, Class])[];
 
-export function restart(source: string, needs?: Need): SettingClass {
+export function restart(source: string, needs?: RestartPrerequisite): SettingClass {
   return { how: 'restart', source, ...(needs && { needs }) };
 }
 
-export function doubtful(source: string, except?: Direction): SettingClass {
+export function doubtfulRestart(source: string, except?: Direction): SettingClass {
   return { how: 'restart', source, isDoubtful: true, ...(except && { except }) };
 }
 
@@ -60,35 +68,38 @@ export function procedure(name: Procedure, source: string, except?: Direction): 
   return { how: 'procedure', procedure: name, source, ...(except && { except }) };
 }
 
-export function never(because: Dependence, source: string, except?: Direction): SettingClass {
+export function neverChanges(because: ImmutabilityReason, source: string, except?: Direction): SettingClass {
   return { how: 'never', because, source, ...(except && { except }) };
 }
 
-/** Returns the class of the certificates between components. A node with TLS cannot talk to a node without it. */
+/**
+ * Returns the class of the certificate settings for TLS between components. Switching TLS needs a procedure, because
+ * a node with TLS cannot talk to a node without it.
+ */
 export function clusterTls(): SettingClass {
   return { ...procedure('tls', 'docs: enable-tls-between-components', 'replaced'), needs: 'certificates' };
 }
 
 /**
- * Returns the class of a key that the deployer passes as a flag. A value in the file has no effect, so it may be
- * removed.
+ * Returns the class of a key that TiUP or TiDB Operator passes as a command-line flag. A value in the file has no
+ * effect, so it may be removed.
  */
-export function deployed(because: Dependence): SettingClass {
-  return never(because, 'TiUP: embed/templates/scripts', 'taken-out');
+export function passedAsFlag(because: ImmutabilityReason): SettingClass {
+  return neverChanges(because, 'TiUP: embed/templates/scripts', 'taken-out');
 }
 
 /** Returns the class of the first row that matches the key. */
-export function lookUp<Class>(rows: Rows<Class>, key: string): Class | undefined {
-  return rows.find(([keys]) => cached(patterns, keys, patternOf).test(key))?.[1];
+export function findChangeClass<Class>(rows: ChangeRows<Class>, key: string): Class | undefined {
+  return rows.find(([keys]) => cached(patternCache, keys, patternOf).test(key))?.[1];
 }
 
-const patterns = new Map<string, RegExp>();
+const patternCache = new Map<string, RegExp>();
 
 function patternOf(keys: string): RegExp {
-  const names = keys
+  const alternatives = keys
     .trim()
     .replaceAll('.', '\\.')
     .replace(/\*+/g, (stars) => (stars === '*' ? '[^.]+' : '.+'))
     .replace(/\s+/g, '|');
-  return new RegExp(`^(?:${names})$`);
+  return new RegExp(`^(?:${alternatives})$`);
 }

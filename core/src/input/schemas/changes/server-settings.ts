@@ -1,19 +1,40 @@
-/** Lists how the settings of PD, TiDB, TiProxy and TiCDC can be changed. A section that no row names has no class. */
+/**
+ * Lists how the settings of PD, TiDB, TiProxy and TiCDC can be changed in a running cluster. Each row has
+ * space-separated key patterns, in which `*` matches one part of a key, and their change class. The first matching
+ * row wins, and a key without a row has no class.
+ *
+ * These functions build the classes. `source` names the evidence, and `except` is the one kind of change for which a
+ * restart is enough, such as `raised`.
+ * - `restart(source, needs)`: a restart applies the change. `needs` must exist first, such as `certificates`.
+ * - `doubtfulRestart(source, except)`: a restart applies the change, but it may be unsafe.
+ * - `procedure(name, source)`: the change takes several steps in a fixed order.
+ * - `neverChanges(reason, source, except)`: the value cannot change. The reason `peers` means that all nodes must
+ *   agree.
+ * - `passedAsFlag(reason)`: the value cannot change in the file, because it is passed as a command-line flag.
+ */
 
-import { clusterTls, deployed, doubtful, never, procedure, type Rows, restart } from './change-class';
+import {
+  type ChangeRows,
+  clusterTls,
+  doubtfulRestart,
+  neverChanges,
+  passedAsFlag,
+  procedure,
+  restart,
+} from './change-class';
 
-const betweenComponents = 'docs: enable-tls-between-components';
+const clusterTlsManual = 'docs: enable-tls-between-components';
 const pdManual = 'docs: pd-configuration-file';
 
-export const pdRows = (): Rows => [
-  ['initial-cluster initial-cluster-* join keyspace.pre-alloc', never('bootstrap', pdManual)],
-  ['name client-urls peer-urls advertise-client-urls advertise-peer-urls', deployed('identity')],
-  ['data-dir', deployed('files')],
-  ['enable-local-tso', never('peers', 'PD: Config.EnableLocalTSO')],
-  // etcd accepts no more writes once its database exceeds the quota.
-  ['quota-backend-bytes', doubtful(pdManual, 'raised')],
+export const pdRows = (): ChangeRows => [
+  ['initial-cluster initial-cluster-* join keyspace.pre-alloc', neverChanges('bootstrap', pdManual)],
+  ['name client-urls peer-urls advertise-client-urls advertise-peer-urls', passedAsFlag('identity')],
+  ['data-dir', passedAsFlag('files')],
+  ['enable-local-tso', neverChanges('peers', 'PD: Config.EnableLocalTSO')],
+  // Lowering the quota is unsafe, because etcd accepts no more writes once its database exceeds it.
+  ['quota-backend-bytes', doubtfulRestart(pdManual, 'raised')],
   ['security.cacert-path security.cert-path security.key-path', clusterTls()],
-  ['security.cert-allowed-cn', restart(betweenComponents, 'common-names')],
+  ['security.cert-allowed-cn', restart(clusterTlsManual, 'common-names')],
   ['dashboard.tidb-*-path', restart(pdManual, 'certificates')],
   [
     'security.encryption.data-encryption-method security.encryption.master-key.*',
@@ -32,29 +53,34 @@ export const pdRows = (): Rows => [
 
 const tidbManual = 'docs: tidb-configuration-file';
 
-export const tidbRows = (): Rows => [
-  ['new_collations_enabled_on_first_bootstrap security.secure-bootstrap', never('bootstrap', tidbManual)],
-  ['initialize-sql-file', never('bootstrap', tidbManual, 'taken-out')],
+export const tidbRows = (): ChangeRows => [
+  [
+    'new_collations_enabled_on_first_bootstrap security.secure-bootstrap',
+    neverChanges('bootstrap', tidbManual),
+  ],
+  ['initialize-sql-file', neverChanges('bootstrap', tidbManual, 'taken-out')],
   // The keyspace is the prefix of every key, so another name selects other data.
-  ['keyspace-name', never('format', 'TiDB: Config.KeyspaceName')],
-  // The owner of a schema change waits for the other servers according to its own lease, so all leases must be equal.
-  ['lease', never('peers', tidbManual)],
-  // The owner of a schema change also waits for the other servers' async commits according to its own values.
+  ['keyspace-name', neverChanges('format', 'TiDB: Config.KeyspaceName')],
+  // The server that runs a schema change waits for the other servers according to its own lease, so all leases must
+  // be equal.
+  ['lease', neverChanges('peers', tidbManual)],
+  // The server that runs a schema change also waits for the other servers' async commits. It uses its own values of
+  // these settings, so unequal values may be unsafe.
   [
     'tikv-client.async-commit.safe-window tikv-client.async-commit.allowed-clock-drift',
-    doubtful('TiDB: delayForAsyncCommit'),
+    doubtfulRestart('TiDB: delayForAsyncCommit'),
   ],
-  // A stored row above the limit can no longer be updated.
-  ['performance.txn-entry-size-limit', doubtful(tidbManual, 'raised')],
-  // Old tables may already hold four-byte characters.
-  ['treat-old-version-utf8-as-utf8mb4', doubtful(tidbManual, 'switched-on')],
+  // Lowering the limit is unsafe, because a stored row above it can no longer be updated.
+  ['performance.txn-entry-size-limit', doubtfulRestart(tidbManual, 'raised')],
+  // Switching this off is unsafe, because old tables may already hold four-byte characters.
+  ['treat-old-version-utf8-as-utf8mb4', doubtfulRestart(tidbManual, 'switched-on')],
   // TiDB must discover the Compute Nodes by the same mechanism that they register with.
-  ['use-autoscaler', doubtful('TiFlash: TiFlashProxyConfig')],
-  // A proxy in front of TiDB must start or stop sending the header at the same moment.
-  ['proxy-protocol.networks proxy-protocol.fallbackable', doubtful(tidbManual)],
-  ['store path advertise-address port status.status-port', deployed('identity')],
+  ['use-autoscaler', doubtfulRestart('TiFlash: TiFlashProxyConfig')],
+  // A proxy in front of TiDB must start or stop sending the PROXY protocol header at the same moment.
+  ['proxy-protocol.networks proxy-protocol.fallbackable', doubtfulRestart(tidbManual)],
+  ['store path advertise-address port status.status-port', passedAsFlag('identity')],
   ['security.cluster-ssl-*', clusterTls()],
-  ['security.cluster-verify-cn', restart(betweenComponents, 'common-names')],
+  ['security.cluster-verify-cn', restart(clusterTlsManual, 'common-names')],
   [
     'security.ssl-* security.session-token-signing-*',
     restart('docs: enable-tls-between-clients-and-servers', 'certificates'),
@@ -70,18 +96,19 @@ export const tidbRows = (): Rows => [
 
 const tiproxyManual = 'docs: tiproxy-configuration';
 
-export const tiproxyRows = (): Rows => [
+export const tiproxyRows = (): ChangeRows => [
   [
     'proxy.addr proxy.advertise-addr proxy.pd-addrs api.addr',
-    never('identity', 'TiUP: TiProxyInstance.checkConfig', 'taken-out'),
+    neverChanges('identity', 'TiUP: TiProxyInstance.checkConfig', 'taken-out'),
   ],
   ['security.cluster-tls.ca security.cluster-tls.cert security.cluster-tls.key', clusterTls()],
-  // The clients connect to this address.
-  ['ha.virtual-ip', doubtful(tiproxyManual, 'first-set')],
-  // Connections fail unless TiDB expects the header, or has a certificate.
-  ['proxy.proxy-protocol *.require-backend-tls', doubtful(tiproxyManual)],
-  // Captured traffic is encrypted with this key.
-  ['security.encryption-key-path', doubtful(tiproxyManual, 'first-set')],
+  // The clients connect to this address, so a change cuts them off.
+  ['ha.virtual-ip', doubtfulRestart(tiproxyManual, 'first-set')],
+  // With the PROXY protocol, connections fail unless TiDB expects its header. With `require-backend-tls`, they fail
+  // unless TiDB has a certificate.
+  ['proxy.proxy-protocol *.require-backend-tls', doubtfulRestart(tiproxyManual)],
+  // Captured traffic is encrypted with this key, so another key cannot read it.
+  ['security.encryption-key-path', doubtfulRestart(tiproxyManual, 'first-set')],
   ['security.*.ca security.*.cert security.*.key', restart(tiproxyManual, 'certificates')],
   [
     `* proxy.* proxy.*-keepalive.* api.* log.* log.log-file.* balance.* balance.*.* ha.* security.* security.*-tls.*
@@ -93,22 +120,22 @@ export const tiproxyRows = (): Rows => [
 const ticdcManual = 'docs: ticdc-server-config';
 
 /** Returns the rows of the two TiCDC settings that are also fields of a TiUP topology. */
-export const changefeedRows = (): Rows => [
+export const changefeedRows = (): ChangeRows => [
   // The time zone must match each changefeed's sink, or TIMESTAMP values arrive shifted.
-  ['tz', doubtful(ticdcManual)],
-  // A changefeed that has been stopped for longer than this time cannot resume.
-  ['gc-ttl', doubtful(ticdcManual, 'raised')],
+  ['tz', doubtfulRestart(ticdcManual)],
+  // Lowering this time is unsafe, because a changefeed that has been stopped for longer cannot resume.
+  ['gc-ttl', doubtfulRestart(ticdcManual, 'raised')],
 ];
 
-export const ticdcRows = (): Rows => [
+export const ticdcRows = (): ChangeRows => [
   ...changefeedRows(),
-  // The changefeeds are stored under the id, and the two architectures cannot share them.
-  ['cluster-id', never('peers', ticdcManual)],
-  ['newarch', never('peers', 'docs: ticdc-architecture')],
-  ['addr advertise-addr', deployed('identity')],
+  // The changefeeds are stored under `cluster-id`. TiCDC's old and new architectures (`newarch`) cannot share them.
+  ['cluster-id', neverChanges('peers', ticdcManual)],
+  ['newarch', neverChanges('peers', 'docs: ticdc-architecture')],
+  ['addr advertise-addr', passedAsFlag('identity')],
   ['security.ca-path security.cert-path security.key-path', clusterTls()],
-  ['security.cert-allowed-cn', restart(betweenComponents, 'common-names')],
-  // TiCDC's directories hold only data that it can fetch from TiKV again.
+  ['security.cert-allowed-cn', restart(clusterTlsManual, 'common-names')],
+  // A restart is enough even for TiCDC's directories, because they hold only data that it can fetch from TiKV again.
   [
     '* log.* log.file.* sorter.* security.* kv-client.* encryption.* encryption.kms.*.* debug.*.*',
     restart(ticdcManual),

@@ -1,13 +1,16 @@
-/** Looks up the change class of a setting, and of one particular change of its value. */
+/**
+ * Looks up the change class of a setting, which says how it can be changed in a running cluster: online, with a
+ * restart, by a procedure, or never. One particular change of the value may have an easier class than the setting.
+ */
 
 import { parseReadableSize } from '../../../base/units/bytes';
 import { type ConfigComponent, type ConfigKey, configKey } from '../config/catalogue';
-import { type Direction, lookUp, type Rows, restart, type SettingClass } from './change-class';
+import { type ChangeRows, type Direction, findChangeClass, restart, type SettingClass } from './change-class';
 import { pdRows, ticdcRows, tidbRows, tiproxyRows } from './server-settings';
 import { proxyRows, tiflashRows, tikvRows } from './storage-settings';
 
-/** The rows of each component. They are functions, so that no table is built at start-up. */
-export const settingRows: Readonly<Record<ConfigComponent, () => Rows>> = {
+/** Each component's table of key patterns and their classes. The tables are functions, so that none is built at start-up. */
+export const settingRows: Readonly<Record<ConfigComponent, () => ChangeRows>> = {
   pd: pdRows,
   tidb: tidbRows,
   tikv: tikvRows,
@@ -18,21 +21,23 @@ export const settingRows: Readonly<Record<ConfigComponent, () => Rows>> = {
 };
 
 /**
- * Returns a key's class, or undefined if the catalogue lacks the key. A map's entry, such as a label, has the map's
- * class.
+ * Returns a key's class, or undefined if the catalogue of configuration keys lacks it. A key inside a map-valued
+ * setting, such as a label, has the class of that setting.
  */
 export function settingClass(component: ConfigComponent, path: string): SettingClass | undefined {
-  const key = configKey(component, path) ?? mapAbove(component, path);
-  const found = key && lookUp(settingRows[component](), key.key);
-  // TiFlash's proxy inherits TiKV's keys, but can change only its own keys online.
+  const key = configKey(component, path) ?? enclosingMapKey(component, path);
+  const keyClass = key && findChangeClass(settingRows[component](), key.key);
+  // A key that the catalogue marks as `online` needs no restart. TiFlash's proxy (`tiflash-learner`) inherits TiKV's
+  // keys, but can change only its own keys online.
   const isOnline = key?.online === true && key.component === component;
-  return found?.how === 'restart' && isOnline ? { ...found, how: 'online' } : found;
+  return keyClass?.how === 'restart' && isOnline ? { ...keyClass, how: 'online' } : keyClass;
 }
 
-function mapAbove(component: ConfigComponent, path: string): ConfigKey | undefined {
+/** Returns the map-valued setting that contains `path`, if there is one. */
+function enclosingMapKey(component: ConfigComponent, path: string): ConfigKey | undefined {
   const end = path.lastIndexOf('.');
   if (end < 0) return undefined;
-  const key = configKey(component, path.slice(0, end)) ?? mapAbove(component, path.slice(0, end));
+  const key = configKey(component, path.slice(0, end)) ?? enclosingMapKey(component, path.slice(0, end));
   return key?.type === 'object' ? key : undefined;
 }
 
@@ -40,53 +45,62 @@ function mapAbove(component: ConfigComponent, path: string): ConfigKey | undefin
  * The text of a value before and after a change, or undefined if the file does not set it. List items are joined by
  * commas.
  */
-export interface Values {
+export interface ChangedValues {
   readonly before: string | undefined;
   readonly after: string | undefined;
 }
 
-/** Returns the class of one change of a key in a version. Returns undefined if the key or a decisive default is unknown. */
+/**
+ * Returns the class of one change of a key in a version. Returns undefined if the key is unknown, or in the cases
+ * that `classInDirection` names.
+ */
 export function classOfChange(
   component: ConfigComponent,
   path: string,
-  written: Values,
+  written: ChangedValues,
   version: string,
 ): SettingClass | undefined {
-  const found = settingClass(component, path);
-  const usual = configKey(component, path)?.fallback(version)?.toString();
-  return found && classInDirection(found, written, usual);
+  const keyClass = settingClass(component, path);
+  const defaultValue = configKey(component, path)?.fallback(version)?.toString();
+  return keyClass && classInDirection(keyClass, written, defaultValue);
 }
 
 /**
- * Returns the class for these two values. Returns undefined if it is doubtful, or depends on an unknown default
- * (`usual`).
+ * Returns the class of a change between two values. The key's class may name an exception (`except`): a direction of
+ * change, such as raising the value, for which a restart is enough. Returns undefined if the safety of the change
+ * depends on facts that no file shows (`isDoubtful`), or if its direction depends on an unknown default.
  */
 export function classInDirection(
-  found: SettingClass,
-  written: Values,
-  usual: string | undefined,
+  keyClass: SettingClass,
+  written: ChangedValues,
+  defaultValue: string | undefined,
 ): SettingClass | undefined {
-  const inForce = { before: written.before ?? usual, after: written.after ?? usual };
-  const { except, isDoubtful } = found;
-  const isFree = except !== undefined && matchesDirection(except, except === 'taken-out' ? written : inForce);
-  if (isFree) return restart(found.source, found.needs);
-  return isFree === undefined || isDoubtful ? undefined : found;
+  const effective = { before: written.before ?? defaultValue, after: written.after ?? defaultValue };
+  const { except, isDoubtful } = keyClass;
+  // Only the written values show whether a key was removed from the file (`taken-out`), so that test ignores the
+  // default.
+  const isRestartEnough =
+    except !== undefined && matchesDirection(except, except === 'taken-out' ? written : effective);
+  if (isRestartEnough) return restart(keyClass.source, keyClass.needs);
+  return isRestartEnough === undefined || isDoubtful ? undefined : keyClass;
 }
 
 function amountOf(text: string): number {
   return parseReadableSize(text) ?? Number(text);
 }
 
-function matchesDirection(direction: Direction, { before, after }: Values): boolean | undefined {
-  const isKnown = before !== undefined && after !== undefined;
+/** Returns whether a change has this direction, or undefined if that depends on an unknown value. */
+function matchesDirection(direction: Direction, { before, after }: ChangedValues): boolean | undefined {
+  const areBothKnown = before !== undefined && after !== undefined;
   switch (direction) {
-    // If Titan has no fixed default, it is on for a new store, and an existing store keeps its current state.
+    // Only an explicit `false` means off. Where a key such as Titan's `enabled` has no fixed default, it is on for a
+    // new store, and an existing store keeps its current state.
     case 'switched-on':
       return before?.toLowerCase() === 'false' || after?.toLowerCase() !== 'false';
     case 'raised':
-      return isKnown ? amountOf(after) >= amountOf(before) : undefined;
+      return areBothKnown ? amountOf(after) >= amountOf(before) : undefined;
     case 'appended':
-      return isKnown ? `${after},`.startsWith(`${before},`) : undefined;
+      return areBothKnown ? `${after},`.startsWith(`${before},`) : undefined;
     case 'first-set':
       return !before;
     case 'replaced':

@@ -1,35 +1,59 @@
-/** Lists how the settings of TiKV, TiFlash and TiFlash's proxy can be changed. A section that no row names has no class. */
+/**
+ * Lists how the settings of TiKV, TiFlash and TiFlash's proxy can be changed in a running cluster. Each row has
+ * space-separated key patterns and their change class. `*` matches one part of a key, and `**` several. The first
+ * matching row wins, and a key without a row has no class. `source` below names the evidence for a class.
+ * - `restart(source, needs)`: a restart applies the change. `needs` is what must exist first, such as `common-names`.
+ * - `doubtfulRestart(source)`: a restart applies the change, but the change may be unsafe.
+ * - `procedure(name, source)`: the change takes several steps in a fixed order. `clusterTls()` is the one for TLS.
+ * - `neverChanges(reason, source, except)`: the value cannot change. The reason `files`, for example, means that a
+ *   node's files depend on it. `except` is a kind of change, such as `raised`, for which a restart is enough.
+ * - `passedAsFlag(reason)`: the value is set by a command-line flag. It cannot change, but the key may be removed.
+ */
 
-import { clusterTls, deployed, doubtful, never, procedure, type Rows, restart } from './change-class';
+import {
+  type ChangeRows,
+  clusterTls,
+  doubtfulRestart,
+  neverChanges,
+  passedAsFlag,
+  procedure,
+  restart,
+} from './change-class';
 
-const critical = 'TiKV: TikvConfig::check_critical_cfg_with';
+const criticalConfigCheck = 'TiKV: TikvConfig::check_critical_cfg_with';
 
-export const tikvRows = (): Rows => [
-  ['storage.engine', never('format', 'TiKV: storage::Config::validate_engine_type')],
-  ['storage.enable-ttl', never('format', critical)],
+export const tikvRows = (): ChangeRows => [
+  ['storage.engine', neverChanges('format', 'TiKV: storage::Config::validate_engine_type')],
+  ['storage.enable-ttl', neverChanges('format', criticalConfigCheck)],
   ['storage.api-version', procedure('api-version', 'TiKV: check_api_version; docs: tikv-configuration-file')],
-  // A stored key above the limit could no longer be changed or deleted.
-  ['storage.max-key-size', never('format', 'TiKV: check_key_size', 'raised')],
-  ['storage.data-dir', deployed('files')],
-  ['raftstore.raftdb-path rocksdb.wal-dir raftdb.wal-dir raft-engine.dir', never('files', critical)],
-  // Raft Engine searches only the configured directory for its logs.
-  ['raft-engine.spill-dir', never('files', 'Raft Engine: DualPipesBuilder::scan', 'first-set')],
-  ['*.titan.dirname', never('files', 'TiKV: TikvConfig::titan_data_exists')],
-  ['*.titan.enabled', never('blobs', 'TiKV: optional_default_cfg_adjust_with, validate', 'switched-on')],
+  // The limit may only be raised, because a stored key above it could no longer be changed or deleted.
+  ['storage.max-key-size', neverChanges('format', 'TiKV: check_key_size', 'raised')],
+  ['storage.data-dir', passedAsFlag('files')],
+  [
+    'raftstore.raftdb-path rocksdb.wal-dir raftdb.wal-dir raft-engine.dir',
+    neverChanges('files', criticalConfigCheck),
+  ],
+  // Raft Engine searches only the configured directory for its logs, so a change would lose those in the old one.
+  ['raft-engine.spill-dir', neverChanges('files', 'Raft Engine: DualPipesBuilder::scan', 'first-set')],
+  ['*.titan.dirname', neverChanges('files', 'TiKV: TikvConfig::titan_data_exists')],
+  [
+    '*.titan.enabled',
+    neverChanges('blobs', 'TiKV: optional_default_cfg_adjust_with, validate', 'switched-on'),
+  ],
   [
     'rocksdb.*.num-levels raftdb.*.num-levels',
-    never('files', 'RocksDB: CheckConsistencyForNumLevels', 'raised'),
+    neverChanges('files', 'RocksDB: CheckConsistencyForNumLevels', 'raised'),
   ],
-  // The styles arrange the files differently, and FIFO deletes the oldest files.
-  ['rocksdb.*.compaction-style raftdb.*.compaction-style', never('files', 'RocksDB wiki: Compaction')],
+  // The compaction styles arrange the files differently, and the style FIFO deletes the oldest files.
+  ['rocksdb.*.compaction-style raftdb.*.compaction-style', neverChanges('files', 'RocksDB wiki: Compaction')],
   ['raft-engine.enable', restart('TiKV: RaftDataStateMachine moves the logs at the start')],
   [
     'server.addr server.advertise-addr server.status-addr server.advertise-status-addr pd.endpoints',
-    deployed('identity'),
+    passedAsFlag('identity'),
   ],
   ['security.ca-path security.cert-path security.key-path', clusterTls()],
   ['security.cert-allowed-*', restart('docs: enable-tls-between-components', 'common-names')],
-  // New credentials still give access to the same master key.
+  // These are cloud credentials. A restart is enough, because new ones still give access to the same master key.
   [
     `security.encryption.*.aws.* security.encryption.*.gcp.* security.encryption.*.azure.client-*`,
     restart('docs: encryption-at-rest'),
@@ -39,7 +63,8 @@ export const tikvRows = (): Rows => [
     security.encryption.previous-master-key security.encryption.previous-master-key.**`,
     procedure('encryption', 'TiKV: DataKeyManager::load_dicts, load_previous_dicts'),
   ],
-  // Each SST file names its own compression, checksum and format, so old files stay readable.
+  // A restart is enough for the other engine settings. Each SST file names its own compression, checksum and format,
+  // so old files stay readable.
   [
     `rocksdb.* rocksdb.*cf.* rocksdb.*cf.titan.* rocksdb.titan.* raftdb.* raftdb.defaultcf.* raftdb.defaultcf.titan.*
     raftdb.titan.* raft-engine.*`,
@@ -55,26 +80,26 @@ export const tikvRows = (): Rows => [
 ];
 
 const tiflashManual = 'docs: tiflash-configuration';
-const disaggregated = 'docs: tiflash-disaggregated-and-s3';
+const disaggregatedManual = 'docs: tiflash-disaggregated-and-s3';
 
-export const tiflashRows = (): Rows => [
-  ['storage.api_version', never('format', tiflashManual)],
-  ['storage.format_version', never('files', 'docs: tiflash-upgrade-guide', 'raised')],
-  ['storage.main.dir storage.latest.dir', never('files', tiflashManual, 'appended')],
+export const tiflashRows = (): ChangeRows => [
+  ['storage.api_version', neverChanges('format', tiflashManual)],
+  ['storage.format_version', neverChanges('files', 'docs: tiflash-upgrade-guide', 'raised')],
+  ['storage.main.dir storage.latest.dir', neverChanges('files', tiflashManual, 'appended')],
   [
     'path path_realtime_mode storage.raft.dir raft.kvstore_path raft.storage_engine flash.proxy.data-dir',
-    never('files', tiflashManual),
+    neverChanges('files', tiflashManual),
   ],
-  ['flash.disaggregated_mode', never('files', disaggregated)],
-  ['storage.s3.endpoint storage.s3.bucket storage.s3.root', procedure('tiflash-bucket', disaggregated)],
+  ['flash.disaggregated_mode', neverChanges('files', disaggregatedManual)],
+  ['storage.s3.endpoint storage.s3.bucket storage.s3.root', procedure('tiflash-bucket', disaggregatedManual)],
   [
     'flash.service_addr flash.proxy.addr flash.proxy.advertise-addr flash.proxy.engine-addr raft.pd_addr',
-    never('identity', tiflashManual),
+    neverChanges('identity', tiflashManual),
   ],
-  // That file names the proxy's directories and its keys for encryption.
-  ['flash.proxy.config', doubtful(tiflashManual)],
+  // This key names the proxy's configuration file. Another file may have other directories or encryption keys.
+  ['flash.proxy.config', doubtfulRestart(tiflashManual)],
   // With this setting, a Compute Node does not register in PD, where TiDB looks for it.
-  ['flash.use_autoscaler', doubtful('TiFlash: TiFlashProxyConfig')],
+  ['flash.use_autoscaler', doubtfulRestart('TiFlash: TiFlashProxyConfig')],
   ['security.ca_path security.cert_path security.key_path', clusterTls()],
   ['security.cert_allowed_cn', restart('docs: enable-tls-between-components', 'common-names')],
   [
@@ -86,14 +111,14 @@ export const tiflashRows = (): Rows => [
 ];
 
 /**
- * Returns the rows of TiFlash's proxy. The proxy is a TiKV, and stores its Raft logs and encryption keys in the same
- * way.
+ * Returns the rows of TiFlash's proxy. The proxy is a modified TiKV that stores its Raft logs and encryption keys as
+ * TiKV does, so TiKV's rows apply too.
  */
-export const proxyRows = (): Rows => [
-  ['engine-store.enable-unips', never('files', disaggregated)],
-  ['server.addr server.advertise-addr server.engine-addr', never('identity', tiflashManual)],
-  ['storage.data-dir', never('files', critical)],
-  ['storage.api-version', never('format', tiflashManual)],
+export const proxyRows = (): ChangeRows => [
+  ['engine-store.enable-unips', neverChanges('files', disaggregatedManual)],
+  ['server.addr server.advertise-addr server.engine-addr', neverChanges('identity', tiflashManual)],
+  ['storage.data-dir', neverChanges('files', criticalConfigCheck)],
+  ['storage.api-version', neverChanges('format', tiflashManual)],
   ['engine-store.*', restart(tiflashManual)],
   ...tikvRows(),
 ];

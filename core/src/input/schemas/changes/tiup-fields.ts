@@ -1,27 +1,41 @@
-/** Lists how the fields of a TiUP topology can be changed. */
+/**
+ * Lists how the fields of a TiUP topology can be changed in a running cluster. The answer for a field is called its
+ * class.
+ */
 
 import { newestLts } from '../../../base/facts/versions';
 import { configKey } from '../config/catalogue';
 import type { Field } from '../tiup/field';
-import { type ChangeClass, lookUp, never, procedure, type Rows, restart } from './change-class';
+import {
+  type ChangeClass,
+  type ChangeRows,
+  findChangeClass,
+  neverChanges,
+  procedure,
+  restart,
+} from './change-class';
 import { changefeedRows } from './server-settings';
-import { classInDirection, type Values } from './settings';
+import { type ChangedValues, classInDirection } from './settings';
 
 /**
- * A field's class. `upgrade` needs `tiup cluster upgrade` to fetch other binaries. `redeploy` needs a scale-in and a
- * scale-out.
+ * How a field can be changed. `upgrade` needs `tiup cluster upgrade` to fetch other binaries. `redeploy` needs a
+ * scale-in and a scale-out. `source` names the evidence.
  */
 export type FieldClass = ChangeClass | { readonly how: 'upgrade' | 'redeploy'; readonly source: string };
 
-const validation = 'TiUP: ValidateSpecDiff';
+const editConfigValidation = 'TiUP: ValidateSpecDiff';
 
-const editableRows = (): Rows<FieldClass> => [
+/**
+ * Returns the classes of the fields that `tiup cluster edit-config` may change. Each row has space-separated name
+ * patterns.
+ */
+const editableRows = (): ChangeRows<FieldClass> => [
   ['ssh_port manage_host custom', { how: 'online', source: 'TiUP reads them itself' }],
   ['source', { how: 'upgrade', source: 'TiUP: Manager.Upgrade' }],
-  ['pd_mode', never('peers', 'docs: pd-microservices')],
-  ['commit_ts', never('bootstrap', 'docs: tiup-cluster-topology-reference')],
-  // In agent mode, Prometheus stores no metrics and does not read its existing data.
-  ['enable_prom_agent_mode', never('files', 'Prometheus: agent mode')],
+  ['pd_mode', neverChanges('peers', 'docs: pd-microservices')],
+  ['commit_ts', neverChanges('bootstrap', 'docs: tiup-cluster-topology-reference')],
+  // In agent mode, Prometheus stores no metrics and does not read its existing data, so a switch loses them.
+  ['enable_prom_agent_mode', neverChanges('files', 'Prometheus: agent mode')],
   [
     `additional_* anonymous_enable config config_file dashboard_dir data_dir default_theme domain external_alertmanagers
     gc-ttl java_home learner_config listen_host ng_* numa_* org_* password prom_remote_write_to_vm pushgateway_addrs
@@ -32,10 +46,12 @@ const editableRows = (): Rows<FieldClass> => [
 ];
 
 /** Returns whether a restart applies this change of a field, but the change is not known to be safe. */
-export function isDoubtfulField(section: string, name: string, values: Values): boolean {
-  const found = section === 'cdc_servers' ? lookUp(changefeedRows(), name) : undefined;
-  const usual = found && configKey('ticdc', name)?.fallback(newestLts)?.toString();
-  return found !== undefined && classInDirection(found, values, usual) === undefined;
+export function isDoubtfulField(section: string, name: string, values: ChangedValues): boolean {
+  // Only TiCDC has such fields. They are also TiCDC settings, so they take their classes and defaults from those.
+  const ticdcClass = section === 'cdc_servers' ? findChangeClass(changefeedRows(), name) : undefined;
+  const defaultValue = ticdcClass && configKey('ticdc', name)?.fallback(newestLts)?.toString();
+  // A change that may be unsafe has no class.
+  return ticdcClass !== undefined && classInDirection(ticdcClass, values, defaultValue) === undefined;
 }
 
 /**
@@ -45,8 +61,9 @@ export function isDoubtfulField(section: string, name: string, values: Values): 
 export function fieldClass(section: string, { name, mutability }: Field): FieldClass | undefined {
   if (section.startsWith('component_')) return { how: 'upgrade', source: 'TiUP: Manager.Upgrade' };
   if (name === 'enable_tls') return procedure('tls', 'TiUP: Manager.TLS');
-  if (mutability !== 'immutable') return lookUp(editableRows(), name);
+  if (mutability !== 'immutable') return findChangeClass(editableRows(), name);
+  // An instance can be replaced to change an immutable field, but a cluster-wide section cannot.
   return section.endsWith('_servers') || section.startsWith('tispark_')
-    ? { how: 'redeploy', source: validation }
-    : never('files', validation);
+    ? { how: 'redeploy', source: editConfigValidation }
+    : neverChanges('files', editConfigValidation);
 }

@@ -1,9 +1,13 @@
-/** Holds the explanations of the change classes, for hovers and refusals. `{subject}` is the key. */
+/**
+ * Holds the sentences that explain why a setting cannot simply be changed with a restart, for hovers and error
+ * messages. `{subject}` is the name of the setting.
+ */
 
 import { type Template, tr } from '../../../base/messages/message';
-import type { Dependence, Direction, Procedure } from './change-class';
+import type { Direction, ImmutabilityReason, Procedure } from './change-class';
 
-export const dependenceWords: Readonly<Record<Dependence, Template>> = {
+/** The explanation of each reason why a setting can never change. */
+export const immutabilityExplanations: Readonly<Record<ImmutabilityReason, Template>> = {
   bootstrap: tr('{subject} is read only when a cluster is created. A restart would change nothing.'),
   format: tr('{subject} decides how data is stored, and cannot change for data that exists.'),
   files: tr('A node’s files depend on {subject}. With another value it does not start, or loses data.'),
@@ -14,7 +18,8 @@ export const dependenceWords: Readonly<Record<Dependence, Template>> = {
   peers: tr('All nodes need the same {subject} at the same time, so a rolling restart cannot change it.'),
 };
 
-export const procedureWords: Readonly<Record<Procedure, Template>> = {
+/** The explanation of each change that takes several steps. */
+export const procedureExplanations: Readonly<Record<Procedure, Template>> = {
   'api-version': tr(
     '{subject} decides how data is stored. It changes only on all stores together, and while they hold only TiDB’s data.',
   ),
@@ -29,7 +34,8 @@ export const procedureWords: Readonly<Record<Procedure, Template>> = {
   ),
 };
 
-export const directionWords: Readonly<Record<Direction, Template>> = {
+/** The explanation of each exception, in which a restart is enough after all. */
+export const directionExplanations: Readonly<Record<Direction, Template>> = {
   'switched-on': tr('A restart can switch it on.'),
   raised: tr('A restart can raise it.'),
   appended: tr('A restart can add directories at the end.'),
@@ -38,6 +44,7 @@ export const directionWords: Readonly<Record<Direction, Template>> = {
   'taken-out': tr('It can be taken out of the file.'),
 };
 
-export const doubtWords = tr(
+/** The explanation of a change that a restart applies, but that may be unsafe. */
+export const doubtfulChangeExplanation = tr(
   'Stored data, clients or other nodes may depend on {subject}, so a change of it gets no tick.',
 );

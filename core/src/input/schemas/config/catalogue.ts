@@ -1,8 +1,11 @@
-/** Provides the catalogue: the type, default, bounds and history of every configuration key of each component. */
+/**
+ * Provides the catalogue: the type, default, bounds and history of every configuration key of each component. It is
+ * stored as a generated, packed JSON table, whose format `packed.ts` defines.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { once } from '../../../base/collections/remembered';
-import { atLeast, broughtBy, parseVersion } from '../../../base/facts/versions';
+import { atLeast, introducingRelease, parseVersion } from '../../../base/facts/versions';
 import { catalogueText } from './generated/config';
 import {
   type ConfigDefault,
@@ -12,7 +15,7 @@ import {
   meaningsOf,
   type PackedDefault,
   type PackedKey,
-  type PackedRare,
+  type PackedKeyDetails,
   type PackedTable,
   type Presence,
   presenceByRelease,
@@ -21,7 +24,10 @@ import {
 
 export type { ConfigDefault, ConfigType, Presence };
 
-/** The programs whose configuration is in the catalogue. TiFlash's learner also accepts TiKV's keys. */
+/**
+ * The programs whose configuration is in the catalogue. `tiflash-learner` is TiFlash's proxy, which also accepts
+ * TiKV's keys.
+ */
 export const configComponents = [
   'pd',
   'tidb',
@@ -46,7 +52,7 @@ export interface ConfigKey {
   readonly hidden: boolean;
   /** True if the value is recorded on disk, so that it cannot be changed freely. */
   readonly sticky: boolean;
-  /** The values that any version accepts. `allowedWords` returns those of one version. */
+  /** The values that at least one version accepts. `allowedWords` returns those of one version. */
   readonly enum?: readonly string[];
   /** The bounds. Each is a number, a size, a duration or a condition (`>0`, `10*cores`). */
   readonly min?: number | string;
@@ -54,7 +60,9 @@ export interface ConfigKey {
   /** The first release that checks the bounds. Undefined if all releases do. */
   readonly boundedSince?: string;
   readonly unit?: string;
+  /** The first release that has the key. */
   readonly since?: string;
+  /** The first release that no longer has the key. */
   readonly removed?: string;
   /** The replacement: a key of the same component, or a description of where to set the value now. */
   readonly replacedBy?: string;
@@ -62,16 +70,21 @@ export interface ConfigKey {
   readonly derived?: string;
   readonly meaning?: string;
   readonly presence: (version: string) => Presence;
-  /** Returns the release that deprecated the key for this version, or undefined if it is not deprecated. */
+  /** Returns the release that deprecated the key, or undefined if the key is not deprecated in `version`. */
   readonly deprecated: (version: string) => string | undefined;
   /** Returns the release that introduced an enum value, or undefined if the key always accepted it. */
   readonly wordSince: (word: string) => string | undefined;
+  /** Returns the default value in a version. */
   readonly fallback: (version: string) => ConfigDefault;
 }
 
 /** Returns all keys of a component, in no particular order. They are decoded at the first call. */
 export function configKeys(component: ConfigComponent): ReadonlyMap<string, ConfigKey> {
-  return cached(made, component, () => new Map([...lazyKeys(component)].map(([name, key]) => [name, key()])));
+  return cached(
+    keysCache,
+    component,
+    () => new Map([...lazyKeys(component)].map(([name, unpackKey]) => [name, unpackKey()])),
+  );
 }
 
 /** Returns a key by its name or an alias. TiFlash's learner falls back to TiKV's keys. */
@@ -85,82 +98,100 @@ export function configSentences(): {
   readonly meanings: readonly string[];
   readonly values: readonly string[];
 } {
-  return { meanings: meaningsOf(packed()), values: valuesOf(packed()) };
+  return { meanings: meaningsOf(packedTable()), values: valuesOf(packedTable()) };
 }
 
-function packed(): PackedTable {
-  table ??= JSON.parse(catalogueText) as PackedTable; // Our generator writes and tests this text.
-  return table;
+function packedTable(): PackedTable {
+  tableCache ??= JSON.parse(catalogueText) as PackedTable; // Our generator writes and tests this text.
+  return tableCache;
 }
 
-let table: PackedTable | undefined;
-const made = new Map<ConfigComponent, ReadonlyMap<string, ConfigKey>>();
-const indexed = new Map<ConfigComponent, ReadonlyMap<string, () => ConfigKey>>();
+let tableCache: PackedTable | undefined;
+const keysCache = new Map<ConfigComponent, ReadonlyMap<string, ConfigKey>>();
+const lazyKeysCache = new Map<ConfigComponent, ReadonlyMap<string, () => ConfigKey>>();
 
-/** Returns a lazy loader of each key, by name and alias. A file sets few keys, so each is unpacked on first use. */
+/**
+ * Maps each name and alias of a key to a function that unpacks the key. A file sets few keys, so each key is unpacked
+ * on first use.
+ */
 function lazyKeys(component: ConfigComponent): ReadonlyMap<string, () => ConfigKey> {
-  return cached(indexed, component, () => {
+  return cached(lazyKeysCache, component, () => {
     const keys = new Map<string, () => ConfigKey>();
-    for (const [section, rows] of Object.entries(packed().keys[component] ?? {})) {
+    for (const [section, rows] of Object.entries(packedTable().keys[component] ?? {})) {
       const path = (name: string) => (section === '' ? name : `${section}.${name}`);
       for (const row of rows) {
-        if (row[0] === '*') continue; // The learner inherits TiKV's keys through `configKey`.
-        const rare = packed().rare[row[4]] ?? {};
-        const key = once(() => unpacked(component, path(row[0]), row, rare));
-        keys.set(path(row[0]), key);
-        for (const alias of rare.a ?? []) keys.set(path(alias), key);
+        const [keyName, , , , detailsIndex] = row;
+        if (keyName === '*') continue; // The learner inherits TiKV's keys through `configKey`.
+        // `rare` holds the optional properties of the keys, such as their bounds and aliases.
+        const details = packedTable().rare[detailsIndex] ?? {};
+        const unpackKey = once(() => unpacked(component, path(keyName), row, details));
+        keys.set(path(keyName), unpackKey);
+        const { a: aliases = [] } = details;
+        for (const alias of aliases) keys.set(path(alias), unpackKey);
       }
     }
     return keys;
   });
 }
 
-function unpacked(component: ConfigComponent, path: string, row: PackedKey, rare: PackedRare): ConfigKey {
-  const [, type, set, fallback] = row;
+/** Converts a packed row to a key. `details` holds the optional properties under one-letter names. */
+function unpacked(
+  component: ConfigComponent,
+  path: string,
+  row: PackedKey,
+  details: PackedKeyDetails,
+): ConfigKey {
+  const [, typeIndex, flagBits, fallback] = row;
   return {
     component,
     key: path,
-    type: configTypes[type] ?? 'string',
-    online: (set & flags.online) !== 0,
-    persisted: (set & flags.persisted) !== 0,
-    hidden: (set & flags.hidden) !== 0,
-    sticky: (set & flags.sticky) !== 0,
-    ...(rare.e === undefined ? {} : { enum: rare.e }),
-    ...(rare.m === undefined ? {} : { min: rare.m }),
-    ...(rare.n === undefined ? {} : { max: rare.n }),
-    ...(rare.b === undefined ? {} : { boundedSince: rare.b }),
-    ...(rare.u === undefined ? {} : { unit: rare.u }),
-    ...(rare.s === undefined ? {} : { since: rare.s }),
-    ...(rare.r === undefined ? {} : { removed: rare.r }),
-    ...(rare.i === undefined ? {} : { replacedBy: rare.i }),
-    ...(rare.f === undefined ? {} : { derived: rare.f }),
-    ...(rare.w === undefined ? {} : { meaning: rare.w }),
-    presence: (version) => presenceAt(version, rare),
-    deprecated: (version) => deprecatedAt(version, rare),
-    wordSince: (word) => rare.v?.[word.toLowerCase()],
+    type: configTypes[typeIndex] ?? 'string',
+    online: (flagBits & flags.online) !== 0,
+    persisted: (flagBits & flags.persisted) !== 0,
+    hidden: (flagBits & flags.hidden) !== 0,
+    sticky: (flagBits & flags.sticky) !== 0,
+    ...(details.e === undefined ? {} : { enum: details.e }),
+    ...(details.m === undefined ? {} : { min: details.m }),
+    ...(details.n === undefined ? {} : { max: details.n }),
+    ...(details.b === undefined ? {} : { boundedSince: details.b }),
+    ...(details.u === undefined ? {} : { unit: details.u }),
+    ...(details.s === undefined ? {} : { since: details.s }),
+    ...(details.r === undefined ? {} : { removed: details.r }),
+    ...(details.i === undefined ? {} : { replacedBy: details.i }),
+    ...(details.f === undefined ? {} : { derived: details.f }),
+    ...(details.w === undefined ? {} : { meaning: details.w }),
+    presence: (version) => presenceAt(version, details),
+    deprecated: (version) => deprecatedAt(version, details),
+    wordSince: (word) => details.v?.[word.toLowerCase()],
     fallback: (version) => defaultAt(version, fallback),
   };
 }
 
-/** Returns whether a version has a key. Data for its release line overrides the general first and last release. */
-function presenceAt(version: string, rare: PackedRare): Presence {
-  const byRelease = presenceByRelease(version, rare.s, rare.r);
-  const text = rare.l?.[lineOf(version)];
-  if (text === undefined) return byRelease;
-  if (text === null) return byRelease === 'removed' ? 'removed' : 'not-yet';
-  if (text === 'all') return 'present';
-  const bound = text.slice(text.lastIndexOf(' ') + 1);
+/**
+ * Returns whether a version has a key. An entry for the version's release line, such as `v8.5`, overrides the key's
+ * general first and last release. The entry is `all`, `from vX`, `removed after vX`, or null if the line lacks the
+ * key.
+ */
+function presenceAt(version: string, details: PackedKeyDetails): Presence {
+  const { s: since, r: removed, l: presenceByLine } = details;
+  const byRelease = presenceByRelease(version, since, removed);
+  const lineEntry = presenceByLine?.[releaseLineOf(version)];
+  if (lineEntry === undefined) return byRelease;
+  if (lineEntry === null) return byRelease === 'removed' ? 'removed' : 'not-yet';
+  if (lineEntry === 'all') return 'present';
+  const boundaryRelease = lineEntry.slice(lineEntry.lastIndexOf(' ') + 1);
   const patch = parseVersion(version)?.patch ?? 0;
-  const boundPatch = parseVersion(bound)?.patch ?? 0;
-  if (text.startsWith('from ')) return patch >= boundPatch ? 'present' : 'not-yet';
-  return patch > boundPatch ? 'removed' : 'present';
+  const boundaryPatch = parseVersion(boundaryRelease)?.patch ?? 0;
+  if (lineEntry.startsWith('from ')) return patch >= boundaryPatch ? 'present' : 'not-yet';
+  return patch > boundaryPatch ? 'removed' : 'present';
 }
 
-function deprecatedAt(version: string, { d: releases = [] }: PackedRare): string | undefined {
-  const known = typeof releases === 'string' ? [releases] : releases;
-  return broughtBy(
+function deprecatedAt(version: string, { d: releases = [] }: PackedKeyDetails): string | undefined {
+  const releaseList = typeof releases === 'string' ? [releases] : releases;
+  // A deprecation on the branch `master` is not released yet.
+  return introducingRelease(
     version,
-    known.filter((release) => release !== 'master'),
+    releaseList.filter((release) => release !== 'master'),
   );
 }
 
@@ -169,13 +200,18 @@ export function allowedWords(key: ConfigKey, version: string): readonly string[]
   return key.enum?.filter((word) => atLeast(version, key.wordSince(word) ?? ''));
 }
 
+/**
+ * Returns the default in a version. A default that has changed is stored as a history, `h`, oldest first. Each entry
+ * has a first release, the default from that release on, and optionally the only release line to which it applies.
+ */
 function defaultAt(version: string, fallback: PackedKey[3]): ConfigDefault {
   if (!hasHistory(fallback)) return fallback;
   let value: ConfigDefault = null;
-  for (const [since, then, line] of fallback.h) {
-    const applies = line === undefined || line === lineOf(version);
-    if (!applies || then === undefined) continue;
-    if (since === null || presenceByRelease(version, String(since), undefined) === 'present') value = then;
+  for (const [since, defaultValue, line] of fallback.h) {
+    const applies = line === undefined || line === releaseLineOf(version);
+    if (!applies || defaultValue === undefined) continue;
+    if (since === null || presenceByRelease(version, String(since), undefined) === 'present')
+      value = defaultValue;
   }
   return value;
 }
@@ -185,7 +221,7 @@ function hasHistory(fallback: PackedKey[3]): fallback is { readonly h: readonly 
 }
 
 /** Returns the release line of a version, such as `v8.5` for `v8.5.7`. */
-function lineOf(version: string): string {
+function releaseLineOf(version: string): string {
   const parsed = parseVersion(version);
   return parsed === undefined ? '' : `v${parsed.major}.${parsed.minor}`;
 }

@@ -1,23 +1,31 @@
-/** Translates the texts of the configuration catalogue into Chinese. The table is decoded on first use. */
+/** Translates the texts of the catalogue of configuration keys into Chinese. The table is decoded on first use. */
 import { composed, type Template } from '../../../base/messages/message';
 import { configSentences } from './catalogue';
 import { chineseText } from './generated/config-chinese';
 import type { PackedChinese } from './packed';
 
-/** Returns a meaning, a default, a bound, a unit or a successor as a template. Formulas and keys need no translation. */
+/**
+ * Returns a template that renders a text of the catalogue, such as a key's description or unit, in the user's
+ * language. A text without a translation, such as a formula, stays as it is.
+ */
 export function catalogueText(english: string): Template {
   return composed((language) => (language === 'zh-cn' ? chineseOf(english) : undefined) ?? english);
 }
 
 export function chineseOf(english: string): string | undefined {
-  chinese ??= decoded(JSON.parse(chineseText) as PackedChinese); // Our generator writes and tests this text.
-  return chinese.get(english);
+  // The cast is safe, because our generator writes and tests this text.
+  translationsCache ??= decodeTranslations(JSON.parse(chineseText) as PackedChinese);
+  return translationsCache.get(english);
 }
 
-let chinese: ReadonlyMap<string, string> | undefined;
+let translationsCache: ReadonlyMap<string, string> | undefined;
 
-function decoded({ meanings, values }: PackedChinese): ReadonlyMap<string, string> {
+/**
+ * Returns the translations by English text. `meanings` has only the Chinese descriptions, in the order of the English
+ * ones. `values` maps the other English texts to Chinese.
+ */
+function decodeTranslations({ meanings, values }: PackedChinese): ReadonlyMap<string, string> {
   const english = configSentences().meanings;
-  const stated = meanings.map((sentence, index): [string, string] => [english[index] ?? '', sentence]);
-  return new Map([...Object.entries(values), ...stated]);
+  const meaningPairs = meanings.map((sentence, index): [string, string] => [english[index] ?? '', sentence]);
+  return new Map([...Object.entries(values), ...meaningPairs]);
 }

@@ -1,4 +1,7 @@
-/** Defines the compact format in which the configuration catalogue is stored. It is parsed at the first lookup. */
+/**
+ * Defines the compact JSON format of the catalogue of configuration keys. Its field names have one letter to keep the
+ * generated table small.
+ */
 import { atLeast } from '../../../base/facts/versions';
 
 export const configTypes = [
@@ -26,37 +29,60 @@ export type ConfigDefault =
   | readonly (string | number)[]
   | Readonly<Record<string, never>>;
 
+/**
+ * The bits of a key's flags:
+ * - `online`: the key can change without a restart.
+ * - `persisted`: PD keeps it in etcd.
+ * - `hidden`: it is undocumented.
+ * - `sticky`: it is recorded on disk.
+ */
 export const flags = { online: 1, persisted: 2, hidden: 4, sticky: 8 } as const;
 
-/** A release and the default from that release on. An optional third item restricts it to one release line. */
+/**
+ * A release, and the default from that release on. An optional third item restricts the default to one release line,
+ * such as `v8.5`.
+ */
 export type PackedDefault = readonly (string | ConfigDefault)[];
 
-export interface PackedRare {
-  /** The aliases of the key's last part. */
+/** The optional details of a key. Keys with equal details share one record. */
+export interface PackedKeyDetails {
+  /** The aliases of the last part of the dotted key. */
   readonly a?: readonly string[];
-  /** The first release that checks the bounds `m` (minimum) and `n` (maximum). Undefined if all releases do. */
+  /** The first release that checks the minimum and the maximum. Undefined if all releases do. */
   readonly b?: string;
-  /** The releases that deprecated the key, in the form that `broughtBy` takes. */
+  /** The releases that deprecated the key, in ascending order. All but the last are backports to older release lines. */
   readonly d?: string | readonly string[];
+  /** The allowed values of an enum. */
   readonly e?: readonly string[];
+  /** The formula of a default that depends on the machine. */
   readonly f?: string;
+  /** What to use instead of the key. */
   readonly i?: string;
   /**
    * The key's presence by release line (`v6.5`): `all`, `from vX`, `removed after vX`, or null if the line lacks the
    * key.
    */
   readonly l?: Readonly<Record<string, string | null>>;
+  /** The minimum. */
   readonly m?: number | string;
+  /** The maximum. */
   readonly n?: number | string;
+  /** The release that removed the key. */
   readonly r?: string;
+  /** The first release that has the key. */
   readonly s?: string;
+  /** The unit. */
   readonly u?: string;
-  /** The values of the enum `e` that were added after the key, each with its release. */
+  /** The allowed values that were added later than the key, each with its release. */
   readonly v?: Readonly<Record<string, string>>;
+  /** The description of the key, also called its meaning. */
   readonly w?: string;
 }
 
-/** A key: its name in its section, the index of its type, its flags, its default, and its index in `PackedTable.rare`. */
+/**
+ * A key: its name in its section, its index in `configTypes`, its `flags`, its default or the history `h` of its
+ * defaults, and the index of its details in `PackedTable.rare`.
+ */
 export type PackedKey = readonly [
   name: string,
   type: number,
@@ -66,23 +92,24 @@ export type PackedKey = readonly [
 ];
 
 export interface PackedTable {
-  readonly rare: readonly PackedRare[];
+  /** The distinct records of details. A key refers to its record by index. */
+  readonly rare: readonly PackedKeyDetails[];
   /** The keys by component and then by section, such as `rocksdb.defaultcf`. The top level is the empty section. */
   readonly keys: Readonly<Record<string, Readonly<Record<string, readonly PackedKey[]>>>>;
 }
 
-/** Returns the distinct meanings in the order of the table. The Chinese table uses the same order. */
+/** Returns the distinct descriptions of the keys, in the order of the table. The Chinese table uses the same order. */
 export function meaningsOf({ rare }: PackedTable): string[] {
   return [...new Set(rare.flatMap(({ w }) => (w === undefined ? [] : [w])))];
 }
 
 /**
- * Returns the distinct defaults, bounds, units and replacements that are text. Most are formulas or keys, and some
- * are English.
+ * Returns the distinct defaults, bounds, units and replacements that are text. Most are formulas or keys, but some
+ * are English and need a translation.
  */
 export function valuesOf({ rare }: PackedTable): string[] {
-  const written = rare.flatMap(({ f, i, m, n, u }) => [f, i, m, n, u]);
-  return [...new Set(written.filter((value) => typeof value === 'string'))];
+  const values = rare.flatMap(({ f, i, m, n, u }) => [f, i, m, n, u]);
+  return [...new Set(values.filter((value) => typeof value === 'string'))];
 }
 
 /** The Chinese table: `meanings` in the order of `meaningsOf`, and the translations of the values that are English. */
@@ -94,8 +121,8 @@ export interface PackedChinese {
 export type Presence = 'present' | 'not-yet' | 'removed';
 
 /**
- * Returns a key's presence, given the first release with it and the first without it. `master` is later than all
- * releases.
+ * Returns a key's presence in a version, given the release that added the key and the release that removed it. The
+ * branch `master` is later than all releases.
  */
 export function presenceByRelease(
   version: string,

@@ -1,9 +1,15 @@
-/** Describes how each program reacts to an unknown key or an invalid value. */
+/**
+ * Describes how each program, such as TiKV or PD, reacts to an unknown configuration key or an invalid value, and
+ * which keys TiUP overrides with command-line flags.
+ */
 import { atLeast } from '../../../base/facts/versions';
 import type { ConfigComponent, ConfigKey } from './catalogue';
 
-/** The keys for which a value outside the bounds prevents the program from starting. */
-const refused: Readonly<Partial<Record<ConfigComponent, RegExp>>> = {
+/**
+ * The keys for which a value outside the bounds prevents the program from starting. Each comment names the source in
+ * the program's code.
+ */
+const strictlyBoundedKeys: Readonly<Partial<Record<ConfigComponent, RegExp>>> = {
   // tikv: the `validate` functions of src/config, components/raftstore/src/store/config.rs and src/server/config.rs.
   // TiKV never calls the `validate` of `split`.
   tikv: /^(?:raftstore\.(?!max-entry-cache-warmup)|server\.(?!heavy-load|grpc-concurrency)|gc\.|pd\.|import\.memory-use-ratio|storage\.scheduler-worker|resource-metering\.|resolved-ts\.|causal-ts\.|log\.file\.max-size|pessimistic-txn\.|log-backup\.(?:max-flush|min-ts|initial-scan)|(?:rocks|raft)db\.\w+\.(?:block-size|format-version)$)/,
@@ -15,52 +21,65 @@ const refused: Readonly<Partial<Record<ConfigComponent, RegExp>>> = {
   tiproxy: /./,
 };
 
+/** Returns whether a program refuses to start if this key's value is outside its bounds. */
 export function refusesRange(component: ConfigComponent, key: string, version = ''): boolean {
   if (component === 'tikv' && key === 'server.grpc-raft-conn-num') return atLeast(version, 'v8.5.7');
-  return refused[component]?.test(key) ?? false;
+  return strictlyBoundedKeys[component]?.test(key) ?? false;
 }
 
-/** Matches TiKV's keys whose bounds depend on other settings or on start-up. `input/config/validation` checks them. */
-const validated =
+/**
+ * Matches TiKV's keys whose bounds depend on other settings or on the machine at start-up. The code in
+ * `input/config/validation` checks those bounds.
+ */
+const separatelyValidatedKeys =
   /^(?:readpool\.|coprocessor\.region-bucket|in-memory-engine\.|server\.grpc-concurrency$|rocksdb\.(?:max-background-|\w+\.num-levels$))/;
 
-export function isRangeValidated(component: ConfigComponent, key: string): boolean {
-  return component === 'tikv' && validated.test(key);
+export function hasSeparateRangeCheck(component: ConfigComponent, key: string): boolean {
+  return component === 'tikv' && separatelyValidatedKeys.test(key);
 }
 
 /** Matches TiKV's signed integers. Many of RocksDB's keys are signed, so all of them are treated as signed. */
-const signed =
+const signedKeys =
   /^(?:rocksdb\.|raftdb\.|server\.(?:max-grpc-send-msg-len|grpc-concurrent-stream)$|storage\.block-cache\.num-shard-bits$|pd\.retry-max-count$)/;
 
 /** Returns whether TiKV cannot decode a negative number for the key. */
 export function isUnsigned({ component, key, type }: ConfigKey): boolean {
-  return component === 'tikv' && (type === 'size' || (type === 'int' && !signed.test(key)));
+  return component === 'tikv' && (type === 'size' || (type === 'int' && !signedKeys.test(key)));
 }
 
-/** The program, version and deployer that a configuration is checked against. `ConfigMap` has these fields. */
-interface Judged {
+/**
+ * The program, its version and the tool that deploys it (`tiup` or `operator`), against which a configuration is
+ * checked.
+ */
+interface CheckTarget {
   readonly component: ConfigComponent;
   readonly version: string;
   readonly deployer: string;
 }
 
 /**
- * Returns whether a program rejects an unknown key. TiKV does since v5.0, in the check that TiUP runs. TiDB did
- * before v6.2, and its check now discards the result (config.go, InitializeConfig). Before v26.3, TiFlash rejected an
- * unknown setting of its default profile with any deployer (Settings.cpp, set).
+ * Returns whether a program rejects an unknown key.
+ * - TiKV does since v5.0, but only in the configuration check that TiUP runs.
+ * - TiDB did in the same check before v6.2. It now discards the check's result (config.go, InitializeConfig).
+ * - TiFlash did before v26.3, with any deployer, for keys under `profiles.default` (Settings.cpp, set).
  */
-export function refusesUnknown({ component, version, deployer }: Judged, key: string): boolean {
+export function refusesUnknown({ component, version, deployer }: CheckTarget, key: string): boolean {
   if (component === 'tiflash') return key.startsWith('profiles.default.') && !atLeast(version, 'v26.3.0');
-  // PD still checks for this key although it has removed the setting (config.go, migrateConfigurationFromFile).
+  // PD rejects only this key. It has removed the setting but still checks for it (config.go,
+  // migrateConfigurationFromFile).
   if (component === 'pd') return key === 'pd-server.trace-region-flow';
   if (deployer !== 'tiup') return false;
-  // These two sections flatten other structs, and serde then does not report what it skips.
+  // TiKV misses unknown keys in `raftstore` and `raft-engine`, because its decoder, serde, does not report them for
+  // flattened structs.
   if (component === 'tikv') return atLeast(version, 'v5.0.0') && !/^(?:raftstore|raft-engine)\./.test(key);
   return component === 'tidb' && !atLeast(version, 'v6.2.0');
 }
 
-/** Returns whether the catalogue has all keys in this part of a configuration, so that a missing key does not exist. */
-export function isComplete(component: ConfigComponent, key: string): boolean {
+/**
+ * Returns whether Regionwise's catalogue of keys is complete for the part of the configuration that `key` is in. Only
+ * in such a part is it certain that a key outside the catalogue does not exist.
+ */
+export function isCatalogueComplete(component: ConfigComponent, key: string): boolean {
   switch (component) {
     case 'tikv':
     case 'pd':
@@ -79,7 +98,7 @@ export function isComplete(component: ConfigComponent, key: string): boolean {
  * The keys that TiUP's start scripts pass as flags, which override the file. Each maps to the instance's field that
  * supplies the flag, or to '' if TiUP derives the flag from the whole topology.
  */
-const byFlags: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, string>>>>> = {
+const flagFields: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, string>>>>> = {
   pd: {
     name: 'name',
     'data-dir': 'data_dir',
@@ -113,8 +132,11 @@ const byFlags: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, 
   ticdc: { addr: 'port', 'advertise-addr': 'host', 'data-dir': 'data_dir', 'log-file': 'log_dir' },
 };
 
-/** Returns the field of the instance that TiUP sets a key from: '' if there is none, undefined if TiUP does not set the key. */
+/**
+ * Returns the instance's field that TiUP sets a key from. Returns '' if TiUP derives the value from the whole
+ * topology, and undefined if TiUP does not set the key.
+ */
 export function fieldBehindFlag(component: ConfigComponent, key: string): string | undefined {
-  const fields = byFlags[component] ?? {};
+  const fields = flagFields[component] ?? {};
   return Object.hasOwn(fields, key) ? fields[key] : undefined;
 }

@@ -1,7 +1,10 @@
-/** The most commonly set keys, most common first, based on the documentation's topologies and tuning guides. */
+/**
+ * The configuration keys that users most often set for each program, most common first. They are based on the
+ * topologies and tuning guides in TiDB's documentation. The inner lists only keep several keys on one line.
+ */
 import type { ConfigComponent } from './catalogue';
 
-export const usualKeys: Readonly<Record<ConfigComponent, readonly string[]>> = {
+export const commonConfigKeys: Readonly<Record<ConfigComponent, readonly string[]>> = {
   pd: [
     ...['replication.location-labels', 'replication.isolation-level', 'replication.max-replicas'],
     ...['schedule.max-store-down-time', 'schedule.leader-schedule-limit', 'schedule.region-schedule-limit'],

@@ -1,15 +1,18 @@
 /**
- * A CEL rule of TiDB Operator's CRDs (v2; api/core/v1alpha1). The schema generator identifies it by its expression,
- * and `formats/operator/schema/cel.ts` implements it by its name.
+ * A validation rule in the Common Expression Language (CEL) from the CustomResourceDefinitions of TiDB Operator v2
+ * (api/core/v1alpha1). Our schema generator recognizes a rule by its expression. `formats/operator/schema/cel.ts`
+ * implements each rule under its key in `celRules`.
  */
 import { type Template, tr } from '../../../base/messages/message';
 
 export interface CelRule {
+  /** The rule's text. `self` is the new value, and `oldSelf` is the value before an update. */
   readonly expression: string;
   /** The suffix that is appended to the object's path in a finding. */
   readonly fieldPath?: string;
-  /** The candidates for the faulty field. The first that exists is underlined, or else the object itself. */
+  /** The paths of the fields that may be at fault. The first that exists is underlined, or else the object itself. */
   readonly at?: readonly string[];
+  /** The message for a manifest that breaks the rule. */
   readonly template: Template;
 }
 

@@ -1,7 +1,9 @@
 /**
- * Lists the fields that the first releases of TiDB Operator v2 lack. Source: the differences between the CRDs of
- * v2.0.1, v2.1.0-beta.6 and main. A group's paths omit `template.spec`, so they equal those of its instances.
+ * Lists the kinds and fields that the first releases of TiDB Operator v2 lack. A group kind, such as `TiKVGroup`, has
+ * the fields of its instance kind, `TiKV`, under `template.spec`. The paths here omit that prefix, so one entry
+ * covers both. Source: the differences between the CRDs of v2.0.1, v2.1.0-beta.6 and main.
  */
+
 interface FieldRelease {
   /** Matches the kinds, without the suffix `Group`. */
   readonly kinds: RegExp;
@@ -31,8 +33,11 @@ const fieldReleases: readonly FieldRelease[] = [
   { kinds: /^TiProxy$/, fields: /^offline$/, since: 'v2.2' },
 ];
 
-/** Returns the release that introduced a field, or the kind if `path` is empty. Returns undefined if v2.0 has it. */
+/**
+ * Returns the release that introduced the field at `path`. With an empty path, returns the release that introduced
+ * the kind. Returns undefined if v2.0 has it.
+ */
 export function fieldSince(kind: string, path: string): string | undefined {
-  const ofInstance = kind.replace(/Group$/, '');
-  return fieldReleases.find(({ kinds, fields }) => kinds.test(ofInstance) && fields.test(path))?.since;
+  const instanceKind = kind.replace(/Group$/, '');
+  return fieldReleases.find(({ kinds, fields }) => kinds.test(instanceKind) && fields.test(path))?.since;
 }

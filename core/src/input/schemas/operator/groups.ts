@@ -1,4 +1,7 @@
-/** A kind of group of TiDB Operator v2 (core.pingcap.com/v1alpha1). Source: api/core/v1alpha1/*_types.go. */
+/**
+ * A Kubernetes kind of TiDB Operator v2 that describes a group: the instances of one component that share a template.
+ * Source: api/core/v1alpha1/*_types.go.
+ */
 import type { Role } from '../../../base/facts/roles';
 
 export interface GroupKind {
@@ -22,4 +25,5 @@ export const groupKinds: readonly GroupKind[] = [
   { kind: 'TiCDCGroup', role: 'ticdc', suffix: 'ticdc', port: 8300 },
 ];
 
-export const groupsApi = 'core.pingcap.com/v1alpha1';
+/** The `apiVersion` of all objects of TiDB Operator v2. */
+export const operatorV2ApiVersion = 'core.pingcap.com/v1alpha1';

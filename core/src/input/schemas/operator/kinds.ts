@@ -1,11 +1,15 @@
-/** Lists the kinds of TiDB Operator by API group. Source: pingcap/tidb-operator, manifests/crd of v1.0 to v1.6 and of v2. */
+/**
+ * Lists the Kubernetes kinds of TiDB Operator by API group. Source: pingcap/tidb-operator, manifests/crd of v1.0 to
+ * v1.6 and of v2.
+ */
 import { kinds } from './generated/schemas';
-import { groupsApi } from './groups';
+import { operatorV2ApiVersion } from './groups';
 
-const groupOfGroups = groupsApi.slice(0, groupsApi.indexOf('/'));
+const v2ApiGroup = operatorV2ApiVersion.slice(0, operatorV2ApiVersion.indexOf('/'));
 
 export const kindsByGroup: ReadonlyMap<string, readonly string[]> = new Map([
   [
+    // The API group of TiDB Operator v1.
     'pingcap.com',
     [
       'TidbCluster',
@@ -23,10 +27,11 @@ export const kindsByGroup: ReadonlyMap<string, readonly string[]> = new Map([
     ],
   ],
   [
-    groupOfGroups,
+    v2ApiGroup,
+    // The keys of the generated table `kinds` have the form `<apiVersion> <kind>`.
     Object.keys(kinds).flatMap((key) => {
       const [apiVersion = '', kind = ''] = key.split(' ');
-      return apiVersion === groupsApi ? [kind] : [];
+      return apiVersion === operatorV2ApiVersion ? [kind] : [];
     }),
   ],
 ]);

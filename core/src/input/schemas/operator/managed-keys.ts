@@ -1,12 +1,13 @@
 /**
- * Lists the configuration keys that TiDB Operator v2 writes itself (pkg/configs/<component>/config.go, Validate). An
- * instance that sets one to a non-empty value fails with “field is managed by operator”.
+ * Lists the managed keys: the configuration keys that TiDB Operator v2 writes itself
+ * (pkg/configs/<component>/config.go, Validate). An instance that sets one to a non-empty value fails with “field is
+ * managed by operator”.
  */
 const certificates = ['security.ca-path', 'security.cert-path', 'security.key-path'];
 const etcdCertificates = ['security.cacert-path', 'security.cert-path', 'security.key-path'];
 const addresses = ['listen-addr', 'advertise-listen-addr', 'backend-endpoints'];
 
-/** The managed keys by the kind of the instance. */
+/** The managed keys by the Kubernetes kind of the instance. The inner lists only keep several keys on one line. */
 export const managedKeys: Readonly<Record<string, readonly string[]>> = {
   PD: [
     ...['name', 'data-dir', 'client-urls', 'peer-urls', 'advertise-client-urls', 'advertise-peer-urls'],
@@ -46,7 +47,10 @@ export const managedKeys: Readonly<Record<string, readonly string[]>> = {
 /** The managed keys of TiFlash's `proxyConfig`. */
 export const managedProxyKeys: readonly string[] = ['server.status-addr', ...certificates];
 
-/** TiFlash's folder keys, which may be set only to TiDB Operator's own value: this folder below the data path. */
+/**
+ * TiFlash's directory keys, each with a subdirectory of the data path. A user may set such a key only to that
+ * subdirectory.
+ */
 export const managedFolders: Readonly<Record<string, string>> = {
   'storage.main.dir': 'db',
   'storage.raft.dir': 'kvstore',

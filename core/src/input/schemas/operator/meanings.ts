@@ -1,7 +1,10 @@
-/** Describes the fields of TiDB Operator's kinds for hovers. Source: the CRDs and API types of TiDB Operator 1.6 and 2. */
+/**
+ * Describes the fields of TiDB Operator's Kubernetes objects, for hovers in the editor. Source: the CRDs and API
+ * types of TiDB Operator 1.6 and 2.
+ */
 import { type Template, tr } from '../../../base/messages/message';
 
-/** The descriptions, keyed by the end of the field's path. */
+/** The descriptions, keyed by the last one or two parts of the field's path. */
 const meanings: Readonly<Record<string, Template>> = {
   apiVersion: tr('`pingcap.com/v1alpha1` for TiDB Operator 1, `core.pingcap.com/v1alpha1` for 2.'),
   kind: tr('What the object is.'),
@@ -111,13 +114,17 @@ const meanings: Readonly<Record<string, Template>> = {
   mounts: tr('What the volume is for.'),
 };
 
-/** Returns the description of the longest known end of a path, so that `spec.version` wins over `version`. */
+/**
+ * Returns the description for the longest known suffix of a path, so that `spec.version` wins over `version`. A `[]`
+ * in the path stands for a list item.
+ */
 export function operatorMeaning(path: readonly string[]): Template | undefined {
-  const steps = path.filter((step) => step !== '[]');
-  for (let from = Math.max(0, steps.length - 2); from < steps.length; from++) {
-    const end = steps.slice(from).join('.');
-    const isWhole = from === 0 || !end.startsWith('spec.');
-    if (isWhole && Object.hasOwn(meanings, end)) return meanings[end];
+  const keys = path.filter((step) => step !== '[]');
+  for (let from = Math.max(0, keys.length - 2); from < keys.length; from++) {
+    const suffix = keys.slice(from).join('.');
+    // The descriptions under `spec.` are of the top-level `spec`, and not of a nested one such as `template.spec`.
+    const isApplicable = from === 0 || !suffix.startsWith('spec.');
+    if (isApplicable && Object.hasOwn(meanings, suffix)) return meanings[suffix];
   }
   return undefined;
 }

@@ -1,15 +1,21 @@
-/** Reads the API server's schemas of TiDB Operator's kinds from the generated table, one row at a time. */
+/**
+ * Reads the schemas against which the Kubernetes API server validates TiDB Operator's objects. The generated table
+ * `rows` holds each schema as JSON, and schemas refer to each other by row index. The generated table `kinds` has the
+ * row index of each kind.
+ */
 import { cached } from '../../../base/collections/maps';
 import type { Json } from '../../../base/text/json/value';
 import type { CelRuleName } from './cel-rules';
 import { kinds, rows } from './generated/schemas';
 
-/** A structural schema. Without `fields`, `values` and `items`, nested content is not validated. */
+/** An OpenAPI schema of a value. Without `fields`, `values` and `items`, nested content is not validated. */
 export interface Schema {
   readonly type?: 'string' | 'boolean' | 'integer' | 'number' | 'object' | 'array' | 'int-or-string';
-  /** The table rows of the schemas of an object's fields, of all its values, and of a list's items. */
+  /** The row index of the schema of each named field of an object. */
   readonly fields?: Readonly<Record<string, number>>;
+  /** The row index of the schema of all values of a map with free keys. */
   readonly values?: number;
+  /** The row index of the schema of a list's items. */
   readonly items?: number;
   readonly required?: readonly string[];
   readonly enum?: readonly Json[];
@@ -27,17 +33,19 @@ export interface Schema {
   readonly nullable?: boolean;
   /** The fields that identify a list's items. No two items may have the same values in them. */
   readonly listMapKeys?: readonly string[];
+  /** True if a list's items must be distinct. */
   readonly set?: boolean;
   /** True if fields that the schema does not name are kept. */
   readonly anyFields?: boolean;
+  /** The names of the validation rules in the Common Expression Language (CEL) that apply to the value. */
   readonly rules?: readonly CelRuleName[];
 }
 
-const read = new Map<number, Schema>();
+const schemaCache = new Map<number, Schema>();
 
 export function schemaRow(row: number): Schema {
   // The cast is safe, because our own generator writes the table.
-  return cached(read, row, () => JSON.parse(rows[row] ?? '{}') as Schema);
+  return cached(schemaCache, row, () => JSON.parse(rows[row] ?? '{}') as Schema);
 }
 
 /** Returns the schema of a kind, or undefined for kinds that do not describe a cluster. */

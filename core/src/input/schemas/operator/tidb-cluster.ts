@@ -1,11 +1,12 @@
 /**
- * Lists the components of a TidbCluster (pingcap.com/v1alpha1) in TiDB Operator release-1.6 (edf76fd6). Their fields
- * are in the schemas that are generated from the CRD.
+ * Lists the components of a TidbCluster (pingcap.com/v1alpha1) in TiDB Operator release-1.6 (commit edf76fd6). Their
+ * fields are not listed here, but in the schemas that are generated from the CRD.
  */
 import type { Role } from '../../../base/facts/roles';
 
 /** A component under `spec`: one StatefulSet of Pods. */
 export interface OperatorComponent {
+  /** The component's key under `spec`. */
   readonly key: string;
   readonly role: Role;
   /** The component's part of a Pod's name: `<cluster>-<suffix>-<ordinal>`. */
@@ -24,4 +25,5 @@ export const components: readonly OperatorComponent[] = [
   { key: 'pump', role: 'pump', suffix: 'pump', port: 8250 },
 ];
 
+/** The role of each PD microservice, by its name in `spec.pdms`. */
 export const pdServiceRoles: Readonly<Record<string, Role>> = { tso: 'tso', scheduling: 'scheduling' };

@@ -1,12 +1,14 @@
+/** Defines the types with which the schema of a TiUP topology is described: its sections and their fields. */
+
 import type { Role } from '../../../base/facts/roles';
 
-/** The type that TiUP decodes a field into. `formats/tiup/decode.ts` converts the scalars. */
+/** The type that TiUP decodes a field into. The last three are maps, or lists of maps, with their own fixed fields. */
 export type FieldType =
   | 'string'
   | 'int'
   /** An integer from 1 to 65535. 0 and null mean the default. */
   | 'port'
-  /** Like `port`, but -1 is allowed too, and disables ng-monitoring. */
+  /** Like `port`, but -1 is allowed too. It disables ng-monitoring, the service that runs beside Prometheus. */
   | 'ng-port'
   | 'bool'
   | 'any'
@@ -22,35 +24,42 @@ export type FieldType =
 export type Mutability =
   | 'editable'
   | 'immutable'
-  /** TiUP does not compare the subtree, so any change is allowed. */
+  /** `edit-config` does not compare the field or anything below it, so any change is allowed. */
   | 'free'
   /** A comma-separated list that may only grow at its end, such as TiFlash's `data_dir`. */
   | 'expandable';
 
-/** How TiUP derives a missing value that has no constant default. */
+/**
+ * How TiUP derives a missing value that has no constant default. `<prefix>` and `<main port>` come from the
+ * `ServerSection`.
+ */
 export type Derivation =
   | 'global-ssh-port'
   /**
-   * `global.listen_host`, or else `::` for a host with a colon, or else `0.0.0.0`. It is derived when configurations
-   * are written.
+   * `global.listen_host`, or else `::` for an IPv6 host (one with a colon), or else `0.0.0.0`. TiUP derives it only
+   * when it writes the configurations.
    */
   | 'listen-host'
   /** `<global.deploy_dir>/<prefix>-<main port>`. */
   | 'deploy-dir'
-  /** `<global.data_dir>/<prefix>-<main port>` if `global.data_dir` is absolute, or else `global.data_dir` unchanged. */
+  /**
+   * `<global.data_dir>/<prefix>-<main port>` if `global.data_dir` is absolute, or else `global.data_dir` unchanged.
+   * `log-dir` is derived from `global.log_dir` in the same way.
+   */
   | 'data-dir'
   | 'log-dir'
   /** `<prefix>-<host>-<main port>`. */
   | 'member-name'
-  /** 12020 from cluster version v5.4.0 on, set after validation. Older clusters have no such port. */
+  /** The port 12020, from cluster version v5.4.0 on. TiUP sets it after validation. Older clusters have no such port. */
   | 'ng-port';
 
-/** A field of a typed level of the topology. */
+/** A field of a section, of an instance or of a nested map with fixed fields. */
 export interface Field {
   readonly name: string;
   readonly type: FieldType;
   readonly mutability: Mutability;
   readonly required?: true;
+  /** The constant default value. */
   readonly fallback?: string | number | boolean;
   readonly derived?: Derivation;
   /** The first TiUP version that has the field. Undefined if every version still in use has it. */
@@ -61,7 +70,7 @@ export interface Field {
   readonly managed?: true;
 }
 
-/** A list of instances at the top of a topology. */
+/** A top-level section that lists instances, such as `tikv_servers`. */
 export interface ServerSection {
   readonly name: string;
   /** The component as TiUP's commands name it. */
@@ -71,9 +80,9 @@ export interface ServerSection {
   /** The prefix of member names, if it differs from `prefix`. */
   readonly memberPrefix?: string;
   readonly role: Role;
-  /** The field of the port in the instance's name, `host:port`. */
+  /** The name of the field whose port identifies the instance in `host:port`. */
   readonly mainPort: string;
-  /** The fields of the ports that TiUP checks for conflicts, in TiUP's order. */
+  /** The names of the port fields that TiUP checks for conflicts, in TiUP's order. */
   readonly ports: readonly string[];
   /** The component's key under `server_configs`. Undefined if it has none. */
   readonly configKey?: string;
@@ -82,7 +91,7 @@ export interface ServerSection {
   readonly fields: readonly Field[];
 }
 
-/** A level of the topology that is a map: `global`, `monitored`, `server_configs`… */
+/** A top-level section that is a map, such as `global`, `monitored` or `server_configs`. */
 export interface MapSection {
   readonly name: string;
   readonly fields: readonly Field[];

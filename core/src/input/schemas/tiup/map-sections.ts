@@ -1,6 +1,11 @@
-/** Defines the sections of a topology that are maps, such as `global`, `monitored` and `server_configs`. */
+/**
+ * Defines the sections of a TiUP topology that are maps, such as `global`, `monitored` and `server_configs`. `tiup
+ * cluster edit-config` may change an `editable` field but not an `immutable` one, and does not compare an
+ * `uncheckedField`. The arguments of these three functions are the name, the type, the first TiUP version that has
+ * the field (undefined for all versions), and further properties such as the default, `fallback`.
+ */
 import type { Field, MapSection } from './field';
-import { editable, free, immutable } from './rows';
+import { editable, immutable, uncheckedField } from './rows';
 
 export const global: MapSection = {
   name: 'global',
@@ -17,7 +22,7 @@ export const global: MapSection = {
     editable('resource_control', 'resource-control'),
     immutable('os', 'string', undefined, { fallback: 'linux' }),
     immutable('arch', 'string'),
-    free('custom', 'any', 'v1.4.0'),
+    uncheckedField('custom', 'any', 'v1.4.0'),
     immutable('systemd_mode', 'string', 'v1.15.0', { fallback: 'system' }),
     editable('pd_mode', 'string', 'v1.16.0'),
   ],
@@ -38,7 +43,7 @@ export const monitored: MapSection = {
   ],
 };
 
-/** Keys as TiUP spells them: `tiflash-learner` with a hyphen, `tidb_dashboard` with an underscore. */
+/** The keys of `server_configs`, each with its first TiUP version. The mix of hyphens and underscores is TiUP's own. */
 const configKeys: readonly (readonly [string, string?])[] = [
   ['tidb'],
   ['tikv'],
@@ -57,17 +62,18 @@ const configKeys: readonly (readonly [string, string?])[] = [
   ['kvcdc', 'v1.11.0'],
 ];
 
-/** `edit-config` compares nothing below `server_configs`. */
+/** The configuration for all instances of each component. `edit-config` allows any change in it. */
 export const serverConfigs: MapSection = {
   name: 'server_configs',
   fields: [
-    ...configKeys.map(([name, since]) => free(name, 'map', since)),
-    free('grafana', 'string-map', 'v1.9.0'),
-    free('ng_monitoring', 'map', 'v1.16.5'),
+    ...configKeys.map(([name, since]) => uncheckedField(name, 'map', since)),
+    uncheckedField('grafana', 'string-map', 'v1.9.0'),
+    uncheckedField('ng_monitoring', 'map', 'v1.16.5'),
   ],
 };
 
-const versioned: readonly (readonly [string, string])[] = [
+/** The components whose version can be set separately, each with the first TiUP version that allows it. */
+const componentsWithVersion: readonly (readonly [string, string])[] = [
   ['tidb', 'v1.14.0'],
   ['tikv', 'v1.14.0'],
   ['tiflash', 'v1.14.0'],
@@ -89,14 +95,25 @@ const versioned: readonly (readonly [string, string])[] = [
 
 export const componentVersions: MapSection = {
   name: 'component_versions',
-  fields: versioned.map(([name, since]) => immutable(name, 'string', since)),
+  fields: componentsWithVersion.map(([name, since]) => immutable(name, 'string', since)),
 };
 
-const sourced = ['tidb', 'tikv', 'tiflash', 'pd', 'tidb_dashboard', 'pump', 'drainer', 'cdc', 'kvcdc'];
+/** The components that can be installed from another package. */
+const componentsWithSource = [
+  'tidb',
+  'tikv',
+  'tiflash',
+  'pd',
+  'tidb_dashboard',
+  'pump',
+  'drainer',
+  'cdc',
+  'kvcdc',
+];
 
 export const componentSources: MapSection = {
   name: 'component_sources',
-  fields: sourced.map((name) => editable(name, 'string', 'v1.14.0')),
+  fields: componentsWithSource.map((name) => editable(name, 'string', 'v1.14.0')),
 };
 
 /** The fields of `resource_control`, which are settings of the systemd unit. TiUP passes on any text. */
@@ -112,6 +129,6 @@ export const resourceControl: readonly Field[] = [
 
 /** The fields of Prometheus's `remote_config`. */
 export const remoteConfig: readonly Field[] = [
-  free('remote_write', 'map-list', 'v1.4.0'),
-  free('remote_read', 'map-list', 'v1.4.0'),
+  uncheckedField('remote_write', 'map-list', 'v1.4.0'),
+  uncheckedField('remote_read', 'map-list', 'v1.4.0'),
 ];

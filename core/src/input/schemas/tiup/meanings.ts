@@ -1,8 +1,11 @@
-/** Describes each field of a TiUP topology for hovers. The sources are listed in `topology.ts`. */
+/**
+ * Describes each field of a TiUP topology, for hovers in the editor. The descriptions are based on TiUP's code and
+ * reference, which `topology.ts` cites.
+ */
 import { type Template, tr } from '../../../base/messages/message';
 
 /** The fields that mean the same in every section. */
-const common: Readonly<Record<string, Template>> = {
+const commonFields: Readonly<Record<string, Template>> = {
   host: tr(
     'The address of the machine. It names the instance in configurations and commands, and TiUP connects to it by SSH unless `manage_host` says otherwise.',
   ),
@@ -43,7 +46,7 @@ const common: Readonly<Record<string, Template>> = {
 };
 
 /** The fields that only one component has. */
-const special: Readonly<Record<string, Template>> = {
+const componentFields: Readonly<Record<string, Template>> = {
   tcp_port: tr('Names the instance and its directories; not listened on from TiFlash v7.1.0.'),
   http_port: tr('Out of use from TiFlash v7.1.0, but still compared for conflicts.'),
   flash_service_port: tr('The port on which TiDB reads from TiFlash.'),
@@ -88,8 +91,11 @@ const special: Readonly<Record<string, Template>> = {
   config_file: tr('A configuration on the control machine, as an absolute path.'),
 };
 
-/** The fields of `global` and `monitored` that an instance lacks, or that mean something else there. */
-const ofTheWhole: Readonly<Record<string, Template>> = {
+/**
+ * The fields of the cluster-wide sections `global` and `monitored` that an instance lacks, or that mean something
+ * else for an instance.
+ */
+const clusterWideFields: Readonly<Record<string, Template>> = {
   user: tr('The user that runs all components.'),
   group: tr('The group of the user; by default one of the same name.'),
   ssh_type: tr('How TiUP connects: `builtin`, `system` or `none`.'),
@@ -108,7 +114,7 @@ const ofTheWhole: Readonly<Record<string, Template>> = {
 };
 
 /** The fields of `resource_control`, which are settings of the systemd unit. */
-const ofResources: Readonly<Record<string, Template>> = {
+const resourceControlFields: Readonly<Record<string, Template>> = {
   memory_limit: tr(
     'The most memory of the process (systemd’s MemoryLimit), such as `32G`; beyond it the process is killed.',
   ),
@@ -127,8 +133,8 @@ const ofResources: Readonly<Record<string, Template>> = {
 /** Returns the description of a field in a section, or undefined if there is none. */
 export function meaningOf(section: string, field: string): Template | undefined {
   if (section === 'resource-control')
-    return Object.hasOwn(ofResources, field) ? ofResources[field] : undefined;
-  const isWhole = section === 'global' || section === 'monitored';
-  const rows = isWhole ? [ofTheWhole, common] : [special, common];
-  return rows.find((row) => Object.hasOwn(row, field))?.[field];
+    return Object.hasOwn(resourceControlFields, field) ? resourceControlFields[field] : undefined;
+  const isClusterWide = section === 'global' || section === 'monitored';
+  const tables = isClusterWide ? [clusterWideFields, commonFields] : [componentFields, commonFields];
+  return tables.find((table) => Object.hasOwn(table, field))?.[field];
 }

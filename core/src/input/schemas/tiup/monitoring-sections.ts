@@ -1,6 +1,24 @@
-/** Defines the monitoring sections of a topology: Prometheus, Grafana and Alertmanager. */
+/**
+ * Defines the monitoring sections of a TiUP topology: Prometheus, Grafana and Alertmanager.
+ * - `tiup cluster edit-config` may change an `editable` field, but not an `immutable` one. It does not compare an
+ *   `uncheckedField` at all.
+ * - A version argument is the first TiUP version that has the field.
+ * - `fallback` is a field's default, and `derived` names how TiUP derives a default from other values.
+ * - `mainPort` names the field whose port identifies an instance.
+ * - `tls` says whether the component supports TLS.
+ */
 import type { ServerSection } from './field';
-import { address, deployDataAndLog, derived, editable, free, immutable, marks, platform, port } from './rows';
+import {
+  archAndOsFields,
+  deployDataAndLogDirs,
+  derivedField,
+  editable,
+  immutable,
+  patchedAndExporterFlags,
+  port,
+  sshAddressFields,
+  uncheckedField,
+} from './rows';
 
 export const monitoringServers: ServerSection = {
   name: 'monitoring_servers',
@@ -11,28 +29,28 @@ export const monitoringServers: ServerSection = {
   ports: ['port', 'ng_port'],
   tls: true,
   fields: [
-    ...address(),
-    ...marks(),
+    ...sshAddressFields(),
+    ...patchedAndExporterFlags(),
     port('port', 9090),
     editable('ng_port', 'ng-port', 'v1.7.0', { derived: 'ng-port' }),
-    ...deployDataAndLog(),
+    ...deployDataAndLogDirs(),
     editable('numa_node', 'string'),
     editable('prom_remote_write_to_vm', 'bool', 'v1.16.3'),
     editable('enable_prom_agent_mode', 'bool', 'v1.16.3'),
-    free('remote_config', 'remote-config', 'v1.4.0'),
-    free('external_alertmanagers', 'external-alertmanagers', 'v1.4.0'),
-    free('pushgateway_addrs', 'string-list', 'v1.12.0'),
+    uncheckedField('remote_config', 'remote-config', 'v1.4.0'),
+    uncheckedField('external_alertmanagers', 'external-alertmanagers', 'v1.4.0'),
+    uncheckedField('pushgateway_addrs', 'string-list', 'v1.12.0'),
     editable('storage_retention', 'string', undefined, { deprecated: true }),
     editable('storage_retention_size', 'string', 'v1.16.5'),
     editable('storage_retention_time', 'string', 'v1.16.5'),
     editable('resource_control', 'resource-control'),
-    ...platform(),
+    ...archAndOsFields(),
     editable('rule_dir', 'string', 'v1.1.0'),
-    free('additional_scrape_conf', 'map', 'v1.8.0'),
+    uncheckedField('additional_scrape_conf', 'map', 'v1.8.0'),
     editable('scrape_interval', 'string', 'v1.11.1'),
     editable('scrape_timeout', 'string', 'v1.11.1'),
-    free('additional_args', 'string-list', 'v1.15.0'),
-    free('ng_monitoring_config', 'map', 'v1.16.5'),
+    uncheckedField('additional_args', 'string-list', 'v1.15.0'),
+    uncheckedField('ng_monitoring_config', 'map', 'v1.16.5'),
   ],
 };
 
@@ -46,13 +64,13 @@ export const grafanaServers: ServerSection = {
   configKey: 'grafana',
   tls: true,
   fields: [
-    ...address(),
-    ...marks(),
+    ...sshAddressFields(),
+    ...patchedAndExporterFlags(),
     port('port', 3000),
-    derived('deploy_dir', 'deploy-dir'),
-    free('config', 'string-map', 'v1.9.0'),
+    derivedField('deploy_dir', 'deploy-dir'),
+    uncheckedField('config', 'string-map', 'v1.9.0'),
     editable('resource_control', 'resource-control'),
-    ...platform(),
+    ...archAndOsFields(),
     editable('dashboard_dir', 'string', 'v1.1.0'),
     editable('username', 'string', 'v1.3.0', { fallback: 'admin' }),
     editable('password', 'string', 'v1.3.0', { fallback: 'admin' }),
@@ -75,16 +93,16 @@ export const alertmanagerServers: ServerSection = {
   ports: ['web_port', 'cluster_port'],
   tls: true,
   fields: [
-    ...address(),
-    ...marks(),
+    ...sshAddressFields(),
+    ...patchedAndExporterFlags(),
     port('web_port', 9093),
     port('cluster_port', 9094),
     editable('listen_host', 'string', 'v1.9.0', { derived: 'listen-host' }),
-    ...deployDataAndLog(),
+    ...deployDataAndLogDirs(),
     editable('numa_node', 'string'),
     editable('resource_control', 'resource-control'),
-    free('additional_args', 'string-list', 'v1.16.2'),
-    ...platform(),
+    uncheckedField('additional_args', 'string-list', 'v1.16.2'),
+    ...archAndOsFields(),
     editable('config_file', 'string', 'v1.1.0'),
   ],
 };

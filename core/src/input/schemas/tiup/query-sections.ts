@@ -1,17 +1,28 @@
-/** Defines the sections of the components that serve queries or export changes: TiDB, TiProxy, TiCDC, Binlog and TiSpark. */
+/**
+ * Defines the sections of a TiUP topology for TiDB, TiProxy, TiDB Dashboard, Binlog, TiCDC, TiKV-CDC and TiSpark.
+ *
+ * `tiup cluster edit-config` may change an `editable` field but not an `immutable` one, and does not compare an
+ * `uncheckedField`. A version argument is the first TiUP version that has the field. If a function takes two
+ * versions, the second is that of `manage_host` or `ignore_exporter`.
+ *
+ * In a section:
+ * - `mainPort` names the field whose port identifies an instance.
+ * - `configKey` is the component's key under `server_configs`.
+ * - `tls` says whether the component supports TLS.
+ */
 import type { ServerSection } from './field';
 import {
-  address,
-  deployAndLog,
-  deployDataAndLog,
-  derived,
+  archAndOsFields,
+  deployAndLogDirs,
+  deployDataAndLogDirs,
+  derivedField,
   editable,
-  free,
   immutable,
-  managed,
-  marks,
-  platform,
+  patchedAndExporterFlags,
   port,
+  sshAddressFields,
+  tiupManagedFlag,
+  uncheckedField,
 } from './rows';
 
 export const tidbServers: ServerSection = {
@@ -24,19 +35,19 @@ export const tidbServers: ServerSection = {
   configKey: 'tidb',
   tls: true,
   fields: [
-    ...address(),
-    derived('listen_host', 'listen-host'),
+    ...sshAddressFields(),
+    derivedField('listen_host', 'listen-host'),
     immutable('advertise_address', 'string', 'v1.5.0'),
-    ...marks(),
+    ...patchedAndExporterFlags(),
     port('port', 4000),
     port('status_port', 10080),
-    ...deployAndLog(),
+    ...deployAndLogDirs(),
     editable('source', 'string', 'v1.13.0'),
     editable('numa_node', 'string'),
     editable('numa_cores', 'string', 'v1.11.0'),
-    free('config', 'map'),
+    uncheckedField('config', 'map'),
     editable('resource_control', 'resource-control'),
-    ...platform(),
+    ...archAndOsFields(),
   ],
 };
 
@@ -50,13 +61,13 @@ export const tiproxyServers: ServerSection = {
   configKey: 'tiproxy',
   tls: true,
   fields: [
-    ...address('v1.14.0'),
+    ...sshAddressFields('v1.14.0'),
     port('port', 6000, 'v1.14.0'),
     port('status_port', 3080, 'v1.14.0'),
-    derived('deploy_dir', 'deploy-dir', 'v1.14.0'),
+    derivedField('deploy_dir', 'deploy-dir', 'v1.14.0'),
     editable('numa_node', 'string', 'v1.14.0'),
-    free('config', 'map', 'v1.14.0'),
-    ...platform('v1.14.0'),
+    uncheckedField('config', 'map', 'v1.14.0'),
+    ...archAndOsFields('v1.14.0'),
   ],
 };
 
@@ -70,21 +81,24 @@ export const tidbDashboardServers: ServerSection = {
   configKey: 'tidb_dashboard',
   tls: true,
   fields: [
-    ...address('v1.11.0', 'v1.12.0'),
-    ...marks('v1.11.0', 'v1.11.0'),
+    ...sshAddressFields('v1.11.0', 'v1.12.0'),
+    ...patchedAndExporterFlags('v1.11.0', 'v1.11.0'),
     port('port', 12333, 'v1.11.0'),
-    ...deployDataAndLog('v1.11.0'),
+    ...deployDataAndLogDirs('v1.11.0'),
     editable('source', 'string', 'v1.13.0'),
     editable('numa_node', 'string', 'v1.11.0'),
-    free('config', 'map', 'v1.11.0'),
+    uncheckedField('config', 'map', 'v1.11.0'),
     editable('resource_control', 'resource-control', 'v1.11.0'),
-    ...platform('v1.11.0'),
+    ...archAndOsFields('v1.11.0'),
   ],
 };
 
-/** Returns a section of TiDB Binlog. Its replication is deprecated since v7.5, and was removed in v8.4. */
-function binlog(component: 'pump' | 'drainer', mainPort: number): ServerSection {
-  const drainerOnly =
+/**
+ * Returns the section of a component of TiDB Binlog. Binlog replication is deprecated since TiDB v7.5, and was
+ * removed in v8.4.
+ */
+function binlogSection(component: 'pump' | 'drainer', defaultPort: number): ServerSection {
+  const drainerFields =
     component === 'drainer' ? [editable('commit_ts', 'int', undefined, { deprecated: true })] : [];
   return {
     name: `${component}_servers`,
@@ -96,23 +110,23 @@ function binlog(component: 'pump' | 'drainer', mainPort: number): ServerSection 
     configKey: component,
     tls: true,
     fields: [
-      ...address(),
-      ...marks(),
-      port('port', mainPort),
-      ...deployDataAndLog(),
-      ...drainerOnly,
-      managed('offline'),
+      ...sshAddressFields(),
+      ...patchedAndExporterFlags(),
+      port('port', defaultPort),
+      ...deployDataAndLogDirs(),
+      ...drainerFields,
+      tiupManagedFlag('offline'),
       editable('source', 'string', 'v1.13.0'),
       editable('numa_node', 'string'),
-      free('config', 'map'),
+      uncheckedField('config', 'map'),
       editable('resource_control', 'resource-control'),
-      ...platform(),
+      ...archAndOsFields(),
     ],
   };
 }
 
-export const pumpServers = binlog('pump', 8250);
-export const drainerServers = binlog('drainer', 8249);
+export const pumpServers = binlogSection('pump', 8250);
+export const drainerServers = binlogSection('drainer', 8249);
 
 export const cdcServers: ServerSection = {
   name: 'cdc_servers',
@@ -124,20 +138,20 @@ export const cdcServers: ServerSection = {
   configKey: 'cdc',
   tls: true,
   fields: [
-    ...address(),
-    ...marks(),
+    ...sshAddressFields(),
+    ...patchedAndExporterFlags(),
     port('port', 8300),
-    ...deployAndLog(),
-    derived('data_dir', 'data-dir', 'v1.5.0'),
-    managed('offline'),
+    ...deployAndLogDirs(),
+    derivedField('data_dir', 'data-dir', 'v1.5.0'),
+    tiupManagedFlag('offline'),
     editable('gc-ttl', 'int', 'v1.2.0'),
     editable('tz', 'string', 'v1.2.0'),
     immutable('ticdc_cluster_id', 'string', 'v1.11.0'),
     editable('source', 'string', 'v1.13.0'),
     editable('numa_node', 'string'),
-    free('config', 'map'),
+    uncheckedField('config', 'map'),
     editable('resource_control', 'resource-control'),
-    ...platform(),
+    ...archAndOsFields(),
   ],
 };
 
@@ -151,18 +165,18 @@ export const kvcdcServers: ServerSection = {
   configKey: 'kvcdc',
   tls: true,
   fields: [
-    ...address('v1.11.0', 'v1.12.0'),
-    ...marks('v1.11.0', 'v1.11.0'),
+    ...sshAddressFields('v1.11.0', 'v1.12.0'),
+    ...patchedAndExporterFlags('v1.11.0', 'v1.11.0'),
     port('port', 8600, 'v1.11.0'),
-    ...deployDataAndLog('v1.11.0'),
-    managed('offline', 'v1.11.0'),
+    ...deployDataAndLogDirs('v1.11.0'),
+    tiupManagedFlag('offline', 'v1.11.0'),
     editable('gc-ttl', 'int', 'v1.11.0'),
     editable('tz', 'string', 'v1.11.0'),
     editable('source', 'string', 'v1.13.0'),
     editable('numa_node', 'string', 'v1.11.0'),
-    free('config', 'map', 'v1.11.0'),
+    uncheckedField('config', 'map', 'v1.11.0'),
     editable('resource_control', 'resource-control', 'v1.11.0'),
-    ...platform('v1.11.0'),
+    ...archAndOsFields('v1.11.0'),
   ],
 };
 
@@ -175,16 +189,16 @@ export const tisparkMasters: ServerSection = {
   ports: ['port', 'web_port'],
   tls: false,
   fields: [
-    ...address('v1.0.9', 'v1.12.0'),
-    derived('listen_host', 'listen-host', 'v1.0.9'),
-    ...marks(),
+    ...sshAddressFields('v1.0.9', 'v1.12.0'),
+    derivedField('listen_host', 'listen-host', 'v1.0.9'),
+    ...patchedAndExporterFlags(),
     port('port', 7077, 'v1.0.9'),
     port('web_port', 8080, 'v1.0.9'),
-    derived('deploy_dir', 'deploy-dir', 'v1.0.9'),
+    derivedField('deploy_dir', 'deploy-dir', 'v1.0.9'),
     editable('java_home', 'string', 'v1.0.9'),
-    free('spark_config', 'map', 'v1.0.9'),
-    free('spark_env', 'string-map', 'v1.0.9'),
-    ...platform('v1.0.9'),
+    uncheckedField('spark_config', 'map', 'v1.0.9'),
+    uncheckedField('spark_env', 'string-map', 'v1.0.9'),
+    ...archAndOsFields('v1.0.9'),
   ],
 };
 
@@ -200,12 +214,12 @@ export const tisparkWorkers: ServerSection = {
     immutable('host', 'string', 'v1.0.9', { required: true }),
     immutable('manage_host', 'string', 'v1.12.0'),
     editable('ssh_port', 'port', 'v1.0.9', { derived: 'global-ssh-port' }),
-    derived('listen_host', 'listen-host', 'v1.0.9'),
-    ...marks(),
+    derivedField('listen_host', 'listen-host', 'v1.0.9'),
+    ...patchedAndExporterFlags(),
     port('port', 7078, 'v1.0.9'),
     port('web_port', 8081, 'v1.0.9'),
-    derived('deploy_dir', 'deploy-dir', 'v1.0.9'),
+    derivedField('deploy_dir', 'deploy-dir', 'v1.0.9'),
     editable('java_home', 'string', 'v1.0.9'),
-    ...platform('v1.0.9'),
+    ...archAndOsFields('v1.0.9'),
   ],
 };

@@ -1,45 +1,55 @@
-/** Builds the field definitions that many sections share, so that each section's table lists only its own fields. */
+/**
+ * Builds the field definitions for the sections of a TiUP topology. `since` is the first TiUP version that has a
+ * field, or undefined if all versions have it.
+ */
 import type { Derivation, Field, FieldType, Mutability } from './field';
 
-type Extra = Partial<Omit<Field, 'name' | 'type' | 'mutability'>>;
+type OptionalProperties = Partial<Omit<Field, 'name' | 'type' | 'mutability'>>;
 
-function row(
+function newField(
   name: string,
   type: FieldType,
   mutability: Mutability,
   since?: string,
-  extra: Extra = {},
+  extra: OptionalProperties = {},
 ): Field {
   return { name, type, mutability, ...(since === undefined ? {} : { since }), ...extra };
 }
 
-/** Returns a field that `edit-config` may change. */
-export const editable = (name: string, type: FieldType, since?: string, extra?: Extra): Field =>
-  row(name, type, 'editable', since, extra);
+/** Returns a field that `tiup cluster edit-config` may change. */
+export const editable = (name: string, type: FieldType, since?: string, extra?: OptionalProperties): Field =>
+  newField(name, type, 'editable', since, extra);
 
 /** Returns a field that is fixed once the instance is deployed. */
-export const immutable = (name: string, type: FieldType, since?: string, extra?: Extra): Field =>
-  row(name, type, 'immutable', since, extra);
+export const immutable = (name: string, type: FieldType, since?: string, extra?: OptionalProperties): Field =>
+  newField(name, type, 'immutable', since, extra);
 
-/** Returns a field whose subtree TiUP passes on without checking it. */
-export const free = (name: string, type: FieldType, since?: string, extra?: Extra): Field =>
-  row(name, type, 'free', since, extra);
+/** Returns a field that `edit-config` does not compare, so that anything in it may change. */
+export const uncheckedField = (
+  name: string,
+  type: FieldType,
+  since?: string,
+  extra?: OptionalProperties,
+): Field => newField(name, type, 'free', since, extra);
 
-/** Returns a field whose list may only grow at its end. */
-export const expandable = (name: string, type: FieldType, extra?: Extra): Field =>
-  row(name, type, 'expandable', undefined, extra);
+/** Returns a field that holds a comma-separated list, which may only grow at its end. */
+export const expandable = (name: string, type: FieldType, extra?: OptionalProperties): Field =>
+  newField(name, type, 'expandable', undefined, extra);
 
-export const port = (name: string, fallback: number, since?: string): Field =>
-  immutable(name, 'port', since, { fallback });
+/** Returns an immutable port field with a default. */
+export const port = (name: string, defaultPort: number, since?: string): Field =>
+  immutable(name, 'port', since, { fallback: defaultPort });
 
-export const derived = (name: string, derivation: Derivation, since?: string): Field =>
+/** Returns an immutable text field whose default TiUP derives from other values. */
+export const derivedField = (name: string, derivation: Derivation, since?: string): Field =>
   immutable(name, 'string', since, { derived: derivation });
 
-export const managed = (name: string, since?: string): Field =>
+/** Returns a flag that TiUP writes itself. */
+export const tiupManagedFlag = (name: string, since?: string): Field =>
   immutable(name, 'bool', since, { managed: true });
 
 /** Returns `host`, `manage_host` and `ssh_port`, the fields with which TiUP connects to the machine. */
-export function address(since?: string, manageHostSince = since ?? 'v1.12.0'): Field[] {
+export function sshAddressFields(since?: string, manageHostSince = since ?? 'v1.12.0'): Field[] {
   return [
     immutable('host', 'string', since, { required: true }),
     editable('manage_host', 'string', manageHostSince),
@@ -48,19 +58,22 @@ export function address(since?: string, manageHostSince = since ?? 'v1.12.0'): F
 }
 
 /** Returns the flags `patched` and `ignore_exporter`, which only the older components have. */
-export function marks(patchedSince = 'v1.4.0', ignoreExporterSince = 'v1.6.0'): Field[] {
-  return [managed('patched', patchedSince), immutable('ignore_exporter', 'bool', ignoreExporterSince)];
+export function patchedAndExporterFlags(patchedSince = 'v1.4.0', ignoreExporterSince = 'v1.6.0'): Field[] {
+  return [
+    tiupManagedFlag('patched', patchedSince),
+    immutable('ignore_exporter', 'bool', ignoreExporterSince),
+  ];
 }
 
 /** Returns `arch` and `os`. If they are empty, TiUP detects them over SSH and does not inherit them from `global`. */
-export function platform(since?: string): Field[] {
+export function archAndOsFields(since?: string): Field[] {
   return [immutable('arch', 'string', since), immutable('os', 'string', since)];
 }
 
-export function deployAndLog(since?: string): Field[] {
-  return [derived('deploy_dir', 'deploy-dir', since), derived('log_dir', 'log-dir', since)];
+export function deployAndLogDirs(since?: string): Field[] {
+  return [derivedField('deploy_dir', 'deploy-dir', since), derivedField('log_dir', 'log-dir', since)];
 }
 
-export function deployDataAndLog(since?: string): Field[] {
-  return [...deployAndLog(since), derived('data_dir', 'data-dir', since)];
+export function deployDataAndLogDirs(since?: string): Field[] {
+  return [...deployAndLogDirs(since), derivedField('data_dir', 'data-dir', since)];
 }

@@ -1,4 +1,8 @@
-/** The description of each section of a TiUP topology, for hovers. The sources are listed in `topology.ts`. */
+/**
+ * The description of each section of a TiUP topology, for hovers in the editor. The last three keys occur only in the
+ * `meta.yaml` that TiUP keeps for a deployed cluster. The descriptions are based on TiUP's code and reference, which
+ * `topology.ts` cites.
+ */
 import { type Template, tr, trAs } from '../../../base/messages/message';
 
 const meanings: Readonly<Record<string, Template>> = {
@@ -27,6 +31,7 @@ const meanings: Readonly<Record<string, Template>> = {
   resource_manager_servers: tr('PD’s service for resource control, apart from PD.'),
   router_servers: tr('PD’s service that answers for Regions, apart from PD.'),
   tidb_dashboard_servers: tr('TiDB Dashboard apart from PD.'),
+  // `trAs` gives this text its own translation, apart from the same English text elsewhere.
   cdc_servers: trAs('section', 'TiCDC: carries changes to other systems.'),
   kvcdc_servers: tr('TiKV-CDC: carries changes of RawKV to another cluster.'),
   pump_servers: tr('Pump of the old binlog; TiCDC takes its place.'),

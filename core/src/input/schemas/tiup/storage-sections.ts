@@ -1,18 +1,26 @@
-/** Defines the sections of the components that store and place data: PD and its services, TiKV and TiFlash. */
+/**
+ * Defines the sections of a TiUP topology for TiKV, TiFlash, PD and PD's microservices.
+ *
+ * Most fields are built by a function whose name says whether `tiup cluster edit-config` may change them. A version
+ * argument is the first TiUP version that has the field. In a section:
+ * - `mainPort` names the field whose port identifies an instance.
+ * - `configKey` is the component's key under `server_configs`.
+ * - `tls` says whether the component supports TLS.
+ */
 import type { ServerSection } from './field';
 import {
-  address,
-  deployAndLog,
-  deployDataAndLog,
-  derived,
+  archAndOsFields,
+  deployAndLogDirs,
+  deployDataAndLogDirs,
+  derivedField,
   editable,
   expandable,
-  free,
   immutable,
-  managed,
-  marks,
-  platform,
+  patchedAndExporterFlags,
   port,
+  sshAddressFields,
+  tiupManagedFlag,
+  uncheckedField,
 } from './rows';
 
 export const tikvServers: ServerSection = {
@@ -25,21 +33,21 @@ export const tikvServers: ServerSection = {
   configKey: 'tikv',
   tls: true,
   fields: [
-    ...address(),
-    derived('listen_host', 'listen-host'),
+    ...sshAddressFields(),
+    derivedField('listen_host', 'listen-host'),
     immutable('advertise_addr', 'string', 'v1.5.0'),
-    ...marks(),
+    ...patchedAndExporterFlags(),
     port('port', 20160),
     port('status_port', 20180),
     immutable('advertise_status_addr', 'string', 'v1.5.0'),
-    ...deployDataAndLog(),
-    managed('offline'),
+    ...deployDataAndLogDirs(),
+    tiupManagedFlag('offline'),
     editable('source', 'string', 'v1.13.0'),
     editable('numa_node', 'string'),
     editable('numa_cores', 'string', 'v1.11.0'),
-    free('config', 'map'),
+    uncheckedField('config', 'map'),
     editable('resource_control', 'resource-control'),
-    ...platform(),
+    ...archAndOsFields(),
   ],
 };
 
@@ -60,25 +68,25 @@ export const tiflashServers: ServerSection = {
   configKey: 'tiflash',
   tls: true,
   fields: [
-    ...address(),
-    ...marks(),
+    ...sshAddressFields(),
+    ...patchedAndExporterFlags(),
     port('tcp_port', 9000),
     immutable('http_port', 'port', undefined, { fallback: 8123, deprecated: true }),
     port('flash_service_port', 3930),
     port('flash_proxy_port', 20170),
     port('flash_proxy_status_port', 20292),
     port('metrics_port', 8234),
-    ...deployAndLog(),
+    ...deployAndLogDirs(),
     expandable('data_dir', 'string', { derived: 'data-dir' }),
     immutable('tmp_path', 'string'),
-    managed('offline'),
+    tiupManagedFlag('offline'),
     editable('source', 'string', 'v1.13.0'),
     editable('numa_node', 'string'),
     editable('numa_cores', 'string', 'v1.11.0'),
-    free('config', 'map'),
-    free('learner_config', 'map'),
+    uncheckedField('config', 'map'),
+    uncheckedField('learner_config', 'map'),
     editable('resource_control', 'resource-control'),
-    ...platform(),
+    ...archAndOsFields(),
   ],
 };
 
@@ -92,34 +100,45 @@ export const pdServers: ServerSection = {
   configKey: 'pd',
   tls: true,
   fields: [
-    ...address(),
-    derived('listen_host', 'listen-host'),
+    ...sshAddressFields(),
+    derivedField('listen_host', 'listen-host'),
     immutable('advertise_client_addr', 'string', 'v1.5.0'),
     immutable('advertise_peer_addr', 'string', 'v1.5.0'),
-    ...marks(),
-    derived('name', 'member-name'),
+    ...patchedAndExporterFlags(),
+    derivedField('name', 'member-name'),
     port('client_port', 2379),
     port('peer_port', 2380),
-    ...deployDataAndLog(),
+    ...deployDataAndLogDirs(),
     editable('source', 'string', 'v1.13.0'),
     editable('numa_node', 'string'),
-    free('config', 'map'),
+    uncheckedField('config', 'map'),
     editable('resource_control', 'resource-control'),
-    ...platform(),
+    ...archAndOsFields(),
   ],
 };
 
 interface PdService {
   readonly component: string;
+  /** The key under `server_configs`, which also starts the section's name. */
   readonly key: string;
   readonly role: ServerSection['role'];
+  /** The first TiUP version that has the section. */
   readonly since: string;
+  /** The first TiUP version that has the field `name`. */
   readonly nameSince: string;
+  /** The prefix of the instances' default names, if it differs from `component`. */
   readonly memberPrefix?: string;
 }
 
 /** Returns the section of a PD microservice. All have the same fields, and the default port 3379. */
-function pdService({ component, key, role, since, nameSince, memberPrefix }: PdService): ServerSection {
+function pdServiceSection({
+  component,
+  key,
+  role,
+  since,
+  nameSince,
+  memberPrefix,
+}: PdService): ServerSection {
   return {
     name: `${key}_servers`,
     component,
@@ -131,22 +150,22 @@ function pdService({ component, key, role, since, nameSince, memberPrefix }: PdS
     configKey: key,
     tls: true,
     fields: [
-      ...address(since),
-      derived('listen_host', 'listen-host', since),
+      ...sshAddressFields(since),
+      derivedField('listen_host', 'listen-host', since),
       immutable('advertise_listen_addr', 'string', since),
       immutable('ignore_exporter', 'bool', since),
-      derived('name', 'member-name', nameSince),
+      derivedField('name', 'member-name', nameSince),
       port('port', 3379, since),
-      ...deployDataAndLog(since),
+      ...deployDataAndLogDirs(since),
       editable('source', 'string', since),
       editable('numa_node', 'string', since),
-      free('config', 'map', since),
-      ...platform(since),
+      uncheckedField('config', 'map', since),
+      ...archAndOsFields(since),
     ],
   };
 }
 
-const tsoServers = pdService({
+const tsoServers = pdServiceSection({
   component: 'tso',
   key: 'tso',
   role: 'tso',
@@ -154,7 +173,7 @@ const tsoServers = pdService({
   nameSince: 'v1.16.1',
 });
 
-const schedulingServers = pdService({
+const schedulingServers = pdServiceSection({
   component: 'scheduling',
   key: 'scheduling',
   role: 'scheduling',
@@ -162,7 +181,7 @@ const schedulingServers = pdService({
   nameSince: 'v1.16.1',
 });
 
-const resourceManagerServers = pdService({
+const resourceManagerServers = pdServiceSection({
   component: 'resource-manager',
   memberPrefix: 'resourcemanager',
   key: 'resource_manager',
@@ -171,7 +190,7 @@ const resourceManagerServers = pdService({
   nameSince: 'v1.16.5',
 });
 
-const routerServers = pdService({
+const routerServers = pdServiceSection({
   component: 'router',
   key: 'router',
   role: 'other',

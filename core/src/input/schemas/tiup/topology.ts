@@ -32,7 +32,7 @@ import {
 } from './query-sections';
 import { pdServers, pdServices, tiflashServers, tikvServers } from './storage-sections';
 
-/** The server sections in TiUP's order, which decides which of several faults TiUP reports first. */
+/** The sections that list instances, in TiUP's order. The order decides which of several faults TiUP reports first. */
 export const serverSections: readonly ServerSection[] = [
   tidbServers,
   tikvServers,
@@ -57,6 +57,7 @@ export function sectionOfRole(role: Role): ServerSection | undefined {
   return serverSections.find((section) => section.role === role);
 }
 
+/** The sections that are maps of settings. */
 export const mapSections: readonly MapSection[] = [
   global,
   monitored,
@@ -65,13 +66,13 @@ export const mapSections: readonly MapSection[] = [
   serverConfigs,
 ];
 
-/** The top-level keys of `meta.yaml`. TiUP tolerates other keys there. */
+/** The top-level keys of the `meta.yaml` that TiUP keeps for a deployed cluster. TiUP tolerates other keys there. */
 export const metaKeys = ['user', 'tidb_version', 'last_ops_ver', 'topology'] as const;
 
 /** The fields that TiUP no longer accepts, each with the version that removed it. */
 export const removedFields: ReadonlyMap<string, string> = new Map([['imported', 'v1.16.5']]);
 
-/** The names that users of other tools write for a field, each with TiUP's name. */
+/** Maps a field name that users know from other tools to TiUP's name for that field. */
 export const synonyms: ReadonlyMap<string, string> = new Map([
   ['ip', 'host'],
   ['addr', 'host'],
@@ -84,7 +85,7 @@ export const newerFields: readonly { section: string; field: string; since: stri
   { section: 'monitoring_servers', field: 'external_labels', since: 'v1.17.0' },
 ];
 
-/** The fields of the typed maps inside sections. */
+/** The fields of the nested maps in a section, by the type of the field that holds such a map. */
 export const objectFields: Readonly<
   Record<'resource-control' | 'remote-config' | 'external-alertmanagers', readonly Field[]>
 > = {

@@ -1,4 +1,7 @@
-/** Computes the parts that each instance stores on its disk, and that TiFlash stores in its bucket. */
+/**
+ * Computes the parts of a disk's budget that belong to one instance, such as its data and its Raft log. Also computes
+ * the parts of TiFlash's S3 bucket.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { type Template, tr } from '../../../base/messages/message';
@@ -12,43 +15,55 @@ import type { Component } from '../../results/resource';
 import { componentOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { diskWorkOf } from '../../sizing/demand';
-import { ownPartsReader } from '../../sizing/disk/own-parts';
+import { nonRegionPartsReader } from '../../sizing/disk/own-parts';
 import { type DiskPart, type Factor, formulaPart, grownPart } from '../../sizing/disk/part';
 import { hasWorkload } from '../../sizing/subject';
 
+/**
+ * The room of a store without copies. A `Room` is what a store holds (`held`) and what a failure adds to it
+ * (`repair`), where 1 is one copy of all data.
+ */
 const noRoom: Room = { held: 0, repair: 0 };
 
 /**
  * Returns a function that lists the parts of an instance in `month`. Equal instances share one list. The list is
- * empty if the need is unknown.
+ * empty if the instance's need for space is unknown.
  */
-export function partsReader(
+export function diskPartsReader(
   cluster: Description,
   month: number,
 ): (instance: Instance) => readonly DiskPart[] {
   const { demand } = cluster;
   const rooms = roomsOf(placedFleetOf(cluster));
-  const ownParts = ownPartsReader(cluster.demand, month);
-  const known = new Map<string, DiskPart[]>();
+  const nonStorePartsOf = nonRegionPartsReader(cluster.demand, month);
+  const storePartsCache = new Map<string, DiskPart[]>();
   const roomOf = (id: string, component: Component): Room => {
     const room = rooms.get(id) ?? noRoom;
     const disk = storeDisks(cluster).get(id);
+    // The bytes that all TiKV stores use together. `isCounted` means that they come from a dump of PD.
     const { usedBytes } = demand.subject.measured;
     const work = diskWorkOf(demand, 'tikv');
     if (month > 0 || component !== 'tikv' || !disk?.isMeasured || !usedBytes?.isCounted || !work) return room;
-    // Today a store holds what the dump shows. In later months PD has balanced the stores.
+    // For month 0, take the store's share from the dump. Later months keep the computed share, because by then PD has
+    // balanced the stores.
     const held = (work.copies * disk.ownBytes) / usedBytes.value.mid;
     return { held, repair: Math.max(0, room.held + room.repair - held) };
   };
   return (instance) => {
     const component = componentOf(instance);
-    if (component !== 'tikv' && component !== 'tiflash') return ownParts(instance);
+    if (component !== 'tikv' && component !== 'tiflash') return nonStorePartsOf(instance);
     const { held, repair } = roomOf(instance.id, component);
     const room = { held, repair: hasWorkload(demand.subject) ? repair : 0 };
-    return cached(known, `${component} ${held} ${repair}`, () => storeParts(demand, month, component, room));
+    return cached(storePartsCache, `${component} ${held} ${repair}`, () =>
+      storeParts(demand, month, component, room),
+    );
   };
 }
 
+/**
+ * The texts of a store's two shares: `held` and `repair` are their titles, and `placement` and `failure` are the
+ * sources that their explanations cite.
+ */
 const titles = {
   held: tr('This store’s share of all copies'),
   repair: tr('Share of all copies that a failure adds to it'),
@@ -56,37 +71,43 @@ const titles = {
   failure: tr('PD’s placement after the worst failure of objectives.survive, by default that of one store'),
 };
 
+/** The names of the formulas for all stored bytes, and for their two parts: live data and old versions. */
 const formulas = {
   tikv: { all: 'stored_copies', data: 'stored_data', old: 'stored_old_versions' },
   tiflash: { all: 'tiflash_storage', data: 'tiflash_live_data', old: 'tiflash_old_versions' },
 } as const;
 
-/** Returns the parts of one store's disk, as the capacity judge loads it. Empty if the amount of data is unknown. */
+/**
+ * Returns the parts of one store's disk: its share of the bytes of all copies, and its Raft log. Empty if the amount
+ * of data is unknown.
+ */
 function storeParts(demand: Demand, month: number, component: 'tikv' | 'tiflash', room: Room): DiskPart[] {
   const work = diskWorkOf(demand, component);
   if (work === undefined) return [];
-  const { all, data, old } = formulas[component];
-  const share = (of: keyof Room, source: Template): Factor => ({
-    name: `${of}_share`,
-    title: titles[of],
-    value: room[of] / work.copies,
+  const { all: totalFormula, data: dataFormula, old: oldVersionsFormula } = formulas[component];
+  const shareFactor = (roomKey: keyof Room, source: Template): Factor => ({
+    name: `${roomKey}_share`,
+    title: titles[roomKey],
+    value: room[roomKey] / work.copies,
     unit: 'share',
     source,
   });
-  const held = share('held', titles.placement);
+  const heldShare = shareFactor('held', titles.placement);
+  // In each call of `grownPart`, the first argument names the part. The argument `'data'` after the formula says that
+  // the part grows at the rate of the data.
   return [
-    ...grownPart('data', demand, month, data, 'data', held),
-    ...grownPart('old-versions', demand, month, old, 'data', held),
+    ...grownPart('data', demand, month, dataFormula, 'data', heldShare),
+    ...grownPart('old-versions', demand, month, oldVersionsFormula, 'data', heldShare),
     ...(work.perNode === undefined ? [] : formulaPart('raft-log', demand.sheet, 'raft_log')),
-    ...grownPart('repair', demand, month, all, 'data', share('repair', titles.failure)),
+    ...grownPart('repair', demand, month, totalFormula, 'data', shareFactor('repair', titles.failure)),
   ];
 }
 
 /** Returns the parts of TiFlash's bucket. Every replica has its own files in S3. */
 export function bucketParts(demand: Demand, month: number): DiskPart[] {
-  const { data, old } = formulas.tiflash;
+  const { data: dataFormula, old: oldVersionsFormula } = formulas.tiflash;
   return [
-    ...grownPart('data', demand, month, data, 'data'),
-    ...grownPart('old-versions', demand, month, old, 'data'),
+    ...grownPart('data', demand, month, dataFormula, 'data'),
+    ...grownPart('old-versions', demand, month, oldVersionsFormula, 'data'),
   ];
 }

@@ -1,11 +1,14 @@
-/** Computes the space budget of each disk, and of TiFlash's bucket on S3. */
+/**
+ * Computes the space budget of each disk, and of TiFlash's bucket on S3. The parts of a budget are what the instances
+ * store, and the reserve: the space that must stay free.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import type { Role } from '../../../base/facts/roles';
 import { tr, trAs } from '../../../base/messages/message';
-import { derived } from '../../../engines/formula/formula';
+import { derivedSource } from '../../../engines/formula/formula';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Instance } from '../../../input/cluster/cluster';
 import { instanceSettings } from '../../../input/config/instance-settings';
@@ -16,11 +19,12 @@ import { storeDisks } from '../../description/store-disks';
 import { holdsRegions } from '../../description/stores';
 import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
-import { bytesBy, bytesIn, type DiskPart, type Factor } from '../../sizing/disk/part';
-import { componentsOf, type OwnBudget } from '../../sizing/own-budget';
-import { bucketParts, partsReader } from './instance-parts';
+import { bytesIn, type DiskPart, type Factor, lazyBytes } from '../../sizing/disk/part';
+import { componentsOf, type SingleBudget } from '../../sizing/own-budget';
+import { bucketParts, diskPartsReader } from './instance-parts';
 
-export interface SpaceBudget extends OwnBudget {
+export interface SpaceBudget extends SingleBudget {
+  /** `of` is the id of the instance that a part belongs to. It is absent for a part of the whole disk. */
   readonly parts: readonly (DiskPart & { readonly of?: string })[];
   /** The smallest sufficient disk in bytes, including its reserve and room for a repair. 0 if the need is unknown. */
   readonly leastBytes: number;
@@ -32,43 +36,45 @@ const titles = {
   others: tr('All other parts'),
 };
 
-const byMonth = remembered((_: Description) => new Map<number, readonly SpaceBudget[]>());
+const budgetsCache = remembered((_: Description) => new Map<number, readonly SpaceBudget[]>());
 
 /** Returns the space budgets in `month`: the disks in file order, then the bucket. */
 export function spaceBudgetsOf(cluster: Description, month: number): readonly SpaceBudget[] {
-  return cached(byMonth(cluster), month, () => {
-    const partsOf = partsReader(cluster, month);
-    // Most disks have one instance, and a large cluster has only a few kinds of them, so their budgets are cached.
-    const alone = new Map<readonly DiskPart[], Map<number | undefined, SpaceBudget[]>>();
+  return cached(budgetsCache(cluster), month, () => {
+    const partsOf = diskPartsReader(cluster, month);
+    // Most disks have a single instance, and a large cluster has only a few kinds of such disks. Their budgets are
+    // therefore cached, by the instance's parts and then by the size of the disk.
+    const singleInstanceCache = new Map<readonly DiskPart[], Map<number | undefined, SpaceBudget[]>>();
     const budgetOf = (disk: Disk) => {
-      const make = () => diskBudget(cluster, disk, partsOf);
+      const computeBudget = () => diskBudget(cluster, disk, partsOf);
       if (disk.instances.length > 1 || storeDisks(cluster).get(disk.instances[0].id)?.isMeasured)
-        return make();
+        return computeBudget();
       const bySize = cached(
-        alone,
+        singleInstanceCache,
         partsOf(disk.instances[0]),
         () => new Map<number | undefined, SpaceBudget[]>(),
       );
-      return cached(bySize, disk.totalBytes, make).map((model) => copyFor(model, disk));
+      return cached(bySize, disk.totalBytes, computeBudget).map((budget) => copyFor(budget, disk));
     };
-    return [...usedDisks(cluster).flatMap(budgetOf), ...buckets(cluster, month)];
+    return [...usedDisks(cluster).flatMap(budgetOf), ...bucketBudgets(cluster, month)];
   });
 }
 
 /** Copies a budget for another disk of the same size, whose only instance has the same parts. */
-function copyFor(model: SpaceBudget, { instances }: Disk): SpaceBudget {
+function copyFor(original: SpaceBudget, { instances }: Disk): SpaceBudget {
   const { id } = instances[0];
-  const parts = model.parts.map((part) => (part.of === undefined ? part : { ...part, of: id }));
-  return { ...model, scope: id, instances, parts };
+  const parts = original.parts.map((part) => (part.of === undefined ? part : { ...part, of: id }));
+  return { ...original, scope: id, instances, parts };
 }
 
 /** Returns the smallest disk, in bytes, that fits any node of the role in `month`. Only for roles that hold no Regions. */
 export function leastDiskOf(cluster: Description, role: Role, month: number): number {
-  const partsOf = partsReader(cluster, month);
-  const own = cluster.demand.subject.cluster.instances.filter((instance) => instance.role === role);
-  return Math.max(0, ...own.map((instance) => bytesIn(partsOf(instance), 'mid')));
+  const partsOf = diskPartsReader(cluster, month);
+  const instances = cluster.demand.subject.cluster.instances.filter((instance) => instance.role === role);
+  return Math.max(0, ...instances.map((instance) => bytesIn(partsOf(instance), 'mid')));
 }
 
+/** Returns the budget of a disk as a list of one. The list is empty if the `textbook` profile has nothing to count on it. */
 function diskBudget(
   cluster: Description,
   { instances, totalBytes }: Disk,
@@ -76,26 +82,30 @@ function diskBudget(
 ): SpaceBudget[] {
   const { sheet, subject } = cluster.demand;
   const isTextbook = subject.profile === 'textbook';
-  const measured = instances
+  const measuredDisks = instances
     .flatMap(({ id }) => storeDisks(cluster).get(id) ?? [])
     .filter(({ isMeasured }) => isMeasured);
-  // A dump has measured what the other processes use, so their estimates are left out.
-  const all: SpaceBudget['parts'] = [
-    ...(measured.length > 0 ? instances.filter(holdsRegions) : instances).flatMap((instance) =>
+  // If a dump has measured the disk, its figure for the other files replaces the estimates for the instances that are
+  // not stores.
+  const allParts: SpaceBudget['parts'] = [
+    ...(measuredDisks.length > 0 ? instances.filter(holdsRegions) : instances).flatMap((instance) =>
       partsOf(instance).map((part) => ({ of: instance.id, ...part })),
     ),
-    ...otherPart(sheet, sum(measured.map(({ otherBytes }) => otherBytes))),
+    ...otherPart(sheet, sum(measuredDisks.map(({ otherBytes }) => otherBytes))),
   ];
-  // The `textbook` profile counts only the factors of the capacity-planning text, which has no repair.
-  const taken = all.filter(({ name }) => !isTextbook || name !== 'repair');
+  // The `textbook` profile follows TiDB's guide to capacity planning, which leaves no room for a repair.
+  const countedParts = allParts.filter(({ name }) => !isTextbook || name !== 'repair');
   const stores = instances.filter(holdsRegions);
-  if (isTextbook && all.length === 0 && stores.every(({ tiflashMode }) => tiflashMode === 'write')) return [];
-  const isKnown = all.length > 0 && stores.every((store) => partsOf(store).length > 0);
+  if (isTextbook && allParts.length === 0 && stores.every(({ tiflashMode }) => tiflashMode === 'write'))
+    return [];
+  const isNeedKnown = allParts.length > 0 && stores.every((store) => partsOf(store).length > 0);
   // Only the disks of stores have a threshold above which PD places no more data.
-  const usable = stores.length > 0 ? (sheet.value('usable_share')?.mid ?? 1) : 1;
-  const hasReserve = isKnown && stores.length > 0 && (totalBytes !== undefined || usable > 0);
-  const parts = hasReserve ? [...taken, reserveOf(sheet, usable, totalBytes, taken)] : taken;
-  const isFull = totalBytes !== undefined && isBeyond(bytesIn(taken, 'mid') / totalBytes, usable);
+  const usableShare = stores.length > 0 ? (sheet.value('usable_share')?.mid ?? 1) : 1;
+  const hasReserve = isNeedKnown && stores.length > 0 && (totalBytes !== undefined || usableShare > 0);
+  const parts = hasReserve
+    ? [...countedParts, reserveOf(sheet, usableShare, totalBytes, countedParts)]
+    : countedParts;
+  const isFull = totalBytes !== undefined && isBeyond(bytesIn(countedParts, 'mid') / totalBytes, usableShare);
   return [
     {
       resource: 'disk',
@@ -104,57 +114,71 @@ function diskBudget(
       components: componentsOf(instances),
       totalBytes: totalBytes ?? null,
       limitBytes: null,
-      neededBytes: bytesBy((end) => bytesIn(parts, end)),
-      leastBytes: isKnown && usable > 0 ? Math.ceil(bytesIn(all, 'mid') / usable) : 0,
-      status: isFull ? 'failed' : isKnown && totalBytes !== undefined ? 'ok' : 'unknown',
+      neededBytes: lazyBytes((end) => bytesIn(parts, end)),
+      leastBytes: isNeedKnown && usableShare > 0 ? Math.ceil(bytesIn(allParts, 'mid') / usableShare) : 0,
+      status: isFull ? 'failed' : isNeedKnown && totalBytes !== undefined ? 'ok' : 'unknown',
       parts,
     },
   ];
 }
 
-function otherPart(sheet: Sheet, value: number): DiskPart[] {
+/** Returns the part for the measured bytes that belong to no store. Empty if there are none. */
+function otherPart(sheet: Sheet, otherBytes: number): DiskPart[] {
   const factor: Factor = {
     name: 'other_files',
     title: titles.otherFiles,
-    value,
+    value: otherBytes,
     unit: 'B',
     source: sources.counted,
   };
-  return value > 0
-    ? [{ name: 'other', bytes: bytesBy(() => value), expression: 'other_files', sheet, factors: [factor] }]
+  return otherBytes > 0
+    ? [
+        {
+          name: 'other',
+          bytes: lazyBytes(() => otherBytes),
+          expression: 'other_files',
+          sheet,
+          factors: [factor],
+        },
+      ]
     : [];
 }
 
-/** Returns the headroom as a part. For a disk of unknown size, uses the smallest disk that holds the other parts. */
+/**
+ * Returns the reserve as a part. For a disk of unknown size, it is the reserve of the smallest disk that holds
+ * `otherParts`.
+ */
 function reserveOf(
   sheet: Sheet,
-  usable: number,
+  usableShare: number,
   totalBytes: number | undefined,
-  others: readonly DiskPart[],
+  otherParts: readonly DiskPart[],
 ): DiskPart {
   if (totalBytes !== undefined)
     return {
       name: 'reserve',
-      bytes: bytesBy(() => totalBytes * (1 - usable)),
+      bytes: lazyBytes(() => totalBytes * (1 - usableShare)),
       expression: 'disk * (1 - usable_share)',
       sheet,
       factors: [{ name: 'disk', title: titles.disk, value: totalBytes, unit: 'B', source: sources.topology }],
     };
-  const value = bytesIn(others, 'mid');
+  const otherPartsBytes = bytesIn(otherParts, 'mid');
   return {
     name: 'reserve',
-    bytes: bytesBy((end) => bytesIn(others, end) * (1 / usable - 1)),
+    bytes: lazyBytes((end) => bytesIn(otherParts, end) * (1 / usableShare - 1)),
     expression: 'other_parts * (1 / usable_share - 1)',
     sheet,
-    factors: [{ name: 'other_parts', title: titles.others, value, unit: 'B', source: derived }],
+    factors: [
+      { name: 'other_parts', title: titles.others, value: otherPartsBytes, unit: 'B', source: derivedSource },
+    ],
   };
 }
 
 /**
- * Returns the budget of the bucket, which has no size limit. All Write Nodes must name the same bucket, so the first
- * name is used.
+ * Returns the budget of the bucket, which has no size limit. Empty without Write Nodes. They must all name the same
+ * bucket, so the first name is used.
  */
-function buckets({ demand }: Description, month: number): SpaceBudget[] {
+function bucketBudgets({ demand }: Description, month: number): SpaceBudget[] {
   const { cluster } = demand.subject;
   const instances = instancesOf(cluster, 'tiflash-write');
   if (instances.length === 0) return [];
@@ -169,7 +193,7 @@ function buckets({ demand }: Description, month: number): SpaceBudget[] {
       components: componentsOf(instances),
       totalBytes: null,
       limitBytes: null,
-      neededBytes: bytesBy((end) => bytesIn(parts, end)),
+      neededBytes: lazyBytes((end) => bytesIn(parts, end)),
       leastBytes: 0,
       status: 'ok',
       parts,

@@ -1,79 +1,88 @@
-/** Computes the memory budgets under the plan's workload. */
+/**
+ * Computes the memory budgets under the plan's workload. A load is a number of items that take memory in a process,
+ * such as connections or Regions. Each process's loads are added to what it needs when it is idle.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { tr } from '../../../base/messages/message';
 import { placedFleetOf } from '../../capacity/assumed-domains';
-import { nodeParts } from '../../capacity/node-parts';
+import { workFractionsByNode } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
 import { componentOf } from '../../sizing/components';
-import { value } from '../../sizing/given';
-import { type End, grown } from '../../sizing/growing';
-import { lazily } from '../../sizing/intervals';
+import { givenValue } from '../../sizing/given';
+import { amountAfterGrowth, type End } from '../../sizing/growing';
+import { lazyInterval } from '../../sizing/intervals';
 import { type MemoryLoad, memoryLoadsByComponent } from '../../sizing/memory/loads';
 import { type MemoryBudget, machineBudgets } from '../../sizing/memory/machines';
 import { type ProcessNeeds, underLoad } from '../../sizing/memory/process-needs';
 
-/** A function that adds the loads of one node to its idle process. */
-type Loader = (id: string, idle: ProcessNeeds) => ProcessNeeds;
+/** A function that returns the memory needs of the node `id` under its loads, given its needs when idle. */
+type AddLoads = (id: string, idle: ProcessNeeds) => ProcessNeeds;
 
-const byMonth = remembered((_: Description) => new Map<number, readonly MemoryBudget[]>());
+const budgetsCache = remembered((_: Description) => new Map<number, readonly MemoryBudget[]>());
 
 /** Returns the memory budget of each machine and Pod with all nodes up, `month` months from now, in file order. */
 export function memoryBudgetsOf(described: Description, month: number): readonly MemoryBudget[] {
-  return cached(byMonth(described), month, () => {
+  return cached(budgetsCache(described), month, () => {
     const { subject } = described.demand;
-    const loaders = new Map<string, Loader>(
+    const addLoadsByComponent = new Map<string, AddLoads>(
       [...memoryLoadsByComponent(subject)].map(([component, loads]) => [
         component,
-        loaderOf(described, loads, month),
+        loadAdderOf(described, loads, month),
       ]),
     );
     return machineBudgets(
       subject.cluster,
       subject.plan,
-      (instance, idle) => loaders.get(componentOf(instance) ?? instance.role)?.(instance.id, idle) ?? idle,
+      (instance, idle) =>
+        addLoadsByComponent.get(componentOf(instance) ?? instance.role)?.(instance.id, idle) ?? idle,
     );
   });
 }
 
 /**
- * Returns a loader that gives each node its share of each load, as the capacity judge divides it. All `loads` belong
- * to one component.
+ * Returns a function that adds a node's share of each load, as the capacity judge divides it. All `loads` belong to
+ * one component.
  */
-function loaderOf(described: Description, loads: readonly MemoryLoad[], month: number): Loader {
+function loadAdderOf(described: Description, loads: readonly MemoryLoad[], month: number): AddLoads {
   const { demand } = described;
   const { sheet, growing, works } = demand;
   const work = works.find((one) => one.component === loads[0]?.component && one.resource === 'memory');
-  const partsByCopied = new Map<number, ReadonlyMap<string, number>>();
-  const known = loads.flatMap(({ name, count, factor, grows, copies }) => {
-    const today = count === undefined ? undefined : sheet.value(count);
-    if (work === undefined || count === undefined || today === undefined) return [];
+  const fractionsCache = new Map<number, ReadonlyMap<string, number>>();
+  const knownLoads = loads.flatMap(({ name, count: countFormula, factor, grows, copies }) => {
+    const countToday = countFormula === undefined ? undefined : sheet.value(countFormula);
+    if (work === undefined || countFormula === undefined || countToday === undefined) return [];
+    // 1 divides the load in proportion to the copies that a node holds, and 0 in proportion to its queries.
     const copied = copies === undefined ? 0 : 1;
-    const parts = cached(partsByCopied, copied, () =>
-      nodeParts(placedFleetOf(described), demand, { ...work, copied }, month),
+    const fractionById = cached(fractionsCache, copied, () =>
+      workFractionsByNode(placedFleetOf(described), demand, { ...work, shareByCopies: copied }, month),
     );
-    const source = tr('this node’s part of {count} in month {month}', { count, month });
-    // Round off the floating-point noise, which would make equal nodes look different.
-    const partOf = (id: string) => Number(((parts.get(id) ?? 0) * factor).toPrecision(10));
-    const given = (id: string) =>
-      value(
-        lazily((end: End) => partOf(id) * grown(today, growing[grows], month, end)),
+    const source = tr('this node’s part of {count} in month {month}', { count: countFormula, month });
+    // `factor` turns the count into a total over all nodes. The rounding removes floating-point noise, which would
+    // make equal nodes look different.
+    const multiplierOf = (id: string) => Number(((fractionById.get(id) ?? 0) * factor).toPrecision(10));
+    const inputOf = (id: string) =>
+      givenValue(
+        lazyInterval(
+          (end: End) => multiplierOf(id) * amountAfterGrowth(countToday, growing[grows], month, end),
+        ),
         source,
       );
-    return { name, partOf, given };
+    return { name, partOf: multiplierOf, given: inputOf };
   });
-  const equal = new Map<ProcessNeeds, Map<string, ProcessNeeds>>();
+  // Nodes with the same idle needs and the same shares of the loads get the same result object.
+  const needsCache = new Map<ProcessNeeds, Map<string, ProcessNeeds>>();
   return (id, idle) =>
-    known.length === 0
+    knownLoads.length === 0
       ? idle
       : cached(
-          cached(equal, idle, () => new Map()),
-          known.map(({ partOf }) => partOf(id)).join(),
+          cached(needsCache, idle, () => new Map()),
+          knownLoads.map(({ partOf: multiplierOf }) => multiplierOf(id)).join(),
           () =>
             underLoad(
               idle,
-              known.map(({ name, given }) => [name, given(id)]),
+              knownLoads.map(({ name, given: inputOf }) => [name, inputOf(id)]),
             ),
         );
 }

@@ -1,4 +1,4 @@
-/** Compares the resident memory that a plan has observed with what the budgets expect. */
+/** Compares the resident memory of each role, as the plan gives it under `observed`, with what the budgets expect. */
 
 import { remembered } from '../../../base/collections/remembered';
 import { roleName } from '../../../base/facts/roles';
@@ -12,11 +12,12 @@ import type { ProcessNeeds } from '../../sizing/memory/process-needs';
 import { neededOf } from '../../sizing/own-budget';
 import { memoryBudgetsOf } from './loaded';
 
+/** The comparison for one role. Its `standing` says whether the use is below, within or above the expected range. */
 export interface ObservedMemory extends Omit<MemoryUse, 'sentence' | 'details'> {
   /** The position of the value in the plan. */
   readonly at: Place | undefined;
   /** The largest memory available to a process of this role. Undefined unless it is known for all of them. */
-  readonly seenBytes: number | undefined;
+  readonly availableBytes: number | undefined;
   /** True if the use is above the expected range, and so high that the process could run out of memory. */
   readonly isRisk: boolean;
   readonly sentence: Message;
@@ -43,7 +44,7 @@ const messages = {
 };
 
 /** For each role, the formulas that a setting can lower, with that setting. */
-const settings: Readonly<Record<MemoryRole, Readonly<Record<string, string>>>> = {
+const settingByFormula: Readonly<Record<MemoryRole, Readonly<Record<string, string>>>> = {
   tikv: {
     block_cache: 'storage.block-cache.capacity',
     in_memory_engine: 'in-memory-engine.capacity',
@@ -67,6 +68,7 @@ const settings: Readonly<Record<MemoryRole, Readonly<Record<string, string>>>> =
   pd: {},
 };
 
+/** The setting that limits the whole memory of a process, for the roles that have one. */
 const limitSettings: Partial<Record<MemoryRole, string>> = {
   tikv: 'memory-usage-limit',
   tidb: 'tidb_server_memory_limit',
@@ -74,12 +76,15 @@ const limitSettings: Partial<Record<MemoryRole, string>> = {
 };
 
 /** The smallest part worth lowering, as a fraction of the observed memory. */
-const leastPartShare = 0.1;
+const minPartShare = 0.1;
 
-/** The fraction of its memory above which a process is at risk. Below it, the use can still double. */
+/** The fraction of its available memory above which a process is at risk. A process below it has room to double its use. */
 const riskShare = 0.5;
 
-/** Returns one comparison for each role that the plan has measured, against the process that needs the most today. */
+/**
+ * Returns one comparison for each role whose memory the plan has observed. The expected range is that of the role's
+ * process that needs the most today.
+ */
 export const observedMemory = remembered((cluster: Description): readonly ObservedMemory[] =>
   memoryRoles.flatMap((role) => {
     const observed = cluster.demand.subject.plan?.observed[`${role}Memory`];
@@ -87,65 +92,72 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
     const processes = memoryBudgetsOf(cluster, 0)
       .flatMap((budget) => budget.processes)
       .filter(({ instance }) => instance.role === role);
-    const [needs] = processes.map((one) => one.needs).sort((a, b) => b.bytes - a.bytes);
+    const [needs] = processes.map((budget) => budget.needs).sort((a, b) => b.bytes - a.bytes);
     if (needs === undefined) return [];
-    const seen = processes.map(({ instance }) => instance.resources.memoryBytes?.value);
+    const memorySizes = processes.map(({ instance }) => instance.resources.memoryBytes?.value);
     const [observedBytes, expectedBytes] = [observed.value.mid, neededOf(needs.parts)];
     const { low, high } = expectedBytes;
-    const known = observedBytes > high ? 'above' : observedBytes < low ? 'below' : 'within';
-    const standing = needs.isComplete ? known : 'unknown';
-    const seenBytes = seen.every((bytes) => bytes !== undefined) ? Math.max(...seen) : undefined;
-    const largest = largestSetting(role, needs, observedBytes);
+    const comparison = observedBytes > high ? 'above' : observedBytes < low ? 'below' : 'within';
+    // `isComplete` is false if the expected memory lacks parts that depend on a memory size that no file gives.
+    const standing = needs.isComplete ? comparison : 'unknown';
+    const availableBytes = memorySizes.every((bytes) => bytes !== undefined)
+      ? Math.max(...memorySizes)
+      : undefined;
+    const advice = settingToLower(role, needs, observedBytes);
     return {
       role,
       observedBytes,
       expectedBytes,
       limitBytes: needs.limitBytes ?? null,
       standing,
-      setting: largest?.setting ?? null,
+      setting: advice?.setting ?? null,
       at: observed.at,
-      seenBytes,
-      isRisk: standing === 'above' && observedBytes > riskShare * (seenBytes ?? 0),
+      availableBytes,
+      isRisk: standing === 'above' && observedBytes > riskShare * (availableBytes ?? 0),
       sentence: message(sentences[standing], {
         role,
         name: roleName(role),
         observed: printBytes(observedBytes, 'binary'),
-        low: rough(low),
-        high: rough(high),
+        low: printRoughBytes(low),
+        high: printRoughBytes(high),
       }),
-      details: [...(largest ? [largest.sentence] : []), ...peaksOf(role, needs)],
+      details: [...(advice ? [advice.sentence] : []), ...peakMessagesOf(role, needs)],
     };
   }),
 );
 
-const rough = (bytes: number) => printBytes(bytes, 'binary', 'rough');
+const printRoughBytes = (bytes: number) => printBytes(bytes, 'binary', 'rough');
 
 /**
- * Returns the setting behind the largest part. If no part explains much of the observed use, returns the setting of
- * the limit.
+ * Returns the setting that lowers the largest part of the expected memory. If no part explains much of the observed
+ * use, returns the setting that limits the whole process.
  */
-function largestSetting(role: MemoryRole, { sheet, isComplete }: ProcessNeeds, observedBytes: number) {
-  const [largest] = Object.entries(settings[role])
+function settingToLower(role: MemoryRole, { sheet, isComplete }: ProcessNeeds, observedBytes: number) {
+  const [largest] = Object.entries(settingByFormula[role])
     .map(([formula, setting]) => ({ setting, bytes: sheet.value(formula)?.mid ?? 0 }))
     .sort((a, b) => b.bytes - a.bytes);
-  if (isComplete && largest !== undefined && largest.bytes > leastPartShare * observedBytes) {
+  if (isComplete && largest !== undefined && largest.bytes > minPartShare * observedBytes) {
     const { setting, bytes } = largest;
-    return { setting, sentence: message(messages.largest, { setting, bytes: rough(bytes) }) };
+    return { setting, sentence: message(messages.largest, { setting, bytes: printRoughBytes(bytes) }) };
   }
   const setting = limitSettings[role];
   return setting === undefined ? undefined : { setting, sentence: message(messages.limit, { setting }) };
 }
 
-/** Returns what rare events add to the usual memory. Source for the import: TiDB documentation, tidb-global-sort. */
-function peaksOf(role: MemoryRole, { sheet }: ProcessNeeds): Message[] {
+/**
+ * Returns sentences on what rare events add to the typical memory. Source for the import: TiDB documentation,
+ * tidb-global-sort.
+ */
+function peakMessagesOf(role: MemoryRole, { sheet }: ProcessNeeds): Message[] {
   const bytesOf = (formula: string) => sheet.value(formula)?.mid ?? 0;
-  const peak = (template: Template, bytes: number) =>
-    bytes > 0 ? [message(template, { bytes: rough(bytes) })] : [];
+  const peakMessage = (template: Template, bytes: number) =>
+    bytes > 0 ? [message(template, { bytes: printRoughBytes(bytes) })] : [];
   switch (role) {
     case 'tikv':
       return [
-        ...peak(messages.restore, bytesOf('restore_peak')),
-        ...peak(messages.sink, bytesOf('old_value_cache') > 0 ? bytesOf('sink_peak') : 0),
+        ...peakMessage(messages.restore, bytesOf('restore_peak')),
+        // A TiKV has a cache of old values only if a changefeed reads from it.
+        ...peakMessage(messages.sink, bytesOf('old_value_cache') > 0 ? bytesOf('sink_peak') : 0),
       ];
     case 'tidb':
       return [message(messages.import)];

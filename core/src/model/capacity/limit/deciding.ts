@@ -1,6 +1,9 @@
 /**
- * Finds the deciding limit: the one that the present nodes reach first, with all nodes up or after a failure in the
- * plan.
+ * Finds the deciding limit: the limit that the present nodes reach first, with all nodes up or after a failure that
+ * the plan must survive.
+ *
+ * In this file, a `Shortfall` is any use of a resource, even a use below its limit. Its `scalable` is the highest use
+ * that more nodes can lower. That excludes a machine that is full without any load, which needs other settings.
  */
 
 import { fewest } from '../../../base/collections/fewest';
@@ -9,17 +12,17 @@ import { type Demand, knowsLoad } from '../../sizing/demand';
 import type { Outlook } from '../../sizing/work';
 import { needsNodes, type Shortfall } from '../judge';
 
-/** The number of months over which a limit is searched for. */
-export const monthsMost = 96;
+/** The number of months that the search for a limit looks ahead. */
+export const maxLimitSearchMonths = 96;
 
 /** The nodes of one component, as the capacity judge sees them. */
-export interface Judged {
+export interface JudgedComponent {
   readonly component: Component;
-  /** Returns the usages as `judgedUsages` does. The list may include other components. */
+  /** Returns the use of each resource, with all nodes up and after each failure. The list may include other components. */
   readonly usages: (demand: Demand, outlook: Outlook) => readonly Shortfall[];
 }
 
-export interface Deciding<One extends Judged = Judged> {
+export interface FirstReachedLimit<One extends JudgedComponent = JudgedComponent> {
   readonly judged: One;
   /** The usage in `month`, or today if `month` is null. */
   readonly usage: Shortfall;
@@ -28,37 +31,38 @@ export interface Deciding<One extends Judged = Judged> {
 }
 
 /** Returns the limit that is reached first, or undefined if no load is known. */
-export function decidingOf<One extends Judged>(
-  all: readonly One[],
+export function firstReachedLimitOf<One extends JudgedComponent>(
+  components: readonly One[],
   demand: Demand,
-): Deciding<One> | undefined {
-  return all
+): FirstReachedLimit<One> | undefined {
+  return components
     .filter(({ component }) => knowsLoad(demand, component))
-    .flatMap((judged) => firstOf(judged, demand) ?? [])
+    .flatMap((judged) => firstLimitOf(judged, demand) ?? [])
     .sort(
       (a, b) =>
         (a.month ?? Number.MAX_SAFE_INTEGER) - (b.month ?? Number.MAX_SAFE_INTEGER) ||
-        closeness(b.usage) - closeness(a.usage),
+        ratioToLimit(b.usage) - ratioToLimit(a.usage),
     )[0];
 }
 
 /** Returns the fraction of a resource in use, after the failure that makes it highest. */
-export function useOf(
-  { usages }: Judged,
+export function highestUseOf(
+  { usages }: JudgedComponent,
   { component, resource }: Shortfall,
   demand: Demand,
   outlook: Outlook,
 ): number {
-  // Keep the disk space, because the placement of the copies depends on how full the disks are.
+  // Compute only this resource and the disk space. The disk space is needed because the placement of the copies
+  // depends on how full the disks are.
   const works = demand.works.filter((work) => work.resource === resource || work.resource === 'disk-space');
-  const own = usages({ ...demand, works }, outlook).filter(
-    (one) => one.component === component && one.resource === resource,
+  const matchingUsages = usages({ ...demand, works }, outlook).filter(
+    (usage) => usage.component === component && usage.resource === resource,
   );
-  return closest(own)?.scalable ?? 0;
+  return closestToLimit(matchingUsages)?.scalable ?? 0;
 }
 
 /** Returns true if the plan says that the data or the queries grow. */
-export function grows({ subject: { plan } }: Demand): boolean {
+export function hasGrowth({ subject: { plan } }: Demand): boolean {
   return (plan?.workload.growth ?? plan?.workload.qpsGrowth) !== undefined;
 }
 
@@ -70,25 +74,38 @@ export function hasUnknownDisks({ subject: { workload, shapes } }: Demand): bool
   return workload.knowsData && shapes.tikv.diskBytes === undefined;
 }
 
-function firstOf<One extends Judged>(judged: One, demand: Demand): Deciding<One> | undefined {
+/**
+ * Returns the limit that one component reaches first. If the component reaches no limit, returns the limit that it is
+ * closest to today.
+ */
+function firstLimitOf<One extends JudgedComponent>(
+  judged: One,
+  demand: Demand,
+): FirstReachedLimit<One> | undefined {
   const usagesIn = (month: number) =>
     judged.usages(demand, { month, end: 'mid' }).filter(({ component }) => component === judged.component);
   const month =
-    fewest((tried) => usagesIn(tried).some(needsNodes), 0, grows(demand) ? monthsMost : 0) ?? null;
-  // Memory and guessed capacities count only beyond their limits: caches fill any memory, and being near a guess
-  // means nothing.
-  const usage = closest(
-    usagesIn(month ?? 0).filter((one) => needsNodes(one) || (one.resource !== 'memory' && !one.isAssumed)),
+    fewest(
+      (candidateMonth) => usagesIn(candidateMonth).some(needsNodes),
+      0,
+      hasGrowth(demand) ? maxLimitSearchMonths : 0,
+    ) ?? null;
+  // Memory and guessed capacities count only once they are beyond their limits. Caches fill any memory, and being
+  // close to a guessed limit means nothing.
+  const usage = closestToLimit(
+    usagesIn(month ?? 0).filter(
+      (candidate) => needsNodes(candidate) || (candidate.resource !== 'memory' && !candidate.isAssumed),
+    ),
   );
   return usage && { judged, usage, month };
 }
 
 /** Returns the usage that is highest relative to its limit. On a tie, the first wins. */
-function closest(usages: readonly Shortfall[]): Shortfall | undefined {
-  const most = Math.max(...usages.map(closeness).filter(Number.isFinite));
-  return most > 0 ? usages.find((usage) => closeness(usage) === most) : undefined;
+function closestToLimit(usages: readonly Shortfall[]): Shortfall | undefined {
+  const highestRatio = Math.max(...usages.map(ratioToLimit).filter(Number.isFinite));
+  return highestRatio > 0 ? usages.find((usage) => ratioToLimit(usage) === highestRatio) : undefined;
 }
 
-function closeness({ scalable, limit }: Shortfall): number {
+function ratioToLimit({ scalable, limit }: Shortfall): number {
   return scalable / limit;
 }

@@ -10,28 +10,32 @@ export interface SpeedNeed {
   /** The key of this speed in a disk of the plan. */
   readonly key: 'bandwidth' | 'iops';
   /**
-   * The bytes or operations a second that the busiest store needs after the plan's worst failure, with the usual
-   * reserve.
+   * The bytes or operations a second that the busiest store's disk must offer, so that it stays within its limit
+   * after the plan's worst failure.
    */
   readonly needed: number;
   /** The fraction of an ordinary SSD that the busiest store uses with all nodes up. */
   readonly ordinaryUse: number;
 }
 
-/** Returns the speeds that are needed and unknown. Empty if the plan gives both speeds, or gives no load. */
+/** Returns the need for each disk speed that no file gives. Empty if the plan gives both speeds, or gives no load. */
 export function speedNeedsOf(cluster: Description, month: number): SpeedNeed[] {
   const { demand } = cluster;
-  const unknown = diskSpeedWorks(demand, ordinarySsd).filter(
+  // The demand has no work for a speed that is unknown. Each such speed is judged as if the disks were ordinary SSDs.
+  const worksOnOrdinarySsd = diskSpeedWorks(demand, ordinarySsd).filter(
     ({ resource }) => !demand.works.some((one) => one.component === 'tikv' && one.resource === resource),
   );
-  if (unknown.length === 0) return [];
+  if (worksOnOrdinarySsd.length === 0) return [];
   // Keep the disk space, because the placement of the copies depends on how full the disks are.
-  const works = [...unknown, ...demand.works.filter(({ resource }) => resource === 'disk-space')];
+  const works = [...worksOnOrdinarySsd, ...demand.works.filter(({ resource }) => resource === 'disk-space')];
   const usages = judgedUsages(placedFleetOf(cluster), { ...demand, works }, { month, end: 'mid' });
-  return unknown.flatMap(({ resource, usual = 0, limit }) => {
+  return worksOnOrdinarySsd.flatMap(({ resource, typicalCapacity: ordinarySpeed = 0, limit }) => {
     const uses = usages.filter((one) => one.resource === resource).map(({ use }) => use);
+    // The first use is the one with all nodes up.
     const [ordinaryUse] = uses;
     const key = resource === 'iops' ? 'iops' : 'bandwidth';
-    return ordinaryUse === undefined ? [] : { key, needed: (Math.max(...uses) * usual) / limit, ordinaryUse };
+    return ordinaryUse === undefined
+      ? []
+      : { key, needed: (Math.max(...uses) * ordinarySpeed) / limit, ordinaryUse };
   });
 }

@@ -14,20 +14,21 @@ import type { SizedTable } from '../../sizing/tables/regions';
 
 export interface HotRegion {
   readonly table: SizedTable;
-  /** Inserts a second. */
+  /** The rows a second that are inserted into the Region. */
   readonly rows: number;
-  /** The rows a second that the Region can take: the middle estimate, and the high estimate. */
+  /** The rows a second that the Region can take, by the middle estimate. */
   readonly ceiling: number;
-  readonly ceilingMost: number;
+  /** The rows a second that the Region can take, by the high estimate. */
+  readonly highCeiling: number;
 }
 
 /**
- * Returns the bytes a second that one Region can take in entries of this size, or infinity if the formulas have no
- * ceiling.
+ * Returns the bytes a second that one Region can take in key-value pairs of `entryBytes` each, or infinity if the
+ * formulas have no ceiling.
  */
 export function regionCeiling(sheet: Values, entryBytes: number, end: End = 'mid'): number {
-  const most = (name: string) => sheet.value(name)?.[end] ?? Number.POSITIVE_INFINITY;
-  return Math.min(most('hot_region_bytes'), most('hot_region_rows') * entryBytes);
+  const ceilingOf = (name: string) => sheet.value(name)?.[end] ?? Number.POSITIVE_INFINITY;
+  return Math.min(ceilingOf('hot_region_bytes'), ceilingOf('hot_region_rows') * entryBytes);
 }
 
 /**
@@ -40,24 +41,32 @@ export function hotRegionOf(
   insertShare?: number,
 ): HotRegion | undefined {
   const { tables } = subject.workload;
-  const hot = hotTables(tables);
-  if (hot.length === 0) return undefined;
-  const mid = (name: string) => sheet.value(name)?.mid ?? 0;
+  const tablesWithIncreasingKeys = hotTables(tables);
+  if (tablesWithIncreasingKeys.length === 0) return undefined;
+  const midValueOf = (name: string) => sheet.value(name)?.mid ?? 0;
   const bytesOf = ({ rows, indexes }: SizedTable) => rows.bytes + indexes.bytes;
-  const described = Math.min(1, sum(tables.map(bytesOf)) / mid('data') || 1);
-  const written = mid('write_rate') * growing.queries(month, 'mid');
-  const grown = mid('data') * (growing.data(month + 1, 'mid') - growing.data(month, 'mid'));
-  const inserted = Math.max(grown / (monthMs / 1000), written * (insertShare ?? mid('insert_share')));
-  return hot
+  // The plan may list tables for only a part of the data. Those tables get that part of the writes.
+  const listedTablesShare = Math.min(1, sum(tables.map(bytesOf)) / midValueOf('data') || 1);
+  const writtenBytesPerSecond = midValueOf('write_rate') * growing.queries(month, 'mid');
+  const growthBytesPerMonth =
+    midValueOf('data') * (growing.data(month + 1, 'mid') - growing.data(month, 'mid'));
+  // The inserts must at least account for the growth of the data.
+  const insertedBytesPerSecond = Math.max(
+    growthBytesPerMonth / (monthMs / 1000),
+    writtenBytesPerSecond * (insertShare ?? midValueOf('insert_share')),
+  );
+  return tablesWithIncreasingKeys
     .map((table) => {
-      const entryBytes = Math.max(1, table.rows.entryBytes ?? mid('row_bytes'));
-      const perByte =
-        (table.share * described) / (entryBytes + indexCount(table.table) * indexEntryBytes.mid);
+      const entryBytes = Math.max(1, table.rows.entryBytes ?? midValueOf('row_bytes'));
+      // `table.share` is the fraction of the listed tables' writes that reaches this table's last Region. Each row is
+      // written together with its index entries.
+      const rowsPerInsertedByte =
+        (table.share * listedTablesShare) / (entryBytes + indexCount(table.table) * indexEntryBytes.mid);
       return {
         table,
-        rows: inserted * perByte,
+        rows: insertedBytesPerSecond * rowsPerInsertedByte,
         ceiling: regionCeiling(sheet, entryBytes) / entryBytes,
-        ceilingMost: regionCeiling(sheet, entryBytes, 'high') / entryBytes,
+        highCeiling: regionCeiling(sheet, entryBytes, 'high') / entryBytes,
       };
     })
     .reduce((a, b) => (b.rows / b.ceiling > a.rows / a.ceiling ? b : a));
@@ -65,9 +74,11 @@ export function hotRegionOf(
 
 /** Returns the fraction of its store's cores that the leader of the hot Region uses. */
 export function hotLeaderUse(demand: Demand, month: number, insertShare?: number): number {
-  const mid = (name: string) => demand.sheet.value(name)?.mid ?? 0;
+  const midValueOf = (name: string) => demand.sheet.value(name)?.mid ?? 0;
   const rows = hotRegionOf(demand, month, insertShare)?.rows ?? 0;
   if (rows === 0) return 0;
-  const cores = (mid('tikv_hot_cores') * mid('cpu_limit') * rows) / (mid('hot_writes') || 1);
-  return cores / (mid('tikv_node_cores') || 1);
+  // The formulas give the cores that a leader needs for `hot_writes` rows a second. Scale them to this Region's rows.
+  const cores =
+    (midValueOf('tikv_hot_cores') * midValueOf('cpu_limit') * rows) / (midValueOf('hot_writes') || 1);
+  return cores / (midValueOf('tikv_node_cores') || 1);
 }

@@ -8,47 +8,56 @@ import { memoryOf } from '../../sizing/hardware';
 
 export interface SmallStore {
   readonly instance: Instance;
-  /** The store's part of its machine. Undefined if no file gives it. */
+  /** The cores and the memory of the store's part of its machine. Each is undefined if no file gives it. */
   readonly cpuCores: number | undefined;
   readonly memoryBytes: number | undefined;
-  /** True if the store is below even the minimum for tests. */
-  readonly isBelowTests: boolean;
+  /** True if the store is below even the documented minimum for a test cluster. */
+  readonly isBelowTestMinimum: boolean;
 }
 
-/** The fraction of an advised machine that counts as enough, because a Pod has only what the system leaves of its Node. */
-const usableShare = 0.85;
+/** The fraction of an advised machine that counts as enough. A Pod on such a machine gets only what the system leaves. */
+const sufficientShare = 0.85;
 
-/** Returns the stores below the minimum for production. Those below the minimum for tests come first. */
+/** Returns the TiKV stores below the minimum for production. Those below the minimum for a test cluster come first. */
 export function smallStoresOf(cluster: Cluster): SmallStore[] {
   const stores = instancesOf(cluster, 'tikv');
   const [cores, memories] = [coresOf(stores), memoryOf(stores)];
   return stores
-    .flatMap((instance, at) => {
-      const [cpuCores, memoryBytes] = [cores[at], memories[at]];
+    .flatMap((instance, index) => {
+      const [cpuCores, memoryBytes] = [cores[index], memories[index]];
       return isBelow(cpuCores, memoryBytes, advisedShapes.physical.tikv)
-        ? { instance, cpuCores, memoryBytes, isBelowTests: isBelow(cpuCores, memoryBytes, testShapes.tikv) }
+        ? {
+            instance,
+            cpuCores,
+            memoryBytes,
+            isBelowTestMinimum: isBelow(cpuCores, memoryBytes, testShapes.tikv),
+          }
         : [];
     })
-    .sort((a, b) => Number(b.isBelowTests) - Number(a.isBelowTests));
+    .sort((a, b) => Number(b.isBelowTestMinimum) - Number(a.isBelowTestMinimum));
 }
 
-/** The smallest TiFlash of TiDB's capacity-planning text. Its page on hardware asks for 32 cores even in tests. */
+/**
+ * The smallest TiFlash machine in TiDB's guide to capacity planning. The documentation's page on hardware is not
+ * used, because it asks for 32 cores even in a test cluster.
+ */
 export const leastTiflash = advisedShapes.textbook.tiflash;
 
 /** Returns the TiFlash nodes that have less than `leastTiflash`. */
 export function smallTiflashOf(cluster: Cluster): Instance[] {
   const nodes = cluster.instances.filter(({ role }) => role === 'tiflash');
   const [cores, memories] = [coresOf(nodes), memoryOf(nodes)];
-  return nodes.filter((_, at) => isBelow(cores[at], memories[at], leastTiflash));
+  return nodes.filter((_, index) => isBelow(cores[index], memories[index], leastTiflash));
 }
 
+/** Returns true if the cores or the memory are too small. An unknown value counts as enough. */
 function isBelow(
   cpuCores: number | undefined,
   memoryBytes: number | undefined,
-  least: Omit<NodeShape, 'diskBytes'>,
+  minimum: Omit<NodeShape, 'diskBytes'>,
 ) {
   return (
-    (cpuCores ?? least.cpuCores) < usableShare * least.cpuCores ||
-    (memoryBytes ?? least.memoryBytes) < usableShare * least.memoryBytes
+    (cpuCores ?? minimum.cpuCores) < sufficientShare * minimum.cpuCores ||
+    (memoryBytes ?? minimum.memoryBytes) < sufficientShare * minimum.memoryBytes
   );
 }

@@ -1,4 +1,4 @@
-/** Words the deciding limit, which is the limit that the present nodes reach first. */
+/** Builds the title and the sentence for the deciding limit, which is the limit that the present nodes reach first. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
@@ -7,7 +7,7 @@ import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
 import { componentNames, scopeName } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
-import type { Deciding } from './deciding';
+import type { FirstReachedLimit } from './deciding';
 
 const titles = {
   disk: tr('Fullest {name} disk'),
@@ -25,37 +25,45 @@ const sentences = {
   never: tr('{title}: {use} today, with a limit of {limit}.'),
 };
 
-const counted = tr('month {month}');
+/** The name of a month whose calendar date is unknown. */
+const numberedMonth = tr('month {month}');
 
-/** Returns the limit as it appears in a result. `use` is today's fraction, and `when` is the limit's calendar month. */
+/**
+ * Returns the limit as it appears in a result. `use` is the fraction of the resource that is used today. `month` is
+ * the number of months until the limit is reached, or null if it never is, and `when` is that month in the calendar.
+ */
 export function toDecidingLimit(
-  { usage: { component, resource, failure, limit }, month }: Deciding,
+  { usage: { component, resource, failure, limit }, month }: FirstReachedLimit,
   use: number,
   { subject }: Demand,
   when?: { readonly date: string | null; readonly name: Message },
 ): Unrendered<DecidingLimit> {
-  const what = message(
+  const resourceTitle = message(
     titles[resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other'],
     {
       name: componentNames[component],
       resource: message(resourceNames[resource]),
     },
   );
+  // The last key of the failed domain's path: `rack` for `zone=z1/rack=r1`.
   const level = /([^/=]+)=[^=]*$/.exec(failure ?? '')?.[1];
-  const after =
+  const afterFailureTemplate =
     level === undefined ? titles.afterFailure : level === 'machine' ? titles.afterMachine : titles.afterLoss;
   const title =
-    failure === undefined ? what : message(after, { title: what, level: scopeName(levelName(level ?? '')) });
-  // A simulation shows no repair beyond PD's low-space-ratio, so a higher share is only what the repair would need.
-  const full = subject.cluster.replication.lowSpaceRatio.value;
-  const isStopped = resource === 'disk-space' && failure !== undefined && use > full;
-  const now = isStopped ? sentences.stopped : sentences.now;
-  const sentence = message(month === null ? sentences.never : month === 0 ? now : sentences.later, {
+    failure === undefined
+      ? resourceTitle
+      : message(afterFailureTemplate, { title: resourceTitle, level: scopeName(levelName(level ?? '')) });
+  // PD stops a repair when a disk reaches `low-space-ratio`. A higher use never occurs, so it is worded as what the
+  // repair would need.
+  const lowSpaceRatio = subject.cluster.replication.lowSpaceRatio.value;
+  const isRepairStopped = resource === 'disk-space' && failure !== undefined && use > lowSpaceRatio;
+  const todayTemplate = isRepairStopped ? sentences.stopped : sentences.now;
+  const sentence = message(month === null ? sentences.never : month === 0 ? todayTemplate : sentences.later, {
     title,
     use: printShare(use),
     limit: printShare(limit),
-    full: printShare(full),
-    month: when?.name ?? message(counted, { month: month ?? 0 }),
+    full: printShare(lowSpaceRatio),
+    month: when?.name ?? message(numberedMonth, { month: month ?? 0 }),
   });
   return {
     component,

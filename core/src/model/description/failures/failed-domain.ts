@@ -1,4 +1,4 @@
-import { atLikelyPlace, type Node } from '../nodes';
+import { atLikelyLocation, type Node } from '../nodes';
 
 /** The nodes that fail together. */
 export interface FailedDomain {
@@ -6,22 +6,28 @@ export interface FailedDomain {
   readonly path: string;
   readonly nodes: readonly Node[];
   /** The nodes that may also be in this domain, because their location is unknown. */
-  readonly perhaps: readonly Node[];
-  /** The same domain if machines are in the zones of their subnets. Absent if no node of `perhaps` has such a guess. */
+  readonly possibleNodes: readonly Node[];
+  /**
+   * The same domain, assuming that a machine without a zone is in the zone of the other machines in its subnet.
+   * Absent if no node of `possibleNodes` has such a guess.
+   */
   readonly likely?: FailedDomain;
 }
 
 /**
- * Returns the field `likely` of a domain. `placeOf` says whether a node is or may be inside, and returns false for a
- * node elsewhere.
+ * Returns the field `likely` of a domain. `membershipOf` returns whether a node is inside the domain, is perhaps
+ * inside, or is elsewhere (false).
  */
-export function bySubnet(
-  { path, nodes, perhaps }: FailedDomain,
-  placeOf: (node: Node) => 'inside' | 'perhaps' | false,
+export function likelyDomainBySubnet(
+  { path, nodes, possibleNodes }: FailedDomain,
+  membershipOf: (node: Node) => 'inside' | 'perhaps' | false,
 ): Pick<FailedDomain, 'likely'> {
-  if (!perhaps.some(({ likelyDomains }) => likelyDomains)) return {};
-  const at = (place: string) => perhaps.filter((node) => placeOf(atLikelyPlace(node)) === place);
-  return { likely: { path, nodes: [...nodes, ...at('inside')], perhaps: at('perhaps') } };
+  if (!possibleNodes.some(({ likelyDomains }) => likelyDomains)) return {};
+  const nodesThatAre = (membership: string) =>
+    possibleNodes.filter((node) => membershipOf(atLikelyLocation(node)) === membership);
+  return {
+    likely: { path, nodes: [...nodes, ...nodesThatAre('inside')], possibleNodes: nodesThatAre('perhaps') },
+  };
 }
 
 /** Returns the domain as the subnets suggest it. */

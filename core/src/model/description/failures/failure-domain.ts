@@ -1,4 +1,7 @@
-/** Resolves a failure expression, such as `zone=z1/host=h2,pd=pd-3`, to the nodes of a cluster. */
+/**
+ * Resolves a failure expression, such as `zone=z1/host=h2,pd=pd-3`, to the nodes of a cluster. The expression is a
+ * list of paths, and a path is a series of `kind=value` steps. A kind is a label key or one of `fixedKinds`.
+ */
 
 import { groupBy } from '../../../base/collections/maps';
 import { tr } from '../../../base/messages/message';
@@ -8,7 +11,7 @@ import { fullLevelName, isMachineLevel } from '../../../input/cluster/level-name
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
 import { bucketPath, hasBucket } from '../../results/bucket';
 import { domainOf, type Node } from '../nodes';
-import { bySubnet, type FailedDomain } from './failed-domain';
+import { type FailedDomain, likelyDomainBySubnet } from './failed-domain';
 import { levelKeys, nodesByDomain } from './levels';
 import { nodesByRole } from './nodes-by-role';
 
@@ -19,7 +22,7 @@ export interface Layout {
 }
 
 /** The failure in which no TiFlash node can reach S3. Every node keeps running, and the bucket keeps its contents. */
-export const bucketDomain: FailedDomain = { path: bucketPath, nodes: [], perhaps: [] };
+export const bucketDomain: FailedDomain = { path: bucketPath, nodes: [], possibleNodes: [] };
 
 /** The kinds of domain that every cluster has, besides its location labels. */
 export const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
@@ -38,7 +41,10 @@ const messages = {
   noDomain: tr('This cluster has no {kind} “{value}”. Available: {known}.'),
 } as const;
 
-/** Resolves a comma-separated list of failure domains. A single label selects all nodes that have it, on whatever level. */
+/**
+ * Resolves a comma-separated list of failure domains. A path need not start at the top: `rack=r1` selects the racks
+ * of that name in all zones.
+ */
 export function resolveFailure(layout: Layout, expression: string): Result<readonly FailedDomain[]> {
   const parts = expression
     .split(',')
@@ -47,63 +53,69 @@ export function resolveFailure(layout: Layout, expression: string): Result<reado
   if (parts.length === 0) return refused(messages.empty, { example: exampleOf(layout) });
   const domains: FailedDomain[] = [];
   for (const part of parts) {
-    const found = resolveOne(layout, part);
-    if (!found.ok) return found;
-    domains.push(...found.result);
+    const resolved = resolvePath(layout, part);
+    if (!resolved.ok) return resolved;
+    domains.push(...resolved.result);
   }
   return { ok: true, result: domains };
 }
 
-function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[]> {
+function resolvePath(layout: Layout, path: string): Result<readonly FailedDomain[]> {
   const { nodes, levels } = layout;
   const kinds = [...levels, ...unlistedKeys(layout), ...fixedKinds];
-  const [named, ...namesakes] = path.includes('=') ? [] : pathsNamed(layout, path);
+  // A path without `=` is a bare name, such as `us-east-1a`.
+  const [pathOfName, ...otherPathsOfName] = path.includes('=') ? [] : pathsNamed(layout, path);
   // In a cluster without a bucket, `s3` may be the name of a host or a rack.
-  if (path.toLowerCase() === bucketPath && (named === undefined || hasBucket(nodes))) {
+  if (path.toLowerCase() === bucketPath && (pathOfName === undefined || hasBucket(nodes))) {
     return hasBucket(nodes)
       ? { ok: true, result: [bucketDomain] }
       : refused(messages.noBucket, { example: exampleOf(layout) });
   }
-  if (named !== undefined) {
-    if (namesakes.length === 0) return resolveOne(layout, named);
-    return refused(messages.ambiguous, { value: path, known: listed([named, ...namesakes]) });
+  if (pathOfName !== undefined) {
+    if (otherPathsOfName.length === 0) return resolvePath(layout, pathOfName);
+    return refused(messages.ambiguous, { value: path, known: formatList([pathOfName, ...otherPathsOfName]) });
   }
-  const written = splitPath(path, kinds);
-  const steps = written.map(({ kind, value }) =>
+  const writtenSteps = splitPath(path, kinds);
+  const steps = writtenSteps.map(({ kind, value }) =>
     asMachine(nodes, { kind: fullLevelName(kind, kinds), value }),
   );
-  const unknown = steps.find(
+  const unknownStep = steps.find(
     ({ kind }) => !kinds.some((known) => known.toLowerCase() === kind.toLowerCase()),
   );
-  const last = steps.at(-1);
-  if (unknown !== undefined || last === undefined) {
-    const kind = unknown?.kind ?? fullLevelName(path, kinds);
-    const alone = kinds.find((known) => known.toLowerCase() === kind.toLowerCase());
-    const [example, ...others] = alone === undefined ? [] : valuesOf(nodes, alone);
-    if (alone !== undefined && example !== undefined) {
-      const args = { kind: alone, example, known: listed([example, ...others]) };
+  const lastStep = steps.at(-1);
+  if (unknownStep !== undefined || lastStep === undefined) {
+    const kind = unknownStep?.kind ?? fullLevelName(path, kinds);
+    // The path may be a valid kind that only lacks its value, such as `zone`.
+    const kindWithoutValue = kinds.find((known) => known.toLowerCase() === kind.toLowerCase());
+    const [example, ...others] = kindWithoutValue === undefined ? [] : valuesOf(nodes, kindWithoutValue);
+    if (kindWithoutValue !== undefined && example !== undefined) {
+      const args = { kind: kindWithoutValue, example, known: formatList([example, ...others]) };
       return refused(messages.noValue, args);
     }
     return refused(messages.noKind, { kind, known: [...new Set(kinds)].join(', ') });
   }
   const inside = nodes.filter((node) => steps.every((step) => isIn(node, step)));
   if (inside.length === 0) {
-    const values = valuesOf(nodes, last.kind);
+    const values = valuesOf(nodes, lastStep.kind);
     const arePods = nodes.every(({ address }) => address === undefined);
-    if (values.length === 0 && arePods && isZoneKey(last.kind)) return refused(messages.noZones);
-    const known = listed(values);
-    return refused(messages.noDomain, { kind: last.kind, value: last.value, known });
+    if (values.length === 0 && arePods && isZoneKey(lastStep.kind)) return refused(messages.noZones);
+    const known = formatList(values);
+    return refused(messages.noDomain, { kind: lastStep.kind, value: lastStep.value, known });
   }
-  const perhaps = nodes.filter((node) => !inside.includes(node) && mayBeIn(node, steps));
-  const isShort = steps.some(({ kind }, index) => kind !== written[index]?.kind);
-  const fullPath = isShort ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
-  const domain = { path: fullPath, nodes: inside, perhaps };
-  const placeOf = (node: Node) =>
+  const possibleNodes = nodes.filter((node) => !inside.includes(node) && mayBeIn(node, steps));
+  const isAnyKindRewritten = steps.some(({ kind }, index) => kind !== writtenSteps[index]?.kind);
+  const fullPath = isAnyKindRewritten ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
+  const domain = { path: fullPath, nodes: inside, possibleNodes };
+  // The domain also gets a likely variant, which guesses the zones of unlabelled machines from their subnets.
+  const membershipOf = (node: Node) =>
     steps.every((step) => isIn(node, step)) ? 'inside' : mayBeIn(node, steps) && 'perhaps';
-  return { ok: true, result: [{ ...domain, ...bySubnet(domain, placeOf) }] };
+  return { ok: true, result: [{ ...domain, ...likelyDomainBySubnet(domain, membershipOf) }] };
 }
 
-/** Rewrites `host=ADDRESS` and `pod=NAME` as `machine=…`. A label with that name and value takes priority. */
+/**
+ * Rewrites `host=ADDRESS` and `pod=NAME` as `machine=…`. The step stays as it is if a label has that key and value,
+ * or if a label has that key and no machine has that name.
+ */
 function asMachine(nodes: readonly Node[], step: Step): Step {
   const isPod = step.kind.toLowerCase() === 'pod' && nodes.some(({ address }) => address === undefined);
   if (!(isPod || isMachineLevel(step.kind)) || nodes.some((node) => isIn(node, step))) return step;
@@ -114,37 +126,38 @@ function asMachine(nodes: readonly Node[], step: Step): Step {
 
 /** Returns the paths of the domains with a name such as `us-east-1a`. Domains with the same nodes count as one. */
 function pathsNamed(layout: Layout, name: string): string[] {
-  const byNodes = new Map<string, string>();
+  const pathByNodeIds = new Map<string, string>();
   for (const { path, nodes } of listDomains(layout)) {
     if (!path.toLowerCase().endsWith(`=${name.toLowerCase()}`)) continue;
     const ids = nodes.map(({ id }) => id).join();
-    if (!byNodes.has(ids)) byNodes.set(ids, path);
+    if (!pathByNodeIds.has(ids)) pathByNodeIds.set(ids, path);
   }
-  const member = `pd=${name}`;
+  const memberPath = `pd=${name}`;
   const isMember = layout.nodes.some((node) => isIn(node, { kind: 'pd', value: name }));
-  return byNodes.size === 0 && isMember ? [member] : [...byNodes.values()];
+  return pathByNodeIds.size === 0 && isMember ? [memberPath] : [...pathByNodeIds.values()];
 }
 
 function isIn(node: Node, { kind, value }: Step): boolean {
-  // A PD member has a name and an address.
+  // `pd=…` matches a PD member by its name or by its address.
   const isMember = node.role === 'pd' && kind.toLowerCase() === 'pd';
   const names = [valueFor(node, kind), isMember ? node.id : undefined];
   return names.some((name) => name?.toLowerCase() === value.toLowerCase());
 }
 
 /**
- * Returns true if no known label of the node contradicts the path. A machine with another address is never a host
- * that a label names.
+ * Returns true if the node may be in the domain, because none of its known labels contradicts the path. Returns false
+ * if the path has one of `fixedKinds`. Also returns false if the path ends in a host label and the node has an
+ * address, because the address shows that the node is on another machine.
  */
 function mayBeIn(node: Node, steps: readonly Step[]): boolean {
   const finest = steps.at(-1)?.kind ?? '';
-  if (steps.some(({ kind }) => isFixed(kind)) || (isMachineLevel(finest) && node.address !== undefined)) {
+  if (steps.some(({ kind }) => isFixedKind(kind)) || (isMachineLevel(finest) && node.address !== undefined)) {
     return false;
   }
   return steps.every((step) => domainOf(node, step.kind) === undefined || isIn(node, step));
 }
 
-function isFixed(kind: string): boolean {
+function isFixedKind(kind: string): boolean {
   return fixedKinds.some((fixed) => fixed === kind.toLowerCase());
 }
 
@@ -158,17 +171,19 @@ export interface DomainChoice {
 /** Returns all single failure domains: those of the labels from coarse to fine, then machines, stores and servers. */
 export function listDomains(layout: Layout): DomainChoice[] {
   const { nodes, levels } = layout;
-  const ofLevels = levelKeys(levels, nodesByRole(nodes));
-  const others = unlistedKeys(layout).filter((key) => !ofLevels.some((keys) => keys.at(-1) === key));
-  const labelled = [...ofLevels, ...others.map((key) => [key])].flatMap((keys) =>
+  const keysByLevel = levelKeys(levels, nodesByRole(nodes));
+  const otherLabelKeys = unlistedKeys(layout).filter(
+    (key) => !keysByLevel.some((keys) => keys.at(-1) === key),
+  );
+  const labelDomains = [...keysByLevel, ...otherLabelKeys.map((key) => [key])].flatMap((keys) =>
     nodesByDomain(keys, nodes).map(({ path, nodes }) => ({ path, level: keys.at(-1) ?? '', nodes })),
   );
-  const fixed = fixedKinds.flatMap((level) =>
+  const fixedDomains = fixedKinds.flatMap((level) =>
     [...groupBy(nodes, (node) => valueFor(node, level))].flatMap(([value, nodes]) =>
       value === undefined ? [] : [{ path: `${level}=${value}`, level, nodes }],
     ),
   );
-  return [...labelled, ...fixed];
+  return [...labelDomains, ...fixedDomains];
 }
 
 /**
@@ -181,7 +196,9 @@ function unlistedKeys({ nodes, levels }: Layout): string[] {
   const keys = new Map(
     stores.flatMap(({ labels }) => labels.map(({ key }) => [key.toLowerCase(), key] as const)),
   );
-  return [...keys].filter(([lower]) => !known.has(lower) && lower !== 'engine').map(([, key]) => key);
+  return [...keys]
+    .filter(([lowerCaseKey]) => !known.has(lowerCaseKey) && lowerCaseKey !== 'engine')
+    .map(([, key]) => key);
 }
 
 /** One `kind=value` segment of a path. */
@@ -191,28 +208,36 @@ export interface Step {
 }
 
 /**
- * Splits a path into steps. Keys and values may contain slashes (`topology.kubernetes.io/zone`), so a step begins at
- * a known kind.
+ * Splits a path into steps at its slashes. Keys and values may contain slashes too (`topology.kubernetes.io/zone`),
+ * so segments without `=` are collected in `pending`. They become the start of the next key if that gives a known
+ * kind.
  */
 function splitPath(path: string, kinds: readonly string[]): Step[] {
-  const known = new Set(kinds.map((kind) => kind.toLowerCase()));
+  const knownKinds = new Set(kinds.map((kind) => kind.toLowerCase()));
   const steps: Step[] = [];
   let pending = '';
-  for (const piece of path.split('/')) {
-    const text = pending === '' ? piece : `${pending}/${piece}`;
-    const equals = text.indexOf('=');
-    if (equals < 0) {
+  for (const segment of path.split('/')) {
+    const text = pending === '' ? segment : `${pending}/${segment}`;
+    const equalsIndex = text.indexOf('=');
+    if (equalsIndex < 0) {
       pending = text;
       continue;
     }
-    const kind = text.slice(0, equals).trim();
+    const kind = text.slice(0, equalsIndex).trim();
     const previous = steps.at(-1);
-    if (!known.has(kind.toLowerCase()) && previous !== undefined && pending !== '') {
-      const cut = text.indexOf('/');
-      steps[steps.length - 1] = { kind: previous.kind, value: `${previous.value}/${text.slice(0, cut)}` };
-      steps.push({ kind: text.slice(cut + 1, equals).trim(), value: text.slice(equals + 1).trim() });
+    if (!knownKinds.has(kind.toLowerCase()) && previous !== undefined && pending !== '') {
+      // The kind is unknown, so the first pending segment is the end of the previous value.
+      const slashIndex = text.indexOf('/');
+      steps[steps.length - 1] = {
+        kind: previous.kind,
+        value: `${previous.value}/${text.slice(0, slashIndex)}`,
+      };
+      steps.push({
+        kind: text.slice(slashIndex + 1, equalsIndex).trim(),
+        value: text.slice(equalsIndex + 1).trim(),
+      });
     } else {
-      steps.push({ kind, value: text.slice(equals + 1).trim() });
+      steps.push({ kind, value: text.slice(equalsIndex + 1).trim() });
     }
     pending = '';
   }
@@ -223,6 +248,7 @@ function splitPath(path: string, kinds: readonly string[]): Step[] {
   return steps;
 }
 
+/** Returns the value that names the node's domain of this kind, or undefined if it has none. */
 function valueFor(node: Node, kind: string): string | undefined {
   const role = kind.toLowerCase();
   switch (role) {
@@ -254,7 +280,11 @@ function exampleOf({ nodes, levels }: Layout): string {
 }
 
 /** Formats a list for a message: the first twelve values, and the number of the rest. */
-function listed(values: readonly string[]): string {
-  const shown = values.slice(0, 12).join(', ');
-  return values.length > 12 ? `${shown}, … (+${values.length - 12})` : shown === '' ? '—' : shown;
+function formatList(values: readonly string[]): string {
+  const firstValues = values.slice(0, 12).join(', ');
+  return values.length > 12
+    ? `${firstValues}, … (+${values.length - 12})`
+    : firstValues === ''
+      ? '—'
+      : firstValues;
 }

@@ -3,6 +3,7 @@ import type { Node } from '../nodes';
 
 /** The nodes that a verdict is about, by role: TiKV stores, TiFlash, PD members, TiDB servers and TiProxy. */
 export interface NodesByRole {
+  /** The TiKV stores only. */
   readonly stores: readonly Node[];
   readonly tiflash: readonly Node[];
   readonly pd: readonly Node[];

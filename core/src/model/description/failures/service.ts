@@ -1,3 +1,5 @@
+/** Computes which of PD, TiDB, TiFlash and TiProxy still serve after some failure domains are lost. */
+
 import { majority } from '../../../base/facts/majority';
 import type { Service } from '../../results/service';
 import type { Description } from '../describe';
@@ -7,67 +9,77 @@ import { membersAmong } from './levels';
 import type { NodesByRole } from './nodes-by-role';
 import { nodesByRole } from './nodes-by-role';
 
-/** The nodes that certainly fail, and in `perhaps` those that may fail too. */
+/**
+ * The nodes that certainly fail, as indexes by role. `possibleMembers` are those that may fail too, because their
+ * location is unknown.
+ */
 export interface FailedMembers extends Members {
-  readonly perhaps: Members;
+  readonly possibleMembers: Members;
 }
 
 /**
- * Returns the state of PD, TiDB and TiProxy after these domains fail. A node that may be in a failed domain does not
- * count as a survivor. `served` is true if every Region certainly keeps a quorum.
+ * Returns the state of PD, and the surviving fraction of the other roles, after these domains fail. A node that may
+ * be in a failed domain does not count as a survivor. `keepsAllQuorums` is true if every Region certainly keeps a
+ * quorum.
  */
 export function serviceAfter(
   { nodes, demand }: Description,
   failed: readonly FailedMembers[],
-  served: boolean,
+  keepsAllQuorums: boolean,
 ): Service {
-  const where = nodesByRole(nodes);
-  const tiproxy = countsOf('tiproxy', where, failed);
-  const needsTiproxy = tiproxy.all > 0 && demand.subject.plan?.proxy !== undefined;
-  const pd = countsOf('pd', where, failed);
-  const tidb = countsOf('tidb', where, failed);
-  const tiflash = countsOf('tiflash', where, failed);
-  const state = pdState(pd, majority(pd.all));
-  const left = tidb.all === 0 ? 1 : tidb.left / tidb.all;
+  const byRole = nodesByRole(nodes);
+  const tiproxy = countsOf('tiproxy', byRole, failed);
+  const needsTiproxy = tiproxy.total > 0 && demand.subject.plan?.proxy !== undefined;
+  const pd = countsOf('pd', byRole, failed);
+  const tidb = countsOf('tidb', byRole, failed);
+  const tiflash = countsOf('tiflash', byRole, failed);
+  const pdStatus = pdState(pd, majority(pd.total));
+  const tidbSurvivingShare = tidb.total === 0 ? 1 : tidb.surviving / tidb.total;
   return {
-    pd: state,
-    tidb: left,
-    ...(tidb.unknown === 0 ? {} : { tidbUnknown: tidb.unknown / tidb.all }),
-    ...(tiflash.all === 0 ? {} : { tiflash: tiflash.left / tiflash.all }),
-    ...(tiproxy.all === 0 ? {} : { tiproxy: tiproxy.left / tiproxy.all }),
-    ...(tiproxy.unknown === 0 ? {} : { tiproxyUnknown: tiproxy.unknown / tiproxy.all }),
+    pd: pdStatus,
+    tidb: tidbSurvivingShare,
+    ...(tidb.unknown === 0 ? {} : { tidbUnknown: tidb.unknown / tidb.total }),
+    ...(tiflash.total === 0 ? {} : { tiflash: tiflash.surviving / tiflash.total }),
+    ...(tiproxy.total === 0 ? {} : { tiproxy: tiproxy.surviving / tiproxy.total }),
+    ...(tiproxy.unknown === 0 ? {} : { tiproxyUnknown: tiproxy.unknown / tiproxy.total }),
     ...(needsTiproxy && { needsTiproxy }),
-    ok: state === 'quorum' && left > 0 && (!needsTiproxy || tiproxy.left > 0) && served,
+    ok:
+      pdStatus === 'quorum' &&
+      tidbSurvivingShare > 0 &&
+      (!needsTiproxy || tiproxy.surviving > 0) &&
+      keepsAllQuorums,
   };
 }
 
-function pdState({ all, left, unknown }: Counts, quorum: number): Service['pd'] {
-  if (all === 0) return 'unknown';
-  if (left >= quorum) return 'quorum';
-  return left + unknown >= quorum ? 'unknown' : 'lost';
+function pdState({ total, surviving, unknown }: Counts, quorum: number): Service['pd'] {
+  if (total === 0) return 'unknown';
+  if (surviving >= quorum) return 'quorum';
+  return surviving + unknown >= quorum ? 'unknown' : 'lost';
 }
 
 interface Counts {
-  readonly all: number;
-  /** `left` counts the nodes that certainly survive, and `unknown` those that may. */
-  readonly left: number;
+  readonly total: number;
+  /** `surviving` counts the nodes that certainly survive, and `unknown` those that may. */
+  readonly surviving: number;
   readonly unknown: number;
 }
 
-function countsOf(kind: keyof Members, where: NodesByRole, failed: readonly FailedMembers[]): Counts {
-  const all = where[kind].length;
-  const gone = new Set(failed.flatMap((domain) => domain[kind]));
-  for (const [index, node] of where[kind].entries()) if (node.isDown) gone.add(index);
-  const perhaps = new Set(failed.flatMap(({ perhaps }) => perhaps[kind]).filter((index) => !gone.has(index)));
-  return { all, left: all - gone.size - perhaps.size, unknown: perhaps.size };
+function countsOf(kind: keyof Members, byRole: NodesByRole, failed: readonly FailedMembers[]): Counts {
+  const total = byRole[kind].length;
+  const failedIndexes = new Set(failed.flatMap((domain) => domain[kind]));
+  for (const [index, node] of byRole[kind].entries()) if (node.isDown) failedIndexes.add(index);
+  const uncertain = new Set(
+    failed.flatMap((domain) => domain.possibleMembers[kind]).filter((index) => !failedIndexes.has(index)),
+  );
+  return { total, surviving: total - failedIndexes.size - uncertain.size, unknown: uncertain.size };
 }
 
-/** Returns what is left of PD, TiDB and TiFlash without these domains. */
+/** Returns which services remain without these domains. It assumes that every Region keeps its quorum. */
 export function serviceWithout(cluster: Description, domains: readonly FailedDomain[]): Service {
-  const where = nodesByRole(cluster.nodes);
+  const byRole = nodesByRole(cluster.nodes);
   const failed = domains.map((domain) => ({
-    ...membersAmong(where, domain.nodes),
-    perhaps: membersAmong(where, domain.perhaps),
+    ...membersAmong(byRole, domain.nodes),
+    possibleMembers: membersAmong(byRole, domain.possibleNodes),
   }));
   return serviceAfter(cluster, failed, true);
 }

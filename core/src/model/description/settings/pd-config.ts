@@ -1,6 +1,7 @@
 /**
- * Reads PD's configuration for the engine. A dump's persisted settings take priority over the file, and the fallback
- * is the default of the cluster's version.
+ * Reads PD's configuration for the model of PD's scheduling. A dump's persisted settings take priority over the file. A
+ * setting that neither of them gives has the default of the cluster's version, from the catalogue of configuration
+ * keys.
  */
 
 import { atLeast } from '../../../base/facts/versions';
@@ -21,9 +22,9 @@ type Schedule = Config['schedule'];
 type Value = number | boolean | string;
 type Parse = (text: string) => Value | undefined;
 
-const count: Parse = (text) => (/^\d+$/.test(text) ? Number(text) : undefined);
-const ratio: Parse = (text) => (/^(?:\d+\.?\d*|\.\d+)$/.test(text) ? Number(text) : undefined);
-const flag: Parse = (text) => booleanOf(text);
+const parseCount: Parse = (text) => (/^\d+$/.test(text) ? Number(text) : undefined);
+const parseRatio: Parse = (text) => (/^(?:\d+\.?\d*|\.\d+)$/.test(text) ? Number(text) : undefined);
+const parseFlag: Parse = (text) => booleanOf(text);
 const oneOf =
   (...words: readonly string[]): Parse =>
   (text) =>
@@ -31,40 +32,40 @@ const oneOf =
 
 /** For each field, PD's key below `schedule` and its parser. A value that PD would refuse counts as unset. */
 export const scheduleRows = {
-  maxSnapshotCount: ['max-snapshot-count', count],
-  maxPendingPeerCount: ['max-pending-peer-count', count],
-  maxMergeRegionSizeMib: ['max-merge-region-size', count],
-  maxMergeRegionKeys: ['max-merge-region-keys', count],
+  maxSnapshotCount: ['max-snapshot-count', parseCount],
+  maxPendingPeerCount: ['max-pending-peer-count', parseCount],
+  maxMergeRegionSizeMib: ['max-merge-region-size', parseCount],
+  maxMergeRegionKeys: ['max-merge-region-keys', parseCount],
   splitMergeIntervalMs: ['split-merge-interval', parseGoDuration],
   switchWitnessIntervalMs: ['switch-witness-interval', parseGoDuration],
   maxStoreDownMs: ['max-store-down-time', parseGoDuration],
   maxStorePreparingMs: ['max-store-preparing-time', parseGoDuration],
-  leaderScheduleLimit: ['leader-schedule-limit', count],
+  leaderScheduleLimit: ['leader-schedule-limit', parseCount],
   leaderSchedulePolicy: ['leader-schedule-policy', oneOf('count', 'size')],
-  regionScheduleLimit: ['region-schedule-limit', count],
-  witnessScheduleLimit: ['witness-schedule-limit', count],
-  replicaScheduleLimit: ['replica-schedule-limit', count],
-  mergeScheduleLimit: ['merge-schedule-limit', count],
-  hotRegionScheduleLimit: ['hot-region-schedule-limit', count],
-  hotRegionCacheHitsThreshold: ['hot-region-cache-hits-threshold', count],
-  maxMovableHotPeerSizeMib: ['max-movable-hot-peer-size', count],
-  schedulerMaxWaitingOperator: ['scheduler-max-waiting-operator', count],
+  regionScheduleLimit: ['region-schedule-limit', parseCount],
+  witnessScheduleLimit: ['witness-schedule-limit', parseCount],
+  replicaScheduleLimit: ['replica-schedule-limit', parseCount],
+  mergeScheduleLimit: ['merge-schedule-limit', parseCount],
+  hotRegionScheduleLimit: ['hot-region-schedule-limit', parseCount],
+  hotRegionCacheHitsThreshold: ['hot-region-cache-hits-threshold', parseCount],
+  maxMovableHotPeerSizeMib: ['max-movable-hot-peer-size', parseCount],
+  schedulerMaxWaitingOperator: ['scheduler-max-waiting-operator', parseCount],
   patrolRegionIntervalMs: ['patrol-region-interval', parseGoDuration],
-  tolerantSizeRatio: ['tolerant-size-ratio', ratio],
-  lowSpaceRatio: ['low-space-ratio', ratio],
-  highSpaceRatio: ['high-space-ratio', ratio],
+  tolerantSizeRatio: ['tolerant-size-ratio', parseRatio],
+  lowSpaceRatio: ['low-space-ratio', parseRatio],
+  highSpaceRatio: ['high-space-ratio', parseRatio],
   regionScoreFormulaVersion: ['region-score-formula-version', oneOf('v1', 'v2')],
   storeLimitVersion: ['store-limit-version', oneOf('v1', 'v2')],
-  enableRemoveDownReplica: ['enable-remove-down-replica', flag],
-  enableReplaceOfflineReplica: ['enable-replace-offline-replica', flag],
-  enableMakeUpReplica: ['enable-make-up-replica', flag],
-  enableRemoveExtraReplica: ['enable-remove-extra-replica', flag],
-  enableLocationReplacement: ['enable-location-replacement', flag],
-  enableJointConsensus: ['enable-joint-consensus', flag],
-  enableCrossTableMerge: ['enable-cross-table-merge', flag],
-  enableOneWayMerge: ['enable-one-way-merge', flag],
-  enableWitness: ['enable-witness', flag],
-  haltScheduling: ['halt-scheduling', flag],
+  enableRemoveDownReplica: ['enable-remove-down-replica', parseFlag],
+  enableReplaceOfflineReplica: ['enable-replace-offline-replica', parseFlag],
+  enableMakeUpReplica: ['enable-make-up-replica', parseFlag],
+  enableRemoveExtraReplica: ['enable-remove-extra-replica', parseFlag],
+  enableLocationReplacement: ['enable-location-replacement', parseFlag],
+  enableJointConsensus: ['enable-joint-consensus', parseFlag],
+  enableCrossTableMerge: ['enable-cross-table-merge', parseFlag],
+  enableOneWayMerge: ['enable-one-way-merge', parseFlag],
+  enableWitness: ['enable-witness', parseFlag],
+  haltScheduling: ['halt-scheduling', parseFlag],
 } as const satisfies { readonly [K in keyof Schedule]: readonly [string, Parse] };
 
 /** Returns PD's configuration maps in the order of precedence. */
@@ -82,14 +83,14 @@ export function pdConfigOf(cluster: Cluster): Config {
   const maps = pdMaps(cluster);
   const { maxReplicas, locationLabels, isolationLevel, strictlyMatchLabel, enablePlacementRules } =
     cluster.replication;
-  const isLevel = locationLabels.value.includes(isolationLevel.value);
+  const isIsolationLevelValid = locationLabels.value.includes(isolationLevel.value);
   return {
     schedule: scheduleOf(cluster),
     replication: {
       maxReplicas: maxReplicas.value,
       locationLabels: locationLabels.value,
-      // PD refuses a level that is not one of the location labels.
-      isolationLevel: isLevel ? isolationLevel.value : '',
+      // PD refuses an isolation level that is not one of the location labels, so it then counts as unset.
+      isolationLevel: isIsolationLevelValid ? isolationLevel.value : '',
       strictlyMatchLabel: strictlyMatchLabel.value,
       enablePlacementRules: enablePlacementRules.value,
     },
@@ -101,27 +102,28 @@ export function pdConfigOf(cluster: Cluster): Config {
 
 /** Returns whether that version of PD has a setting, or undefined if the catalogue lacks the key. */
 export function hasPdSetting(version: string, path: string): boolean | undefined {
-  // halt-scheduling was added in patch releases, but the catalogue of keys has only minor releases.
+  // `halt-scheduling` needs its own test, because it was added in patch releases and the catalogue of keys knows only
+  // minor releases.
   if (path === 'schedule.halt-scheduling') return knowsHaltScheduling(version);
-  const known = configKey('pd', path);
-  return known && known.presence(version) === 'present';
+  const catalogueEntry = configKey('pd', path);
+  return catalogueEntry && catalogueEntry.presence(version) === 'present';
 }
 
 /**
- * Returns the section `schedule`. A key that the version lacks is ignored in a file, but a dump of the running PD
- * always counts.
+ * Returns the section `schedule`. A file's value is ignored if the cluster's version does not have that key. A dump's
+ * value is always used.
  */
 function scheduleOf(cluster: Cluster): Schedule {
   const version = cluster.version.value;
   const running = cluster.running?.state.config;
-  const [all, dumped] = [pdMaps(cluster), running === undefined ? [] : [running]];
-  const mapsFor = (path: string) => (hasPdSetting(version, path) === false ? dumped : all);
+  const [allMaps, dumpedMaps] = [pdMaps(cluster), running === undefined ? [] : [running]];
+  const mapsFor = (path: string) => (hasPdSetting(version, path) === false ? dumpedMaps : allMaps);
   const values = Object.entries(scheduleRows).flatMap(([field, [key, parse]]) => {
     const path = `schedule.${key}`;
-    const fallback = configKey('pd', path)?.fallback(version);
+    const defaultValue = configKey('pd', path)?.fallback(version);
     const read = (text: string | undefined) => (text === undefined ? undefined : parse(text));
     const value =
-      read(settingOf(mapsFor(path), path)) ?? (fallback == null ? undefined : read(String(fallback)));
+      read(settingOf(mapsFor(path), path)) ?? (defaultValue == null ? undefined : read(String(defaultValue)));
     return value === undefined ? [] : [[field, value] as const];
   });
   // The cast is safe, because every row has the parser for its field's type.
@@ -139,37 +141,37 @@ export function settingOf(maps: readonly MapNode[], path: string): string | unde
 
 /** Reads `label-property`, such as `{"reject-leader": [{"key": "zone", "value": "z3"}]}`. */
 function labelPropertyOf(maps: readonly MapNode[]): Config['labelProperty'] {
-  const found = maps
+  const section = maps
     .map((map) => asMap(findPath(map, 'label-property')?.value))
     .find((map) => map !== undefined);
-  if (found === undefined) return {};
+  if (section === undefined) return {};
   const labelOf = (item: MapNode | undefined) => ({
     key: textAt(item, 'key') ?? '',
     value: textAt(item, 'value') ?? '',
   });
   return Object.fromEntries(
-    entries(found).map(({ key }) => [key.text, itemsAt(found, key.text).map(asMap).map(labelOf)]),
+    entries(section).map(({ key }) => [key.text, itemsAt(section, key.text).map(asMap).map(labelOf)]),
   );
 }
 
 const mib = 1024 ** 2;
 
 /**
- * Returns the Region limits, which PD reads from TiKV. The maximum size and keys default to 1.5 times the split
- * values. Source: coprocessor/config.rs.
+ * Returns the Region limits, which PD reads from TiKV. A Region's maximum size and maximum number of keys default to
+ * 1.5 times the values at which it is split. Source: tikv/tikv, coprocessor/config.rs.
  */
 function regionLimitsOf(cluster: Cluster): RegionLimits {
   const version = cluster.version.value;
   const maps = componentMaps(cluster, 'tikv');
-  const size = (path: string) => parseReadableSize(settingOf(maps, path) ?? '');
-  const keys = (path: string) => Number(count(settingOf(maps, path) ?? '') ?? Number.NaN);
+  const sizeAt = (path: string) => parseReadableSize(settingOf(maps, path) ?? '');
+  const countAt = (path: string) => Number(parseCount(settingOf(maps, path) ?? '') ?? Number.NaN);
   const splitSizeMib = regionSplitBytes(cluster) / mib;
   const splitKeys =
-    keys('coprocessor.region-split-keys') || (atLeast(version, 'v8.4.0') ? 2_560_000 : 960_000);
+    countAt('coprocessor.region-split-keys') || (atLeast(version, 'v8.4.0') ? 2_560_000 : 960_000);
   return {
     splitSizeMib: Math.trunc(splitSizeMib),
-    maxSizeMib: Math.trunc((size('coprocessor.region-max-size') ?? splitSizeMib * 1.5 * mib) / mib),
+    maxSizeMib: Math.trunc((sizeAt('coprocessor.region-max-size') ?? splitSizeMib * 1.5 * mib) / mib),
     splitKeys,
-    maxKeys: keys('coprocessor.region-max-keys') || Math.trunc(splitKeys * 1.5),
+    maxKeys: countAt('coprocessor.region-max-keys') || Math.trunc(splitKeys * 1.5),
   };
 }

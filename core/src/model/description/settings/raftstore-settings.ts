@@ -1,3 +1,8 @@
+/**
+ * Reads the Raft settings of TiKV from the configuration. The catalogue of configuration keys gives each key's type,
+ * unit and valid range.
+ */
+
 import { groupBy } from '../../../base/collections/maps';
 import type { MapNode } from '../../../base/text/tree/node';
 import { asMap } from '../../../base/text/tree/walk';
@@ -7,71 +12,72 @@ import {
   raftstoreDefaults,
 } from '../../../engines/raft/tikv/settings';
 import type { Cluster } from '../../../input/cluster/cluster';
-import { isWithin } from '../../../input/config/bounds';
+import { isWithinKeyBounds } from '../../../input/config/bounds';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { type ConfigMap, configContextOf } from '../../../input/config/maps';
 import { statedSplitBytes } from '../../../input/config/region-size';
-import { amountOf, faultOf, resolved } from '../../../input/config/value';
+import { amountOf, decodeConfigScalar, faultOf } from '../../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../../input/formats/keys';
 import { configKey } from '../../../input/schemas/config/catalogue';
-import { usualStoreSettings } from '../../sizing/usual-settings';
+import { typicalStoreSettings } from '../../sizing/typical-settings';
 
-type Stated = Partial<RaftstoreSettings>;
+type StatedSettings = Partial<RaftstoreSettings>;
 type Field = keyof RaftstoreSettings;
-type Read = (entry: ConfigEntry, config: ConfigMap) => number | boolean | undefined;
+type ReadValue = (entry: ConfigEntry, config: ConfigMap) => number | boolean | undefined;
 
 /** Reads a non-negative value in the key's unit from the catalogue: milliseconds, bytes or a count. */
-const amount: Read = (entry, config) => {
+const readAmount: ReadValue = (entry, config) => {
   const key = configKey('tikv', entry.key);
-  const read = key === undefined ? undefined : amountOf(entry, key, config);
-  return key !== undefined && read !== undefined && read >= 0 && isWithin(read, key, config)
-    ? read
+  const value = key === undefined ? undefined : amountOf(entry, key, config);
+  return key !== undefined && value !== undefined && value >= 0 && isWithinKeyBounds(value, key, config)
+    ? value
     : undefined;
 };
 
-const flag: Read = (entry, config) => {
+const readFlag: ReadValue = (entry, config) => {
   const key = configKey('tikv', entry.key);
   if (key === undefined || entry.value?.kind !== 'scalar' || faultOf(entry, key, config) !== undefined)
     return undefined;
-  const found = resolved(entry.value, config);
-  return found.type === 'boolean' ? found.value : undefined;
+  const scalar = decodeConfigScalar(entry.value, config);
+  return scalar.type === 'boolean' ? scalar.value : undefined;
 };
 
 /** For each field, TiKV's key below `raftstore` and its reader. */
-const rows = {
-  baseTickMs: ['raft-base-tick-interval', amount],
-  heartbeatTicks: ['raft-heartbeat-ticks', amount],
-  electionTicks: ['raft-election-timeout-ticks', amount],
-  minElectionTicks: ['raft-min-election-timeout-ticks', amount],
-  maxElectionTicks: ['raft-max-election-timeout-ticks', amount],
-  maxLeaderLeaseMs: ['raft-store-max-leader-lease', amount],
-  hibernateRegions: ['hibernate-regions', flag],
-  leaderTransferMaxLogLag: ['leader-transfer-max-log-lag', amount],
-  maxApplyUnpersisted: ['max-apply-unpersisted-log-limit', amount],
-  logGcThreshold: ['raft-log-gc-threshold', amount],
-  logGcCountLimit: ['raft-log-gc-count-limit', amount],
-  logGcBytesLimit: ['raft-log-gc-size-limit', amount],
-  regionHeartbeatMs: ['pd-heartbeat-tick-interval', amount],
-  storeHeartbeatMs: ['pd-store-heartbeat-tick-interval', amount],
-  staleCheckMs: ['peer-stale-state-check-interval', amount],
-  abnormalLeaderMissingMs: ['abnormal-leader-missing-duration', amount],
-  maxLeaderMissingMs: ['max-leader-missing-duration', amount],
-  maxPeerDownMs: ['max-peer-down-duration', amount],
-} as const satisfies { readonly [F in Field]: readonly [string, Read] };
+const keyAndReaderByField = {
+  baseTickMs: ['raft-base-tick-interval', readAmount],
+  heartbeatTicks: ['raft-heartbeat-ticks', readAmount],
+  electionTicks: ['raft-election-timeout-ticks', readAmount],
+  minElectionTicks: ['raft-min-election-timeout-ticks', readAmount],
+  maxElectionTicks: ['raft-max-election-timeout-ticks', readAmount],
+  maxLeaderLeaseMs: ['raft-store-max-leader-lease', readAmount],
+  hibernateRegions: ['hibernate-regions', readFlag],
+  leaderTransferMaxLogLag: ['leader-transfer-max-log-lag', readAmount],
+  maxApplyUnpersisted: ['max-apply-unpersisted-log-limit', readAmount],
+  logGcThreshold: ['raft-log-gc-threshold', readAmount],
+  logGcCountLimit: ['raft-log-gc-count-limit', readAmount],
+  logGcBytesLimit: ['raft-log-gc-size-limit', readAmount],
+  regionHeartbeatMs: ['pd-heartbeat-tick-interval', readAmount],
+  storeHeartbeatMs: ['pd-store-heartbeat-tick-interval', readAmount],
+  staleCheckMs: ['peer-stale-state-check-interval', readAmount],
+  abnormalLeaderMissingMs: ['abnormal-leader-missing-duration', readAmount],
+  maxLeaderMissingMs: ['max-leader-missing-duration', readAmount],
+  maxPeerDownMs: ['max-peer-down-duration', readAmount],
+} as const satisfies { readonly [F in Field]: readonly [string, ReadValue] };
 
-const byKey: ReadonlyMap<string, { readonly field: string; readonly read: Read }> = new Map(
-  Object.entries(rows).map(([field, [key, read]]) => [`raftstore.${key}`, { field, read }]),
-);
+const fieldAndReaderByKey: ReadonlyMap<string, { readonly field: string; readonly read: ReadValue }> =
+  new Map(
+    Object.entries(keyAndReaderByField).map(([field, [key, read]]) => [`raftstore.${key}`, { field, read }]),
+  );
 
-/** Returns the settings in one map. A value that TiKV would refuse counts as unset. */
-function statedIn(config: ConfigMap): Stated {
+/** Returns the settings that one configuration map states. A value that TiKV would refuse counts as unset. */
+function statedIn(config: ConfigMap): StatedSettings {
   const stated = configEntries(config.map).flatMap((entry) => {
-    const row = byKey.get(entry.key);
+    const row = fieldAndReaderByKey.get(entry.key);
     const value = row?.read(entry, config);
     return row === undefined || value === undefined ? [] : [[row.field, value] as const];
   });
   // The cast is safe, because every row has the reader for its field's type.
-  return Object.fromEntries(stated) as Stated;
+  return Object.fromEntries(stated) as StatedSettings;
 }
 
 /**
@@ -80,23 +86,23 @@ function statedIn(config: ConfigMap): Stated {
  * contradictory settings, so the defaults apply in that case.
  */
 export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
-  const judge = configContextOf(cluster, 'tikv');
-  const saidBy = (map: MapNode | undefined): Stated =>
-    map === undefined ? {} : statedIn({ component: 'tikv', map, ...judge });
-  const defaults = raftstoreDefaults(judge.version, {
+  const context = configContextOf(cluster, 'tikv');
+  const statedByMap = (map: MapNode | undefined): StatedSettings =>
+    map === undefined ? {} : statedIn({ component: 'tikv', map, ...context });
+  const defaults = raftstoreDefaults(context.version, {
     splitBytes: statedSplitBytes(cluster),
     isPartitioned: /^(?:partitioned-raft-kv|raft-kv2)$/.test(
-      usualStoreSettings(cluster).stated('storage.engine') ?? '',
+      typicalStoreSettings(cluster).stated('storage.engine') ?? '',
     ),
   });
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
-  const own = mostCommon(stores.map(({ config }) => saidBy(asMap(config))));
-  const settings = { ...defaults, ...saidBy(sharedConfig(cluster, 'tikv')), ...own };
-  return areValidSettings(settings) ? settings : raftstoreDefaults(judge.version);
+  const commonStoreSettings = mostCommon(stores.map(({ config }) => statedByMap(asMap(config))));
+  const settings = { ...defaults, ...statedByMap(sharedConfig(cluster, 'tikv')), ...commonStoreSettings };
+  return areValidSettings(settings) ? settings : raftstoreDefaults(context.version);
 }
 
 /** Returns the settings that most stores state. On a tie, the first wins. */
-function mostCommon(all: readonly Stated[]): Stated {
-  const groups = [...groupBy(all, (stated) => JSON.stringify(stated)).values()];
+function mostCommon(settingsOfStores: readonly StatedSettings[]): StatedSettings {
+  const groups = [...groupBy(settingsOfStores, (stated) => JSON.stringify(stated)).values()];
   return groups.sort((a, b) => b.length - a.length)[0]?.[0] ?? {};
 }

@@ -1,4 +1,7 @@
-/** Reads the settings for the path of requests through the cluster, which decide whether applications notice a failure. */
+/**
+ * Reads the settings that decide how requests travel through the cluster and when they time out. They determine
+ * whether applications notice a failure.
+ */
 
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { parseGoDuration } from '../../../base/units/duration';
@@ -21,31 +24,35 @@ export interface Requests {
   readonly isForwarded: boolean;
   /** TiKV's `raftstore.inspect-interval`: a write that takes longer counts as slow. */
   readonly inspectMs: number;
+  /** The times after which clients and PD react to a store that hangs. */
   readonly hang: HangTimers;
   readonly pdTimers: PdTimers;
   /** The id of the PD member that issues the timestamps. Undefined if no dump or pasted output names it. */
   readonly pdLeader: string | undefined;
-  /** Undefined in the replication mode `majority`. */
+  /** The settings of PD's replication mode `dr-auto-sync`. Undefined in the default mode, `majority`. */
   readonly drAutoSync: DrAutoSyncConfig | undefined;
 }
 
-/** The fraction of reads if the plan gives none, as in the sizing. */
-const usualReads = 0.8;
+/** The fraction of reads if the plan gives none. The sizing formulas assume the same. */
+const defaultReadShare = 0.8;
 
 export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
   const { reads, statements } = plan?.workload ?? {};
-  const inspect = 'raftstore.inspect-interval';
+  const inspectKey = 'raftstore.inspect-interval';
   const interval =
-    settingOf(componentMaps(cluster, 'tikv'), inspect) ??
-    configKey('tikv', inspect)?.fallback(cluster.version.value);
-  const trips = (['host', 'zone', 'region'] as const).flatMap(
+    settingOf(componentMaps(cluster, 'tikv'), inspectKey) ??
+    configKey('tikv', inspectKey)?.fallback(cluster.version.value);
+  // The plan's round trips between hosts, zones and cloud regions. At least 2 ms is assumed.
+  const roundTripsMs = (['host', 'zone', 'region'] as const).flatMap(
     (level) => plan?.network[level]?.value.mid ?? [],
   );
   const inspectMs = parseGoDuration(String(interval)) ?? 500;
   return {
     writeShare:
-      statements === undefined ? 1 - (reads?.value.mid ?? usualReads) : (statements.write?.value.mid ?? 0),
-    latencyMs: Math.max(2, ...trips) / 2,
+      statements === undefined
+        ? 1 - (reads?.value.mid ?? defaultReadShare)
+        : (statements.write?.value.mid ?? 0),
+    latencyMs: Math.max(2, ...roundTripsMs) / 2,
     isForwarded: booleanOf(settingOf(componentMaps(cluster, 'tidb'), 'enable-forwarding')) === true,
     inspectMs,
     hang: hangTimers(cluster.version.value, inspectMs),
@@ -55,7 +62,7 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
   };
 }
 
-/** Returns the id of PD's leader. A dump takes priority over pasted output. */
+/** Returns the id of PD's leader. A dump (`running`) takes priority over pasted command output (`shown`). */
 function pdLeaderOf(cluster: Cluster): string | undefined {
   const name = cluster.running?.state.leader;
   return cluster.instances.find(
@@ -70,29 +77,30 @@ function pdLeaderOf(cluster: Cluster): string | undefined {
 function drAutoSyncOf(cluster: Cluster): DrAutoSyncConfig | undefined {
   if (!/^dr[-_]auto[-_]sync$/i.test(pdSetting(cluster, 'replication-mode.replication-mode') ?? ''))
     return undefined;
-  const text = (key: string) => pdSetting(cluster, `replication-mode.dr-auto-sync.${key}`) ?? '';
+  const settingText = (key: string) => pdSetting(cluster, `replication-mode.dr-auto-sync.${key}`) ?? '';
   return {
-    labelKey: text('label-key'),
-    primary: text('primary'),
-    dr: text('dr'),
-    waitStoreTimeoutMs: parseGoDuration(text('wait-store-timeout')) ?? defaultDrAutoSync.waitStoreTimeoutMs,
+    labelKey: settingText('label-key'),
+    primary: settingText('primary'),
+    dr: settingText('dr'),
+    waitStoreTimeoutMs:
+      parseGoDuration(settingText('wait-store-timeout')) ?? defaultDrAutoSync.waitStoreTimeoutMs,
     waitRecoverTimeoutMs:
-      parseGoDuration(text('wait-recover-timeout')) ?? defaultDrAutoSync.waitRecoverTimeoutMs,
-    primaryReplicas: Number(text('primary-replicas')) || 0,
-    drReplicas: Number(text('dr-replicas')) || 0,
+      parseGoDuration(settingText('wait-recover-timeout')) ?? defaultDrAutoSync.waitRecoverTimeoutMs,
+    primaryReplicas: Number(settingText('primary-replicas')) || 0,
+    drReplicas: Number(settingText('dr-replicas')) || 0,
   };
 }
 
 /** Returns PD's election timers. PD uses its default for a time of 0. */
 function pdTimersOf(cluster: Cluster): PdTimers {
-  const msOf = (key: string, usualMs: number, unit = '') => {
+  const msOf = (key: string, defaultMs: number, unit = '') => {
     const ms = parseGoDuration(`${pdSetting(cluster, key)}${unit}`) ?? 0;
-    return ms > 0 ? ms : usualMs;
+    return ms > 0 ? ms : defaultMs;
   };
-  const usualLease = Number(configKey('pd', 'lease')?.fallback(cluster.version.value) ?? 3);
+  const defaultLeaseSeconds = Number(configKey('pd', 'lease')?.fallback(cluster.version.value) ?? 3);
   return {
     tickMs: msOf('tick-interval', 500),
     electionMs: msOf('election-interval', 3000),
-    leaseMs: msOf('lease', usualLease * 1000, 's'),
+    leaseMs: msOf('lease', defaultLeaseSeconds * 1000, 's'),
   };
 }

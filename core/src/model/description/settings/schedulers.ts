@@ -7,7 +7,7 @@ import type { Store } from '../../../engines/placement/model/store';
 import { defaultSchedulersOf, schedulerOf } from '../../../engines/placement/schedulers/catalogue';
 import {
   captureSlowStore,
-  firstEvictSlowStore,
+  initialEvictSlowStoreState,
 } from '../../../engines/placement/schedulers/evict-slow-store';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
@@ -25,36 +25,44 @@ export interface Schedulers {
   readonly stopped: readonly string[];
   /** The schedulers that are paused. */
   readonly paused: readonly string[];
-  /** The schedulers that act on particular stores, if no dump says which stores. */
+  /** The running schedulers that act on particular stores, but whose stores no dump names. */
   readonly withUnknownStores: readonly string[];
   /** True if no dump lists the schedulers, so PD's defaults are assumed. */
   readonly isAssumed: boolean;
 }
 
-/** The schedulers that mark their stores. The mark stays in effect during a pause. */
-const forStores = ['evict-leader', 'grant-leader'];
+/**
+ * The schedulers that act on particular stores. They count as running even while they are paused, because the flag
+ * that they set on their stores stays in effect.
+ */
+const perStoreSchedulers = ['evict-leader', 'grant-leader'];
 
 /**
- * Returns the schedulers in `schedule.schedulers-v2`. Its `args` keep the first store forever, so they are not read.
- * The current stores are in the scheduler's own configuration, and before v8.3 in `schedule.schedulers-payload`.
+ * Returns the schedulers in `schedule.schedulers-v2`. The `args` there are not read, because PD never updates them
+ * after the first store is added. The current stores come from a dump of the scheduler's own configuration, or before
+ * v8.3 from `schedule.schedulers-payload`.
  */
 export function schedulersOf({ running, version }: Cluster): Schedulers {
   const { config, schedulerStores, pausedSchedulers } = running?.state ?? {};
   const defaults = defaultSchedulersOf(version.value).map(({ type }) => type);
-  const listed = asSequence(findPath(config, 'schedule.schedulers-v2')?.value)
+  const enabledTypes = asSequence(findPath(config, 'schedule.schedulers-v2')?.value)
     ?.items.map(asMap)
     .filter((item) => booleanOf(textAt(item, 'disable')) !== true)
     .map((item) => textAt(item, 'type') ?? '');
   const payloads = asMap(findPath(config, 'schedule.schedulers-payload')?.value);
   const nameOf = (type: string) => schedulerOf(type)?.name ?? type;
   const storesOf = (type: string) =>
-    (forStores.includes(type) ? schedulerStores?.[type] : undefined) ??
-    storesNow(mapAt(payloads, nameOf(type)));
+    (perStoreSchedulers.includes(type) ? schedulerStores?.[type] : undefined) ??
+    storeIdsIn(mapAt(payloads, nameOf(type)));
+  // A per-store scheduler whose own dump names stores is included, even if the configuration does not list it.
   const types = [
-    ...new Set([...(listed ?? defaults), ...forStores.filter((type) => schedulerStores?.[type]?.length)]),
+    ...new Set([
+      ...(enabledTypes ?? defaults),
+      ...perStoreSchedulers.filter((type) => schedulerStores?.[type]?.length),
+    ]),
   ];
   const paused = types.filter(
-    (type) => !forStores.includes(type) && pausedSchedulers?.includes(nameOf(type)),
+    (type) => !perStoreSchedulers.includes(type) && pausedSchedulers?.includes(nameOf(type)),
   );
   return {
     running: types
@@ -62,8 +70,10 @@ export function schedulersOf({ running, version }: Cluster): Schedulers {
       .map((type) => ({ type, storeIds: storesOf(type) ?? [] })),
     stopped: defaults.filter((type) => !types.includes(type)),
     paused,
-    withUnknownStores: forStores.filter((type) => types.includes(type) && storesOf(type) === undefined),
-    isAssumed: listed === undefined,
+    withUnknownStores: perStoreSchedulers.filter(
+      (type) => types.includes(type) && storesOf(type) === undefined,
+    ),
+    isAssumed: enabledTypes === undefined,
   };
 }
 
@@ -71,7 +81,7 @@ export function schedulersOf({ running, version }: Cluster): Schedulers {
  * Returns the stores in a scheduler's payload: a map by store for evict-leader and grant-leader, and a list for
  * evict-slow-store.
  */
-function storesNow(payload: MapNode | undefined): readonly number[] | undefined {
+function storeIdsIn(payload: MapNode | undefined): readonly number[] | undefined {
   const ranges = mapAt(payload, 'store-id-ranges');
   if (ranges !== undefined) return ranges.pairs.flatMap(({ key }) => idOf(key));
   return find(payload, 'evict-stores') === undefined
@@ -84,7 +94,10 @@ function idOf(node: YamlNode | undefined): readonly number[] {
   return /^\d+$/.test(id) ? [Number(id)] : [];
 }
 
-/** Returns the stores that evict-slow-store keeps free of leaders: those in its dump, else the one that it would choose now. */
+/**
+ * Returns the stores that evict-slow-store keeps free of leaders: the stores in its dump, or else the store that it
+ * would choose now.
+ */
 export function evictedAsSlow(
   stores: readonly Store[],
   nowMs: number,
@@ -93,6 +106,6 @@ export function evictedAsSlow(
   const scheduler = schedulers.find(({ type }) => type === 'evict-slow-store');
   if (scheduler === undefined) return new Set();
   if (scheduler.storeIds.length > 0) return new Set(scheduler.storeIds);
-  const { evicted } = captureSlowStore(firstEvictSlowStore, { stores, nowMs }).state;
+  const { evicted } = captureSlowStore(initialEvictSlowStoreState, { stores, nowMs }).state;
   return new Set(evicted === null ? [] : [evicted]);
 }

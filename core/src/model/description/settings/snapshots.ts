@@ -6,7 +6,7 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import { componentMaps } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
 
-const usualBytes = 100 * 1024 ** 2;
+const defaultBytesPerSecond = 100 * 1024 ** 2;
 
 /**
  * The setting under its current and its older name. The default is 100 MiB, and 0 means no limit. Source: tikv/tikv
@@ -21,5 +21,5 @@ export function snapshotBytesPerSecond(cluster: Cluster): number {
       if (bytes !== undefined) return bytes === 0 ? Number.POSITIVE_INFINITY : bytes;
     }
   }
-  return usualBytes;
+  return defaultBytesPerSecond;
 }

@@ -4,7 +4,10 @@ import { pdSetting } from './pd-config';
 
 export type LimitKind = 'add-peer' | 'remove-peer';
 
-/** A function that returns a store's limit, or undefined if none is set and PD's default for the engine applies. */
+/**
+ * A function that returns a store's limit. It returns undefined if none is set, so that PD's default for TiKV or
+ * TiFlash applies.
+ */
 export type StoreLimits = (storeId: number, kind: LimitKind) => number | undefined;
 
 /** Reads `schedule.store-limit`, which has a row for each store: `{"1": {"add-peer": 15, "remove-peer": 15}}`. */

@@ -1,4 +1,7 @@
-/** Works out each table's TiFlash replicas from the statements in SQL files. These take priority over the plan. */
+/**
+ * Works out each table's TiFlash replicas from the statements in SQL files. The statements take priority over the
+ * plan. `SetReplicas` is a parsed `SET TIFLASH REPLICA` statement, for one table or for a whole database.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { tiflashGroup } from '../../../engines/placement/rules/default-rules';
@@ -22,14 +25,21 @@ export interface TiflashSetting {
 export interface StatedReplicas {
   /** For each table of the plan, the statement that is in effect. */
   readonly planned: readonly (SetReplicas | undefined)[];
-  /** The tables that the plan does not list. `database.*` represents a database with no known table. */
+  /**
+   * The tables that the plan does not list, each with its statement. `database.*` represents a database with no known
+   * table.
+   */
   readonly others: readonly { readonly name: string; readonly set: SetReplicas }[];
 }
 
+/** A table that the plan or a statement names. `set` is the statement that is in effect for the table. */
 interface KnownTable {
   name: SqlTableName;
   set?: SetReplicas | undefined;
-  /** Undefined until a statement names the table, because the plan may list a table that the file creates later. */
+  /**
+   * False after DROP TABLE. Undefined until a statement names the table, because the plan may list a table that the
+   * file creates later.
+   */
   exists?: boolean;
 }
 
@@ -48,10 +58,12 @@ export function statedReplicas({ tiflashStatements = [] }: Cluster, plan: Plan |
   });
   for (const statement of tiflashStatements) tables.apply(statement);
   return {
-    planned: planned.map(({ set }) => set),
+    planned: planned.map(({ set: statement }) => statement),
     others: tables.all
       .slice(planned.length)
-      .flatMap(({ name, set }) => (set === undefined ? [] : { name: sqlTableName(name), set })),
+      .flatMap(({ name, set: statement }) =>
+        statement === undefined ? [] : { name: sqlTableName(name), set: statement },
+      ),
   };
 }
 
@@ -59,6 +71,7 @@ export function tiflashSettingOf({ count, labels }: SetReplicas): TiflashSetting
   return { tiflash: count, tiflashLabels: labels.map(({ text }) => text) };
 }
 
+/** Tracks the tables while the statements are applied one by one. */
 class KnownTables {
   readonly all: KnownTable[] = [];
   private readonly byName = new Map<string | undefined, KnownTable[]>();
@@ -78,14 +91,18 @@ class KnownTables {
 
   apply(statement: TiflashStatement): void {
     if (statement.kind === 'database') {
-      const reached = this.all.filter(
-        (one) => one.exists !== false && this.isIn(one, statement.name.database),
+      const affectedTables = this.all.filter(
+        (table) => table.exists !== false && this.isIn(table, statement.name.database),
       );
-      for (const table of reached.length > 0 ? reached : [this.add(statement.name)]) table.set = statement;
+      for (const table of affectedTables.length > 0 ? affectedTables : [this.add(statement.name)])
+        table.set = statement;
       return;
     }
     const table = this.find(statement.name) ?? this.add(statement.name);
     if (table.name.database === undefined) table.name = statement.name;
+    // A statement of the kind `table` sets the replicas, and `drop` clears them. `create` clears them too, or copies
+    // them from the table that `like` names. `isOptional` marks CREATE TABLE IF NOT EXISTS, which leaves an existing
+    // table alone.
     if (statement.kind === 'table') table.set = statement;
     else if (statement.kind !== 'create') table.set = undefined;
     else if (!(statement.isOptional && table.exists))
@@ -98,18 +115,21 @@ class KnownTables {
     return keyOf(name.database) === keyOf(database);
   }
 
-  /** Returns the table with that name and database, or else one with that name if either side lacks the database. */
+  /**
+   * Returns the table with that name and database. If there is none, the name alone is enough, provided that the
+   * argument or the known table has no database.
+   */
   private find({ database, table }: SqlTableName): KnownTable | undefined {
-    const named = this.byName.get(keyOf(table)) ?? [];
+    const sameName = this.byName.get(keyOf(table)) ?? [];
     return (
-      named.find(({ name }) => keyOf(name.database) === keyOf(database)) ??
-      named.find(({ name }) => name.database === undefined || database === undefined)
+      sameName.find(({ name }) => keyOf(name.database) === keyOf(database)) ??
+      sameName.find(({ name }) => name.database === undefined || database === undefined)
     );
   }
 }
 
-/** Returns the counts of the TiFlash rules in a dump, or undefined without a dump of the rules. */
-export function dumpedCounts({ placement }: Cluster): readonly number[] | undefined {
+/** Returns the replica count of each TiFlash rule in a dump, or undefined without a dump of the rules. */
+export function dumpedTiflashReplicaCounts({ placement }: Cluster): readonly number[] | undefined {
   const dumps = placement?.ruleFiles.filter(({ isDump }) => isDump) ?? [];
   if (dumps.length === 0) return undefined;
   return dumps.flatMap(({ rules }) =>
@@ -118,17 +138,17 @@ export function dumpedCounts({ placement }: Cluster): readonly number[] | undefi
 }
 
 /**
- * Returns the plan with the replica counts of the statements, for sizing. A dump of the rules takes priority but does
- * not name tables, so with a dump a statement applies only if some dumped rule has its count.
+ * Returns the plan with the replica counts of the statements, for sizing. A dump of the rules takes priority, but it
+ * does not name tables. With a dump, a statement therefore applies only if some dumped rule has the same count.
  */
 export function withStatedReplicas(cluster: Cluster, plan: Plan | undefined): Plan | undefined {
   const { planned } = statedReplicas(cluster, plan);
-  if (plan === undefined || planned.every((set) => set === undefined)) return plan;
-  const dumped = dumpedCounts(cluster);
-  const tables = plan.workload.tables.map((table, at) => {
-    const set = planned[at];
-    if (set === undefined || dumped?.includes(set.count) === false) return table;
-    return { ...table, tiflash: fromFile(set.count, set.countAt) };
+  if (plan === undefined || planned.every((statement) => statement === undefined)) return plan;
+  const dumped = dumpedTiflashReplicaCounts(cluster);
+  const tables = plan.workload.tables.map((table, index) => {
+    const statement = planned[index];
+    if (statement === undefined || dumped?.includes(statement.count) === false) return table;
+    return { ...table, tiflash: fromFile(statement.count, statement.countAt) };
   });
   return { ...plan, workload: { ...plan.workload, tables } };
 }
@@ -136,13 +156,19 @@ export function withStatedReplicas(cluster: Cluster, plan: Plan | undefined): Pl
 /** Returns the statements that remain in effect. A statement for a database also covers the tables that no file names. */
 export function statementsInForce(cluster: Cluster, plan: Plan | undefined): SetReplicas[] {
   const { planned, others } = statedReplicas(cluster, plan);
-  const ofDatabases = new Map(
-    cluster.tiflashStatements?.flatMap((one) =>
-      one.kind === 'database' ? [[keyOf(one.name.database), one] as const] : [],
+  const statementByDatabase = new Map(
+    cluster.tiflashStatements?.flatMap((statement) =>
+      statement.kind === 'database' ? [[keyOf(statement.name.database), statement] as const] : [],
     ),
   );
-  const all = new Set([...planned, ...others.map(({ set }) => set), ...ofDatabases.values()]);
-  return [...all].flatMap((set) => (set === undefined || set.count === 0 ? [] : set));
+  const statements = new Set([
+    ...planned,
+    ...others.map(({ set: statement }) => statement),
+    ...statementByDatabase.values(),
+  ]);
+  return [...statements].flatMap((statement) =>
+    statement === undefined || statement.count === 0 ? [] : statement,
+  );
 }
 
 /**
@@ -150,6 +176,7 @@ export function statementsInForce(cluster: Cluster, plan: Plan | undefined): Set
  * the plan lists it.
  */
 export function mostStatedReplicas(cluster: Cluster, plan: Plan | undefined): number {
-  const counts = dumpedCounts(cluster) ?? statementsInForce(cluster, plan).map(({ count }) => count);
-  return counts.reduce((most, count) => Math.max(most, count), 0);
+  const counts =
+    dumpedTiflashReplicaCounts(cluster) ?? statementsInForce(cluster, plan).map(({ count }) => count);
+  return counts.reduce((highest, count) => Math.max(highest, count), 0);
 }

@@ -1,4 +1,8 @@
-/** Makes the assumption on how TiFlash replicas are spread if no file gives their rule. */
+/**
+ * Handles TiFlash replicas whose placement rule no file gives. They are assumed to be spread by PD's location labels.
+ * TiDB spreads them only if the `SET TIFLASH REPLICA` statement has `LOCATION LABELS`, so the answers list this
+ * assumption.
+ */
 
 import { groupBy } from '../../../base/collections/maps';
 import { type Message, message } from '../../../base/messages/message';
@@ -6,29 +10,32 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import { messages } from '../messages';
 import { domainOf, type Node } from '../nodes';
 import { holdsRegions } from '../stores';
-import { dumpedCounts, type TiflashSetting } from './replicas';
-
-/** TiDB's documentation recommends two replicas for a table that must stay available. */
-export const usualReplicas = 2;
+import { dumpedTiflashReplicaCounts, type TiflashSetting } from './replicas';
 
 /**
- * Returns the lowest replica count among the tables whose labels no file gives, or undefined if there is no such
- * table. Their replicas are assumed to be spread by PD's location labels, which TiDB does only if the statement names
- * the labels.
+ * The replica count that is assumed if no table has one. TiDB's documentation recommends two for a table that must
+ * stay available.
+ */
+export const defaultTiflashReplicas = 2;
+
+/**
+ * Returns the lowest TiFlash replica count among the tables that have several replicas and whose location labels no
+ * file gives. Returns undefined if there is no such table, or if a dump has TiFlash rules. If no table has any
+ * replica, returns the default count. A table's `tiflash` is its replica count.
  */
 export function unlabelledReplicas(cluster: Cluster, tables: readonly TiflashSetting[]): number | undefined {
-  if (dumpedCounts(cluster)?.length) return undefined;
-  if (tables.every(({ tiflash }) => tiflash === 0)) return usualReplicas;
+  if (dumpedTiflashReplicaCounts(cluster)?.length) return undefined;
+  if (tables.every(({ tiflash }) => tiflash === 0)) return defaultTiflashReplicas;
   return tables.reduce<number | undefined>(
-    (least, { tiflash, tiflashLabels }) =>
-      tiflash < 2 || tiflashLabels !== undefined ? least : Math.min(least ?? tiflash, tiflash),
+    (lowest, { tiflash, tiflashLabels }) =>
+      tiflash < 2 || tiflashLabels !== undefined ? lowest : Math.min(lowest ?? tiflash, tiflash),
     undefined,
   );
 }
 
 /**
- * Returns the assumption that replicas are spread, if it matters: one failure domain has enough TiFlash stores for
- * all replicas.
+ * Returns the assumption that replicas are spread. Empty unless it matters, which is when one failure domain has
+ * enough TiFlash stores to hold all `replicas`.
  */
 export function spreadAssumption(
   replicas: number | undefined,
@@ -40,7 +47,9 @@ export function spreadAssumption(
   const level = levels.find((key) => {
     const groups = groupBy(stores, (node) => domainOf(node, key)?.toLowerCase());
     return (
-      groups.size > 1 && !groups.has(undefined) && [...groups.values()].some((own) => own.length >= replicas)
+      groups.size > 1 &&
+      !groups.has(undefined) &&
+      [...groups.values()].some((domainStores) => domainStores.length >= replicas)
     );
   });
   return level === undefined ? [] : [message(messages.tiflashSpread, { level })];

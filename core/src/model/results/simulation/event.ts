@@ -1,11 +1,15 @@
 import type { Words } from '../../../base/messages/rendered';
 
-/** One line of a simulation's timeline. `name` followed by `what` reads as one sentence. */
+/**
+ * One line of a simulation's timeline. `name` followed by `what` reads as one sentence. `Words` is text in the user's
+ * language.
+ */
 export interface SimulatedEvent {
   readonly tMs: number;
   readonly what: Words;
+  /** What the event happens to, such as the path of a failure domain. */
   readonly subject: Words;
-  /** The readable name of the subject. */
+  /** The readable name of `subject`. */
   readonly name: Words;
   /** The line of the scenario's event that caused this one, counted from 0. */
   readonly line?: number;

@@ -1,14 +1,21 @@
-/** Describes the states of DR auto-sync during a simulation. */
+/**
+ * Describes the states of DR auto-sync during a simulation. In this mode of PD, writes are replicated synchronously
+ * from a primary data centre to one for disaster recovery (DR), and asynchronously while the DR data centre is
+ * unreachable.
+ */
 
 import type { Words } from '../../../base/messages/rendered';
 
-/** A state at one moment, and the data that losing the primary site would cost in that state. */
+/** A state at one moment, and the data that losing the primary data centre would cost in that state. */
 export interface DrMoment {
   readonly tMs: number;
   readonly state: 'sync' | 'async_wait' | 'async' | 'sync_recover';
-  /** True if confirmed writes may be missing at the DR site. */
+  /** True if confirmed writes may be missing in the DR data centre. */
   readonly mayLoseWrites: boolean;
-  /** The time since which writes may exist only at the primary site. Null if all writes wait for both sites. */
+  /**
+   * The time since which writes may exist only in the primary data centre. Null if all writes wait for both data
+   * centres.
+   */
   readonly unsyncedSinceMs: number | null;
   /** The possible loss, in words. */
   readonly loss: Words;
@@ -17,6 +24,6 @@ export interface DrMoment {
 export interface DrAutoSyncResult {
   /** Each state with its start time. The first is the state before the first event. */
   readonly states: readonly DrMoment[];
-  /** The moment at which the primary site failed, if it does not come back. */
+  /** The moment at which the primary data centre failed. Null if it does not fail, or comes back. */
   readonly primaryLost: DrMoment | null;
 }

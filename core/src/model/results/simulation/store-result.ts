@@ -4,6 +4,7 @@ import type { CatchUp } from '../writes-result';
 
 export type StoreState = 'Up' | 'Disconnected' | 'Down' | 'Offline' | 'Tombstone';
 
+/** The state of a store at the start or at the end of a simulation. */
 export interface StoreMoment {
   readonly state: StoreState;
   readonly leaders: number;
@@ -19,7 +20,10 @@ export interface SimulatedStore {
   readonly isCapacityAssumed?: true;
   /** The bytes that a dump shows on the disk besides the store's data. */
   readonly otherBytes?: number;
-  /** If several stores share a disk: the address of the first. Each store then has the whole disk as its capacity. */
+  /**
+   * Set if several stores share a disk: the address of the first of them. Each store then has the whole disk as its
+   * capacity.
+   */
   readonly sharedDisk?: string;
   /** With `sharedDisk`: the total bytes of all stores and other files on the disk. */
   readonly diskBytes?: { readonly before: number; readonly after: number };
@@ -29,8 +33,14 @@ export interface SimulatedStore {
   readonly noQuorum?: number;
   /** The time at which the store crossed PD's low-space threshold, by default 80 %. Null if it did not. */
   readonly fullAtMs: number | null;
-  /** The time at which the store reached `storage.reserve-space`. Present only in a simulation with writes. */
+  /**
+   * The time at which the free space fell to `storage.reserve-space`, so that the store refused writes. Present only
+   * in a simulation with writes.
+   */
   readonly refusesAtMs?: number;
-  /** How the store caught up, over all of its returns. Present only if data is written and the store has returned. */
+  /**
+   * How the store caught up on the writes that it missed while it was down, summed over all such periods. Present
+   * only in a simulation with writes, if the store came back.
+   */
   readonly catchUp?: CatchUp;
 }

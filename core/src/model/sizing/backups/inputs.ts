@@ -7,13 +7,13 @@ import type { GivenValue } from '../../../engines/formula/sheet';
 import type { Plan } from '../../../input/formats/plan/plan';
 import { sources } from '../assumptions';
 import { instancesOf, machineOf } from '../components';
-import { value } from '../given';
+import { givenValue } from '../given';
 import { atEachEnd } from '../intervals';
 import { writeSpeed } from '../storage-inputs';
 import type { Subject } from '../subject';
 
-/** The bytes a second of a disk whose speed no file gives, ranging from an ordinary SSD to a local NVMe disk. */
-const usualSpeed: Interval = { low: ordinarySsd.bandwidth, mid: 1e9, high: 2e9 };
+/** The write speed of a disk if no file gives it, in bytes a second. It ranges from an ordinary SSD to a local NVMe disk. */
+const typicalSpeed: Interval = { low: ordinarySsd.bandwidth, mid: 1e9, high: 2e9 };
 
 /** Returns true if the plan keeps snapshots or a log backup. */
 export function keepsBackups(plan: Plan | undefined): boolean {
@@ -29,27 +29,27 @@ export function knowsDiskSpeeds({ cluster }: Subject): boolean {
 export function backupInputs(subject: Subject): [string, GivenValue][] {
   const { plan } = subject;
   const { snapshots, log } = plan?.backups ?? {};
-  // A log cannot be restored without a snapshot.
-  const kept = snapshots?.value ?? (keepsBackups(plan) ? 1 : 0);
+  // A log backup can only be restored on top of a snapshot, so a plan with only a log counts as keeping one snapshot.
+  const snapshotsKept = snapshots?.value ?? (keepsBackups(plan) ? 1 : 0);
   return [
-    ['snapshots_kept', value(kept, snapshots ? sources.plan : sources.assumption)],
-    ['log_retention', value((log?.value.mid ?? 0) / 1000, log ? sources.plan : sources.assumption)],
-    ['store_write_speed', slowestStore(subject)],
+    ['snapshots_kept', givenValue(snapshotsKept, snapshots ? sources.plan : sources.assumption)],
+    ['log_retention', givenValue((log?.value.mid ?? 0) / 1000, log ? sources.plan : sources.assumption)],
+    ['store_write_speed', slowestWriteSpeed(subject)],
   ];
 }
 
 /** Returns the write speed of the slowest store. The stores of one machine share its network. */
-function slowestStore(subject: Subject): GivenValue {
-  const line = subject.plan?.network.bandwidth?.value.mid ?? Number.POSITIVE_INFINITY;
-  let slowest = line;
+function slowestWriteSpeed(subject: Subject): GivenValue {
+  const networkBandwidth = subject.plan?.network.bandwidth?.value.mid ?? Number.POSITIVE_INFINITY;
+  let slowest = networkBandwidth;
   for (const stores of groupBy(instancesOf(subject.cluster, 'tikv'), machineOf).values())
     for (const { resources } of stores) {
-      const disk = writeSpeed(resources.diskBytesPerSecond?.value, resources.diskIops?.value);
-      slowest = Math.min(slowest, line / stores.length, disk ?? slowest);
+      const diskSpeed = writeSpeed(resources.diskBytesPerSecond?.value, resources.diskIops?.value);
+      slowest = Math.min(slowest, networkBandwidth / stores.length, diskSpeed ?? slowest);
     }
-  if (knowsDiskSpeeds(subject)) return value(slowest, sources.plan);
-  return value(
-    atEachEnd((end) => Math.min(slowest, usualSpeed[end])),
+  if (knowsDiskSpeeds(subject)) return givenValue(slowest, sources.plan);
+  return givenValue(
+    atEachEnd((end) => Math.min(slowest, typicalSpeed[end])),
     sources.assumption,
   );
 }

@@ -1,4 +1,7 @@
-/** Defines a part of a disk's budget, with the inputs that `--explain` needs to derive it. */
+/**
+ * Defines one part of a disk's budget. A part keeps its formula and inputs, so that `--explain` can show how its size
+ * was derived.
+ */
 
 import { sum } from '../../../base/collections/sum';
 import { type Template, tr } from '../../../base/messages/message';
@@ -8,10 +11,10 @@ import type { DiskPartName } from '../../results/budget';
 import { sources } from '../assumptions';
 import type { Demand } from '../demand';
 import type { End } from '../growing';
-import { type Grower, grown } from '../growing';
-import { lazily } from '../intervals';
+import { amountAfterGrowth, type GrowingQuantity } from '../growing';
+import { lazyInterval } from '../intervals';
 
-/** A number that comes from the cluster, and not from a formula. */
+/** A named number in the derivation of a part. It comes from the cluster's files, and has no formula in the sheet. */
 export interface Factor {
   readonly name: string;
   readonly title: Template;
@@ -23,20 +26,23 @@ export interface Factor {
 export interface DiskPart {
   readonly name: DiskPartName;
   readonly bytes: Interval;
-  /** The derivation, written with the names of formulas in `sheet` and of `factors`. */
+  /** The expression that gives `bytes`. Its variables are the names of formulas in `sheet` and the names in `factors`. */
   readonly expression: string;
   readonly sheet: Sheet;
   readonly factors: readonly Factor[];
 }
 
-/** Returns an interval of whole bytes. Its ends need samples of the formulas, so they are computed lazily. */
-export function bytesBy(at: (end: End) => number): Interval {
-  return lazily((end) => Math.round(at(end)));
+/**
+ * Returns an interval of whole bytes. The low and high ends are computed on first use, because sampling the formulas
+ * is slow.
+ */
+export function lazyBytes(bytesAt: (end: End) => number): Interval {
+  return lazyInterval((end) => Math.round(bytesAt(end)));
 }
 
 /**
- * Sums the parts at one end. The ends can be added, because all large parts depend on the amount of data and its
- * compression.
+ * Sums the low, middle or high estimates of the parts. A plain sum is valid, because the errors are correlated: all
+ * large parts depend on the amount of data and its compression.
  */
 export function bytesIn(parts: readonly DiskPart[], end: End): number {
   return sum(parts.map(({ bytes }) => bytes[end]));
@@ -44,15 +50,15 @@ export function bytesIn(parts: readonly DiskPart[], end: End): number {
 
 /** Returns the part for one formula of the sheet, or an empty list if the formula has no value. */
 export function formulaPart(name: DiskPartName, sheet: Sheet, formula: string): DiskPart[] {
-  const value = sheet.value(formula);
-  if (value === undefined) return [];
-  return [{ name, bytes: bytesBy((end) => value[end]), expression: formula, sheet, factors: [] }];
+  const bytes = sheet.value(formula);
+  if (bytes === undefined) return [];
+  return [{ name, bytes: lazyBytes((end) => bytes[end]), expression: formula, sheet, factors: [] }];
 }
 
-const titles = {
+const growthTitles = {
   data: tr('Growth of the data until the horizon'),
   queries: tr('Growth of the queries until the horizon'),
-} as const satisfies Readonly<Record<Grower, Template>>;
+} as const satisfies Readonly<Record<GrowingQuantity, Template>>;
 
 /**
  * Returns the part for a formula after `month` months of growth, optionally times `share`. Empty if the formula has
@@ -63,24 +69,26 @@ export function grownPart(
   { sheet, growing }: Demand,
   month: number,
   formula: string,
-  grows: Grower,
+  growsWith: GrowingQuantity,
   share?: Factor,
 ): DiskPart[] {
   const today = sheet.value(formula);
   if (today === undefined) return [];
-  const value = growing[grows](month, 'mid');
+  const growthFactor = growing[growsWith](month, 'mid');
   const growth: Factor = {
     name: 'growth',
-    title: titles[grows],
-    value,
+    title: growthTitles[growsWith],
+    value: growthFactor,
     unit: 'factor',
     source: sources.plan,
   };
-  const factors = [...(share === undefined ? [] : [share]), ...(value === 1 ? [] : [growth])];
+  const factors = [...(share === undefined ? [] : [share]), ...(growthFactor === 1 ? [] : [growth])];
   return [
     {
       name,
-      bytes: bytesBy((end) => (share?.value ?? 1) * grown(today, growing[grows], month, end)),
+      bytes: lazyBytes(
+        (end) => (share?.value ?? 1) * amountAfterGrowth(today, growing[growsWith], month, end),
+      ),
       expression: [formula, ...factors.map((factor) => factor.name)].join(' * '),
       sheet,
       factors,

@@ -1,7 +1,7 @@
 /**
- * Models one level of RocksDB's leveled compaction under writes to random keys. Sizes are fractions of all keys, and
- * time is counted in writes for each key. Method: Lim, Andersen, Kaminsky, "Towards Accurate and Fast Evaluation of
- * Multi-Stage Log-structured Designs", FAST 2016.
+ * Models one level of RocksDB's leveled compaction under writes to random keys. A `size` is a fraction of all keys.
+ * Writes are counted relative to the number of keys, so 1 means as many writes as there are keys. Method: Lim,
+ * Andersen, Kaminsky, "Towards Accurate and Fast Evaluation of Multi-Stage Log-structured Designs", FAST 2016.
  */
 
 /** The settings of one column family that shape its levels. */
@@ -10,6 +10,7 @@ export interface LsmSettings {
   /** The number of files in level 0 that starts a compaction. */
   readonly l0Trigger: number;
   readonly levelBaseBytes: number;
+  /** The size of a level divided by the size of the level above it. */
   readonly multiplier: number;
   readonly targetFileBytes: number;
   /** The number of levels, including level 0. */
@@ -19,49 +20,59 @@ export interface LsmSettings {
 }
 
 /** Returns the fraction of all keys in a level of `size` after it has received `writes`. */
-export function merged(size: number, writes: number): number {
+export function sizeAfterMerge(size: number, writes: number): number {
   return size - (1 - size) * Math.expm1(-writes);
 }
 
 /**
- * Returns the steady size in bytes of each level between level 0 and the last, top first. Compaction stops once a
- * level is below its target, by half a file on average. Source: RocksDB 7.8, VersionStorageInfo::CalculateBaseBytes.
+ * Returns the steady size in bytes of each level between level 0 and the last, top first. Each is half a file below
+ * its target, because compaction removes whole files until the level is below the target. Source: RocksDB 7.8,
+ * VersionStorageInfo::CalculateBaseBytes.
  */
 export function levelBytes(settings: LsmSettings, lastBytes: number): number[] {
   const { levelBaseBytes, multiplier, levels, targetFileBytes } = settings;
   const targets: number[] = [];
-  for (let below = lastBytes; below > levelBaseBytes && targets.length < levels - 2; below /= multiplier) {
-    if (settings.dynamicLevelBytes) targets.unshift(Math.max(levelBaseBytes, below / multiplier));
+  for (
+    let lowerLevelBytes = lastBytes;
+    lowerLevelBytes > levelBaseBytes && targets.length < levels - 2;
+    lowerLevelBytes /= multiplier
+  ) {
+    if (settings.dynamicLevelBytes) targets.unshift(Math.max(levelBaseBytes, lowerLevelBytes / multiplier));
     else targets.push(levelBaseBytes * multiplier ** targets.length);
   }
   return targets.map((target) => target - Math.min(target, targetFileBytes) / 2);
 }
 
 /**
- * Returns the writes between two compactions of one key out of a level of `size`, which receives writes in batches of
- * `lot`. Compaction picks the densest file, so a key range leaves with about twice the level's mean density.
+ * Returns the size of the batches that a level passes to the next level, which is the number of writes between two
+ * compactions of one key. The level holds the fraction `size` of all keys, and receives batches of `batch` writes.
+ *
+ * Compaction picks the densest file, so a key range is compacted when it has about twice the level's mean density.
+ * The resulting equation is solved by bisection.
  */
-export function lotOut(size: number, lot: number): number {
-  const wanted = ((1 - size) * merged(0, lot)) / lot;
-  let [low, high] = [lot, 1 / wanted];
+export function outgoingBatch(size: number, batch: number): number {
+  const targetKeysPerWrite = ((1 - size) * sizeAfterMerge(0, batch)) / batch;
+  let [low, high] = [batch, 1 / targetKeysPerWrite];
   for (let step = 0; step < 30; step++) {
     const middle = Math.sqrt(low * high);
-    if (merged(0, middle) / middle > wanted) low = middle;
+    if (sizeAfterMerge(0, middle) / middle > targetKeysPerWrite) low = middle;
     else high = middle;
   }
   return low;
 }
 
 /**
- * The extra files rewritten in each compaction, because lower files that extend beyond the upper file are rewritten
- * whole. Fitted to db_bench.
+ * The extra files that each compaction rewrites, because a file of the lower level is rewritten whole even if it
+ * overlaps only in part. The value is fitted to db_bench.
  */
 const overhangFiles = 0.15;
 
 /**
- * Returns the entries that compaction writes into a level of `size`, for each write. Level 0 is compacted whole, so
- * it has no overhang.
+ * Returns the entries that compaction writes into a level of `size` for each write, if writes arrive in batches of
+ * `batch`. Level 0 is compacted whole, so `overhangFiles` does not apply to a compaction from it.
  */
-export function rewrites(size: number, lot: number, isFromLevel0: boolean): number {
-  return (merged(size, lot) + (isFromLevel0 ? 0 : overhangFiles * merged(0, lot))) / lot;
+export function rewritesPerWrite(size: number, batch: number, isFromLevel0: boolean): number {
+  return (
+    (sizeAfterMerge(size, batch) + (isFromLevel0 ? 0 : overhangFiles * sizeAfterMerge(0, batch))) / batch
+  );
 }

@@ -1,9 +1,12 @@
 /** Models a RocksDB in its steady state: a constant amount of data, and endless writes to random keys. */
-import { type LsmSettings, levelBytes, lotOut, rewrites } from './levels';
+import { type LsmSettings, levelBytes, outgoingBatch, rewritesPerWrite } from './levels';
 
 /** The sizes after compression, as fractions of the size before. */
 export interface LevelCompression {
-  /** The ratios for level 0, then for the levels in use. The last entry applies to all further levels. */
+  /**
+   * The ratio for level 0, followed by the ratios for the levels that hold data. The last entry applies to all further
+   * levels.
+   */
   readonly byLevel: readonly number[];
   /** The ratio of the last level, if it has its own setting. */
   readonly bottommost: number | undefined;
@@ -14,7 +17,7 @@ export interface SteadyLsm {
   readonly flush: number;
   /** The bytes that compaction writes for each byte written. It reads about as much. */
   readonly compaction: number;
-  /** The bytes in all levels below level 0 for each byte in the last level. */
+  /** The space amplification: the bytes in all levels except level 0, divided by the bytes in the last level. */
   readonly space: number;
   /** The index of the last level, counting only the levels in use. */
   readonly lastLevel: number;
@@ -27,23 +30,28 @@ export function steadyLsm(
   compression: LevelCompression,
 ): SteadyLsm {
   const ratioAt = (level: number) => compression.byLevel[level] ?? compression.byLevel.at(-1) ?? 1;
+  // A batch is the data that one compaction moves down a level. The first batch is all files of level 0.
   const batchBytes = settings.writeBufferBytes * settings.l0Trigger;
-  const allBytes = Math.max(dataBytes, batchBytes);
+  const totalBytes = Math.max(dataBytes, batchBytes);
+  // `levelBytes` lists the levels between level 0 and the last level. The last level's number is not known yet, so its
+  // size is estimated with the compression of the deepest possible level.
   const lastLevel =
-    levelBytes(settings, allBytes * (compression.bottommost ?? ratioAt(settings.levels - 1))).length + 1;
+    levelBytes(settings, totalBytes * (compression.bottommost ?? ratioAt(settings.levels - 1))).length + 1;
   const lastRatio = compression.bottommost ?? ratioAt(lastLevel);
-  let [lot, compaction, upperBytes] = [batchBytes / allBytes, 0, 0];
-  for (const [at, bytes] of levelBytes(settings, allBytes * lastRatio).entries()) {
-    const size = bytes / ratioAt(at + 1) / allBytes;
+  // Sizes and batches are fractions of all data. Each level receives the batch that the level above passes on.
+  // `upperBytes` sums the levels between level 0 and the last level.
+  let [batch, compaction, upperBytes] = [batchBytes / totalBytes, 0, 0];
+  for (const [index, bytes] of levelBytes(settings, totalBytes * lastRatio).entries()) {
+    const size = bytes / ratioAt(index + 1) / totalBytes;
     if (size >= 1) break;
-    compaction += rewrites(size, lot, at === 0) * ratioAt(at + 1);
+    compaction += rewritesPerWrite(size, batch, index === 0) * ratioAt(index + 1);
     upperBytes += bytes;
-    lot = lotOut(size, lot);
+    batch = outgoingBatch(size, batch);
   }
   return {
     lastLevel,
     flush: ratioAt(0),
-    compaction: compaction + rewrites(1, lot, upperBytes === 0) * lastRatio,
-    space: 1 + upperBytes / (allBytes * lastRatio),
+    compaction: compaction + rewritesPerWrite(1, batch, upperBytes === 0) * lastRatio,
+    space: 1 + upperBytes / (totalBytes * lastRatio),
   };
 }

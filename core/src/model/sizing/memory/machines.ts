@@ -1,4 +1,8 @@
-/** Computes the memory budget of each machine and Pod from the needs of its processes. */
+/**
+ * Computes the memory budget of each machine and Pod from the needs of its processes. Two kinds of bound appear here:
+ * - A cap is enforced on a process from outside, by its cgroup.
+ * - A limit is the process's own setting for how much it may use.
+ */
 
 import { cached, groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
@@ -7,13 +11,13 @@ import { exactly } from '../../../base/units/quantity';
 import type { Cluster, Instance, Tenants } from '../../../input/cluster/cluster';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { BudgetPart } from '../../results/budget';
-import { componentsOf, neededOf, type OwnBudget } from '../own-budget';
+import { componentsOf, neededOf, type SingleBudget } from '../own-budget';
 import {
   idleNeeds,
   type ProcessNeeds,
+  pageCacheBasisBytes,
   planOfIdleMemory,
   type SystemNeeds,
-  storingBytes,
   systemNeeds,
 } from './process-needs';
 
@@ -27,23 +31,31 @@ export interface BudgetedProcess {
 
 /** An amount of needed or allowed memory that exceeds the machine, or the cap of one process. */
 export interface MemoryExcess {
-  /** `failed`: `bytes` are needed. `warning`: only the processes' own limits add up to `bytes`. */
+  /**
+   * With `failed`, the memory that is needed does not fit. With `warning`, it fits, but the sum of the processes'
+   * limits does not.
+   */
   readonly status: 'failed' | 'warning';
-  /** `caches`: the block caches alone take too large a share of `ofBytes`. */
+  /** The cause is `caches` if the block caches alone take too large a share of `availableBytes`. */
   readonly cause: 'caches' | 'processes';
   /** The process that exceeds its own cap. Undefined if the budget's total is exceeded. */
   readonly capped: BudgetedProcess | undefined;
+  /** The amount that does not fit: the need if the status is `failed`, and otherwise the sum of the limits. */
   readonly bytes: number;
-  readonly ofBytes: number;
+  /** The memory of the machine, or the cap of the process. */
+  readonly availableBytes: number;
   /** The size of the block caches, including those of other clusters. */
   readonly cacheBytes: number;
 }
 
-export interface MemoryBudget extends OwnBudget {
+export interface MemoryBudget extends SingleBudget {
   readonly resource: 'memory';
   readonly processes: readonly BudgetedProcess[];
   readonly system: SystemNeeds;
-  /** The processes of other clusters on the machine. They appear as one part `caches` without `of`. */
+  /**
+   * The processes of other clusters on the machine. Their memory is one more part named `caches`, which belongs to no
+   * instance.
+   */
   readonly tenants: Tenants | undefined;
   /** False if parts are missing, because they are fractions of a memory size that no file gives. */
   readonly isComplete: boolean;
@@ -56,92 +68,106 @@ export interface BudgetExcess extends MemoryExcess {
 }
 
 /**
- * The largest fraction of memory for block caches, because TiKV expects to use its cache ÷ 0.6. Source: tikv/tikv,
- * src/config/mod.rs.
+ * The largest fraction of memory that block caches may take, because TiKV expects its block cache to be 60 % of all
+ * that it uses. Source: tikv/tikv, src/config/mod.rs.
  */
-const cacheShareMost = 0.6;
+const maxCacheShare = 0.6;
 
-const byPlan = remembered((_: Cluster) => new Map<Plan | undefined, readonly MemoryBudget[]>());
+const idleBudgetCache = remembered((_: Cluster) => new Map<Plan | undefined, readonly MemoryBudget[]>());
 
 /**
  * Returns the budgets without any load, from the settings alone. They need no description, so they are cheap enough
  * for a rule.
  */
 export function idleMemoryBudgets(cluster: Cluster, plan?: Plan): readonly MemoryBudget[] {
-  const own = planOfIdleMemory(plan);
-  return cached(byPlan(cluster), own, () => machineBudgets(cluster, own, (_, idle) => idle));
+  const relevantPlan = planOfIdleMemory(plan);
+  return cached(idleBudgetCache(cluster), relevantPlan, () =>
+    machineBudgets(cluster, relevantPlan, (_, idle) => idle),
+  );
 }
 
-/** Returns one budget for each machine or Pod, in file order. `loaded` returns the needs of a process under its load. */
+/**
+ * Returns one budget for each machine or Pod, in file order. `needsUnderLoad` turns the idle needs of a process into
+ * its needs under load.
+ */
 export function machineBudgets(
   cluster: Cluster,
   plan: Plan | undefined,
-  loaded: (instance: Instance, idle: ProcessNeeds) => ProcessNeeds,
+  needsUnderLoad: (instance: Instance, idle: ProcessNeeds) => ProcessNeeds,
 ): MemoryBudget[] {
-  const systems = new Map<string, SystemNeeds>();
-  const alone = new Map<ProcessNeeds, MemoryBudget>();
+  const systemNeedsCache = new Map<string, SystemNeeds>();
+  const loneBudgetCache = new Map<ProcessNeeds, MemoryBudget>();
   const idle = idleNeeds(cluster, plan);
+  // Each entry is an instance with its idle needs. A Pod has no host, so it forms a group of its own.
   const machines = groupBy(idle, (entry) => entry[0].host?.value.toLowerCase() ?? entry[0].id);
-  return [...machines.values()].map((own) => {
-    const { host, id } = own[0][0];
+  return [...machines.values()].map((residents) => {
+    const [[{ host, id }]] = residents;
     const scope = host?.value ?? id;
     const tenants = host && cluster.tenants?.get(host.value);
-    const processes = own.map((entry) => ({
+    const processes = residents.map((entry) => ({
       instance: entry[0],
-      needs: loaded(entry[0], entry[1]),
+      needs: needsUnderLoad(entry[0], entry[1]),
       capBytes: capOf(entry[0]),
     }));
-    const only = processes.length === 1 && tenants === undefined ? processes[0] : undefined;
-    const copy = only && copyFor(alone.get(only.needs), scope, only);
+    const loneProcess = processes.length === 1 && tenants === undefined ? processes[0] : undefined;
+    const copy = loneProcess && copyFor(loneBudgetCache.get(loneProcess.needs), scope, loneProcess);
     if (copy !== undefined) return copy;
-    const storing = sum(own.map(([instance, needs]) => storingBytes(instance, needs)));
-    const isMachine = host !== undefined && totalOf(own.map(([instance]) => instance))?.isCap !== true;
-    const system = cached(systems, `${storing} ${isMachine}`, () => systemNeeds(storing, isMachine, plan));
+    const pageCacheBasis = sum(residents.map(([instance, needs]) => pageCacheBasisBytes(instance, needs)));
+    const isWholeMachine =
+      host !== undefined && availableMemoryOf(residents.map(([instance]) => instance))?.isCap !== true;
+    const system = cached(systemNeedsCache, `${pageCacheBasis} ${isWholeMachine}`, () =>
+      systemNeeds(pageCacheBasis, isWholeMachine, plan),
+    );
     const budget = budgetOf(scope, processes, system, tenants);
-    if (only !== undefined) alone.set(only.needs, budget);
+    if (loneProcess !== undefined) loneBudgetCache.set(loneProcess.needs, budget);
     return budget;
   });
 }
 
 /**
- * Copies the budget of an equal lone process if the machines are equal too. This saves time, because a keystroke may
- * need a thousand budgets.
+ * Adapts `template` to another process that has the same needs and is also alone on its machine. Returns undefined if
+ * the two machines differ in memory. Copying saves time, because a keystroke may need a thousand budgets.
  */
 function copyFor(
-  model: MemoryBudget | undefined,
+  template: MemoryBudget | undefined,
   scope: string,
-  one: BudgetedProcess,
+  loneProcess: BudgetedProcess,
 ): MemoryBudget | undefined {
-  const { instance } = one;
-  const machineOf = (other: Instance | undefined) => other?.resources.machineMemoryBytes?.value;
-  if (model === undefined || machineOf(model.instances[0]) !== machineOf(instance)) return undefined;
+  const { instance } = loneProcess;
+  const machineBytesOf = (other: Instance | undefined) => other?.resources.machineMemoryBytes?.value;
+  if (template === undefined || machineBytesOf(template.instances[0]) !== machineBytesOf(instance))
+    return undefined;
   return {
-    ...model,
+    ...template,
     scope,
     instances: [instance],
-    processes: [one],
-    parts: model.parts.map((part) =>
+    processes: [loneProcess],
+    parts: template.parts.map((part) =>
       part.of ? { name: part.name, of: instance.id, bytes: part.bytes } : part,
     ),
-    excesses: model.excesses.map((excess) => ({ ...excess, capped: excess.capped && one })),
+    excesses: template.excesses.map((excess) => ({ ...excess, capped: excess.capped && loneProcess })),
   };
 }
 
+/** Returns the cap of a process. A memory size from the plan is the machine's memory, so it is not a cap. */
 function capOf(instance: Instance): number | undefined {
-  const seen = instance.resources.memoryBytes;
-  return seen?.origin === 'plan' ? undefined : seen?.value;
+  const memory = instance.resources.memoryBytes;
+  return memory?.origin === 'plan' ? undefined : memory?.value;
 }
 
 /**
  * Returns the memory available to a budget: the machine's, or the cap of a lone process in a Pod or on an unknown
  * machine.
  */
-function totalOf(instances: readonly Instance[]): { bytes: number; isCap: boolean } | undefined {
-  const machine = Math.max(...instances.map(({ resources }) => resources.machineMemoryBytes?.value ?? 0));
-  const [alone] = instances.length === 1 ? instances : [];
-  const cap = alone && (alone.host === undefined || machine === 0) ? capOf(alone) : undefined;
+function availableMemoryOf(instances: readonly Instance[]): { bytes: number; isCap: boolean } | undefined {
+  const machineBytes = Math.max(
+    ...instances.map(({ resources }) => resources.machineMemoryBytes?.value ?? 0),
+  );
+  const [loneInstance] = instances.length === 1 ? instances : [];
+  const cap =
+    loneInstance && (loneInstance.host === undefined || machineBytes === 0) ? capOf(loneInstance) : undefined;
   if (cap !== undefined) return { bytes: cap, isCap: true };
-  return machine > 0 ? { bytes: machine, isCap: false } : undefined;
+  return machineBytes > 0 ? { bytes: machineBytes, isCap: false } : undefined;
 }
 
 function budgetOf(
@@ -156,16 +182,17 @@ function budgetOf(
     for (const { name, bytes } of needs.parts) parts.push({ name, of: instance.id, bytes });
   if (tenants?.memoryBytes) parts.push({ name: 'caches', bytes: exactly(tenants.memoryBytes) });
   if (system.bytes.mid > 0) parts.push({ name: 'system', bytes: system.bytes });
-  const totalBytes = totalOf(instances)?.bytes ?? null;
+  const totalBytes = availableMemoryOf(instances)?.bytes ?? null;
   const limits = processes.flatMap(({ needs }) => needs.limitBytes ?? []);
   if (tenants?.memoryLimitBytes) limits.push(tenants.memoryLimitBytes);
   const limitBytes = limits.length === 0 ? null : sum(limits);
   const neededBytes = neededOf(parts);
   const isComplete = processes.every(({ needs }) => needs.isComplete);
-  const ownCaches = sum(processes.map(cacheBytesOf));
-  const caches = ownCaches && ownCaches + (tenants?.cacheBytes ?? 0);
+  const ownCacheBytes = sum(processes.map(cacheBytesOf));
+  // The block caches of other clusters count only if this cluster has one on the machine too.
+  const totalCacheBytes = ownCacheBytes && ownCacheBytes + (tenants?.cacheBytes ?? 0);
   const excesses = excessesOf(
-    excessOf(neededBytes.mid, limitBytes, caches, totalBytes),
+    excessOf(neededBytes.mid, limitBytes, totalCacheBytes, totalBytes),
     processes,
     totalBytes,
   );
@@ -190,38 +217,52 @@ function budgetOf(
   };
 }
 
+/**
+ * Returns the excess if the need or the limit is above the available memory. Returns undefined if that memory is
+ * unknown.
+ */
 function excessOf(
   needed: number,
   limit: number | null | undefined,
   cacheBytes: number,
-  ofBytes: number | null | undefined,
+  availableBytes: number | null | undefined,
   capped?: BudgetedProcess,
 ): MemoryExcess | undefined {
-  // Allow one byte of rounding, because a limit may be a share of the memory divided by that same share.
-  if (ofBytes === null || ofBytes === undefined || Math.max(needed, (limit ?? 0) - 1) <= ofBytes)
+  // Allow one byte for rounding, because a default limit is computed from the memory size and may come out just above
+  // it.
+  if (
+    availableBytes === null ||
+    availableBytes === undefined ||
+    Math.max(needed, (limit ?? 0) - 1) <= availableBytes
+  )
     return undefined;
-  const cause = cacheBytes > cacheShareMost * ofBytes ? 'caches' : 'processes';
-  return needed > ofBytes
-    ? { status: 'failed', cause, capped, bytes: needed, ofBytes, cacheBytes }
-    : { status: 'warning', cause, capped, bytes: limit ?? 0, ofBytes, cacheBytes };
+  const cause = cacheBytes > maxCacheShare * availableBytes ? 'caches' : 'processes';
+  return needed > availableBytes
+    ? { status: 'failed', cause, capped, bytes: needed, availableBytes, cacheBytes }
+    : { status: 'warning', cause, capped, bytes: limit ?? 0, availableBytes, cacheBytes };
 }
 
 /** Returns the excess of the whole machine and those of the caps, worst first. */
 function excessesOf(
-  whole: MemoryExcess | undefined,
+  machineExcess: MemoryExcess | undefined,
   processes: readonly BudgetedProcess[],
   totalBytes: number | null,
 ): MemoryExcess[] {
-  const ofCaps = processes.flatMap((one) => {
-    const { needs, capBytes } = one;
-    const isTotal = processes.length === 1 && capBytes === totalBytes;
-    return (!isTotal && excessOf(needs.bytes, needs.limitBytes, cacheBytesOf(one), capBytes, one)) || [];
+  const capExcesses = processes.flatMap((budgeted) => {
+    const { needs, capBytes } = budgeted;
+    // If a lone process's cap is the budget's total, `machineExcess` already covers it.
+    const isCapTheTotal = processes.length === 1 && capBytes === totalBytes;
+    return (
+      (!isCapTheTotal &&
+        excessOf(needs.bytes, needs.limitBytes, cacheBytesOf(budgeted), capBytes, budgeted)) ||
+      []
+    );
   });
-  // If every process exceeds its cap, the excess of the whole adds nothing, unless it is worse.
-  const isNew =
-    ofCaps.length < processes.length ||
-    (whole?.status === 'failed' && ofCaps.every(({ status }) => status !== 'failed'));
-  return [...(whole && isNew ? [whole] : []), ...ofCaps].sort(worstExcessFirst);
+  // If every process exceeds its cap, the excess of the whole machine is left out, unless its status is worse.
+  const isWorthListing =
+    capExcesses.length < processes.length ||
+    (machineExcess?.status === 'failed' && capExcesses.every(({ status }) => status !== 'failed'));
+  return [...(machineExcess && isWorthListing ? [machineExcess] : []), ...capExcesses].sort(worstExcessFirst);
 }
 
 /** Returns the excess that gives each budget its status, with that budget. The worst comes first. */
@@ -236,7 +277,8 @@ export function worstExcesses(budgets: readonly MemoryBudget[]): BudgetExcess[] 
 
 export function worstExcessFirst(a: MemoryExcess, b: MemoryExcess): number {
   return (
-    Number(b.status === 'failed') - Number(a.status === 'failed') || b.bytes / b.ofBytes - a.bytes / a.ofBytes
+    Number(b.status === 'failed') - Number(a.status === 'failed') ||
+    b.bytes / b.availableBytes - a.bytes / a.availableBytes
   );
 }
 

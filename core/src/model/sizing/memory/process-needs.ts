@@ -1,6 +1,6 @@
 /**
- * Computes the memory that one process needs, part by part, and its own limit. Each process ignores the others on its
- * machine.
+ * Computes the memory that one process needs, part by part, and the limit that its settings put on it. Other
+ * processes on the machine are not considered.
  */
 
 import { cached } from '../../../base/collections/maps';
@@ -10,17 +10,17 @@ import type { Role } from '../../../base/facts/roles';
 import { tr } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import { allInputs } from '../../../engines/formula/catalogue';
-import { memory } from '../../../engines/formula/catalogue/memory';
-import { regions } from '../../../engines/formula/catalogue/regions';
-import { serverMemory } from '../../../engines/formula/catalogue/server-memory';
-import { tidbMemory } from '../../../engines/formula/catalogue/tidb-memory';
-import { constant, derived } from '../../../engines/formula/formula';
+import { tikvMemoryFormulas } from '../../../engines/formula/catalogue/memory';
+import { regionFormulas } from '../../../engines/formula/catalogue/regions';
+import { serverMemoryFormulas } from '../../../engines/formula/catalogue/server-memory';
+import { tidbMemoryFormulas } from '../../../engines/formula/catalogue/tidb-memory';
+import { constantExpression, derivedSource } from '../../../engines/formula/formula';
 import { type GivenValue, type Override, Sheet } from '../../../engines/formula/sheet';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { MemoryPartName } from '../../results/budget';
 import { sources } from '../assumptions';
-import { planOverrides, value } from '../given';
+import { givenValue, planOverrides } from '../given';
 import { memorySettings } from './settings';
 
 /** A part of a budget with the formula that gives it. */
@@ -44,24 +44,26 @@ export interface ProcessNeeds {
   readonly isComplete: boolean;
   /** The process's own limit. Undefined if it has none, or the limit is unknown. */
   readonly limitBytes: number | undefined;
+  /** The name of the formula that gives `limitBytes`. */
   readonly limitFormula: string | undefined;
-  readonly kind: Kind;
+  readonly kind: ProcessKind;
 }
 
 /** The formulas for the parts and the limit of one kind of process. */
-interface Kind {
+interface ProcessKind {
   readonly parts: readonly (readonly [MemoryPartName, string])[];
   readonly limit?: string;
 }
 
-const tiflashStore = [
+const tiflashStoreParts = [
   ['memtables', 'tiflash_memtables'],
   ['raft', 'raft_memory'],
 ] as const;
 const tiflashQueries = ['queries', 'tiflash_queries'] as const;
 const tiflashCaches = ['caches', 'tiflash_caches'] as const;
 
-const kinds: Partial<Record<Role | 'write' | 'compute', Kind>> = {
+/** The kinds of process by role. `write` and `compute` are TiFlash's Write Nodes and Compute Nodes. */
+const kinds: Partial<Record<Role | 'write' | 'compute', ProcessKind>> = {
   tikv: {
     parts: [
       ['block-cache', 'block_cache'],
@@ -86,8 +88,8 @@ const kinds: Partial<Record<Role | 'write' | 'compute', Kind>> = {
       ['caches', 'pd_caches'],
     ],
   },
-  tiflash: { parts: [...tiflashStore, tiflashQueries, tiflashCaches], limit: 'tiflash_memory_limit' },
-  write: { parts: [...tiflashStore, tiflashCaches], limit: 'tiflash_memory_limit' },
+  tiflash: { parts: [...tiflashStoreParts, tiflashQueries, tiflashCaches], limit: 'tiflash_memory_limit' },
+  write: { parts: [...tiflashStoreParts, tiflashCaches], limit: 'tiflash_memory_limit' },
   compute: { parts: [tiflashQueries, tiflashCaches], limit: 'tiflash_memory_limit' },
   ticdc: { parts: [['caches', 'ticdc_caches']] },
   tiproxy: {
@@ -115,16 +117,19 @@ const loadNames = [
   'columnar_data',
 ] as const;
 
-/** The formulas and inputs for one process. The loads are formulas in the cluster's sheet, but inputs here. */
+/**
+ * The formulas and inputs for one process. The cluster's sheet computes the loads by formulas, but here the caller
+ * passes them as inputs.
+ */
 const catalogue = once(() => {
-  const used = ['peer_memory', 'memory_peers', 'pd_region_memory'];
-  const loads = regions.filter(({ name }) => loadNames.some((load) => load === name));
+  const borrowedFormulas = ['peer_memory', 'memory_peers', 'pd_region_memory'];
+  const loads = regionFormulas.filter(({ name }) => loadNames.some((load) => load === name));
   return {
     formulas: [
-      ...memory,
-      ...tidbMemory,
-      ...serverMemory,
-      ...regions.filter(({ name }) => used.includes(name)),
+      ...tikvMemoryFormulas,
+      ...tidbMemoryFormulas,
+      ...serverMemoryFormulas,
+      ...regionFormulas.filter(({ name }) => borrowedFormulas.includes(name)),
     ],
     inputs: new Map([...allInputs, ...loads.map((load) => [load.name, load] as const)]),
   };
@@ -142,59 +147,71 @@ export function memorySheet(
 }
 
 /**
- * Removes the quota of the statistics cache, which is unknown without the machine's memory. The cache then holds all
- * tables.
+ * An override that lifts the quota of TiDB's statistics cache, so that the cache holds all tables. It applies if the
+ * machine's memory is unknown, because the quota is a share of that memory.
  */
 const statisticsWithoutQuota = { name: 'statistics_quota', expression: '1 PB', source: sources.assumption };
 
-const byPlan = remembered((_: Cluster) => new Map<Plan | undefined, ReadonlyMap<Instance, ProcessNeeds>>());
+const idleNeedsCache = remembered(
+  (_: Cluster) => new Map<Plan | undefined, ReadonlyMap<Instance, ProcessNeeds>>(),
+);
 
-/** Returns the plan if it changes what a process takes without load. All other plans share one cached result. */
+/**
+ * Returns the plan if it affects the memory of an idle process, and otherwise undefined. All plans without such an
+ * effect thus share one cache entry.
+ */
 export function planOfIdleMemory(plan: Plan | undefined): Plan | undefined {
   const { tableCount, cdc } = plan?.workload ?? {};
   return plan?.formulas.length || tableCount || cdc ? plan : undefined;
 }
 
-/** Returns the needs of each process without any load. Pump, Drainer and PD's microservices have no formulas. */
+/**
+ * Returns the needs of each process without any load. Pump, Drainer and PD's microservices are left out, because they
+ * have no formulas.
+ */
 export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, ProcessNeeds> {
-  return cached(byPlan(cluster), planOfIdleMemory(plan), () => {
+  return cached(idleNeedsCache(cluster), planOfIdleMemory(plan), () => {
     const settingsOf = memorySettings(cluster);
     const { tableCount, cdc } = plan?.workload ?? {};
     const hasChangefeed = cdc !== undefined || cluster.instances.some(({ role }) => role === 'ticdc');
-    const planned = [
+    const clusterOverrides = [
       ...(tableCount
-        ? [{ name: 'table_count', expression: constant(tableCount.value), source: sources.plan }]
+        ? [{ name: 'table_count', expression: constantExpression(tableCount.value), source: sources.plan }]
         : []),
       ...(hasChangefeed
         ? [{ name: 'old_value_cache', expression: 'old_value_quota', source: sources.topology }]
         : []),
     ];
-    const equal = new Map<string, ProcessNeeds>();
-    const all = new Map<Instance, ProcessNeeds>();
+    const needsCache = new Map<string, ProcessNeeds>();
+    const needsByInstance = new Map<Instance, ProcessNeeds>();
     for (const instance of cluster.instances) {
       const { role, tiflashMode } = instance;
-      const name = tiflashMode === 'write' || tiflashMode === 'compute' ? tiflashMode : role;
-      const kind = kinds[name];
+      const kindName = tiflashMode === 'write' || tiflashMode === 'compute' ? tiflashMode : role;
+      const kind = kinds[kindName];
       if (kind === undefined) continue;
-      const [seen, settings] = [instance.resources.memoryBytes, settingsOf(instance)];
-      let key = `${name} ${seen?.value} ${seen?.origin}`;
+      const [visibleMemory, settings] = [instance.resources.memoryBytes, settingsOf(instance)];
+      // Processes of the same kind with the same memory and settings share one result.
+      let key = `${kindName} ${visibleMemory?.value} ${visibleMemory?.origin}`;
       for (const { name, expression } of settings) key += ` ${name}=${expression}`;
-      const make = () => {
+      const computeNeeds = () => {
         const given = new Map<string, GivenValue>(
-          loadNames.map((load) => [load, value(0, sources.assumption)]),
+          loadNames.map((load) => [load, givenValue(0, sources.assumption)]),
         );
-        given.set('monitored_instances', value(cluster.instances.length, sources.topology));
-        if (seen !== undefined)
+        given.set('monitored_instances', givenValue(cluster.instances.length, sources.topology));
+        if (visibleMemory !== undefined)
           given.set(
             'memory_seen',
-            value(seen.value, seen.origin === 'plan' ? sources.plan : sources.topology),
+            givenValue(
+              visibleMemory.value,
+              visibleMemory.origin === 'plan' ? sources.plan : sources.topology,
+            ),
           );
-        const unknown = seen === undefined ? [statisticsWithoutQuota] : [];
-        return needsOf(kind, memorySheet(given, [...planned, ...settings, ...unknown], plan));
+        const fallbacks = visibleMemory === undefined ? [statisticsWithoutQuota] : [];
+        return needsOf(kind, memorySheet(given, [...clusterOverrides, ...settings, ...fallbacks], plan));
       };
-      all.set(instance, cached(equal, key, make));
+      needsByInstance.set(instance, cached(needsCache, key, computeNeeds));
     }
-    return all;
+    return needsByInstance;
   });
 }
 
@@ -206,8 +223,8 @@ export function underLoad(
   return needsOf(kind, sheet.with(loads));
 }
 
-function needsOf(kind: Kind, sheet: Sheet): ProcessNeeds {
-  const known = kind.parts.flatMap(([name, formula]) => {
+function needsOf(kind: ProcessKind, sheet: Sheet): ProcessNeeds {
+  const knownParts = kind.parts.flatMap(([name, formula]) => {
     const bytes = sheet.value(formula);
     return bytes === undefined ? [] : [{ name, formula, bytes }];
   });
@@ -215,10 +232,10 @@ function needsOf(kind: Kind, sheet: Sheet): ProcessNeeds {
     kind,
     sheet,
     // Keep `queries` even though its middle estimate is 0 in an idle process, because its high end counts.
-    parts: known.filter(({ name, bytes }) => bytes.mid > 0 || name === 'queries'),
-    bytes: sum(known.map(({ bytes }) => bytes.mid)),
-    cacheBytes: known.find(({ name }) => name === 'block-cache')?.bytes.mid,
-    isComplete: known.length === kind.parts.length,
+    parts: knownParts.filter(({ name, bytes }) => bytes.mid > 0 || name === 'queries'),
+    bytes: sum(knownParts.map(({ bytes }) => bytes.mid)),
+    cacheBytes: knownParts.find(({ name }) => name === 'block-cache')?.bytes.mid,
+    isComplete: knownParts.length === kind.parts.length,
     limitBytes: kind.limit === undefined ? undefined : sheet.value(kind.limit)?.mid,
     limitFormula: kind.limit,
   };
@@ -231,19 +248,30 @@ export interface SystemNeeds {
   readonly bytes: Interval;
 }
 
-const outside = {
+/** An override that leaves the operating system out of a budget. */
+const withoutOperatingSystem = {
   name: 'operating_system',
   expression: '0 B',
   source: tr('outside the limit of the Pod or process'),
 };
 
-/** Returns the idle memory of a process that the page cache is sized from. Only stores and Prometheus count. */
-export function storingBytes({ role }: Instance, idle: ProcessNeeds): number {
+/**
+ * Returns the bytes that a process contributes to the estimate of the page cache, which is derived from the memory of
+ * the processes that store data. A store or Prometheus contributes its idle memory, and any other process 0.
+ */
+export function pageCacheBasisBytes({ role }: Instance, idle: ProcessNeeds): number {
   return role === 'tikv' || role === 'tiflash' || role === 'monitoring' ? idle.bytes : 0;
 }
 
-/** Returns the system's needs. A cgroup includes its page cache, but only a whole machine includes the operating system. */
-export function systemNeeds(storing: number, isMachine: boolean, plan: Plan | undefined): SystemNeeds {
-  const sheet = memorySheet([['storing_memory', value(storing, derived)]], isMachine ? [] : [outside], plan);
+/**
+ * Returns the system's needs. `basisBytes` is the sum of `pageCacheBasisBytes` over the processes. The page cache
+ * always counts, even in a cgroup. The operating system counts only if the budget is that of a whole machine.
+ */
+export function systemNeeds(basisBytes: number, isMachine: boolean, plan: Plan | undefined): SystemNeeds {
+  const sheet = memorySheet(
+    [['storing_memory', givenValue(basisBytes, derivedSource)]],
+    isMachine ? [] : [withoutOperatingSystem],
+    plan,
+  );
   return { sheet, bytes: sheet.value('system_memory') ?? exactly(0) };
 }

@@ -1,4 +1,7 @@
-/** Overrides the defaults of the memory formulas according to settings and versions. */
+/**
+ * Overrides the defaults of the memory formulas according to settings and versions. An override is an expression, as
+ * text, that replaces the formula of its name.
+ */
 
 import { remembered } from '../../../base/collections/remembered';
 import type { Role } from '../../../base/facts/roles';
@@ -8,23 +11,30 @@ import type { Override } from '../../../engines/formula/sheet';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { amountIn, type InstanceSettings, instanceSettings } from '../../../input/config/instance-settings';
 import { isPartitionedEngine } from '../../../input/config/storage-engine';
-import { hasOwnSettings } from '../usual-settings';
+import { hasOwnSettings } from '../typical-settings';
 import { partitionedShare, statedCache } from './cache-bytes';
 
-const readers = { tikv: ofTiKV, tidb: ofTiDB, tiflash: ofTiFlash, tiproxy: ofTiProxy };
+const overridesByRole = {
+  tikv: tikvOverrides,
+  tidb: tidbOverrides,
+  tiflash: tiflashOverrides,
+  tiproxy: tiproxyOverrides,
+};
 
 /** Returns a function that lists the overrides for an instance's settings. An unreadable value counts as unset. */
 export const memorySettings = remembered((cluster: Cluster) => {
   const byRole = new Map<Role, (instance: Instance) => readonly Override[]>();
   for (const role of ['tikv', 'tidb', 'tiflash', 'tiproxy'] as const) {
     const settingsOf = instanceSettings(cluster, role);
-    const shared = readers[role](settingsOf(undefined));
-    byRole.set(role, (instance) => (hasOwnSettings(instance) ? readers[role](settingsOf(instance)) : shared));
+    const sharedOverrides = overridesByRole[role](settingsOf(undefined));
+    byRole.set(role, (instance) =>
+      hasOwnSettings(instance) ? overridesByRole[role](settingsOf(instance)) : sharedOverrides,
+    );
   }
   return (instance: Instance) => byRole.get(instance.role)?.(instance) ?? [];
 });
 
-function set(name: string, expression: string, key: string): Override {
+function bySetting(name: string, expression: string, key: string): Override {
   return { name, expression, source: tr('topology: {key}', { key }) };
 }
 
@@ -33,19 +43,24 @@ function byVersion(name: string, expression: string, version: string): Override 
   return { name, expression, source };
 }
 
-/** Returns an override for each size that is set. Only for keys for which 0 means the default. */
-function sizes({ stated }: InstanceSettings, keys: Readonly<Record<string, string>>): Override[] {
+/**
+ * Returns an override for each size that is set. `keys` maps the names of formulas to the keys of settings. A size of
+ * 0 is skipped, so pass only keys for which 0 means the default.
+ */
+function sizeOverrides({ stated }: InstanceSettings, keys: Readonly<Record<string, string>>): Override[] {
   const overrides: Override[] = [];
   for (const [name, key] of Object.entries(keys)) {
     const bytes = amountIn(stated(key));
-    if (bytes) overrides.push(set(name, `${bytes} B`, key));
+    if (bytes) overrides.push(bySetting(name, `${bytes} B`, key));
   }
   return overrides;
 }
 
-/** Returns TiKV's overrides. The later of two overrides wins. Source: TiKV, src/config/mod.rs. */
-function ofTiKV(settings: InstanceSettings): Override[] {
-  const own = sizes(settings, {
+/**
+ * Returns TiKV's overrides. If two overrides have the same name, the later one wins. Source: TiKV, src/config/mod.rs.
+ */
+function tikvOverrides(settings: InstanceSettings): Override[] {
+  const overrides = sizeOverrides(settings, {
     tikv_memory_limit: 'memory-usage-limit',
     default_write_buffer: 'rocksdb.defaultcf.write-buffer-size',
     write_write_buffer: 'rocksdb.writecf.write-buffer-size',
@@ -53,17 +68,17 @@ function ofTiKV(settings: InstanceSettings): Override[] {
     old_value_quota: 'cdc.old-value-cache-memory-quota',
     sink_peak: 'cdc.sink-memory-quota',
   });
-  own.push(...otherCaches(settings));
+  overrides.push(...otherCaches(settings));
   const cache = statedCache(settings);
-  if (cache !== undefined) own.push(set('block_cache', `${cache.bytes} B`, cache.key));
-  if (!isPartitionedEngine(settings.stated('storage.engine'))) return own;
-  // In the partitioned engine each Region has its own memtables, so they fill their common limit.
+  if (cache !== undefined) overrides.push(bySetting('block_cache', `${cache.bytes} B`, cache.key));
+  if (!isPartitionedEngine(settings.stated('storage.engine'))) return overrides;
+  // In the partitioned engine each Region has its own memtables, so together they reach the limit for all memtables.
   return [
-    set('block_cache_share', `${partitionedShare}`, 'storage.engine'),
-    set('tikv_memtables', 'min(20 % * memory_seen, 8 GiB)', 'storage.engine'),
-    set('tikv_memory_limit', 'max(block_cache / 60 %, tikv_memtables / 20 % * 75 %)', 'storage.engine'),
-    ...sizes(settings, { tikv_memtables: 'rocksdb.write-buffer-limit' }),
-    ...own,
+    bySetting('block_cache_share', `${partitionedShare}`, 'storage.engine'),
+    bySetting('tikv_memtables', 'min(20 % * memory_seen, 8 GiB)', 'storage.engine'),
+    bySetting('tikv_memory_limit', 'max(block_cache / 60 %, tikv_memtables / 20 % * 75 %)', 'storage.engine'),
+    ...sizeOverrides(settings, { tikv_memtables: 'rocksdb.write-buffer-limit' }),
+    ...overrides,
   ];
 }
 
@@ -77,46 +92,54 @@ function otherCaches(settings: InstanceSettings): Override[] {
     stated(key) === undefined ? undefined : stated(key)?.toLowerCase() === 'true';
   const overrides: Override[] = [];
   if (atLeast(version, 'v8.5.0') && flag('in-memory-engine.enable')) {
-    // By default the engine uses a fifth of the block cache's size, at most 5 GiB, and the block cache shrinks by
-    // half of that.
-    const usual = set('in_memory_engine', 'min(5 GiB, 20 % * block_cache) / 2', 'in-memory-engine.enable');
-    overrides.push(usual, ...sizes(settings, { in_memory_engine: inMemoryKey }));
+    // By default the in-memory engine uses a fifth of the block cache's size, at most 5 GiB. The block cache shrinks
+    // by half of the engine's size, so only half of the engine is extra memory.
+    const defaultSize = bySetting(
+      'in_memory_engine',
+      'min(5 GiB, 20 % * block_cache) / 2',
+      'in-memory-engine.enable',
+    );
+    overrides.push(defaultSize, ...sizeOverrides(settings, { in_memory_engine: inMemoryKey }));
   }
   const hasTitan = flag('rocksdb.titan.enabled') ?? atLeast(version, 'v7.6.0');
-  const isShared = atLeast(version, 'v8.0.0') && flag('rocksdb.defaultcf.titan.shared-blob-cache') !== false;
-  if (hasTitan && !isShared) overrides.push(...sizes(settings, { blob_cache: blobCacheKey }));
+  const blobsUseBlockCache =
+    atLeast(version, 'v8.0.0') && flag('rocksdb.defaultcf.titan.shared-blob-cache') !== false;
+  if (hasTitan && !blobsUseBlockCache)
+    overrides.push(...sizeOverrides(settings, { blob_cache: blobCacheKey }));
   const [statusKey, ratioKey] = ['storage.txn-status-cache-capacity', 'import.memory-use-ratio'];
   const [entries, ratio] = [amountIn(stated(statusKey)), amountIn(stated(ratioKey))];
-  // The default of 5,120,000 entries takes about 300 MB.
+  // The default of 5,120,000 entries takes about 300 MB, which is 60 bytes an entry.
   if (entries !== undefined)
-    overrides.push(set('transaction_caches', `100 MiB + ${entries} * 60 B`, statusKey));
-  if (ratio !== undefined) overrides.push(set('restore_peak', `${ratio} * memory_seen`, ratioKey));
+    overrides.push(bySetting('transaction_caches', `100 MiB + ${entries} * 60 B`, statusKey));
+  if (ratio !== undefined) overrides.push(bySetting('restore_peak', `${ratio} * memory_seen`, ratioKey));
   else if (!atLeast(version, 'v6.5.0')) overrides.push(byVersion('restore_peak', '0 B', version));
   return overrides;
 }
 
 /** Returns TiDB's overrides. Source: TiDB documentation, configure-memory-usage and system-variables. */
-function ofTiDB(settings: InstanceSettings): Override[] {
+function tidbOverrides(settings: InstanceSettings): Override[] {
   const { version, stated } = settings;
   const key = 'tikv-client.copr-cache.capacity-mb';
   const cache = amountIn(stated(key));
-  const own = cache === undefined ? [] : [set('coprocessor_cache', `${cache} MiB`, key)];
-  if (!atLeast(version, 'v8.4.0')) own.push(byVersion('schema_cache', 'table_count * 2.5 KiB', version));
-  if (!atLeast(version, 'v8.5.1')) own.push(byVersion('statistics_quota', '50 % * memory_seen', version));
-  if (atLeast(version, 'v6.5.0')) return own;
-  const [quota] = sizes(settings, { tidb_memory_limit: 'performance.server-memory-quota' });
-  return [...own, quota ?? byVersion('tidb_memory_limit', 'memory_seen', version)];
+  const overrides = cache === undefined ? [] : [bySetting('coprocessor_cache', `${cache} MiB`, key)];
+  if (!atLeast(version, 'v8.4.0'))
+    overrides.push(byVersion('schema_cache', 'table_count * 2.5 KiB', version));
+  if (!atLeast(version, 'v8.5.1'))
+    overrides.push(byVersion('statistics_quota', '50 % * memory_seen', version));
+  if (atLeast(version, 'v6.5.0')) return overrides;
+  const [quota] = sizeOverrides(settings, { tidb_memory_limit: 'performance.server-memory-quota' });
+  return [...overrides, quota ?? byVersion('tidb_memory_limit', 'memory_seen', version)];
 }
 
 /**
- * Returns TiFlash's overrides. A limit below 1 is a fraction, a larger one is bytes, and 0 is none. Source: TiDB
- * documentation, tiflash-configuration.
+ * Returns TiFlash's overrides. Its memory limit for all queries is a fraction if it is below 1, and a number of bytes
+ * otherwise. 0 means no limit. Source: TiDB documentation, tiflash-configuration.
  */
-function ofTiFlash(settings: InstanceSettings): Override[] {
+function tiflashOverrides(settings: InstanceSettings): Override[] {
   const { version, stated } = settings;
   const key = 'profiles.default.max_memory_usage_for_all_queries';
   const limit = amountIn(stated(key));
-  const overrides = sizes(settings, {
+  const overrides = sizeOverrides(settings, {
     mark_cache: 'mark_cache_size',
     minmax_cache: 'minmax_index_cache_size',
   });
@@ -124,11 +147,11 @@ function ofTiFlash(settings: InstanceSettings): Override[] {
     overrides.push(byVersion('mark_cache', '5 GiB', version));
   if (limit === undefined) {
     if (!atLeast(version, 'v6.6.0')) overrides.push(byVersion('tiflash_limit_share', '100 %', version));
-  } else if (limit < 1) overrides.push(set('tiflash_limit_share', `${limit || 1}`, key));
-  else overrides.push(set('tiflash_memory_limit', `${limit} B`, key));
+  } else if (limit < 1) overrides.push(bySetting('tiflash_limit_share', `${limit || 1}`, key));
+  else overrides.push(bySetting('tiflash_memory_limit', `${limit} B`, key));
   return overrides;
 }
 
-function ofTiProxy(settings: InstanceSettings): Override[] {
-  return sizes(settings, { proxy_buffer: 'proxy.conn-buffer-size' });
+function tiproxyOverrides(settings: InstanceSettings): Override[] {
+  return sizeOverrides(settings, { proxy_buffer: 'proxy.conn-buffer-size' });
 }

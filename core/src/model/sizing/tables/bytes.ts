@@ -1,10 +1,12 @@
+/** Computes the sizes of a table's rows and indexes from what the plan says about the table. */
+
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { Table } from '../../../input/formats/plan/plan';
-import { add, times } from '../intervals';
+import { sumIntervals, times } from '../intervals';
 
 /**
- * The size of an index entry: a key of 19 bytes, a column, the handle and the version. The range reflects the
- * column's size.
+ * The size of an index entry: a key of 19 bytes, the indexed column, the row's id and the MVCC version. The range
+ * reflects the column's size.
  */
 export const indexEntryBytes: Interval = { low: 28, mid: 45, high: 80 };
 
@@ -31,7 +33,7 @@ export function indexCount(table: Table): number {
 /** Returns the size of one row with its index entries, or undefined if the plan does not give it. */
 export function indexedRowBytes(table: Table): Interval | undefined {
   if (table.row === undefined) return undefined;
-  return add([table.row.value, times(exactly(indexCount(table)), indexEntryBytes)]);
+  return sumIntervals([table.row.value, times(exactly(indexCount(table)), indexEntryBytes)]);
 }
 
 /**

@@ -1,3 +1,5 @@
+/** Finds the tables whose inserts all go to one Region, because their keys increase. */
+
 import { sum } from '../../../base/collections/sum';
 import { isClustered, type TableKey } from './bytes';
 import type { SizedTable } from './regions';
@@ -13,20 +15,22 @@ export interface HotTable extends SizedTable {
 /** Returns the tables whose inserts all arrive in their last Region, largest share first. */
 export function hotTables(tables: readonly SizedTable[]): HotTable[] {
   const bytesOf = ({ rows, indexes }: SizedTable) => rows.bytes + indexes.bytes;
-  const all = sum(tables.map(bytesOf));
+  const totalBytes = sum(tables.map(bytesOf));
   // Each partition has its own last Region.
-  const shareOf = (one: SizedTable) =>
-    (all > 0 ? bytesOf(one) / all : 1 / tables.length) / (one.table.partitions?.value ?? 1);
+  const shareOf = (sized: SizedTable) =>
+    (totalBytes > 0 ? bytesOf(sized) / totalBytes : 1 / tables.length) / (sized.table.partitions?.value ?? 1);
   return tables
     .filter(({ table }) => shardsOf(table) === 1)
-    .map((one) => ({ ...one, share: shareOf(one) }))
+    .map((sized) => ({ ...sized, share: shareOf(sized) }))
     .sort((a, b) => b.share - a.share);
 }
 
 /**
- * Returns the number of points in a partition at which rows arrive with increasing keys, or undefined for random
- * keys. Without a clustered primary key, rows are stored by _tidb_rowid, which always increases. AUTO_RANDOM has 5
- * shard bits by default; for SHARD_ROW_ID_BITS, 4 are assumed.
+ * Returns the number of shards in each partition of a table, or undefined for random keys. A shard is a point in the
+ * key range at which rows arrive with increasing keys.
+ * - Without a clustered primary key, rows are stored by _tidb_rowid, which always increases.
+ * - For SHARD_ROW_ID_BITS, 4 bits are assumed, which make 16 shards.
+ * - AUTO_RANDOM has 5 shard bits by default, which make 32 shards.
  */
 export function shardsOf(table: TableKey): number | undefined {
   const primary = table.primary?.value;

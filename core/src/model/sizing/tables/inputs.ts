@@ -5,9 +5,9 @@ import { message, tr } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { GivenValue } from '../../../engines/formula/sheet';
 import type { Table } from '../../../input/formats/plan/plan';
-import { assumed, sources } from '../assumptions';
-import { type Inputs, value } from '../given';
-import { add, times } from '../intervals';
+import { assumptionTexts, sources } from '../assumptions';
+import { givenValue, type Inputs } from '../given';
+import { sumIntervals, times } from '../intervals';
 import { indexedRowBytes, isClustered, tableBytes } from './bytes';
 import { hotTables } from './hot-table';
 import type { SizedTable } from './regions';
@@ -21,29 +21,35 @@ const messages = {
 
 export function tableInputs(tables: readonly SizedTable[], regionBytes: number): Inputs {
   const parts = tables.flatMap(({ rows, indexes }) => [rows, indexes]);
-  const extra = Math.floor(sum(parts.map(({ regions, bytes }) => regions - bytes / regionBytes)));
-  const [hot] = hotTables(tables);
+  // These are the Regions beyond those that the bytes alone would fill. They come from small partitions and from
+  // splits by keys.
+  const extraRegions = Math.floor(sum(parts.map(({ regions, bytes }) => regions - bytes / regionBytes)));
+  const [hottestTable] = hotTables(tables);
   const unsized = tables.find(({ table, rows }) => rows.bytes > 0 && tableBytes(table) === undefined);
   return {
     given: [
-      ['extra_regions', value(extra, sources.plan)],
-      ['table_regions', value(Math.round(sum(tables.map(leastRegions))), sources.plan)],
+      ['extra_regions', givenValue(extraRegions, sources.plan)],
+      ['table_regions', givenValue(Math.round(sum(tables.map(minRegions))), sources.plan)],
       ['row_bytes', meanOverRows(tables, ({ row }) => row?.value)],
       ['indexed_row_bytes', meanOverRows(tables, indexedRowBytes)],
-      ['hot_share', value(hot?.share ?? 0, sources.plan)],
-      ...columnar(tables),
+      ['hot_share', givenValue(hottestTable?.share ?? 0, sources.plan)],
+      ...tiflashInputs(tables),
     ],
     assumptions: [
-      ...(hot === undefined
+      ...(hottestTable === undefined
         ? []
-        : [message(isClustered(hot.table) ? assumed.hotRegion : messages.hotRowId, { table: hot.name })]),
+        : [
+            message(isClustered(hottestTable.table) ? assumptionTexts.hotRegion : messages.hotRowId, {
+              table: hottestTable.name,
+            }),
+          ]),
       ...(unsized === undefined ? [] : [message(messages.unsized, { table: unsized.name })]),
     ],
   };
 }
 
 /** Returns the minimum number of Regions of a table: one for each partition, unless PD merges them. */
-function leastRegions({ table, rows }: SizedTable): number {
+function minRegions({ table, rows }: SizedTable): number {
   return Math.min(rows.regions, table.partitions?.value ?? 1);
 }
 
@@ -56,22 +62,29 @@ function meanOverRows(
     const bytes = bytesOf(table);
     return bytes === undefined ? [] : [{ rows: table.rows?.value.mid ?? 1, bytes }];
   });
-  const all = sum(sized.map(({ rows }) => rows));
-  if (all <= 0) return value({ low: 200, mid: 1000, high: 4000 }, sources.assumption);
-  return value(add(sized.map(({ rows, bytes }) => times(bytes, exactly(rows / all)))), sources.plan);
+  const totalRows = sum(sized.map(({ rows }) => rows));
+  if (totalRows <= 0) return givenValue({ low: 200, mid: 1000, high: 4000 }, sources.assumption);
+  return givenValue(
+    sumIntervals(sized.map(({ rows, bytes }) => times(bytes, exactly(rows / totalRows)))),
+    sources.plan,
+  );
 }
 
 /** Returns the inputs for TiFlash, which stores the rows but no indexes. */
-function columnar(tables: readonly SizedTable[]): Inputs['given'] {
-  const copied = tables.flatMap(({ table: { rows, row, tiflash }, rows: part }) => {
+function tiflashInputs(tables: readonly SizedTable[]): Inputs['given'] {
+  const replicatedTables = tables.flatMap(({ table: { rows, row, tiflash }, rows: rowsPart }) => {
     const bytes =
-      rows === undefined || row === undefined ? exactly(part.bytes) : times(rows.value, row.value);
+      rows === undefined || row === undefined ? exactly(rowsPart.bytes) : times(rows.value, row.value);
     return tiflash === undefined || tiflash.value === 0 ? [] : [{ bytes, replicas: tiflash.value }];
   });
-  const all = add(copied.map(({ bytes, replicas }) => times(bytes, exactly(replicas))));
-  const once = sum(copied.map(({ bytes }) => bytes.mid));
+  const allCopiesBytes = sumIntervals(
+    replicatedTables.map(({ bytes, replicas }) => times(bytes, exactly(replicas))),
+  );
+  const oneCopyBytes = sum(replicatedTables.map(({ bytes }) => bytes.mid));
   return [
-    ['tiflash_data', value(all, sources.plan)],
-    ...(once > 0 ? [['tiflash_replicas', value(all.mid / once, sources.plan)] as const] : []),
+    ['tiflash_data', givenValue(allCopiesBytes, sources.plan)],
+    ...(oneCopyBytes > 0
+      ? [['tiflash_replicas', givenValue(allCopiesBytes.mid / oneCopyBytes, sources.plan)] as const]
+      : []),
   ];
 }

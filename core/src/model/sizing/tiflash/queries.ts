@@ -5,7 +5,7 @@ import type { AnalyticQuery, Plan } from '../../../input/formats/plan/plan';
 import { sources } from '../assumptions';
 import type { End } from '../growing';
 
-/** Each key of `observed` with the resource that it measures. */
+/** The keys of the plan's `observed` section that measure TiFlash, each with the resource that it measures. */
 export const tiflashMeasures = [
   ['tiflashCpu', 'cpu'],
   ['tiflashDiskBandwidth', 'disk-bandwidth'],
@@ -29,35 +29,37 @@ export function hasTiflashQueries(plan: Plan | undefined): boolean {
 export function analyticOverrides(plan: Plan | undefined): Override[] {
   const queries = plan?.workload.analytics ?? [];
   if (queries.length === 0) return [];
-  const busy = (end: End) =>
-    queries.flatMap((one) =>
-      one.perHour ? `${one.perHour.value[end]} * ${cpuTimeOf(one, end)} / (1 h)` : [],
+  const averageTerms = (end: End) =>
+    queries.flatMap((query) =>
+      query.perHour ? `${query.perHour.value[end]} * ${cpuTimeOf(query, end)} / (1 h)` : [],
     );
-  const inTime = (end: End) =>
-    queries.flatMap((one) =>
-      one.within
-        ? `${one.atOnce?.value ?? 1} * ${cpuTimeOf(one, end)} / (${one.within.value.mid / 1000} s)`
+  const deadlineTerms = (end: End) =>
+    queries.flatMap((query) =>
+      query.within
+        ? `${query.atOnce?.value ?? 1} * ${cpuTimeOf(query, end)} / (${query.within.value.mid / 1000} s)`
         : [],
     );
   return [
-    ...formula('tiflash_query_cores', busy, (terms) => `(${terms.join(' + ')})`),
-    ...formula('tiflash_deadline_cores', inTime, (terms) => `max(${terms.join(', ')}, 0)`),
+    ...overrideFromTerms('tiflash_query_cores', averageTerms, (terms) => `(${terms.join(' + ')})`),
+    ...overrideFromTerms('tiflash_deadline_cores', deadlineTerms, (terms) => `max(${terms.join(', ')}, 0)`),
   ];
 }
 
-function formula(
+/** Returns an override of the formula `name`, whose expression joins the terms. Without terms, the list is empty. */
+function overrideFromTerms(
   name: string,
   termsAt: (end: End) => string[],
   join: (terms: string[]) => string,
 ): Override[] {
   if (termsAt('mid').length === 0) return [];
-  const at = (end: End) => `${join(termsAt(end))} * 1 cores`;
-  const [low, mid, high] = [at('low'), at('mid'), at('high')];
+  const expressionAt = (end: End) => `${join(termsAt(end))} * 1 cores`;
+  const [low, mid, high] = [expressionAt('low'), expressionAt('mid'), expressionAt('high')];
   return [{ name, expression: low === high ? mid : { low, mid, high }, source: sources.plan }];
 }
 
 /** Returns the CPU time of one query as an expression. */
 function cpuTimeOf({ cpuTime, rows, costPerQuery }: AnalyticQuery, end: End): string {
   if (cpuTime !== undefined) return `${cpuTime.value[end] / 1000} s`;
+  // The formulas give the scan time for a million rows.
   return `${(rows?.value[end] ?? 0) / 1e6} * ${costPerQuery?.value ?? 'typical'}_scan_time * scan_time_error`;
 }

@@ -5,56 +5,71 @@ import type { Component } from '../../results/resource';
 import { instancesOf } from '../components';
 import { coresOf } from '../core-pools';
 import { isDisaggregated } from '../subject';
-import { diskSpace, type Source, type Work, work, workOfParts } from '../work';
+import { diskSpaceOptions, type Work, type WorkSource, work, workOfParts } from '../work';
 import { tiflashMeasures } from './queries';
 
-/** Returns the works of the coupled nodes, or with S3 those of the Write Nodes and the Compute Nodes. */
-export function tiflashWorks(source: Source): Work[] {
+/**
+ * Returns TiFlash's works. If its data is in S3, Compute Nodes run the queries and Write Nodes apply the writes.
+ * Otherwise each node does both.
+ */
+export function tiflashWorks(source: WorkSource): Work[] {
   const { sheet, subject } = source;
   const { cluster, plan, tiflashCopies, observedOn } = subject;
   const isOnS3 = isDisaggregated(cluster);
   const [reader, writer]: [Component, Component] = isOnS3
     ? ['tiflash-compute', 'tiflash-write']
     : ['tiflash', 'tiflash'];
-  const nodes = instancesOf(observedOn?.cluster ?? cluster, reader);
-  const cores = sheet.value('tiflash_node_cores')?.mid ?? 1;
+  // The plan's observations were made before any change, so count the nodes of that earlier cluster (`observedOn`).
+  const readerNodes = instancesOf(observedOn?.cluster ?? cluster, reader);
+  const typicalCores = sheet.value('tiflash_node_cores')?.mid ?? 1;
   const copies = tiflashCopies || 1;
-  const measured = tiflashMeasures.flatMap(([key, resource]) => {
+  // An observed use is a share of each node's capacity. For the CPU, multiply it by the cores of all nodes. For other
+  // resources, give each node a capacity of 1, and multiply by the number of nodes.
+  const measuredWorks = tiflashMeasures.flatMap(([key, resource]) => {
     const use = plan?.observed[key]?.value;
     if (use === undefined) return [];
     return resource === 'cpu'
       ? work(source, reader, resource, use, {
-          usual: cores,
-          factor: sum(coresOf(nodes).map((own) => own ?? cores)),
+          typicalCapacity: typicalCores,
+          factor: sum(coresOf(readerNodes).map((nodeCores) => nodeCores ?? typicalCores)),
         })
-      : work(source, reader, resource, use, { usual: 1, factor: nodes.length });
+      : work(source, reader, resource, use, { typicalCapacity: 1, factor: readerNodes.length });
   });
-  const cpu = (component: Component, formula: string, rest: Partial<Work> = {}) =>
-    work(source, component, 'cpu', sheet.value(formula), { usual: cores, isUsualAssumed: true, ...rest });
+  const cpuWork = (component: Component, formula: string, options: Partial<Work> = {}) =>
+    work(source, component, 'cpu', sheet.value(formula), {
+      typicalCapacity: typicalCores,
+      isCapacityAssumed: true,
+      ...options,
+    });
   const isMeasured = plan?.observed.tiflashCpu !== undefined;
-  const queries = isMeasured ? [] : cpu(reader, 'tiflash_query_cores');
-  // The measured use of a coupled node includes its writes. Write Nodes have no copies in the fleet, so they share evenly.
+  const queries = isMeasured ? [] : cpuWork(reader, 'tiflash_query_cores');
+  // Without S3, the measured CPU use already includes the writes, so they add no work. With S3, the writes are
+  // divided evenly, because the capacity model places no copies on Write Nodes.
   const writes =
     isMeasured && !isOnS3
       ? []
-      : cpu(writer, 'tiflash_write_cores', { copied: tiflashCopies > 0 && !isOnS3 ? 1 : 0, copies });
-  const deadline = sheet.value('tiflash_deadline_cores');
+      : cpuWork(writer, 'tiflash_write_cores', {
+          shareByCopies: tiflashCopies > 0 && !isOnS3 ? 1 : 0,
+          copies,
+        });
+  // The cores that are needed only briefly, to finish queries within their deadline.
+  const deadlineCores = sheet.value('tiflash_deadline_cores');
   return [
-    // With S3, no disk has to hold the data.
+    // With S3, no disk has to hold the data, so there is no work for disk space.
     ...(isOnS3
       ? [...queries, ...writes]
       : [
           ...work(source, 'tiflash', 'disk-space', sheet.value('tiflash_storage'), {
             copies,
-            ...diskSpace(source, 'tiflash_node_disk'),
+            ...diskSpaceOptions(source, 'tiflash_node_disk'),
           }),
           ...workOfParts([...writes, ...queries], subject),
         ]),
-    ...measured,
-    ...cpu(reader, 'tiflash_deadline_cores', {
+    ...measuredWorks,
+    ...cpuWork(reader, 'tiflash_deadline_cores', {
       limit: 1,
       isDeadline: true,
-      amount: ({ end }) => deadline?.[end] ?? 0,
+      amount: ({ end }) => deadlineCores?.[end] ?? 0,
     }),
   ];
 }

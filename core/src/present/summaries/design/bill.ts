@@ -1,4 +1,7 @@
-/** Builds the lines of `design` about money: the costs besides machines, and when to buy the machines. */
+/**
+ * Builds the parts of a design's summary that go beyond its machines: the other costs, when to buy, and what TiFlash
+ * caches.
+ */
 
 import { type Format, formatIn, type Language, type Template, tr } from '../../../base/messages/message';
 import { joinList, punctuation } from '../../../base/messages/punctuation';
@@ -7,7 +10,7 @@ import type { Design, Purchase } from '../../../model/results/design-result';
 import type { BillLine } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 
-const services = {
+const serviceNames = {
   traffic: tr('Traffic'),
   s3: tr('S3'),
   backups: tr('Backups'),
@@ -28,20 +31,20 @@ const messages = {
   allCached: tr('The Compute Nodes can cache all of TiFlash’s data.'),
 };
 
-/** A formatted line of the bill that is not for machines. `range` is empty if the cost is certain. */
+/** The formatted monthly cost of one item of the bill that is not a machine. `range` is empty if the cost is certain. */
 export interface ServiceCost {
   readonly name: string;
   readonly range: string;
   readonly cost: string;
 }
 
-/** Returns the bill's lines for traffic, S3, backups and other services. */
+/** Returns the bill's items for traffic, S3, backups and other services. */
 export function serviceCosts({ bill }: Pick<Design, 'bill'>, format: Format): ServiceCost[] {
   return bill.flatMap(({ what, costPerMonth }) => {
     if (what !== 'traffic' && what !== 's3' && what !== 'backups' && what !== 'other') return [];
     const [low, high] = [printNumber(costPerMonth.low), printNumber(costPerMonth.high)];
     const range = low === high ? '' : format(messages.range, { low, high });
-    return [{ name: format(services[what]), range, cost: printNumber(costPerMonth.mid) }];
+    return [{ name: format(serviceNames[what]), range, cost: printNumber(costPerMonth.mid) }];
   });
 }
 
@@ -50,24 +53,30 @@ export function billNotes(design: Design, language: Language): string[] {
   return [...purchaseNotes(design, language), ...cacheNotes(design, language)];
 }
 
-function purchaseNotes({ purchases: [first, ...later] }: Design, language: Language): string[] {
-  if (first === undefined || later.length === 0) return [];
+/** Returns a sentence on what to buy in which month, or none if everything is bought at once. */
+function purchaseNotes(
+  { purchases: [firstPurchase, ...laterPurchases] }: Design,
+  language: Language,
+): string[] {
+  if (firstPurchase === undefined || laterPurchases.length === 0) return [];
   const format = formatIn(language);
-  const added = ({ nodes }: Purchase) =>
+  const addedNodesText = ({ nodes }: Purchase) =>
     joinList(
       nodes
-        .filter((one) => one.added > 0)
+        .filter((group) => group.added > 0)
         .map(({ component, added: count }) =>
           format(messages.nodes, { count, name: componentNames[component] }),
         ),
       language,
     );
-  const nodes = added(first);
-  const now = nodes === '' ? messages.nothingNow : messages.now;
-  const steps = later.map((one) => format(messages.step, { nodes: added(one), month: one.month }));
+  const nodes = addedNodesText(firstPurchase);
+  const nowTemplate = nodes === '' ? messages.nothingNow : messages.now;
+  const steps = laterPurchases.map((purchase) =>
+    format(messages.step, { nodes: addedNodesText(purchase), month: purchase.month }),
+  );
   return [
     format(messages.later, {
-      now: format(now, { nodes }),
+      now: format(nowTemplate, { nodes }),
       steps: steps.join(punctuation(language).semicolon),
     }),
   ];
@@ -76,6 +85,6 @@ function purchaseNotes({ purchases: [first, ...later] }: Design, language: Langu
 function cacheNotes({ computeCache }: Design, language: Language): string[] {
   if (computeCache === undefined) return [];
   const { share, hotShare } = computeCache;
-  const words = share >= 1 ? messages.allCached : hotShare === null ? messages.cache : messages.hotCache;
-  return [formatIn(language)(words, { share: printShare(share), hot: printShare(hotShare ?? 0) })];
+  const template = share >= 1 ? messages.allCached : hotShare === null ? messages.cache : messages.hotCache;
+  return [formatIn(language)(template, { share: printShare(share), hot: printShare(hotShare ?? 0) })];
 }

@@ -1,21 +1,22 @@
-/** Determines whether the repair in a simulation is blocked, and why. */
+/** Determines whether the repair in a simulation is blocked, and why. The repair is PD's rebuilding of missing copies. */
 
 import { type Template, tr } from '../../../base/messages/message';
 import type { SimulateResult } from '../../../model/results/results';
-import type { Block } from '../blocked-repair';
+import type { RepairObstacle } from '../blocked-repair';
 
+/** `block` is the kind of obstacle, which selects the short phrase in a summary. `why` explains it. */
 interface Reason {
-  readonly block: Block;
+  readonly block: RepairObstacle;
   readonly why: Template;
 }
 
 const noMatch: Reason = { block: 'waits', why: tr('no other store matches the placement rules') };
 const noPd: Reason = { block: 'impossible', why: tr('PD has no majority') };
 const noQuorum: Reason = { block: 'impossible', why: tr('PD cannot repair a Region without a quorum') };
-const other: Reason = { block: 'waits', why: tr('PD finds no store for the copies') };
+const unknownReason: Reason = { block: 'waits', why: tr('PD finds no store for the copies') };
 
-/** The block and its explanation for each value of `repair.blockedBy[].reason`. */
-const reasons: Readonly<Record<string, Reason>> = {
+/** The reasons, by the code with which the simulation reports them. */
+const reasonsByCode: Readonly<Record<string, Reason>> = {
   'isolation-level': { block: 'waits', why: tr('isolation-level allows no other place for the copies') },
   'too-few-stores': { block: 'waits', why: tr('no store is left for the missing copies') },
   'low-space': { block: 'no-room', why: tr('the disks that are left are too full') },
@@ -28,15 +29,21 @@ const reasons: Readonly<Record<string, Reason>> = {
 };
 
 /** Returns the fraction of the Regions that are unavailable at the end. */
-export function withoutQuorum({ unavailable }: SimulateResult): number {
+export function shareWithoutQuorumAtEnd({ unavailable }: SimulateResult): number {
   return unavailable.at(-1)?.share ?? 0;
 }
 
 /** Returns why some copies stay missing. Returns undefined if PD rebuilds all of them, or may still do so. */
 export function repairBlock(result: SimulateResult): (Reason & { isOfTiflash?: boolean }) | undefined {
   const { repair, healsMs } = result;
+  // There is no repair if PD has lost its majority. That is an obstacle only if the failure never ends.
   if (repair === null) return healsMs === undefined ? noPd : undefined;
-  if (withoutQuorum(result) > 0) return noQuorum;
-  const [first] = repair.blockedBy;
-  return first && { ...(reasons[first.reason] ?? other), isOfTiflash: first.tiflash === true };
+  if (shareWithoutQuorumAtEnd(result) > 0) return noQuorum;
+  const [firstObstacle] = repair.blockedBy;
+  return (
+    firstObstacle && {
+      ...(reasonsByCode[firstObstacle.reason] ?? unknownReason),
+      isOfTiflash: firstObstacle.tiflash === true,
+    }
+  );
 }

@@ -15,19 +15,19 @@ const messages = {
   noBucket: tr('no node reaches S3'),
   unknown: tr('unknown'),
   unplaced: tr('the location of its nodes is unknown'),
-  whole: tr('not affected'),
+  notAffected: tr('not affected'),
   some: tr('{left} of {count} left'),
   ofKind: tr('{left} of {count} {nodes} left'),
 };
 
 /** The plural name of each kind of TiFlash node. */
-export const tiflashNodes: Readonly<Record<Exclude<SimulatedStore['role'], 'tikv'>, Template>> = {
+export const tiflashNodeNames: Readonly<Record<Exclude<SimulatedStore['role'], 'tikv'>, Template>> = {
   tiflash: tr('TiFlash'),
   'tiflash-write': tr('Write Nodes'),
   'tiflash-compute': tr('Compute Nodes'),
 };
 
-/** Returns TiFlash's state at the time when most of its nodes are down. Returns undefined without TiFlash. */
+/** Returns TiFlash's state at the moment with the fewest running nodes. Returns undefined if the cluster has no TiFlash. */
 export function tiflashValue(result: SimulateResult, language: Language): Value | undefined {
   const format = formatIn(language);
   const { stores, absences } = result;
@@ -35,31 +35,37 @@ export function tiflashValue(result: SimulateResult, language: Language): Value 
     role === 'tikv' ? [] : { role, address, before },
   );
   if (nodes.length === 0) return undefined;
-  const own = absences.filter(({ id }) => nodes.some(({ address }) => address === id));
-  const leftAt = (tMs: number) => {
-    const failed = idsIn(own, 'failed', tMs);
+  // An absence is a period in which a node, or the S3 bucket, is out of service.
+  const tiflashAbsences = absences.filter(({ id }) => nodes.some(({ address }) => address === id));
+  // `before` is a store's state before the simulation.
+  const runningAt = (tMs: number) => {
+    const failed = idsIn(tiflashAbsences, 'failed', tMs);
     return nodes.filter(({ address, before }) => !failed.has(address) && isRunning(before.state));
   };
-  const left = own
-    .map(({ fromMs }) => leftAt(fromMs))
-    .reduce((fewest, some) => (some.length < fewest.length ? some : fewest), leftAt(0));
-  const kinds = [...groupBy(nodes, ({ role }) => role)].map(([role, all]) => ({
-    nodes: format(tiflashNodes[role]),
-    left: all.filter((node) => left.includes(node)).length,
-    count: all.length,
+  const fewestRunning = tiflashAbsences
+    .map(({ fromMs }) => runningAt(fromMs))
+    .reduce((fewest, running) => (running.length < fewest.length ? running : fewest), runningAt(0));
+  const countsByKind = [...groupBy(nodes, ({ role }) => role)].map(([role, nodesOfRole]) => ({
+    nodes: format(tiflashNodeNames[role]),
+    left: nodesOfRole.filter((node) => fewestRunning.includes(node)).length,
+    count: nodesOfRole.length,
   }));
-  const note = kinds.map((kind) => format(messages.ofKind, kind)).join(punctuation(language).semicolon);
+  const note = countsByKind
+    .map((kind) => format(messages.ofKind, kind))
+    .join(punctuation(language).semicolon);
   const status = markOf(result, 'tiflash');
   if (absences.some(({ id }) => id === bucketPath))
     return { text: format(messages.fails), status, note: format(messages.noBucket) };
   if (status === 'warning') return { text: format(messages.fails), status, note };
+  // `perhapsFailed` lists the nodes whose location is unknown, so that they may be in the failed domain.
   if (nodes.some(({ address }) => result.perhapsFailed.includes(address)))
     return { text: format(messages.unknown), status, note: format(messages.unplaced) };
-  if (left.length === nodes.length) return { text: format(messages.whole) };
-  const text = format(messages.some, { left: left.length, count: nodes.length });
-  return { text, note: kinds.length > 1 ? note : undefined };
+  if (fewestRunning.length === nodes.length) return { text: format(messages.notAffected) };
+  const text = format(messages.some, { left: fewestRunning.length, count: nodes.length });
+  return { text, note: countsByKind.length > 1 ? note : undefined };
 }
 
+/** Returns true for a store that runs. In PD's terms, an `Offline` store still runs while its data is moved away. */
 function isRunning(state: SimulatedStore['before']['state']): boolean {
   return state === 'Up' || state === 'Offline';
 }

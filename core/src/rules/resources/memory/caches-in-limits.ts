@@ -6,28 +6,35 @@ import { related } from '../../messages';
 import type { Violation } from '../../rule';
 import { scalarSetting } from '../../settings';
 import { divideMemoryFix } from './divide-memory';
-import { cacheKey, usualCacheShare } from './settings';
+import { cacheKey, defaultCacheShareOf } from './settings';
 import { memoryShortages } from './shortages';
 
-/** Yields each configured block cache that is too large for its process or Pod, as a violation without a template. */
-export function* cachesInLimits(cluster: Cluster, context: RuleContext) {
+/**
+ * Yields a violation for each configured block cache that is too large for the memory limit of its process or Pod.
+ * `share` is the cache as a fraction of that limit. The caller adds the message's template.
+ */
+export function* oversizedCaches(cluster: Cluster, context: RuleContext) {
   for (const shortages of memoryShortages(cluster, context.plan, 'cache-in-limit')) {
-    const [{ taker, bytes, ofBytes }] = shortages;
-    const [at, limit] = [
-      scalarSetting(cluster, taker.instance, cacheKey),
-      taker.instance.resources.memoryBytes,
+    // A group has the shortages that one setting causes, the worst first. `mainConsumer` is the process with the cache.
+    const [{ mainConsumer, bytes: cacheBytes, availableBytes: limitBytes }] = shortages;
+    const [cacheSetting, limit] = [
+      scalarSetting(cluster, mainConsumer.instance, cacheKey),
+      mainConsumer.instance.resources.memoryBytes,
     ];
-    if (at === undefined || limit?.at === undefined) continue;
-    const [share, usual] = [bytes / ofBytes, usualCacheShare(cluster, taker.instance)];
+    if (cacheSetting === undefined || limit?.at === undefined) continue;
+    const [share, defaultShare] = [
+      cacheBytes / limitBytes,
+      defaultCacheShareOf(cluster, mainConsumer.instance),
+    ];
     const violation: Omit<Violation, 'template'> = {
-      at,
+      at: cacheSetting,
       severity: share < 1 ? 'warning' : 'error',
       args: {
-        cache: at.text,
-        limit: printBytes(ofBytes, 'binary'),
+        cache: cacheSetting.text,
+        limit: printBytes(limitBytes, 'binary'),
         share: Math.round(share * 100),
-        wanted: printBytes(Math.round(ofBytes * usual), 'binary'),
-        usual: Math.round(usual * 100),
+        wanted: printBytes(Math.round(limitBytes * defaultShare), 'binary'),
+        usual: Math.round(defaultShare * 100),
       },
       related: [related(limit.at, tr('The memory limit.'))],
       fixes: divideMemoryFix(cluster, context, shortages),

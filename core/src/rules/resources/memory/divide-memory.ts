@@ -1,6 +1,6 @@
 /** Builds the quick fix that divides the memory of machines and Pods among their processes. */
 
-import { usualHorizon } from '../../../answers/size/count-nodes';
+import { defaultHorizon } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
 import { atLeast } from '../../../base/facts/versions';
 import type { Edit, Fix } from '../../../base/findings/finding';
@@ -8,7 +8,7 @@ import { tr } from '../../../base/messages/message';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { configContextOf } from '../../../input/config/maps';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
-import { levelOut } from '../../../model/capacity/level-out';
+import { divideToEqualFill } from '../../../model/capacity/level-out';
 import { describeCluster } from '../../../model/description/describe';
 import { defaultCacheShare, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
 import {
@@ -20,9 +20,9 @@ import {
 import type { RuleContext } from '../../context';
 import { deferredFix } from '../../messages';
 import { scalarSetting } from '../../settings';
-import { cacheKey, limitKeys, usageLimitKey, usualCacheShare } from './settings';
+import { cacheKey, defaultCacheShareOf, limitKeys, usageLimitKey } from './settings';
 import type { MemoryShortage } from './shortages';
-import { type NewSize, processLimit, writeSizes } from './write-sizes';
+import { type NewSize, processLimitKey, writeSizes } from './write-sizes';
 
 const titles = {
   shared: tr('Share the memory out among the processes'),
@@ -30,21 +30,27 @@ const titles = {
 };
 
 /**
- * The fractions of a machine to try for all its processes. The first is one process's default; small machines need
- * others.
+ * The fractions of a machine's memory that the fix tries, in this order, to give to all processes together. The first
+ * is the default limit of a single process. The later fractions are needed for small machines.
  */
 const machineShares = [0.8, 0.9, 0.65, 0.5];
 
 /** The default memory limit of a process, as a fraction of the memory that it sees. */
-const usualShares = { tikv: 0.75, others: 0.8 };
+const defaultLimitShares = { tikv: 0.75, others: 0.8 };
 
-/** With `partitioned-raft-kv`, TiKV's limit also depends on its write buffers, which take this fraction of its memory. */
+/**
+ * With the engine `partitioned-raft-kv`, TiKV's memory also depends on its write buffers. These are the key that
+ * limits the buffers, and the fraction of the memory that the fix gives them.
+ */
 const [buffersKey, buffersShare] = ['rocksdb.write-buffer-limit', 0.2];
 
 /** The smallest size that the fix writes. A smaller cache or limit would fit the budget, but would not work. */
-const leastBytes = 256 * 2 ** 20;
+const minSizeBytes = 256 * 2 ** 20;
 
-/** Returns a fix that lowers caches and limits. It has no edits unless they mend these budgets and worsen no other. */
+/**
+ * Returns a fix that lowers caches and limits. Its edits are computed on demand. The fix has edits only if they
+ * remove these shortages and make no other budget worse.
+ */
 export function divideMemoryFix(
   cluster: Cluster,
   { plan, tryEdits }: RuleContext,
@@ -53,75 +59,109 @@ export function divideMemoryFix(
   if (tryEdits === undefined) return [];
   const isShared = shortages.some(({ budget }) => budget.processes.length > 1);
   const makeEdits = (): readonly Edit[] => {
-    const [{ typed }] = shortages;
-    // A shared setting must fit all machines that use it, including those that another finding reports.
-    const readsLine = (instance: Instance) =>
-      typed !== undefined && scalarSetting(cluster, instance, cacheKey) === typed;
-    const sharing = idleMemoryBudgets(cluster, plan).filter(
-      ({ excesses, instances }) => excesses.length > 0 && instances.some(readsLine),
+    const [{ settingAt }] = shortages;
+    // `settingAt` is the place of the setting that causes the first shortage. If it is a cache setting that several
+    // machines share, the fix covers all of them that exceed their memory, even those that another finding reports.
+    const usesCacheSetting = (instance: Instance) =>
+      settingAt !== undefined && scalarSetting(cluster, instance, cacheKey) === settingAt;
+    const budgetsWithSetting = idleMemoryBudgets(cluster, plan).filter(
+      ({ excesses, instances }) => excesses.length > 0 && instances.some(usesCacheSetting),
     );
-    const scopes = new Set([...shortages.map(({ budget }) => budget), ...sharing].map(({ scope }) => scope));
-    const before = memoryBudgetsOf(describeCluster(cluster, plan), usualHorizon);
-    const statuses = new Map(before.map(({ scope, status }) => [scope, status]));
-    // If a machine's memory is unknown, only the limits of its processes can be judged.
-    const holds = ({ scope, status, totalBytes, excesses }: MemoryBudget) =>
+    // A scope is the name of the machine or Pod that a budget is for.
+    const scopesToFix = new Set(
+      [...shortages.map(({ budget }) => budget), ...budgetsWithSetting].map(({ scope }) => scope),
+    );
+    const budgetsBefore = memoryBudgetsOf(describeCluster(cluster, plan), defaultHorizon);
+    const statusesBefore = new Map(budgetsBefore.map(({ scope, status }) => [scope, status]));
+    // A budget that the fix changes must become `ok`, or at least have no excess if the machine's memory is unknown.
+    // Any other budget must become `ok` or keep its status.
+    const isAcceptable = ({ scope, status, totalBytes, excesses }: MemoryBudget) =>
       status === 'ok' ||
-      (scopes.has(scope) ? totalBytes === null && excesses.length === 0 : status === statuses.get(scope));
+      (scopesToFix.has(scope)
+        ? totalBytes === null && excesses.length === 0
+        : status === statusesBefore.get(scope));
     for (const share of machineShares) {
-      const sizes = before.flatMap((budget) =>
-        scopes.has(budget.scope) ? sizesOn(cluster, budget, share) : [],
+      const sizes = budgetsBefore.flatMap((budget) =>
+        scopesToFix.has(budget.scope) ? sizesForMachine(cluster, budget, share) : [],
       );
-      const edits = sizes.some(({ bytes }) => bytes < leastBytes) ? [] : writeSizes(cluster, sizes);
-      const after = edits.length === 0 ? undefined : tryEdits(edits);
-      if (after !== undefined && memoryBudgetsOf(after, usualHorizon).every(holds)) return edits;
+      const edits = sizes.some(({ bytes }) => bytes < minSizeBytes) ? [] : writeSizes(cluster, sizes);
+      const editedCluster = edits.length === 0 ? undefined : tryEdits(edits);
+      if (editedCluster !== undefined && memoryBudgetsOf(editedCluster, defaultHorizon).every(isAcceptable))
+        return edits;
     }
     return [];
   };
   return [deferredFix(isShared ? titles.shared : titles.alone, makeEdits)];
 }
 
-/** Divides the memory left by unlimited processes equally among the limited ones. No process's limit is raised. */
-function sizesOn(
+/**
+ * Returns the new sizes for one machine, of whose memory the processes may use the fraction `share`. Processes
+ * without a limit and those of other clusters (`tenants`) keep their memory. The remaining memory is divided equally
+ * among the processes with a limit, but no limit is raised.
+ */
+function sizesForMachine(
   cluster: Cluster,
   { totalBytes, processes, tenants }: MemoryBudget,
   share: number,
 ): NewSize[] {
-  const limited = processes.filter(({ needs }) => needs.limitFormula !== undefined);
-  const others = sum(processes.map(({ needs }) => (needs.limitFormula === undefined ? needs.bytes : 0)));
-  const room = share * (totalBytes ?? Number.POSITIVE_INFINITY) - others - (tenants?.memoryLimitBytes ?? 0);
-  const takers = limited.map(({ instance, needs }) => {
-    const seen = instance.resources.memoryBytes?.value ?? totalBytes ?? Number.POSITIVE_INFINITY;
-    const usual = Math.min(share, usualShares[instance.role === 'tikv' ? 'tikv' : 'others']) * seen;
-    return { count: 1, weight: 1, held: 0, least: 0, most: Math.min(needs.limitBytes ?? usual, usual) };
+  const limitedProcesses = processes.filter(({ needs }) => needs.limitFormula !== undefined);
+  const unlimitedBytes = sum(
+    processes.map(({ needs }) => (needs.limitFormula === undefined ? needs.bytes : 0)),
+  );
+  const bytesToDivide =
+    share * (totalBytes ?? Number.POSITIVE_INFINITY) - unlimitedBytes - (tenants?.memoryLimitBytes ?? 0);
+  const claims = limitedProcesses.map(({ instance, needs }) => {
+    const visibleBytes = instance.resources.memoryBytes?.value ?? totalBytes ?? Number.POSITIVE_INFINITY;
+    const defaultLimit =
+      Math.min(share, defaultLimitShares[instance.role === 'tikv' ? 'tikv' : 'others']) * visibleBytes;
+    return {
+      count: 1,
+      weight: 1,
+      held: 0,
+      least: 0,
+      most: Math.min(needs.limitBytes ?? defaultLimit, defaultLimit),
+    };
   });
-  const parts = levelOut(takers, Math.max(0, Math.min(room, sum(takers.map(({ most }) => most)))));
-  return limited.flatMap((taker, at) => sizesOf(cluster, taker, parts[at] ?? 0));
+  // `divideToEqualFill` gives each claim an equal part, up to its `most`.
+  const parts = divideToEqualFill(
+    claims,
+    Math.max(0, Math.min(bytesToDivide, sum(claims.map(({ most }) => most)))),
+  );
+  return limitedProcesses.flatMap((budgeted, index) => sizesForProcess(cluster, budgeted, parts[index] ?? 0));
 }
 
-/** Returns the settings that keep a process within `bytes`. */
-function sizesOf(cluster: Cluster, taker: BudgetedProcess, bytes: number): NewSize[] {
-  const { instance, needs } = taker;
-  const lower = (key: string, to: number, from = needs.limitBytes ?? Number.POSITIVE_INFINITY) =>
-    to < from - 1 ? [{ instance, key, bytes: to }] : [];
+/** Returns the settings that keep a process within `bytes`. A setting that is already low enough is omitted. */
+function sizesForProcess(cluster: Cluster, budgeted: BudgetedProcess, bytes: number): NewSize[] {
+  const { instance, needs } = budgeted;
+  const loweredSize = (
+    key: string,
+    newBytes: number,
+    currentBytes = needs.limitBytes ?? Number.POSITIVE_INFINITY,
+  ) => (newBytes < currentBytes - 1 ? [{ instance, key, bytes: newBytes }] : []);
   if (instance.role === 'tikv') {
-    const cacheShare = usualCacheShare(cluster, instance);
+    const cacheShare = defaultCacheShareOf(cluster, instance);
     const isPartitioned = cacheShare === partitionedShare;
-    const memory = bytes / usualShares.tikv;
+    // This is the memory with which TiKV's default limit would be `bytes`.
+    const impliedMemory = bytes / defaultLimitShares.tikv;
     const cache = Math.min(
-      defaultCacheShare() * memory,
-      cacheShare * (instance.resources.memoryBytes?.value ?? memory),
+      defaultCacheShare() * impliedMemory,
+      cacheShare * (instance.resources.memoryBytes?.value ?? impliedMemory),
     );
     return [
-      ...lower(cacheKey, cache, cacheBytesOf(taker) || Number.POSITIVE_INFINITY),
-      ...(scalarSetting(cluster, instance, usageLimitKey) ? lower(usageLimitKey, bytes) : []),
+      ...loweredSize(cacheKey, cache, cacheBytesOf(budgeted) || Number.POSITIVE_INFINITY),
+      ...(scalarSetting(cluster, instance, usageLimitKey) ? loweredSize(usageLimitKey, bytes) : []),
       ...(isPartitioned
-        ? lower(buffersKey, buffersShare * memory, needs.sheet.value('tikv_memtables')?.mid)
+        ? loweredSize(buffersKey, buffersShare * impliedMemory, needs.sheet.value('tikv_memtables')?.mid)
         : []),
     ];
   }
-  // Since v6.5, TiDB's own limit is set by SQL. A file can only limit the memory that the process sees.
+  // Since v6.5, limit the memory that TiDB sees instead of writing TiDB's own limit. That limit is set by SQL, and
+  // defaults to a fraction of the memory that TiDB sees.
   if (instance.role === 'tidb' && atLeast(configContextOf(cluster, 'tidb').version, 'v6.5.0'))
-    return lower(processLimit, bytes).map((size) => ({ ...size, bytes: bytes / usualShares.others }));
+    return loweredSize(processLimitKey, bytes).map((size) => ({
+      ...size,
+      bytes: bytes / defaultLimitShares.others,
+    }));
   const key = limitKeys[instance.role];
-  return key === undefined ? [] : lower(key, bytes);
+  return key === undefined ? [] : loweredSize(key, bytes);
 }

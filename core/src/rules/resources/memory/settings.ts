@@ -6,13 +6,15 @@ import { sharedConfig } from '../../../input/config/component-maps';
 import { engineIn, isPartitionedEngine } from '../../../input/config/storage-engine';
 import { defaultCacheShare } from '../../../model/sizing/memory/cache-bytes';
 
-/** A size in bytes below which none of the servers can start. */
-export const memoryLeast = 64 * 2 ** 20;
+/** The memory in bytes below which none of the servers can start. */
+export const minServerMemoryBytes = 64 * 2 ** 20;
 
+/** TiKV's key for the size of its block cache. */
 export const cacheKey = 'storage.block-cache.capacity';
+/** TiKV's key for the limit of all its memory. */
 export const usageLimitKey = 'memory-usage-limit';
 
-/** The key with which each role limits its own memory. TiDB reads its key only before v6.5. */
+/** The setting with which each role limits its own memory. TiDB reads this setting only in versions before v6.5. */
 export const limitKeys: Partial<Record<Role, string>> = {
   tikv: usageLimitKey,
   tidb: 'performance.server-memory-quota',
@@ -20,7 +22,7 @@ export const limitKeys: Partial<Record<Role, string>> = {
 };
 
 /** Returns the fraction of its memory that a store uses for the block cache by default, which depends on the engine. */
-export function usualCacheShare(cluster: Cluster, { config }: Pick<Instance, 'config'>): number {
+export function defaultCacheShareOf(cluster: Cluster, { config }: Pick<Instance, 'config'>): number {
   const engine = engineIn(asMap(config)) ?? engineIn(sharedConfig(cluster, 'tikv'));
   return defaultCacheShare(isPartitionedEngine(engine));
 }

@@ -1,4 +1,7 @@
-/** Turns the excesses of the memory budgets into shortages, each with the setting that causes it. */
+/**
+ * Finds the memory shortages of a cluster. A shortage is an excess of a memory budget (`bytes` do not fit into the
+ * available memory), together with the process and the setting that cause it.
+ */
 
 import { groupBy } from '../../../base/collections/maps';
 import type { Place } from '../../../base/text/tree/node';
@@ -15,7 +18,7 @@ import {
 } from '../../../model/sizing/memory/machines';
 import { blobCacheKey, inMemoryKey } from '../../../model/sizing/memory/settings';
 import { scalarSetting } from '../../settings';
-import { cacheKey, limitKeys, memoryLeast, usageLimitKey } from './settings';
+import { cacheKey, limitKeys, minServerMemoryBytes, usageLimitKey } from './settings';
 
 /** What is too large: a block cache for its process's limit, all caches for their machine, or the processes together. */
 type Topic = 'cache-in-limit' | 'caches' | 'processes';
@@ -23,40 +26,55 @@ type Topic = 'cache-in-limit' | 'caches' | 'processes';
 export interface MemoryShortage extends BudgetExcess {
   readonly topic: Topic;
   /** The process that uses the most memory, or that exceeds its own limit. */
-  readonly taker: BudgetedProcess;
+  readonly mainConsumer: BudgetedProcess;
   /** The place of the setting that determines that process's memory. Undefined if defaults determine it. */
-  readonly typed: Place | undefined;
+  readonly settingAt: Place | undefined;
 }
 
 /** Returns the shortages of one topic, grouped by the setting that causes them. Each group starts with its worst. */
 export function memoryShortages(cluster: Cluster, plan: Plan | undefined, topic: Topic) {
-  const isKnown = cluster.instances.some(({ resources }) => resources.memoryBytes !== undefined);
-  const own = (isKnown ? idleMemoryBudgets(cluster, plan) : [])
+  const isAnyMemoryKnown = cluster.instances.some(({ resources }) => resources.memoryBytes !== undefined);
+  const shortages = (isAnyMemoryKnown ? idleMemoryBudgets(cluster, plan) : [])
     .flatMap((budget) => budget.excesses.map((excess) => shortageOf(cluster, budget, excess)))
-    .filter((one) => one.topic === topic && !(topic === 'processes' && hasOwnRule(cluster, one)));
-  return [...groupBy(own.sort(worstExcessFirst), ({ typed }) => typed).values()];
+    .filter((one) => one.topic === topic && !(topic === 'processes' && isReportedElsewhere(cluster, one)));
+  return [...groupBy(shortages.sort(worstExcessFirst), ({ settingAt: typed }) => typed).values()];
 }
 
+/**
+ * Finds the process and the setting behind an excess. `capped` is the process that exceeds its own memory limit, if
+ * one does.
+ */
 function shortageOf(cluster: Cluster, budget: MemoryBudget, excess: MemoryExcess): MemoryShortage {
-  const { cause, capped, ofBytes, cacheBytes } = excess;
+  const { cause, capped, availableBytes: ofBytes, cacheBytes } = excess;
   const bytesOf = (one: BudgetedProcess) =>
     cause === 'caches' ? cacheBytesOf(one) : (one.needs.limitBytes ?? one.needs.bytes);
-  const taker = capped ?? budget.processes.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
-  const isCap = capped !== undefined || (budget.processes.length === 1 && taker.capBytes === ofBytes);
-  const cache = scalarSetting(cluster, taker.instance, cacheKey);
-  return cause === 'processes' || (isCap && cache === undefined)
-    ? { topic: 'processes', budget, taker, typed: deciding(cluster, taker), ...excess }
-    : {
-        topic: isCap ? 'cache-in-limit' : 'caches',
+  const mainConsumer = capped ?? budget.processes.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
+  const exceedsProcessLimit =
+    capped !== undefined || (budget.processes.length === 1 && mainConsumer.capBytes === ofBytes);
+  const cacheSetting = scalarSetting(cluster, mainConsumer.instance, cacheKey);
+  return cause === 'processes' || (exceedsProcessLimit && cacheSetting === undefined)
+    ? {
+        topic: 'processes',
         budget,
-        taker,
-        typed: cache,
+        mainConsumer,
+        settingAt: decidingSettingAt(cluster, mainConsumer),
+        ...excess,
+      }
+    : {
+        topic: exceedsProcessLimit ? 'cache-in-limit' : 'caches',
+        budget,
+        mainConsumer,
+        settingAt: cacheSetting,
         ...excess,
         bytes: cacheBytes,
       };
 }
 
-function deciding(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Place | undefined {
+/**
+ * Returns the place of the first setting that determines the process's memory, or else of the limit of its process or
+ * Pod.
+ */
+function decidingSettingAt(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Place | undefined {
   const settings = [inMemoryKey, blobCacheKey, limitKeys[instance.role], cacheKey].map(
     (key) => key && scalarSetting(cluster, instance, key),
   );
@@ -64,9 +82,16 @@ function deciding(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Pl
 }
 
 /** Returns true if `k8s/resource-unit` (a tiny Pod) or `resources/usage-limit` (a rejected limit) reports the shortage. */
-function hasOwnRule(cluster: Cluster, { taker: { instance, needs }, ofBytes }: MemoryShortage): boolean {
-  if (cluster.kubernetes !== undefined && ofBytes < memoryLeast) return true;
-  const isAbove =
+function isReportedElsewhere(
+  cluster: Cluster,
+  { mainConsumer: { instance, needs }, availableBytes: ofBytes }: MemoryShortage,
+): boolean {
+  if (cluster.kubernetes !== undefined && ofBytes < minServerMemoryBytes) return true;
+  const isLimitAboveMemory =
     (needs.limitBytes ?? 0) > (instance.resources.memoryBytes?.value ?? Number.POSITIVE_INFINITY);
-  return isAbove && instance.role === 'tikv' && scalarSetting(cluster, instance, usageLimitKey) !== undefined;
+  return (
+    isLimitAboveMemory &&
+    instance.role === 'tikv' &&
+    scalarSetting(cluster, instance, usageLimitKey) !== undefined
+  );
 }

@@ -9,12 +9,19 @@ const messages = {
 };
 
 /** Names the machines or Pods that the first shortage's figures apply to, such as `10.0.1.3` or `9 machines`. */
-export function whereOf(shortages: readonly [MemoryShortage, ...MemoryShortage[]]): Message | string {
-  const [{ budget, taker, bytes, ofBytes }] = shortages;
+export function shortageScopeText(
+  shortages: readonly [MemoryShortage, ...MemoryShortage[]],
+): Message | string {
+  const [{ budget, mainConsumer, bytes, availableBytes }] = shortages;
+  // `scope` names the machine or Pod. `tenants` are the processes of other clusters on it.
   const { scope, tenants } = budget;
   const count = new Set(shortages.map((one) => one.budget)).size;
-  const all = taker.instance.host === undefined ? messages.pods : messages.machines;
-  const areEqual = shortages.every((one) => one.bytes === bytes && one.ofBytes === ofBytes);
-  const where = count === 1 ? scope : message(areEqual ? all : messages.worst, { scope, count });
+  // `mainConsumer` is the process that uses the most memory or exceeds its own limit. Without a host, it is a Pod.
+  const countTemplate = mainConsumer.instance.host === undefined ? messages.pods : messages.machines;
+  const haveSameFigures = shortages.every(
+    (one) => one.bytes === bytes && one.availableBytes === availableBytes,
+  );
+  const where =
+    count === 1 ? scope : message(haveSameFigures ? countTemplate : messages.worst, { scope, count });
   return tenants === undefined ? where : message(messages.tenants, { where });
 }

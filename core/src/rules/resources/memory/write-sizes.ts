@@ -8,19 +8,19 @@ import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
-import { tomlHostOf } from '../../../input/formats/operator/config/config';
+import { tomlSourceScalarOf } from '../../../input/formats/operator/config/config';
 import { setAllShared } from '../../set-shared';
 import { isTiUP } from '../../settings';
 
-/** A new size for a setting. `key` is a key of the instance's configuration, or `processLimit`. */
+/** A new size for a setting. `key` is a key of the instance's configuration, or `processLimitKey`. */
 export interface NewSize {
   readonly instance: Instance;
   readonly key: string;
   readonly bytes: number;
 }
 
-/** TiUP's `resource_control.memory_limit`. */
-export const processLimit = 'memory_limit';
+/** The pseudo-key for TiUP's `resource_control.memory_limit`, which is not in the configuration. */
+export const processLimitKey = 'memory_limit';
 
 type Sizes = readonly [NewSize, ...NewSize[]];
 
@@ -30,70 +30,84 @@ type Sizes = readonly [NewSize, ...NewSize[]];
  */
 export function writeSizes(cluster: Cluster, sizes: readonly NewSize[]): Edit[] {
   const root = asMap(cluster.root);
-  const inherited = sizes.filter(({ instance, key }) => key !== processLimit && !ownValue(instance, key));
-  const shared = [...groupBy(inherited, ({ instance, key }) => `${instance.role} ${key}`).values()].filter(
-    (same) => isTiUP(cluster) && root?.block.path === cluster.path && isForAll(cluster, same),
+  const inherited = sizes.filter(({ instance, key }) => key !== processLimitKey && !ownValue(instance, key));
+  const sharedGroups = [
+    ...groupBy(inherited, ({ instance, key }) => `${instance.role} ${key}`).values(),
+  ].filter(
+    (group) => isTiUP(cluster) && root?.block.path === cluster.path && isSameForAllInheritors(cluster, group),
   );
-  const written = new Set(shared.flat());
+  const sharedSizes = new Set(sharedGroups.flat());
   const edits: Edit[] = [];
-  const added: Record<string, Record<string, string | number>> = {};
-  for (const [size] of shared) {
+  const newSharedValues: Record<string, Record<string, string | number>> = {};
+  for (const [size] of sharedGroups) {
     const { instance, key } = size;
-    const old = asScalar(findPath(sharedConfig(cluster, instance.role), key)?.value);
-    if (old === undefined) added[instance.role] = { ...added[instance.role], [key]: textOf(size) };
-    else edits.push(...replaceScalar(old, textOf(size)));
+    const oldValue = asScalar(findPath(sharedConfig(cluster, instance.role), key)?.value);
+    if (oldValue === undefined)
+      newSharedValues[instance.role] = { ...newSharedValues[instance.role], [key]: textOf(size) };
+    else edits.push(...replaceScalar(oldValue, textOf(size)));
   }
-  const own = sizes.filter((size) => !written.has(size));
-  for (const same of groupBy(own, homeOf).values()) edits.push(...writeOwn(cluster, same));
-  return root === undefined ? edits : [...edits, ...setAllShared(root, added)];
+  const instanceSizes = sizes.filter((size) => !sharedSizes.has(size));
+  for (const group of groupBy(instanceSizes, targetNodeOf).values())
+    edits.push(...writeToInstance(cluster, group));
+  return root === undefined ? edits : [...edits, ...setAllShared(root, newSharedValues)];
 }
 
-function isForAll({ instances }: Cluster, same: Sizes): boolean {
-  const [first] = same;
-  const readers = instances.filter((one) => one.role === first.instance.role && !ownValue(one, first.key));
-  return readers.length === same.length && same.every((size) => textOf(size) === textOf(first));
+/** Returns true if all instances that inherit a key get the same new size. `sizes` are for one role and one key. */
+function isSameForAllInheritors({ instances }: Cluster, sizes: Sizes): boolean {
+  const [first] = sizes;
+  const inheritors = instances.filter((one) => one.role === first.instance.role && !ownValue(one, first.key));
+  return inheritors.length === sizes.length && sizes.every((size) => textOf(size) === textOf(first));
 }
 
-function mapOf({ node, config }: Instance, key: string) {
-  return asMap(key === processLimit ? find(asMap(node), 'resource_control')?.value : config);
+/** Returns the instance's map in which the key belongs. */
+function mapForKey({ node, config }: Instance, key: string) {
+  return asMap(key === processLimitKey ? find(asMap(node), 'resource_control')?.value : config);
 }
 
+/** Returns the value that the instance itself sets for the key, if it does not inherit it. */
 function ownValue(instance: Instance, key: string) {
-  return asScalar(findPath(mapOf(instance, key), key)?.value);
+  return asScalar(findPath(mapForKey(instance, key), key)?.value);
 }
 
 /** Returns the YAML node that holds a setting, or would hold it. The Pods of one set share that node. */
-function homeOf({ instance, key }: NewSize) {
-  return ownValue(instance, key) ?? mapOf(instance, key) ?? instance.node;
+function targetNodeOf({ instance, key }: NewSize) {
+  return ownValue(instance, key) ?? mapForKey(instance, key) ?? instance.node;
 }
 
 /** Returns the edits for one instance or set of Pods. If a key has several sizes, the smallest is written. */
-function writeOwn(cluster: Cluster, sizes: Sizes): readonly Edit[] {
+function writeToInstance(cluster: Cluster, sizes: Sizes): readonly Edit[] {
   const [{ instance, key }] = sizes;
-  const [map, old] = [mapOf(instance, key), ownValue(instance, key)];
+  const [map, oldValue] = [mapForKey(instance, key), ownValue(instance, key)];
+  // The sizes are sorted from large to small, and the last entry of a key wins.
   const values = Object.fromEntries(
     [...sizes].sort((a, b) => b.bytes - a.bytes).map((size) => [size.key, textOf(size)]),
   );
   if (map === undefined) {
-    const node = isTiUP(cluster) ? asMap(instance.node) : undefined;
-    return node ? setPath(node, [key === processLimit ? 'resource_control' : 'config'], values) : [];
+    const instanceMap = isTiUP(cluster) ? asMap(instance.node) : undefined;
+    return instanceMap
+      ? setPath(instanceMap, [key === processLimitKey ? 'resource_control' : 'config'], values)
+      : [];
   }
-  const toml = tomlHostOf(map);
+  const embeddedToml = tomlSourceScalarOf(map);
   return Object.entries(values).flatMap(([path, value]) => {
-    if (toml !== undefined) return setTomlValue(toml, path.split('.'), value);
-    if (old !== undefined) return replaceScalar(old, value);
-    // In a manifest's map, a dot does not separate sections.
+    if (embeddedToml !== undefined) return setTomlValue(embeddedToml, path.split('.'), value);
+    if (oldValue !== undefined) return replaceScalar(oldValue, value);
+    // Write a dotted key for TiUP, but nested maps in a manifest, where a dot does not separate sections.
     return isTiUP(cluster) ? insertKey(map, path, value) : setPath(map, path.split('.'), value);
   });
 }
 
 const [mib, gib] = [2 ** 20, 2 ** 30];
 
-/** Rounds a size down and formats it for its reader: `16G` for systemd, `16GiB` for TiKV, and bytes for the others. */
+/**
+ * Rounds a size down, and formats it for the program that reads it: `16G` for systemd, `16GiB` for TiKV, and bytes
+ * for the other components.
+ */
 function textOf({ instance, key, bytes }: NewSize): string | number {
   const step = bytes >= 8 * gib ? gib : 64 * mib;
-  const whole = Math.floor((bytes + 1) / step) * step;
-  const [amount, unit] = whole % gib === 0 ? [whole / gib, 'G'] : [whole / mib, 'M'];
-  if (key === processLimit) return `${amount}${unit}`;
-  return instance.role === 'tikv' ? `${amount}${unit}iB` : whole;
+  // One byte is added so that a floating-point error does not cost a whole step.
+  const roundedBytes = Math.floor((bytes + 1) / step) * step;
+  const [amount, unit] = roundedBytes % gib === 0 ? [roundedBytes / gib, 'G'] : [roundedBytes / mib, 'M'];
+  if (key === processLimitKey) return `${amount}${unit}`;
+  return instance.role === 'tikv' ? `${amount}${unit}iB` : roundedBytes;
 }

@@ -6,9 +6,9 @@ import type { Store } from '../../../engines/placement/model/store';
 import { labelValue } from '../../../engines/placement/store/label';
 
 /**
- * Takes the Region with the most voters on the `failed` stores, and moves more voters there until `isDone`. Each
- * voter moves to the store with the most equal labels, so that the Region keeps its rules. Returns undefined if there
- * are too few stores.
+ * Takes the Region with the fewest voters outside the `failed` stores, and moves voters onto these stores until
+ * `isDone`. Each voter moves to the store that shares the most labels with its old one, so that the Region still
+ * meets its placement rules. Returns undefined if there are too few failed stores.
  */
 export function rareRegion(
   view: ClusterView,
@@ -16,28 +16,33 @@ export function rareRegion(
   failed: readonly Store[],
   isDone: (region: Region) => boolean,
 ): Region | undefined {
-  const ids = new Set(failed.map(({ id }) => id));
-  const elsewhere = ({ peers }: Region) => peers.filter((peer) => !isLearner(peer) && !ids.has(peer.storeId));
-  let region = best(regions, (one) => -elsewhere(one).length);
+  const failedIds = new Set(failed.map(({ id }) => id));
+  const survivingVoters = ({ peers }: Region) =>
+    peers.filter((peer) => !isLearner(peer) && !failedIds.has(peer.storeId));
+  let region = best(regions, (candidate) => -survivingVoters(candidate).length);
   while (region !== undefined && !isDone(region)) {
-    const { peers: before } = region;
-    const free = failed.filter(({ id }) => before.every(({ storeId }) => storeId !== id));
-    const moves = elsewhere(region).flatMap((peer) => free.map((store) => ({ peer, store })));
-    const move = best(moves, ({ peer, store }) => equalLabels(view.store(peer.storeId), store));
+    const { peers: oldPeers } = region;
+    const storesWithoutPeer = failed.filter(({ id }) => oldPeers.every(({ storeId }) => storeId !== id));
+    const moves = survivingVoters(region).flatMap((peer) =>
+      storesWithoutPeer.map((store) => ({ peer, store })),
+    );
+    const move = best(moves, ({ peer, store }) => sharedLabelCount(view.store(peer.storeId), store));
     if (move === undefined) return undefined;
-    const moved: Peer = { ...move.peer, storeId: move.store.id };
-    const peers = before.map((peer) => (peer === move.peer ? moved : peer));
-    region = { ...region, peers, leader: region.leader?.id === moved.id ? moved : region.leader };
+    const movedPeer: Peer = { ...move.peer, storeId: move.store.id };
+    const peers = oldPeers.map((peer) => (peer === move.peer ? movedPeer : peer));
+    region = { ...region, peers, leader: region.leader?.id === movedPeer.id ? movedPeer : region.leader };
   }
   return region;
 }
 
-function equalLabels(one: Store | undefined, other: Store): number {
+function sharedLabelCount(one: Store | undefined, other: Store): number {
   return one?.labels.filter(({ key, value }) => labelValue(other, key) === value).length ?? 0;
 }
 
 /** Returns the first item with the highest score. */
 function best<T>(items: readonly T[], score: (item: T) => number): T | undefined {
   const scores = items.map(score);
-  return items[scores.indexOf(scores.reduce((most, one) => Math.max(most, one), Number.NEGATIVE_INFINITY))];
+  return items[
+    scores.indexOf(scores.reduce((max, itemScore) => Math.max(max, itemScore), Number.NEGATIVE_INFINITY))
+  ];
 }

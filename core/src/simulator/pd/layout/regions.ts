@@ -1,6 +1,6 @@
 /**
- * Builds the "layout", the Regions that a simulation starts from: those of a dump, or else a sample of each class of
- * data.
+ * Builds the layout, which is the set of Regions that a simulation starts from. The Regions are picked from a dump,
+ * or else generated for each data class.
  */
 
 import { remembered } from '../../../base/collections/remembered';
@@ -14,7 +14,7 @@ import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import { type DataClass, tikvCopies } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
-import { withoutOpenPeers } from '../../../model/description/open-peers';
+import { withoutPeersOfUnknownRules } from '../../../model/description/open-peers';
 import { type EmptyStores, emptyStores, samplingOf } from './sampled';
 
 export interface Layout {
@@ -27,25 +27,31 @@ export interface Layout {
   readonly isDumped: boolean;
 }
 
-/** With 16 Regions a store, a repair ends within 4 % of the time that all Regions give. With 8 it ends 8 % early. */
-const sample = { perStore: 16, least: 512, most: 8192 };
+/**
+ * The bounds on the number of sampled Regions. With 16 Regions a store, a simulated repair ends within 4 % of the
+ * time that simulating all Regions gives. With 8 it ends 8 % early.
+ */
+const sampleLimits = { perStore: 16, least: 512, most: 8192 };
 
 /** Returns the size of the sample for a number of stores. It is a multiple of that number, so leaders can spread evenly. */
 export function sampleSize(stores: number): number {
   return Math.min(
-    sample.most,
-    stores * Math.max(sample.perStore, Math.ceil(sample.least / stores)) || sample.least,
+    sampleLimits.most,
+    stores * Math.max(sampleLimits.perStore, Math.ceil(sampleLimits.least / stores)) || sampleLimits.least,
   );
 }
 
-/** A cache of layouts by size, because `size`, `survive` and `simulate` need the same layout of a cluster. */
-const layoutsOf = remembered((_: Description) => new Map<number, Layout>());
+/**
+ * Caches the layouts by their number of Regions, because the commands `size`, `survive` and `simulate` need the same
+ * layout.
+ */
+const layoutCache = remembered((_: Description) => new Map<number, Layout>());
 
-/** Returns about `most` Regions, numbered from 1, with at least one of each class. Yields every few milliseconds. */
-export function* layingOut(cluster: Description, most: number): Generator<void, Layout> {
-  const count = Math.min(most, cluster.data.regions);
-  const layout = layoutsOf(cluster).get(count) ?? (yield* newLayout(cluster, count));
-  layoutsOf(cluster).set(count, layout);
+/** Returns about `maxRegions` Regions, numbered from 1, with at least one of each class. Yields every few milliseconds. */
+export function* layingOut(cluster: Description, maxRegions: number): Generator<void, Layout> {
+  const count = Math.min(maxRegions, cluster.data.regions);
+  const layout = layoutCache(cluster).get(count) ?? (yield* newLayout(cluster, count));
+  layoutCache(cluster).set(count, layout);
   return layout;
 }
 
@@ -54,51 +60,64 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
   const weight = data.regions / count;
   if (regions?.isWhole === true) {
     const picked: Region[] = [];
-    for (let at = 0; at < count; at++) {
-      const region = regions.at(Math.floor(((at + 0.5) * regions.count) / count));
-      if (region !== undefined) picked.push({ ...withoutOpenPeers(cluster, region), id: at + 1 });
+    for (let position = 0; position < count; position++) {
+      const region = regions.at(Math.floor(((position + 0.5) * regions.count) / count));
+      // TiFlash peers that unknown rules have placed are dropped, because the known rules would remove them.
+      if (region !== undefined)
+        picked.push({ ...withoutPeersOfUnknownRules(cluster, region), id: position + 1 });
     }
     return { regions: picked, weight, classes: new Uint8Array(picked.length), isDumped: true };
   }
-  const empty = withTiflashStores(cluster);
-  const made: Region[] = [];
+  const emptyCluster = withTiflashStores(cluster);
+  const generated: Region[] = [];
   const classes: number[] = [];
   let peerId = 0;
-  let share = 0;
-  for (const [index, own] of cluster.classes.entries()) {
-    // Round the cumulative shares, so that the parts add up to `count`.
-    const before = Math.round(share * count);
-    share += own.share;
-    const part = Math.max(1, Math.round(share * count) - before);
-    const rules = rulesInForce(cluster, own);
-    // TiFlash's replicas add to the bytes on TiKV.
-    const dataBytes = (empty.dataBytes * sum(rules.map(({ count }) => count))) / (tikvCopies(rules) || 1);
-    const placed = yield* samplingOf(cluster.view.config, { ...empty, dataBytes }, rules, part);
-    for (let row = 0; row < part; row++) {
-      classes.push(index);
-      made.push(regionOf(cluster, own, placed, row, made.length + 1, () => ++peerId));
+  let cumulativeShare = 0;
+  for (const [classIndex, dataClass] of cluster.classes.entries()) {
+    // Round the cumulative shares, so that the Regions of all classes add up to `count`.
+    const regionsBefore = Math.round(cumulativeShare * count);
+    cumulativeShare += dataClass.share;
+    const classRegions = Math.max(1, Math.round(cumulativeShare * count) - regionsBefore);
+    const rules = rulesInForce(cluster, dataClass);
+    // The bytes in `emptyCluster` are those on TiKV, so scale them up by the copies that the rules put on TiFlash.
+    const dataBytes =
+      (emptyCluster.dataBytes * sum(rules.map(({ count }) => count))) / (tikvCopies(rules) || 1);
+    const placed = yield* samplingOf(
+      cluster.view.config,
+      { ...emptyCluster, dataBytes },
+      rules,
+      classRegions,
+    );
+    for (let row = 0; row < classRegions; row++) {
+      classes.push(classIndex);
+      generated.push(regionOf(cluster, dataClass, placed, row, generated.length + 1, () => ++peerId));
     }
   }
-  return { regions: made, weight, classes: Uint8Array.from(classes), isDumped: false };
-}
-
-/** Returns all stores, with the TiKV stores and bytes that `survive` uses, so that both samples fill the disks equally. */
-function withTiflashStores(cluster: Description): EmptyStores {
-  const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
-  const [own, all] = [emptyStores(cluster, tikv), emptyStores(cluster, cluster.stores)];
-  const emptied = new Map(tikv.map((described, at) => [described, own.stores[at]]));
-  const stores = cluster.stores.flatMap((described, at) => {
-    const store = emptied.get(described) ?? all.stores[at];
-    return store === undefined ? [] : { ...store, id: at + 1 };
-  });
-  return { ...own, stores, peers: all.peers };
+  return { regions: generated, weight, classes: Uint8Array.from(classes), isDumped: false };
 }
 
 /**
- * Returns the rules that placed a class. If its own rules match no store for a voter, its data never moved, so the
- * rules of the first class or PD's default rules apply.
+ * Returns all stores without their data, including TiFlash's. The TiKV stores and the amount of data are those that
+ * the `survive` command samples, so that both commands fill the disks equally.
  */
-function rulesInForce({ classes, stores, view }: Description, own: DataClass): readonly Rule[] {
+function withTiflashStores(cluster: Description): EmptyStores {
+  const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
+  const [emptyTikv, emptyAll] = [emptyStores(cluster, tikv), emptyStores(cluster, cluster.stores)];
+  const emptyTikvByStore = new Map(
+    tikv.map((described, position) => [described, emptyTikv.stores[position]]),
+  );
+  const stores = cluster.stores.flatMap((described, position) => {
+    const store = emptyTikvByStore.get(described) ?? emptyAll.stores[position];
+    return store === undefined ? [] : { ...store, id: position + 1 };
+  });
+  return { ...emptyTikv, stores, peers: emptyAll.peers };
+}
+
+/**
+ * Returns the rules under which a data class was placed. If no store matches any of its voter rules, PD could never
+ * move its data. The rules of the first class then apply, or else PD's default rules.
+ */
+function rulesInForce({ classes, stores, view }: Description, dataClass: DataClass): readonly Rule[] {
   const hasVoter = ({ rules }: DataClass) =>
     rules.some(
       ({ role, labelConstraints }) =>
@@ -106,17 +125,22 @@ function rulesInForce({ classes, stores, view }: Description, own: DataClass): r
     );
   const { replication, schedule } = view.config;
   return (
-    [own, ...classes.slice(0, 1)].find(hasVoter)?.rules ?? defaultRules(replication, schedule.enableWitness)
+    [dataClass, ...classes.slice(0, 1)].find(hasVoter)?.rules ??
+    defaultRules(replication, schedule.enableWitness)
   );
 }
 
+/**
+ * Turns one row of a sample into a Region. A row has one slot for each copy that the rules ask for, with the index of
+ * its store.
+ */
 function regionOf(
   { stores, view }: Description,
   { range }: DataClass,
   { rows, leaders }: Sample,
   row: number,
   id: number,
-  newId: () => number,
+  nextPeerId: () => number,
 ): Region {
   let leader: Peer | null = null;
   const peers: Peer[] = [];
@@ -125,7 +149,7 @@ function regionOf(
     const rule = rows.ruleOf[slot]?.rule;
     if (storeIndex === noStore || rule === undefined) continue;
     const peer: Peer = {
-      id: newId(),
+      id: nextPeerId(),
       storeId: stores[storeIndex]?.store.id ?? 0,
       role: rule.role === 'learner' ? 'learner' : 'voter',
       isWitness: rule.isWitness && view.config.schedule.enableWitness,
@@ -151,6 +175,6 @@ function regionOf(
 /** Returns the mean Region size in MiB as PD sees it, which is before compression. */
 export function regionMib({ stores, data, dumps }: Description): number {
   const total = (figure: (store: Store) => number) => sum(stores.map(({ store }) => figure(store)));
-  const counted = dumps.includes('store') ? total(({ regionSizeMib }) => regionSizeMib) : 0;
-  return counted > 0 ? counted / total(({ regionCount }) => regionCount) : data.copyBytes / 1024 ** 2;
+  const dumpedMib = dumps.includes('store') ? total(({ regionSizeMib }) => regionSizeMib) : 0;
+  return dumpedMib > 0 ? dumpedMib / total(({ regionCount }) => regionCount) : data.copyBytes / 1024 ** 2;
 }

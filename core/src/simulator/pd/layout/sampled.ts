@@ -1,6 +1,7 @@
 /**
- * Samples the placement of copies if no dump lists them: Regions of each class of data, placed and balanced by PD's
- * rules. `survive` counts in the sample, and `simulate` starts from it.
+ * Samples the placement of copies if no dump lists them. The Regions of each data class are placed on empty stores
+ * and balanced by PD's rules. The `survive` command counts lost Regions in this sample, and the `simulate` command
+ * starts from it.
  */
 
 import { assumedFill } from '../../../base/facts/assumed-fill';
@@ -15,7 +16,7 @@ import type { Description } from '../../../model/description/describe';
 import type { DescribedStore } from '../../../model/description/stores';
 
 /** The disk size that is assumed if disks are unknown. Any value works, because PD then counts only Regions. */
-const anyDiskBytes = 1e12;
+const placeholderDiskBytes = 1e12;
 
 /** The inputs of a sample. */
 export interface EmptyStores {
@@ -23,12 +24,17 @@ export interface EmptyStores {
   readonly stores: readonly Store[];
   /** The total size of all copies. */
   readonly dataBytes: number;
-  /** `equal`: some disks are unknown, so all count as equal. `assumed`: the disks are known, but their fill is not. */
+  /**
+   * What is known of the disks:
+   * - `known`: their sizes and the amount of data.
+   * - `assumed`: only their sizes, so the amount of data is assumed.
+   * - `equal`: some sizes are unknown, so all disks count as equal.
+   */
   readonly disks: 'known' | 'equal' | 'assumed';
   /** The number of peers that PD counted on each store. Undefined without a dump. */
   readonly peers: readonly number[] | undefined;
-  /** True if all data has the same rules on TiKV, so that `peers` describes each sample. */
-  readonly isAllData: boolean;
+  /** True if all data classes have the same rules on TiKV. The counts in `peers` then apply to the sample of each class. */
+  readonly hasUniformRules: boolean;
 }
 
 /** Returns the inputs of a sample on the stores in `described`. */
@@ -36,18 +42,18 @@ export function emptyStores(
   { data, dumps, classes }: Description,
   described: readonly DescribedStore[],
 ): EmptyStores {
-  const known = described.map(({ store }) => store);
-  // Known disks cannot be compared with unknown ones, so then all count as equal.
-  const knowsDisks = known.every(({ capacityBytes }) => capacityBytes > 0);
-  const usedBytes = knowsDisks && !data.isAssumed ? sum(known, (store) => store.usedBytes) : 0;
-  const capacityBytes = sum(known, (store) => (knowsDisks ? store.capacityBytes : anyDiskBytes));
-  const isCounted = dumps.includes('store') && known.some(({ regionCount }) => regionCount > 0);
+  const pdStores = described.map(({ store }) => store);
+  // If the size of any disk is unknown, all disks count as equal, because it cannot be compared with the known sizes.
+  const knowsDisks = pdStores.every(({ capacityBytes }) => capacityBytes > 0);
+  const usedBytes = knowsDisks && !data.isAssumed ? sum(pdStores, (store) => store.usedBytes) : 0;
+  const capacityBytes = sum(pdStores, (store) => (knowsDisks ? store.capacityBytes : placeholderDiskBytes));
+  const hasRegionCounts = dumps.includes('store') && pdStores.some(({ regionCount }) => regionCount > 0);
   return {
-    stores: known.map((store, at) => emptied(store, at + 1, knowsDisks)),
+    stores: pdStores.map((store, index) => emptied(store, index + 1, knowsDisks)),
     dataBytes: usedBytes > 0 ? usedBytes : capacityBytes * assumedFill.mid,
     disks: !knowsDisks ? 'equal' : usedBytes > 0 ? 'known' : 'assumed',
-    peers: isCounted ? known.map(({ regionCount }) => regionCount) : undefined,
-    isAllData: new Set(classes.map(tikvRulesKey)).size === 1,
+    peers: hasRegionCounts ? pdStores.map(({ regionCount }) => regionCount) : undefined,
+    hasUniformRules: new Set(classes.map(tikvRulesKey)).size === 1,
   };
 }
 
@@ -56,8 +62,9 @@ function sum(stores: readonly Store[], figure: (store: Store) => number): number
 }
 
 /**
- * Returns the store, up and without its data but with the other files on its disk. Capacity is rounded to two digits
- * and other files to 5 %, because otherwise no two stores of a dump would count as equal.
+ * Returns the store, up and without its data but with the other files on its disk. The capacity is rounded to two
+ * significant digits, and the share of the other files to a multiple of 5 %. Otherwise no two stores of a dump would
+ * count as equal.
  */
 function emptied(store: Store, id: number, knowsDisks: boolean): Store {
   const { labels, capacityBytes, availableBytes, usedBytes, regionWeight, leaderWeight } = store;
@@ -81,10 +88,18 @@ const seed = 1;
 /** Places `count` Regions under these rules. Yields every few milliseconds. */
 export function samplingOf(
   config: Config,
-  { stores, dataBytes, peers, isAllData }: Omit<EmptyStores, 'disks'>,
+  { stores, dataBytes, peers, hasUniformRules }: Omit<EmptyStores, 'disks'>,
   rules: readonly Rule[],
   count: number,
 ): Generator<void, Sample> {
-  const dice = randomStream(seed, 'steady');
-  return sampling({ view: clusterView({ stores, config }), rules, dataBytes, count, dice, peers, isAllData });
+  const random = randomStream(seed, 'steady');
+  return sampling({
+    view: clusterView({ stores, config }),
+    rules,
+    dataBytes,
+    count,
+    dice: random,
+    peers,
+    isAllData: hasUniformRules,
+  });
 }

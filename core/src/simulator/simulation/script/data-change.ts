@@ -15,31 +15,34 @@ const messages = {
 };
 
 /** The change, or the key that the event lacks, or a problem with its table. */
-export type ReadChange =
+export type DataChangeResult =
   | DataChange
   | { readonly lacks: string }
   | { readonly at: Place; readonly problem: Message };
 
-/** Returns an event's data change, or undefined if it has none. `dropped` has the dropped tables; a drop adds to it. */
+/**
+ * Returns an event's data change, or undefined if it has none. `dropped` has the names of the tables that earlier
+ * events dropped. If this event drops a table, its name is added.
+ */
 export function dataChangeOf(
   event: DoEvent,
   { demand }: Description,
   dropped: Set<string>,
-): ReadChange | undefined {
+): DataChangeResult | undefined {
   const { action, rate, forMs, share, regions } = event;
   if (action !== 'write' && action !== 'delete' && action !== 'drop' && action !== 'split') return undefined;
   const names = demand.subject.workload.tables.map(({ name }) => name);
   const table = event.table && tableNamed(event.table.value, names);
   if (event.table !== undefined && (table === undefined || dropped.has(table))) {
     const { value, at = event.place } = event.table;
-    const near = nearestWords(value, names);
+    const similarNames = nearestWords(value, names);
     const template =
       table !== undefined ? messages.dropped : names.length === 0 ? messages.noTables : messages.unknown;
     return {
       at,
       problem: message(template, {
         table: value,
-        names: (near.length > 0 ? near : names).slice(0, 5).join(', '),
+        names: (similarNames.length > 0 ? similarNames : names).slice(0, 5).join(', '),
       }),
     };
   }
@@ -67,7 +70,12 @@ export function noPlannedWrites({ demand }: Description): Message | undefined {
 
 /** Finds a table by name, ignoring case. The database may be omitted if only one database has such a table. */
 function tableNamed(name: string, names: readonly string[]): string | undefined {
-  const wanted = name.toLowerCase();
-  const [short, other] = names.filter((one) => one.toLowerCase().endsWith(`.${wanted}`));
-  return names.find((one) => one.toLowerCase() === wanted) ?? (other === undefined ? short : undefined);
+  const lowerName = name.toLowerCase();
+  const [firstMatch, secondMatch] = names.filter((tableName) =>
+    tableName.toLowerCase().endsWith(`.${lowerName}`),
+  );
+  return (
+    names.find((tableName) => tableName.toLowerCase() === lowerName) ??
+    (secondMatch === undefined ? firstMatch : undefined)
+  );
 }

@@ -1,9 +1,13 @@
-/** Builds the step of one failure, and the script that `simulate --fail` runs. */
+/**
+ * Builds the step of one failure, and the script that `simulate --fail` runs. A script is the list of steps of a
+ * simulation, with all names resolved to nodes. "Bucket" means TiFlash's S3 storage. The `possibleNodes` of a
+ * failure domain are the nodes that may be in it, because their location is unknown.
+ */
 
 import { majority } from '../../../base/facts/majority';
 import { message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
-import { type FailureMode, usualSlowness } from '../../../input/formats/scenario/scenario';
+import { defaultDiskSlowdown, type FailureMode } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import { asLikely } from '../../../model/description/failures/failed-domain';
@@ -12,7 +16,7 @@ import type { Node } from '../../../model/description/nodes';
 import { guessedMachines } from '../../../model/description/nodes';
 import { isBucket } from '../../../model/results/bucket';
 import { noPlannedWrites } from './data-change';
-import { type Failure, nodesIn, type Script, silences, usualGrowthMs } from './script';
+import { defaultGrowthMs, type Failure, nodesIn, type Script, silences } from './script';
 
 /** The values of `--how`. */
 export const failureWords = [
@@ -31,7 +35,7 @@ const modes: Readonly<Record<(typeof failureWords)[number], FailureMode>> = {
   hang: { kind: 'hang' },
   pause: { kind: 'pause' },
   partition: { kind: 'partition', oneWay: false },
-  'slow-disk': { kind: 'slowDisk', factor: usualSlowness },
+  'slow-disk': { kind: 'slowDisk', factor: defaultDiskSlowdown },
   'full-disk': { kind: 'fullDisk' },
 };
 
@@ -59,14 +63,14 @@ export interface OneFailure {
 }
 
 /** Returns the script of a single failure and, optionally, its end. */
-export function failureScript(cluster: Description, asked: OneFailure): Result<Script> {
-  const { fail, how = 'crash', healsMs, untilMs, seed } = asked;
-  const problem = asked.writes === true ? noPlannedWrites(cluster) : undefined;
+export function failureScript(cluster: Description, request: OneFailure): Result<Script> {
+  const { fail, how = 'crash', healsMs, untilMs, seed } = request;
+  const problem = request.writes === true ? noPlannedWrites(cluster) : undefined;
   if (problem !== undefined) return { ok: false, problem };
-  const writing = asked.writes === true ? { writing: { isPlanned: true, tables: new Set<string>() } } : {};
+  const writing = request.writes === true ? { writing: { isPlanned: true, tables: new Set<string>() } } : {};
   const script = { start: cluster, cluster, untilMs, expectations: [], seed, ...writing };
-  if (fail === '' && asked.writes === true)
-    return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? usualGrowthMs } };
+  if (fail === '' && request.writes === true)
+    return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? defaultGrowthMs } };
   const failure = failureStep(cluster, fail, modes[how]);
   if (!failure.ok) return failure;
   const { named: nodes, domains } = failure.result;
@@ -79,40 +83,49 @@ export function failureScript(cluster: Description, asked: OneFailure): Result<S
   };
 }
 
-/** Returns the failure of `subject` at time 0, or a problem such as a name that the cluster does not have. */
-export function failureStep(places: Layout, subject: string, how: FailureMode): Result<Failure> {
-  const known = stepBy((text) => resolveFailure(places, text), places, subject, how);
-  if (!known.ok || !known.result.domains.some(({ perhaps }) => guessedMachines(perhaps).length > 0))
-    return known;
+/**
+ * Returns the failure of `subject` at time 0, or a problem such as an unknown name. `subject` is what fails, as the
+ * user wrote it. If the zones of some machines can be guessed from their subnets, the step's `likely` has the failure
+ * under that guess.
+ */
+export function failureStep(layout: Layout, subject: string, how: FailureMode): Result<Failure> {
+  const certain = stepBy((text) => resolveFailure(layout, text), layout, subject, how);
+  if (
+    !certain.ok ||
+    !certain.result.domains.some(({ possibleNodes: perhaps }) => guessedMachines(perhaps).length > 0)
+  )
+    return certain;
   const resolveLikely: Resolver = (text) => {
-    const found = resolveFailure(places, text);
-    return found.ok ? { ok: true, result: found.result.map(asLikely) } : found;
+    const resolved = resolveFailure(layout, text);
+    return resolved.ok ? { ok: true, result: resolved.result.map(asLikely) } : resolved;
   };
-  const guessed = stepBy(resolveLikely, places, subject, how);
-  if (!guessed.ok) return known;
+  const guessed = stepBy(resolveLikely, layout, subject, how);
+  if (!guessed.ok) return certain;
   const { domains, named, cut, isDeaf } = guessed.result;
-  return { ok: true, result: { ...known.result, likely: { domains, named, cut, isDeaf } } };
+  return { ok: true, result: { ...certain.result, likely: { domains, named, cut, isDeaf } } };
 }
 
 type Resolver = (text: string) => Result<readonly FailedDomain[]>;
 
-function stepBy(resolve: Resolver, places: Layout, subject: string, how: FailureMode): Result<Failure> {
-  const found = resolve(subject);
-  if (!found.ok) return found;
+/** Builds the failure, with `resolve` to turn names into failure domains. */
+function stepBy(resolve: Resolver, layout: Layout, subject: string, how: FailureMode): Result<Failure> {
+  const resolved = resolve(subject);
+  if (!resolved.ok) return resolved;
   const step: Failure = {
     kind: 'fail',
     atMs: 0,
     subject,
     how,
-    domains: found.result,
-    named: nodesIn(found.result),
+    domains: resolved.result,
+    named: nodesIn(resolved.result),
   };
   const wholeBucket = { ok: false, problem: message(messages.wholeBucket) } as const;
-  const hasBucket = found.result.some(isBucket);
+  const hasBucket = resolved.result.some(isBucket);
   const hasSides = how.kind === 'partition' && (how.from ?? how.to) !== undefined;
+  // S3 cannot fail in part. Refuse a failure that leaves it responding, and a partition with explicit sides.
   if (hasBucket && (!silences(step) || hasSides)) return wholeBucket;
-  // The nodes cannot distinguish why S3 does not respond, so every mode is a crash.
-  if (found.result.every(isBucket)) return { ok: true, result: { ...step, how: modes.crash } };
+  // The nodes cannot tell why S3 does not respond, so every kind of failure of S3 counts as a crash.
+  if (resolved.result.every(isBucket)) return { ok: true, result: { ...step, how: modes.crash } };
   if (
     (how.kind === 'slowDisk' || how.kind === 'fullDisk') &&
     !step.named.some(({ role }) => role === 'tikv' || role === 'tiflash')
@@ -125,17 +138,22 @@ function stepBy(resolve: Resolver, places: Layout, subject: string, how: Failure
   const to = how.to === undefined ? undefined : resolve(how.to);
   if (to?.ok === false) return to;
   if ([...from.result, ...(to?.result ?? [])].some(isBucket)) return wholeBucket;
-  return partition(places, step, from.result, to?.result ?? [restOf(places, from.result)], how.oneWay);
+  return partition(layout, step, from.result, to?.result ?? [restOf(layout, from.result)], how.oneWay);
 }
 
+/** Returns all nodes outside these domains, as one domain. */
 function restOf({ nodes }: Layout, domains: readonly FailedDomain[]): FailedDomain {
-  const perhaps = domains.flatMap((domain) => domain.perhaps);
-  const taken = new Set([...nodesIn(domains), ...perhaps]);
-  return { path: '', nodes: nodes.filter((node) => !taken.has(node)), perhaps };
+  const perhaps = domains.flatMap((domain) => domain.possibleNodes);
+  const excluded = new Set([...nodesIn(domains), ...perhaps]);
+  return { path: '', nodes: nodes.filter((node) => !excluded.has(node)), possibleNodes: perhaps };
 }
 
 type Side = readonly FailedDomain[];
 
+/**
+ * Returns `step` as a partition between two sides. If some nodes are on neither side, both sides stay up, and only
+ * the link between them is cut.
+ */
 function partition(
   { nodes }: Layout,
   step: Failure,
@@ -144,17 +162,23 @@ function partition(
   isOneWay: boolean,
 ): Result<Failure> {
   const [from, to] = [new Set(nodesIn(one)), new Set(nodesIn(other))];
-  const both = nodes.find((node) => from.has(node) && to.has(node));
-  if (both !== undefined) return { ok: false, problem: message(messages.bothSides, { node: both.id }) };
-  const perhaps = new Set([...one, ...other].flatMap((domain) => domain.perhaps));
-  const isThird = (node: Node) =>
+  const onBothSides = nodes.find((node) => from.has(node) && to.has(node));
+  if (onBothSides !== undefined)
+    return { ok: false, problem: message(messages.bothSides, { node: onBothSides.id }) };
+  const perhaps = new Set([...one, ...other].flatMap((domain) => domain.possibleNodes));
+  const isOnNeitherSide = (node: Node) =>
     ['tikv', 'pd', 'tidb'].includes(node.role) && !from.has(node) && !to.has(node) && !perhaps.has(node);
-  if (nodes.some(isThird))
+  if (nodes.some(isOnNeitherSide))
     return { ok: true, result: { ...step, domains: [...one, ...other], cut: { from, to } } };
-  // Nothing is served without timestamps, so the side with PD's majority continues, provided that it has stores.
-  const members = nodes.filter(({ role }) => role === 'pd');
-  const goesOn =
-    members.filter((member) => from.has(member)).length >= majority(members.length) &&
+  // The cluster is split in two. Nothing is served without PD's timestamps, so the side with PD's majority continues,
+  // provided that it has stores. The other side counts as failed. `isDeaf` means that the failed side still sends but
+  // receives nothing.
+  const pdMembers = nodes.filter(({ role }) => role === 'pd');
+  const firstSideContinues =
+    pdMembers.filter((member) => from.has(member)).length >= majority(pdMembers.length) &&
     [...from].some(({ role }) => role === 'tikv');
-  return { ok: true, result: { ...step, domains: goesOn ? other : one, isDeaf: goesOn && isOneWay } };
+  return {
+    ok: true,
+    result: { ...step, domains: firstSideContinues ? other : one, isDeaf: firstSideContinues && isOneWay },
+  };
 }

@@ -1,4 +1,7 @@
-/** Builds the script of a common operation, for users without a scenario file. */
+/**
+ * Builds the script of a common operation, for users without a scenario file. A script is the list of steps of a
+ * simulation.
+ */
 
 import type { Result } from '../../../base/result';
 import type { Description } from '../../../model/description/describe';
@@ -17,10 +20,10 @@ export function operationScript(
   cluster: Description,
   { operation, store, seed }: OneOperation,
 ): Result<Script> {
-  const found = store === undefined ? undefined : resolveFailure(cluster, `store=${store}`);
-  if (found?.ok === false) return found;
+  const resolved = store === undefined ? undefined : resolveFailure(cluster, `store=${store}`);
+  if (resolved?.ok === false) return resolved;
   const nodes =
-    found === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : nodesIn(found.result);
+    resolved === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : nodesIn(resolved.result);
   const step: Operation = {
     kind: 'do',
     atMs: 0,

@@ -1,10 +1,14 @@
-/** Resolves a scenario against its cluster into a script and findings. Both `check` and `simulate` use it. */
+/**
+ * Resolves a scenario against its cluster into findings and a script: the steps of a simulation, with all names
+ * resolved to nodes. The `check` and `simulate` commands both use it. In this file, a `subject` is the target of an
+ * event as the user wrote it, and "bucket" means TiFlash's S3 storage.
+ */
 
 import type { Finding } from '../../../base/findings/finding';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 import type { Sourced } from '../../../input/cluster/source';
-import { scriptCodes } from '../../../input/formats/scenario/codes';
+import { scenarioTopologyCodes } from '../../../input/formats/scenario/codes';
 import { scenarioCodes } from '../../../input/formats/scenario/read';
 import type { DoEvent, Expectation, Scenario, ScenarioEvent } from '../../../input/formats/scenario/scenario';
 import { writeMetrics } from '../../../input/formats/scenario/write-keys';
@@ -13,20 +17,20 @@ import type { Description } from '../../../model/description/describe';
 import { type Layout, resolveFailure } from '../../../model/description/failures/failure-domain';
 import type { Node } from '../../../model/description/nodes';
 import { gcLifeKey, storeLimitKey, withSetting } from '../../../model/description/with-setting';
-import { withAmount, withNodesOf } from '../../../model/description/with-stores';
+import { withDataAmount, withNodesOf } from '../../../model/description/with-stores';
 import { bucketPath, isBucket } from '../../../model/results/bucket';
 import { dataChangeOf, noPlannedWrites } from './data-change';
 import { failureStep } from './failure';
 import {
-  daysMost,
+  defaultGrowthMs,
   type Heal,
+  maxSimulatedDays,
   nodesIn,
   type Operation,
   type Script,
   type ScriptExpectation,
   type Step,
   silences,
-  usualGrowthMs,
 } from './script';
 
 const messages = {
@@ -48,7 +52,7 @@ export interface Target {
   readonly listed: ReadonlySet<string>;
 }
 
-export interface Surroundings {
+export interface ScenarioContext {
   /** The targets, keyed by the file name in the scenario. */
   readonly targets: ReadonlyMap<string, Target>;
   /** Returns the zero-based line of a place. */
@@ -61,42 +65,48 @@ export interface Surroundings {
 export function scenarioScript(
   scenario: Scenario,
   described: Description,
-  { targets, lineOf, writes = false }: Surroundings,
+  { targets, lineOf, writes = false }: ScenarioContext,
 ): { readonly script: Script; readonly findings: readonly Finding[] } {
-  const start = withAmount(described, scenario.fill?.value, scenario.regions?.value);
-  const cluster = [...targets.values()].reduce((all, target) => withNodesOf(all, target.cluster), start);
-  const walk = new Walk(start, cluster, targets);
+  const start = withDataAmount(described, scenario.fill?.value, scenario.regions?.value);
+  const cluster = [...targets.values()].reduce(
+    (merged, target) => withNodesOf(merged, target.cluster),
+    start,
+  );
+  const resolver = new EventResolver(start, cluster, targets);
   const isPlanned = writes || scenario.writes?.value === 'plan';
   const noWrites = isPlanned ? noPlannedWrites(described) : undefined;
-  if (noWrites !== undefined) walk.report('incomplete', scenario.writes?.at ?? scenario.place, noWrites);
-  // The plan's writes begin with the scenario, so their start is its first event.
+  if (noWrites !== undefined) resolver.report('incomplete', scenario.writes?.at ?? scenario.place, noWrites);
+  // A script counts its times from the first event. If the plan's writes are simulated, the times are not shifted,
+  // because those writes begin at time 0.
   const firstMs = isPlanned ? 0 : (scenario.events[0]?.atMs ?? 0);
   const untilMs =
-    scenario.untilMs?.value ?? (isPlanned && scenario.events.length === 0 ? usualGrowthMs : undefined);
-  const shifted = (ms: number, place: Place) => {
-    if (untilMs !== undefined && ms > untilMs) walk.report('overlap', place, message(messages.late));
+    scenario.untilMs?.value ?? (isPlanned && scenario.events.length === 0 ? defaultGrowthMs : undefined);
+  const toScriptMs = (ms: number, place: Place) => {
+    if (untilMs !== undefined && ms > untilMs) resolver.report('overlap', place, message(messages.late));
     return ms - firstMs;
   };
   const steps = scenario.events.flatMap((event): Step[] => {
-    const step = walk.stepOf(event);
+    const step = resolver.stepOf(event);
     return step === undefined
       ? []
-      : [{ ...step, atMs: shifted(event.atMs, event.place), line: lineOf(event.place) }];
+      : [{ ...step, atMs: toScriptMs(event.atMs, event.place), line: lineOf(event.place) }];
   });
-  const expected = ({ place, store, ...rest }: Expectation): ScriptExpectation => ({
+  const resolveExpectation = ({ place, store, ...rest }: Expectation): ScriptExpectation => ({
     ...rest,
-    ...(typeof rest.at === 'number' ? { at: shifted(rest.at, place) } : {}),
-    ...(rest.fromMs === undefined ? {} : { fromMs: shifted(rest.fromMs, place) }),
+    ...(typeof rest.at === 'number' ? { at: toScriptMs(rest.at, place) } : {}),
+    ...(rest.fromMs === undefined ? {} : { fromMs: toScriptMs(rest.fromMs, place) }),
     line: lineOf(place),
     stores:
-      store === undefined ? cluster.nodes.filter(({ role }) => role === 'tikv') : walk.nodesOf(store, place),
+      store === undefined
+        ? cluster.nodes.filter(({ role }) => role === 'tikv')
+        : resolver.nodesOf(store, place),
   });
   const script: Script = {
     start,
-    cluster: { ...cluster, assumptions: walk.settings.assumptions },
+    cluster: { ...cluster, assumptions: resolver.settings.assumptions },
     steps,
     untilMs: untilMs === undefined ? undefined : Math.max(0, untilMs - firstMs),
-    expectations: scenario.expectations.map(expected),
+    expectations: scenario.expectations.map(resolveExpectation),
     seed: scenario.seed,
     file: { path: scenario.path, firstMs },
     ...((isPlanned || isAboutData(scenario)) && {
@@ -106,12 +116,14 @@ export function scenarioScript(
       },
     }),
   };
-  const days = daysMost(script);
-  if ((untilMs ?? 0) > days * 86_400_000)
-    walk.findings.push(
-      schemaError(scenarioCodes.quantity, scenario.untilMs?.at ?? scenario.place, messages.tooFar, { days }),
+  const maxDays = maxSimulatedDays(script);
+  if ((untilMs ?? 0) > maxDays * 86_400_000)
+    resolver.findings.push(
+      schemaError(scenarioCodes.quantity, scenario.untilMs?.at ?? scenario.place, messages.tooFar, {
+        days: maxDays,
+      }),
     );
-  return { script, findings: walk.findings };
+  return { script, findings: resolver.findings };
 }
 
 /** Returns true if the events or the expectations need the data to be simulated, and not only the Regions. */
@@ -126,20 +138,24 @@ function isAboutData({ events, expectations }: Scenario): boolean {
 }
 
 /** Converts the events to steps in order, and tracks which nodes exist and which have failed. */
-class Walk {
+class EventResolver {
   readonly findings: Finding[] = [];
   /** All nodes that have joined so far, including those that were scaled in and may still be leaving. */
   private readonly joined: Set<Node>;
   private readonly scaledIn = new Set<Node>();
+  /** The nodes with a failure of any kind that is not healed yet. */
   private readonly failed = new Set<Node>();
+  /** The failed nodes that do not respond at all, unlike those with a slow disk or behind a partition. */
   private readonly down = new Set<Node>();
   private lacksBucket = false;
+  /** The names of the dropped tables. */
   private readonly dropped = new Set<string>();
 
   constructor(
     start: Description,
+    /** The cluster with the nodes of all targets, and with the settings and the version after the events so far. */
     public settings: Description,
-    private readonly targets: Surroundings['targets'],
+    private readonly targets: ScenarioContext['targets'],
   ) {
     this.joined = new Set(start.nodes);
   }
@@ -150,38 +166,45 @@ class Walk {
     if (event.kind === 'heal') return this.heal(subject, at);
     const failure = failureStep(this.places, subject, event.how);
     if (!failure.ok) return this.report('unknownName', at, failure.problem);
+    // `named` are the nodes that `subject` names.
     const { named, domains } = failure.result;
     if (this.lacksBucket && domains.every(isBucket))
       this.report('overlap', at, message(messages.down, { subject }));
     this.lacksBucket ||= domains.some(isBucket);
     this.checkUp(named, subject, at);
     for (const node of named) this.failed.add(node);
+    // `silences` is true if the rest of the cluster receives nothing from the failed nodes.
     if (silences(failure.result) && event.how.kind !== 'partition')
       for (const node of named) this.down.add(node);
     return failure.result;
   }
 
-  /** Resolves a comma-separated list of node ids or failure domains. If one is unknown, reports it and returns no nodes. */
+  /**
+   * Resolves a comma-separated list of node ids or failure domains. If a name is unknown, reports it and returns no
+   * nodes.
+   */
   nodesOf(text: string, at: Place): Node[] {
-    const { places } = this;
+    const { places: layout } = this;
     const nodes: Node[] = [];
     for (const part of text.split(',').map((each) => each.trim())) {
-      const node = places.nodes.find(({ id, name }) => part === id || part === name);
-      const named = resolveFailure(places, part);
+      const node = layout.nodes.find(({ id, name }) => part === id || part === name);
+      const asDomain = resolveFailure(layout, part);
       const isPath = part.includes('=') || part.toLowerCase() === bucketPath;
-      const found = named.ok || isPath ? named : resolveFailure(places, `store=${part}`);
+      // A name that is not a failure domain may be the bare address of a store.
+      const resolved = asDomain.ok || isPath ? asDomain : resolveFailure(layout, `store=${part}`);
       if (node !== undefined) nodes.push(node);
       else if (this.namesBucket(part)) return this.report('unknownName', at, message(messages.noNode)) ?? [];
-      else if (found.ok) nodes.push(...nodesIn(found.result));
-      else return this.report('unknownName', at, found.problem) ?? [];
+      else if (resolved.ok) nodes.push(...nodesIn(resolved.result));
+      else return this.report('unknownName', at, resolved.problem) ?? [];
     }
     return [...new Set(nodes)];
   }
 
-  report(kind: keyof typeof scriptCodes, at: Place, message: Message): undefined {
-    this.findings.push({ ...scriptCodes[kind], message: message, at, related: [], fixes: [] });
+  report(kind: keyof typeof scenarioTopologyCodes, at: Place, message: Message): undefined {
+    this.findings.push({ ...scenarioTopologyCodes[kind], message, at, related: [], fixes: [] });
   }
 
+  /** The levels and the nodes so far, against which the names in an event are resolved. */
   private get places(): Layout {
     return { levels: this.settings.levels, nodes: [...this.joined] };
   }
@@ -196,31 +219,34 @@ class Walk {
   }
 
   private heal(subject: string, at: Place): Heal {
-    const all = subject.split(',').map((part) => part.trim());
-    const parts = all.filter((part) => !this.namesBucket(part));
-    const hasBucket = parts.length < all.length;
+    const names = subject.split(',').map((part) => part.trim());
+    const nodeNames = names.filter((part) => !this.namesBucket(part));
+    const hasBucket = nodeNames.length < names.length;
     if (hasBucket && !this.lacksBucket)
       this.report('notDown', at, message(messages.notDown, { subject: bucketPath }));
     this.lacksBucket &&= !hasBucket;
-    const nodes = parts.length === 0 ? [] : this.nodesOf(parts.join(','), at);
-    if (nodes.length > 0) for (const part of parts) this.checkFailed(part, at);
+    const nodes = nodeNames.length === 0 ? [] : this.nodesOf(nodeNames.join(','), at);
+    if (nodes.length > 0) for (const part of nodeNames) this.checkFailed(part, at);
     for (const set of [this.failed, this.down]) for (const node of nodes) set.delete(node);
     return { kind: 'heal', atMs: 0, subject, nodes, hasBucket };
   }
 
+  /** Reports a `heal` of something that has not failed. */
   private checkFailed(subject: string, at: Place): void {
     if (this.nodesOf(subject, at).some((node) => this.failed.has(node))) return;
     this.report('notDown', at, message(messages.notDown, { subject }));
   }
 
+  /** Reports an event whose nodes are all down already. */
   private checkUp(nodes: readonly Node[], subject: string, at: Place): void {
     if (nodes.length > 0 && nodes.every((node) => this.down.has(node)))
       this.report('overlap', at, message(messages.down, { subject }));
   }
 
+  /** Returns the step for a `do` event. Returns undefined if the event cannot be resolved. */
   private operation(event: DoEvent): Operation | undefined {
     const { action, store, topology, place } = event;
-    const plain: Operation = {
+    const base: Operation = {
       kind: 'do',
       atMs: 0,
       what: action,
@@ -229,41 +255,42 @@ class Walk {
       leaves: [],
       nodes: [],
     };
-    const lacks = (key: string) => this.report('incomplete', place, message(messages.needs, { action, key }));
+    const reportMissing = (key: string) =>
+      this.report('incomplete', place, message(messages.needs, { action, key }));
     const data = dataChangeOf(event, this.settings, this.dropped);
     if (data !== undefined) {
-      if ('lacks' in data) return lacks(data.lacks);
+      if ('lacks' in data) return reportMissing(data.lacks);
       return 'problem' in data
         ? this.report('unknownName', data.at, data.problem)
-        : { ...plain, subject: event.table?.value ?? 'tikv', data };
+        : { ...base, subject: event.table?.value ?? 'tikv', data };
     }
-    if (action === 'set') return event.config.length === 0 ? lacks('config') : this.set(plain, event);
+    if (action === 'set') return event.config.length === 0 ? reportMissing('config') : this.set(base, event);
     if (action === 'scaleOut' || action === 'apply') {
-      return topology === undefined ? lacks('topology') : this.scale(plain, topology, place);
+      return topology === undefined ? reportMissing('topology') : this.scale(base, topology, place);
     }
     if (store === undefined) {
       return action === 'restart'
-        ? { ...plain, nodes: this.members.filter(({ role }) => role === 'tikv') }
-        : lacks('store');
+        ? { ...base, nodes: this.members.filter(({ role }) => role === 'tikv') }
+        : reportMissing('store');
     }
     const nodes = this.nodesOf(store.value, store.at ?? place);
     if (action === 'restart') this.checkUp(nodes, store.value, store.at ?? place);
-    if (action === 'recover') return this.recover(plain, nodes, store.at ?? place);
-    if (action !== 'scaleIn') return { ...plain, nodes };
+    if (action === 'recover') return this.recover(base, nodes, store.at ?? place);
+    if (action !== 'scaleIn') return { ...base, nodes };
     for (const node of nodes) this.scaledIn.add(node);
-    return { ...plain, leaves: nodes };
+    return { ...base, leaves: nodes };
   }
 
   /** Returns a recovery of the stores among `named`. Other nodes of a domain are ignored. */
-  private recover(plain: Operation, named: readonly Node[], at: Place): Operation {
+  private recover(base: Operation, named: readonly Node[], at: Place): Operation {
     const nodes = this.settings.stores.flatMap(({ node }) => (named.includes(node) ? node : []));
     if (named.length > 0 && nodes.length === 0)
-      this.report('unknownName', at, message(messages.noStore, { subject: plain.subject }));
+      this.report('unknownName', at, message(messages.noStore, { subject: base.subject }));
     if (nodes.every((node) => this.failed.has(node))) for (const node of nodes) this.scaledIn.add(node);
-    return { ...plain, nodes };
+    return { ...base, nodes };
   }
 
-  private set(plain: Operation, { config }: DoEvent): Operation {
+  private set(base: Operation, { config }: DoEvent): Operation {
     for (const { key, value, at } of config) {
       const changed = withSetting(this.settings, key, value);
       if (changed.ok) this.settings = changed.result;
@@ -271,21 +298,22 @@ class Walk {
     }
     const subject = config.map(({ key, value }) => `${key}: ${value}`).join(', ');
     return {
-      ...plain,
+      ...base,
       subject,
       settings: this.settings,
       limitsAll: config.some(({ key }) => storeLimitKey.test(key)),
     };
   }
 
-  private scale(plain: Operation, { value: file, at }: Sourced<string>, place: Place): Operation | undefined {
+  /** Returns the step for a `scaleOut` or an `apply` of a topology file, and records which nodes join and leave. */
+  private scale(base: Operation, { value: file, at }: Sourced<string>, place: Place): Operation | undefined {
     const target = this.targets.get(file);
     if (target === undefined) return undefined;
     const members = new Set(this.members);
-    const wanted = new Set(target.cluster.nodes.map(({ id }) => id));
+    const targetIds = new Set(target.cluster.nodes.map(({ id }) => id));
     const joins = this.settings.nodes.filter((node) => target.listed.has(node.id) && !members.has(node));
-    const leaves = plain.what === 'apply' ? [...members].filter(({ id }) => !wanted.has(id)) : [];
-    if (plain.what === 'scaleOut' && joins.length === 0)
+    const leaves = base.what === 'apply' ? [...members].filter(({ id }) => !targetIds.has(id)) : [];
+    if (base.what === 'scaleOut' && joins.length === 0)
       return this.report('incomplete', at ?? place, message(messages.nothingNew, { file }));
     for (const node of joins) {
       this.joined.add(node);
@@ -293,13 +321,13 @@ class Walk {
       this.down.delete(node);
     }
     for (const node of leaves) this.scaledIn.add(node);
-    const kept = [...members].filter((node) => !leaves.includes(node));
+    const remaining = [...members].filter((node) => !leaves.includes(node));
     return {
-      ...plain,
+      ...base,
       subject: file,
       joins,
       leaves,
-      nodes: plain.what === 'apply' ? this.upgraded(target.cluster, kept) : [],
+      nodes: base.what === 'apply' ? this.upgraded(target.cluster, remaining) : [],
     };
   }
 

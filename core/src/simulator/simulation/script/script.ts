@@ -1,6 +1,6 @@
 /** Defines a script: the steps of a simulation, with every name resolved. Times are in ms from the first step. */
 
-import type { Action, Expectation, FailureMode } from '../../../input/formats/scenario/scenario';
+import type { Expectation, FailureMode, ScenarioOperation } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { Node } from '../../../model/description/nodes';
@@ -9,7 +9,7 @@ import type { Writing } from '../../writes/writes';
 export interface Script {
   /** The cluster before the first step. */
   readonly start: Description;
-  /** The cluster of `start`, followed by all nodes that join later. */
+  /** The same cluster as `start`, but with the nodes that join later added at the end. */
   readonly cluster: Description;
   /** The steps in chronological order. */
   readonly steps: readonly Step[];
@@ -43,9 +43,12 @@ export interface Failure extends Timed {
   readonly named: readonly Node[];
   /** The two sides of a partition, if both remain connected to a third part of the cluster. */
   readonly cut?: { readonly from: ReadonlySet<Node>; readonly to: ReadonlySet<Node> } | undefined;
-  /** True behind a one-way partition, where the nodes still send but receive nothing. */
+  /** True if the partition is one-way, so that the failed nodes still send but receive nothing. */
   readonly isDeaf?: boolean | undefined;
-  /** The fields that differ if machines are in the zones of their subnets. Absent if no guessed zone is involved. */
+  /**
+   * The same failure under the guess that machines without a zone are in the zone of their subnet. It is absent if no
+   * such guess is involved.
+   */
   readonly likely?: Pick<Failure, 'domains' | 'named' | 'cut' | 'isDeaf'>;
 }
 
@@ -56,9 +59,11 @@ export interface Heal extends Timed {
   readonly hasBucket?: boolean;
 }
 
+/** An administrator's operation, or a change of data. */
 export interface Operation extends Timed {
   readonly kind: 'do';
-  readonly what: Action;
+  readonly what: ScenarioOperation;
+  /** The nodes that join the cluster, and those that leave it. */
   readonly joins: readonly Node[];
   readonly leaves: readonly Node[];
   /** The nodes that are restarted or upgraded, whose leaders are evicted, or that a recovery removes. */
@@ -68,7 +73,7 @@ export interface Operation extends Timed {
   readonly data?: DataChange;
   /** True if the next step does not wait until new stores are filled. */
   readonly endsAtOnce?: boolean;
-  /** True for `store limit all`, which also limits the stores that are leaving. */
+  /** True for `pd-ctl store limit all`, which also limits the stores that are leaving. */
   readonly limitsAll?: boolean;
 }
 
@@ -101,9 +106,9 @@ export function silences({ how, cut }: Failure): boolean {
 }
 
 /** Returns the longest duration for which a script can be simulated, in days. */
-export function daysMost({ writing }: Pick<Script, 'writing'>): number {
+export function maxSimulatedDays({ writing }: Pick<Script, 'writing'>): number {
   return writing === undefined ? 30 : 3653;
 }
 
 /** The default duration, one year, of a simulation that has only the plan's writes. */
-export const usualGrowthMs = 365 * 86_400_000;
+export const defaultGrowthMs = 365 * 86_400_000;

@@ -18,7 +18,7 @@ describe('the commands around a switch of TLS', () => {
   it('restore the old topology when they are rolled back', () => {
     const { rollback } = runbookOf(base, secured());
     assert.deepEqual(
-      rollback.map(({ keeps, ends }) => [...keeps, ...ends]),
+      rollback.map(({ unrestored: keeps, noWayBackReasons: ends }) => [...keeps, ...ends]),
       [[], [], [], []],
     );
   });

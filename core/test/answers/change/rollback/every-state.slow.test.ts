@@ -55,7 +55,7 @@ function contentOf(state: ClusterState): unknown {
 function rollbackAfter({ start, states, steps, rollback }: Runbook, count: number): ClusterState[] {
   const reached: ClusterState[] = [];
   let state = states[count - 1] ?? start;
-  for (const [at, { actions, ends }] of [...rollback.entries()].slice(0, count).reverse()) {
+  for (const [at, { actions, noWayBackReasons: ends }] of [...rollback.entries()].slice(0, count).reverse()) {
     if (ends.length > 0 && at < count - 1) return reached;
     state = actions.reduce(applied, state);
     reached.push(state);
@@ -63,7 +63,7 @@ function rollbackAfter({ start, states, steps, rollback }: Runbook, count: numbe
   }
   const keepsSome = steps
     .slice(0, count)
-    .some(({ destroys }, at) => destroys.length > 0 || rollback[at]?.keeps.length);
+    .some(({ destroys }, at) => destroys.length > 0 || rollback[at]?.unrestored.length);
   if (!keepsSome) assert.deepEqual(contentOf(state), contentOf(start));
   return reached;
 }
@@ -87,7 +87,7 @@ function judge({ today, wanted }: DrawnChange): boolean {
   const atEnds = once(() => ends.flatMap((text) => [...troublesOf(JSON.parse(text)).keys()]));
   for (const text of new Set(states.map(textOf))) {
     const n = planned.indexOf(text) + 1;
-    const risks = book.passing.filter(({ from, to }) => from <= n && n < to);
+    const risks = book.temporaryFlaws.filter(({ from, to }) => from <= n && n < to);
     for (const [key, sentence] of ends.includes(text) ? [] : troublesOf(JSON.parse(text)))
       assert.ok(
         risks.some((risk) => names(risk.key, key)) || atEnds().includes(key),

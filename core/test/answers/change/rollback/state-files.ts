@@ -1,7 +1,7 @@
 /** A state of a plan as the files that its operator would have at that moment. */
 
 import type { ClusterState } from '#core/answers/actions/action';
-import { groupIn, ruleJson } from '#core/answers/actions/pd-rules';
+import { ruleGroupIn, ruleJson } from '#core/answers/actions/pd-rules';
 import { hostPort } from '#core/answers/actions/shell';
 import { labelsKey, topologyText, withoutServers } from '#core/answers/actions/stored-topology';
 import { valueAt } from '#core/base/text/json/value';
@@ -59,7 +59,7 @@ function tiupFilesOf(state: ClusterState): Texts {
   const hostsOf = (role: string) =>
     [...servers.values()].flatMap((one) => (one.role === role ? (one.host?.value ?? []) : [])).sort();
   const rules = cluster.rules?.rules.filter(({ groupId }) => groupId === 'pd') ?? [];
-  const { index, override } = groupIn(cluster.rules, 'pd');
+  const { index, override } = ruleGroupIn(cluster.rules, 'pd');
   const bundle = { group_id: 'pd', group_index: index, group_override: override, rules: rules.map(ruleJson) };
   const policy = sql.get('POLICY p');
   return {

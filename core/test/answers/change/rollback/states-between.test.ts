@@ -49,7 +49,7 @@ describe('a state between two sound ends is a risk', () => {
   for (const [name, today, wanted, key] of rows)
     it(name, () =>
       assert.deepEqual(
-        runbookOf(today, wanted).passing.map((flaw) => flaw.key),
+        runbookOf(today, wanted).temporaryFlaws.map((flaw) => flaw.key),
         key.split(', '),
       ),
     );

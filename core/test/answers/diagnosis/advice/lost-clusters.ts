@@ -6,8 +6,8 @@ import { saveRules } from '#core/answers/actions/pd-rules';
 import { pdServes } from '#core/answers/actions/processes';
 import { storedTopologyOf } from '#core/answers/actions/stored-topology';
 import { nextSteps } from '#core/answers/diagnosis/advice/next-steps';
-import { troubleOf } from '#core/answers/diagnosis/advice/reached';
-import type { Trouble } from '#core/answers/diagnosis/advice/trouble';
+import { clusterTroubleOf } from '#core/answers/diagnosis/advice/reached';
+import type { ClusterTrouble } from '#core/answers/diagnosis/advice/trouble';
 import { render } from '#core/base/messages/message';
 import { rendered, type Words } from '#core/base/messages/rendered';
 import type { RuleRole } from '#core/engines/placement/model/rule';
@@ -96,7 +96,12 @@ function withSiteRules(state: ClusterState): ClusterState {
   );
 }
 
-export function failed(text: string, version: string, failure: string, loss: Loss): [ClusterState, Trouble] {
+export function failed(
+  text: string,
+  version: string,
+  failure: string,
+  loss: Loss,
+): [ClusterState, ClusterTrouble] {
   const file = clusterOf(
     text === pods ? text.replace('VERSION', version) : `# regionwise: version=${version}\n${text}`,
   );
@@ -107,20 +112,20 @@ export function failed(text: string, version: string, failure: string, loss: Los
   const empty = { pdSettings: new Map(), sql: new Map(), objects: new Map() };
   const plain = { ...empty, cluster: described, topology: storedTopologyOf(file), dead };
   const state = text === twoSites ? withSiteRules(plain) : plain;
-  const trouble = troubleOf({
+  const trouble = clusterTroubleOf({
     cluster: state.cluster,
     domains: found.result,
     service: { pd: pdServes(state) ? 'quorum' : 'lost', tidb: 1 },
-    noQuorum: loss === 'none' ? 0 : 0.5,
-    lost: loss === 'copies' ? 0.1 : 0,
-    missing: 0,
+    noQuorumShare: loss === 'none' ? 0 : 0.5,
+    noCopyShare: loss === 'copies' ? 0.1 : 0,
+    missingCopyShare: 0,
     obstacles: [],
   });
   return [state, trouble];
 }
 
 /** Returns the printed lines of a recovery. */
-export function linesOf(trouble: Trouble): string[] {
+export function linesOf(trouble: ClusterTrouble): string[] {
   return rendered<Words[]>(
     nextSteps(trouble).flatMap(({ setup = [], commands }) => [...setup, ...commands]),
     'en',

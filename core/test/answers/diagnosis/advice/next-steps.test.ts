@@ -2,13 +2,13 @@ import { strict as assert } from 'node:assert';
 import { join } from 'node:path';
 import type { NodeName } from '#core/answers/actions/processes';
 import { nextSteps } from '#core/answers/diagnosis/advice/next-steps';
-import type { ObstacleReason, Trouble, TroubledStore } from '#core/answers/diagnosis/advice/trouble';
+import type { ClusterTrouble, ObstacleReason, TroubledStore } from '#core/answers/diagnosis/advice/trouble';
 import { rendered } from '#core/base/messages/rendered';
 import type { NextStep } from '#core/model/results/next-step';
 import { type FixtureCommand, runFixtures } from '../../../fixtures';
 
 /** A cluster without trouble: each case says what is different. */
-const well: Trouble = {
+const well: ClusterTrouble = {
   platform: 'tiup',
   cluster: 'shop',
   version: 'v8.5.0',
@@ -19,9 +19,9 @@ const well: Trouble = {
   stores: [],
   liveNodes: [],
   deadNodes: [],
-  noQuorum: 0,
-  lost: 0,
-  missing: 0,
+  noQuorumShare: 0,
+  noCopyShare: 0,
+  missingCopyShare: 0,
   tidbLost: false,
   obstacles: [],
 };
@@ -58,7 +58,7 @@ const reasons: readonly ObstacleReason[] = [
 const next: FixtureCommand = ({ args }) => {
   const list = (name: string) => args.get(name)?.split(',') ?? [];
   const share = (name: string) => (args.has(name) ? 0.5 : 0);
-  const trouble: Trouble = {
+  const trouble: ClusterTrouble = {
     ...(args.has('no-member') ? leaderless : well),
     ...(args.has('kubernetes') ? onKubernetes : {}),
     ...(args.has('v2') ? { operator: 'v2' } : {}),
@@ -93,9 +93,9 @@ const next: FixtureCommand = ({ args }) => {
       ...nodes('tidb', args.has('tidb-lost') ? ['10.0.0.9:4000'] : []),
     ],
     hasTls: args.has('tls'),
-    noQuorum: share('no-quorum'),
-    lost: share('lost'),
-    missing: share('missing'),
+    noQuorumShare: share('no-quorum'),
+    noCopyShare: share('lost'),
+    missingCopyShare: share('missing'),
     tidbLost: args.has('tidb-lost'),
     ...(args.has('away') ? { away: { forMs: Number(args.get('away')) * 60_000, downMs: 1_800_000 } } : {}),
     obstacles: [...args.keys()].flatMap((word) => {

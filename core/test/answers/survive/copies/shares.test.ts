@@ -1,6 +1,12 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { anyPlacement, extremesOf, looseRangeOf, rangeOf, sharesOf } from '#core/answers/judge/copies/shares';
+import {
+  extremesOf,
+  looseRangeOf,
+  rangeForAnyPlacement,
+  rangeOf,
+  sharesOf,
+} from '#core/answers/judge/copies/shares';
 import { runs } from '../../../../../tools/mocha/runs';
 import { answer } from '../brute-force';
 
@@ -42,9 +48,9 @@ describe('the range of the unavailable share', () => {
   it('spans the best and the worst case if the stores may be unbalanced', () => {
     assert.deepEqual(looseRangeOf(extremesOf([0.2, 0.6, 0.2]), 3), { low: 0, high: 1 });
     assert.deepEqual(looseRangeOf(extremesOf([0.4, 0.6]), 3), { low: 0, high: 0 });
-    assert.deepEqual(anyPlacement(1, 6, 3), { low: 0, high: 0 });
-    assert.deepEqual(anyPlacement(2, 6, 3), { low: 0, high: 1 });
-    assert.deepEqual(anyPlacement(5, 6, 3), { low: 1, high: 1 });
+    assert.deepEqual(rangeForAnyPlacement(1, 6, 3), { low: 0, high: 0 });
+    assert.deepEqual(rangeForAnyPlacement(2, 6, 3), { low: 0, high: 1 });
+    assert.deepEqual(rangeForAnyPlacement(5, 6, 3), { low: 1, high: 1 });
   });
 
   it('contains the expected share', () => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { parseFile } from '#core/base/text/parse';
 import type { ScalarNode } from '#core/base/text/tree/node';
 import {
+  type FieldValue,
   isNull,
-  type Reading,
   readBoolean,
   readInteger,
   type ScalarProfile,
@@ -106,7 +106,7 @@ function scalarOf(text: string): ScalarNode {
   return node;
 }
 
-function shown(reading: Reading<number | boolean>): string {
+function shown(reading: FieldValue<number | boolean>): string {
   return reading.ok ? String(reading.value) : `[${reading.problem}]`;
 }
 

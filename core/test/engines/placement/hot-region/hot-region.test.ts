@@ -9,13 +9,13 @@ import {
   sumLoads,
 } from '#core/engines/placement/schedulers/hot-region/dimension';
 import {
-  firstHotRegionState,
   type HotRegionInput,
   type HotRegionRound,
   type HotRegionState,
-  hotRegionFor,
+  initialHotRegionState,
+  runHotRegionRound,
 } from '#core/engines/placement/schedulers/hot-region/hot-region';
-import { remembered, withEnd } from '#core/engines/placement/schedulers/hot-region/pending';
+import { unexpiredMoves, withMoveEnded } from '#core/engines/placement/schedulers/hot-region/pending';
 import { runs } from '../../../../../tools/mocha/runs';
 import { seeded } from '../settle/pd-result';
 import { region, store, view } from '../sketch';
@@ -32,9 +32,11 @@ const aliveAt = (nowMs: number) =>
 function outcomes(
   resource: HotResource,
   asked: HotRegionInput,
-  state = firstHotRegionState,
+  state = initialHotRegionState,
 ): readonly string[] {
-  const all = everyOutcome((choose) => told(hotRegionFor(state, { ...asked, choose }, resource).operators));
+  const all = everyOutcome((choose) =>
+    told(runHotRegionRound(state, { ...asked, choose }, resource).operators),
+  );
   return [...new Set(all)].sort();
 }
 
@@ -112,22 +114,22 @@ describe('hot Regions that are written', () => {
 
   it('move one at a time, and a finished move counts until the reported loads include it', () => {
     const asked = input(cluster, regions, { flows: write, hotPeers: peers });
-    const first = hotRegionFor(firstHotRegionState, asked, 'write-peer');
+    const first = runHotRegionRound(initialHotRegionState, asked, 'write-peer');
     const [pending] = first.state.pendings;
     assert.deepEqual(
       [pending?.regionId, pending?.fromStore, pending?.toStore, pending?.loads.byte],
       [1, 1, 4, 1_000_000],
     );
-    const done = withEnd(first.state.pendings, 1, 5000, true);
+    const done = withMoveEnded(first.state.pendings, 1, 5000, true);
     assert.deepEqual(
-      [34_999, 35_000].map((nowMs) => remembered(done, nowMs).length),
+      [34_999, 35_000].map((nowMs) => unexpiredMoves(done, nowMs).length),
       [1, 0],
     );
   });
 
   it('wait for five minutes of history after the first round', () => {
     const at = (state: HotRegionState, seconds: number) =>
-      hotRegionFor(
+      runHotRegionRound(
         { ...state, pendings: [] },
         input(aliveAt(seconds * 1000), regions, {
           flows: write,
@@ -135,7 +137,7 @@ describe('hot Regions that are written', () => {
         }),
         'write-peer',
       );
-    let { state, operators } = at(firstHotRegionState, 0);
+    let { state, operators } = at(initialHotRegionState, 0);
     assert.equal(operators.length, 1);
     const moved: number[] = [];
     for (let seconds = 30; seconds <= 330; seconds += 30) {
@@ -157,9 +159,9 @@ describe('two hot Regions that pull in different dimensions', () => {
       hotPeers: [hotPeer(1, 1, { byte: 30_000, key: 100 }), hotPeer(2, 2, { key: 3000 })],
     });
     const moved = ({ operators }: HotRegionRound) => operators.map(({ regionId }) => regionId);
-    const first = hotRegionFor(firstHotRegionState, asked, 'write-peer');
-    const state = { ...firstHotRegionState, searchesReverts: first.state.searchesReverts };
-    assert.deepEqual([moved(first), moved(hotRegionFor(state, asked, 'write-peer'))], [[1], [1, 2]]);
+    const first = runHotRegionRound(initialHotRegionState, asked, 'write-peer');
+    const state = { ...initialHotRegionState, searchesReverts: first.state.searchesReverts };
+    assert.deepEqual([moved(first), moved(runHotRegionRound(state, asked, 'write-peer'))], [[1], [1, 2]]);
   });
 });
 
@@ -203,7 +205,7 @@ describe('rounds of the hot-region scheduler', () => {
               hotPeers: peers,
             });
             // Each move is done before the next, and the figures show it.
-            const found = hotRegionFor({ ...firstHotRegionState, searchesReverts }, asked, resource);
+            const found = runHotRegionRound({ ...initialHotRegionState, searchesReverts }, asked, resource);
             searchesReverts = found.state.searchesReverts;
             quiet = found.operators.length === 0 ? quiet + 1 : 0;
             for (const operator of found.operators) {
@@ -241,10 +243,10 @@ describe('rounds of the hot-region scheduler', () => {
           });
           for (const resource of ['write-peer', 'write-leader'] as const) {
             const state = {
-              ...firstHotRegionState,
+              ...initialHotRegionState,
               searchesReverts: { 'write-leader': true, 'write-peer': true },
             };
-            const { operators } = hotRegionFor(state, asked, resource);
+            const { operators } = runHotRegionRound(state, asked, resource);
             assert.equal(new Set(operators.map(({ regionId }) => regionId)).size, operators.length);
           }
         },

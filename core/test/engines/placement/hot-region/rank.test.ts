@@ -197,7 +197,7 @@ describe('the loads of stores', () => {
       id,
       current.loads.byte,
       current.loads.query,
-      current.hotPeers,
+      current.hotPeerCount,
     ]);
     assert.deepEqual(told, [
       [1, 70, 30, 1],

@@ -26,7 +26,7 @@ export function hotPeer(
     antiCount: 2,
     loads: loads(some),
     window: emptyWindow,
-    pending: { seconds: 0, amounts: noLoads },
+    unratedFlow: { seconds: 0, amounts: noLoads },
     isHeritable: true,
     leaderTransferMs: null,
     regionStores: [],

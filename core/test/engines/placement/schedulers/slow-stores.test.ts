@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import type { Store } from '#core/engines/placement/model/store';
 import {
   type EvictSlowStoreState,
-  firstEvictSlowStore,
+  initialEvictSlowStoreState,
   stepEvictSlowStore,
 } from '#core/engines/placement/schedulers/evict-slow-store';
 import { store, view } from '../sketch';
@@ -28,13 +28,13 @@ describe('evict-slow-store', () => {
   ];
   for (const [name, stores, expected] of rows) {
     it(name, () => {
-      const { state, reason } = stepEvictSlowStore(firstEvictSlowStore, view(stores));
+      const { state, reason } = stepEvictSlowStore(initialEvictSlowStoreState, view(stores));
       assert.equal(`${state.evicted} ${reason}`, expected);
     });
   }
 
   /** `minute:score` of store 2 by turns: what is said each time. */
-  function told(texts: string, start: EvictSlowStoreState = firstEvictSlowStore): string {
+  function told(texts: string, start: EvictSlowStoreState = initialEvictSlowStoreState): string {
     let state = start;
     return texts
       .split(' ')
@@ -60,7 +60,7 @@ describe('evict-slow-store', () => {
   it('starts the recovery time only when the score is down to 1', () =>
     assert.equal(told('0:100 60:2 61:1 90:1'), 'captured slow recovering recovering'));
   it('releases a store that is removed', () => {
-    const state = { ...firstEvictSlowStore, evicted: 2 };
+    const state = { ...initialEvictSlowStoreState, evicted: 2 };
     assert.equal(stepEvictSlowStore(state, view([store('1')])).reason, 'removed');
   });
 });

@@ -25,7 +25,7 @@ function sampled({ view: cluster, usedGib = 50 }: Playable, seed = 1): Sample {
 /** The ids of the stores of each Region, ascending. */
 function copysets(spec: Pick<SampleSpec, 'view'>, { rows }: Sample): readonly (readonly number[])[] {
   return Array.from({ length: rows.count }, (_, row) =>
-    [...rows.places.subarray(row * rows.width, (row + 1) * rows.width)]
+    [...rows.storeIndexes.subarray(row * rows.width, (row + 1) * rows.width)]
       .filter((place) => place !== noStore)
       .map((place) => spec.view.stores[place]?.id ?? 0)
       .sort((a, b) => a - b),
@@ -127,8 +127,8 @@ describe('a sample of what a cluster settles to', () => {
   it('is the same for the same seed, and differs for another seed', () => {
     const [cluster] = smallClusters;
     assert.ok(cluster !== undefined);
-    assert.deepEqual(sampled(cluster, 7).rows.places, sampled(cluster, 7).rows.places);
-    assert.notDeepEqual(sampled(cluster, 7).rows.places, sampled(cluster, 8).rows.places);
+    assert.deepEqual(sampled(cluster, 7).rows.storeIndexes, sampled(cluster, 7).rows.storeIndexes);
+    assert.notDeepEqual(sampled(cluster, 7).rows.storeIndexes, sampled(cluster, 8).rows.storeIndexes);
   });
 });
 

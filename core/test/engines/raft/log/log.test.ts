@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { type Entry, EntryType, encodedBytes } from '#core/engines/raft/log/entry';
-import { noMatch, overCommitted, RaftLog } from '#core/engines/raft/log/log';
+import { noMatch, overwritesCommitted, RaftLog } from '#core/engines/raft/log/log';
 import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
 import { compacted, unavailable } from '#core/engines/raft/log/storage';
 import { etcdSettings } from '#core/engines/raft/settings';
@@ -78,7 +78,7 @@ describe('a log', () => {
   it('refuses to replace committed entries, and stays unchanged', () => {
     const log = logOf([1, 1], [1]);
     log.commitTo(2);
-    assert.equal(log.maybeAppend(1, 1, 3, entriesOf(2, [2, 2])), overCommitted);
+    assert.equal(log.maybeAppend(1, 1, 3, entriesOf(2, [2, 2])), overwritesCommitted);
     assert.deepEqual([log.lastIndex, log.termAt(2), log.committed], [3, 1, 2]);
     assert.equal(log.commitTo(4), false);
     assert.equal(log.committed, 2);
@@ -167,7 +167,7 @@ function act(
       }
       const conflict = entries.find(({ index, term }) => terms[index] !== term)?.index;
       if (conflict !== undefined && conflict <= committed) {
-        assert.equal(last, overCommitted);
+        assert.equal(last, overwritesCommitted);
         return first;
       }
       if (conflict !== undefined)

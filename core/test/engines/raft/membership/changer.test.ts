@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import {
-  changed,
-  changedSimply,
-  enteredJoint,
-  leftJoint,
-  restored,
+  applySimpleChange,
+  configurationAfter,
+  enterJointConfiguration,
+  leaveJointConfiguration,
+  restoreConfiguration,
 } from '#core/engines/raft/membership/changer';
 import {
   ChangeType,
@@ -78,15 +78,15 @@ describe('a membership change', () => {
   ];
   for (const [from, transition, text, expected] of rows) {
     it(`${Transition[transition]} "${text}" of ${show(from) || 'nobody'} gives ${expected}`, () => {
-      const next = changed(from, { transition, changes: changesOf(text) });
+      const next = configurationAfter(from, { transition, changes: changesOf(text) });
       assert.equal(typeof next === 'string' ? next : show(next.configuration), expected);
     });
   }
 
   it('moves at most one voter at a time', () => {
-    assert.equal(changedSimply(three, changesOf('v4 v5')), 'more-than-one-voter');
-    assert.equal(changedSimply(three, changesOf('v4 r3')), 'more-than-one-voter');
-    assert.notEqual(typeof changedSimply(three, changesOf('l4 l5')), 'string');
+    assert.equal(applySimpleChange(three, changesOf('v4 v5')), 'more-than-one-voter');
+    assert.equal(applySimpleChange(three, changesOf('v4 r3')), 'more-than-one-voter');
+    assert.notEqual(typeof applySimpleChange(three, changesOf('l4 l5')), 'string');
   });
 
   const ids = fc.integer({ min: 1, max: 6 });
@@ -104,7 +104,7 @@ describe('a membership change', () => {
       fc.property(fc.array(steps, { maxLength: 12 }), (list) => {
         let now: Configuration = configurationOf([1, 2, 3], [4]);
         for (const step of list) {
-          const next = changed(now, step);
+          const next = configurationAfter(now, step);
           if (typeof next !== 'string') now = next.configuration;
           assert.ok(now.voters.length > 0);
           assert.ok(now.learners.every((id) => !now.electors.includes(id)));
@@ -119,13 +119,13 @@ describe('a membership change', () => {
       fc.property(fc.array(change, { minLength: 1, maxLength: 6 }), fc.boolean(), (changes, autoLeave) => {
         let simple: Configuration | undefined = start;
         for (const single of changes) {
-          const next = changedSimply(simple, [single]);
+          const next = applySimpleChange(simple, [single]);
           if (typeof next === 'string') return;
           simple = next.configuration;
         }
-        const entered = enteredJoint(start, autoLeave, changes);
+        const entered = enterJointConfiguration(start, autoLeave, changes);
         assert.ok(typeof entered !== 'string');
-        const left = leftJoint(entered.configuration);
+        const left = leaveJointConfiguration(entered.configuration);
         assert.ok(typeof left !== 'string');
         assert.equal(show(left.configuration), show(simple));
       }),
@@ -152,7 +152,7 @@ describe('a membership from a snapshot', () => {
   it('is restored unchanged', () => {
     fc.assert(
       fc.property(states, (state) => {
-        const back = restored(state);
+        const back = restoreConfiguration(state);
         assert.ok(typeof back !== 'string', JSON.stringify(state));
         assert.ok(sameConfState(back, state));
       }),
@@ -168,7 +168,7 @@ describe('a membership from a snapshot', () => {
   for (const [what, parts] of unsound) {
     it(`is refused with ${what}`, () => {
       const nobody = { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
-      assert.equal(typeof restored({ ...nobody, ...parts }), 'string');
+      assert.equal(typeof restoreConfiguration({ ...nobody, ...parts }), 'string');
     });
   }
 });
@@ -179,9 +179,9 @@ describe('the progress of members', () => {
     tracker.adopt(configurationOf([1, 2, 3]), 5, new Set());
     for (const progress of tracker.progress) progress.match = progress.id;
     const start = configurationOf([1, 2, 3]);
-    const next = changed(start, { transition: Transition.Auto, changes: changesOf('r3 v3 v4') });
+    const next = configurationAfter(start, { transition: Transition.Auto, changes: changesOf('r3 v3 v4') });
     assert.ok(typeof next !== 'string');
-    tracker.adopt(next.configuration, 9, next.fresh);
+    tracker.adopt(next.configuration, 9, next.addedIds);
     const shown = tracker.progress.map(({ id, match, next: sent }) => [id, match, sent]);
     // Member 3 is still a voter of the outgoing half: it never left.
     assert.deepEqual(shown, [
@@ -190,22 +190,22 @@ describe('the progress of members', () => {
       [3, 3, 5],
       [4, 0, 9],
     ]);
-    const again = changedSimply(start, changesOf('r3 v3'));
+    const again = applySimpleChange(start, changesOf('r3 v3'));
     assert.ok(typeof again !== 'string');
-    assert.deepEqual([...again.fresh], [3]);
+    assert.deepEqual([...again.addedIds], [3]);
   });
 
   it('is tracked for both halves of a joint configuration', () => {
     const tracker = new Tracker();
-    const joint = enteredJoint(configurationOf([1, 2, 3], [5]), false, changesOf('v4 l3'));
+    const joint = enterJointConfiguration(configurationOf([1, 2, 3], [5]), false, changesOf('v4 l3'));
     assert.ok(typeof joint !== 'string');
-    tracker.adopt(joint.configuration, 1, joint.fresh);
+    tracker.adopt(joint.configuration, 1, joint.addedIds);
     const idsOf = (list: readonly { readonly id: number }[]) => list.map(({ id }) => id);
     assert.deepEqual(idsOf(tracker.incoming), [1, 2, 4]);
     assert.deepEqual(idsOf(tracker.outgoing), [1, 2, 3]);
-    const left = changed(joint.configuration, leaveJoint);
+    const left = configurationAfter(joint.configuration, leaveJoint);
     assert.ok(typeof left !== 'string');
-    tracker.adopt(left.configuration, 1, left.fresh);
+    tracker.adopt(left.configuration, 1, left.addedIds);
     const learners = tracker.progress.filter(({ isLearner }) => isLearner);
     assert.deepEqual(idsOf(learners), [3, 5]);
   });

@@ -6,7 +6,7 @@ import { hasReady, takeReady } from '#core/engines/raft/ready';
 import { Role } from '#core/engines/raft/role';
 import { tikvSettings } from '#core/engines/raft/settings';
 import {
-  countsAsleep,
+  countsTickWhileAsleep,
   followerMaySleep,
   Hibernation,
   leaderMaySleep,
@@ -66,9 +66,9 @@ describe('a Region with nothing to do', () => {
   });
 
   const wakes: readonly (readonly [string, (peer: TikvPeer) => unknown, boolean, string])[] = [
-    ['a client that takes a follower for the leader', (peer) => peer.request(), true, 'chaos'],
-    ['the end of the leader’s store', (peer) => peer.unreachable(1), true, 'chaos'],
-    ['the end of another store', (peer) => peer.unreachable(3), false, 'idle'],
+    ['a client that takes a follower for the leader', (peer) => peer.handleClientRequest(), true, 'chaos'],
+    ['the end of the leader’s store', (peer) => peer.handleBrokenConnection(1), true, 'chaos'],
+    ['the end of another store', (peer) => peer.handleBrokenConnection(3), false, 'idle'],
     [
       'somebody who wants to lead',
       (peer) => peer.receive({ ...newMessage(MessageType.PreVote, 2), from: 3, term: 2 }, 61_000),
@@ -135,7 +135,7 @@ describe('a Region with nothing to do', () => {
     const hibernation = new Hibernation();
     assert.equal(hibernation.allAgree(1, three, [3]), false);
     assert.equal(hibernation.allAgree(1, three, [2, 3]), false);
-    hibernation.agrees(2);
+    hibernation.recordAgreement(2);
     assert.equal(hibernation.allAgree(1, three, []), false);
     assert.equal(hibernation.allAgree(1, three, [3]), true);
     hibernation.reset('chaos');
@@ -143,10 +143,10 @@ describe('a Region with nothing to do', () => {
   });
 
   it('counts missed ticks while it hibernates, up to eight with the first tick after it', () => {
-    assert.equal(countsAsleep(5, 1, 10, 2), true);
-    assert.equal(countsAsleep(6, 1, 10, 2), false);
-    assert.equal(countsAsleep(5, 2, 10, 2), false);
-    assert.equal(countsAsleep(0, 0, 4, 3), false);
+    assert.equal(countsTickWhileAsleep(5, 1, 10, 2), true);
+    assert.equal(countsTickWhileAsleep(6, 1, 10, 2), false);
+    assert.equal(countsTickWhileAsleep(5, 2, 10, 2), false);
+    assert.equal(countsTickWhileAsleep(0, 0, 4, 3), false);
   });
 });
 

@@ -20,7 +20,7 @@ describe('a forced leader', () => {
 });
 
 describe('unsafe recovery', () => {
-  const none = { learnersOnly: 0, merging: 0, withoutQuorum: 0, emptyRanges: 0 };
+  const none = { onlyOnTiFlash: 0, merging: 0, withoutQuorum: 0, emptyRanges: 0 };
 
   it('runs the necessary steps in order', () => {
     assert.deepEqual(recoveryStages(none), ['collect reports', 'finished']);

@@ -72,7 +72,9 @@ spec: { pd: { replicas: 3 }, tikv: { replicas: 3 }, tidb: { replicas: 2 } }`;
       const found = resolveFailure(describedBy(file), fail);
       assert.ok(found.ok);
       assert.deepEqual(
-        found.result.flatMap(({ nodes, perhaps }) => [...nodes, ...perhaps].map((node) => node.id)),
+        found.result.flatMap(({ nodes, possibleNodes }) =>
+          [...nodes, ...possibleNodes].map((node) => node.id),
+        ),
         [id],
       );
     });

@@ -14,7 +14,7 @@ import { editsDigest, fixDigest } from '../../../report/acts/fix-digest';
 import { languageOf, type Session } from '../../session';
 import { planFileOf } from '../new-plan';
 import { nextPlanStep, writablePlan } from '../plan-questions';
-import { editAnswer, outdated, type Target } from './target';
+import { type ActionTarget, editAnswer, pageOutdatedText } from './target';
 import { whatIfAction } from './what-if';
 
 const unknownAction = tr('This button belongs to another version of Regionwise. Open the report again.');
@@ -22,16 +22,19 @@ const unknownAction = tr('This button belongs to another version of Regionwise. 
 /** Answers `regionwise/reportAction` with the next question or the edit for a button of the report. */
 export function reportAction(
   session: Session,
-  { uri, cluster: id, action, answers = {} }: ReportActionParams,
+  { uri, cluster: wantedClusterId, action, answers = {} }: ReportActionParams,
 ): ReportActionAnswer {
   const language = languageOf(session, uri);
   const document = session.documents.get(uri);
-  if (document === undefined) return { message: translate(outdated, language) };
+  if (document === undefined) return { message: translate(pageOutdatedText, language) };
   const reading = session.documents.read(document);
-  // The report of a scenario shows a cluster of another file.
+  // Also search the clusters of the other analysed files, because a scenario's report shows the cluster of its
+  // topology.
   const clusters = [...reading.clusters, ...reading.analysis.clusters];
-  const cluster = clusters.find((one) => id === undefined || clusterId(one) === id);
-  const target: Target = { session, document, reading, cluster, language };
+  const cluster = clusters.find(
+    (candidate) => wantedClusterId === undefined || clusterId(candidate) === wantedClusterId,
+  );
+  const target: ActionTarget = { session, document, reading, cluster, language };
   switch (action.kind) {
     case 'fix':
       return fixAction(target, action);
@@ -48,63 +51,77 @@ export function reportAction(
   }
 }
 
-const words = {
+const answersWrittenTexts = {
   done: tr('Your answers are in {files}.'),
   open: tr('Open the Plan'),
 };
 
 /** Returns the next question about keys of the plan, or the edit that writes the answers. */
 function askAction(
-  target: Target,
+  target: ActionTarget,
   { keys }: AskAction,
   answers: Readonly<Record<string, string>>,
 ): ReportActionAnswer {
   const { session, document, reading, cluster, language } = target;
-  if (cluster === undefined) return { message: translate(outdated, language) };
-  const about = { ...reading, clusters: [cluster, ...reading.clusters] };
-  const file = planFileOf(session, document, about);
-  const next = nextPlanStep(file, about, { answers, keys, language });
-  return 'change' in next ? editAnswer(target, [next.change], words) : next;
+  if (cluster === undefined) return { message: translate(pageOutdatedText, language) };
+  // The functions below use the first cluster of a reading, so put the button's cluster first.
+  const clusterReading = { ...reading, clusters: [cluster, ...reading.clusters] };
+  const file = planFileOf(session, document, clusterReading);
+  const step = nextPlanStep(file, clusterReading, { answers, keys, language });
+  return 'change' in step ? editAnswer(target, [step.change], answersWrittenTexts) : step;
 }
 
-/** Returns the edit of a quick fix, if the current texts still have exactly that fix. */
-function fixAction(target: Target, { path, code, digest }: FixAction): ReportActionAnswer {
+/**
+ * Returns the edit of a quick fix, if the current texts still have exactly that fix. `digest` is the hash of the fix
+ * on the page.
+ */
+function fixAction(target: ActionTarget, { path, code, digest }: FixAction): ReportActionAnswer {
   const analysis = withFindingsOf(new Set([path]), target.reading.analysis);
   const findings = (analysis.byFile.get(path) ?? []).filter((finding) => finding.code === code);
   for (const finding of findings) {
     const result = toFindingResult(finding, analysis);
-    const shown = result.fixes.find((one) => fixDigest(result, one) === digest);
-    const fix = finding.fixes.find(({ title }) => render(title, analysis.language) === shown?.title);
+    // The digest is that of a rendered fix. Find that fix first, and then the finding's own fix with the same title.
+    const matchingFix = result.fixes.find((renderedFix) => fixDigest(result, renderedFix) === digest);
+    const fix = finding.fixes.find(({ title }) => render(title, analysis.language) === matchingFix?.title);
     const checked = fix && checkFixes([{ finding, fix }], analysis);
     if (checked?.ok) return editAnswer(target, checked.result);
   }
-  return { message: translate(outdated, target.language) };
+  return { message: translate(pageOutdatedText, target.language) };
 }
 
-const added = tr('The new nodes have example addresses. Replace them in {files}.');
+const exampleAddressesText = tr('The new nodes have example addresses. Replace them in {files}.');
 
-/** Returns the edit of *Add to topology*, if the current texts still need the nodes that the page shows. */
-function orderAction(target: Target, { digest }: OrderAction): ReportActionAnswer {
+/**
+ * Returns the edit of *Add to topology*, if the current texts still need the nodes that the page shows. `digest` is
+ * the hash of the edits on the page.
+ */
+function orderAction(target: ActionTarget, { digest }: OrderAction): ReportActionAnswer {
   const { cluster, reading, language } = target;
   const order = cluster && orderFix(cluster, reading.analysis);
   if (order === undefined || editsDigest(order.fix) !== digest)
-    return { message: translate(outdated, language) };
-  return editAnswer(target, order.changes, cluster?.kubernetes === undefined ? { done: added } : {});
+    return { message: translate(pageOutdatedText, language) };
+  return editAnswer(
+    target,
+    order.changes,
+    cluster?.kubernetes === undefined ? { done: exampleAddressesText } : {},
+  );
 }
 
-const confirmed = {
+const zonesWrittenTexts = {
   done: tr('The zones by subnet are in {files}. Correct any that is wrong.'),
   open: tr('Open the Plan'),
 };
 
 /** Returns the edit of the chip *zones by subnet*, which writes the guessed zones of machines into the plan. */
-function zonesAction(target: Target): ReportActionAnswer {
+function zonesAction(target: ActionTarget): ReportActionAnswer {
   const { session, document, reading, cluster, language } = target;
-  if (cluster === undefined) return { message: translate(outdated, language) };
-  const about = { ...reading, clusters: [cluster] };
-  const plan = writablePlan(planFileOf(session, document, about), about, language);
+  if (cluster === undefined) return { message: translate(pageOutdatedText, language) };
+  const clusterReading = { ...reading, clusters: [cluster] };
+  const plan = writablePlan(planFileOf(session, document, clusterReading), clusterReading, language);
   if ('message' in plan) return plan;
   const files = reading.analysis.files.map(({ parsed }) => parsed);
   const changes = confirmedZones(plan.file, files);
-  return changes ? editAnswer(target, changes, confirmed) : { message: translate(outdated, language) };
+  return changes
+    ? editAnswer(target, changes, zonesWrittenTexts)
+    : { message: translate(pageOutdatedText, language) };
 }

@@ -1,15 +1,20 @@
-/** The document and the cluster that a button of the report acts on. */
+/**
+ * This module has what all buttons of the report share: their target, and the answer that carries an edit to the
+ * client.
+ */
+
 import { type FileChange, formatIn, joinList, type Language, render, type Template, tr } from '#core/base';
 import type { Cluster } from '#core/input';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { OpenDocument, Reading } from '../../documents/document';
 import { whyNotEditable } from '../../documents/editable';
 import { documentChangesOf } from '../../documents/workspace-edit';
-import { messages as common } from '../../messages';
+import { messages as commonMessages } from '../../messages';
 import type { Session } from '../../session';
-import { textAt } from '../new-plan';
+import { knownTextAt } from '../new-plan';
 
-export interface Target {
+/** The document and the cluster that a button of the report acts on. */
+export interface ActionTarget {
   readonly session: Session;
   readonly document: OpenDocument;
   /** The reading of the current texts. */
@@ -19,7 +24,7 @@ export interface Target {
   readonly language: Language;
 }
 
-export const outdated = tr(
+export const pageOutdatedText = tr(
   'The files have changed since this page was drawn, so nothing was edited. Try again on the new page.',
 );
 
@@ -36,10 +41,11 @@ const messages = {
 
 /**
  * Returns the answer that carries changes to the client. A change to a plan that does not exist yet creates the plan.
- * The last argument overrides the default messages.
+ * In the last argument, `done` overrides the message of success, and `open` overrides the label of the button that
+ * opens the file.
  */
 export function editAnswer(
-  { session, reading, language }: Target,
+  { session, reading, language }: ActionTarget,
   changes: readonly FileChange[],
   { done, open = messages.open }: { readonly done?: Template; readonly open?: Template } = {},
 ): ReportActionAnswer {
@@ -48,25 +54,28 @@ export function editAnswer(
   const refusal = whyNotEditable(reading.analysis, paths);
   if (refusal !== undefined) return { message: render(refusal, language) };
   const documentChanges = documentChangesOf(session, changes);
-  if (documentChanges === undefined) return { message: format(common.saveWhole) };
+  // A file without a URI, such as the plan of an untitled document, cannot be edited. Ask the user to save first.
+  if (documentChanges === undefined) return { message: format(commonMessages.saveWhole) };
+  // Send the text of each closed file. A closed file has no version, so before the client applies the edit, it checks
+  // that the file still has this text.
   const closedTexts = Object.fromEntries(
     paths.flatMap((path) => {
-      const [uri, text] = [session.documents.uriAt(path), textAt(session, path)];
+      const [uri, text] = [session.documents.uriAt(path), knownTextAt(session, path)];
       return uri === undefined || text === undefined || session.documents.get(uri) ? [] : [[uri, text]];
     }),
   );
-  const files = joinList(
+  const fileNames = joinList(
     paths.map((path) => path.slice(path.lastIndexOf('/') + 1)),
     language,
   );
-  const isNew = paths.every((path) => textAt(session, path) === undefined);
+  const areAllFilesNew = paths.every((path) => knownTextAt(session, path) === undefined);
   return {
     edit: { documentChanges },
     closedTexts,
     words: {
-      done: format(done ?? (isNew ? messages.created : messages.changed), { files }),
-      refused: format(messages.refused, { files }),
-      notUndone: format(messages.notUndone, { files }),
+      done: format(done ?? (areAllFilesNew ? messages.created : messages.changed), { files: fileNames }),
+      refused: format(messages.refused, { files: fileNames }),
+      notUndone: format(messages.notUndone, { files: fileNames }),
       undo: format(messages.undo),
       open: format(open),
     },

@@ -4,8 +4,8 @@ import { nodeKeys, workloadKeys } from '#core/generate';
 import { filesOf } from '#core/input';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { EditedFile, WhatIfAction } from '../../../protocol/what-if';
-import { readTrial } from '../what-if';
-import { editAnswer, type Target } from './target';
+import { validateWhatIf } from '../what-if';
+import { type ActionTarget, editAnswer } from './target';
 
 const messages = {
   same: tr('The files have these values already.'),
@@ -18,33 +18,44 @@ const messages = {
   ),
 };
 
-/** Returns the edit for the *Apply* button of *What if*, with the texts before and after it for planning the rollout. */
-export function whatIfAction(target: Target, action: WhatIfAction): ReportActionAnswer {
+/**
+ * Returns the edit for the *Apply* button of *What if*. If it changes the topology, the answer also has a `rollout`:
+ * the texts before and after, from which the client requests the steps to deploy the change. Otherwise it has a note
+ * that nothing needs deploying.
+ */
+export function whatIfAction(target: ActionTarget, action: WhatIfAction): ReportActionAnswer {
   const { reading, language } = target;
   const { analysis } = reading;
-  const trial = readTrial(reading, target.cluster, action.wanted ?? {}, language);
-  if ('problem' in trial) return { message: trial.problem };
-  const { cluster, wanted } = trial;
+  const validated = validateWhatIf(reading, target.cluster, action.wanted ?? {}, language);
+  if ('problem' in validated) return { message: validated.problem };
+  const { cluster, wanted } = validated;
   const whatIf = new WhatIf(analysis, cluster, { language, today: analysis.today });
-  const made = whatIf.changes(wanted);
-  if (!made.ok) return { message: render(made.problem, language) };
-  if (made.result.length === 0) return { message: translate(messages.same, language) };
-  const answer = editAnswer(target, made.result);
+  const changes = whatIf.changes(wanted);
+  if (!changes.ok) return { message: render(changes.problem, language) };
+  if (changes.result.length === 0) return { message: translate(messages.same, language) };
+  const answer = editAnswer(target, changes.result);
   if (!('edit' in answer)) return answer;
-  const edited = made.result.map(({ path, before, after }): EditedFile => {
+  const edited = changes.result.map(({ path, before, after }): EditedFile => {
     const exists = analysis.files.some((file) => file.path === path);
     return { path, before: exists ? before : null, after };
   });
   const addsNodes = whatIf
     .controls()
-    .some(({ key, present }) => nodeKeys.some((one) => one === key) && (wanted[key] ?? 0) > (present ?? 0));
-  const warnings = addsNodes &&
+    .some(
+      ({ key, present }) =>
+        nodeKeys.some((nodeKey) => nodeKey === key) && (wanted[key] ?? 0) > (present ?? 0),
+    );
+  // New nodes in a TiUP topology get example addresses, so the rollout warns about them.
+  const warningsField = addsNodes &&
     cluster.kubernetes === undefined && { warnings: [translate(messages.examples, language)] };
   if (edited.some(({ path }) => filesOf(cluster).includes(path)))
-    return { ...answer, rollout: { cluster: cluster.name, edited, ...warnings } };
-  const isWorkload = Object.keys(wanted).every((name) => workloadKeys.some((key) => key === name));
+    return { ...answer, rollout: { cluster: cluster.name, edited, ...warningsField } };
+  const changesOnlyWorkload = Object.keys(wanted).every((name) => workloadKeys.some((key) => key === name));
   return {
     ...answer,
-    words: { ...answer.words, note: translate(messages[isWorkload ? 'workload' : 'hardware'], language) },
+    words: {
+      ...answer.words,
+      note: translate(messages[changesOnlyWorkload ? 'workload' : 'hardware'], language),
+    },
   };
 }

@@ -1,9 +1,12 @@
-/** Builds the steps that restart failed nodes: PD members, stores and TiDB servers. */
+/**
+ * Builds the steps that restart failed nodes: PD members, stores and TiDB servers. A step's `unless` is the warning
+ * that is shown with it, and `bringsBack` lists the nodes that it starts.
+ */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { bringBack, idsOf, showNodes } from '../../../actions/processes';
-import { type Case, forAny } from '../advice';
+import { type Adviser, actionIfAny } from '../advice';
 import { failedStores, forgottenStores, silentStores } from '../trouble';
 import { recoversOnline } from './unsafe-recovery';
 
@@ -14,19 +17,19 @@ const messages = {
   pdSpare: tr('Bring back PD on {members}.'),
   otherPd: tr('Do not stop another PD before that.'),
   quorum: tr('Bring back {stores} to restore the quorum.'),
-  keep: tr('Do not remove or replace a store before that.'),
-  removed: tr(
+  keepStores: tr('Do not remove or replace a store before that.'),
+  votersOnRemovedStores: tr(
     'Check whether an unsafe recovery is still running, and wait for it. The missing voters are on stores that PD has removed.',
   ),
   lookAtPeers: tr('Check which peers of the Regions without a quorum are down. All stores are up.'),
-  missing: tr('Bring back {stores}.'),
-  replaced: tr('Bring back {stores}. Otherwise the rebuilt copies take up space on the other stores.'),
+  copiesMissing: tr('Bring back {stores}.'),
+  copiesRebuilt: tr('Bring back {stores}. Otherwise the rebuilt copies take up space on the other stores.'),
   otherStores: tr('Do not stop or remove another store before that.'),
   tidb: tr('Bring back at least one TiDB server.'),
 };
 
 /** Advises restoring PD's majority. Without it PD has no leader, so there are no timestamps, operators or changes. */
-export const pdMajority: Case = ({ trouble, names }) => {
+export const adviseRestoringPdMajority: Adviser = ({ trouble, listNames: names }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'quorum') return [];
   if (pd === 'lost' && pdFailed.length > 0) {
@@ -38,7 +41,8 @@ export const pdMajority: Case = ({ trouble, names }) => {
   return [{ title: message(messages.lookAtPd), commands: [showNodes(trouble, 'pd')] }];
 };
 
-export const pdSpare: Case = ({ trouble, names }) => {
+/** Advises bringing back failed PD members while PD's majority is not lost. */
+export const adviseRestartingPdMembers: Adviser = ({ trouble, listNames: names }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'lost' || pdFailed.length === 0) return [];
   const title = message(messages.pdSpare, { members: names(pdFailed) });
@@ -47,48 +51,55 @@ export const pdSpare: Case = ({ trouble, names }) => {
   ];
 };
 
-export const quorums: Case = ({ trouble, names }) => {
-  if (trouble.noQuorum === 0) return [];
-  const silent = silentStores(trouble).flatMap(({ address, isRemoved }) => (isRemoved ? [] : address));
-  const unless = message(messages.keep);
-  const needed = silent.filter((address) => !trouble.notForQuorum?.includes(address));
-  const others = silent.filter((address) => !needed.includes(address));
+/**
+ * Advises bringing back the stores that do not answer, if Regions have no quorum. The stores that the quorums need
+ * come first.
+ */
+export const adviseRestoringQuorums: Adviser = ({ trouble, listNames: names }) => {
+  if (trouble.noQuorumShare === 0) return [];
+  const returnableStores = silentStores(trouble).flatMap(({ address, isRemoved }) =>
+    isRemoved ? [] : address,
+  );
+  const unless = message(messages.keepStores);
+  const neededForQuorum = returnableStores.filter((address) => !trouble.notForQuorum?.includes(address));
+  const otherStores = returnableStores.filter((address) => !neededForQuorum.includes(address));
   const step = (title: Template, stores: readonly string[]) => ({
     title: message(title, { stores: names(stores) }),
     commands: [bringBack(stores, forgottenStores(trouble))],
     bringsBack: stores,
   });
-  if (needed.length > 0)
+  if (neededForQuorum.length > 0)
     return [
-      { ...step(messages.quorum, needed), unless },
-      ...(others.length > 0 ? [step(messages.missing, others)] : []),
+      { ...step(messages.quorum, neededForQuorum), unless },
+      ...(otherStores.length > 0 ? [step(messages.copiesMissing, otherStores)] : []),
     ];
+  // No store that could come back restores a quorum. The remaining steps query PD, so they need PD's majority.
   if (trouble.pd === 'lost') return [];
   if (trouble.stores.some(({ isRemoved }) => isRemoved)) {
     const commands = recoversOnline(trouble) ? [pdCommand('unsafe remove-failed-stores show')] : [];
-    return [{ title: message(messages.removed), commands, unless }];
+    return [{ title: message(messages.votersOnRemovedStores), commands, unless }];
   }
   return [{ title: message(messages.lookAtPeers), commands: [pdCommand('region check down-peer')], unless }];
 };
 
 /**
- * Advises bringing back failed stores while every Region has a quorum. It skips a store that was scaled in by force,
- * which has lost its data, and a store whose copies PD has already rebuilt.
+ * Advises bringing back failed stores while every Region has a quorum. It skips a store that was scaled in by force
+ * and so has lost its data (`isForgotten`), and a store whose copies PD has already rebuilt (`isEmptied`).
  */
-export const storesBack: Case = ({ trouble, names }) => {
-  const silent = failedStores(trouble).flatMap(({ address, isForgotten, isEmptied }) =>
+export const adviseRestartingStores: Adviser = ({ trouble, listNames: names }) => {
+  const returnableStores = failedStores(trouble).flatMap(({ address, isForgotten, isEmptied }) =>
     isForgotten === true || isEmptied === true ? [] : [address],
   );
-  if (trouble.noQuorum > 0 || silent.length === 0) return [];
-  const step = { commands: [bringBack(silent)], bringsBack: silent };
-  const args = { stores: names(silent) };
-  return trouble.missing > 0
-    ? [{ title: message(messages.missing, args), ...step, unless: message(messages.otherStores) }]
-    : [{ title: message(messages.replaced, args), ...step }];
+  if (trouble.noQuorumShare > 0 || returnableStores.length === 0) return [];
+  const step = { commands: [bringBack(returnableStores)], bringsBack: returnableStores };
+  const args = { stores: names(returnableStores) };
+  return trouble.missingCopyShare > 0
+    ? [{ title: message(messages.copiesMissing, args), ...step, unless: message(messages.otherStores) }]
+    : [{ title: message(messages.copiesRebuilt, args), ...step }];
 };
 
-export const tidb: Case = ({ trouble }) => {
+export const adviseRestartingTidb: Adviser = ({ trouble }) => {
   if (!trouble.tidbLost) return [];
   const servers = idsOf(trouble.deadNodes.filter(({ role }) => role === 'tidb'));
-  return [{ title: message(messages.tidb), commands: forAny(servers, bringBack), bringsBack: servers }];
+  return [{ title: message(messages.tidb), commands: actionIfAny(servers, bringBack), bringsBack: servers }];
 };

@@ -1,35 +1,39 @@
-/** Builds the advice for stores that are stopped on purpose and come back. */
+/**
+ * Builds the advice for stores that are stopped on purpose and come back. In a step of advice, `unless` is a warning
+ * that is shown with the step.
+ */
 
 import { message, tr } from '../../../../base/messages/message';
 import { printDuration } from '../../../../base/units/print';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { setPdSetting } from '../../../actions/pd-settings';
-import type { Case } from '../advice';
+import type { Adviser } from '../advice';
 
 const messages = {
-  apart: tr(
+  oneAtATime: tr(
     'For planned work, stop {stores} one at a time. Together they hold the majority of some Regions.',
   ),
   eachUp: tr('Wait until each is Up again and has no pending peers.'),
-  wait: tr('For planned work, raise max-store-down-time first, so that PD does not copy the data.'),
+  raiseDownTime: tr('For planned work, raise max-store-down-time first, so that PD does not copy the data.'),
   setBack: tr('Set it back to {down} afterwards, because it also delays real repairs.'),
 };
 
-/** The factor on the planned duration for which PD should wait, because work takes longer than planned. */
-const margin = 1.5;
+/** PD should wait this many times the planned duration, because maintenance takes longer than planned. */
+const safetyFactor = 1.5;
 const tenMinutesMs = 600_000;
 
 /**
- * Advises raising max-store-down-time, after which PD replaces a store's copies. Source: docs.pingcap.com,
- * pd-configuration-file.
+ * Advises raising max-store-down-time, after which PD replaces a store's copies. `trouble.away` is set if the stores
+ * are away for longer (`forMs`) than the setting's current value (`downMs`). The new value is rounded up to a
+ * multiple of ten minutes. Source: docs.pingcap.com, pd-configuration-file.
  */
-export const plannedWork: Case = ({ trouble }) => {
+export const adviseLongerDownTime: Adviser = ({ trouble }) => {
   const { away } = trouble;
   if (away === undefined) return [];
-  const minutes = Math.ceil((away.forMs * margin) / tenMinutesMs) * 10;
+  const minutes = Math.ceil((away.forMs * safetyFactor) / tenMinutesMs) * 10;
   return [
     {
-      title: message(messages.wait),
+      title: message(messages.raiseDownTime),
       commands: [setPdSetting('schedule.max-store-down-time', `${minutes}m`)],
       unless: message(messages.setBack, { down: printDuration(away.downMs) }),
     },
@@ -37,9 +41,9 @@ export const plannedWork: Case = ({ trouble }) => {
 };
 
 /** Advises stopping stores one at a time, if their simultaneous absence caused the outage. */
-export const oneByOne: Case = ({ trouble, names }) => {
-  const { together = [] } = trouble;
-  if (together.length < 2) return [];
-  const title = message(messages.apart, { stores: names(together) });
+export const adviseStoppingOneByOne: Adviser = ({ trouble, listNames }) => {
+  const { together: simultaneouslyStopped = [] } = trouble;
+  if (simultaneouslyStopped.length < 2) return [];
+  const title = message(messages.oneAtATime, { stores: listNames(simultaneouslyStopped) });
   return [{ title, commands: [pdCommand('store')], unless: message(messages.eachUp) }];
 };

@@ -1,19 +1,19 @@
 /**
- * Builds the recovery steps for a permanent loss: PD first, then the rules, the Regions, and replacements for dead
- * nodes.
+ * Builds the recovery steps for a permanent loss: PD first, then the placement rules, the Regions, and replacements
+ * for dead nodes. In this file a site is a data centre. A step's `unless` is the warning that is shown with it.
  */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
-import { addNodes, dropNodes, emptyPods } from '../../../actions/dead-nodes';
+import { addNodes, dropNodes, recreatePodsEmpty } from '../../../actions/dead-nodes';
 import { saveBundles } from '../../../actions/pd-rules';
 import { setPdSetting } from '../../../actions/pd-settings';
 import { bringBack, idsOf } from '../../../actions/processes';
 import { restoreBackup } from '../../../actions/restore';
-import { type Advice, type Case, forAny, type Situation } from '../advice';
-import type { Trouble } from '../trouble';
+import { type Advice, type AdviceContext, type Adviser, actionIfAny } from '../advice';
+import type { ClusterTrouble } from '../trouble';
 import { silentStores } from '../trouble';
-import { droppedMembers, pdRebuild, survivorOf } from './pd-rebuild';
-import { checkTables, recoversOnline, unsafeRecovery } from './unsafe-recovery';
+import { adviseRebuildingPd, droppedPdMembers, survivingPdMember } from './pd-rebuild';
+import { adviseUnsafeRecovery, checkTablesStep, recoversOnline } from './unsafe-recovery';
 
 const messages = {
   startAll: tr(
@@ -33,31 +33,34 @@ const messages = {
   drState: tr(
     'First copy the file DR_STATE from the data directory of a surviving PD. It tells whether the sites were in sync.',
   ),
-  site: tr(
+  moveVoters: tr(
     'Only if {stores} can never start again, move all voters to the surviving stores and let them commit on their own.',
   ),
-  siteLeft: tr('Move all voters to the surviving stores, so that PD can rebuild the missing copies.'),
+  moveVotersAfterRecovery: tr(
+    'Move all voters to the surviving stores, so that PD can rebuild the missing copies.',
+  ),
   policies: tr(
     'Save the old placement rules first. Placement policies that name the lost site need ALTER PLACEMENT POLICY once TiDB serves.',
   ),
-  successors: tr(
+  replaceNodes: tr(
     'After that recovery, replace {nodes}. Write the new machines into replacements.yaml first.',
   ),
   newPods: tr('After that recovery, let Kubernetes recreate {nodes} with empty volumes.'),
   morePd: tr('After that recovery, raise the replicas of PD to the old number.'),
-  isBack: tr('Leave out nodes that can still start, or their data is deleted.'),
+  skipLiveNodes: tr('Leave out nodes that can still start, or their data is deleted.'),
 };
 
-/** Returns true if no TiKV answers, so there is nothing to recover from. */
-export function isAllLost(trouble: Trouble): boolean {
+/** Returns true if Regions have lost all copies and no TiKV answers, so there is nothing to recover from. */
+export function isAllLost(trouble: ClusterTrouble): boolean {
   return (
-    trouble.lost > 0 &&
+    trouble.noCopyShare > 0 &&
     silentStores(trouble).length > 0 &&
     trouble.liveNodes.every(({ role }) => role !== 'tikv')
   );
 }
 
-export const allLost: Case = ({ trouble }) => [
+/** Advises starting everything again, or else restoring a backup. */
+export const adviseAfterTotalLoss: Adviser = ({ trouble }) => [
   { title: message(messages.startAll), commands: [bringBack(idsOf(trouble.deadNodes))] },
   {
     title: message(messages.restore, {
@@ -68,32 +71,49 @@ export const allLost: Case = ({ trouble }) => [
   },
 ];
 
-export const recovery: Case = (situation) => {
-  const { trouble } = situation;
-  const needsPd = trouble.pd === 'lost' && trouble.pdFailed.length > 0;
-  const needsRegions = trouble.noQuorum > 0 && silentStores(trouble).length > 0;
-  if (!needsPd && !needsRegions)
-    return trouble.isRecovered ? [...lostSite(situation, messages.siteLeft), checkTables(trouble)] : [];
-  const isUnknown =
+/**
+ * Advises recovering PD's majority and the Regions' quorums. If an unsafe recovery has already run, only its
+ * follow-up steps remain.
+ */
+export const adviseRecovery: Adviser = (context) => {
+  const { trouble } = context;
+  const needsPdRebuild = trouble.pd === 'lost' && trouble.pdFailed.length > 0;
+  const needsUnsafeRecovery = trouble.noQuorumShare > 0 && silentStores(trouble).length > 0;
+  if (!needsPdRebuild && !needsUnsafeRecovery)
+    return trouble.isRecovered
+      ? [...lostSiteSteps(context, messages.moveVotersAfterRecovery), checkTablesStep(trouble)]
+      : [];
+  const hasNoProcedure =
     trouble.platform === 'kubernetes' &&
-    ((needsPd && trouble.operator === 'v2') || (needsRegions && !recoversOnline(trouble)));
-  if (isUnknown) return [{ title: message(messages.noProcedure), commands: [] }];
-  const regions = needsRegions ? [...lostSite(situation), ...unsafeRecovery(situation)] : [];
-  // The check of the tables comes last: it may need a new TiDB server.
+    ((needsPdRebuild && trouble.operator === 'v2') || (needsUnsafeRecovery && !recoversOnline(trouble)));
+  if (hasNoProcedure) return [{ title: message(messages.noProcedure), commands: [] }];
+  const regionSteps = needsUnsafeRecovery
+    ? [...lostSiteSteps(context), ...adviseUnsafeRecovery(context)]
+    : [];
+  // The last of `regionSteps` checks the tables. It comes after the replacements, because it may need a new TiDB
+  // server.
   return [
-    ...(needsRegions && trouble.isDrSiteLost ? [{ title: message(messages.drState), commands: [] }] : []),
-    ...(needsPd ? pdRebuild(situation) : []),
-    ...regions.slice(0, -1),
-    ...successors(situation),
-    ...regions.slice(-1),
+    ...(needsUnsafeRecovery && trouble.isDrSiteLost
+      ? [{ title: message(messages.drState), commands: [] }]
+      : []),
+    ...(needsPdRebuild ? adviseRebuildingPd(context) : []),
+    ...regionSteps.slice(0, -1),
+    ...replacementSteps(context),
+    ...regionSteps.slice(-1),
   ];
 };
 
 /**
- * Returns the step that moves all voters to the surviving site. Under DR auto-sync a write waits for both sites, and
- * PD leaves that state only while most voters are up.
+ * Returns the step that moves all voters to the surviving site. Returns no step if the rules and the replication mode
+ * can both stay as they are.
+ *
+ * The step also turns DR auto-sync off. In that mode a write waits for both sites, and PD ends the waiting by itself
+ * only while most voters are up.
  */
-function lostSite({ trouble, names }: Situation, title: Template = messages.site): Advice[] {
+function lostSiteSteps(
+  { trouble, listNames: names }: AdviceContext,
+  title: Template = messages.moveVoters,
+): Advice[] {
   const { siteRules, isDrSiteLost } = trouble;
   const commands = [
     ...(siteRules === undefined ? [] : [saveBundles(siteRules.groups, siteRules.set)]),
@@ -106,30 +126,31 @@ function lostSite({ trouble, names }: Situation, title: Template = messages.site
 }
 
 /**
- * Returns the steps that replace dead nodes. PD no longer counts the dead stores, so they are removed by force first,
- * and the scale-out meets no dead machine.
+ * Returns the steps that replace dead nodes. The steps first remove the dead nodes by force, so that the scale-out
+ * does not fail on a dead machine. After the recovery, PD no longer needs the dead stores.
  */
-function successors({ trouble, names }: Situation): Advice[] {
-  const isRebuilt = trouble.pd === 'lost';
-  const dead = trouble.deadNodes.filter(({ role }) => !isRebuilt || role !== 'pd');
-  const members = isRebuilt ? droppedMembers(trouble) : [];
-  const unless = dead.length === 0 ? {} : { unless: message(messages.isBack) };
+function replacementSteps({ trouble, listNames: names }: AdviceContext): Advice[] {
+  const isPdRebuilt = trouble.pd === 'lost';
+  const dead = trouble.deadNodes.filter(({ role }) => !isPdRebuilt || role !== 'pd');
+  const members = isPdRebuilt ? droppedPdMembers(trouble) : [];
+  const unless = dead.length === 0 ? {} : { unless: message(messages.skipLiveNodes) };
   if (trouble.platform === 'tiup') {
     const nodes = idsOf([...members, ...dead]);
-    const commands = [...forAny(dead, dropNodes), addNodes('tikv', 'replacements.yaml')];
+    const commands = [...actionIfAny(dead, dropNodes), addNodes('tikv', 'replacements.yaml')];
     return nodes.length === 0
       ? []
-      : [{ title: message(messages.successors, { nodes: names(nodes) }), commands, ...unless }];
+      : [{ title: message(messages.replaceNodes, { nodes: names(nodes) }), commands, ...unless }];
   }
-  // A member that PD still counts cannot rejoin without data. The operator's failover replaces it.
+  // Leave out the PD Pods. A Pod that is still a member of PD cannot rejoin without data, and TiDB Operator's
+  // failover replaces that Pod.
   const pods = dead.filter(({ role }) => role !== 'pd');
   const title = message(messages.newPods, { nodes: names(idsOf(pods)) });
   return [
-    ...(members.length > 0 && survivorOf(trouble) === undefined
+    ...(members.length > 0 && survivingPdMember(trouble) === undefined
       ? [{ title: message(messages.morePd), commands: [addNodes('pd')] }]
       : []),
     ...(pods.length === 0 || trouble.operator === 'v2'
       ? []
-      : [{ title, commands: [emptyPods(pods)], ...unless }]),
+      : [{ title, commands: [recreatePodsEmpty(pods)], ...unless }]),
   ];
 }

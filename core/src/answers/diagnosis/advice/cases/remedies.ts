@@ -1,29 +1,36 @@
-/** Lists the remedies for the obstacles that one step removes. Each has a title, commands and a warning. */
+/**
+ * Lists the remedies for obstacles that one step removes. An obstacle is a setting or a state that keeps PD or a
+ * store from working. Each remedy has a title, commands and a warning.
+ */
 
 import { atLeast } from '../../../../base/facts/versions';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { Command } from '../../../actions/action';
-import { mysql } from '../../../actions/mysql';
+import { mysqlCommand } from '../../../actions/mysql';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { addScheduler, evictLeaders, removeScheduler, setStoreWeight } from '../../../actions/pd-scheduling';
 import { setPdSetting } from '../../../actions/pd-settings';
 import { showNodes } from '../../../actions/processes';
-import type { Case } from '../advice';
-import type { ObstacleReason, Trouble, TroubleObstacle } from '../trouble';
+import type { Adviser } from '../advice';
+import type { ClusterTrouble, ObstacleReason, TroubleObstacle } from '../trouble';
 
 /** The remedy for one obstacle. Its templates may use `{stores}`, and the obstacle's setting as `{setting}` or `{name}`. */
 interface Remedy {
   readonly reason: ObstacleReason;
   readonly title: Template;
-  readonly commands: (obstacle: TroubleObstacle, trouble: Trouble) => readonly Command[];
+  readonly commands: (obstacle: TroubleObstacle, trouble: ClusterTrouble) => readonly Command[];
+  /** The warning that is shown with the step: when to skip it, or what not to do. */
   readonly unless: Template;
 }
 
-/** Returns the case that gives one step for each obstacle with one of these remedies, in the order of the obstacles. */
-function remedies(...all: readonly Remedy[]): Case {
-  return ({ trouble, names }) =>
+/**
+ * Returns a function that gives one step for each obstacle that has one of these remedies, in the order of the
+ * obstacles.
+ */
+function adviserFor(...remedyList: readonly Remedy[]): Adviser {
+  return ({ trouble, listNames: names }) =>
     trouble.obstacles.flatMap((obstacle) => {
-      const remedy = all.find(({ reason }) => reason === obstacle.reason);
+      const remedy = remedyList.find(({ reason }) => reason === obstacle.reason);
       if (remedy === undefined) return [];
       const { stores, setting = '' } = obstacle;
       return {
@@ -35,7 +42,7 @@ function remedies(...all: readonly Remedy[]): Case {
 }
 
 /** Advises on failures that leave the processes running, so that PD does not react to them. */
-export const partialFailures = remedies(
+export const adviseOnPartialFailures = adviserFor(
   {
     reason: 'line-cut',
     title: tr(
@@ -60,14 +67,14 @@ export const partialFailures = remedies(
   },
 );
 
-const onPurpose = tr('Skip this while a backup, a restore or maintenance needs this setting.');
+const skipIfIntended = tr('Skip this while a backup, a restore or maintenance needs this setting.');
 
-const settings: readonly Remedy[] = [
+const settingRemedies: readonly Remedy[] = [
   {
     reason: 'halted',
     title: tr('Turn off halt-scheduling, so that PD can repair.'),
     commands: () => [setPdSetting('schedule.halt-scheduling', 'false')],
-    unless: onPurpose,
+    unless: skipIfIntended,
   },
   {
     reason: 'low-space-ratio',
@@ -79,23 +86,24 @@ const settings: readonly Remedy[] = [
     reason: 'rules-off',
     title: tr('Enable placement rules, so that PD places copies on TiFlash.'),
     commands: () => [setPdSetting('replication.enable-placement-rules', 'true')],
-    unless: onPurpose,
+    unless: skipIfIntended,
   },
   {
     reason: 'merge-within-tables',
     title: tr('Let PD merge Regions across tables, so that the empty Regions of dropped tables go away.'),
     commands: () => [setPdSetting('schedule.enable-cross-table-merge', 'true')],
-    unless: onPurpose,
+    unless: skipIfIntended,
   },
   {
     reason: 'limit-zero',
     title: tr('Set {setting} back to its default. At 0, PD does none of this work.'),
     commands: ({ setting = '' }, { version }) => backToDefault(setting, version),
-    unless: onPurpose,
+    unless: skipIfIntended,
   },
 ];
 
-const schedulers = remedies(
+/** Advises on schedulers and store weights. Here `setting` holds the arguments for pd-ctl. */
+const adviseOnSchedulers = adviserFor(
   {
     reason: 'leaders-held',
     title: tr('Remove {stores} from {name}. A restart or maintenance left it there.'),
@@ -116,15 +124,18 @@ const schedulers = remedies(
   },
 );
 
-/** Advises correcting PD's settings in the order above, then its schedulers. PD needs a majority for these commands. */
-export const pdSettings: Case = (situation) =>
-  situation.trouble.pd === 'lost'
+/**
+ * Advises correcting PD's settings in the order of `settingRemedies`, then its schedulers. These commands need PD's
+ * majority, so there is no advice without it.
+ */
+export const adviseOnPdSettings: Adviser = (context) =>
+  context.trouble.pd === 'lost'
     ? []
-    : [...settings.flatMap((one) => remedies(one)(situation)), ...schedulers(situation)];
+    : [...settingRemedies.flatMap((one) => adviserFor(one)(context)), ...adviseOnSchedulers(context)];
 
 /** Returns the command that resets a limit of 0, if its default is known. Source: `config.go` of tikv/pd, since v4.0. */
 function backToDefault(setting: string, version: string): Command[] {
-  const value = {
+  const defaultValue = {
     'replica-schedule-limit': 64,
     'region-schedule-limit': 2048,
     'leader-schedule-limit': 4,
@@ -132,11 +143,11 @@ function backToDefault(setting: string, version: string): Command[] {
     // The default grew with the default Region size in v8.4.
     'max-merge-region-size': atLeast(version, 'v8.4.0') ? 54 : 20,
   }[setting];
-  return value === undefined ? [] : [setPdSetting(`schedule.${setting}`, `${value}`)];
+  return defaultValue === undefined ? [] : [setPdSetting(`schedule.${setting}`, `${defaultValue}`)];
 }
 
 /** Advises on slow stores. PD's evict-slow-store moves the leaders off one such store (tikv/pd, `evict_slow_store.go`). */
-export const slowStores = remedies({
+export const adviseOnSlowStores = adviserFor({
   reason: 'slow-store',
   title: tr(
     'Check the slow disk of {stores}. PD moves the leaders back once slow_score has been 1 for a while.',
@@ -148,22 +159,23 @@ export const slowStores = remedies({
 const largestTables =
   'SELECT table_schema, table_name, data_length + index_length AS bytes FROM information_schema.tables ORDER BY bytes DESC LIMIT 10';
 
-/** Advises dropping tables on a full disk. That is quicker than adding space, which is the next step. */
-export const diskFull = remedies({
+/** Advises dropping tables on a full disk. That is quicker than adding space, which `room.ts` advises next. */
+export const adviseOnFullDisks = adviserFor({
   reason: 'disk-full',
   title: tr(
     'Drop or truncate unused tables. Only the reserve space is left on {stores}, so other writes are refused.',
   ),
   commands: (_, { tidbAddress }) => [
-    mysql(tidbAddress, largestTables),
-    mysql(tidbAddress, `DROP TABLE \${DATABASE}.\${TABLE}`),
+    mysqlCommand(tidbAddress, largestTables),
+    mysqlCommand(tidbAddress, `DROP TABLE \${DATABASE}.\${TABLE}`),
   ],
   unless: tr(
     'Do not delete data files or space_placeholder_file. GC frees the space after tidb_gc_life_time.',
   ),
 });
 
-export const failoverRoom = remedies({
+/** Advises adding a Kubernetes Node if the Pods that TiDB Operator starts for failed stores have no room. */
+export const adviseOnPendingFailover = adviserFor({
   reason: 'failover-room',
   title: tr('Add a Kubernetes Node with room. TiDB Operator’s failover Pods for {stores} are Pending.'),
   commands: (_, trouble) => [showNodes(trouble)],

@@ -1,46 +1,59 @@
-/** Builds the advice for a scale-in that cannot finish. */
+/** Builds the advice for a scale-in that cannot finish. A step's `unless` is the warning that is shown with it. */
 
 import { message, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { cancelRemoval } from '../../../actions/pd-ctl';
-import type { Advice, Case, Situation } from '../advice';
+import type { Advice, AdviceContext, Adviser } from '../advice';
 import type { TroubledStore } from '../trouble';
 import { leavingStores } from '../trouble';
 
 const messages = {
   add: tr('Add a store. No other store can take the copies that are left on {stores}.'),
   addTiflash: tr('Or add a TiFlash node to take the copies that are left on {stores}.'),
-  force: tr('Do not stop it or scale it in with --force. Its copies are still needed.'),
+  doNotForce: tr('Do not stop it or scale it in with --force. Its copies are still needed.'),
   forceInVain: tr('Do not scale it in with --force. PD would still wait for it.'),
   cancel: tr('Or keep {stores}, and cancel its removal.'),
   tooLate: tr('This does not work once the store is Tombstone.'),
 };
 
-/** Advises on a store whose removal is stuck. A leaving store stays `Offline` until its last Region has moved. */
-export const removingStuck: Case = (situation) => {
-  const { trouble, names } = situation;
-  const { pd, noQuorum, missing, obstacles } = trouble;
+/**
+ * Advises on a store whose removal is stuck. A leaving store stays `Offline` until its last Region has moved. An
+ * obstacle has `tiflash` if only TiFlash can take the copies.
+ */
+export const adviseOnStuckRemoval: Adviser = (context) => {
+  const { trouble, listNames } = context;
+  const { pd, noQuorumShare, missingCopyShare, obstacles } = trouble;
   if (pd === 'lost') return [];
-  const leaving = leavingStores(trouble);
-  const answers = (address: string) => leaving.some((store) => store.address === address);
-  const stuck = obstacles.filter(({ reason }) => reason === 'removing-stuck');
+  const reachableLeavingStores = leavingStores(trouble);
+  const isReachable = (address: string) => reachableLeavingStores.some((store) => store.address === address);
+  const stuckRemovals = obstacles.filter(({ reason }) => reason === 'removing-stuck');
   return [
-    ...stuck.map(({ stores, tiflash }) => ({
-      title: message(tiflash === undefined ? messages.add : messages.addTiflash, { stores: names(stores) }),
+    ...stuckRemovals.map(({ stores, tiflash }) => ({
+      title: message(tiflash === undefined ? messages.add : messages.addTiflash, {
+        stores: listNames(stores),
+      }),
       commands: [addNodes(tiflash === undefined ? 'tikv' : 'tiflash')],
-      unless: message(stores.some(answers) ? messages.force : messages.forceInVain),
+      unless: message(stores.some(isReachable) ? messages.doNotForce : messages.forceInVain),
     })),
-    // Cancelling helps whatever blocks the removal, because no copy has to move then.
-    ...(noQuorum === 0 && (missing > 0 || stuck.length > 0) ? cancelled(situation, leaving) : []),
+    // Also offer to cancel the removal. That helps regardless of what blocks it, because no copy has to move then.
+    ...(noQuorumShare === 0 && (missingCopyShare > 0 || stuckRemovals.length > 0)
+      ? cancelSteps(context, reachableLeavingStores)
+      : []),
   ];
 };
 
-/** Returns the step that cancels a removal. There is none on Kubernetes, where the operator would remove the store again. */
-function cancelled({ trouble, names }: Situation, stores: readonly TroubledStore[]): readonly Advice[] {
+/**
+ * Returns the step that cancels a removal. There is none on Kubernetes, where TiDB Operator would remove the store
+ * again.
+ */
+function cancelSteps(
+  { trouble, listNames }: AdviceContext,
+  stores: readonly TroubledStore[],
+): readonly Advice[] {
   if (trouble.platform === 'kubernetes' || stores.length === 0) return [];
   return [
     {
-      title: message(messages.cancel, { stores: names(stores.map(({ address }) => address)) }),
+      title: message(messages.cancel, { stores: listNames(stores.map(({ address }) => address)) }),
       commands: stores.flatMap((store) => cancelRemoval(trouble, store)),
       unless: message(messages.tooLate),
     },

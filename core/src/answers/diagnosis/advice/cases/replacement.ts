@@ -1,11 +1,16 @@
-/** Builds the advice for replacing dead nodes of a TiUP cluster that still has all its quorums. */
+/**
+ * Builds the advice for replacing dead nodes of a TiUP cluster that still has all its quorums.
+ * - A failed store is forgotten if TiUP has removed it by force while PD still lists it.
+ * - A failed store is emptied if PD has rebuilt all its copies elsewhere.
+ * - A step's `unless` is the warning that is shown with the step.
+ */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
 import { addNodes, drainStores, dropNodes } from '../../../actions/dead-nodes';
 import { deleteStore } from '../../../actions/pd-scheduling';
 import { idsOf } from '../../../actions/processes';
 import { prune } from '../../../actions/tiup';
-import { type Advice, type Case, forAny } from '../advice';
+import { type Advice, type Adviser, actionIfAny } from '../advice';
 import { failedStores, isStore, type TroubledStore } from '../trouble';
 import { addsStore } from './room';
 
@@ -13,13 +18,13 @@ const messages = {
   replace: tr(
     'Only if {nodes} can never start again, list new machines in replacements.yaml and deploy them.',
   ),
-  takeOut: tr('In that case, scale in {nodes} once the new stores are up.'),
-  takeOutIf: tr('Only if {nodes} can never start again, scale in once the new stores are up.'),
+  scaleIn: tr('In that case, scale in {nodes} once the new stores are up.'),
+  scaleInIfLost: tr('Only if {nodes} can never start again, scale in once the new stores are up.'),
   forgotten: tr('Remove {nodes} from PD too. TiUP removed it by force, but PD still counts its copies.'),
   emptied: tr('Remove {nodes}. No copy is left there.'),
-  orBack: tr('To keep using it, start it instead.'),
+  startInstead: tr('To keep using it, start it instead.'),
   notInFile: tr('Skip this if it belongs to the cluster and is only missing from this file.'),
-  canReturn: tr('Removing a node deletes its data.'),
+  deletesData: tr('Removing a node deletes its data.'),
   prune: tr('Wait for the state Tombstone, then prune {nodes}. --force skips the dead machines.'),
   endsWithError: tr(
     'Removing a node deletes its data. If scale-out fails on a dead machine, go on once the new nodes are Up.',
@@ -27,51 +32,61 @@ const messages = {
 };
 
 /**
- * Advises replacing dead nodes. Dead PD members leave before new members join, because otherwise the majority grows.
- * Stores leave last, because PD refuses to have fewer than `max-replicas` stores (`RemoveStore` of tikv/pd).
+ * Advises replacing dead nodes. Dead PD members leave before new members join, because otherwise PD would need more
+ * votes for a majority. Stores leave last, because PD refuses to have fewer than `max-replicas` stores (`RemoveStore`
+ * of tikv/pd).
  */
-export const replacement: Case = ({ trouble, names }) => {
-  const { pd, pdFailed, noQuorum, obstacles, deadNodes, platform } = trouble;
+export const adviseReplacingNodes: Adviser = ({ trouble, listNames: names }) => {
+  const { pd, pdFailed, noQuorumShare: noQuorum, obstacles, deadNodes, platform } = trouble;
   const failed = failedStores(trouble);
   if (platform !== 'tiup' || pd !== 'quorum' || noQuorum > 0 || pdFailed.length + failed.length === 0)
     return [];
-  const isAdded = addsStore(obstacles);
+  const otherAdviceAddsStore = addsStore(obstacles);
   // Forgotten and emptied stores need no replacement if the other stores have room for their copies.
-  const forgotten = isAdded ? [] : failed.filter(({ isForgotten }) => isForgotten);
-  const emptied = isAdded ? [] : failed.filter(({ isEmptied, isForgotten }) => isEmptied && !isForgotten);
-  const stores = failed.filter((store) => !forgotten.includes(store) && !emptied.includes(store));
-  const servers = pdFailed.length + stores.length === 0 ? [] : deadNodes.filter((node) => !isStore(node));
-  const needsNew = servers.length > 0 || (stores.length > 0 && !isAdded);
-  const addresses = (some: readonly TroubledStore[]) => some.map(({ address }) => address);
-  const removal = (some: readonly TroubledStore[], title: Template, unless: Template): Advice[] => {
-    const listed = some.flatMap(({ address, isForgotten }) =>
+  const forgotten = otherAdviceAddsStore ? [] : failed.filter(({ isForgotten }) => isForgotten);
+  const emptied = otherAdviceAddsStore
+    ? []
+    : failed.filter(({ isEmptied, isForgotten }) => isEmptied && !isForgotten);
+  const storesToReplace = failed.filter((store) => !forgotten.includes(store) && !emptied.includes(store));
+  // Dead nodes of other roles are replaced only along with a PD member or a store.
+  const serversToReplace =
+    pdFailed.length + storesToReplace.length === 0 ? [] : deadNodes.filter((node) => !isStore(node));
+  const needsScaleOut = serversToReplace.length > 0 || (storesToReplace.length > 0 && !otherAdviceAddsStore);
+  const addresses = (stores: readonly TroubledStore[]) => stores.map(({ address }) => address);
+  const removalSteps = (stores: readonly TroubledStore[], title: Template, unless: Template): Advice[] => {
+    const storesKnownToTiup = stores.flatMap(({ address, isForgotten }) =>
       isForgotten ? [] : { id: address, role: 'tikv' as const },
     );
     const commands = [
-      ...forAny(listed, drainStores),
-      ...some.filter(({ isForgotten }) => isForgotten).map(deleteStore),
+      ...actionIfAny(storesKnownToTiup, drainStores),
+      ...stores.filter(({ isForgotten }) => isForgotten).map(deleteStore),
     ];
-    return some.length === 0
+    return stores.length === 0
       ? []
-      : [{ title: message(title, { nodes: names(addresses(some)) }), commands, unless: message(unless) }];
+      : [{ title: message(title, { nodes: names(addresses(stores)) }), commands, unless: message(unless) }];
   };
-  const pruned = addresses(failed.filter(({ isForgotten }) => !isForgotten));
-  const replace: Advice = {
+  const addressesToPrune = addresses(failed.filter(({ isForgotten }) => !isForgotten));
+  const scaleOutStep: Advice = {
     title: message(messages.replace, {
-      nodes: names([...idsOf(servers), ...(isAdded ? [] : addresses(stores))]),
+      nodes: names([...idsOf(serversToReplace), ...(otherAdviceAddsStore ? [] : addresses(storesToReplace))]),
     }),
-    commands: [...forAny(servers, dropNodes), addNodes('tikv', 'replacements.yaml')],
-    unless: message(pruned.length === 0 ? messages.canReturn : messages.endsWithError),
+    commands: [...actionIfAny(serversToReplace, dropNodes), addNodes('tikv', 'replacements.yaml')],
+    unless: message(addressesToPrune.length === 0 ? messages.deletesData : messages.endsWithError),
   };
   const steps: Advice[] = [
-    ...removal(forgotten, messages.forgotten, messages.notInFile),
-    ...removal(emptied, messages.emptied, messages.orBack),
-    ...(needsNew ? [replace] : []),
-    ...removal(stores, needsNew && !isAdded ? messages.takeOut : messages.takeOutIf, messages.canReturn),
-    ...(pruned.length === 0
+    ...removalSteps(forgotten, messages.forgotten, messages.notInFile),
+    ...removalSteps(emptied, messages.emptied, messages.startInstead),
+    ...(needsScaleOut ? [scaleOutStep] : []),
+    ...removalSteps(
+      storesToReplace,
+      needsScaleOut && !otherAdviceAddsStore ? messages.scaleIn : messages.scaleInIfLost,
+      messages.deletesData,
+    ),
+    ...(addressesToPrune.length === 0
       ? []
-      : [{ title: message(messages.prune, { nodes: names(pruned) }), commands: [prune(true)] }]),
+      : [{ title: message(messages.prune, { nodes: names(addressesToPrune) }), commands: [prune(true)] }]),
   ];
-  // A whole zone nearly always comes back, so replacing it is only a fallback.
+  // `wideDomains` lists the zones or racks that have failed as a whole. They nearly always come back, so the steps
+  // are then marked as only a fallback.
   return trouble.wideDomains?.length ? steps.map((step) => ({ ...step, isFallback: true })) : steps;
 };

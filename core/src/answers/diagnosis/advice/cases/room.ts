@@ -4,16 +4,17 @@ import { message, type Template, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { shellWord } from '../../../actions/shell';
-import type { Advice, Case, Situation } from '../advice';
+import type { Advice, AdviceContext, Adviser } from '../advice';
 import type { ObstacleReason, TroubleObstacle } from '../trouble';
 
-interface Row {
+/** The title of a step, and the warning (`unless`) that is shown with it. */
+interface StepTexts {
   readonly title: Template;
   readonly unless: Template;
 }
 
 /** The advice for obstacles that need another store, by the reason of the obstacle. */
-const rows: Readonly<Partial<Record<ObstacleReason, Row>>> = {
+const textsByReason: Readonly<Partial<Record<ObstacleReason, StepTexts>>> = {
   'low-space': {
     title: tr('Free or enlarge the disk of {stores}, or add {another}.'),
     unless: tr('Do not delete data files or raise low-space-ratio. A store stops when its disk is full.'),
@@ -34,45 +35,53 @@ const rows: Readonly<Partial<Record<ObstacleReason, Row>>> = {
   },
 };
 
-const another = {
+/** The words for the kind of node to add. */
+const nodeKinds = {
   store: tr('a store'),
   tiflash: tr('a TiFlash node'),
 };
 
-export const room: Case = (situation) =>
-  situation.trouble.pd === 'lost' ? [] : situation.trouble.obstacles.flatMap((one) => roomOf(situation, one));
+/** Advises adding a store for each obstacle that needs one. There is no advice while PD has no majority. */
+export const adviseAddingStores: Adviser = (context) =>
+  context.trouble.pd === 'lost'
+    ? []
+    : context.trouble.obstacles.flatMap((obstacle) => stepsForObstacle(context, obstacle));
 
 /** Returns true if the advice for one of the obstacles already adds a store. */
 export function addsStore(obstacles: readonly TroubleObstacle[]): boolean {
-  return obstacles.some(({ reason }) => rows[reason] !== undefined || reason === 'removing-stuck');
+  return obstacles.some(({ reason }) => textsByReason[reason] !== undefined || reason === 'removing-stuck');
 }
 
-function roomOf({ names }: Situation, { reason, stores, level, rule, tiflash }: TroubleObstacle): Advice[] {
-  const row = rows[reason];
-  // TiFlash has its own advice in `tiflashReplicas`, because fewer replicas may be acceptable too.
-  if (row === undefined || (reason === 'too-few-stores' && tiflash !== undefined)) return [];
+/** Returns the step for one obstacle, or no step. `tiflash` is set if only TiFlash can take the missing copies. */
+function stepsForObstacle(
+  { listNames }: AdviceContext,
+  { reason, stores, level, rule, tiflash }: TroubleObstacle,
+): Advice[] {
+  const texts = textsByReason[reason];
+  // Too few TiFlash nodes get their advice in `tiflash-replicas.ts`, because fewer replicas may be acceptable too.
+  if (texts === undefined || (reason === 'too-few-stores' && tiflash !== undefined)) return [];
   const args = {
-    stores: names(stores),
+    stores: listNames(stores),
     level: level ?? 'location',
     rule: rule ?? 'placement-rules',
-    another: message(tiflash === undefined ? another.store : another.tiflash),
+    another: message(tiflash === undefined ? nodeKinds.store : nodeKinds.tiflash),
   };
   return [
     {
-      title: message(row.title, args),
+      title: message(texts.title, args),
       commands: [
         ...(reason === 'label-constraint' ? showRule(rule) : []),
         addNodes(tiflash === undefined ? 'tikv' : 'tiflash'),
       ],
-      unless: message(row.unless, args),
+      unless: message(texts.unless, args),
     },
   ];
 }
 
 /** Returns the command that shows a rule. A name like `pd/default` is the group and the id, which may contain slashes. */
 function showRule(rule = ''): readonly string[] {
-  const cut = rule.indexOf('/');
-  if (cut < 0) return [];
-  const [group, id] = [rule.slice(0, cut), rule.slice(cut + 1)].map(shellWord);
+  const slashIndex = rule.indexOf('/');
+  if (slashIndex < 0) return [];
+  const [group, id] = [rule.slice(0, slashIndex), rule.slice(slashIndex + 1)].map(shellWord);
   return [pdCommand(`config placement-rules show --group=${group} --id=${id}`)];
 }

@@ -2,9 +2,9 @@
 
 import { message, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
-import { mysql } from '../../../actions/mysql';
+import { mysqlCommand } from '../../../actions/mysql';
 import { setTiflashReplicas } from '../../../actions/sql';
-import type { Case } from '../advice';
+import type { Adviser } from '../advice';
 
 const messages = {
   fewer: tr('Reduce the TiFlash replicas of tables to {nodes}, the number of TiFlash nodes that remain.'),
@@ -14,29 +14,30 @@ const messages = {
 };
 
 /**
- * Advises on too few TiFlash nodes. TiDB turns a table's replica setting into a rule for PD (docs:
- * troubleshoot-tiflash).
+ * Advises on too few TiFlash nodes. TiDB turns a table's replica count into a rule for PD, so the remedy is a SQL
+ * statement (docs: troubleshoot-tiflash). A step's `unless` is the warning that is shown with it.
  */
-export const tiflashReplicas: Case = ({ trouble }) => {
-  const short = trouble.obstacles.find(
+export const adviseOnTiflashReplicas: Adviser = ({ trouble }) => {
+  const shortage = trouble.obstacles.find(
     ({ reason, tiflash }) =>
       tiflash !== undefined && (reason === 'too-few-stores' || reason === 'removing-stuck'),
   );
-  const nodes = short?.tiflash?.nodes;
-  if (nodes === undefined || trouble.pd === 'lost') return [];
+  // The number of TiFlash nodes that are up and not leaving.
+  const nodeCount = shortage?.tiflash?.nodes;
+  if (nodeCount === undefined || trouble.pd === 'lost') return [];
   return [
     {
-      title: message(nodes === 0 ? messages.none : messages.fewer, { nodes }),
+      title: message(nodeCount === 0 ? messages.none : messages.fewer, { nodes: nodeCount }),
       commands: [
-        mysql(
+        mysqlCommand(
           trouble.tidbAddress,
-          `SELECT table_schema, table_name FROM information_schema.tiflash_replica WHERE replica_count > ${nodes}`,
+          `SELECT table_schema, table_name FROM information_schema.tiflash_replica WHERE replica_count > ${nodeCount}`,
         ),
-        setTiflashReplicas(undefined, nodes),
+        setTiflashReplicas(undefined, nodeCount),
       ],
       unless: message(messages.queries),
     },
-    ...(short?.reason === 'too-few-stores'
+    ...(shortage?.reason === 'too-few-stores'
       ? [{ title: message(messages.add), commands: [addNodes('tiflash')] }]
       : []),
   ];

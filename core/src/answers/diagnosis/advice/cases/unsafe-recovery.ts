@@ -1,10 +1,14 @@
-/** Builds the advice for Regions that have lost their quorum for good. */
+/**
+ * Builds the advice for Regions that have lost their quorum for good. PD runs the recovery online if the version
+ * supports that, and otherwise tikv-ctl runs it offline on stopped stores. A step's `unless` is the warning that is
+ * shown with it.
+ */
 
 import { atLeast } from '../../../../base/facts/versions';
 import { type Message, message, type Template, tr } from '../../../../base/messages/message';
 import { onlineRecoverySince } from '../../../../engines/raft/tikv/unsafe-recovery';
 import type { Command } from '../../../actions/action';
-import { mysql } from '../../../actions/mysql';
+import { mysqlCommand } from '../../../actions/mysql';
 import type { StoreName } from '../../../actions/pd-ctl';
 import { startNodes, stopNodes } from '../../../actions/processes';
 import {
@@ -14,19 +18,19 @@ import {
   removeUnknownStores,
   showStoreIds,
 } from '../../../actions/unsafe-recovery';
-import { type Advice, type Case, forAny, type Situation } from '../advice';
-import { isStore, silentStores, type Trouble } from '../trouble';
-import { clientsOf } from './pd-rebuild';
+import { type Advice, type AdviceContext, type Adviser, actionIfAny } from '../advice';
+import { type ClusterTrouble, isStore, silentStores } from '../trouble';
+import { liveTidbServers } from './pd-rebuild';
 
 const messages = {
   online: tr(
     'Only if {stores} can never start again, let PD rebuild the Regions from the copies that are left. {loss} Then wait until PD knows all Regions again, which can take 6 min.',
   ),
   lastWrites: tr('The last writes may be lost.'),
-  bySync: tr(
+  lossUnderDrAutoSync: tr(
     'If DR_STATE says sync, no committed write is lost. Otherwise the writes since it left sync may be lost, and transactions may be incomplete.',
   ),
-  empty: tr(
+  emptyRegions: tr(
     'The last writes may be lost. Regions without any copy come back empty, so restore their tables from a backup.',
   ),
   canReturn: tr(
@@ -42,39 +46,42 @@ const messages = {
     'The last writes may be lost. Regions without any copy stay unavailable. Create them again, empty, with `tikv-ctl recreate-region`, and restore their tables from a backup.',
   ),
   onEach: tr('Run this on the machine of each stopped store, with its data directory.'),
-  everywhere: tr('Do not skip a store, or the copies disagree on which stores are gone.'),
+  skipNoStore: tr('Do not skip a store, or the copies disagree on which stores are gone.'),
   start: tr('Start the stores again.'),
   check: tr('Check each affected table, and rebuild indexes that do not match their rows.'),
 };
 
 /**
- * Returns true if the version supports online recovery. After pd-recover, PD rejects the IDs of the lost stores, so
- * `--auto-detect` is needed.
+ * Returns true if the version supports online recovery. If PD is lost too, it is rebuilt with pd-recover and then
+ * rejects the IDs of the lost stores, so the version must also have `--auto-detect`.
  */
-export function recoversOnline({ version, pd }: Trouble): boolean {
+export function recoversOnline({ version, pd }: ClusterTrouble): boolean {
   return atLeast(version, pd === 'lost' ? autoDetectSince : onlineRecoverySince);
 }
 
 /** Advises an unsafe recovery, the last resort for Regions without a quorum. */
-export const unsafeRecovery: Case = (situation) => {
-  const { trouble } = situation;
-  const clients = trouble.pd === 'lost' ? forAny(clientsOf(trouble), startNodes) : [];
+export const adviseUnsafeRecovery: Adviser = (context) => {
+  const { trouble } = context;
+  // The rebuild of PD has stopped the TiDB servers, and they can start only after this recovery.
+  const startTidbActions = trouble.pd === 'lost' ? actionIfAny(liveTidbServers(trouble), startNodes) : [];
   return [
-    ...(recoversOnline(trouble) ? online(situation, clients) : offline(situation, clients)),
-    checkTables(trouble),
+    ...(recoversOnline(trouble)
+      ? onlineSteps(context, startTidbActions)
+      : offlineSteps(context, startTidbActions)),
+    checkTablesStep(trouble),
   ];
 };
 
-export function checkTables({ tidbAddress }: Trouble): Advice {
-  const check = mysql(tidbAddress, `ADMIN CHECK TABLE \${DATABASE}.\${TABLE}`);
+export function checkTablesStep({ tidbAddress }: ClusterTrouble): Advice {
+  const check = mysqlCommand(tidbAddress, `ADMIN CHECK TABLE \${DATABASE}.\${TABLE}`);
   return { title: message(messages.check), commands: [check] };
 }
 
 /**
- * Returns the lost stores with their addresses in PD. TiFlash is assumed to use the default `flash_service_port`;
- * with another port the command finds no ID and stops.
+ * Returns the lost stores with their addresses in PD. PD lists a TiFlash under its `flash_service_port`, which is
+ * assumed to be the default. With another port the command finds no ID and stops.
  */
-function lostStores(trouble: Trouble): StoreName[] {
+function lostStores(trouble: ClusterTrouble): StoreName[] {
   const isTiflash = (address: string) =>
     trouble.deadNodes.some(({ id, role }) => id === address && role === 'tiflash');
   return silentStores(trouble).map(({ address, id }) => ({
@@ -83,42 +90,51 @@ function lostStores(trouble: Trouble): StoreName[] {
   }));
 }
 
-function titleOf({ trouble, names }: Situation, title: Template, withoutCopies: Template): Message {
+/** Returns the title with a sentence on what is lost. That sentence is `withoutCopies` if some Regions have no copy left. */
+function titleOf(
+  { trouble, listNames: names }: AdviceContext,
+  title: Template,
+  withoutCopies: Template,
+): Message {
   const loss =
-    trouble.lost > 0 ? withoutCopies : trouble.isDrSiteLost ? messages.bySync : messages.lastWrites;
+    trouble.noCopyShare > 0
+      ? withoutCopies
+      : trouble.isDrSiteLost
+        ? messages.lossUnderDrAutoSync
+        : messages.lastWrites;
   const stores = names(silentStores(trouble).map(({ address }) => address));
   return message(title, { stores, loss: message(loss) });
 }
 
-function online(situation: Situation, clients: readonly Command[]): Advice[] {
-  const { trouble } = situation;
-  const isRebuilt = trouble.pd === 'lost';
-  const remove = isRebuilt
+function onlineSteps(context: AdviceContext, startTidbActions: readonly Command[]): Advice[] {
+  const { trouble } = context;
+  const isPdRebuilt = trouble.pd === 'lost';
+  const remove = isPdRebuilt
     ? removeUnknownStores(trouble.liveNodes.filter(isStore).length)
     : removeFailedStores(lostStores(trouble));
   return [
     {
-      title: titleOf(situation, messages.online, messages.empty),
-      commands: [remove, ...clients],
-      unless: message(isRebuilt ? messages.afterRebuild : messages.canReturn),
+      title: titleOf(context, messages.online, messages.emptyRegions),
+      commands: [remove, ...startTidbActions],
+      unless: message(isPdRebuilt ? messages.afterRebuild : messages.canReturn),
     },
   ];
 }
 
-function offline(situation: Situation, clients: readonly Command[]): Advice[] {
-  const { trouble } = situation;
-  const left = trouble.liveNodes.filter(({ role }) => role === 'tikv');
+function offlineSteps(context: AdviceContext, startTidbActions: readonly Command[]): Advice[] {
+  const { trouble } = context;
+  const liveTikv = trouble.liveNodes.filter(({ role }) => role === 'tikv');
   const lost = lostStores(trouble);
   return [
     {
-      title: titleOf(situation, messages.stop, messages.stayLost),
-      commands: [...(trouble.pd === 'lost' ? [] : showStoreIds(trouble, lost)), stopNodes(left)],
+      title: titleOf(context, messages.stop, messages.stayLost),
+      commands: [...(trouble.pd === 'lost' ? [] : showStoreIds(trouble, lost)), stopNodes(liveTikv)],
     },
     {
       title: message(messages.onEach),
       commands: [removeFailedStoresOffline(lost)],
-      unless: message(messages.everywhere),
+      unless: message(messages.skipNoStore),
     },
-    { title: message(messages.start), commands: [startNodes(left), ...clients] },
+    { title: message(messages.start), commands: [startNodes(liveTikv), ...startTidbActions] },
   ];
 }

@@ -1,9 +1,13 @@
-/** Selects the source and target stores for moving load. Source: hot_region_solver.go, filterSrcStores and pickDstStores. */
+/**
+ * Selects the source and target stores for PD's hot-region scheduler. A store's "expected" load is the mean of all
+ * stores. Its `low` and `high` loads are the lower and the higher of its load now and its load after the pending
+ * moves. A `Problem` holds the inputs of one search. Source: hot_region_solver.go, filterSrcStores and pickDstStores.
+ */
 
 import { remembered } from '../../../../base/collections/remembered';
 import { leaderSafeguard, placementSafeguard } from '../../filter/rule-fit';
 import { excludedFilter, hotTargetFilter, specialUseFilter } from '../../filter/simple';
-import { passes, type StoreFilter } from '../../filter/store-filter';
+import { passesFilters, type StoreFilter } from '../../filter/store-filter';
 import { storeStateFilter } from '../../filter/store-state';
 import { isLearner, peerOnStore } from '../../model/region';
 import type { Dimension, Loads } from './dimension';
@@ -13,76 +17,110 @@ import { hotSettings, tiflashTolerance } from './settings';
 import type { HotMove } from './solution';
 
 export const schedulerName = 'balance-hot-region-scheduler';
-const movesPeer = storeStateFilter({ moveRegion: true });
-const transfersLeader = storeStateFilter({ transferLeader: true });
-const use = specialUseFilter('hotRegion');
+const peerMoveFilter = storeStateFilter({ moveRegion: true });
+const leaderTransferFilter = storeStateFilter({ transferLeader: true });
+const reservedStoreFilter = specialUseFilter('hotRegion');
 
-/** Returns the stores whose load is above the expected load, both now and throughout the last five minutes. */
+/**
+ * Returns the stores with hot peers whose load is above the expected load, both now and throughout the last five
+ * minutes.
+ */
 export function sourcesOf(problem: Problem): readonly LoadDetail[] {
   return [...problem.details.values()].filter((detail) => {
     if (detail.peers.length === 0) return false;
     const factor = toleranceOf(detail);
-    return isInRange(problem, detail, detail.low.loads, (load, expected) => load > factor * expected);
+    return holdsNowAndInHistory(
+      problem,
+      detail,
+      detail.low.loads,
+      (load, expected) => load > factor * expected,
+    );
   });
 }
 
 /** Returns the stores below the expected load that may receive the peer or the leader. */
 export function targetsOf(problem: Problem, source: LoadDetail, move: HotMove): readonly LoadDetail[] {
   if (belowExpected(problem).length === 0) return [];
-  const { candidates, filters } = possibleTargets(problem, source, move);
-  return candidates.filter(({ store }) => passes(problem.view, filters, 'target', store, schedulerName));
+  const { candidates, filters } = targetCandidates(problem, source, move);
+  return candidates.filter(({ store }) =>
+    passesFilters(problem.view, filters, 'target', store, schedulerName),
+  );
 }
 
-/** Returns the stores below the expected load. It is cached, because it does not depend on the peer. */
+/** Returns the stores below the expected load. The result is cached, because it is the same for every peer that may move. */
 const belowExpected = remembered((problem: Problem): readonly LoadDetail[] =>
   [...problem.details.values()].filter((detail) => {
     const factor = toleranceOf(detail);
-    return isInRange(problem, detail, detail.high.loads, (load, expected) => load * factor < expected);
+    return holdsNowAndInHistory(
+      problem,
+      detail,
+      detail.high.loads,
+      (load, expected) => load * factor < expected,
+    );
   }),
 );
 
-interface Possible {
+interface TargetCandidates {
   readonly candidates: readonly LoadDetail[];
   readonly filters: readonly StoreFilter[];
 }
 
-function possibleTargets(problem: Problem, source: LoadDetail, { peer, region }: HotMove): Possible {
+/**
+ * Returns the stores to consider as targets, and the filters that they must pass. A peer may move to any store below
+ * the expected load, and a leader only to such a store that has a follower of the Region.
+ */
+function targetCandidates(problem: Problem, source: LoadDetail, { peer, region }: HotMove): TargetCandidates {
   const { view, resource } = problem;
-  const all = belowExpected(problem);
+  const underloadedStores = belowExpected(problem);
   if (resource === 'write-peer') {
-    const own = new Set(region.peers.map(({ storeId }) => storeId));
+    const storeIdsWithPeer = new Set(region.peers.map(({ storeId }) => storeId));
     const safeguard = placementSafeguard(view, region, source.store);
     return {
-      candidates: all,
-      filters: [movesPeer, hotTargetFilter, excludedFilter(own, own), use, safeguard],
+      candidates: underloadedStores,
+      filters: [
+        peerMoveFilter,
+        hotTargetFilter,
+        excludedFilter(storeIdsWithPeer, storeIdsWithPeer),
+        reservedStoreFilter,
+        safeguard,
+      ],
     };
   }
   if (!peer.isLeader) return { candidates: [], filters: [] };
-  const filters = [transfersLeader, use, ...leaderSafeguard(view, region, source.store, false)];
+  const filters = [
+    leaderTransferFilter,
+    reservedStoreFilter,
+    ...leaderSafeguard(view, region, source.store, false),
+  ];
   const isFollower = ({ store }: LoadDetail) => {
-    const found = peerOnStore(region, store.id);
-    return found !== undefined && !isLearner(found) && found.id !== region.leader?.id;
+    const regionPeer = peerOnStore(region, store.id);
+    return regionPeer !== undefined && !isLearner(regionPeer) && regionPeer.id !== region.leader?.id;
   };
-  return { candidates: all.filter(isFollower), filters };
+  return { candidates: underloadedStores.filter(isFollower), filters };
 }
 
+/** Returns the factor by which a store's load must differ from the expected load. */
 function toleranceOf({ isTiflash }: LoadDetail): number {
   return hotSettings.toleranceRatio + (isTiflash ? tiflashTolerance : 0);
 }
 
 /**
- * Returns true if `check` passes now in one priority dimension, and throughout the history in one, not necessarily
- * the same. Only the first dimension counts for `write-leader`.
+ * Returns true if `check` passes for the current `loads` in some dimension, such as bytes or keys, and also for every
+ * sample of the history in some dimension. The two dimensions may differ. The dimensions are those in `priorities`,
+ * but when leaders are balanced, only the first of them counts.
  */
-function isInRange(
+function holdsNowAndInHistory(
   problem: Problem,
   { expected, history, expectedHistory }: LoadDetail,
   loads: Loads,
   check: (load: number, expected: number) => boolean,
 ): boolean {
   const { priorities, resource } = problem;
-  const looked: readonly Dimension[] = resource === 'write-leader' ? [priorities[0]] : priorities;
-  const hasBeen = (dimension: Dimension) =>
-    history.every((sample, at) => check(sample[dimension], expectedHistory[at]?.[dimension] ?? 0));
-  return looked.some((dimension) => check(loads[dimension], expected[dimension])) && looked.some(hasBeen);
+  const checkedDimensions: readonly Dimension[] = resource === 'write-leader' ? [priorities[0]] : priorities;
+  const holdsInHistory = (dimension: Dimension) =>
+    history.every((sample, index) => check(sample[dimension], expectedHistory[index]?.[dimension] ?? 0));
+  return (
+    checkedDimensions.some((dimension) => check(loads[dimension], expected[dimension])) &&
+    checkedDimensions.some(holdsInHistory)
+  );
 }

@@ -1,4 +1,12 @@
-/** Compares two solutions. Source: tikv/pd hot_region_rank_v2.go, betterThan, and hot_region_solver.go. */
+/**
+ * Compares two solutions of PD's hot-region scheduler.
+ * - A solution moves a hot peer (`main`) from a source store to a target, and may move another peer back (`revert`).
+ * - A dimension is a kind of load: bytes, keys or queries. The scheduler balances two of them (`priorities`).
+ * - A solution has a score for each of the two dimensions, and a rank for both together. Higher is better.
+ * - A store has a load now and a load after the pending moves. `low` is the lower of the two, and `high` the higher.
+ *
+ * Source: tikv/pd hot_region_rank_v2.go, betterThan, and hot_region_solver.go.
+ */
 import { remembered } from '../../../../base/collections/remembered';
 import { type Dimension, type Loads, mapLoads } from './dimension';
 import type { LoadDetail, StoreLoad } from './load';
@@ -10,85 +18,120 @@ export interface RankedSolution extends Solution {
   readonly ranked: Ranked;
 }
 
+/** The step size in which the moved loads are compared, so that small differences do not count. */
 const rateStep: Readonly<Record<Dimension, number>> = { byte: 100, key: 10, query: 10 };
 
-/** Returns true if `next` is strictly better than `best`. */
-export function isBetter(problem: Problem, next: RankedSolution, best: RankedSolution): boolean {
-  const rank = next.ranked.rank - best.ranked.rank;
-  if (rank !== 0) return rank > 0;
-  if ((next.revert === undefined) !== (best.revert === undefined)) return next.revert === undefined;
-  const byStores =
-    compareSources(problem, next.source, best.source) || compareTargets(problem, next.target, best.target);
-  if (byStores !== 0) return byStores < 0;
-  if (next.main.peer === best.main.peer) return false;
-  const [one, two] = problem.priorities;
-  const first = comparePeers(one, next, best, next.ranked.first, best.ranked.first);
-  const second = comparePeers(two, next, best, next.ranked.second, best.ranked.second);
-  return (next.ranked.rank === 1 ? second || first : first || second) > 0;
+/** Returns true if `candidate` is strictly better than `best`. */
+export function isBetter(problem: Problem, candidate: RankedSolution, best: RankedSolution): boolean {
+  const rankDifference = candidate.ranked.rank - best.ranked.rank;
+  if (rankDifference !== 0) return rankDifference > 0;
+  if ((candidate.revert === undefined) !== (best.revert === undefined)) return candidate.revert === undefined;
+  const storeComparison =
+    compareSources(problem, candidate.source, best.source) ||
+    compareTargets(problem, candidate.target, best.target);
+  if (storeComparison !== 0) return storeComparison < 0;
+  if (candidate.main.peer === best.main.peer) return false;
+  const [firstDimension, secondDimension] = problem.priorities;
+  const firstComparison = comparePeers(
+    firstDimension,
+    candidate,
+    best,
+    candidate.ranked.first,
+    best.ranked.first,
+  );
+  const secondComparison = comparePeers(
+    secondDimension,
+    candidate,
+    best,
+    candidate.ranked.second,
+    best.ranked.second,
+  );
+  // A solution of rank 1 improves only the second dimension, so that dimension decides first.
+  return (
+    (candidate.ranked.rank === 1
+      ? secondComparison || firstComparison
+      : firstComparison || secondComparison) > 0
+  );
 }
 
 /**
- * Compares by score, then by the load moved: more is better if the move falls short of balance (score 2), otherwise
- * less.
+ * Returns a positive number if `candidate` is better in one dimension. The score decides first, and then the moved
+ * load. A score of 2 means that the move is too small to balance the stores, so more load is better. Otherwise less
+ * is better.
  */
 function comparePeers(
   dimension: Dimension,
-  next: Solution,
+  candidate: Solution,
   best: Solution,
-  nextScore: Score,
+  candidateScore: Score,
   bestScore: Score,
 ): number {
-  if (nextScore !== bestScore) return nextScore - bestScore;
+  if (candidateScore !== bestScore) return candidateScore - bestScore;
   const step = rateStep[dimension];
-  const difference = ranked(movedRate(next, dimension), step) - ranked(movedRate(best, dimension), step);
-  return nextScore === 2 ? difference : -difference;
+  const difference =
+    wholeSteps(movedRate(candidate, dimension), step) - wholeSteps(movedRate(best, dimension), step);
+  return candidateScore === 2 ? difference : -difference;
 }
 
-function ranked(value: number, step: number, zero = 0): number {
+/** Returns the number of whole steps from `zero` to `value`. */
+function wholeSteps(value: number, step: number, zero = 0): number {
   return step > 0 ? Math.trunc((value - zero) / step) : 0;
 }
 
 /** Returns a negative number if `a` is the better source: it has more load, or else less pending change. */
 function compareSources(problem: Problem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
-  return -compareLoads(problem, a.low, b.low, extremesOf(problem).highest) || compareChanges(problem, a, b);
+  return (
+    -compareLoads(problem, a.low, b.low, extremesOf(problem).highest) || comparePendingChanges(problem, a, b)
+  );
 }
 
 /** Returns a negative number if `a` is the better target: it has less load, or else less pending change. */
 function compareTargets(problem: Problem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
-  return compareLoads(problem, a.high, b.high, extremesOf(problem).lowest) || compareChanges(problem, a, b);
+  return (
+    compareLoads(problem, a.high, b.high, extremesOf(problem).lowest) || comparePendingChanges(problem, a, b)
+  );
 }
 
 /** Returns the highest `low` load and the lowest `high` load of all stores. */
 const extremesOf = remembered(({ details }: Problem) => {
-  const all = [...details.values()];
+  const stores = [...details.values()];
   return {
-    highest: mapLoads((dimension) => Math.max(...all.map(({ low }) => low.loads[dimension]))),
-    lowest: mapLoads((dimension) => Math.min(...all.map(({ high }) => high.loads[dimension]))),
+    highest: mapLoads((dimension) => Math.max(...stores.map(({ low }) => low.loads[dimension]))),
+    lowest: mapLoads((dimension) => Math.min(...stores.map(({ high }) => high.loads[dimension]))),
   };
 });
 
 /** Compares loads by the first dimension and then by the second, in whole steps counted from `zero`. */
 function compareLoads({ priorities, step }: Problem, a: StoreLoad, b: StoreLoad, zero: Loads): number {
   for (const dimension of priorities) {
-    const size = step.loads[dimension];
-    const from = zero[dimension];
-    const difference = ranked(a.loads[dimension], size, from) - ranked(b.loads[dimension], size, from);
+    const stepSize = step.loads[dimension];
+    const origin = zero[dimension];
+    const difference =
+      wholeSteps(a.loads[dimension], stepSize, origin) - wholeSteps(b.loads[dimension], stepSize, origin);
     if (difference !== 0) return difference;
   }
   return 0;
 }
 
-function compareChanges({ resource, priorities, step }: Problem, a: LoadDetail, b: LoadDetail): number {
-  const change = ({ high, low }: LoadDetail, dimension: Dimension) =>
+/** Compares how much the pending moves will change two stores. Returns a negative number if `a` changes less. */
+function comparePendingChanges(
+  { resource, priorities, step }: Problem,
+  a: LoadDetail,
+  b: LoadDetail,
+): number {
+  const pendingChange = ({ high, low }: LoadDetail, dimension: Dimension) =>
     high.loads[dimension] - low.loads[dimension];
   const byLoad = (dimension: Dimension) => {
-    const size = step.loads[dimension];
-    return ranked(change(a, dimension), size) - ranked(change(b, dimension), size);
+    const stepSize = step.loads[dimension];
+    return (
+      wholeSteps(pendingChange(a, dimension), stepSize) - wholeSteps(pendingChange(b, dimension), stepSize)
+    );
   };
-  const [one, two] = priorities;
-  if (resource !== 'write-leader') return byLoad(one);
-  const peers = ({ high, low }: LoadDetail) => ranked(high.hotPeers - low.hotPeers, step.hotPeers);
-  return peers(a) - peers(b) || byLoad(one) || byLoad(two);
+  const [firstDimension, secondDimension] = priorities;
+  if (resource !== 'write-leader') return byLoad(firstDimension);
+  const pendingPeerSteps = ({ high, low }: LoadDetail) =>
+    wholeSteps(high.hotPeerCount - low.hotPeerCount, step.hotPeers);
+  return pendingPeerSteps(a) - pendingPeerSteps(b) || byLoad(firstDimension) || byLoad(secondDimension);
 }

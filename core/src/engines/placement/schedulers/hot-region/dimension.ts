@@ -1,15 +1,18 @@
-/** Defines the load dimensions of hot peers and stores, all per second. Source: tikv/pd pkg/statistics/utils/kind.go. */
+/**
+ * Defines the dimensions in which PD measures the write load of peers and stores. Source: tikv/pd
+ * pkg/statistics/utils/kind.go.
+ */
 
 export const dimensions = ['byte', 'key', 'query'] as const;
 export type Dimension = (typeof dimensions)[number];
 
-/** The bytes, keys and write queries per second. */
+/** The written bytes, written keys and write queries, per second unless stated otherwise. */
 export type Loads = Readonly<Record<Dimension, number>>;
 
 export const noLoads: Loads = { byte: 0, key: 0, query: 0 };
 
-export function mapLoads(make: (dimension: Dimension) => number): Loads {
-  return { byte: make('byte'), key: make('key'), query: make('query') };
+export function mapLoads(valueIn: (dimension: Dimension) => number): Loads {
+  return { byte: valueIn('byte'), key: valueIn('key'), query: valueIn('query') };
 }
 
 export function sumLoads(list: readonly Loads[]): Loads {

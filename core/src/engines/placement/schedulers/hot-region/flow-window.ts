@@ -1,10 +1,10 @@
 /**
- * Smooths the rate of a flow: averages it over a report interval, and takes the median of the last five averages.
- * Source: tikv/pd pkg/movingaverage, TimeMedian, AvgOverTime and MedianFilter.
+ * Smooths the rate of a peer's writes: averages it over a report interval, and takes the median of the last five
+ * averages. Source: tikv/pd pkg/movingaverage, TimeMedian, AvgOverTime and MedianFilter.
  */
 import { type Dimension, type Loads, mapLoads } from './dimension';
 
-/** The amounts that were written during `seconds`. */
+/** The bytes, keys and queries that were written during `seconds`. */
 export interface Flow {
   readonly seconds: number;
   readonly amounts: Loads;
@@ -17,16 +17,17 @@ export interface FlowWindow {
   readonly rates: readonly Loads[];
 }
 
-const medianOf = 5;
+const medianSize = 5;
 
 export const emptyWindow: FlowWindow = { flows: [], rates: [] };
 
+/** Returns the window with one more flow. Once the flows cover an interval, it also records their average rate. */
 export function withFlow({ flows, rates }: FlowWindow, flow: Flow, intervalSeconds: number): FlowWindow {
   if (flow.seconds === 0) return { flows, rates };
-  let kept = [...flows, flow];
-  while (secondsOf(kept.slice(1)) >= intervalSeconds) kept = kept.slice(1);
-  const rate = rateOf(kept, intervalSeconds);
-  return { flows: kept, rates: rate === undefined ? rates : [...rates, rate].slice(-medianOf) };
+  let recentFlows = [...flows, flow];
+  while (secondsOf(recentFlows.slice(1)) >= intervalSeconds) recentFlows = recentFlows.slice(1);
+  const rate = rateOf(recentFlows, intervalSeconds);
+  return { flows: recentFlows, rates: rate === undefined ? rates : [...rates, rate].slice(-medianSize) };
 }
 
 /** Returns the median rate, rounded as PD compares it. Returns 0 until the first interval is complete. */
@@ -42,13 +43,16 @@ function secondsOf(flows: readonly Flow[]): number {
   return flows.reduce((sum, { seconds }) => sum + seconds, 0);
 }
 
-/** Returns the average rate of the last interval, counting only the part of the first flow that lies inside it. */
+/**
+ * Returns the average rate of the last interval, counting only the part of the first flow that lies inside it.
+ * Returns undefined if the flows cover less than an interval.
+ */
 function rateOf(flows: readonly Flow[], intervalSeconds: number): Loads | undefined {
   const [first] = flows;
-  const beyond = secondsOf(flows) - intervalSeconds;
-  if (first === undefined || beyond < 0) return undefined;
+  const excessSeconds = secondsOf(flows) - intervalSeconds;
+  if (first === undefined || excessSeconds < 0) return undefined;
   return mapLoads((dimension) => {
     const sum = flows.reduce((total, { amounts }) => total + amounts[dimension], 0);
-    return (sum - (first.amounts[dimension] * beyond) / first.seconds) / intervalSeconds;
+    return (sum - (first.amounts[dimension] * excessSeconds) / first.seconds) / intervalSeconds;
   });
 }

@@ -1,31 +1,38 @@
-/** Tracks the write-hot peers of a cluster from Region heartbeats. Source: tikv/pd pkg/statistics/hot_peer_cache.go. */
+/**
+ * Tracks the write-hot peers of a cluster from the reports in the Regions' heartbeats. A report is hot if its load
+ * reaches a threshold of the store, and cool otherwise. Each hot peer has a record. The record's `hotDegree` rises with
+ * each hot report and falls with each cool one. Its `antiCount` is the number of cool reports left until the record is
+ * dropped. Source: tikv/pd pkg/statistics/hot_peer_cache.go.
+ */
 import { mapped } from '../../../../base/collections/mapped';
 import type { Region } from '../../model/region';
 import { type Dimension, dimensions, type Loads, mapLoads, reportSeconds } from './dimension';
 import type { Flow } from './flow-window';
-import { fullAntiCount, type HotPeer, newHotPeer, nextHotPeer } from './hot-peer';
+import { fullAntiCount, type HotPeer, newHotPeer, nextHotPeer, type RecordOrigin } from './hot-peer';
 
 /** The minimum loads of a hot peer, even on an idle store. */
 const minThresholds: Loads = { byte: 1024, key: 32, query: 32 };
 
-/** With this many hot peers on a store, its threshold becomes `topShare` of the load of the peer at this rank. */
+/** Once a store has this many records, its thresholds rise to `topShare` of the load of its 60th busiest peer. */
 const topPeers = 60;
 const topShare = 0.8;
 const thresholdTtlMs = 8000;
 const minReportSeconds = 3;
+/** A record expires after this many report intervals without a report. */
 const peerTtlReports = 3;
 
 export class HotPeerCache {
+  /** The records by store id, and then by Region id. */
   private readonly byStore = new Map<number, Map<number, HotPeer>>();
-  private readonly thresholds = new Map<number, { readonly atMs: number; readonly loads: Loads }>();
-  private expiredMs: number | undefined;
+  private readonly thresholdCache = new Map<number, { readonly atMs: number; readonly loads: Loads }>();
+  private lastExpiryMs: number | undefined;
 
   /** All records, including those of peers that are not hot enough to be moved. */
   get records(): readonly HotPeer[] {
     return [...this.byStore.values()].flatMap((peers) => [...peers.values()]);
   }
 
-  /** Returns the peers with at least `minHotDegree` that were also hot in their latest reports. */
+  /** Returns the peers whose degree is at least `minHotDegree`, and whose `antiCount` shows no recent cool report. */
   hotPeers(minHotDegree: number): readonly HotPeer[] {
     return this.records.filter(
       ({ hotDegree, antiCount }) => hotDegree >= minHotDegree && antiCount === fullAntiCount,
@@ -42,7 +49,7 @@ export class HotPeerCache {
     return this.byStore.get(storeId)?.get(regionId);
   }
 
-  /** Records the flow of a Region's peers on `storeIds`. Ignores a report that covers less than three seconds. */
+  /** Records that a Region's peers on `storeIds` wrote `flow`. Ignores a report that covers less than three seconds. */
   report(region: Region, storeIds: readonly number[], flow: Flow, nowMs: number): void {
     if (flow.seconds < minReportSeconds) return;
     this.expire(nowMs);
@@ -50,64 +57,77 @@ export class HotPeerCache {
       if (!region.peers.some((peer) => peer.storeId === storeId)) this.remove(region.id, storeId);
     }
     // As in PD, evaluate all peers against the state before this report.
-    const next = mapped(storeIds, (storeId) => ({
+    const updates = mapped(storeIds, (storeId) => ({
       storeId,
-      peer: this.reported(region, storeId, flow, nowMs),
+      peer: this.recordAfterReport(region, storeId, flow, nowMs),
     }));
-    for (const { storeId, peer } of next) {
+    for (const { storeId, peer } of updates) {
       if (peer === 'unknown') continue;
       if (peer === undefined) this.remove(region.id, storeId);
       else this.put(peer);
     }
   }
 
-  private reported(
+  /**
+   * Returns a peer's record after a report. Returns undefined if the record must be dropped, and `unknown` if the
+   * peer has no record and is too cool to get one.
+   */
+  private recordAfterReport(
     region: Region,
     storeId: number,
     flow: Flow,
     nowMs: number,
   ): HotPeer | undefined | 'unknown' {
-    const leader = region.leader?.storeId;
+    const leaderStoreId = region.leader?.storeId;
     const regionStores = mapped(region.peers, (peer) => peer.storeId);
-    const peer = { regionId: region.id, storeId, isLeader: leader === storeId, regionStores, flow, nowMs };
-    const own = this.of(region.id, storeId);
-    const from = own ?? this.heritageOf(region);
-    const bar = this.thresholdsOf(storeId, nowMs);
-    if (from === undefined) {
-      const rate = (dimension: Dimension) => flow.amounts[dimension] / flow.seconds;
-      return dimensions.some((dimension) => rate(dimension) >= bar[dimension]) ? newHotPeer(peer) : 'unknown';
-    }
-    const heritage = {
-      from,
-      isInherited: own === undefined && from.isHeritable,
-      leaderMoved: this.hasLeaderMoved(region, from),
-      wasCool: own === undefined && from.regionStores.includes(storeId),
+    const peerReport = {
+      regionId: region.id,
+      storeId,
+      isLeader: leaderStoreId === storeId,
+      regionStores,
+      flow,
+      nowMs,
     };
-    return nextHotPeer(peer, heritage, bar);
+    const ownRecord = this.of(region.id, storeId);
+    const baseRecord = ownRecord ?? this.recordToInherit(region);
+    const thresholds = this.thresholdsOf(storeId, nowMs);
+    if (baseRecord === undefined) {
+      const rate = (dimension: Dimension) => flow.amounts[dimension] / flow.seconds;
+      return dimensions.some((dimension) => rate(dimension) >= thresholds[dimension])
+        ? newHotPeer(peerReport)
+        : 'unknown';
+    }
+    const origin: RecordOrigin = {
+      baseRecord,
+      isInherited: ownRecord === undefined && baseRecord.isHeritable,
+      leaderMoved: this.hasLeaderMoved(region, baseRecord),
+      wasCool: ownRecord === undefined && baseRecord.regionStores.includes(storeId),
+    };
+    return nextHotPeer(peerReport, origin, thresholds);
   }
 
   /**
-   * Returns the record that a new peer starts from: the first heritable one of the Region, or else that of its last
-   * store.
+   * Returns the record of another peer of the Region, from which a peer without a record starts. It is the first
+   * record that may be inherited. Failing that, it is the record on the last store that is checked, if there is one.
    */
-  private heritageOf(region: Region): HotPeer | undefined {
-    const stores = new Set([...this.storesOf(region.id), ...region.peers.map(({ storeId }) => storeId)]);
-    const known = [...stores].map((storeId) => this.of(region.id, storeId));
-    return known.find((peer) => peer?.isHeritable === true) ?? known.at(-1);
+  private recordToInherit(region: Region): HotPeer | undefined {
+    const storeIds = new Set([...this.storesOf(region.id), ...region.peers.map(({ storeId }) => storeId)]);
+    const records = [...storeIds].map((storeId) => this.of(region.id, storeId));
+    return records.find((peer) => peer?.isHeritable === true) ?? records.at(-1);
   }
 
-  private hasLeaderMoved({ id, leader }: Region, from: HotPeer): boolean {
-    const known = from.isLeader
-      ? from
+  private hasLeaderMoved({ id, leader }: Region, baseRecord: HotPeer): boolean {
+    const leaderRecord = baseRecord.isLeader
+      ? baseRecord
       : this.storesOf(id)
           .map((storeId) => this.of(id, storeId))
           .find((peer) => peer?.isLeader === true);
-    return known !== undefined && known.storeId !== leader?.storeId;
+    return leaderRecord !== undefined && leaderRecord.storeId !== leader?.storeId;
   }
 
   private thresholdsOf(storeId: number, nowMs: number): Loads {
-    const known = this.thresholds.get(storeId);
-    if (known !== undefined && nowMs - known.atMs <= thresholdTtlMs) return known.loads;
+    const cached = this.thresholdCache.get(storeId);
+    if (cached !== undefined && nowMs - cached.atMs <= thresholdTtlMs) return cached.loads;
     const peers = [...(this.byStore.get(storeId)?.values() ?? [])];
     const loads =
       peers.length < topPeers
@@ -116,7 +136,7 @@ export class HotPeerCache {
             const sorted = peers.map((peer) => peer.loads[dimension]).sort((a, b) => b - a);
             return Math.max(minThresholds[dimension], (sorted[topPeers - 1] ?? 0) * topShare);
           });
-    this.thresholds.set(storeId, { atMs: nowMs, loads });
+    this.thresholdCache.set(storeId, { atMs: nowMs, loads });
     return loads;
   }
 
@@ -134,9 +154,9 @@ export class HotPeerCache {
   }
 
   private expire(nowMs: number): void {
-    // Many Regions report at the same time, so expire only once for each time.
-    if (nowMs === this.expiredMs) return;
-    this.expiredMs = nowMs;
+    // Many Regions report at the same instant, and one scan is enough for all of them.
+    if (nowMs === this.lastExpiryMs) return;
+    this.lastExpiryMs = nowMs;
     const ttlMs = peerTtlReports * reportSeconds * 1000;
     for (const { regionId, storeId, updatedMs } of this.records) {
       if (nowMs - updatedMs > ttlMs) this.remove(regionId, storeId);

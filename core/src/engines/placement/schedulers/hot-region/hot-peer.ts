@@ -1,6 +1,7 @@
 /**
- * Tracks one hot peer across reports. Each hot report raises its degree, and several cool reports drop it. Source:
- * tikv/pd pkg/statistics/hot_peer.go and hot_peer_cache.go.
+ * Tracks the record of one write-hot peer across its Region's reports. A report is hot if the writes reach a
+ * threshold, and otherwise cool. Each hot report raises the peer's degree, and several cool reports drop the record.
+ * Source: tikv/pd pkg/statistics/hot_peer.go and hot_peer_cache.go.
  */
 import { type Dimension, dimensions, type Loads, mapLoads, noLoads, reportSeconds } from './dimension';
 import { emptyWindow, type Flow, type FlowWindow, smoothedRate, withFlow } from './flow-window';
@@ -11,22 +12,24 @@ export interface HotPeer {
   readonly isLeader: boolean;
   /** The number of hot reports minus the number of cool reports. */
   readonly hotDegree: number;
-  /** The number of consecutive cool reports after which the record is dropped. */
+  /** The number of further cool reports after which the record is dropped. A hot report raises it again. */
   readonly antiCount: number;
   /** The smoothed loads per second. */
   readonly loads: Loads;
+  /** The recent writes, from which `loads` is computed. */
   readonly window: FlowWindow;
-  /** The flow since the degree last changed. */
-  readonly pending: Flow;
+  /** The writes that have not been classed as hot or cool yet, because they cover less than a report interval. */
+  readonly unratedFlow: Flow;
   /** True if a new peer of the Region may inherit this record. */
   readonly isHeritable: boolean;
+  /** When the Region's leader last changed, or null if it has not. */
   readonly leaderTransferMs: number | null;
   /** The stores of all peers of the Region. */
   readonly regionStores: readonly number[];
   readonly updatedMs: number;
 }
 
-/** The number of cool reports after which a peer is dropped, which is two minutes. */
+/** The maximum of `antiCount`. With one report a minute, a peer is dropped after two cool minutes. */
 export const fullAntiCount = 2;
 
 export interface PeerReport {
@@ -39,26 +42,28 @@ export interface PeerReport {
 }
 
 const noFlow: Flow = { seconds: 0, amounts: noLoads };
-const firstHeat = { hotDegree: 1, antiCount: fullAntiCount, isHeritable: true };
+const newlyHotFields = { hotDegree: 1, antiCount: fullAntiCount, isHeritable: true };
 
 /** Returns the record of a peer that has just become hot. It counts as hot at once if the report covers a whole interval. */
 export function newHotPeer({ flow, nowMs, ...peer }: PeerReport): HotPeer {
-  const isWhole = flow.seconds >= reportSeconds;
+  const coversInterval = flow.seconds >= reportSeconds;
   const window = withFlow(emptyWindow, flow, reportSeconds);
   return {
     ...peer,
-    ...(isWhole ? firstHeat : { hotDegree: 0, antiCount: 0, isHeritable: false }),
+    ...(coversInterval ? newlyHotFields : { hotDegree: 0, antiCount: 0, isHeritable: false }),
     loads: smoothed(window),
     window,
-    pending: isWhole ? noFlow : flow,
+    unratedFlow: coversInterval ? noFlow : flow,
     leaderTransferMs: null,
     updatedMs: nowMs,
   };
 }
 
-export interface Heritage {
+/** The earlier record from which a peer's next record is computed. */
+export interface RecordOrigin {
   /** The peer's own record, or that of another peer of the Region. */
-  readonly from: HotPeer;
+  readonly baseRecord: HotPeer;
+  /** True if `baseRecord` belongs to another peer and may be inherited. */
   readonly isInherited: boolean;
   /** True if the leader has changed since the previous records. */
   readonly leaderMoved: boolean;
@@ -67,41 +72,48 @@ export interface Heritage {
 }
 
 /** Returns the record after a report, or undefined if the peer is no longer hot. */
-export function nextHotPeer(report: PeerReport, heritage: Heritage, thresholds: Loads): HotPeer | undefined {
-  const { from, leaderMoved } = heritage;
+export function nextHotPeer(
+  report: PeerReport,
+  origin: RecordOrigin,
+  thresholds: Loads,
+): HotPeer | undefined {
+  const { baseRecord, leaderMoved } = origin;
   const { flow, nowMs, ...peer } = report;
-  const base: HotPeer = {
-    ...from,
+  const carriedOver: HotPeer = {
+    ...baseRecord,
     ...peer,
-    isHeritable: heritage.isInherited ? false : from.isHeritable,
-    leaderTransferMs: leaderMoved ? nowMs : from.leaderTransferMs,
+    isHeritable: origin.isInherited ? false : baseRecord.isHeritable,
+    leaderTransferMs: leaderMoved ? nowMs : baseRecord.leaderTransferMs,
     updatedMs: nowMs,
   };
-  // Ignore the first report after a transfer, because the previous leader counted that flow.
-  if (leaderMoved) return base;
-  const window = withFlow(from.window, flow, reportSeconds);
-  const pending = joined(heritage.isInherited ? { ...from.pending, amounts: noLoads } : from.pending, flow);
-  const measured = { ...base, window, loads: smoothed(window), pending };
-  if (pending.seconds < reportSeconds) return measured;
-  const isHot = dimensions.some(
-    (dimension) => pending.amounts[dimension] / pending.seconds >= thresholds[dimension],
+  // Ignore the first report after a leader transfer, because the previous leader has counted those writes.
+  if (leaderMoved) return carriedOver;
+  const window = withFlow(baseRecord.window, flow, reportSeconds);
+  const unratedFlow = sumOfFlows(
+    origin.isInherited ? { ...baseRecord.unratedFlow, amounts: noLoads } : baseRecord.unratedFlow,
+    flow,
   );
-  const settled = { ...measured, pending: noFlow };
-  if (heritage.wasCool) return isHot ? { ...settled, ...firstHeat } : undefined;
-  return isHot ? hotter(settled, from) : cooler(settled, from);
+  const measured: HotPeer = { ...carriedOver, window, loads: smoothed(window), unratedFlow };
+  if (unratedFlow.seconds < reportSeconds) return measured;
+  const isHot = dimensions.some(
+    (dimension) => unratedFlow.amounts[dimension] / unratedFlow.seconds >= thresholds[dimension],
+  );
+  const rated: HotPeer = { ...measured, unratedFlow: noFlow };
+  if (origin.wasCool) return isHot ? { ...rated, ...newlyHotFields } : undefined;
+  return isHot ? afterHotReport(rated, baseRecord) : afterCoolReport(rated, baseRecord);
 }
 
-function hotter(peer: HotPeer, { hotDegree, antiCount }: HotPeer): HotPeer {
-  const antiCap = Math.max(antiCount, Math.min(antiCount + 1, fullAntiCount));
-  return { ...peer, hotDegree: hotDegree + 1, antiCount: antiCap, isHeritable: true };
+function afterHotReport(peer: HotPeer, { hotDegree, antiCount }: HotPeer): HotPeer {
+  const raisedAntiCount = Math.max(antiCount, Math.min(antiCount + 1, fullAntiCount));
+  return { ...peer, hotDegree: hotDegree + 1, antiCount: raisedAntiCount, isHeritable: true };
 }
 
-function cooler(peer: HotPeer, { hotDegree, antiCount }: HotPeer): HotPeer | undefined {
+function afterCoolReport(peer: HotPeer, { hotDegree, antiCount }: HotPeer): HotPeer | undefined {
   if (antiCount <= 1) return undefined;
   return { ...peer, hotDegree: hotDegree - 1, antiCount: antiCount - 1, isHeritable: true };
 }
 
-function joined(a: Flow, b: Flow): Flow {
+function sumOfFlows(a: Flow, b: Flow): Flow {
   const amounts = mapLoads((dimension: Dimension) => a.amounts[dimension] + b.amounts[dimension]);
   return { seconds: a.seconds + b.seconds, amounts };
 }

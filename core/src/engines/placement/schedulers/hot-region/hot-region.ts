@@ -1,6 +1,7 @@
 /**
- * Runs a round of the hot-region scheduler, which balances the writes of hot Regions between stores. Source: tikv/pd
- * pkg/schedule/schedulers/hot_region.go.
+ * Runs a round of PD's hot-region scheduler, which balances the writes of hot Regions between stores. A round
+ * balances one "resource": either peers or leaders. Its "solution" moves one hot peer, and in a swap also moves a
+ * second one back, which PD calls a revert. Source: tikv/pd pkg/schedule/schedulers/hot_region.go.
  */
 
 import type { Operator } from '../../model/operator';
@@ -8,7 +9,7 @@ import type { HotResource, Loads } from './dimension';
 import type { HotPeer } from './hot-peer';
 import { loadDetails } from './load';
 import { type LoadHistory, noHistory, withSample } from './load-history';
-import { type PendingMove, remembered } from './pending';
+import { type PendingMove, unexpiredMoves } from './pending';
 import { type Problem, type ProblemParts, problemOf } from './problem';
 import { prioritiesOf, zombieMs } from './settings';
 import type { Solution } from './solution';
@@ -16,20 +17,22 @@ import { solve } from './solve';
 
 /** The state that the scheduler keeps between rounds. */
 export interface HotRegionState {
+  /** The moves that are running, or that ended too recently to show in the stores' statistics. */
   readonly pendings: readonly PendingMove[];
-  /** For each resource, true if the last search found no good simple move, so the next search also tries swaps. */
+  /** For each resource, true if the last search found no good single move, so the next search also tries swaps. */
   readonly searchesReverts: Readonly<Partial<Record<HotResource, boolean>>>;
+  /** For each resource, the recent loads of each store, by store id. */
   readonly histories: Readonly<Partial<Record<HotResource, ReadonlyMap<number, LoadHistory>>>>;
 }
 
-export const firstHotRegionState: HotRegionState = { pendings: [], searchesReverts: {}, histories: {} };
+export const initialHotRegionState: HotRegionState = { pendings: [], searchesReverts: {}, histories: {} };
 
 export interface HotRegionInput extends Pick<ProblemParts, 'view' | 'choose' | 'regionOf'> {
   /** The current time for reports and pending moves. The default is the view's time. */
   readonly nowMs?: number;
   /** The writes per second of each store. A store without an entry is ignored. */
   readonly flows: ReadonlyMap<number, Loads>;
-  /** The result of `HotPeerCache.hotPeers` for `hot-region-cache-hits-threshold`. */
+  /** The peers that have been hot for at least `hot-region-cache-hits-threshold` reports. */
   readonly hotPeers: readonly HotPeer[];
 }
 
@@ -39,19 +42,19 @@ export interface HotRegionRound {
 }
 
 /** Runs one round for a resource. Its operators are noted as pending in the new state. */
-export function hotRegionFor(
+export function runHotRegionRound(
   state: HotRegionState,
   input: HotRegionInput,
   resource: HotResource,
 ): HotRegionRound {
   const { view, choose, regionOf, flows, hotPeers, nowMs = view.nowMs } = input;
   const { stores, profile } = view;
-  const pendings = remembered(state.pendings, nowMs);
+  const pendings = unexpiredMoves(state.pendings, nowMs);
   const history = state.histories[resource] ?? new Map<number, LoadHistory>();
   const details = loadDetails({ stores, profile, flows, peers: hotPeers, pendings, history }, resource);
-  const sampled = new Map(history);
+  const updatedHistory = new Map(history);
   for (const { store, current } of details.values())
-    sampled.set(store.id, withSample(history.get(store.id) ?? noHistory, current.loads, nowMs));
+    updatedHistory.set(store.id, withSample(history.get(store.id) ?? noHistory, current.loads, nowMs));
   const problem = problemOf({
     view,
     nowMs,
@@ -65,6 +68,7 @@ export function hotRegionFor(
   });
   const { solution, operators = [] } = solve(problem) ?? {};
   const moves = solution === undefined ? [] : movesOf(problem, solution);
+  // A solution of rank 2 improves the first dimension of the load but worsens the second, which a swap could avoid.
   const searchesReverts =
     solution === undefined || solution.ranked.rank === 2 || solution.revert !== undefined;
   return {
@@ -72,12 +76,12 @@ export function hotRegionFor(
     state: {
       pendings: [...pendings, ...moves],
       searchesReverts: { ...state.searchesReverts, [resource]: searchesReverts },
-      histories: { ...state.histories, [resource]: sampled },
+      histories: { ...state.histories, [resource]: updatedHistory },
     },
   };
 }
 
-/** Returns the moves of a solution. Nothing moves between TiKV and TiFlash. */
+/** Returns the pending moves that a solution starts. Returns none if it would move a peer between TiKV and TiFlash. */
 function movesOf(
   { resource, priorities }: Problem,
   { source, target, main, revert }: Solution,

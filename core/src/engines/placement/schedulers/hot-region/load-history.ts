@@ -1,25 +1,27 @@
 /**
- * Keeps a ring buffer of a store's load, sampled every 30 s for five minutes. The ring starts with zeros, which
- * disqualify all sources and targets, so after its first round PD moves nothing until the ring is full. Source:
- * tikv/pd pkg/statistics/store_load.go, storeHistoryLoad.
+ * Keeps a ring buffer of a store's load, sampled every 30 s for five minutes. PD's hot-region scheduler moves load
+ * only between stores that were above or below the mean in every sample. The first sample fills the rest of the ring
+ * with zeros, which fail that test, so from then on nothing moves until the ring is full. Source: tikv/pd
+ * pkg/statistics/store_load.go, storeHistoryLoad.
  */
 import { type Loads, noLoads } from './dimension';
 
-const sampleMs = 30_000;
-const sampleCount = 10;
+const sampleIntervalMs = 30_000;
+const ringSize = 10;
 
 export interface LoadHistory {
   /** The ring buffer, not in chronological order. Empty before the first sample. */
   readonly samples: readonly Loads[];
+  /** The number of samples ever taken. */
   readonly count: number;
-  readonly lastMs: number;
+  readonly lastSampleMs: number;
 }
 
-export const noHistory: LoadHistory = { samples: [], count: 0, lastMs: Number.NEGATIVE_INFINITY };
+export const noHistory: LoadHistory = { samples: [], count: 0, lastSampleMs: Number.NEGATIVE_INFINITY };
 
 export function withSample(history: LoadHistory, loads: Loads, nowMs: number): LoadHistory {
-  if (nowMs - history.lastMs < sampleMs) return history;
-  const before = history.count === 0 ? Array.from({ length: sampleCount }, () => noLoads) : history.samples;
-  const at = history.count % sampleCount;
-  return { samples: before.with(at, loads), count: history.count + 1, lastMs: nowMs };
+  if (nowMs - history.lastSampleMs < sampleIntervalMs) return history;
+  const ring = history.count === 0 ? Array.from({ length: ringSize }, () => noLoads) : history.samples;
+  const index = history.count % ringSize;
+  return { samples: ring.with(index, loads), count: history.count + 1, lastSampleMs: nowMs };
 }

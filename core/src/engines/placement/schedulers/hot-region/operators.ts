@@ -7,32 +7,33 @@ import type { Problem } from './problem';
 import type { HotMove, Solution } from './solution';
 
 /**
- * Returns a solution's operators, or none if one cannot be built or a Region is too large. Bucket splits are not
- * modelled.
+ * Returns the operators for a solution of the hot-region scheduler. It moves the peer `main` to the target and, in a
+ * swap, the peer `revert` back. Returns none if an operator cannot be built or a Region is too large to move. PD may
+ * split such a Region instead, which is not modelled.
  */
 export function operatorsOf(problem: Problem, solution: Solution): readonly Operator[] {
   const { source, target, main, revert } = solution;
   const moves = revert === undefined ? [main] : [main, revert];
-  const most = problem.view.config.schedule.maxMovableHotPeerSizeMib;
-  if (problem.resource === 'write-peer' && moves.some(({ region }) => region.approximateSizeMib > most))
+  const maxSizeMib = problem.view.config.schedule.maxMovableHotPeerSizeMib;
+  if (problem.resource === 'write-peer' && moves.some(({ region }) => region.approximateSizeMib > maxSizeMib))
     return [];
-  const built = [move(problem, main, source, target)];
-  if (revert !== undefined) built.push(move(problem, revert, target, source));
+  const built = [buildMove(problem, main, source, target)];
+  if (revert !== undefined) built.push(buildMove(problem, revert, target, source));
   const operators = built.flatMap((result) => (result.ok ? [result.operator] : []));
   if (operators.length < built.length) return [];
   return operators.map((operator) => ({ ...operator, priority: 'high' as const }));
 }
 
-function move({ view }: Problem, { region }: HotMove, from: LoadDetail, to: LoadDetail): BuildResult {
-  const order = (description: string) => ({ view, region, description, kinds: ['hot-region'] as const });
-  const target = to.store.id;
-  if (peerOnStore(region, target) !== undefined) {
-    return createTransferLeader(order('transfer-hot-write-leader'), target);
+function buildMove({ view }: Problem, { region }: HotMove, from: LoadDetail, to: LoadDetail): BuildResult {
+  const request = (description: string) => ({ view, region, description, kinds: ['hot-region'] as const });
+  const targetId = to.store.id;
+  if (peerOnStore(region, targetId) !== undefined) {
+    return createTransferLeader(request('transfer-hot-write-leader'), targetId);
   }
-  const old = peerOnStore(region, from.store.id);
-  if (old === undefined) return { ok: false, error: { code: 'no-peer', storeId: from.store.id } };
-  const peer = { id: 0, storeId: target, role: old.role, isWitness: false };
-  return isLeader(region, old)
-    ? createMoveLeader(order('move-hot-write-leader'), old.storeId, peer)
-    : createMovePeer(order('move-hot-write-peer'), old.storeId, peer);
+  const oldPeer = peerOnStore(region, from.store.id);
+  if (oldPeer === undefined) return { ok: false, error: { code: 'no-peer', storeId: from.store.id } };
+  const peer = { id: 0, storeId: targetId, role: oldPeer.role, isWitness: false };
+  return isLeader(region, oldPeer)
+    ? createMoveLeader(request('move-hot-write-leader'), oldPeer.storeId, peer)
+    : createMovePeer(request('move-hot-write-peer'), oldPeer.storeId, peer);
 }

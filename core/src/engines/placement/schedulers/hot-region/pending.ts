@@ -1,6 +1,6 @@
 /**
- * Tracks the load that the hot-region scheduler's operators will move, or have moved but that the stores' figures do
- * not show yet. Source: tikv/pd pkg/schedule/schedulers/hot_region.go, calcPendingInfluence.
+ * Tracks the load that the hot-region scheduler's operators will move, or have moved so recently that the stores'
+ * statistics do not show it yet. Source: tikv/pd pkg/schedule/schedulers/hot_region.go, calcPendingInfluence.
  */
 import { mapped } from '../../../../base/collections/mapped';
 import type { Loads } from './dimension';
@@ -10,17 +10,19 @@ export interface PendingMove {
   readonly fromStore: number;
   readonly toStore: number;
   readonly loads: Loads;
+  /** How long the move still counts after its end. PD calls such a move a zombie. */
   readonly zombieMs: number;
+  /** Null while the operator runs. */
   readonly end: { readonly atMs: number; readonly isSuccess: boolean } | null;
 }
 
 /** Returns the moves that are running or ended less than `zombieMs` ago. Their Regions are not moved again. */
-export function remembered(pendings: readonly PendingMove[], nowMs: number): readonly PendingMove[] {
+export function unexpiredMoves(pendings: readonly PendingMove[], nowMs: number): readonly PendingMove[] {
   return pendings.filter(({ end, zombieMs }) => end === null || nowMs - end.atMs < zombieMs);
 }
 
 /** Marks the pending move of a Region as ended. */
-export function withEnd(
+export function withMoveEnded(
   pendings: readonly PendingMove[],
   regionId: number,
   atMs: number,
@@ -33,18 +35,22 @@ export function withEnd(
   );
 }
 
-export interface PendingShare {
+/** The load that one move adds to a store (1) or takes from it (-1). */
+export interface PendingLoadChange {
   readonly loads: Loads;
   readonly sign: 1 | -1;
 }
 
 /** Returns the pending load changes of a store. Failed moves are ignored. */
-export function pendingOf(pendings: readonly PendingMove[], storeId: number): readonly PendingShare[] {
-  const shares: PendingShare[] = [];
+export function pendingChangesOf(
+  pendings: readonly PendingMove[],
+  storeId: number,
+): readonly PendingLoadChange[] {
+  const changes: PendingLoadChange[] = [];
   for (const { end, fromStore, toStore, loads } of pendings) {
     if (end?.isSuccess === false) continue;
-    if (fromStore === storeId) shares.push({ loads, sign: -1 });
-    if (toStore === storeId) shares.push({ loads, sign: 1 });
+    if (fromStore === storeId) changes.push({ loads, sign: -1 });
+    if (toStore === storeId) changes.push({ loads, sign: 1 });
   }
-  return shares;
+  return changes;
 }

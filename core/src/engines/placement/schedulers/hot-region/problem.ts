@@ -1,4 +1,7 @@
-/** Precomputes the inputs of the search for the best move. Source: hot_region_solver.go, init and filterHotPeers. */
+/**
+ * Precomputes the "problem": the inputs with which PD's hot-region scheduler searches for the best move of a hot
+ * peer. Source: hot_region_solver.go, init and filterHotPeers.
+ */
 
 import type { Choose } from '../../choice';
 import type { ClusterView } from '../../model/cluster-view';
@@ -10,10 +13,14 @@ import { hotSettings, type Priorities } from './settings';
 
 export interface Problem {
   readonly view: ClusterView;
+  /** Picks one of several equally good options. */
   readonly choose: Choose;
+  /** Whether peers or leaders are moved. */
   readonly resource: HotResource;
+  /** The two dimensions of the load that are balanced, such as bytes and keys, the more important first. */
   readonly priorities: Priorities;
   readonly regionOf: (id: number) => Region | undefined;
+  /** The loads of each store, by store id. */
   readonly details: ReadonlyMap<number, LoadDetail>;
   /** The hot peers that may be moved, by store id. */
   readonly movable: ReadonlyMap<number, readonly HotPeer[]>;
@@ -21,7 +28,10 @@ export interface Problem {
   readonly tenth: ReadonlyMap<number, Loads>;
   /** The granularity of comparisons: loads within one step count as equal. */
   readonly step: { readonly loads: Loads; readonly hotPeers: number };
-  /** True if the search also tries swaps, because the last search found no good simple move. */
+  /**
+   * True if the search also tries swaps, in which a second peer moves back (a "revert"), because the last search
+   * found no good single move.
+   */
   readonly searchesReverts: boolean;
 }
 
@@ -31,64 +41,69 @@ export type ProblemParts = Omit<Problem, 'movable' | 'tenth' | 'step'> & {
   readonly nowMs?: number;
 };
 
-const tenthPlace = 10;
+const tenthRank = 10;
 
 export function problemOf({ pendingRegions, nowMs, ...parts }: ProblemParts): Problem {
   const { details, priorities } = parts;
-  const list = [...details.values()];
-  const hot = list.filter(({ peers }) => peers.length > 0);
-  const highest = (of: (detail: LoadDetail) => number) => Math.max(0, ...list.map(of));
+  const allStores = [...details.values()];
+  const hotStores = allStores.filter(({ peers }) => peers.length > 0);
+  const highest = (valueIn: (detail: LoadDetail) => number) => Math.max(0, ...allStores.map(valueIn));
   const hottest = ({ peers }: LoadDetail) => mostLoaded(peers, priorities, hotSettings.maxPeerNumber);
   const mayMove = (peer: HotPeer) =>
     !pendingRegions.has(peer.regionId) && !isCoolingDown(parts.view, peer, nowMs);
   return {
     ...parts,
-    movable: new Map(hot.map((detail) => [detail.store.id, hottest(detail).filter(mayMove)])),
+    movable: new Map(hotStores.map((detail) => [detail.store.id, hottest(detail).filter(mayMove)])),
     tenth: new Map(
-      hot
-        .filter(({ peers }) => peers.length >= tenthPlace)
+      hotStores
+        .filter(({ peers }) => peers.length >= tenthRank)
         .map(({ store, peers }) => [store.id, tenthOf(peers, priorities)]),
     ),
     step: {
       loads: mapLoads(
         (dimension) => highest(({ current }) => current.loads[dimension]) * hotSettings.rankStepRatio,
       ),
-      hotPeers: highest(({ current }) => current.hotPeers) * hotSettings.countRankStepRatio,
+      hotPeers: highest(({ current }) => current.hotPeerCount) * hotSettings.countRankStepRatio,
     },
   };
 }
 
-/** Returns true if the peer's leader moved so recently that its figures are not reliable yet. */
+/** Returns true if the Region's leader moved so recently that the peer's loads are not reliable yet. */
 function isCoolingDown(view: ClusterView, { leaderTransferMs }: HotPeer, nowMs = view.nowMs): boolean {
   if (leaderTransferMs === null) return false;
   const seconds = view.config.schedule.hotRegionCacheHitsThreshold * reportSeconds;
   return nowMs - leaderTransferMs < seconds * 1000;
 }
 
-function byLoad(dimension: Dimension): (a: HotPeer, b: HotPeer) => number {
+function byLoadDescending(dimension: Dimension): (a: HotPeer, b: HotPeer) => number {
   return (a, b) => b.loads[dimension] - a.loads[dimension];
 }
 
 function tenthOf(peers: readonly HotPeer[], priorities: Priorities): Loads {
-  const of = (dimension: Dimension) =>
-    [...peers].sort(byLoad(dimension))[tenthPlace - 1]?.loads[dimension] ?? 0;
-  return mapLoads((dimension) => (priorities.includes(dimension) ? of(dimension) : 0));
+  const tenthLoadIn = (dimension: Dimension) =>
+    [...peers].sort(byLoadDescending(dimension))[tenthRank - 1]?.loads[dimension] ?? 0;
+  return mapLoads((dimension) => (priorities.includes(dimension) ? tenthLoadIn(dimension) : 0));
 }
 
-/** Returns up to `most` peers, alternately the most loaded in the first dimension and in the second. */
-function mostLoaded(peers: readonly HotPeer[], priorities: Priorities, most: number): readonly HotPeer[] {
-  if (peers.length <= most) return peers;
-  const taken = new Set<HotPeer>();
-  const queues = priorities.map((dimension) => [...peers].sort(byLoad(dimension))[Symbol.iterator]());
-  while (taken.size < most) {
+/**
+ * Returns up to `maxCount` of the hottest peers. It alternates between the two dimensions in `priorities`, and each
+ * time takes the remaining peer with the highest load in that dimension.
+ */
+function mostLoaded(peers: readonly HotPeer[], priorities: Priorities, maxCount: number): readonly HotPeer[] {
+  if (peers.length <= maxCount) return peers;
+  const selected = new Set<HotPeer>();
+  const queues = priorities.map((dimension) =>
+    [...peers].sort(byLoadDescending(dimension))[Symbol.iterator](),
+  );
+  while (selected.size < maxCount) {
     for (const queue of queues) {
-      if (taken.size >= most) break;
+      if (selected.size >= maxCount) break;
       for (let next = queue.next(); next.done !== true; next = queue.next()) {
-        if (taken.has(next.value)) continue;
-        taken.add(next.value);
+        if (selected.has(next.value)) continue;
+        selected.add(next.value);
         break;
       }
     }
   }
-  return [...taken];
+  return [...selected];
 }

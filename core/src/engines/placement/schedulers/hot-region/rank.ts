@@ -1,6 +1,7 @@
 /**
- * Rates a move with PD's formula v2: a score for each of the two dimensions, and a rank for both together. Two stores
- * are "level" if their loads are nearly equal. Source: tikv/pd pkg/schedule/schedulers/hot_region_rank_v2.go.
+ * Rates a move of PD's hot-region scheduler with its formula v2. The load has two balanced dimensions, such as bytes
+ * and keys. A move gets a score for each, and a rank for both together. Two stores are "even" if their loads are
+ * nearly equal. Source: tikv/pd pkg/schedule/schedulers/hot_region_rank_v2.go.
  */
 
 import type { Dimension } from './dimension';
@@ -9,43 +10,60 @@ import { hotSettings } from './settings';
 import { cautiousLoads, movedRate, pendingLoad, type Solution } from './solution';
 
 /**
- * The effect of a move in one dimension. 3: the stores become level. 2: closer to level. 1: slightly overshoots. 0:
- * no worse. −1: overshoots by far, but is no worse than before. −2: worse.
+ * The effect of a move in one dimension:
+ * - 3: the stores become even.
+ * - 2: the stores get closer to even.
+ * - 1: the move overshoots slightly.
+ * - 0: the balance is no worse.
+ * - −1: the move overshoots by far, but the balance is no worse than before.
+ * - −2: the balance is worse.
  */
 export type Score = 3 | 2 | 1 | 0 | -1 | -2;
 
 /**
- * The effect of a move in both dimensions. 4: both improve. 3: the first improves and the second is no worse. 2: the
- * first improves and the second is worse. 1: only the second improves. 0: useful only in a swap. −1: useless.
+ * The effect of a move in both dimensions:
+ * - 4: both improve.
+ * - 3: the first improves, and the second is no worse.
+ * - 2: the first improves, and the second is worse.
+ * - 1: the second improves, and the first is no worse.
+ * - 0: the second improves, and the first is worse. The move helps only if another peer moves back.
+ * - −1: the move is useless.
  */
 export type Rank = 4 | 3 | 2 | 1 | 0 | -1;
 
+/** The rank of a move, and its scores in the first and the second dimension. */
 export interface Ranked {
   readonly rank: Rank;
   readonly first: Score;
   readonly second: Score;
 }
 
-/** The ratios of the lower to the higher load from which two stores count as level, and as nearly level. */
-interface Levels {
-  readonly level: number;
-  readonly nearlyLevel: number;
+/** The minimum ratios of the lower to the higher load at which two stores count as even, and as nearly even. */
+interface EvenRatios {
+  readonly even: number;
+  readonly nearlyEven: number;
 }
 
 interface Ratios {
-  /** The ratios after the move. They are stricter than those before it, so that a move makes a real difference. */
-  readonly after: Levels;
-  readonly before: Levels;
+  /**
+   * The thresholds for the loads after the move. They are stricter than `before`, so that a move makes a real
+   * difference.
+   */
+  readonly after: EvenRatios;
+  /** The thresholds for the loads before the move. */
+  readonly before: EvenRatios;
+  /** A move is noticeable if it carries this share of the load that would make the stores even. */
   readonly perceived: number;
+  /** A move is also noticeable if it carries this share of the less loaded store's load. */
   readonly minHot: number;
 }
 
-function ratiosOf(wanted: number, perceived: number, minHot: number): Ratios {
-  const level = Math.min(Math.max(wanted, 0.7), 0.95);
-  const nearlyLevel = Math.max(2 * level - 1, level - 0.1);
+function ratiosOf(evenRatio: number, perceived: number, minHot: number): Ratios {
+  const even = Math.min(Math.max(evenRatio, 0.7), 0.95);
+  const nearlyEven = Math.max(2 * even - 1, even - 0.1);
   return {
-    after: { level, nearlyLevel },
-    before: { level: level - 0.02, nearlyLevel: nearlyLevel - 0.03 },
+    after: { even, nearlyEven },
+    before: { even: even - 0.02, nearlyEven: nearlyEven - 0.03 },
     perceived,
     minHot,
   };
@@ -59,12 +77,12 @@ export function rankOf(problem: Problem, solution: Solution): Ranked {
     (dimension) => movedRate(solution, dimension) < hotSettings.minRate[dimension],
   );
   if (isTooSmall) return useless;
-  const [one, two] = priorities;
-  const ofFirst = ratiosOf(hotSettings.greatDecRatio, 0.2, 0.02);
-  // The second dimension is less strict: what is nearly level in the first counts as level in the second.
-  const ofSecond = ratiosOf(ofFirst.after.nearlyLevel, 0.3, 0.03);
-  const first = scoreOf(problem, solution, one, ofFirst);
-  const second = scoreOf(problem, solution, two, ofSecond);
+  const [firstDimension, secondDimension] = priorities;
+  const firstRatios = ratiosOf(hotSettings.greatDecRatio, 0.2, 0.02);
+  // The second dimension is less strict: what is nearly even in the first counts as even in the second.
+  const secondRatios = ratiosOf(firstRatios.after.nearlyEven, 0.3, 0.03);
+  const first = scoreOf(problem, solution, firstDimension, firstRatios);
+  const second = scoreOf(problem, solution, secondDimension, secondRatios);
   return { rank: joinScores(first, second), first, second };
 }
 
@@ -74,69 +92,100 @@ function joinScores(first: Score, second: Score): Rank {
   return first === 0 ? 1 : 0;
 }
 
+/**
+ * Limits on the moved load, in ascending order. A move between `minImproving` and `maxImproving` improves the
+ * balance. A move between `minHarmless` and `maxHarmless` does no harm.
+ */
 interface Bounds {
-  readonly least: number;
-  readonly better: number;
-  readonly tooMuch: number;
-  readonly most: number;
-  /** True if the stores are nearly level, so only one move may be pending at a time. */
+  readonly minHarmless: number;
+  readonly minImproving: number;
+  readonly maxImproving: number;
+  readonly maxHarmless: number;
+  /** True if the stores are nearly even, so only one move may be pending at a time. */
   readonly waitsForPending: boolean;
 }
 
 function scoreOf(problem: Problem, solution: Solution, dimension: Dimension, ratios: Ratios): Score {
   const { source, target } = cautiousLoads(solution, dimension);
-  const isReverse = source < target;
+  const isTargetFuller = source < target;
   const high = Math.max(source, target);
   const low = Math.min(source, target);
-  const moved = movedRate(solution, dimension) * (isReverse ? -1 : 1);
+  const moved = movedRate(solution, dimension) * (isTargetFuller ? -1 : 1);
   const minRate = hotSettings.minRate[dimension];
-  const [fromLevel, toLevel] = levelRange(high, low, ratios.after.level);
-  if (high * ratios.before.level <= low) {
-    return moved >= Math.min(fromLevel, -minRate) && moved <= toLevel ? 0 : -2;
+  const [minToEven, maxToEven] = evenRange(high, low, ratios.after.even);
+  // The stores are even already, so the best that a move can do is no harm.
+  if (high * ratios.before.even <= low) {
+    return moved >= Math.min(minToEven, -minRate) && moved <= maxToEven ? 0 : -2;
   }
-  const fuller = isReverse ? solution.target : solution.source;
-  const tenth = problem.tenth.get(fuller.store.id)?.[dimension] ?? Number.POSITIVE_INFINITY;
-  const bounds = boundsOf({ high, low, ratios, minRate, tenth, fromLevel, toLevel });
-  if (moved >= bounds.better && moved <= bounds.tooMuch) {
-    const waits = bounds.waitsForPending && hasPending(solution, dimension);
-    if (moved < minRate || waits || !isTolerable(solution, dimension, isReverse)) return 0;
-    if (moved < fromLevel) return 2;
-    return moved > toLevel ? 1 : 3;
+  const fuller = isTargetFuller ? solution.target : solution.source;
+  const tenthHottestLoad = problem.tenth.get(fuller.store.id)?.[dimension] ?? Number.POSITIVE_INFINITY;
+  const bounds = boundsOf({
+    high,
+    low,
+    ratios,
+    minRate,
+    tenthHottestLoad,
+    minToEven,
+    maxToEven,
+  });
+  if (moved >= bounds.minImproving && moved <= bounds.maxImproving) {
+    const mustWait = bounds.waitsForPending && hasPending(solution, dimension);
+    if (moved < minRate || mustWait || !gapOutlastsPending(solution, dimension, isTargetFuller)) return 0;
+    if (moved < minToEven) return 2;
+    return moved > maxToEven ? 1 : 3;
   }
-  if (moved >= bounds.least && moved < bounds.better) return 0;
-  return moved > bounds.tooMuch && moved <= bounds.most ? -1 : -2;
+  if (moved >= bounds.minHarmless && moved < bounds.minImproving) return 0;
+  return moved > bounds.maxImproving && moved <= bounds.maxHarmless ? -1 : -2;
 }
 
-/** Returns the least and the most load to move so that the two stores are level within `ratio`. */
-function levelRange(high: number, low: number, ratio: number): readonly [number, number] {
+/** Returns the least and the most load to move so that the lower load ends up at least `ratio` times the higher. */
+function evenRange(high: number, low: number, ratio: number): readonly [number, number] {
   return [(high * ratio - low) / (1 + ratio), (high - low * ratio) / (1 + ratio)];
 }
 
-interface Range {
+/** The loads of the two stores in one dimension, and the limits from which `Bounds` are computed. */
+interface BoundsInput {
   readonly high: number;
   readonly low: number;
   readonly ratios: Ratios;
   readonly minRate: number;
-  readonly tenth: number;
-  readonly fromLevel: number;
-  readonly toLevel: number;
+  /** The load of the fuller store's tenth-hottest peer. Moving at least that much is always noticeable. */
+  readonly tenthHottestLoad: number;
+  /** The least and the most load that a move can carry to make the stores even. */
+  readonly minToEven: number;
+  readonly maxToEven: number;
 }
 
-function boundsOf({ high, low, ratios, minRate, tenth, fromLevel, toLevel }: Range): Bounds {
-  if (high * ratios.before.nearlyLevel <= low) {
-    const [least, most] = levelRange(high, low, ratios.after.nearlyLevel);
+function boundsOf({
+  high,
+  low,
+  ratios,
+  minRate,
+  tenthHottestLoad,
+  minToEven,
+  maxToEven,
+}: BoundsInput): Bounds {
+  if (high * ratios.before.nearlyEven <= low) {
+    const [minHarmless, maxHarmless] = evenRange(high, low, ratios.after.nearlyEven);
     return {
-      least: Math.min(least, -minRate),
-      better: fromLevel,
-      tooMuch: toLevel,
-      most,
+      minHarmless: Math.min(minHarmless, -minRate),
+      minImproving: minToEven,
+      maxImproving: maxToEven,
+      maxHarmless,
       waitsForPending: true,
     };
   }
-  // Any move from the higher to the lower store is an improvement, unless it is tiny or reverses the imbalance.
-  const better = Math.min(fromLevel * ratios.perceived, low * ratios.minHot, tenth);
-  const beyond = (floor: number) => toLevel + ratios.perceived * (high - low - toLevel - floor);
-  return { least: -minRate, better, tooMuch: beyond(better), most: beyond(0), waitsForPending: false };
+  // The stores are far from even. Any move to the less loaded store is an improvement, unless it is tiny or reverses
+  // the imbalance.
+  const minImproving = Math.min(minToEven * ratios.perceived, low * ratios.minHot, tenthHottestLoad);
+  const overshootLimit = (margin: number) => maxToEven + ratios.perceived * (high - low - maxToEven - margin);
+  return {
+    minHarmless: -minRate,
+    minImproving,
+    maxImproving: overshootLimit(minImproving),
+    maxHarmless: overshootLimit(0),
+    waitsForPending: false,
+  };
 }
 
 function hasPending({ source, target }: Solution, dimension: Dimension): boolean {
@@ -146,8 +195,13 @@ function hasPending({ source, target }: Solution, dimension: Dimension): boolean
 /** The base factor by which pending loads are amplified. The amplification grows as the two loads get closer. */
 const pendingFactor = 2;
 
-function isTolerable({ source, target }: Solution, dimension: Dimension, isReverse: boolean): boolean {
-  const [from, to] = isReverse ? [target, source] : [source, target];
+/** Returns true if the fuller store stays fuller even if the pending moves, amplified, all narrow the gap. */
+function gapOutlastsPending(
+  { source, target }: Solution,
+  dimension: Dimension,
+  isTargetFuller: boolean,
+): boolean {
+  const [from, to] = isTargetFuller ? [target, source] : [source, target];
   const high = from.current.loads[dimension];
   const low = to.current.loads[dimension];
   if (high <= low) return false;

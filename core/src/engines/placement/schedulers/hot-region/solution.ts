@@ -1,4 +1,8 @@
-/** Defines a solution: the move of a hot peer from one store to another, optionally swapped with a second peer. */
+/**
+ * Defines a "solution" of PD's hot-region scheduler: the move of a hot peer from one store to another, optionally
+ * swapped with a second peer. A store's `low` and `high` loads are the lower and the higher of its load now and its
+ * load after the pending moves.
+ */
 import type { Region } from '../../model/region';
 import type { Dimension } from './dimension';
 import type { HotPeer } from './hot-peer';
@@ -13,7 +17,10 @@ export interface Solution {
   readonly source: LoadDetail;
   readonly target: LoadDetail;
   readonly main: HotMove;
-  /** A move in the opposite direction, which keeps the other dimension from getting worse. */
+  /**
+   * A move in the opposite direction. Load is balanced in two dimensions, such as bytes and keys, and this move
+   * undoes the harm that `main` does in one of them.
+   */
   readonly revert?: HotMove;
 }
 
@@ -22,7 +29,10 @@ export function movedRate({ main, revert }: Solution, dimension: Dimension): num
   return main.peer.loads[dimension] - (revert?.peer.loads[dimension] ?? 0);
 }
 
-/** Returns the pessimistic loads of the two stores: pending moves are counted so that they argue against this move. */
+/**
+ * Returns pessimistic loads of the two stores, which make this move look least useful: the low load of the store that
+ * gives, and the high load of the store that receives.
+ */
 export function cautiousLoads(
   solution: Solution,
   dimension: Dimension,
@@ -33,6 +43,7 @@ export function cautiousLoads(
     : { source: source.high.loads[dimension], target: target.low.loads[dimension] };
 }
 
+/** Returns by how much the pending moves will change a store's load, in either direction. */
 export function pendingLoad({ high, low }: LoadDetail, dimension: Dimension): number {
   return high.loads[dimension] - low.loads[dimension];
 }

@@ -1,4 +1,17 @@
-/** Searches all sources, hot peers and targets for the best move. Source: hot_region_solver.go, solve. */
+/**
+ * Searches all source stores, hot peers and target stores for the best "solution" of PD's hot-region scheduler. A
+ * solution is a single move, or a swap in which a second peer moves back (`revert`). The scheduler balances two
+ * dimensions of the load, such as bytes and keys, and the first is the more important. A solution's rank says what it
+ * does to them:
+ *
+ * - 4: both improve.
+ * - 3: the first improves.
+ * - 2: the first improves and the second worsens.
+ * - 1: the second improves.
+ * - 0: the second improves and the first worsens.
+ *
+ * Source: hot_region_solver.go, solve.
+ */
 import { isReplicated, snapshotSenderFilter } from '../../filter/region-filter';
 import type { Operator } from '../../model/operator';
 import { peerOnStore, type Region } from '../../model/region';
@@ -12,84 +25,92 @@ import type { Problem } from './problem';
 import { rankOf } from './rank';
 import type { HotMove, Solution } from './solution';
 
-export interface Found {
+export interface SolutionWithOperators {
   readonly solution: RankedSolution;
   readonly operators: readonly Operator[];
 }
 
 /** Returns the best solution, or undefined if no move improves the balance. */
-export function solve(problem: Problem): Found | undefined {
+export function solve(problem: Problem): SolutionWithOperators | undefined {
   const search = new Search(problem);
   for (const source of sourcesOf(problem)) {
     for (const peer of problem.movable.get(source.store.id) ?? []) {
       const region = movableRegion(problem, peer, source.store.id);
-      if (region !== undefined && canSendSnapshot(problem, region)) search.from(source, { peer, region });
+      if (region !== undefined && canSendSnapshot(problem, region))
+        search.tryTargets(source, { peer, region });
     }
   }
-  // On a tie, PD keeps the solution that its hash map yields first.
+  // `choose` picks among equally good solutions, because PD keeps whichever its hash map yields first.
   return problem.choose(search.best);
 }
 
 class Search {
   /** The best solutions so far, all equally good. */
-  best: readonly Found[] = [];
+  best: readonly SolutionWithOperators[] = [];
 
   constructor(private readonly problem: Problem) {}
 
-  from(source: LoadDetail, main: HotMove): void {
+  tryTargets(source: LoadDetail, main: HotMove): void {
     for (const target of targetsOf(this.problem, source, main)) {
-      const rank = this.look({ source, target, main });
+      const rank = this.evaluate({ source, target, main });
+      // A swap can help only if the single move improves one dimension and worsens the other.
       if (!this.problem.searchesReverts || (rank !== 2 && rank !== 0) || this.isGoodEnough()) continue;
       for (const peer of this.problem.movable.get(target.store.id) ?? []) {
         const region = movableRegion(this.problem, peer, target.store.id);
         if (region === undefined || region.id === main.region.id) continue;
-        const isThere = peerOnStore(region, source.store.id) !== undefined;
-        if (isThere === (this.problem.resource === 'write-leader')) {
-          this.look({ source, target, main, revert: { peer, region } });
+        const hasPeerOnSource = peerOnStore(region, source.store.id) !== undefined;
+        // A leader can move only to a store that has a peer of the Region, and a peer only to a store that has none.
+        if (hasPeerOnSource === (this.problem.resource === 'write-leader')) {
+          this.evaluate({ source, target, main, revert: { peer, region } });
         }
       }
     }
   }
 
-  /** Returns true if the best solution is a simple move that improves the first dimension and does not worsen the second. */
+  /** Returns true if the best solution is a single move that improves the first dimension and does not worsen the second. */
   private isGoodEnough(): boolean {
     const best = this.best[0]?.solution;
     return best !== undefined && best.ranked.rank > 2 && best.revert === undefined;
   }
 
-  private look(solution: Solution): number {
+  /** Ranks a solution, keeps it if it is acceptable and among the best so far, and returns its rank. */
+  private evaluate(solution: Solution): number {
     const ranked = rankOf(this.problem, solution);
-    const next: RankedSolution = Object.assign(solution, { ranked });
-    if (isAvailable(next) && !isLevel(this.problem, next)) this.take(next);
+    const candidate: RankedSolution = Object.assign(solution, { ranked });
+    if (isAcceptable(candidate) && !isAlreadyBalanced(this.problem, candidate)) this.keepIfBest(candidate);
     return ranked.rank;
   }
 
-  private take(next: RankedSolution): void {
+  private keepIfBest(candidate: RankedSolution): void {
     const best = this.best[0]?.solution;
-    const isNew = best === undefined || isBetter(this.problem, next, best);
-    if (!isNew && isBetter(this.problem, best, next)) return;
-    const operators = operatorsOf(this.problem, next);
+    const isNewBest = best === undefined || isBetter(this.problem, candidate, best);
+    if (!isNewBest && isBetter(this.problem, best, candidate)) return;
+    const operators = operatorsOf(this.problem, candidate);
     if (operators.length === 0) return;
-    const built = { solution: next, operators };
-    this.best = isNew ? [built] : [...this.best, built];
+    const built = { solution: candidate, operators };
+    this.best = isNewBest ? [built] : [...this.best, built];
   }
 }
 
 /** Returns true if a solution is acceptable. A swap must improve the first dimension and not worsen the second. */
-function isAvailable({ ranked, revert }: RankedSolution): boolean {
+function isAcceptable({ ranked, revert }: RankedSolution): boolean {
   return ranked.rank >= 3 || (ranked.rank > 0 && revert === undefined);
 }
 
-const levelDeviation = 0.1;
+/**
+ * The stores count as balanced in a dimension if the standard deviation of their loads is below this share of the
+ * mean. For the first dimension, the limit is half of this share.
+ */
+const balancedDeviation = 0.1;
 
 /** Returns true if the stores are already balanced in the dimension that the move would improve. */
-function isLevel({ priorities }: Problem, { source, ranked }: RankedSolution): boolean {
-  const [one, two] = priorities;
-  const isBelow = (dimension: Dimension, most: number) => source.deviation[dimension] < most;
-  const first = isBelow(one, levelDeviation / 2);
-  const second = isBelow(two, levelDeviation);
-  if (first && second) return true;
-  return first ? ranked.rank === 2 || ranked.rank === 3 : second && ranked.rank === 1;
+function isAlreadyBalanced({ priorities }: Problem, { source, ranked }: RankedSolution): boolean {
+  const [firstDimension, secondDimension] = priorities;
+  const isBelow = (dimension: Dimension, limit: number) => source.deviation[dimension] < limit;
+  const isFirstBalanced = isBelow(firstDimension, balancedDeviation / 2);
+  const isSecondBalanced = isBelow(secondDimension, balancedDeviation);
+  if (isFirstBalanced && isSecondBalanced) return true;
+  return isFirstBalanced ? ranked.rank === 2 || ranked.rank === 3 : isSecondBalanced && ranked.rank === 1;
 }
 
 /** Returns a hot peer's Region if it is healthy, satisfies its rules, and still has the peer or leader on that store. */
@@ -98,11 +119,11 @@ function movableRegion(problem: Problem, { regionId }: HotPeer, storeId: number)
   if (region === undefined || region.downPeers.length > 0 || !isReplicated(problem.view, region)) {
     return undefined;
   }
-  const isThere =
+  const isStillOnStore =
     problem.resource === 'write-leader'
       ? region.leader?.storeId === storeId
       : peerOnStore(region, storeId) !== undefined;
-  return isThere ? region : undefined;
+  return isStillOnStore ? region : undefined;
 }
 
 function canSendSnapshot({ view, resource }: Problem, region: Region): boolean {

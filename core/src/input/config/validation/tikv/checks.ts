@@ -1,12 +1,22 @@
 /**
  * Lists TiKV's checks at start-up, in TiKV's order. Source: tikv/tikv, `TikvConfig::validate` and the `validate` of
- * each section, in every release from v5.0.0 to v8.5.7. Unconditional bounds are in the catalogue instead.
+ * each section, in every release from v5.0.0 to v8.5.7. Bounds that always apply are in the catalogue of keys
+ * instead. `must` builds a check that a comparison holds, and `since` limits checks to the releases that have them.
  */
 import { tr } from '../../../../base/messages/message';
-import { type ConfigCheck, type ConfigCondition, must, never, refuses } from '../check';
-import { numberOf, wordOf } from '../in-force';
-import { constant, derived, setting } from '../terms';
-import { atStart, bound, clash, isOff, isOn, isStated, since, titan } from './conditions';
+import { type ConfigCheck, type ConfigCondition, forbidCombination, must, refusesToStart } from '../check';
+import { numberOf, settingTextOf } from '../in-force';
+import { constantTerm, formulaTerm, settingTerm } from '../terms';
+import {
+  boundCheck,
+  incompatibleSettings,
+  isOff,
+  isOn,
+  isStated,
+  isTitanEnabled,
+  onlyAtRealStart,
+  since,
+} from './conditions';
 import { engineChecks, layoutChecks } from './engines';
 import { inMemoryChecks } from './in-memory';
 import { memoryChecks } from './memory';
@@ -22,82 +32,93 @@ const aliasChecks = [
   ['backup.gcp_v2_enable', 'backup.gcp-v2-enable'],
   ['log-backup.gcp_v2_enable', 'log-backup.gcp-v2-enable'],
 ].map(([alias = '', key = '']) =>
-  never(
+  forbidCombination(
     [isStated(alias), isStated(key)],
-    refuses(tr('{alias} is another name of {key}, and both are set', { alias, key })),
+    refusesToStart(tr('{alias} is another name of {key}, and both are set', { alias, key })),
   ),
 );
 
-const ttl = 'storage.enable-ttl';
-const isSecondApi: ConfigCondition = {
+const ttlKey = 'storage.enable-ttl';
+const usesApiV2: ConfigCondition = {
   keys: ['storage.api-version'],
   holds: (values) => numberOf(values, 'storage.api-version') === 2,
 };
-const ioMode = 'storage.io-rate-limit.mode';
+const ioModeKey = 'storage.io-rate-limit.mode';
 const limitsReads: ConfigCondition = {
-  keys: [ioMode],
-  holds: (values) => ['read-only', 'all-io'].includes(wordOf(values, ioMode) ?? ''),
+  keys: [ioModeKey],
+  holds: (values) => ['read-only', 'all-io'].includes(settingTextOf(values, ioModeKey) ?? ''),
 };
 
 const storageChecks: readonly ConfigCheck[] = [
   ...since(
     'v5.3.1',
-    never([isSecondApi, isOff(ttl)], refuses(tr('storage.api-version 2 needs {ttl}: true', { ttl })), {
-      key: ttl,
-      value: true,
-    }),
+    forbidCombination(
+      [usesApiV2, isOff(ttlKey)],
+      refusesToStart(tr('storage.api-version 2 needs {ttl}: true', { ttl: ttlKey })),
+      {
+        key: ttlKey,
+        value: true,
+      },
+    ),
   ),
-  never([limitsReads], refuses(tr('{ioMode} must be write-only', { ioMode })), {
-    key: ioMode,
+  forbidCombination([limitsReads], refusesToStart(tr('{ioMode} must be write-only', { ioMode: ioModeKey })), {
+    key: ioModeKey,
     value: 'write-only',
   }),
   must('storage.max-ts.max-drift', '>', 'storage.max-ts.cache-sync-interval'),
 ];
 
-const notZero = (key: string) => bound(key, '>', constant(0, 'duration'));
+const positiveDuration = (key: string) => boundCheck(key, '>', constantTerm(0, 'duration'));
 
 const serviceChecks: readonly ConfigCheck[] = [
-  notZero('resolved-ts.advance-ts-interval'),
+  positiveDuration('resolved-ts.advance-ts-interval'),
   must(
     'resource-metering.report-receiver-interval',
     '<=',
-    derived('500 × {a}', 'duration', [setting('resource-metering.precision')], (ms) => 500 * ms),
+    formulaTerm('500 × {a}', 'duration', [settingTerm('resource-metering.precision')], (ms) => 500 * ms),
   ),
   ...['renew-interval', 'available-interval', 'alloc-ahead-buffer'].map((name) =>
-    notZero(`causal-ts.${name}`),
+    positiveDuration(`causal-ts.${name}`),
   ),
 ];
 
-/** `LimitNOFILE` of TiUP's systemd unit. */
-const filesOfTiUP = 1_000_000;
-const [kvFiles, raftFiles] = ['rocksdb.max-open-files', 'raftdb.max-open-files'];
+/** The limit of open files in TiUP's systemd unit (`LimitNOFILE`). */
+const tiupOpenFilesLimit = 1_000_000;
+const [kvFilesKey, raftFilesKey] = ['rocksdb.max-open-files', 'raftdb.max-open-files'];
 
-/** Checks the limit of open files. Source: components/server/src/common.rs, check_system_config. */
+/**
+ * Checks that the open files that TiKV asks for fit TiUP's limit. Titan, RocksDB's plugin for large values, doubles
+ * RocksDB's files. Source: components/server/src/common.rs, check_system_config.
+ */
 const openFilesCheck: ConfigCheck = {
-  keys: [kvFiles, raftFiles, ...titan.keys],
+  keys: [kvFilesKey, raftFilesKey, ...isTitanEnabled.keys],
   judge: (values) => {
-    const factor = titan.holds(values) ? 2 : 1;
-    const files = 1000 + factor * numberOf(values, kvFiles) + numberOf(values, raftFiles);
-    if (values.config.deployer !== 'tiup' || !(files > filesOfTiUP)) return undefined;
+    const titanFactor = isTitanEnabled.holds(values) ? 2 : 1;
+    const requestedFiles = 1000 + titanFactor * numberOf(values, kvFilesKey) + numberOf(values, raftFilesKey);
+    // The negated comparison also skips an unknown count (NaN).
+    if (values.config.deployer !== 'tiup' || !(requestedFiles > tiupOpenFilesLimit)) return undefined;
     return {
       template: tr(
         'With max-open-files TiKV asks for {files} open files, and TiUP’s systemd unit allows {allowed}. TiKV exits unless it may raise that limit.',
       ),
-      args: { files, allowed: filesOfTiUP },
+      args: { files: requestedFiles, allowed: tiupOpenFilesLimit },
       severity: 'warning',
     };
   },
 };
 
-/** The checks that run only at a real start: those of the key manager, and assertions in `build_cf_opt`, gRPC and Tokio. */
+/**
+ * The checks that run at a real start but not with `--config-check`: those of the encryption key manager, and
+ * assertions in `build_cf_opt`, gRPC and Tokio.
+ */
 const startChecks: readonly ConfigCheck[] = [
   ...encryptionChecks,
-  ...['defaultcf', 'writecf', 'lockcf', 'raftcf'].map((family) =>
-    bound(`rocksdb.${family}.num-levels`, '<=', constant(7)),
+  ...['defaultcf', 'writecf', 'lockcf', 'raftcf'].map((columnFamily) =>
+    boundCheck(`rocksdb.${columnFamily}.num-levels`, '<=', constantTerm(7)),
   ),
-  bound('server.grpc-concurrency', '>=', constant(1)),
-  bound('server.status-thread-pool-size', '>=', constant(1)),
-].map(atStart);
+  boundCheck('server.grpc-concurrency', '>=', constantTerm(1)),
+  boundCheck('server.status-thread-pool-size', '>=', constantTerm(1)),
+].map(onlyAtRealStart);
 
 export const tikvChecks: readonly ConfigCheck[] = [
   ...aliasChecks,
@@ -114,7 +135,10 @@ export const tikvChecks: readonly ConfigCheck[] = [
   tlsCheck,
   ...serviceChecks,
   ...inMemoryChecks,
-  ...since(['v6.5.8', 'v7.1.4', 'v7.5.1'], clash(titan, isOn(ttl), 'Titan', ttl)),
+  ...since(
+    ['v6.5.8', 'v7.1.4', 'v7.5.1'],
+    incompatibleSettings(isTitanEnabled, isOn(ttlKey), 'Titan', ttlKey),
+  ),
   openFilesCheck,
   ...startChecks,
 ];

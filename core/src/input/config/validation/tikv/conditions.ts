@@ -1,12 +1,19 @@
-/** Holds the conditions and helpers that many of TiKV's checks share. */
+/** Holds the conditions and helpers that many of TiKV's start-up checks share. */
 import { atLeast } from '../../../../base/facts/versions';
 import { message, tr } from '../../../../base/messages/message';
 import { configKey } from '../../../schemas/config/catalogue';
-import { boundsText, isWithin } from '../../bounds';
+import { boundsText, isWithinKeyBounds } from '../../bounds';
 import { isPartitionedEngine } from '../../storage-engine';
-import { type ConfigCheck, type ConfigCondition, explained, must, never, refuses } from '../check';
-import { flagOf, numberOf, wordOf } from '../in-force';
-import { cores, derived, type Term } from '../terms';
+import {
+  type ConfigCheck,
+  type ConfigCondition,
+  forbidCombination,
+  must,
+  refusesToStart,
+  withReason,
+} from '../check';
+import { flagOf, numberOf, settingTextOf } from '../in-force';
+import { coresTerm, formulaTerm, type Term } from '../terms';
 
 export const [kib, mib, gib] = [2 ** 10, 2 ** 20, 2 ** 30];
 
@@ -19,33 +26,42 @@ export function isOff(key: string): ConfigCondition {
 }
 
 export function isStated(key: string): ConfigCondition {
-  return { keys: [key], holds: ({ set }) => set.has(key) };
+  return { keys: [key], holds: ({ stated }) => stated.has(key) };
 }
 
-/** Returns the condition that a file sets a key to true. Defaults do not count: TiKV enables Titan after its validation. */
-export function isSwitchedOn(key: string): ConfigCondition {
-  return { keys: [key], holds: (values) => values.set.has(key) && flagOf(values, key) === true };
+/** Returns the condition that a file sets a key to true. Unlike `isOn`, it ignores the default. */
+export function isExplicitlyOn(key: string): ConfigCondition {
+  return { keys: [key], holds: (values) => values.stated.has(key) && flagOf(values, key) === true };
 }
 
-export const titan = isSwitchedOn('rocksdb.titan.enabled');
+/**
+ * Holds if a file enables Titan, RocksDB's plugin for large values. The key's default is ignored, because TiKV
+ * applies it only after its validation.
+ */
+export const isTitanEnabled = isExplicitlyOn('rocksdb.titan.enabled');
 
+/** Holds if the storage engine is Partitioned Raft KV. */
 export const isPartitioned: ConfigCondition = {
   keys: ['storage.engine'],
-  holds: (values) => isPartitionedEngine(wordOf(values, 'storage.engine')),
+  holds: (values) => isPartitionedEngine(settingTextOf(values, 'storage.engine')),
 };
 
 export function fromRelease(release: string): ConfigCondition {
   return { keys: [], holds: ({ config }) => atLeast(config.version, release) };
 }
 
-/** Returns a term that is `then` if the condition holds, and `otherwise` if not. */
-export function choose({ keys, holds }: ConfigCondition, then: Term, otherwise: Term): Term {
+/** Returns a term (a number that a check compares) that is `then` if the condition holds, and `otherwise` if not. */
+export function chooseTerm({ keys, holds }: ConfigCondition, then: Term, otherwise: Term): Term {
   return {
     keys: [...then.keys, ...otherwise.keys, ...keys],
     of: (values) => (holds(values) ? then : otherwise).of(values),
   };
 }
 
+/**
+ * Limits checks to the TiKV releases that have them. `releases` are those that introduced the checks, in ascending
+ * order. All but the last are backports.
+ */
 export function since(
   releases: string | readonly string[],
   ...checks: readonly ConfigCheck[]
@@ -53,40 +69,50 @@ export function since(
   return checks.map((check) => ({ since: [releases].flat(), ...check }));
 }
 
-/** Returns a check that rejects two settings in combination. */
-export function clash(
-  one: ConfigCondition,
-  other: ConfigCondition,
-  first: string,
-  second: string,
+/** Returns a check that fails if both conditions hold. The names describe the conditions in the message. */
+export function incompatibleSettings(
+  firstCondition: ConfigCondition,
+  secondCondition: ConfigCondition,
+  firstName: string,
+  secondName: string,
 ): ConfigCheck {
-  return never([one, other], refuses(tr('{first} does not work with {second}', { first, second })));
+  return forbidCombination(
+    [firstCondition, secondCondition],
+    refusesToStart(tr('{first} does not work with {second}', { first: firstName, second: secondName })),
+  );
 }
 
-/** Returns a check of one value against a bound. `config/out-of-range` reports it. */
-export function bound(...comparison: Parameters<typeof must>): ConfigCheck {
+/** Returns a check that a value satisfies a comparison with a bound. The rule `config/out-of-range` reports a failure. */
+export function boundCheck(...comparison: Parameters<typeof must>): ConfigCheck {
   return { ...must(...comparison), code: 'config/out-of-range' };
 }
 
-/** Marks a check that runs only at a real start, and not with `--config-check`. */
-export function atStart(check: ConfigCheck): ConfigCheck {
-  return explained(check, tr('`--config-check` does not notice it.'));
+/** Adds a note to a check's message: the check runs only at a real start, and not with `--config-check`. */
+export function onlyAtRealStart(check: ConfigCheck): ConfigCheck {
+  return withReason(check, tr('`--config-check` does not notice it.'));
 }
 
-export const tenPerCore = derived('10 × {a}', 'number', [cores], (count) => Math.floor(10 * count));
+export const tenPerCore = formulaTerm('10 × {a}', 'number', [coresTerm], (coreCount) =>
+  Math.floor(10 * coreCount),
+);
 
-/** Returns a check of the catalogue's bounds, for a key that TiKV checks only while its feature is in use. */
-export function inBounds(path: string): ConfigCheck {
+/**
+ * Returns a check of the bounds in the catalogue of keys. It is for keys that TiKV checks only while their feature is
+ * in use.
+ */
+export function catalogueBoundsCheck(path: string): ConfigCheck {
   return {
     keys: [path],
     code: 'config/out-of-range',
     judge: (values) => {
       const [key, amount] = [configKey('tikv', path), numberOf(values, path)];
-      if (key === undefined || Number.isNaN(amount) || isWithin(amount, key, values.config)) return undefined;
+      if (key === undefined || Number.isNaN(amount) || isWithinKeyBounds(amount, key, values.config))
+        return undefined;
       return {
         template: tr('{key} must be {bounds}: {program} refuses to start.'),
         args: { key: path, bounds: message(boundsText(key)) },
         keys: [path],
+        // An inclusive bound is a valid value, so it is a candidate fix. An exclusive bound such as `>0` is not.
         changes: [key.min, key.max].flatMap((value) =>
           value === undefined || /^[<>]/.test(`${value}`) ? [] : { key: path, value },
         ),

@@ -1,159 +1,199 @@
 /**
- * Models TiKV's checks of the storage engines and their folders. Sources: tikv/tikv, src/config/mod.rs;
- * tikv/raft-engine, src/config.rs, sanitize.
+ * Models TiKV's start-up checks of the storage engines and their folders. `since` and `until` limit a check to the
+ * releases that have it. Sources: tikv/tikv, src/config/mod.rs; tikv/raft-engine, src/config.rs, sanitize.
  */
 import { tr } from '../../../../base/messages/message';
-import { type ConfigCheck, type ConfigCondition, must, never, refuses, when } from '../check';
-import { numberOf, statedKeys, wordOf } from '../in-force';
-import { constant, cores, derived, setting } from '../terms';
 import {
-  bound,
-  clash,
+  type ConfigCheck,
+  type ConfigCondition,
+  forbidCombination,
+  must,
+  refusesToStart,
+  when,
+} from '../check';
+import { numberOf, settingTextOf, statedKeys } from '../in-force';
+import { constantTerm, coresTerm, formulaTerm, settingTerm } from '../terms';
+import {
+  boundCheck,
+  incompatibleSettings,
+  isExplicitlyOn,
   isOff,
   isOn,
   isPartitioned,
   isStated,
-  isSwitchedOn,
+  isTitanEnabled,
   since,
   tenPerCore,
-  titan,
 } from './conditions';
 
-function apart(first: string, second: string, ...more: readonly ConfigCondition[]): ConfigCheck {
-  const isSame: ConfigCondition = {
+function differentFoldersCheck(
+  first: string,
+  second: string,
+  ...extraConditions: readonly ConfigCondition[]
+): ConfigCheck {
+  const isSameFolder: ConfigCondition = {
     keys: [first, second],
     holds: (values) => {
-      const [one, other] = [first, second].map((key) => wordOf(values, key)?.replace(/\/$/, ''));
-      return Boolean(one) && one === other;
+      const [firstFolder, secondFolder] = [first, second].map((key) =>
+        settingTextOf(values, key)?.replace(/\/$/, ''),
+      );
+      return Boolean(firstFolder) && firstFolder === secondFolder;
     },
   };
-  return never(
-    [isSame, ...more],
-    refuses(tr('{first} and {second} must be different folders', { first, second })),
+  return forbidCombination(
+    [isSameFolder, ...extraConditions],
+    refusesToStart(tr('{first} and {second} must be different folders', { first, second })),
   );
 }
 
-const notPartitioned = (condition: ConfigCondition, name: string) =>
-  clash(condition, isPartitioned, name, 'partitioned-raft-kv');
+const forbidWithPartitioned = (condition: ConfigCondition, name: string) =>
+  incompatibleSettings(condition, isPartitioned, name, 'partitioned-raft-kv');
 
 const hasWalDir: ConfigCondition = {
   keys: ['rocksdb.wal-dir'],
-  holds: (values) => Boolean(wordOf(values, 'rocksdb.wal-dir')),
+  holds: (values) => Boolean(settingTextOf(values, 'rocksdb.wal-dir')),
 };
 
-/** The checks that `TikvConfig::validate` makes first. */
+/**
+ * The checks of folders and of the partitioned engine (Partitioned Raft KV). TiKV runs these checks first, in
+ * `TikvConfig::validate`.
+ */
 export const layoutChecks: readonly ConfigCheck[] = [
   ...since(
     'v5.1.0',
-    apart('raft-engine.dir', 'raftstore.raftdb-path'),
-    apart('raftdb.wal-dir', 'rocksdb.wal-dir', isOff('raft-engine.enable')),
+    differentFoldersCheck('raft-engine.dir', 'raftstore.raftdb-path'),
+    differentFoldersCheck('raftdb.wal-dir', 'rocksdb.wal-dir', isOff('raft-engine.enable')),
   ),
-  ...since('v7.2.0', notPartitioned(hasWalDir, 'rocksdb.wal-dir')),
+  ...since('v7.2.0', forbidWithPartitioned(hasWalDir, 'rocksdb.wal-dir')),
   ...since(
     'v7.0.0',
-    notPartitioned(isOff('raft-engine.enable'), 'raft-engine.enable: false'),
-    notPartitioned(titan, 'Titan'),
+    forbidWithPartitioned(isOff('raft-engine.enable'), 'raft-engine.enable: false'),
+    forbidWithPartitioned(isTitanEnabled, 'Titan'),
   ),
-  ...since('v7.3.0', notPartitioned(isOn('raftstore.use-delete-range'), 'raftstore.use-delete-range')),
+  ...since('v7.3.0', forbidWithPartitioned(isOn('raftstore.use-delete-range'), 'raftstore.use-delete-range')),
 ];
 
-function familyChecks(family: string): ConfigCheck[] {
-  const [ribbon, format] = [`${family}.ribbon-filter-above-level`, `${family}.format-version`];
-  const rewrite = `${family}.titan.gc-merge-rewrite`;
-  const isOld: ConfigCondition = {
-    keys: [format],
-    holds: (values) => !values.set.has(format) || numberOf(values, format) < 5,
+/** Returns the checks of one RocksDB column family, such as `rocksdb.defaultcf`. */
+function columnFamilyChecks(family: string): ConfigCheck[] {
+  const [ribbonKey, formatKey] = [`${family}.ribbon-filter-above-level`, `${family}.format-version`];
+  const rewriteKey = `${family}.titan.gc-merge-rewrite`;
+  const isFormatBelow5: ConfigCondition = {
+    keys: [formatKey],
+    holds: (values) => !values.stated.has(formatKey) || numberOf(values, formatKey) < 5,
   };
   return [
-    never([isStated(ribbon), isOld], refuses(tr('{ribbon} needs {format} 5', { ribbon, format })), {
-      key: format,
-      value: 5,
-    }),
-    ...since('v6.1.1', never([isOn(rewrite)], refuses(tr('{rewrite} is no longer supported', { rewrite })))),
+    forbidCombination(
+      [isStated(ribbonKey), isFormatBelow5],
+      refusesToStart(tr('{ribbon} needs {format} 5', { ribbon: ribbonKey, format: formatKey })),
+      {
+        key: formatKey,
+        value: 5,
+      },
+    ),
+    ...since(
+      'v6.1.1',
+      forbidCombination(
+        [isOn(rewriteKey)],
+        refusesToStart(tr('{rewrite} is no longer supported', { rewrite: rewriteKey })),
+      ),
+    ),
   ];
 }
 
-const writeTitan = 'rocksdb.writecf.titan.';
-const runMode = `${writeTitan}blob-run-mode`;
+const writeTitanSection = 'rocksdb.writecf.titan.';
+const runModeKey = `${writeTitanSection}blob-run-mode`;
 
-/** If any key of the table is set, serde fills the other keys from the general default, whose mode is `normal`. */
+/**
+ * Holds if Titan writes blobs for the write column family. If any key of that Titan table is set, serde (TiKV's
+ * decoder) fills the other keys from the general default, whose `blob-run-mode` is `normal`.
+ */
 const writesBlobs: ConfigCondition = {
-  keys: [runMode, writeTitan],
+  keys: [runModeKey, writeTitanSection],
   holds: (values) =>
-    values.set.has(runMode)
-      ? ['normal', 'fallback'].includes(wordOf(values, runMode) ?? '')
-      : statedKeys(values, [writeTitan]).length > 0,
+    values.stated.has(runModeKey)
+      ? ['normal', 'fallback'].includes(settingTextOf(values, runModeKey) ?? '')
+      : statedKeys(values, [writeTitanSection]).length > 0,
 };
 
 const [jobsKey, flushesKey] = ['rocksdb.max-background-jobs', 'rocksdb.max-background-flushes'];
-const subKey = 'rocksdb.max-sub-compactions';
-const jobsOf = (count: number) => Math.max(2, Math.min(9, Math.floor(count) - 1));
-const jobs = setting(jobsKey, { fallback: derived('max(2, min(9, {a} − 1))', 'number', [cores], jobsOf) });
-const subCompactions = setting(subKey, {
-  fallback: derived(tr('for {a}'), 'number', [cores], (count) => {
-    const all = jobsOf(count);
-    return Math.max(1, Math.min(3, all - Math.ceil(all / 4) - 1));
+const subCompactionsKey = 'rocksdb.max-sub-compactions';
+const defaultJobCount = (coreCount: number) => Math.max(2, Math.min(9, Math.floor(coreCount) - 1));
+const backgroundJobs = settingTerm(jobsKey, {
+  fallback: formulaTerm('max(2, min(9, {a} − 1))', 'number', [coresTerm], defaultJobCount),
+});
+const subCompactions = settingTerm(subCompactionsKey, {
+  fallback: formulaTerm(tr('for {a}'), 'number', [coresTerm], (coreCount) => {
+    const jobCount = defaultJobCount(coreCount);
+    return Math.max(1, Math.min(3, jobCount - Math.ceil(jobCount / 4) - 1));
   }),
 });
 
-const notUnordered = (db: string, key: string, condition = isOn(key)) =>
-  clash(isOn(`${db}.enable-unordered-write`), condition, `${db}.enable-unordered-write`, key);
+/** Returns a check that a feature is not combined with `enable-unordered-write`. `db` is `rocksdb` or `raftdb`. */
+const forbidWithUnorderedWrite = (db: string, key: string, condition = isOn(key)) =>
+  incompatibleSettings(isOn(`${db}.enable-unordered-write`), condition, `${db}.enable-unordered-write`, key);
 
-/** The partitioned engine silently raises a threshold that is too small, so only the other engine rejects it. */
-const keepsThreshold: ConfigCondition = {
+/** Holds unless the engine is partitioned. That engine silently raises a `purge-threshold` that is too small. */
+const enforcesPurgeThreshold: ConfigCondition = {
   keys: isPartitioned.keys,
   holds: (values) => !isPartitioned.holds(values),
 };
-const isFirstFormat: ConfigCondition = {
+const usesLogFormat1: ConfigCondition = {
   keys: ['raft-engine.format-version'],
   holds: (values) => numberOf(values, 'raft-engine.format-version') === 1,
 };
-const [recycle, prefill] = ['raft-engine.enable-log-recycle', 'raft-engine.prefill-for-recycle'];
+const [recycleKey, prefillKey] = ['raft-engine.enable-log-recycle', 'raft-engine.prefill-for-recycle'];
 
 export const engineChecks: readonly ConfigCheck[] = [
-  ...['defaultcf', 'lockcf', 'writecf', 'raftcf'].flatMap((name) => familyChecks(`rocksdb.${name}`)),
-  never(
+  ...['defaultcf', 'lockcf', 'writecf', 'raftcf'].flatMap((name) => columnFamilyChecks(`rocksdb.${name}`)),
+  forbidCombination(
     [isStated('rocksdb.raftcf.write-buffer-limit')],
-    refuses(tr('rocksdb.raftcf takes no write-buffer-limit')),
+    refusesToStart(tr('rocksdb.raftcf takes no write-buffer-limit')),
   ),
   ...since(
     'v7.6.0',
-    never(
+    forbidCombination(
       [writesBlobs],
-      refuses(
-        tr('{runMode} must be read-only, and is normal by default once its table has a key', { runMode }),
+      refusesToStart(
+        tr('{runMode} must be read-only, and is normal by default once its table has a key', {
+          runMode: runModeKey,
+        }),
       ),
-      { key: runMode, value: 'read-only' },
+      { key: runModeKey, value: 'read-only' },
     ),
   ),
-  notUnordered('rocksdb', 'rocksdb.titan.enabled', titan),
-  { ...notUnordered('rocksdb', 'rocksdb.enable-pipelined-write'), until: ['v6.0.0'] },
-  { ...notUnordered('rocksdb', 'rocksdb.enable-multi-batch-write'), until: ['v6.0.0'] },
+  forbidWithUnorderedWrite('rocksdb', 'rocksdb.titan.enabled', isTitanEnabled),
+  { ...forbidWithUnorderedWrite('rocksdb', 'rocksdb.enable-pipelined-write'), until: ['v6.0.0'] },
+  { ...forbidWithUnorderedWrite('rocksdb', 'rocksdb.enable-multi-batch-write'), until: ['v6.0.0'] },
   ...[jobsKey, flushesKey].flatMap((key) =>
     since(
       'v5.4.0',
-      // Since v7.5, 0 selects the default.
-      { ...bound(key, '>=', constant(1)), until: ['v7.5.0'] },
-      bound(key, '>=', constant(0)),
-      bound(key, '<=', tenPerCore),
+      // Since v7.5, 0 selects the default, so the minimum drops from 1 to 0.
+      { ...boundCheck(key, '>=', constantTerm(1)), until: ['v7.5.0'] },
+      boundCheck(key, '>=', constantTerm(0)),
+      boundCheck(key, '<=', tenPerCore),
     ),
   ),
-  ...[bound(subKey, '>=', constant(1)), must(subCompactions, '<=', jobs)].map((check) => ({
-    ...check,
-    since: ['v6.1.1'],
-    until: ['v7.3.0'],
-  })),
-  ...familyChecks('raftdb.defaultcf'),
-  notUnordered('raftdb', 'raftdb.titan.enabled', isSwitchedOn('raftdb.titan.enabled')),
-  notUnordered('raftdb', 'raftdb.enable-pipelined-write'),
-  ...when(keepsThreshold, must('raft-engine.purge-threshold', '>=', 'raft-engine.target-file-size')),
+  ...[boundCheck(subCompactionsKey, '>=', constantTerm(1)), must(subCompactions, '<=', backgroundJobs)].map(
+    (check) => ({
+      ...check,
+      since: ['v6.1.1'],
+      until: ['v7.3.0'],
+    }),
+  ),
+  ...columnFamilyChecks('raftdb.defaultcf'),
+  forbidWithUnorderedWrite('raftdb', 'raftdb.titan.enabled', isExplicitlyOn('raftdb.titan.enabled')),
+  forbidWithUnorderedWrite('raftdb', 'raftdb.enable-pipelined-write'),
+  ...when(enforcesPurgeThreshold, must('raft-engine.purge-threshold', '>=', 'raft-engine.target-file-size')),
   ...since(
     'v7.0.0',
-    never(
-      [isFirstFormat, isOn(recycle)],
-      refuses(tr('raft-engine.format-version 1 needs {recycle} to be false', { recycle })),
-      { key: recycle, value: false },
+    forbidCombination(
+      [usesLogFormat1, isOn(recycleKey)],
+      refusesToStart(tr('raft-engine.format-version 1 needs {recycle} to be false', { recycle: recycleKey })),
+      { key: recycleKey, value: false },
     ),
-    never([isOn(prefill), isOff(recycle)], refuses(tr('{prefill} needs {recycle}', { prefill, recycle }))),
+    forbidCombination(
+      [isOn(prefillKey), isOff(recycleKey)],
+      refusesToStart(tr('{prefill} needs {recycle}', { prefill: prefillKey, recycle: recycleKey })),
+    ),
   ),
 ];

@@ -1,23 +1,36 @@
-/** Models TiKV's checks of the in-memory engine. Source: tikv/tikv, components/in_memory_engine/src/config.rs, validate. */
+/**
+ * Models TiKV's start-up checks of the in-memory engine. `must` builds a check that a comparison holds, and `when`
+ * makes checks depend on a condition. Source: tikv/tikv, components/in_memory_engine/src/config.rs, validate.
+ */
 import { tr } from '../../../../base/messages/message';
-import { type ConfigCheck, type ConfigCondition, must, never, refuses, when } from '../check';
+import {
+  type ConfigCheck,
+  type ConfigCondition,
+  forbidCombination,
+  must,
+  refusesToStart,
+  when,
+} from '../check';
 import { numberOf } from '../in-force';
-import { derived, setting } from '../terms';
-import { clash, gib, inBounds, isOff, isOn, mib, since } from './conditions';
+import { formulaTerm, settingTerm } from '../terms';
+import { catalogueBoundsCheck, gib, incompatibleSettings, isOff, isOn, mib, since } from './conditions';
 import { blockCache } from './memory';
 import { splitSize } from './regions';
 
-const [enable, capacityKey] = ['in-memory-engine.enable', 'in-memory-engine.capacity'];
-const [crossCheck, filter] = ['in-memory-engine.cross-check-interval', 'gc.enable-compaction-filter'];
+const [enableKey, capacityKey] = ['in-memory-engine.enable', 'in-memory-engine.capacity'];
+const [crossCheckKey, compactionFilterKey] = [
+  'in-memory-engine.cross-check-interval',
+  'gc.enable-compaction-filter',
+];
 
-const capacity = setting(capacityKey, {
-  fallback: derived('min(5 GiB, 20 % × {a})', 'size', [blockCache], (bytes) =>
+const capacity = settingTerm(capacityKey, {
+  fallback: formulaTerm('min(5 GiB, 20 % × {a})', 'size', [blockCache], (bytes) =>
     Math.min(5 * gib, Math.floor(bytes / 5)),
   ),
 });
 
-const evict = setting('in-memory-engine.evict-threshold', {
-  fallback: derived(
+const evictThreshold = settingTerm('in-memory-engine.evict-threshold', {
+  fallback: formulaTerm(
     '{a} − min(10 %, 200 MiB)',
     'size',
     [capacity],
@@ -25,34 +38,45 @@ const evict = setting('in-memory-engine.evict-threshold', {
   ),
 });
 
-/** Holds if the engine runs. Without a capacity, TiKV disables the engine if a fifth of the block cache is too small. */
-const runs: ConfigCondition = {
-  keys: [enable, ...capacity.keys, ...splitSize.keys],
+/**
+ * Holds if the engine runs. If no capacity is set, TiKV gives the engine a fifth of the block cache. TiKV disables
+ * the engine if that fifth is below 512 MiB, or not above the Region split size.
+ */
+const engineRuns: ConfigCondition = {
+  keys: [enableKey, ...capacity.keys, ...splitSize.keys],
   holds: (values) => {
-    if (!isOn(enable).holds(values)) return false;
-    const bytes = blockCache.of(values).value / 5;
-    return values.set.has(capacityKey) || (bytes >= 512 * mib && bytes > splitSize.of(values).value);
+    if (!isOn(enableKey).holds(values)) return false;
+    const defaultCapacityBytes = blockCache.of(values).value / 5;
+    return (
+      values.stated.has(capacityKey) ||
+      (defaultCapacityBytes >= 512 * mib && defaultCapacityBytes > splitSize.of(values).value)
+    );
   },
 };
 
-const hasThreshold: ConfigCondition = {
+const hasEvictThreshold: ConfigCondition = {
   keys: [],
-  holds: ({ set }) => set.has('in-memory-engine.evict-threshold'),
+  holds: ({ stated }) => stated.has('in-memory-engine.evict-threshold'),
 };
-const crossChecks: ConfigCondition = {
-  keys: [crossCheck],
-  holds: (values) => numberOf(values, crossCheck) > 0,
+const isCrossCheckEnabled: ConfigCondition = {
+  keys: [crossCheckKey],
+  holds: (values) => numberOf(values, crossCheckKey) > 0,
 };
 
 export const inMemoryChecks: readonly ConfigCheck[] = since(
   'v8.5.0',
-  clash(isOn(enable), isOn('storage.enable-ttl'), enable, 'storage.enable-ttl'),
+  incompatibleSettings(isOn(enableKey), isOn('storage.enable-ttl'), enableKey, 'storage.enable-ttl'),
   ...when(
-    runs,
-    ...when(hasThreshold, must(evict, '<', capacity)),
-    must('in-memory-engine.stop-load-threshold', '<=', evict),
-    inBounds('in-memory-engine.gc-run-interval'),
-    inBounds('in-memory-engine.load-evict-interval'),
-    never([crossChecks, isOff(filter)], refuses(tr('{crossCheck} needs {filter}', { crossCheck, filter }))),
+    engineRuns,
+    ...when(hasEvictThreshold, must(evictThreshold, '<', capacity)),
+    must('in-memory-engine.stop-load-threshold', '<=', evictThreshold),
+    catalogueBoundsCheck('in-memory-engine.gc-run-interval'),
+    catalogueBoundsCheck('in-memory-engine.load-evict-interval'),
+    forbidCombination(
+      [isCrossCheckEnabled, isOff(compactionFilterKey)],
+      refusesToStart(
+        tr('{crossCheck} needs {filter}', { crossCheck: crossCheckKey, filter: compactionFilterKey }),
+      ),
+    ),
   ),
 );

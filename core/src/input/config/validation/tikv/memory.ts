@@ -1,6 +1,7 @@
 /**
- * Models TiKV's checks of the block cache, the write buffers and `memory-usage-limit`. Source: tikv/tikv,
- * src/config/mod.rs, TikvConfig::validate.
+ * Models TiKV's start-up checks of the block cache, the write buffers and `memory-usage-limit`. An unknown size is
+ * NaN. Every comparison with NaN is false, so the tests are written as `!(a > b)`, which reports nothing for an
+ * unknown size. Source: tikv/tikv, src/config/mod.rs, TikvConfig::validate.
  */
 import { sum } from '../../../../base/collections/sum';
 import { atLeast } from '../../../../base/facts/versions';
@@ -13,15 +14,17 @@ import { gib, isPartitioned, mib, since } from './conditions';
 const limitKey = 'memory-usage-limit';
 const cacheKey = 'storage.block-cache.capacity';
 const buffersKey = 'rocksdb.write-buffer-limit';
+/** The old keys that size the block cache of each column family. The first three belong to the main RocksDB. */
 const familyKeys = ['rocksdb.defaultcf', 'rocksdb.writecf', 'rocksdb.lockcf', 'raftdb.defaultcf'].map(
   (family) => `${family}.block-cache-size`,
 );
 const cacheKeys = [cacheKey, ...familyKeys, ...isPartitioned.keys];
-const code = 'resources/usage-limit';
+const ruleCode = 'resources/usage-limit';
+/** The first release that refuses to start if the block cache and the write buffers exceed the limit. */
 const refusedSince = 'v7.3.0';
 
-/** The defaults as fractions of the memory. Only `partitioned-raft-kv` has a default for the buffers. */
-const shares = { cache: 0.45, partitionedCache: 0.3, buffers: 0.2, limit: 0.75 };
+/** The defaults as fractions of the memory. Only the engine `partitioned-raft-kv` has a default for the write buffers. */
+const defaultShares = { cache: 0.45, partitionedCache: 0.3, buffers: 0.2, limit: 0.75 };
 
 const messages = {
   aboveMemory: tr(
@@ -31,7 +34,7 @@ const messages = {
   exceeded: tr(
     'memory-usage-limit ({limit}) is below {parts}, so TiKV will exceed it. From v7.3 on, TiKV refuses to start. {advice}',
   ),
-  usualLimit: tr('{limit} by default'),
+  defaultLimit: tr('{limit} by default'),
   defaultCache: tr('the default block cache of {cache} ({share} % of {memory})'),
   cache: tr('the block cache of {cache}'),
   families: tr('the block cache of {cache} (the sum of all block-cache-size)'),
@@ -41,101 +44,123 @@ const messages = {
   lowerOnly: tr('Lower those sizes.'),
 };
 
-const print = (bytes: number) => printAmount(bytes, 'size');
+const printSize = (bytes: number) => printAmount(bytes, 'size');
 
-interface Cache {
+interface BlockCache {
   readonly bytes: number;
+  /** The source of the size: the sum of the column families, `storage.block-cache.capacity`, or the default. */
   readonly from: 'families' | 'capacity' | 'default';
   readonly text: Message;
 }
 
 /**
- * Returns the size of the block cache. If three column families set their own sizes, the cache is their sum. Since
- * v7.3, that sum even overrides the capacity.
+ * Returns the size of the block cache. If the three column families of the main RocksDB set their own sizes, the
+ * cache is the sum of all families. Since v7.3, that sum even overrides `storage.block-cache.capacity`.
  */
-function cacheOf(values: EffectiveConfig, memoryBytes: number): Cache {
-  const { set, config } = values;
-  const hasFamilies = familyKeys.slice(0, 3).every((key) => set.has(key));
-  if (hasFamilies && (!set.has(cacheKey) || atLeast(config.version, refusedSince))) {
-    const bytes = sum(familyKeys.map((key) => (set.has(key) ? numberOf(values, key) : 0)));
-    return { bytes, from: 'families', text: message(messages.families, { cache: print(bytes) }) };
+function blockCacheOf(values: EffectiveConfig, memoryBytes: number): BlockCache {
+  const { stated, config } = values;
+  const hasFamilySizes = familyKeys.slice(0, 3).every((key) => stated.has(key));
+  if (hasFamilySizes && (!stated.has(cacheKey) || atLeast(config.version, refusedSince))) {
+    const bytes = sum(familyKeys.map((key) => (stated.has(key) ? numberOf(values, key) : 0)));
+    return { bytes, from: 'families', text: message(messages.families, { cache: printSize(bytes) }) };
   }
-  if (set.has(cacheKey)) {
+  if (stated.has(cacheKey)) {
     const bytes = numberOf(values, cacheKey);
-    return { bytes, from: 'capacity', text: message(messages.cache, { cache: print(bytes) }) };
+    return { bytes, from: 'capacity', text: message(messages.cache, { cache: printSize(bytes) }) };
   }
-  const share = isPartitioned.holds(values) ? shares.partitionedCache : shares.cache;
+  const share = isPartitioned.holds(values) ? defaultShares.partitionedCache : defaultShares.cache;
   const bytes = Math.floor(share * memoryBytes);
-  const args = { cache: print(bytes), share: Math.round(share * 100), memory: print(memoryBytes) };
+  const args = { cache: printSize(bytes), share: Math.round(share * 100), memory: printSize(memoryBytes) };
   return { bytes, from: 'default', text: message(messages.defaultCache, args) };
 }
 
+/** The size of the block cache, as a number that checks can compare. */
 export const blockCache: Term = {
   keys: cacheKeys,
   of: (values) => {
-    const { bytes, text, from } = cacheOf(values, values.machine.memoryBytes);
+    const { bytes, text, from } = blockCacheOf(values, values.machine.memoryBytes);
     const keys = { families: familyKeys, capacity: [cacheKey], default: [] }[from];
     return { value: bytes, keys, text, machine: from === 'default' ? 'memory' : undefined };
   },
 };
 
 /** Returns the size of the write buffers. An unknown default counts as 0, so the total is never overestimated. */
-function buffersOf(values: EffectiveConfig, memoryBytes: number): number {
-  if (values.set.has(buffersKey)) return numberOf(values, buffersKey);
-  return isPartitioned.holds(values) ? Math.min(Math.floor(shares.buffers * memoryBytes), 8 * gib) || 0 : 0;
+function writeBufferBytes(values: EffectiveConfig, memoryBytes: number): number {
+  if (values.stated.has(buffersKey)) return numberOf(values, buffersKey);
+  return isPartitioned.holds(values)
+    ? Math.min(Math.floor(defaultShares.buffers * memoryBytes), 8 * gib) || 0
+    : 0;
 }
 
-function partsOf(cache: Cache, buffers: number): Message {
+function describeCacheAndBuffers(cache: BlockCache, buffers: number): Message {
   return buffers === 0
     ? cache.text
-    : message(messages.withBuffers, { cache: cache.text, buffers: print(buffers) });
+    : message(messages.withBuffers, { cache: cache.text, buffers: printSize(buffers) });
 }
 
-function aboveMemory(values: EffectiveConfig): ConfigRefusal | undefined {
+/** Reports a limit that is above the machine's memory. */
+function checkLimitAboveMemory(values: EffectiveConfig): ConfigRefusal | undefined {
   const [limit, memory] = [numberOf(values, limitKey), values.machine.memoryBytes];
   if (!(limit > memory)) return undefined;
   return {
     template: messages.aboveMemory,
-    args: { limit: print(limit), memory: print(memory) },
+    args: { limit: printSize(limit), memory: printSize(memory) },
     machine: 'memory',
   };
 }
 
-function belowCache(values: EffectiveConfig): ConfigRefusal | undefined {
+/** Reports a limit that is below the block cache plus the write buffers. */
+function checkLimitBelowCache(values: EffectiveConfig): ConfigRefusal | undefined {
   const limit = numberOf(values, limitKey);
+  // Use the lower bound of the memory. For a Pod without a memory limit, that is its request.
   const memory = values.machine.leastMemoryBytes;
-  const [cache, buffers] = [cacheOf(values, memory), buffersOf(values, memory)];
+  const [cache, buffers] = [blockCacheOf(values, memory), writeBufferBytes(values, memory)];
   if (!(cache.bytes + buffers > limit)) return undefined;
   const isRefused = atLeast(values.config.version, refusedSince);
   if (!isRefused && limit === 0) return undefined;
-  const wantedMib = Math.floor(((shares.cache / shares.limit) * (limit - buffers)) / mib);
-  const wanted = wantedMib > 0 && cache.from !== 'families' ? `${wantedMib}MiB` : undefined;
-  const advice = wanted === undefined ? message(messages.lower) : message(messages.setCache, { wanted });
+  // Suggest a cache of 60 % of what the limit leaves after the buffers. That is the ratio of the defaults, 0.45 /
+  // 0.75.
+  const suggestedCacheMib = Math.floor(
+    ((defaultShares.cache / defaultShares.limit) * (limit - buffers)) / mib,
+  );
+  const suggestedCache =
+    suggestedCacheMib > 0 && cache.from !== 'families' ? `${suggestedCacheMib}MiB` : undefined;
+  const advice =
+    suggestedCache === undefined
+      ? message(messages.lower)
+      : message(messages.setCache, { wanted: suggestedCache });
   return {
     template: isRefused ? messages.refused : messages.exceeded,
-    args: { limit: print(limit), parts: partsOf(cache, buffers), advice },
+    args: { limit: printSize(limit), parts: describeCacheAndBuffers(cache, buffers), advice },
     keys: [limitKey, buffersKey, ...blockCache.of(values).keys],
     machine: 'memory',
-    changes: wanted === undefined ? [] : [{ key: cacheKey, value: wanted }],
+    changes: suggestedCache === undefined ? [] : [{ key: cacheKey, value: suggestedCache }],
     ...(isRefused ? {} : { severity: 'information' }),
   };
 }
 
-/** Checks the default limit. If no limit is set, TiKV derives it from the cache and caps it at the memory. */
-function aboveUsualLimit(values: EffectiveConfig): ConfigRefusal | undefined {
+/**
+ * Reports a block cache and write buffers that exceed the default limit. If no limit is set, TiKV derives one from
+ * the cache or the buffers, by the ratios of the defaults, and caps it at the memory.
+ */
+function checkDefaultLimit(values: EffectiveConfig): ConfigRefusal | undefined {
   const memory = values.machine.memoryBytes;
-  const [cache, buffers] = [cacheOf(values, memory), buffersOf(values, memory)];
-  // The rules on block caches report a capacity that is too large by itself.
-  if (values.set.has(limitKey) || (cache.from === 'capacity' && cache.bytes > memory)) return undefined;
-  const ofBuffers = isPartitioned.holds(values) ? (buffers / shares.buffers) * shares.limit : 0;
-  const wanted = Math.floor(Math.max((cache.bytes / shares.cache) * shares.limit, ofBuffers));
-  const limit = Math.min(wanted, memory || wanted);
+  const [cache, buffers] = [blockCacheOf(values, memory), writeBufferBytes(values, memory)];
+  // A capacity that exceeds the memory by itself is skipped, because the rules on block caches report it.
+  if (values.stated.has(limitKey) || (cache.from === 'capacity' && cache.bytes > memory)) return undefined;
+  const limitFromBuffers = isPartitioned.holds(values)
+    ? (buffers / defaultShares.buffers) * defaultShares.limit
+    : 0;
+  const uncappedLimit = Math.floor(
+    Math.max((cache.bytes / defaultShares.cache) * defaultShares.limit, limitFromBuffers),
+  );
+  const limit = Math.min(uncappedLimit, memory || uncappedLimit);
   if (!(cache.bytes + buffers > limit)) return undefined;
   return {
     template: messages.refused,
     args: {
-      limit: message(messages.usualLimit, { limit: print(limit) }),
-      parts: partsOf(cache, buffers),
+      limit: message(messages.defaultLimit, { limit: printSize(limit) }),
+      parts: describeCacheAndBuffers(cache, buffers),
       advice: message(cache.bytes + buffers > memory ? messages.lowerOnly : messages.lower),
     },
     keys: [buffersKey, ...blockCache.of(values).keys],
@@ -146,14 +171,16 @@ function aboveUsualLimit(values: EffectiveConfig): ConfigRefusal | undefined {
 const allKeys = [limitKey, buffersKey, ...cacheKeys];
 
 export const memoryChecks: readonly ConfigCheck[] = [
-  { keys: [limitKey], code, judge: aboveMemory },
+  { keys: [limitKey], code: ruleCode, judge: checkLimitAboveMemory },
   ...since(
     refusedSince,
     ...when(
-      { keys: familyKeys, holds: (values) => cacheOf(values, 0).from === 'capacity' },
+      // Compare the capacity with the limit only if it decides the size of the cache. The memory does not affect that
+      // question, so 0 is passed.
+      { keys: familyKeys, holds: (values) => blockCacheOf(values, 0).from === 'capacity' },
       must(cacheKey, '<=', limitKey),
     ),
   ),
-  { keys: allKeys, code, judge: belowCache },
-  { keys: allKeys, code, since: [refusedSince], judge: aboveUsualLimit },
+  { keys: allKeys, code: ruleCode, judge: checkLimitBelowCache },
+  { keys: allKeys, code: ruleCode, since: [refusedSince], judge: checkDefaultLimit },
 ];

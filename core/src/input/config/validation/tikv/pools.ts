@@ -1,64 +1,77 @@
 /**
- * Models TiKV's checks of the read pools and the scheduler pool. Source: tikv/tikv, src/config/mod.rs,
- * ReadPoolConfig, and src/storage/config.rs.
+ * Models TiKV's start-up checks of the read pools and the scheduler pool. `must` builds a check that a comparison
+ * holds, and `when` makes checks depend on a condition. Source: tikv/tikv, src/config/mod.rs, ReadPoolConfig, and
+ * src/storage/config.rs.
  */
 import { type ConfigCheck, type ConfigCondition, must, when } from '../check';
 import { type EffectiveConfig, flagOf, statedKeys } from '../in-force';
-import { constant, cores, derived, setting } from '../terms';
-import { bound, inBounds, mib, since } from './conditions';
+import { constantTerm, coresTerm, formulaTerm, settingTerm } from '../terms';
+import { boundCheck, catalogueBoundsCheck, mib, since } from './conditions';
 
-const pools = ['readpool.storage.', 'readpool.coprocessor.'] as const;
+const storagePool = 'readpool.storage.';
+const coprocessorPool = 'readpool.coprocessor.';
+const pools = [storagePool, coprocessorPool] as const;
 type Pool = (typeof pools)[number];
 
-/** Old names that TiKV copies into `readpool.coprocessor`. */
-const [oldConcurrency, oldStack] = ['server.end-point-concurrency', 'server.end-point-stack-size'];
+/** Old keys whose values TiKV copies into `readpool.coprocessor`. */
+const [oldConcurrencyKey, oldStackKey] = ['server.end-point-concurrency', 'server.end-point-stack-size'];
 
-/** Returns whether a pool is unified. Without `use-unified-pool`, a pool is unified unless any of its keys is set. */
+/**
+ * Returns whether a pool's reads run in the shared pool `readpool.unified`. The key `use-unified-pool` decides. If it
+ * is not set, the shared pool is used unless a file sets another key of this pool.
+ */
 function isUnified(values: EffectiveConfig, pool: Pool): boolean | undefined {
   const key = `${pool}use-unified-pool`;
-  if (values.set.has(key)) return flagOf(values, key);
-  return statedKeys(values, pool === pools[0] ? [pool] : [pool, oldConcurrency, oldStack]).length === 0;
-}
-
-const anyUnified: ConfigCondition = {
-  keys: [...pools, oldConcurrency, oldStack],
-  holds: (values) => pools.some((pool) => isUnified(values, pool)),
-};
-
-function ofItsOwn(pool: Pool, ...more: readonly ConfigCheck[]): ConfigCheck[] {
-  const names = ['high', 'normal', 'low'].flatMap((level) => [
-    `${level}-concurrency`,
-    `max-tasks-per-worker-${level}`,
-  ]);
-  return when(
-    { keys: [`${pool}use-unified-pool`], holds: (values) => isUnified(values, pool) === false },
-    ...[...names, 'stack-size'].map((name) => inBounds(pool + name)),
-    ...more,
+  if (values.stated.has(key)) return flagOf(values, key);
+  return (
+    statedKeys(values, pool === storagePool ? [pool] : [pool, oldConcurrencyKey, oldStackKey]).length === 0
   );
 }
 
-const atLeastFour = (formula: string, compute: (count: number) => number) =>
-  derived(`max(4, ${formula})`, 'number', [cores], (count) => Math.max(4, compute(count)));
+const anyUnified: ConfigCondition = {
+  keys: [...pools, oldConcurrencyKey, oldStackKey],
+  holds: (values) => pools.some((pool) => isUnified(values, pool)),
+};
 
-const [least, most] = ['readpool.unified.min-thread-count', 'readpool.unified.max-thread-count'];
-const usualThreads = atLeastFour('0.8 × {a}', (count) => Math.floor(0.8 * count));
-const mostThreads = atLeastFour('10 × {a}', (count) => 10 * Math.floor(count));
+/** Returns the checks that apply to a pool only if it is not unified. */
+function separatePoolChecks(pool: Pool, ...extraChecks: readonly ConfigCheck[]): ConfigCheck[] {
+  const names = ['high', 'normal', 'low'].flatMap((priority) => [
+    `${priority}-concurrency`,
+    `max-tasks-per-worker-${priority}`,
+  ]);
+  return when(
+    { keys: [`${pool}use-unified-pool`], holds: (values) => isUnified(values, pool) === false },
+    ...[...names, 'stack-size'].map((name) => catalogueBoundsCheck(pool + name)),
+    ...extraChecks,
+  );
+}
+
+/** Returns a thread count that is computed from the cores and is at least 4. In `formula`, `{a}` stands for the cores. */
+const atLeastFour = (formula: string, compute: (coreCount: number) => number) =>
+  formulaTerm(`max(4, ${formula})`, 'number', [coresTerm], (coreCount) => Math.max(4, compute(coreCount)));
+
+const [minThreadsKey, maxThreadsKey] = [
+  'readpool.unified.min-thread-count',
+  'readpool.unified.max-thread-count',
+];
+const defaultMaxThreads = atLeastFour('0.8 × {a}', (coreCount) => Math.floor(0.8 * coreCount));
+const threadLimit = atLeastFour('10 × {a}', (coreCount) => 10 * Math.floor(coreCount));
 
 export const poolChecks: readonly ConfigCheck[] = [
   ...when(
     anyUnified,
-    inBounds(least),
-    must(least, '<=', setting(most, { fallback: usualThreads })),
-    ...since('v6.0.0', bound(most, '<=', mostThreads)),
+    catalogueBoundsCheck(minThreadsKey),
+    must(minThreadsKey, '<=', settingTerm(maxThreadsKey, { fallback: defaultMaxThreads })),
+    ...since('v6.0.0', boundCheck(maxThreadsKey, '<=', threadLimit)),
     ...['stack-size', 'max-tasks-per-worker', 'cpu-threshold'].map((name) =>
-      inBounds(`readpool.unified.${name}`),
+      catalogueBoundsCheck(`readpool.unified.${name}`),
     ),
   ),
-  ...ofItsOwn(pools[0]),
-  ...ofItsOwn(
-    pools[1],
-    bound(oldConcurrency, '>=', constant(1)),
-    bound(oldStack, '>=', constant(2 * mib, 'size')),
+  ...separatePoolChecks(storagePool),
+  ...separatePoolChecks(
+    coprocessorPool,
+    boundCheck(oldConcurrencyKey, '>=', constantTerm(1)),
+    boundCheck(oldStackKey, '>=', constantTerm(2 * mib, 'size')),
   ),
-  ...since('v6.0.0', bound('storage.scheduler-worker-pool-size', '<=', atLeastFour('{a}', Math.floor))),
+  ...since('v6.0.0', boundCheck('storage.scheduler-worker-pool-size', '<=', atLeastFour('{a}', Math.floor))),
 ];

@@ -1,82 +1,108 @@
-/** Models TiKV's checks of Raft's timers, log and pools. Source: tikv/tikv, components/raftstore/src/store/config.rs. */
+/**
+ * Models TiKV's start-up checks of Raft's timers, log and pools. A *term* is one side of a comparison: a setting, a
+ * constant or a formula. `must` builds a check that a comparison holds. `since` and `until` limit a check to the
+ * releases of TiKV that have it. Source: tikv/tikv, components/raftstore/src/store/config.rs.
+ */
 import { type ConfigCheck, must, when } from '../check';
-import { constant, derived, setting } from '../terms';
+import { constantTerm, formulaTerm, settingTerm } from '../terms';
 import {
-  atStart,
-  bound,
-  choose,
+  boundCheck,
+  chooseTerm,
   fromRelease,
   isPartitioned,
   isStated,
   kib,
+  onlyAtRealStart,
   since,
   tenPerCore,
 } from './conditions';
 import { splitSize } from './regions';
 
-const tick = setting('raftstore.raft-base-tick-interval');
-const heartbeat = setting('raftstore.raft-heartbeat-ticks');
-const election = setting('raftstore.raft-election-timeout-ticks');
-const fewest = setting('raftstore.raft-min-election-timeout-ticks', {
+const tickInterval = settingTerm('raftstore.raft-base-tick-interval');
+const heartbeatTicks = settingTerm('raftstore.raft-heartbeat-ticks');
+const electionTicks = settingTerm('raftstore.raft-election-timeout-ticks');
+const minElectionTicks = settingTerm('raftstore.raft-min-election-timeout-ticks', {
   zeroIsUnset: true,
-  fallback: election,
+  fallback: electionTicks,
 });
-const most = setting('raftstore.raft-max-election-timeout-ticks', {
+const maxElectionTicks = settingTerm('raftstore.raft-max-election-timeout-ticks', {
   zeroIsUnset: true,
-  fallback: derived('2 × {a}', 'number', [election], (ticks) => 2 * ticks),
+  fallback: formulaTerm('2 × {a}', 'number', [electionTicks], (ticks) => 2 * ticks),
 });
-const stale = 'raftstore.peer-stale-state-check-interval';
-const abnormal = 'raftstore.abnormal-leader-missing-duration';
+const staleCheckKey = 'raftstore.peer-stale-state-check-interval';
+const abnormalMissingKey = 'raftstore.abnormal-leader-missing-duration';
 
 /** `TikvConfig::validate` makes this check before the checks of the sections. */
 export const keepaliveCheck = must(
   'server.grpc-keepalive-time',
   '>=',
-  derived('2 × {a} × {b}', 'duration', [tick, heartbeat], (tickMs, ticks) => 2 * tickMs * ticks),
+  formulaTerm(
+    '2 × {a} × {b}',
+    'duration',
+    [tickInterval, heartbeatTicks],
+    (tickMs, ticks) => 2 * tickMs * ticks,
+  ),
 );
 
-const gap = 'raftstore.merge-max-log-gap';
-const countLimit = 'raftstore.raft-log-gc-count-limit';
-const entriesOfSize = derived('0.75 × {a} / 1 KiB', 'number', [splitSize], (bytes) =>
+const mergeGapKey = 'raftstore.merge-max-log-gap';
+const countLimitKey = 'raftstore.raft-log-gc-count-limit';
+const countLimitFromSplitSize = formulaTerm('0.75 × {a} / 1 KiB', 'number', [splitSize], (bytes) =>
   Math.floor((0.75 * bytes) / kib),
 );
-/** The default count limit. Up to v6.0 it is a constant, computed from a Region size of 96 MiB. */
-const usualCount = choose(fromRelease('v6.1.0'), entriesOfSize, constant(73_728));
-const count = setting(countLimit, {
-  fallback: choose(isPartitioned, choose(fromRelease('v7.3.0'), constant(10_000), usualCount), usualCount),
+/** The default of `raft-log-gc-count-limit`. Up to v6.0 it is a constant, computed from a Region size of 96 MiB. */
+const defaultCountLimit = chooseTerm(fromRelease('v6.1.0'), countLimitFromSplitSize, constantTerm(73_728));
+const logCountLimit = settingTerm(countLimitKey, {
+  fallback: chooseTerm(
+    isPartitioned,
+    chooseTerm(fromRelease('v7.3.0'), constantTerm(10_000), defaultCountLimit),
+    defaultCountLimit,
+  ),
 });
 
 const percentBounds = (key: string): ConfigCheck[] =>
-  [bound(key, '>=', constant(1)), bound(key, '<=', constant(100))].map((check) => ({
+  [boundCheck(key, '>=', constantTerm(1)), boundCheck(key, '<=', constantTerm(100))].map((check) => ({
     ...check,
     until: ['v7.5.7', 'v8.5.4'],
   }));
 
 export const raftstoreChecks: readonly ConfigCheck[] = [
-  must(election, '>', heartbeat),
-  must(fewest, '>=', election),
-  must(fewest, '<', most),
+  must(electionTicks, '>', heartbeatTicks),
+  must(minElectionTicks, '>=', electionTicks),
+  must(minElectionTicks, '<', maxElectionTicks),
   must(
     'raftstore.raft-store-max-leader-lease',
     '<=',
-    derived('{a} × ({b} − 1)', 'duration', [tick, election], (tickMs, ticks) => tickMs * (ticks - 1)),
+    formulaTerm(
+      '{a} × ({b} − 1)',
+      'duration',
+      [tickInterval, electionTicks],
+      (tickMs, ticks) => tickMs * (ticks - 1),
+    ),
   ),
-  bound('raftstore.merge-check-tick-interval', '>=', constant(1, 'duration')),
+  boundCheck('raftstore.merge-check-tick-interval', '>=', constantTerm(1, 'duration')),
   must(
-    stale,
+    staleCheckKey,
     '>=',
-    derived('2 × {a} × {b}', 'duration', [tick, election], (tickMs, ticks) => 2 * tickMs * ticks),
+    formulaTerm(
+      '2 × {a} × {b}',
+      'duration',
+      [tickInterval, electionTicks],
+      (tickMs, ticks) => 2 * tickMs * ticks,
+    ),
   ),
-  must(abnormal, '>=', stale),
-  must('raftstore.max-leader-missing-duration', '>=', abnormal),
+  must(abnormalMissingKey, '>=', staleCheckKey),
+  must('raftstore.max-leader-missing-duration', '>=', abnormalMissingKey),
   ...percentBounds('raftstore.region-compact-tombstones-percent'),
   ...since('v7.4.0', ...percentBounds('raftstore.region-compact-redundant-rows-percent')),
   ...since(
     'v5.4.0',
-    bound('raftstore.apply-pool-size', '<=', tenPerCore),
-    bound('raftstore.store-pool-size', '<=', tenPerCore),
+    boundCheck('raftstore.apply-pool-size', '<=', tenPerCore),
+    boundCheck('raftstore.store-pool-size', '<=', tenPerCore),
   ),
-  ...when(isStated(countLimit), must(gap, '<', count)),
-  // The first validation fills in the limit. The server validates the section again when it starts its store.
-  atStart(must(gap, '<', count)),
+  // TiKV validates this section twice. If a file sets the count limit, the first validation already compares the limit
+  // with `merge-max-log-gap`.
+  ...when(isStated(countLimitKey), must(mergeGapKey, '<', logCountLimit)),
+  // Otherwise the first validation only fills in the default limit. The comparison is then made in the second
+  // validation, when the server starts its store.
+  onlyAtRealStart(must(mergeGapKey, '<', logCountLimit)),
 ];

@@ -1,66 +1,83 @@
 /**
- * Models TiKV's checks of the Region size. Source: tikv/tikv, components/raftstore/src/coprocessor/config.rs, and
- * `compatible_adjust`.
+ * Models TiKV's start-up checks of the Region size. A term is a setting, a constant or a formula. `must(a, '<=', b)`
+ * builds a check that compares two terms, and `chooseTerm(condition, a, b)` is `a` if the condition holds and
+ * otherwise `b`. Source: tikv/tikv, components/raftstore/src/coprocessor/config.rs, and `compatible_adjust`.
  */
 
 import { defaultRegionBytes } from '../../../../base/facts/region-size';
 import { tr } from '../../../../base/messages/message';
 import { type ConfigCheck, type ConfigCondition, must, when } from '../check';
 import { numberOf } from '../in-force';
-import { constant, derived, setting, type Term } from '../terms';
-import { choose, fromRelease, gib, inBounds, isOn, isPartitioned, mib, since } from './conditions';
+import { constantTerm, formulaTerm, settingTerm, type Term } from '../terms';
+import {
+  catalogueBoundsCheck,
+  chooseTerm,
+  fromRelease,
+  gib,
+  isOn,
+  isPartitioned,
+  mib,
+  since,
+} from './conditions';
 
-/** Returns a term for a key of `coprocessor`. It falls back to the old name below `raftstore`, and then to `fallback`. */
-function moved(name: string, fallback: Term): Term {
-  const [key, old] = [`coprocessor.${name}`, `raftstore.${name}`];
-  const usesOld: ConfigCondition = {
-    keys: [old],
-    holds: (values) => !values.set.has(key) && numberOf(values, old) !== 0,
+/**
+ * Returns the term of a key that moved from the section `raftstore` to `coprocessor`. The new key overrides the old
+ * key, and `fallback` applies if neither is set.
+ */
+function movedSetting(name: string, fallback: Term): Term {
+  const [key, oldKey] = [`coprocessor.${name}`, `raftstore.${name}`];
+  const usesOldKey: ConfigCondition = {
+    keys: [oldKey],
+    holds: (values) => !values.stated.has(key) && numberOf(values, oldKey) !== 0,
   };
-  return choose(usesOld, setting(old), setting(key, { fallback }));
+  return chooseTerm(usesOldKey, settingTerm(oldKey), settingTerm(key, { fallback }));
 }
 
-const usualSize: Term = {
+const defaultSplitSize: Term = {
   keys: [],
-  of: (values) => constant(defaultRegionBytes(values.config.version), 'size').of(values),
+  of: (values) => constantTerm(defaultRegionBytes(values.config.version), 'size').of(values),
 };
 
-export const splitSize = moved(
+export const splitSize = movedSetting(
   'region-split-size',
-  choose(isPartitioned, choose(fromRelease('v7.0.0'), constant(10 * gib, 'size'), usualSize), usualSize),
+  chooseTerm(
+    isPartitioned,
+    chooseTerm(fromRelease('v7.0.0'), constantTerm(10 * gib, 'size'), defaultSplitSize),
+    defaultSplitSize,
+  ),
 );
 
 /**
- * From v6.1, the other three limits follow the split size. Before, they are constants, so a larger split size is
- * rejected.
+ * From v6.1, the defaults of `region-max-size`, `region-split-keys` and `region-max-keys` follow the split size.
+ * Before, they are constants, so raising only the split size can exceed the maximum.
  */
-const follows = fromRelease('v6.1.0');
+const followsSplitSize = fromRelease('v6.1.0');
 
-const halfMore = (term: Term, unit: 'size' | 'number') =>
-  derived('1.5 × {a}', unit, [term], (amount) => Math.floor(1.5 * amount));
+const oneAndAHalfTimes = (term: Term, unit: 'size' | 'number') =>
+  formulaTerm('1.5 × {a}', unit, [term], (amount) => Math.floor(1.5 * amount));
 
-const maxSize = moved(
+const maxSize = movedSetting(
   'region-max-size',
-  choose(follows, halfMore(splitSize, 'size'), constant(144 * mib, 'size')),
+  chooseTerm(followsSplitSize, oneAndAHalfTimes(splitSize, 'size'), constantTerm(144 * mib, 'size')),
 );
 
-const keysOfSize = derived(tr('10,000 for each MiB of {a}'), 'number', [splitSize], (bytes) =>
+const splitKeysFromSize = formulaTerm(tr('10,000 for each MiB of {a}'), 'number', [splitSize], (bytes) =>
   Math.floor((bytes / mib) * 10_000),
 );
 
-const splitKeys = setting('coprocessor.region-split-keys', {
-  fallback: choose(follows, keysOfSize, constant(960_000)),
+const splitKeys = settingTerm('coprocessor.region-split-keys', {
+  fallback: chooseTerm(followsSplitSize, splitKeysFromSize, constantTerm(960_000)),
 });
 
-const maxKeys = setting('coprocessor.region-max-keys', {
-  fallback: choose(follows, halfMore(splitKeys, 'number'), constant(1_440_000)),
+const maxKeys = settingTerm('coprocessor.region-max-keys', {
+  fallback: chooseTerm(followsSplitSize, oneAndAHalfTimes(splitKeys, 'number'), constantTerm(1_440_000)),
 });
 
 /**
- * Returns a check that the maximum is not below the split limit. The fix sets it to 1.5 times the limit, like the
- * defaults.
+ * Returns a check that the maximum is not below the split limit. The fix sets the maximum to 1.5 times that limit, as
+ * the defaults do.
  */
-function aboveSplit(split: Term, max: Term): ConfigCheck {
+function maxNotBelowSplit(split: Term, max: Term): ConfigCheck {
   const check = must(split, '<=', max);
   return {
     ...check,
@@ -68,34 +85,34 @@ function aboveSplit(split: Term, max: Term): ConfigCheck {
       const refusal = check.judge(values);
       if (refusal === undefined) return undefined;
       const { key } = max.of(values);
-      const wanted = Math.floor(1.5 * split.of(values).value);
-      const value = key?.endsWith('size') ? `${Math.ceil(wanted / mib)}MiB` : wanted;
+      const suggestedMax = Math.floor(1.5 * split.of(values).value);
+      const value = key?.endsWith('size') ? `${Math.ceil(suggestedMax / mib)}MiB` : suggestedMax;
       return { ...refusal, changes: key === undefined ? [] : [{ key, value }] };
     },
   };
 }
 
-const bucket = 'coprocessor.region-bucket-size';
+const bucketSizeKey = 'coprocessor.region-bucket-size';
 
-const approximate = setting('coprocessor.region-size-threshold-for-approximate', {
-  fallback: choose(
+const approximateThreshold = settingTerm('coprocessor.region-size-threshold-for-approximate', {
+  fallback: chooseTerm(
     fromRelease('v7.3.0'),
-    constant(750 * mib, 'size'),
-    choose(follows, constant(1440 * mib, 'size'), constant(500 * mib, 'size')),
+    constantTerm(750 * mib, 'size'),
+    chooseTerm(followsSplitSize, constantTerm(1440 * mib, 'size'), constantTerm(500 * mib, 'size')),
   ),
 });
 
 export const regionChecks: readonly ConfigCheck[] = [
-  aboveSplit(splitSize, maxSize),
-  aboveSplit(splitKeys, maxKeys),
+  maxNotBelowSplit(splitSize, maxSize),
+  maxNotBelowSplit(splitKeys, maxKeys),
   ...since(
     'v6.0.0',
     ...when(
       isOn('coprocessor.enable-region-bucket'),
-      must(splitSize, '>=', bucket),
-      must(approximate, '>=', bucket),
-      inBounds(bucket),
-      inBounds('coprocessor.region-bucket-merge-size-ratio'),
+      must(splitSize, '>=', bucketSizeKey),
+      must(approximateThreshold, '>=', bucketSizeKey),
+      catalogueBoundsCheck(bucketSizeKey),
+      catalogueBoundsCheck('coprocessor.region-bucket-merge-size-ratio'),
     ),
   ),
 ];

@@ -1,68 +1,82 @@
 /**
- * Models TiKV's checks of TLS and encryption at rest. Source: tikv/tikv, components/security/src/lib.rs and
- * components/encryption.
+ * Models TiKV's start-up checks of TLS and encryption at rest. The master key encrypts the keys that encrypt the
+ * data. In names such as `typeKey`, "key" means the name of a setting. Source: tikv/tikv,
+ * components/security/src/lib.rs and components/encryption.
  */
 import { tr } from '../../../../base/messages/message';
-import { type ConfigCheck, type ConfigCondition, never, refuses } from '../check';
-import { type EffectiveConfig, statedKeys, wordOf } from '../in-force';
+import { type ConfigCheck, type ConfigCondition, forbidCombination, refusesToStart } from '../check';
+import { type EffectiveConfig, settingTextOf, statedKeys } from '../in-force';
 
-const encryption = 'security.encryption.';
+const encryptionSection = 'security.encryption.';
 
 export const tlsKeys: readonly string[] = ['ca', 'cert', 'key'].map((name) => `security.${name}-path`);
 
-/** Serde, TiKV's decoder, selects the kind of master key by `type`, so the table must have that key. */
+/**
+ * The checks that each master key's table has a valid `type`. Serde, TiKV's decoder, selects the kind of master key
+ * by that setting.
+ */
 export const masterKeyChecks: readonly ConfigCheck[] = ['master-key', 'previous-master-key'].map((name) => {
-  const [table, type] = [`${encryption}${name}.`, `${encryption}${name}.type`];
-  const holds = (values: EffectiveConfig) =>
-    values.set.has(type)
-      ? !['plaintext', 'file', 'kms'].includes(wordOf(values, type) ?? 'file')
+  const [table, typeKey] = [`${encryptionSection}${name}.`, `${encryptionSection}${name}.type`];
+  const lacksValidType = (values: EffectiveConfig) =>
+    // An unreadable type is left to other rules, so it counts as the valid `file`.
+    values.stated.has(typeKey)
+      ? !['plaintext', 'file', 'kms'].includes(settingTextOf(values, typeKey) ?? 'file')
       : statedKeys(values, [table]).length > 0;
-  return never(
-    [{ keys: [type, table], holds }],
-    refuses(tr('{type} must be set to file, kms or plaintext', { type })),
-    { key: type, value: 'file' },
-    { key: type, value: 'kms' },
+  return forbidCombination(
+    [{ keys: [typeKey, table], holds: lacksValidType }],
+    refusesToStart(tr('{type} must be set to file, kms or plaintext', { type: typeKey })),
+    { key: typeKey, value: 'file' },
+    { key: typeKey, value: 'kms' },
   );
 });
 
-const isEmpty = (values: EffectiveConfig, key: string) => !values.set.has(key) || wordOf(values, key) === '';
+const isUnsetOrEmpty = (values: EffectiveConfig, key: string) =>
+  !values.stated.has(key) || settingTextOf(values, key) === '';
 
-export const tlsCheck = never(
-  [{ keys: tlsKeys, holds: (values) => new Set(tlsKeys.map((key) => isEmpty(values, key))).size > 1 }],
-  refuses(tr('security.ca-path, cert-path and key-path must be set together')),
+export const tlsCheck = forbidCombination(
+  // The condition holds if some of the paths are set and others are not.
+  [{ keys: tlsKeys, holds: (values) => new Set(tlsKeys.map((key) => isUnsetOrEmpty(values, key))).size > 1 }],
+  refusesToStart(tr('security.ca-path, cert-path and key-path must be set together')),
 );
 
-const [method, type] = [`${encryption}data-encryption-method`, `${encryption}master-key.type`];
+const [methodKey, typeKey] = [
+  `${encryptionSection}data-encryption-method`,
+  `${encryptionSection}master-key.type`,
+];
 
-/** Returns the master key's type, or undefined if its table lacks `type`. `masterKeyChecks` reports that case. */
-function typeOf(values: EffectiveConfig): string | undefined {
-  if (values.set.has(type)) return wordOf(values, type);
-  return statedKeys(values, [`${encryption}master-key.`]).length === 0 ? 'plaintext' : undefined;
+/**
+ * Returns the master key's type, or undefined if its table has settings but no `type`. `masterKeyChecks` reports that
+ * case.
+ */
+function masterKeyTypeOf(values: EffectiveConfig): string | undefined {
+  if (values.stated.has(typeKey)) return settingTextOf(values, typeKey);
+  return statedKeys(values, [`${encryptionSection}master-key.`]).length === 0 ? 'plaintext' : undefined;
 }
 
-function isType(word: string): ConfigCondition {
-  return { keys: [type], holds: (values) => typeOf(values) === word };
+function hasMasterKeyType(masterKeyType: string): ConfigCondition {
+  return { keys: [typeKey], holds: (values) => masterKeyTypeOf(values) === masterKeyType };
 }
 
-const encrypts: ConfigCondition = {
-  keys: [method],
-  holds: (values) => /^(?:aes\d+|sm4)-ctr$/i.test(wordOf(values, method) ?? ''),
+const isEncryptionOn: ConfigCondition = {
+  keys: [methodKey],
+  holds: (values) => /^(?:aes\d+|sm4)-ctr$/i.test(settingTextOf(values, methodKey) ?? ''),
 };
 
-function needs(word: string, name: string): ConfigCheck {
-  const key = `${encryption}master-key.${name}`;
-  return never(
-    [isType(word), { keys: [key], holds: (values) => isEmpty(values, key) }],
-    refuses(tr('A master key of type {word} needs {key}', { word, key })),
+/** Returns a check that a master key of a type has the setting that this type requires. */
+function requiredSettingCheck(masterKeyType: string, settingName: string): ConfigCheck {
+  const key = `${encryptionSection}master-key.${settingName}`;
+  return forbidCombination(
+    [hasMasterKeyType(masterKeyType), { keys: [key], holds: (values) => isUnsetOrEmpty(values, key) }],
+    refusesToStart(tr('A master key of type {word} needs {key}', { word: masterKeyType, key })),
   );
 }
 
-/** The checks that the key manager makes when it starts. */
+/** The checks that TiKV's manager of encryption keys makes when it starts. */
 export const encryptionChecks: readonly ConfigCheck[] = [
-  needs('file', 'path'),
-  needs('kms', 'key-id'),
-  never(
-    [encrypts, isType('plaintext')],
-    refuses(tr('{method} needs a master key of type file or kms', { method })),
+  requiredSettingCheck('file', 'path'),
+  requiredSettingCheck('kms', 'key-id'),
+  forbidCombination(
+    [isEncryptionOn, hasMasterKeyType('plaintext')],
+    refusesToStart(tr('{method} needs a master key of type file or kms', { method: methodKey })),
   ),
 ];

@@ -5,7 +5,7 @@ import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
 import { sourceOf } from '../../../../base/text/tree/place';
 import { resolve } from '../../../../base/text/tree/walk';
-import { problem } from '../problem';
+import { manifestError } from '../problem';
 import { tomlOf } from './config';
 
 const messages: Record<'dotted' | 'more', Template> = {
@@ -16,33 +16,42 @@ const messages: Record<'dotted' | 'more', Template> = {
 };
 
 /**
- * Returns one finding for a text, at its first dotted key. Source: BurntSushi/toml v0.3.1, “bare keys cannot contain
- * '.'”.
+ * Returns one finding for a TOML text, at its first dotted key. The other dotted keys become its related places.
+ * Source: BurntSushi/toml v0.3.1, “bare keys cannot contain '.'”.
  */
 export function checkDotted(node: YamlNode | undefined, path: string): readonly Finding[] {
   const scalar = resolve(node);
   if (scalar?.kind !== 'scalar' || scalar.template || !scalar.text.includes('.')) return [];
-  const [first, ...others] = dottedIn(tomlOf(scalar).root, '');
+  const [first, ...others] = dottedKeysIn(tomlOf(scalar).root, '');
   if (first === undefined) return [];
-  const key = first.above + first.pair.key.text;
-  const dot = key.lastIndexOf('.');
-  const args = { key: first.pair.key.text, table: key.slice(0, dot), name: key.slice(dot + 1) };
+  const fullKey = first.prefix + first.pair.key.text;
+  const lastDotIndex = fullKey.lastIndexOf('.');
+  const args = {
+    key: first.pair.key.text,
+    table: fullKey.slice(0, lastDotIndex),
+    name: fullKey.slice(lastDotIndex + 1),
+  };
   const related = others.map(({ pair }) => ({ at: pair.key, message: message(messages.more) }));
-  return [{ ...problem('operator/config-dotted', first.pair.key, messages.dotted, args, path), related }];
+  return [
+    { ...manifestError('operator/config-dotted', first.pair.key, messages.dotted, args, path), related },
+  ];
 }
 
-interface Dotted {
-  readonly above: string;
+/** A TOML key that has a dot outside quotes. */
+interface DottedKey {
+  /** The path of the enclosing table with a trailing dot, or '' at the top. */
+  readonly prefix: string;
   readonly pair: Pair;
 }
 
-function dottedIn(map: MapNode, above: string): Dotted[] {
-  return map.pairs.flatMap((pair): Dotted[] => {
+function dottedKeysIn(map: MapNode, prefix: string): DottedKey[] {
+  return map.pairs.flatMap((pair): DottedKey[] => {
     const { key, value } = pair;
-    // A table's own name may have dots: `[raftstore.x]`.
-    if (value?.kind === 'map' && !value.flow) return dottedIn(value, `${above}${key.text}.`);
+    // A table header such as `[raftstore.x]` may have dots, so only the keys inside the table are checked.
+    if (value?.kind === 'map' && !value.flow) return dottedKeysIn(value, `${prefix}${key.text}.`);
+    // An array of tables (`[[name]]`) is not checked.
     if (value?.kind === 'sequence' && !value.flow) return [];
-    const written = sourceOf(key);
-    return written.replace(/"[^"]*"|'[^']*'/g, '').includes('.') ? [{ above, pair }] : [];
+    const unquotedText = sourceOf(key).replace(/"[^"]*"|'[^']*'/g, '');
+    return unquotedText.includes('.') ? [{ prefix, pair }] : [];
   });
 }

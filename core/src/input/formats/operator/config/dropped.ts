@@ -1,6 +1,6 @@
 /**
- * Finds the settings that TiDB Operator v1 drops. If a configuration is a YAML map, it keeps only a fixed set of old
- * fields.
+ * Finds the settings that TiDB Operator v1 drops. It passes a configuration in TOML text to the server unchanged.
+ * From a configuration that is a YAML map, it keeps only a fixed set of old fields, and renames some of them.
  */
 
 import { remembered } from '../../../../base/collections/remembered';
@@ -13,46 +13,55 @@ import type { ConfigComponent } from '../../../schemas/config/catalogue';
 import { type ConfigFields, configFieldsOf } from '../../../schemas/operator/config-fields';
 import { configTree } from './config';
 
-interface Kept {
+/** A map as the server receives it, with the settings that were dropped from it. */
+interface FilteredMap {
   readonly map: MapNode;
-  readonly dropped: readonly Dropped[];
+  readonly dropped: readonly DroppedSetting[];
 }
 
-interface Dropped {
+interface DroppedSetting {
   readonly key: string;
   readonly pair: Pair;
   /** The field name to use instead, such as `gcTTL` for `gc-ttl`. Undefined if there is none or the map already has it. */
   readonly field: string | undefined;
 }
 
-const keptIn = remembered((map: MapNode, component): Kept => {
+/** Filters a component's map, and caches the result. The cache passes `component` on as a plain string. */
+const filterConfig = remembered((map: MapNode, component): FilteredMap => {
   const fields = configFieldsOf(component as ConfigComponent);
-  return fields === undefined ? { map, dropped: [] } : keep(map, fields, '');
+  return fields === undefined ? { map, dropped: [] } : filterFields(map, fields, '');
 });
 
-function keep(map: MapNode, fields: ConfigFields, above: string): Kept {
+/**
+ * Filters a map by `fields`. A known field maps to the server's name for it if that differs, or else to its own
+ * fields. `prefix` is the dotted path of the map.
+ */
+function filterFields(map: MapNode, fields: ConfigFields, prefix: string): FilteredMap {
   if (typeof fields !== 'object') return { map, dropped: [] };
-  const dropped: Dropped[] = [];
+  const dropped: DroppedSetting[] = [];
   let isChanged = false;
   const pairs = entries(map).flatMap((pair): Pair[] => {
     const name = pair.key.text;
-    const below = Object.hasOwn(fields, name) ? fields[name] : undefined;
-    if (below === undefined) {
+    const fieldDefinition = Object.hasOwn(fields, name) ? fields[name] : undefined;
+    if (fieldDefinition === undefined) {
+      // A key with a template expression is unknown until it is rendered, so it is kept.
       if (pair.key.template) return [pair];
-      const field = Object.keys(fields).find((each) => fields[each] === name && !find(map, each));
-      dropped.push({ key: above + name, pair, field });
+      const field = Object.keys(fields).find(
+        (fieldName) => fields[fieldName] === name && !find(map, fieldName),
+      );
+      dropped.push({ key: prefix + name, pair, field });
       return [];
     }
-    if (typeof below === 'string') {
+    if (typeof fieldDefinition === 'string') {
       isChanged = true;
-      return [{ ...pair, key: { ...pair.key, text: below } }];
+      return [{ ...pair, key: { ...pair.key, text: fieldDefinition } }];
     }
     const table = asMap(pair.value);
     if (table === undefined) return [pair];
-    const inner = keep(table, below, `${above}${name}.`);
-    dropped.push(...inner.dropped);
-    isChanged ||= inner.map !== table;
-    return [inner.map === table ? pair : { ...pair, value: inner.map }];
+    const filteredTable = filterFields(table, fieldDefinition, `${prefix}${name}.`);
+    dropped.push(...filteredTable.dropped);
+    isChanged ||= filteredTable.map !== table;
+    return [filteredTable.map === table ? pair : { ...pair, value: filteredTable.map }];
   });
   return dropped.length === 0 && !isChanged ? { map, dropped } : { map: { ...map, pairs }, dropped };
 }
@@ -63,7 +72,7 @@ function keep(map: MapNode, fields: ConfigFields, above: string): Kept {
  */
 export function keptConfig(node: YamlNode | undefined, component: ConfigComponent): MapNode | undefined {
   const map = resolve(node);
-  return map?.kind === 'map' ? keptIn(map, component).map : configTree(node);
+  return map?.kind === 'map' ? filterConfig(map, component).map : configTree(node);
 }
 
 const messages: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = {
@@ -83,7 +92,7 @@ export function checkDropped(
 ): readonly Finding[] {
   const map = resolve(node);
   if (map?.kind !== 'map') return [];
-  const [first, ...others] = keptIn(map, component).dropped;
+  const [first, ...others] = filterConfig(map, component).dropped;
   if (first === undefined) return [];
   const { key, field, pair } = first;
   const args = field === undefined ? { key } : { key, field };

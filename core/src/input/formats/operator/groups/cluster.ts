@@ -1,4 +1,7 @@
-/** Converts objects of TiDB Operator v2 to clusters, and joins the parts of a cluster from several files. */
+/**
+ * Converts objects of TiDB Operator v2 to clusters, and joins the parts of a cluster from several files. In v2, a
+ * cluster consists of a `Cluster` object and of groups, such as a TiKVGroup. Each group becomes one `PodSet`.
+ */
 
 import { groupBy } from '../../../../base/collections/maps';
 import type { ParsedFile } from '../../../../base/text/tree/node';
@@ -15,41 +18,49 @@ import type { GroupObject } from './objects';
 import { groupConfigs, readGroupPods, sectionOf } from './pods';
 import { readGroupScheduling } from './scheduling';
 
-const kinds = new Map(groupKinds.map((kind) => [kind.kind, kind]));
+const groupKindByName = new Map(groupKinds.map((kind) => [kind.kind, kind]));
 
 /** Returns each cluster that the objects of a file belong to, even if it is incomplete. */
 export function readGroups(parsed: ParsedFile, objects: readonly GroupObject[]): Cluster[] {
-  const parts = objects.filter(
-    ({ cluster, kind }) => cluster !== '' && (kind === 'Cluster' || kinds.has(kind)),
+  const clusterObjects = objects.filter(
+    ({ cluster, kind }) => cluster !== '' && (kind === 'Cluster' || groupKindByName.has(kind)),
   );
-  const byCluster = groupBy(parts, ({ namespace, cluster }) => `${namespace}/${cluster}`);
-  return [...byCluster.values()].map((own) => readCluster(parsed, own, own[0]));
+  const byCluster = groupBy(clusterObjects, ({ namespace, cluster }) => `${namespace}/${cluster}`);
+  return [...byCluster.values()].map((members) => readCluster(parsed, members, members[0]));
 }
 
+/** Builds a cluster from its objects in one file. `first` is the first of them, and supplies the name and the namespace. */
 function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first: GroupObject): Cluster {
   const instances: Instance[] = [];
   const sections: Section[] = [];
   const podSets: PodSet[] = [];
   for (const object of objects) {
-    const kind = kinds.get(object.kind);
+    const kind = groupKindByName.get(object.kind);
     const spec = mapAt(object.root, 'spec');
-    const pods = mapAt(spec, 'template', 'spec');
-    if (kind === undefined || spec === undefined || pods === undefined) continue;
-    const found = readGroupPods(object, kind, pods);
+    // `podSpec` is the spec of the group's Pod template.
+    const podSpec = mapAt(spec, 'template', 'spec');
+    if (kind === undefined || spec === undefined || podSpec === undefined) continue;
+    const groupInstances = readGroupPods(object, kind, podSpec);
+    // Findings about the group point at its name.
     const head = scalarAt(mapAt(object.root, 'metadata'), 'name') ?? object.root;
     const { role } = kind;
-    instances.push(...found);
+    instances.push(...groupInstances);
     sections.push({ role, name: sectionOf(object), key: head, place: object.root });
     podSets.push({
-      ...{ role, name: sectionOf(object), instances: found.map(({ id }) => id), head },
+      ...{ role, name: sectionOf(object), instances: groupInstances.map(({ id }) => id), head },
       countAt: scalarAt(spec, 'replicas') ?? head,
-      container: groupContainer(pods, kind.suffix),
-      ...{ pods, spec, scheduling: readGroupScheduling(spec, pods), ...groupConfigs(pods, role) },
+      container: groupContainer(podSpec, kind.suffix),
+      ...{
+        pods: podSpec,
+        spec,
+        scheduling: readGroupScheduling(spec, podSpec),
+        ...groupConfigs(podSpec, role),
+      },
     });
   }
   const pd = podSets.find(({ role }) => role === 'pd');
-  const own = objects.find(({ kind }) => kind === 'Cluster');
-  return completed({
+  const clusterObject = objects.find(({ kind }) => kind === 'Cluster');
+  return withMissingGroupsMarked({
     kind: 'operator-v2',
     path: parsed.path,
     name: first.cluster,
@@ -57,12 +68,14 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
     instances,
     replication: readReplication([configTree(find(pd?.pods, 'config')?.value)]),
     sections,
-    root: own?.root,
+    root: clusterObject?.root,
     fragment: false,
     missing: [],
-    place: (own ?? first).place,
+    place: (clusterObject ?? first).place,
     kubernetes: { namespace: first.namespace, podSets },
-    parts: objects.filter((object) => object !== own).map(({ root }) => ({ root, path: parsed.path })),
+    parts: objects
+      .filter((object) => object !== clusterObject)
+      .map(({ root }) => ({ root, path: parsed.path })),
   });
 }
 
@@ -73,30 +86,34 @@ function statedVersion(podSets: readonly PodSet[]): Sourced<string> | undefined 
 }
 
 /** Marks a cluster as a fragment if it lacks a PD group or a TiKV group, and records which is missing. */
-function completed(cluster: Cluster): Cluster {
-  const has = (role: Instance['role']) => cluster.kubernetes?.podSets.some((set) => set.role === role);
-  const missing = (['pd', 'tikv'] as const).flatMap((role) =>
-    has(role) ? [] : [role === 'pd' ? 'PDGroup' : 'TiKVGroup'],
+function withMissingGroupsMarked(cluster: Cluster): Cluster {
+  const hasGroup = (role: Instance['role']) => cluster.kubernetes?.podSets.some((set) => set.role === role);
+  const missingKinds = (['pd', 'tikv'] as const).flatMap((role) =>
+    hasGroup(role) ? [] : [role === 'pd' ? 'PDGroup' : 'TiKVGroup'],
   );
-  return { ...cluster, fragment: missing.length > 0, missing };
+  return { ...cluster, fragment: missingKinds.length > 0, missing: missingKinds };
 }
 
-/** Joins the parts of one cluster from several files. Each cluster-wide value comes from the first part that states it. */
+/**
+ * Joins the parts of one cluster from several files. PD's settings come from the part with the PD group. The other
+ * cluster-wide values, except the version, come from the part with the `Cluster` object.
+ */
 export function joinGroups(parts: readonly [Cluster, ...Cluster[]]): Cluster {
   const [first] = parts;
-  const main = parts.find(({ root }) => root !== undefined) ?? first;
-  const withPd = parts.find(({ kubernetes }) => kubernetes?.podSets.some(({ role }) => role === 'pd'));
-  const stated = parts.filter(({ version }) => version.origin !== 'default');
-  const byTikv = stated.find(({ instances }) => instances.some(({ role }) => role === 'tikv'));
-  const directive = stated.find(({ version }) => version.origin === 'directive');
-  return completed({
-    ...main,
-    version: (directive ?? byTikv ?? stated[0] ?? main).version,
+  const mainPart = parts.find(({ root }) => root !== undefined) ?? first;
+  const pdPart = parts.find(({ kubernetes }) => kubernetes?.podSets.some(({ role }) => role === 'pd'));
+  const partsWithVersion = parts.filter(({ version }) => version.origin !== 'default');
+  const tikvPart = partsWithVersion.find(({ instances }) => instances.some(({ role }) => role === 'tikv'));
+  // A directive is a comment in a file that states the version. It overrides the manifests.
+  const directivePart = partsWithVersion.find(({ version }) => version.origin === 'directive');
+  return withMissingGroupsMarked({
+    ...mainPart,
+    version: (directivePart ?? tikvPart ?? partsWithVersion[0] ?? mainPart).version,
     instances: parts.flatMap(({ instances }) => instances),
-    replication: (withPd ?? main).replication,
+    replication: (pdPart ?? mainPart).replication,
     sections: parts.flatMap(({ sections }) => sections),
     kubernetes: {
-      namespace: main.kubernetes?.namespace ?? '',
+      namespace: mainPart.kubernetes?.namespace ?? '',
       podSets: parts.flatMap(({ kubernetes }) => kubernetes?.podSets ?? []),
     },
     parts: parts.flatMap((part) => part.parts ?? []),

@@ -2,11 +2,11 @@
 
 import type { MapNode, ParsedFile, Place } from '../../../../base/text/tree/node';
 import { mapAt, textAt } from '../../../../base/text/tree/walk';
-import { groupsApi } from '../../../schemas/operator/groups';
+import { operatorV2ApiVersion } from '../../../schemas/operator/groups';
 import { isKindOf } from '../../../schemas/operator/schema';
 import { kindOf, objectsOf } from '../kind';
 
-/** An object of TiDB Operator v2 with its kind and name. */
+/** An object of TiDB Operator v2: a `Cluster`, or an object that belongs to one, such as a TiKVGroup. */
 export interface GroupObject {
   readonly kind: string;
   readonly name: string;
@@ -15,17 +15,18 @@ export interface GroupObject {
   /** The name of the object's cluster. For a `Cluster`, its own name. */
   readonly cluster: string;
 
+  /** The object's YAML map. */
   readonly root: MapNode;
-  /** The place of the object's document. */
+  /** The place of the YAML document that contains the object. */
   readonly place: Place;
 }
 
-/** Returns the objects of a file in order, including the items of a `List`. */
+/** Returns the objects of a file in order, including the items of a Kubernetes `List`. */
 export function groupObjects(parsed: ParsedFile): GroupObject[] {
   return parsed.documents.flatMap(({ root, place }) =>
     objectsOf(root)
-      .filter(isOurs)
-      .map((object) => read(object, place)),
+      .filter(isOperatorV2Object)
+      .map((object) => readObject(object, place)),
   );
 }
 
@@ -33,13 +34,13 @@ export function groupObjects(parsed: ParsedFile): GroupObject[] {
  * Returns whether an object belongs to TiDB Operator v2's API group. A wrong version is accepted here and reported
  * later.
  */
-function isOurs(map: MapNode): boolean {
-  const group = groupsApi.slice(0, groupsApi.indexOf('/'));
-  if ((textAt(map, 'apiVersion') ?? '').split('/')[0] !== group) return false;
-  return isKindOf(group, kindOf(map));
+function isOperatorV2Object(map: MapNode): boolean {
+  const apiGroup = operatorV2ApiVersion.slice(0, operatorV2ApiVersion.indexOf('/'));
+  if ((textAt(map, 'apiVersion') ?? '').split('/')[0] !== apiGroup) return false;
+  return isKindOf(apiGroup, kindOf(map));
 }
 
-function read(root: MapNode, place: Place): GroupObject {
+function readObject(root: MapNode, place: Place): GroupObject {
   const metadata = mapAt(root, 'metadata');
   const kind = kindOf(root);
   const name = textAt(metadata, 'name') ?? '';

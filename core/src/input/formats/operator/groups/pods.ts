@@ -1,4 +1,4 @@
-/** Converts the Pods of a group to instances. */
+/** Converts a group of TiDB Operator v2, such as a TiKVGroup, to one instance for each of its Pods. */
 
 import type { MapNode } from '../../../../base/text/tree/node';
 import { find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
@@ -11,42 +11,49 @@ import { podCount, podsOf } from '../pods';
 import { groupContainer, groupDisk, podResources } from '../resources';
 import type { GroupObject } from './objects';
 
-/** Returns the Pods of a group. `pods` is its `spec.template.spec`. */
+/** Returns the Pods of a group. `podSpec` is the group's `spec.template.spec`. */
 export function readGroupPods(
   group: GroupObject,
   { role, suffix, port }: GroupKind,
-  pods: MapNode,
+  podSpec: MapNode,
 ): Instance[] {
   const replicas = scalarAt(mapAt(group.root, 'spec'), 'replicas');
-  const configs = groupConfigs(pods, role);
+  const configs = groupConfigs(podSpec, role);
   return podsOf(podNames(group.name, suffix, podCount(replicas)), {
     ...configs,
     role,
     section: sectionOf(group),
     port,
-    labels: labelsOf(pods, role === 'tikv' ? configs.config : configs.learnerConfig, role),
-    resources: podResources(groupContainer(pods, suffix), groupDisk(pods, role)),
+    labels: labelsOf(podSpec, role === 'tikv' ? configs.config : configs.learnerConfig, role),
+    resources: podResources(groupContainer(podSpec, suffix), groupDisk(podSpec, role)),
     place: group.root,
+    // `head` is the place at which findings about a Pod are shown.
     head: replicas ?? scalarAt(mapAt(group.root, 'metadata'), 'name') ?? group.root,
-    node: pods,
+    node: podSpec,
   });
 }
 
-/** Returns a group's configuration, and for TiFlash also its learner's configuration. */
-export function groupConfigs(pods: MapNode, role: Instance['role']) {
+/**
+ * Returns a group's configuration. For TiFlash, it also returns the configuration of the learner, which is the TiKV
+ * that TiFlash embeds.
+ */
+export function groupConfigs(podSpec: MapNode, role: Instance['role']) {
   return {
-    config: configTree(find(pods, 'config')?.value),
-    learnerConfig: role === 'tiflash' ? configTree(find(pods, 'proxyConfig')?.value) : undefined,
+    config: configTree(find(podSpec, 'config')?.value),
+    learnerConfig: role === 'tiflash' ? configTree(find(podSpec, 'proxyConfig')?.value) : undefined,
   };
 }
 
+/** Returns the name by which messages refer to a group's part of the file. */
 export function sectionOf({ kind, name }: GroupObject): string {
   return `${kind} ${name}`;
 }
 
-/** Returns the labels from the template's `server.labels` and from the configuration. */
-function labelsOf(pods: MapNode, config: MapNode | undefined, role: Instance['role']): Label[] {
-  const own = readLabels(mapAt(pods, 'server'), 'labels', 'store-labels');
-  if (role === 'tikv') return [...own, ...readLabels(config, 'server.labels', 'config')];
-  return role === 'tiflash' ? [...own, ...readLabels(config, 'server.labels', 'learner-config')] : own;
+/** Returns the store labels from the template's `server.labels`, and from the same key in `config`. */
+function labelsOf(podSpec: MapNode, config: MapNode | undefined, role: Instance['role']): Label[] {
+  const templateLabels = readLabels(mapAt(podSpec, 'server'), 'labels', 'store-labels');
+  if (role === 'tikv') return [...templateLabels, ...readLabels(config, 'server.labels', 'config')];
+  return role === 'tiflash'
+    ? [...templateLabels, ...readLabels(config, 'server.labels', 'learner-config')]
+    : templateLabels;
 }

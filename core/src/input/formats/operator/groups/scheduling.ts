@@ -1,4 +1,9 @@
-/** Reads the scheduling constraints of a TiDB Operator v2 group, from its policies and its Pod overlay. */
+/**
+ * Reads the scheduling constraints of a TiDB Operator v2 group, such as a TiKVGroup. They have two sources:
+ * - The group's `EvenlySpread` policy. Each of its topologies is a set of Node labels, and the Pods are spread over
+ *   these topologies.
+ * - The overlay, which is a patch of the Pod.
+ */
 
 import { groupBy } from '../../../../base/collections/maps';
 import { sum } from '../../../../base/collections/sum';
@@ -9,46 +14,53 @@ import { integerAt } from '../decode';
 import { antiAffinityOf, requiredZones, selectedZone, spreadOf, zoneIn } from '../scheduling';
 import { itemsOf } from '../validate/component';
 
-/** Returns a group's scheduling constraints. `spec` is the group's spec, and `pods` is its template's spec. */
-export function readGroupScheduling(spec: MapNode, pods: MapNode): Scheduling {
-  const evenly = itemsOf(spec, 'schedulePolicies').find(({ map }) => textAt(map, 'type') === 'EvenlySpread');
-  const topologies = itemsOf(mapAt(evenly?.map, 'evenlySpread'), 'topologies');
-  const pod = mapAt(pods, 'overlay', 'pod', 'spec');
-  const affinity = mapAt(pod, 'affinity');
-  const written = spreadOf(pod).filter((_, index) => isStrict(pod, index));
-  const spread = [...topologySpread(topologies.map(({ map }) => map)), ...written];
+/** Returns a group's scheduling constraints. `spec` is the group's spec, and `templateSpec` is its `spec.template.spec`. */
+export function readGroupScheduling(spec: MapNode, templateSpec: MapNode): Scheduling {
+  const evenSpreadPolicy = itemsOf(spec, 'schedulePolicies').find(
+    ({ map }) => textAt(map, 'type') === 'EvenlySpread',
+  );
+  const topologies = itemsOf(mapAt(evenSpreadPolicy?.map, 'evenlySpread'), 'topologies');
+  const overlaySpec = mapAt(templateSpec, 'overlay', 'pod', 'spec');
+  const affinity = mapAt(overlaySpec, 'affinity');
+  const overlayConstraints = spreadOf(overlaySpec, isStrict);
+  const spread = [...topologySpread(topologies.map(({ map }) => map)), ...overlayConstraints];
   const zones =
     evenZones(topologies.map(({ map }) => map)) ??
-    selectedZone(pod) ??
-    requiredZones(affinity, written.length > 0);
+    selectedZone(overlaySpec) ??
+    requiredZones(affinity, overlayConstraints.length > 0);
   return { spread, ...antiAffinityOf(affinity), ...(zones === undefined ? {} : { zones }) };
 }
 
-/** Returns whether a spread constraint is strict. In the overlay, a constraint may be `ScheduleAnyway`. */
-function isStrict(pod: MapNode | undefined, index: number): boolean {
-  const item = itemsOf(pod, 'topologySpreadConstraints')[index];
-  return textAt(item?.map, 'whenUnsatisfiable') !== 'ScheduleAnyway';
+/** Returns whether a spread constraint is strict. With `ScheduleAnyway`, it is only a preference. */
+function isStrict(constraint: MapNode): boolean {
+  return textAt(constraint, 'whenUnsatisfiable') !== 'ScheduleAnyway';
 }
 
-/** Returns one constraint for each topology key. An instance is assigned a topology at creation and keeps it. */
+/**
+ * Returns an even spread constraint for each label of the topologies. TiDB Operator assigns a topology to each
+ * instance when it creates the instance, and never changes it.
+ */
 function topologySpread(topologies: readonly MapNode[]): Spread[] {
   const [first] = topologies;
   if (topologies.length < 2 || first === undefined) return [];
-  const keys = entries(mapAt(first, 'topology') ?? first);
-  return keys.map(({ key }) => ({ topologyKey: key.text, maxSkew: 1, at: key }));
+  const labelPairs = entries(mapAt(first, 'topology') ?? first);
+  return labelPairs.map(({ key }) => ({ topologyKey: key.text, maxSkew: 1, at: key }));
 }
 
+/** Returns the zones of the topologies with their total weights, or undefined unless every topology names a zone. */
 function evenZones(topologies: readonly MapNode[]): Zones | undefined {
-  const found = topologies.flatMap((item): Zone[] => {
-    const at = zoneIn(mapAt(item, 'topology'));
+  const zones = topologies.flatMap((item): Zone[] => {
+    const zoneScalar = zoneIn(mapAt(item, 'topology'));
     const weight = integerAt(item, 'weight') ?? 0;
-    return at === undefined ? [] : [{ name: at.text, at, weight: weight > 0 ? weight : 1 }];
+    return zoneScalar === undefined
+      ? []
+      : [{ name: zoneScalar.text, at: zoneScalar, weight: weight > 0 ? weight : 1 }];
   });
-  const [first] = found;
-  if (first === undefined || found.length < topologies.length) return undefined;
-  const values = [...groupBy(found, ({ name }) => name).values()].map((same) => ({
-    ...same[0],
-    weight: sum(same.map(({ weight }) => weight)),
+  const [first] = zones;
+  if (first === undefined || zones.length < topologies.length) return undefined;
+  const distinctZones = [...groupBy(zones, ({ name }) => name).values()].map((sameZone) => ({
+    ...sameZone[0],
+    weight: sum(sameZone.map(({ weight }) => weight)),
   }));
-  return { at: first.at, values, even: true };
+  return { at: first.at, values: distinctZones, even: true };
 }

@@ -1,13 +1,16 @@
-/** Implements the CEL rules of the CRDs as predicates over an object and, for transition rules, its previous state. */
+/**
+ * Implements the validation rules that TiDB Operator's Kubernetes schemas (CRDs) state in the language CEL. As in
+ * CEL, `self` is the value that a rule is attached to. `old` is that value before an update.
+ */
 
 import type { Json } from '../../../../base/text/json/value';
 import { asArray, asObject, fieldOf, sameJson, valueAt } from '../../../../base/text/json/value';
 import type { CelRuleName } from '../../../schemas/operator/cel-rules';
 
-type Predicate = (self: Json, old: Json) => boolean;
+type TransitionRule = (self: Json, old: Json) => boolean;
 
-/** The rules on the object's current state. They run at creation and at every update. */
-const standing: Partial<Record<CelRuleName, (self: Json) => boolean>> = {
+/** The rules on the current value alone. They run at creation and at every update. */
+const stateRules: Partial<Record<CelRuleName, (self: Json) => boolean>> = {
   'name-37': (self) => nameLength(self) <= 37,
   'name-40': (self) => nameLength(self) <= 40,
   'name-47': (self) => nameLength(self) <= 47,
@@ -28,8 +31,11 @@ const standing: Partial<Record<CelRuleName, (self: Json) => boolean>> = {
   'keyspace-required': (self) => fieldOf(self, 'keyspace') !== undefined,
 };
 
-/** The transition rules. They run only if the value existed before the update. */
-const transition: Partial<Record<CelRuleName, Predicate>> = {
+/**
+ * The transition rules, which compare a value with its previous state. They run only if the value existed before the
+ * update.
+ */
+const transitionRules: Partial<Record<CelRuleName, TransitionRule>> = {
   immutable: sameJson,
   'topology-at-creation': (self, old) =>
     (fieldOf(self, 'topology') === undefined) === (fieldOf(old, 'topology') === undefined),
@@ -53,11 +59,11 @@ const transition: Partial<Record<CelRuleName, Predicate>> = {
   },
   'feature-gates-locked': (self, old) => {
     if (namesOf(old).includes('FeatureModification')) return true;
-    const others = asArray(self).filter((gate) => fieldOf(gate, 'name') !== 'FeatureModification');
-    // Keyed lists are compared regardless of their order.
+    const otherGates = asArray(self).filter((gate) => fieldOf(gate, 'name') !== 'FeatureModification');
+    // Kubernetes compares lists with named items regardless of their order, so both lists become maps.
     const byName = (list: readonly Json[]) =>
       Object.fromEntries(list.map((gate) => [String(fieldOf(gate, 'name')), gate]));
-    return sameJson(byName(others), byName(asArray(old)));
+    return sameJson(byName(otherGates), byName(asArray(old)));
   },
   'feature-modification-stays': (self, old) =>
     namesOf(self).includes('FeatureModification') || !namesOf(old).includes('FeatureModification'),
@@ -65,15 +71,15 @@ const transition: Partial<Record<CelRuleName, Predicate>> = {
 
 /** Returns whether a rule holds. `old` is undefined at creation, and if the value is new. */
 export function celHolds(rule: CelRuleName, self: Json, old: Json | undefined): boolean {
-  const always = standing[rule];
-  if (always !== undefined) return always(self);
-  const change = transition[rule];
-  return change === undefined || old === undefined || change(self, old);
+  const stateRule = stateRules[rule];
+  if (stateRule !== undefined) return stateRule(self);
+  const transitionRule = transitionRules[rule];
+  return transitionRule === undefined || old === undefined || transitionRule(self, old);
 }
 
 /** Returns whether a rule compares a value with its previous state. */
 export function isTransition(rule: CelRuleName): boolean {
-  return transition[rule] !== undefined;
+  return transitionRules[rule] !== undefined;
 }
 
 function keysOf(value: Json | undefined): readonly string[] {

@@ -1,4 +1,8 @@
-/** Validates a manifest against the schema of its kind, as the API server does. */
+/**
+ * Validates a manifest against the schema of its kind, as the Kubernetes API server does. A `SchemaContext` holds one
+ * YAML node with its path, its schema, its value before the update (`old`), and a fallback place for findings
+ * (`head`).
+ */
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { replacement } from '../../../../base/findings/finding';
@@ -20,189 +24,250 @@ import { findPath } from '../../keys';
 import { jsonType } from '../decode';
 import { effectiveJson, fieldSchema } from '../json';
 import * as messages from '../messages';
-import { problem } from '../problem';
+import { manifestError } from '../problem';
 import { celHolds, isTransition } from './cel';
-import { type At, checkValue } from './value';
+import { checkValue, type SchemaContext } from './value';
 
-/** Returns the schema errors in a value and its children. A null is skipped, because the API server drops it. */
-export function checkSchema(at: At): Finding[] {
-  const found = resolve(at.node);
-  if (found === undefined || jsonType(found) === 'null') return [];
-  if (found.kind === 'scalar' && found.template) return [];
-  const wrong = wrongType(at, found);
-  if (wrong !== undefined) return [wrong];
-  switch (found.kind) {
+/**
+ * Returns the schema errors in a value and its children. A null is skipped, because the API server drops it. A
+ * template expression is skipped too, because its value is unknown.
+ */
+export function checkSchema(context: SchemaContext): Finding[] {
+  const node = resolve(context.node);
+  if (node === undefined || jsonType(node) === 'null') return [];
+  if (node.kind === 'scalar' && node.template) return [];
+  const typeError = checkType(context, node);
+  if (typeError !== undefined) return [typeError];
+  switch (node.kind) {
     case 'scalar':
-      return [...checkValue(at, found), ...checkRules(at)];
+      return [...checkValue(context, node), ...checkRules(context)];
     case 'map':
-      return [...checkFields(at, found), ...checkRules(at)];
+      return [...checkFields(context, node), ...checkRules(context)];
     case 'sequence':
-      return [...checkItems(at, found), ...checkRules(at)];
+      return [...checkItems(context, node), ...checkRules(context)];
   }
 }
 
-function wrongType(at: At, node: Exclude<YamlNode, { kind: 'alias' }>): Finding | undefined {
+function checkType(context: SchemaContext, node: Exclude<YamlNode, { kind: 'alias' }>): Finding | undefined {
   const type = jsonType(node);
-  const { type: wanted } = at.schema;
-  if (wanted === undefined || type === wanted) return undefined;
-  if (wanted === 'int-or-string' && (type === 'integer' || type === 'string')) return undefined;
-  if (wanted === 'number' && type === 'integer') return undefined;
-  // 1e3 is an integer after the conversion to JSON.
-  if ((wanted === 'integer' || wanted === 'int-or-string') && type === 'number') {
+  const { type: expectedType } = context.schema;
+  if (expectedType === undefined || type === expectedType) return undefined;
+  if (expectedType === 'int-or-string' && (type === 'integer' || type === 'string')) return undefined;
+  if (expectedType === 'number' && type === 'integer') return undefined;
+  // A number such as 1e3 is an integer after the conversion to JSON, so it is accepted.
+  if ((expectedType === 'integer' || expectedType === 'int-or-string') && type === 'number') {
     if (Number.isInteger(effectiveJson(node, undefined))) return undefined;
   }
-  const place = node.kind === 'scalar' ? node : at.head;
+  const place = node.kind === 'scalar' ? node : context.head;
   const args = {
-    key: at.path,
-    wanted: message(messages.types[wanted]),
+    key: context.path,
+    wanted: message(messages.types[expectedType]),
     found: message(messages.types[type]),
   };
-  const fixes = node.kind === 'scalar' ? requoted(node, wanted) : [];
-  return problem('operator/wrong-type', place, messages.wrongType, args, at.path, fixes);
+  const fixes = node.kind === 'scalar' ? quotingFixes(node, expectedType) : [];
+  return manifestError('operator/wrong-type', place, messages.wrongType, args, context.path, fixes);
 }
 
 /** Returns a fix that adds or removes quotes, if that gives the value the right type. */
-function requoted(node: ScalarNode, wanted: NonNullable<Schema['type']>): Fix[] {
-  if (wanted === 'string')
+function quotingFixes(node: ScalarNode, expectedType: NonNullable<Schema['type']>): Fix[] {
+  if (expectedType === 'string')
     return [replacement(message(messages.fixes.quote), true, node, JSON.stringify(node.text))];
   const plain: ScalarNode = { ...node, style: 'plain' };
-  if (node.style === 'plain' || jsonType(plain) !== wanted) return [];
+  if (node.style === 'plain' || jsonType(plain) !== expectedType) return [];
   return [replacement(message(messages.fixes.unquote), true, node, node.text)];
 }
 
-function checkFields(at: At, map: MapNode): Finding[] {
-  const { schema, path } = at;
+function checkFields(context: SchemaContext, map: MapNode): Finding[] {
+  const { schema, path } = context;
   const findings: Finding[] = [];
-  const names = schema.fields === undefined ? undefined : Object.keys(schema.fields);
-  const before = asMap(at.old);
+  const fieldNames = schema.fields === undefined ? undefined : Object.keys(schema.fields);
+  const oldMap = asMap(context.old);
   for (const pair of entries(map)) {
     const name = pair.key.text;
-    // `kubectl get` adds `status`. The controller writes it, and our schemas omit it.
+    // `kubectl get` prints `status`, which the controller writes. Our schemas omit that field, so it is skipped.
     if (path === '' && name === 'status') continue;
-    const below = fieldSchema(schema, name);
-    if (below === undefined) {
-      const judged = names !== undefined && schema.anyFields !== true && !pair.key.template;
-      if (judged) findings.push(unknownField(pair, map, names, path === '' ? at.kind : path, path));
+    const childSchema = fieldSchema(schema, name);
+    if (childSchema === undefined) {
+      const isUnknownField = fieldNames !== undefined && schema.anyFields !== true && !pair.key.template;
+      if (isUnknownField)
+        findings.push(unknownField(pair, map, fieldNames, path === '' ? context.kind : path, path));
       continue;
     }
-    const inner = path === '' ? name : `${path}.${name}`;
-    const old = find(before, name)?.value;
+    const childPath = path === '' ? name : `${path}.${name}`;
+    const old = find(oldMap, name)?.value;
     findings.push(
-      ...checkSchema({ ...at, path: inner, schema: below, head: pair.key, node: pair.value, old }),
+      ...checkSchema({
+        ...context,
+        path: childPath,
+        schema: childSchema,
+        head: pair.key,
+        node: pair.value,
+        old,
+      }),
     );
   }
-  // A misspelt required field is reported once, as an unknown field.
-  const meant = new Set(findings.map(({ message: { args } }) => args.nearest));
+  // If an unknown field is probably a misspelt required field, the required field is not also reported as missing.
+  const suggestedNames = new Set(findings.map(({ message: { args } }) => args.nearest));
   for (const name of schema.required ?? []) {
-    if (meant.has(name)) continue;
+    if (suggestedNames.has(name)) continue;
     const pair = find(map, name);
     if (jsonType(pair?.value) !== 'null' || fieldSchema(schema, name)?.default !== undefined) continue;
-    const where = path === '' ? name : `${path}.${name}`;
-    const args = { where: path === '' ? at.kind : path, name };
-    findings.push(problem('operator/required', pair?.key ?? at.head, messages.required, args, where));
+    const fieldPath = path === '' ? name : `${path}.${name}`;
+    const args = { where: path === '' ? context.kind : path, name };
+    findings.push(
+      manifestError('operator/required', pair?.key ?? context.head, messages.required, args, fieldPath),
+    );
   }
-  return [...findings, ...checkCount(at, entries(map).length, schema.minProperties, schema.maxProperties)];
+  return [
+    ...findings,
+    ...checkCount(context, entries(map).length, schema.minProperties, schema.maxProperties),
+  ];
 }
 
-/** Checks the number of the entries of a map or a list. */
-function checkCount({ head, path }: At, count: number, min = 0, max = Infinity): Finding[] {
+/** Reports a map or a list that has too few or too many entries. */
+function checkCount({ head, path }: SchemaContext, count: number, min = 0, max = Infinity): Finding[] {
   if (count >= min && count <= max) return [];
   const [template, limit] = count < min ? [messages.tooFew, min] : [messages.tooMany, max];
-  return [problem('operator/out-of-range', head, template, { key: path, count: limit }, path)];
+  return [manifestError('operator/out-of-range', head, template, { key: path, count: limit }, path)];
 }
 
 /** Returns the finding for a key that the schema lacks, with a suggestion if a known key is similar. */
 function unknownField(
   pair: Pair,
   map: MapNode,
-  names: readonly string[],
-  where: string,
+  fieldNames: readonly string[],
+  parentName: string,
   path: string,
 ): Finding {
   const key = pair.key.text;
-  const upstream = path === '' ? key : `${path}.${key}`;
-  const near = nearest(key, names);
-  if (near === undefined) {
-    return problem('operator/unknown-field', pair.key, messages.unknown.unknown, { key, where }, upstream);
+  const fieldPath = path === '' ? key : `${path}.${key}`;
+  const suggestion = nearest(key, fieldNames);
+  if (suggestion === undefined) {
+    return manifestError(
+      'operator/unknown-field',
+      pair.key,
+      messages.unknownField.unknown,
+      { key, where: parentName },
+      fieldPath,
+    );
   }
-  const title = message(messages.fixes.rename, { name: near });
+  const title = message(messages.fixes.rename, { name: suggestion });
   const fix =
-    find(map, near) === undefined ? [replacement(title, isNearMatch(key, near), pair.key, near)] : [];
-  const args = { key, where, nearest: near };
-  return problem('operator/unknown-field', pair.key, messages.unknown.nearest, args, upstream, fix);
+    find(map, suggestion) === undefined
+      ? [replacement(title, isNearMatch(key, suggestion), pair.key, suggestion)]
+      : [];
+  const args = { key, where: parentName, nearest: suggestion };
+  return manifestError(
+    'operator/unknown-field',
+    pair.key,
+    messages.unknownField.nearest,
+    args,
+    fieldPath,
+    fix,
+  );
 }
 
-function checkItems(at: At, list: SequenceNode): Finding[] {
-  const { schema, path } = at;
-  const findings = checkCount(at, list.items.length, schema.minItems, schema.maxItems);
+function checkItems(context: SchemaContext, list: SequenceNode): Finding[] {
+  const { schema, path } = context;
+  const findings = checkCount(context, list.items.length, schema.minItems, schema.maxItems);
   if (schema.items === undefined) return findings;
-  const items = schemaRow(schema.items);
-  const before = asSequence(at.old)?.items ?? [];
-  const seen: Json[] = [];
+  const itemSchema = schemaRow(schema.items);
+  const oldItems = asSequence(context.old)?.items ?? [];
+  const seenIdentities: Json[] = [];
   for (const [index, item] of list.items.entries()) {
-    const where = `${path}[${index}]`;
-    const identity = identityOf(item, schema, items);
+    const itemPath = `${path}[${index}]`;
+    const identity = identityOf(item, schema, itemSchema);
     const old =
       identity === undefined
         ? undefined
-        : before.find((candidate) => sameJson(identityOf(candidate, schema, items), identity));
+        : oldItems.find((candidate) => sameJson(identityOf(candidate, schema, itemSchema), identity));
     if (identity !== undefined) {
-      if (seen.some((known) => sameJson(known, identity))) {
+      if (seenIdentities.some((known) => sameJson(known, identity))) {
         findings.push(
-          problem('operator/duplicate-item', tokenOf(item, schema), messages.duplicate, { key: path }, where),
+          manifestError(
+            'operator/duplicate-item',
+            tokenOf(item, schema),
+            messages.duplicate,
+            { key: path },
+            itemPath,
+          ),
         );
       }
-      seen.push(identity);
+      seenIdentities.push(identity);
     }
     findings.push(
-      ...checkSchema({ ...at, path: where, schema: items, head: tokenOf(item, schema), node: item, old }),
+      ...checkSchema({
+        ...context,
+        path: itemPath,
+        schema: itemSchema,
+        head: tokenOf(item, schema),
+        node: item,
+        old,
+      }),
     );
   }
   return findings;
 }
 
 /** Returns the value that must be unique among a list's items, or undefined if the list allows duplicates. */
-function identityOf(item: YamlNode, list: Schema, items: Schema): Json | undefined {
-  const value = effectiveJson(item, items);
-  if (list.set === true) return value;
-  if (list.listMapKeys === undefined) return undefined;
-  return list.listMapKeys.map((key) => asObject(value)?.[key] ?? null);
+function identityOf(item: YamlNode, listSchema: Schema, itemSchema: Schema): Json | undefined {
+  const value = effectiveJson(item, itemSchema);
+  if (listSchema.set === true) return value;
+  if (listSchema.listMapKeys === undefined) return undefined;
+  return listSchema.listMapKeys.map((key) => asObject(value)?.[key] ?? null);
 }
 
-/** Returns the token to underline for an item: the value that names it, or else its first key. */
-function tokenOf(item: YamlNode, list: Schema): Place {
+/** Returns the token to underline for a list item: the value that names it, or else its first key. */
+function tokenOf(item: YamlNode, listSchema: Schema): Place {
   const map = asMap(item);
   if (map === undefined) return item;
-  const named = find(map, list.listMapKeys?.[0] ?? 'name')?.value;
-  return named ?? map.pairs[0]?.key ?? item;
+  const nameValue = find(map, listSchema.listMapKeys?.[0] ?? 'name')?.value;
+  return nameValue ?? map.pairs[0]?.key ?? item;
 }
 
-/** Returns a finding for each CEL rule that a value breaks. */
-function checkRules(at: At): Finding[] {
-  const { rules } = at.schema;
+/**
+ * Returns a finding for each CEL rule (a validation expression in the schema) that a value breaks. A transition rule
+ * compares the value with its previous state.
+ */
+function checkRules(context: SchemaContext): Finding[] {
+  const { rules } = context.schema;
   if (rules === undefined) return [];
-  const self = effectiveJson(at.node, at.schema);
-  const old = at.old === undefined ? undefined : effectiveJson(at.old, at.schema);
+  const self = effectiveJson(context.node, context.schema);
+  const old = context.old === undefined ? undefined : effectiveJson(context.old, context.schema);
   if (self === undefined) return [];
   return rules
     .filter((rule) => !celHolds(rule, self, old))
     .map((rule) => {
-      const stated = celRules[rule];
-      const path = 'fieldPath' in stated ? `${at.path}${stated.fieldPath}` : at.path;
+      const definition = celRules[rule];
+      const path = 'fieldPath' in definition ? `${context.path}${definition.fieldPath}` : context.path;
       const name = asObject(asObject(self)?.metadata)?.name;
       const args = { where: path, name: typeof name === 'string' ? name : '' };
       const code = isTransition(rule) ? 'operator/update' : 'operator/schema-rule';
-      const fields = 'at' in stated ? stated.at : [];
-      return problem(code, placeOfRule(at, fields, isTransition(rule)), stated.template, args, path);
+      const fields = 'at' in definition ? definition.at : [];
+      return manifestError(
+        code,
+        placeOfRule(context, fields, isTransition(rule)),
+        definition.template,
+        args,
+        path,
+      );
     });
 }
 
-/** Returns the place of a broken rule: the value for a transition rule or an object's name, and otherwise the key. */
-function placeOfRule({ node, head, path }: At, fields: readonly string[], isChange: boolean): Place {
+/**
+ * Returns the place of a broken rule: the first of `fields` that exists, or else `head`. For a transition rule or a
+ * rule on the whole Kubernetes object, the place is the field's value if that is a scalar. Otherwise it is the
+ * field's key.
+ */
+function placeOfRule(
+  { node, head, path }: SchemaContext,
+  fields: readonly string[],
+  isTransitionRule: boolean,
+): Place {
   for (const field of fields) {
     const pair = findPath(asMap(node), field)?.pair;
     if (pair === undefined) continue;
-    return (isChange || path === '') && pair.value?.kind === 'scalar' ? pair.value : pair.key;
+    return (isTransitionRule || path === '') && pair.value?.kind === 'scalar' ? pair.value : pair.key;
   }
   return head;
 }

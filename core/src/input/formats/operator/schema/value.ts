@@ -1,4 +1,4 @@
-/** Validates a scalar against its schema: enum, bounds, length and pattern. */
+/** Validates a scalar of a Kubernetes manifest against its schema: enum, bounds, length and pattern. */
 
 import { cached } from '../../../../base/collections/maps';
 import type { Finding } from '../../../../base/findings/finding';
@@ -10,10 +10,11 @@ import type { Place, ScalarNode, YamlNode } from '../../../../base/text/tree/nod
 import { resolveScalar } from '../../../../base/text/tree/scalar';
 import type { Schema } from '../../../schemas/operator/schema';
 import * as messages from '../messages';
-import { problem } from '../problem';
+import { manifestError } from '../problem';
 
 /** A value under validation, with its path, its schema and its value before the update. */
-export interface At {
+export interface SchemaContext {
+  /** The kind of the manifest, such as `TidbCluster`. */
   readonly kind: string;
   readonly path: string;
   readonly schema: Schema;
@@ -23,28 +24,30 @@ export interface At {
   readonly old: YamlNode | undefined;
 }
 
-const patterns = new Map<string, RegExp>();
-const quantity = /^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))/.source;
+const regExpCache = new Map<string, RegExp>();
+/** The start of the pattern that the schemas use for a Kubernetes quantity, such as `100Gi`. */
+const quantityPatternStart = /^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))/.source;
 
-export function checkValue({ schema, path }: At, scalar: ScalarNode): Finding[] {
-  const read = resolveScalar(scalar, 'kubernetes');
-  if (read.type === 'null') return [];
-  const { value } = read;
+/** Returns a finding for the first constraint of the schema that a scalar breaks. */
+export function checkValue({ schema, path }: SchemaContext, scalar: ScalarNode): Finding[] {
+  const decoded = resolveScalar(scalar, 'kubernetes');
+  if (decoded.type === 'null') return [];
+  const { value } = decoded;
   const key = path;
   const text = String(value);
   if (schema.enum !== undefined && !schema.enum.some((allowed) => sameJson(allowed, value))) {
-    const words = schema.enum.map(String).filter((word) => word !== '');
-    const near = nearest(text, words);
-    const fixes = near === undefined ? [] : [fixTo(scalar, near)];
-    const args = { key, text, wanted: words.map((word) => `“${word}”`).join(', ') };
-    return [problem('operator/unsupported-value', scalar, messages.unsupported, args, path, fixes)];
+    const allowedValues = schema.enum.map(String).filter((word) => word !== '');
+    const suggestion = nearest(text, allowedValues);
+    const fixes = suggestion === undefined ? [] : [fixTo(scalar, suggestion)];
+    const args = { key, text, wanted: allowedValues.map((word) => `“${word}”`).join(', ') };
+    return [manifestError('operator/unsupported-value', scalar, messages.unsupported, args, path, fixes)];
   }
   const outOfRange = (template: Template, args: Arguments) => [
-    problem('operator/out-of-range', scalar, template, { key, ...args }, path),
+    manifestError('operator/out-of-range', scalar, template, { key, ...args }, path),
   ];
   if (typeof value === 'number') {
-    const width = schema.format === 'int32' ? 2 ** 31 : Infinity;
-    const { minimum = -width, maximum = width - 1 } = schema;
+    const integerLimit = schema.format === 'int32' ? 2 ** 31 : Infinity;
+    const { minimum = -integerLimit, maximum = integerLimit - 1 } = schema;
     if (value < minimum) return outOfRange(messages.tooSmall, { text, limit: minimum });
     if (value > maximum) return outOfRange(messages.tooLarge, { text, limit: maximum });
   }
@@ -53,24 +56,27 @@ export function checkValue({ schema, path }: At, scalar: ScalarNode): Finding[] 
   const { length } = [...text];
   if (length < minLength) return outOfRange(messages.tooShort, { limit: minLength });
   if (length > maxLength) return outOfRange(messages.tooLong, { limit: maxLength });
-  if (pattern === undefined || cached(patterns, pattern, RegExp).test(value)) return [];
-  const fixes = (pattern.startsWith(quantity) ? quantitySpellings(text) : []).map((spelling) =>
+  if (pattern === undefined || cached(regExpCache, pattern, RegExp).test(value)) return [];
+  const fixes = (pattern.startsWith(quantityPatternStart) ? quantitySpellings(text) : []).map((spelling) =>
     fixTo(scalar, spelling),
   );
-  return [problem('operator/pattern', scalar, patternMessage(pattern), { key, text, pattern }, path, fixes)];
+  return [
+    manifestError('operator/pattern', scalar, patternMessage(pattern), { key, text, pattern }, path, fixes),
+  ];
 }
 
 /** Returns the Kubernetes quantities that a text may mean, such as `1000Gi` and `1000G` for `1000GB`. */
 function quantitySpellings(text: string): string[] {
-  const [, number, prefix, binary] = /^(\d+(?:\.\d+)?) *(?!m$)([MGTP])(i?)B?$/i.exec(text) ?? [];
+  // A lone `m` is excluded, because it means milli and not mega.
+  const [, number, prefix, binaryMarker] = /^(\d+(?:\.\d+)?) *(?!m$)([MGTP])(i?)B?$/i.exec(text) ?? [];
   if (prefix === undefined) return [];
   const decimal = `${number}${prefix.toUpperCase()}`;
-  return binary === '' ? [`${decimal}i`, decimal] : [`${decimal}i`];
+  return binaryMarker === '' ? [`${decimal}i`, decimal] : [`${decimal}i`];
 }
 
-/** Returns the message for a pattern. The three common patterns get a plain explanation instead of the expression. */
+/** Returns the message for a mismatch. The patterns of a quantity, a version and a name get a plain explanation. */
 function patternMessage(pattern: string): Template {
-  if (pattern.startsWith(quantity)) return messages.noQuantity;
-  if (pattern.startsWith('^(v)?(0|[1-9]')) return messages.noVersion;
-  return pattern.startsWith('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(') ? messages.noName : messages.pattern;
+  if (pattern.startsWith(quantityPatternStart)) return messages.invalidQuantity;
+  if (pattern.startsWith('^(v)?(0|[1-9]')) return messages.invalidVersion;
+  return pattern.startsWith('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(') ? messages.invalidName : messages.pattern;
 }

@@ -1,4 +1,7 @@
-/** Reports updates of a TiDB Operator v2 group that the API server accepts but that cause harm. */
+/**
+ * Reports updates of a TiDB Operator v2 group, such as a TiKVGroup, that the Kubernetes API server accepts but that
+ * cause harm or have no effect.
+ */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
@@ -7,7 +10,7 @@ import type { MapNode } from '../../../../base/text/tree/node';
 import { find, mapAt, textAt } from '../../../../base/text/tree/walk';
 import { podSpec } from '../group';
 import { effectiveJson } from '../json';
-import { risk } from '../problem';
+import { manifestRisk } from '../problem';
 import { dataVolume } from '../resources';
 import { itemsOf, textOf } from '../validate/component';
 
@@ -23,44 +26,53 @@ const messages = {
   ),
 };
 
+/** Returns the findings for the update from `old` to `root`. */
 export function compareGroups(root: MapNode, old: MapNode): Finding[] {
-  const [now, was] = [podSpec(root), podSpec(old)];
-  if (now === undefined || was === undefined) return [];
-  return [...removedVolumes(now, was), ...movedData(root, now, was), ...changedPolicy(root, old)];
+  const [newPodSpec, oldPodSpec] = [podSpec(root), podSpec(old)];
+  if (newPodSpec === undefined || oldPodSpec === undefined) return [];
+  return [
+    ...removedVolumes(newPodSpec, oldPodSpec),
+    ...movedData(root, newPodSpec, oldPodSpec),
+    ...changedPolicy(root, old),
+  ];
 }
 
-function removedVolumes(now: MapNode, was: MapNode): Finding[] {
-  const names = itemsOf(now, 'volumes').map(({ map }) => textOf(map, 'name'));
-  const at = find(now, 'volumes')?.key ?? now;
-  return itemsOf(was, 'volumes').flatMap(({ map }) => {
+function removedVolumes(newPodSpec: MapNode, oldPodSpec: MapNode): Finding[] {
+  const newNames = itemsOf(newPodSpec, 'volumes').map(({ map }) => textOf(map, 'name'));
+  const place = find(newPodSpec, 'volumes')?.key ?? newPodSpec;
+  return itemsOf(oldPodSpec, 'volumes').flatMap(({ map }) => {
     const name = textOf(map, 'name');
-    if (name === undefined || names.includes(name)) return [];
-    return [risk('k8s/storage-claims-removed', at, messages.removed, { name })];
+    if (name === undefined || newNames.includes(name)) return [];
+    return [manifestRisk('k8s/storage-claims-removed', place, messages.removed, { name })];
   });
 }
 
-function movedData(root: MapNode, now: MapNode, was: MapNode): Finding[] {
-  const [volume, before] = [dataVolume(now), dataVolume(was)];
-  if (volume === undefined || before === undefined) return [];
-  const isSame = textOf(volume, 'name') === textOf(before, 'name');
-  const places = [volume, before].map((map) => {
+/** Reports a change of the path at which the data volume is mounted. */
+function movedData(root: MapNode, newPodSpec: MapNode, oldPodSpec: MapNode): Finding[] {
+  const [volume, oldVolume] = [dataVolume(newPodSpec), dataVolume(oldPodSpec)];
+  if (volume === undefined || oldVolume === undefined) return [];
+  const hasSameName = textOf(volume, 'name') === textOf(oldVolume, 'name');
+  const mountPaths = [volume, oldVolume].map((map) => {
     const mount = itemsOf(map, 'mounts').findLast((item) => textOf(item.map, 'type') === 'data')?.map;
     return `${textOf(mount, 'mountPath') ?? ''}:${textOf(mount, 'subPath') ?? ''}`;
   });
-  // A renamed volume is reported as removed.
-  if (!isSame || places[0] === places[1]) return [];
-  const at = find(volume, 'mounts')?.key ?? volume;
+  // A renamed volume is skipped here, because `removedVolumes` reports it.
+  if (!hasSameName || mountPaths[0] === mountPaths[1]) return [];
+  const place = find(volume, 'mounts')?.key ?? volume;
   const kind = textOf(root, 'kind') ?? '';
   const name = textOf(mapAt(root, 'metadata'), 'name') ?? '';
-  return [risk('k8s/data-subdir-changed', at, messages.moved, { kind, name })];
+  return [manifestRisk('k8s/data-subdir-changed', place, messages.moved, { kind, name })];
 }
 
+/** Reports a changed scheduling policy of a group that has Pods, because those Pods do not move. */
 function changedPolicy(root: MapNode, old: MapNode): Finding[] {
-  const policies = (map: MapNode) => find(mapAt(map, 'spec'), 'schedulePolicies');
-  const pair = policies(root);
-  const count = textAt(mapAt(old, 'spec'), 'replicas');
-  if (pair === undefined || count === '0') return [];
-  const [now, was] = [pair, policies(old)].map((each) => effectiveJson(each?.value, undefined) ?? null);
-  if (sameJson(now, was)) return [];
-  return [risk('k8s/policy-moves-nothing', pair.key, messages.policy, {}, 'information')];
+  const policiesPairOf = (map: MapNode) => find(mapAt(map, 'spec'), 'schedulePolicies');
+  const pair = policiesPairOf(root);
+  const oldReplicas = textAt(mapAt(old, 'spec'), 'replicas');
+  if (pair === undefined || oldReplicas === '0') return [];
+  const [newPolicies, oldPolicies] = [pair, policiesPairOf(old)].map(
+    (each) => effectiveJson(each?.value, undefined) ?? null,
+  );
+  if (sameJson(newPolicies, oldPolicies)) return [];
+  return [manifestRisk('k8s/policy-moves-nothing', pair.key, messages.policy, {}, 'information')];
 }

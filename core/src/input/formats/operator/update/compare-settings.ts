@@ -11,7 +11,7 @@ import { booleanOf } from '../../../../base/text/tree/scalar';
 import { asMap, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { configValues } from '../config/config';
-import { risk } from '../problem';
+import { manifestRisk } from '../problem';
 import { claimsRequestedStorage, quantityAt } from '../resources';
 import { type Component, componentOf, textOf, valuePlace } from '../validate/component';
 import { replicasOf } from './compare';
@@ -20,10 +20,10 @@ const messages = {
   notLoaded: tr(
     'The configuration of {name} changes, but configUpdateStrategy is {strategy}: running Pods keep the old one until you restart them. Set RollingUpdate, or restart them.',
   ),
-  atStart: tr(
+  addressField: tr(
     '“{key}” is part of the addresses by which PD and the stores know each other: after the first start a change cuts them off from each other. Keep it.',
   ),
-  together: tr(
+  resizeWithScaling: tr(
     'The volumes of {name} grow and its Pods change in number in one step. TiDB Operator does one at a time, and a Pod that is made in between may get the old size. Do them one after the other.',
   ),
   tiflash: tr(
@@ -34,82 +34,104 @@ const messages = {
   ),
 };
 
+/** Returns the findings for the update from `old` to `root`. Components that had no Pods are skipped. */
 export function compareSettings(root: MapNode, old: MapNode): Finding[] {
   const spec = mapAt(root, 'spec');
-  const before = mapAt(old, 'spec');
-  if (spec === undefined || before === undefined) return [];
+  const oldSpec = mapAt(old, 'spec');
+  if (spec === undefined || oldSpec === undefined) return [];
   return [
-    ...fixedAtStart(spec, before),
+    ...checkAddressFields(spec, oldSpec),
     ...components.flatMap(({ key }) => {
-      const [now, was] = [componentOf(spec, key), componentOf(before, key)];
-      if (now === undefined || was === undefined || replicasOf(was.map) === 0) return [];
+      const [newComponent, oldComponent] = [componentOf(spec, key), componentOf(oldSpec, key)];
+      if (newComponent === undefined || oldComponent === undefined || replicasOf(oldComponent.map) === 0)
+        return [];
       return [
-        ...notLoaded(spec, now, was),
-        ...(claimsRequestedStorage(key) ? together(now, was) : []),
-        ...(key === 'tiflash' ? fewerTiFlash(now, was) : []),
-        ...storageClass(spec, before, now, was),
+        ...checkConfigIsLoaded(spec, newComponent, oldComponent),
+        ...(claimsRequestedStorage(key) ? checkResizeWithScaling(newComponent, oldComponent) : []),
+        ...(key === 'tiflash' ? checkTiFlashScaleIn(newComponent, oldComponent) : []),
+        ...checkStorageClass(spec, oldSpec, newComponent, oldComponent),
       ];
     }),
   ];
 }
 
-function fixedAtStart(spec: MapNode, before: MapNode): Finding[] {
+/** Reports changes of the fields that are part of the Pods' addresses. */
+function checkAddressFields(spec: MapNode, oldSpec: MapNode): Finding[] {
   return ['clusterDomain', 'acrossK8s'].flatMap((key) => {
     const pair = find(spec, key);
-    const off = (text: string | undefined) =>
+    // A missing field and `false` mean the same, so both become ''.
+    const normalize = (text: string | undefined) =>
       text === undefined || booleanOf(text, 'kubernetes') === false ? '' : text;
-    if (pair === undefined || off(textOf(spec, key)) === off(textOf(before, key))) return [];
-    return [risk('k8s/fixed-at-start', valuePlace(pair), messages.atStart, { key })];
+    if (pair === undefined || normalize(textOf(spec, key)) === normalize(textOf(oldSpec, key))) return [];
+    return [manifestRisk('k8s/fixed-at-start', valuePlace(pair), messages.addressField, { key })];
   });
 }
 
-/** Matches the settings that PD stores itself and does not read again from its file. The webhook's check reports them. */
-const inPd = /^(?:schedule|replication)\./;
+/**
+ * Matches the settings that PD stores itself and does not read again from its file. They are ignored here, because
+ * `webhook.ts` reports their changes.
+ */
+const storedByPd = /^(?:schedule|replication)\./;
 
 /**
- * Reports a configuration change that running Pods do not load. The default strategy is InPlace
- * (pkg/apis/pingcap/v1alpha1/component_spec.go, ConfigUpdateStrategy).
+ * Reports a configuration change that running Pods do not load, because only the strategy RollingUpdate restarts
+ * them. The default is InPlace (pkg/apis/pingcap/v1alpha1/component_spec.go, ConfigUpdateStrategy).
  */
-function notLoaded(spec: MapNode, now: Component, was: Component): Finding[] {
+function checkConfigIsLoaded(spec: MapNode, newComponent: Component, oldComponent: Component): Finding[] {
   const strategy =
-    textOf(now.map, 'configUpdateStrategy') ?? textOf(spec, 'configUpdateStrategy') ?? 'InPlace';
-  const pair = find(now.map, 'config');
+    textOf(newComponent.map, 'configUpdateStrategy') ?? textOf(spec, 'configUpdateStrategy') ?? 'InPlace';
+  const pair = find(newComponent.map, 'config');
   if (strategy === 'RollingUpdate' || pair === undefined) return [];
-  const values = ({ map }: Component) => {
+  const settingsOf = ({ map }: Component) => {
     const config = find(map, 'config')?.value;
-    const both = asMap(config);
-    const parts =
-      now.name === 'tiflash' ? ['config', 'proxy'].map((key) => find(both, key)?.value) : [config];
-    return parts.map((part) =>
-      Object.fromEntries([...configValues(part)].filter(([path]) => !inPd.test(path))),
+    const tiflashConfigs = asMap(config);
+    const configs =
+      newComponent.name === 'tiflash'
+        ? ['config', 'proxy'].map((key) => find(tiflashConfigs, key)?.value)
+        : [config];
+    return configs.map((part) =>
+      Object.fromEntries([...configValues(part)].filter(([path]) => !storedByPd.test(path))),
     );
   };
-  if (sameJson(values(now), values(was))) return [];
-  const args = { name: now.name, strategy };
-  return [risk('k8s/config-not-loaded', pair.key, messages.notLoaded, args)];
+  if (sameJson(settingsOf(newComponent), settingsOf(oldComponent))) return [];
+  const args = { name: newComponent.name, strategy };
+  return [manifestRisk('k8s/config-not-loaded', pair.key, messages.notLoaded, args)];
 }
 
-function together(now: Component, was: Component): Finding[] {
-  const [size, sizeBefore] = [now, was].map(({ map }) => quantityAt(mapAt(map, 'requests'), 'storage'));
+/** Reports an update that both grows the volumes and changes the number of Pods. */
+function checkResizeWithScaling(newComponent: Component, oldComponent: Component): Finding[] {
+  const [size, sizeBefore] = [newComponent, oldComponent].map(({ map }) =>
+    quantityAt(mapAt(map, 'requests'), 'storage'),
+  );
   if (size?.at === undefined || sizeBefore === undefined) return [];
-  const count = replicasOf(now.map);
-  if (size.value <= sizeBefore.value || count === undefined || count === replicasOf(was.map)) return [];
-  return [risk('k8s/resize-and-scale', size.at, messages.together, { name: now.name })];
+  const count = replicasOf(newComponent.map);
+  if (size.value <= sizeBefore.value || count === undefined || count === replicasOf(oldComponent.map))
+    return [];
+  return [
+    manifestRisk('k8s/resize-and-scale', size.at, messages.resizeWithScaling, { name: newComponent.name }),
+  ];
 }
 
-function fewerTiFlash(now: Component, was: Component): Finding[] {
-  const at = scalarAt(now.map, 'replicas');
-  const [count, before] = [replicasOf(now.map), replicasOf(was.map)];
-  if (at === undefined || count === undefined || before === undefined || count >= before) return [];
-  return [risk('k8s/tiflash-scale-in', at, messages.tiflash, { count }, 'information')];
+function checkTiFlashScaleIn(newComponent: Component, oldComponent: Component): Finding[] {
+  const replicasScalar = scalarAt(newComponent.map, 'replicas');
+  const [count, oldCount] = [replicasOf(newComponent.map), replicasOf(oldComponent.map)];
+  if (replicasScalar === undefined || count === undefined || oldCount === undefined || count >= oldCount)
+    return [];
+  return [manifestRisk('k8s/tiflash-scale-in', replicasScalar, messages.tiflash, { count }, 'information')];
 }
 
-function storageClass(spec: MapNode, before: MapNode, now: Component, was: Component): Finding[] {
+function checkStorageClass(
+  spec: MapNode,
+  oldSpec: MapNode,
+  newComponent: Component,
+  oldComponent: Component,
+): Finding[] {
   const key = 'storageClassName';
-  const pair = find(now.map, key) ?? find(spec, key);
-  const text = textOf(now.map, key) ?? textOf(spec, key);
-  const old = textOf(was.map, key) ?? textOf(before, key);
-  if (pair === undefined || text === undefined || old === undefined || text === old) return [];
-  const args = { text, before: old };
-  return [risk('k8s/storage-class-changed', valuePlace(pair), messages.storageClass, args)];
+  const pair = find(newComponent.map, key) ?? find(spec, key);
+  const newClass = textOf(newComponent.map, key) ?? textOf(spec, key);
+  const oldClass = textOf(oldComponent.map, key) ?? textOf(oldSpec, key);
+  if (pair === undefined || newClass === undefined || oldClass === undefined || newClass === oldClass)
+    return [];
+  const args = { text: newClass, before: oldClass };
+  return [manifestRisk('k8s/storage-class-changed', valuePlace(pair), messages.storageClass, args)];
 }

@@ -1,4 +1,7 @@
-/** Reports downgrades, side effects of upgrades, and larger requests of Pods that have local volumes. */
+/**
+ * Reports risks in the update of a TiDB Operator manifest: downgrades, side effects of upgrades, and larger requests
+ * of Pods that have local volumes.
+ */
 
 import { atLeast, parseVersion, type Version } from '../../../../base/facts/versions';
 import type { Finding } from '../../../../base/findings/finding';
@@ -11,7 +14,7 @@ import { components } from '../../../schemas/operator/tidb-cluster';
 import { findPath } from '../../keys';
 import { configTree } from '../config/config';
 import { podSpec } from '../group';
-import { risk } from '../problem';
+import { manifestRisk } from '../problem';
 import { componentContainer, dataVolume, groupContainer, isLocalClass, quantityOf } from '../resources';
 import { componentOf, textOf } from '../validate/component';
 
@@ -30,27 +33,31 @@ const messages = {
   ),
 };
 
-/** The fields of a TidbCluster's component or of a group that this file compares. */
+/** The compared fields of a TidbCluster's component, or of a group of TiDB Operator v2 such as a TiKVGroup. */
 interface Part {
   readonly name: string;
   /** The component's key in a TidbCluster, such as `tikv`. */
   readonly component: string;
   readonly version: ScalarNode | undefined;
+  /** The YAML map that describes the Pods. */
   readonly pods: MapNode;
   readonly storageClass: string | undefined;
   readonly container: Container;
 }
 
-/** Returns the findings for two states of one object, which is a TidbCluster or a group. */
+/** Returns the findings for the update of a TidbCluster or a group from `old` to `root`. */
 export function compareVersions(root: MapNode, old: MapNode): Finding[] {
-  const before = new Map(partsOf(old).map((part) => [part.name, part]));
-  const pairs = partsOf(root).flatMap((now) => {
-    const was = before.get(now.name);
-    return was === undefined ? [] : [[now, was] as const];
+  const oldPartByName = new Map(partsOf(old).map((part) => [part.name, part]));
+  const updates = partsOf(root).flatMap((newPart) => {
+    const oldPart = oldPartByName.get(newPart.name);
+    return oldPart === undefined ? [] : [[newPart, oldPart] as const];
   });
   return [
-    ...stepsOf(pairs).flatMap(([now, was]) => downgrade(now, was)),
-    ...pairs.flatMap(([now, was]) => [...regionSize(now, was), ...moreOnLocal(now, was)]),
+    ...updatesPerVersionField(updates).flatMap(([newPart, oldPart]) => checkDowngrade(newPart, oldPart)),
+    ...updates.flatMap(([newPart, oldPart]) => [
+      ...checkRegionSizeDefault(newPart, oldPart),
+      ...checkRequestsOnLocalVolumes(newPart, oldPart),
+    ]),
   ];
 }
 
@@ -88,62 +95,90 @@ function groupPart(root: MapNode, pods: MapNode): Part {
   };
 }
 
-type Step = readonly [now: Part, was: Part];
+type PartUpdate = readonly [newPart: Part, oldPart: Part];
 
 /**
- * The components that are checked for downgrades, with the most critical data last. The others have independent
- * versions.
+ * The components that are checked for downgrades, with the most critical data last. All other components have version
+ * numbers of their own.
  */
-const holders = ['tidb', 'pd', 'tiflash', 'tikv'];
-const stores = ['tikv', 'tiflash'];
+const downgradeCheckedComponents = ['tidb', 'pd', 'tiflash', 'tikv'];
+const storeComponents = ['tikv', 'tiflash'];
 
-/** Returns one step for each version scalar in the file, because components may share one. */
-function stepsOf(pairs: readonly Step[]): Step[] {
-  const held = pairs
-    .filter(([now]) => holders.includes(now.component))
-    .sort(([one], [other]) => holders.indexOf(one.component) - holders.indexOf(other.component));
-  return [...new Map(held.map((step) => [step[0].version, step])).values()];
+/**
+ * Returns the updates to check for downgrades. Several components may share one version field, and then only the
+ * component with the most critical data is kept.
+ */
+function updatesPerVersionField(updates: readonly PartUpdate[]): PartUpdate[] {
+  const checkedUpdates = updates
+    .filter(([newPart]) => downgradeCheckedComponents.includes(newPart.component))
+    .sort(
+      ([one], [other]) =>
+        downgradeCheckedComponents.indexOf(one.component) -
+        downgradeCheckedComponents.indexOf(other.component),
+    );
+  // The map keeps the last update for each version field, which after the sort is the most critical.
+  return [...new Map(checkedUpdates.map((update) => [update[0].version, update])).values()];
 }
 
-function downgrade({ component, version: now }: Part, { version: was }: Part): Finding[] {
-  const [to, from] = [numbersOf(now), numbersOf(was)];
-  if (now === undefined || was === undefined || to === undefined || from === undefined) return [];
-  if (atLeast(now.text, was.text)) return [];
+/** Reports a downgrade. It is an error if a store goes back by more than a patch release, and otherwise a warning. */
+function checkDowngrade({ component, version: newVersion }: Part, { version: oldVersion }: Part): Finding[] {
+  const [to, from] = [parsedVersionOf(newVersion), parsedVersionOf(oldVersion)];
+  if (newVersion === undefined || oldVersion === undefined || to === undefined || from === undefined)
+    return [];
+  if (atLeast(newVersion.text, oldVersion.text)) return [];
   const isPatch = to.major === from.major && to.minor === from.minor;
-  const args = { text: now.text, before: was.text };
-  if (isPatch || !stores.includes(component)) return [risk('k8s/downgrade', now, messages.unsupported, args)];
-  return [risk('k8s/downgrade', now, messages.downgrade, args, 'error')];
+  const args = { text: newVersion.text, before: oldVersion.text };
+  if (isPatch || !storeComponents.includes(component))
+    return [manifestRisk('k8s/downgrade', newVersion, messages.unsupported, args)];
+  return [manifestRisk('k8s/downgrade', newVersion, messages.downgrade, args, 'error')];
 }
 
 /** Parses a version. Returns undefined for a template or a tag such as `latest`. */
-function numbersOf(version: ScalarNode | undefined): Version | undefined {
+function parsedVersionOf(version: ScalarNode | undefined): Version | undefined {
   return version === undefined || version.template ? undefined : parseVersion(version.text);
 }
 
-function regionSize({ component, version: now, pods }: Part, { version: was }: Part): Finding[] {
-  if (component !== 'tikv' || now === undefined || was === undefined) return [];
-  if (numbersOf(now) === undefined || numbersOf(was) === undefined) return [];
-  if (!atLeast(now.text, 'v8.4.0') || atLeast(was.text, 'v8.4.0')) return [];
+/** Reports an upgrade of TiKV across v8.4.0, which raises the default Region size, unless the size is set. */
+function checkRegionSizeDefault(
+  { component, version: newVersion, pods }: Part,
+  { version: oldVersion }: Part,
+): Finding[] {
+  if (component !== 'tikv' || newVersion === undefined || oldVersion === undefined) return [];
+  if (parsedVersionOf(newVersion) === undefined || parsedVersionOf(oldVersion) === undefined) return [];
+  if (!atLeast(newVersion.text, 'v8.4.0') || atLeast(oldVersion.text, 'v8.4.0')) return [];
   const config = configTree(find(pods, 'config')?.value);
   if (findPath(config, 'coprocessor.region-split-size') !== undefined) return [];
-  const args = { text: now.text, before: was.text };
-  return [risk('k8s/region-size-grows', now, messages.regionSize, args, 'information')];
+  const args = { text: newVersion.text, before: oldVersion.text };
+  return [manifestRisk('k8s/region-size-grows', newVersion, messages.regionSize, args, 'information')];
 }
 
-function moreOnLocal(now: Part, was: Part): Finding[] {
-  const { storageClass, name } = now;
+/** Reports a larger CPU or memory request of Pods that local volumes tie to their Kubernetes Nodes. */
+function checkRequestsOnLocalVolumes(newPart: Part, oldPart: Part): Finding[] {
+  const { storageClass, name } = newPart;
   if (storageClass === undefined || !isLocalClass(storageClass)) return [];
-  for (const what of ['cpu', 'memory'] as const) {
+  for (const resource of ['cpu', 'memory'] as const) {
     // Kubernetes uses the limit as the request if there is no request.
-    const [wanted, before] = [now, was].map(({ container: { requests, limits } }) =>
-      quantityOf(requests[what] ?? limits[what]),
+    const [newRequest, oldRequest] = [newPart, oldPart].map(({ container: { requests, limits } }) =>
+      quantityOf(requests[resource] ?? limits[resource]),
     );
-    const [at, old] = [wanted?.at, before?.at];
-    if (wanted === undefined || at === undefined || before === undefined || old === undefined) continue;
-    if (wanted.value <= before.value) continue;
+    const [newPlace, oldPlace] = [newRequest?.at, oldRequest?.at];
+    if (
+      newRequest === undefined ||
+      newPlace === undefined ||
+      oldRequest === undefined ||
+      oldPlace === undefined
+    )
+      continue;
+    if (newRequest.value <= oldRequest.value) continue;
 
-    const args = { name, what, class: storageClass, text: sourceOf(at), before: sourceOf(old) };
-    return [risk('k8s/local-asks-more', at, messages.local, args, 'information')];
+    const args = {
+      name,
+      what: resource,
+      class: storageClass,
+      text: sourceOf(newPlace),
+      before: sourceOf(oldPlace),
+    };
+    return [manifestRisk('k8s/local-asks-more', newPlace, messages.local, args, 'information')];
   }
   return [];
 }

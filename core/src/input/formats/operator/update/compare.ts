@@ -20,7 +20,7 @@ import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { decodeReplicas } from '../decode';
 import { effectiveJson } from '../json';
-import { risk } from '../problem';
+import { manifestRisk } from '../problem';
 import { claimsRequestedStorage } from '../resources';
 import { componentOf, itemsOf, textOf } from '../validate/component';
 
@@ -51,95 +51,124 @@ const messages = {
 /** Returns the findings for the update from `old` to `root`. Both must be TidbClusters. */
 export function compareTidbClusters(root: MapNode, old: MapNode): Finding[] {
   const spec = mapAt(root, 'spec');
-  const before = mapAt(old, 'spec');
-  if (spec === undefined || before === undefined) return [];
+  const oldSpec = mapAt(old, 'spec');
+  if (spec === undefined || oldSpec === undefined) return [];
   return [
-    ...removedComponents(spec, before),
+    ...removedComponents(spec, oldSpec),
     ...components.flatMap(({ key }) => {
-      const [now, was] = [componentOf(spec, key), componentOf(before, key)];
-      if (now === undefined || was === undefined) return [];
+      const [newComponent, oldComponent] = [componentOf(spec, key), componentOf(oldSpec, key)];
+      if (newComponent === undefined || oldComponent === undefined) return [];
       return [
-        ...subDirectory(key, now.map, was.map, now.head),
-        ...(claimsRequestedStorage(key) ? shrunkRequest(now.map, was.map) : []),
-        // A component without Pods is recreated with the new volumes, so their list may change.
-        ...(replicasOf(was.map) === 0 ? [] : volumeLists(key, now.map, was.map)),
+        ...checkDataSubDir(key, newComponent.map, oldComponent.map, newComponent.head),
+        ...(claimsRequestedStorage(key) ? checkStorageRequest(newComponent.map, oldComponent.map) : []),
+        // Skip the list of volumes if the component had no Pods, because it is then recreated with the new volumes.
+        ...(replicasOf(oldComponent.map) === 0
+          ? []
+          : checkVolumeList(key, newComponent.map, oldComponent.map)),
       ];
     }),
   ];
 }
 
-function removedComponents(spec: MapNode, before: MapNode): Finding[] {
+function removedComponents(spec: MapNode, oldSpec: MapNode): Finding[] {
   return components.flatMap(({ key }) => {
-    const was = componentOf(before, key);
-    if (was === undefined || find(spec, key) !== undefined || replicasOf(was.map) === 0) return [];
-    if (key === 'tiflash') return [risk('k8s/tiflash-removed-early', was.head, messages.tiflash)];
-    return [risk('k8s/component-removed', was.head, messages.component, { name: key })];
+    const oldComponent = componentOf(oldSpec, key);
+    if (oldComponent === undefined || find(spec, key) !== undefined || replicasOf(oldComponent.map) === 0)
+      return [];
+    if (key === 'tiflash')
+      return [manifestRisk('k8s/tiflash-removed-early', oldComponent.head, messages.tiflash)];
+    return [manifestRisk('k8s/component-removed', oldComponent.head, messages.component, { name: key })];
   });
 }
 
-function subDirectory(name: string, now: MapNode, was: MapNode, head: Place): Finding[] {
+/** Reports a changed `dataSubDir`. `componentPlace` is the place of the finding if no field can be underlined. */
+function checkDataSubDir(
+  name: string,
+  newComponent: MapNode,
+  oldComponent: MapNode,
+  componentPlace: Place,
+): Finding[] {
   if (name !== 'tikv' && name !== 'pd') return [];
-  if ((textOf(now, 'dataSubDir') ?? '') === (textOf(was, 'dataSubDir') ?? '')) return [];
-  const at = scalarAt(now, 'dataSubDir') ?? scalarAt(now, 'replicas') ?? head;
-  return [risk('k8s/data-subdir-changed', at, messages.subDirectory, { name })];
+  if ((textOf(newComponent, 'dataSubDir') ?? '') === (textOf(oldComponent, 'dataSubDir') ?? '')) return [];
+  const place = scalarAt(newComponent, 'dataSubDir') ?? scalarAt(newComponent, 'replicas') ?? componentPlace;
+  return [manifestRisk('k8s/data-subdir-changed', place, messages.subDirectory, { name })];
 }
 
-function shrunkRequest(now: MapNode, was: MapNode): Finding[] {
+function checkStorageRequest(newComponent: MapNode, oldComponent: MapNode): Finding[] {
   const storage = (map: MapNode) => find(mapAt(map, 'requests'), 'storage')?.value;
-  return shrunk(storage(now), storage(was));
+  return checkShrinking(storage(newComponent), storage(oldComponent));
 }
 
-function shrunk(now: YamlNode | undefined, was: YamlNode | undefined): Finding[] {
-  const [scalar, before] = [asScalar(now), asScalar(was)];
-  if (scalar === undefined || before === undefined) return [];
-  const [bytes, bytesBefore] = [scalar, before].map(({ text }) => parseKubernetesQuantity(text));
-  if (bytes === undefined || bytesBefore === undefined || bytes >= bytesBefore) return [];
-  const args = { text: scalar.text, before: before.text };
-  return [risk('k8s/storage-shrunk', scalar, messages.shrunk, args)];
+function checkShrinking(newSize: YamlNode | undefined, oldSize: YamlNode | undefined): Finding[] {
+  const [scalar, oldScalar] = [asScalar(newSize), asScalar(oldSize)];
+  if (scalar === undefined || oldScalar === undefined) return [];
+  const [bytes, oldBytes] = [scalar, oldScalar].map(({ text }) => parseKubernetesQuantity(text));
+  if (bytes === undefined || oldBytes === undefined || bytes >= oldBytes) return [];
+  const args = { text: scalar.text, before: oldScalar.text };
+  return [manifestRisk('k8s/storage-shrunk', scalar, messages.shrunk, args)];
 }
 
-function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
-  const list = name === 'tiflash' ? 'storageClaims' : 'storageVolumes';
-  const pair = find(now, list);
+/**
+ * Reports volumes that are added, removed, reordered or shrunk. TiFlash's volumes are identified by their position in
+ * the list, and those of other components by their name.
+ */
+function checkVolumeList(name: string, newComponent: MapNode, oldComponent: MapNode): Finding[] {
+  const listKey = name === 'tiflash' ? 'storageClaims' : 'storageVolumes';
+  const pair = find(newComponent, listKey);
   const items = asSequence(pair?.value)?.items ?? [];
-  const before = itemsAt(was, list);
-  const tokens = items.map(firstToken);
-  const where = `spec.${name}.${list}`;
-  const count = Math.abs(items.length - before.length);
-  if (items.length > before.length) {
-    const first = tokens[before.length] ?? pair?.key ?? now;
-    return [risk('k8s/storage-claims-appended', first, messages.appended, { where, count })];
+  const oldItems = itemsAt(oldComponent, listKey);
+  const itemPlaces = items.map(firstToken);
+  const listPath = `spec.${name}.${listKey}`;
+  const count = Math.abs(items.length - oldItems.length);
+  if (items.length > oldItems.length) {
+    const firstAddedPlace = itemPlaces[oldItems.length] ?? pair?.key ?? newComponent;
+    return [
+      manifestRisk('k8s/storage-claims-appended', firstAddedPlace, messages.appended, {
+        where: listPath,
+        count,
+      }),
+    ];
   }
-  if (items.length < before.length) {
-    const place = tokens[0] ?? scalarAt(now, 'replicas') ?? now;
-    return [risk('k8s/storage-claims-removed', place, messages.removed, { where, count })];
+  if (items.length < oldItems.length) {
+    const place = itemPlaces[0] ?? scalarAt(newComponent, 'replicas') ?? newComponent;
+    return [manifestRisk('k8s/storage-claims-removed', place, messages.removed, { where: listPath, count })];
   }
-  const values = (nodes: readonly YamlNode[]) => nodes.map((node) => effectiveJson(node, undefined) ?? null);
-  const [list1, list2] = [values(items), values(before)];
-  const moved = list1.findIndex((item, index) => !sameJson(item, list2[index]));
-  const permuted = moved >= 0 && list1.map(canonical).sort().join() === list2.map(canonical).sort().join();
-  if (permuted && name === 'tiflash') {
-    const place = tokens[moved] ?? now;
-    return [risk('k8s/storage-claims-reordered', place, messages.reordered, { where })];
+  const toJsonValues = (nodes: readonly YamlNode[]) =>
+    nodes.map((node) => effectiveJson(node, undefined) ?? null);
+  const [newValues, oldValues] = [toJsonValues(items), toJsonValues(oldItems)];
+  const firstChangedIndex = newValues.findIndex((item, index) => !sameJson(item, oldValues[index]));
+  const isReordered =
+    firstChangedIndex >= 0 &&
+    newValues.map(canonical).sort().join() === oldValues.map(canonical).sort().join();
+  if (isReordered && name === 'tiflash') {
+    const place = itemPlaces[firstChangedIndex] ?? newComponent;
+    return [manifestRisk('k8s/storage-claims-reordered', place, messages.reordered, { where: listPath })];
   }
-  return permuted ? [] : shrunkItems(name, now, was, list);
+  return isReordered ? [] : checkVolumeSizes(name, newComponent, oldComponent, listKey);
 }
 
-function shrunkItems(name: string, now: MapNode, was: MapNode, list: string): Finding[] {
-  const size = (map: MapNode | undefined): YamlNode | undefined => {
+/** Reports each volume of a list that is smaller than before. */
+function checkVolumeSizes(
+  name: string,
+  newComponent: MapNode,
+  oldComponent: MapNode,
+  listKey: string,
+): Finding[] {
+  const sizeOf = (map: MapNode | undefined): YamlNode | undefined => {
     if (name !== 'tiflash') return find(map, 'storageSize')?.value;
     return find(mapAt(map, 'resources', 'requests'), 'storage')?.value;
   };
-  const before = itemsOf(was, list);
-  return itemsOf(now, list).flatMap(({ index, map }) => {
-    const same =
+  const oldItems = itemsOf(oldComponent, listKey);
+  return itemsOf(newComponent, listKey).flatMap(({ index, map }) => {
+    const oldItem =
       name === 'tiflash'
-        ? before.find((item) => item.index === index)
-        : before.find((item) => textOf(item.map, 'name') === textOf(map, 'name'));
-    return shrunk(size(map), size(same?.map));
+        ? oldItems.find((item) => item.index === index)
+        : oldItems.find((item) => textOf(item.map, 'name') === textOf(map, 'name'));
+    return checkShrinking(sizeOf(map), sizeOf(oldItem?.map));
   });
 }
 
+/** Returns a text that is equal for equal JSON values, whatever the order of their keys. */
 function canonical(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonical).join()}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);

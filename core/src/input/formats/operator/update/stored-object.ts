@@ -1,6 +1,6 @@
 /**
- * Normalizes manifests by removing what the API server and TiDB Operator add, so that a live object equals its source
- * file.
+ * Compares two states of a TiDB Operator object. It ignores what the Kubernetes API server, TiDB Operator and
+ * deployment tools add, so that a live object equals its source file.
  */
 
 import { asObject, type Json, type JsonObject, sameJson } from '../../../../base/text/json/value';
@@ -9,11 +9,14 @@ import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { type Schema, schemaOf, schemaRow } from '../../../schemas/operator/schema';
 import { effectiveJson, fieldSchema } from '../json';
 
-/** Matches the labels and annotations that tools set. */
-const ofTools =
+/** Matches the labels and annotations that tools such as kubectl, Helm, Argo CD and Flux set. */
+const toolOwnedKeys =
   /^(?:kubectl\.kubernetes\.io|meta\.helm\.sh|argocd\.argoproj\.io|\w+\.toolkit\.fluxcd\.io)\/|pingcap\.com\/restartedAt$/;
 
-/** Defaults that are in no schema here, by their path. Source: TiDB Operator v1.6, pkg/apis/pingcap/v1alpha1/defaulting. */
+/**
+ * The defaults that TiDB Operator fills in and that our schemas lack, by their path. Source: TiDB Operator v1.6,
+ * pkg/apis/pingcap/v1alpha1/defaulting.
+ */
 const operatorDefaults: readonly (readonly [RegExp, Json])[] = [
   [/^spec\.(?:enablePVReclaim|paused|tlsCluster\.enabled)$/, false],
   [/^spec\.pvReclaimPolicy$/, 'Retain'],
@@ -27,24 +30,29 @@ const operatorDefaults: readonly (readonly [RegExp, Json])[] = [
  */
 export function storedObject(root: MapNode): JsonObject {
   const { apiVersion = '', kind = '', metadata, spec } = asObject(effectiveJson(root, undefined)) ?? {};
-  const own = (value: Json | undefined, keys: RegExp, keep: boolean) =>
-    Object.fromEntries(Object.entries(asObject(value) ?? {}).filter(([key]) => keys.test(key) === keep));
-  const clean = (value: Json): Json => {
+  const filterKeys = (value: Json | undefined, isKept: (key: string) => boolean) =>
+    Object.fromEntries(Object.entries(asObject(value) ?? {}).filter(([key]) => isKept(key)));
+  const withoutToolKeys = (value: Json): Json => {
     const object = asObject(value);
     if (object === undefined) return value;
     return Object.fromEntries(
-      Object.entries(own(object, ofTools, false)).map(([key, inner]) => [key, clean(inner)]),
+      Object.entries(filterKeys(object, (key) => !toolOwnedKeys.test(key))).map(([key, inner]) => [
+        key,
+        withoutToolKeys(inner),
+      ]),
     );
   };
   return {
     apiVersion,
     kind,
-    metadata: clean(own(metadata, /^(?:name|namespace|labels|annotations)$/, true)),
-    spec: clean(own(spec, /^(?:bootstrapped|features)$/, false)),
+    metadata: withoutToolKeys(
+      filterKeys(metadata, (key) => /^(?:name|namespace|labels|annotations)$/.test(key)),
+    ),
+    spec: withoutToolKeys(filterKeys(spec, (key) => !/^(?:bootstrapped|features)$/.test(key))),
   };
 }
 
-/** A path in an object with its new value. Null removes the field, as in a merge patch. */
+/** A path in an object with its new value. Null removes the field, as in a JSON merge patch. */
 export type Leaf = readonly [path: readonly string[], value: Json];
 
 /**
@@ -53,50 +61,56 @@ export type Leaf = readonly [path: readonly string[], value: Json];
  */
 export function objectChanges(before: JsonObject, after: JsonObject): Leaf[] {
   const schema = schemaOf(`${after.apiVersion}`, `${after.kind}`);
-  // Compare labels and annotations key by key, because other tools add their own.
-  const metadata = ['labels', 'annotations'].flatMap((key) => {
-    const [old = {}, wanted = {}] = [before, after].map((one) => asObject(one.metadata)?.[key]);
-    return leaves(old, wanted, ['metadata', key], undefined);
+  // A missing map counts as empty, so that each key is a change of its own and the keys of other tools are left
+  // alone.
+  const metadataChanges = ['labels', 'annotations'].flatMap((key) => {
+    const [oldValues = {}, newValues = {}] = [before, after].map((one) => asObject(one.metadata)?.[key]);
+    return changedLeaves(oldValues, newValues, ['metadata', key], undefined);
   });
-  return [...metadata, ...leaves(before.spec, after.spec, ['spec'], fieldSchema(schema, 'spec'))];
+  return [
+    ...metadataChanges,
+    ...changedLeaves(before.spec, after.spec, ['spec'], fieldSchema(schema, 'spec')),
+  ];
 }
 
 /** Returns the differences between two values below a path, like `objectChanges`. */
-export function leaves(
+export function changedLeaves(
   before: Json | undefined,
   after: Json | undefined,
   path: readonly string[],
   schema: Schema | undefined,
 ): Leaf[] {
-  const [one, other] = [asObject(before), asObject(after)];
-  if (one !== undefined && other !== undefined)
-    return Object.keys({ ...one, ...other }).flatMap((key) =>
-      leaves(one[key], other[key], [...path, key], fieldSchema(schema, key)),
+  const [beforeObject, afterObject] = [asObject(before), asObject(after)];
+  if (beforeObject !== undefined && afterObject !== undefined)
+    return Object.keys({ ...beforeObject, ...afterObject }).flatMap((key) =>
+      changedLeaves(beforeObject[key], afterObject[key], [...path, key], fieldSchema(schema, key)),
     );
-  return sameJson(meaning(before, path, schema), meaning(after, path, schema)) ? [] : [[path, after ?? null]];
+  return sameJson(normalize(before, path, schema), normalize(after, path, schema))
+    ? []
+    : [[path, after ?? null]];
 }
 
 /** Returns a value without defaults and empty fields, and with quantities as numbers, so that `1024Gi` equals `1Ti`. */
-function meaning(
+function normalize(
   value: Json | undefined,
   path: readonly string[],
   schema: Schema | undefined,
 ): Json | undefined {
-  const place = path.join('.');
-  const usual = schema?.default ?? operatorDefaults.find(([pattern]) => pattern.test(place))?.[1];
-  if (value === undefined || value === null || sameJson(value, usual)) return undefined;
+  const dottedPath = path.join('.');
+  const defaultValue = schema?.default ?? operatorDefaults.find(([pattern]) => pattern.test(dottedPath))?.[1];
+  if (value === undefined || value === null || sameJson(value, defaultValue)) return undefined;
   if (Array.isArray(value)) {
-    const items = schema?.items === undefined ? undefined : schemaRow(schema.items);
-    return value.length === 0 ? undefined : value.map((item) => meaning(item, path, items) ?? {});
+    const itemSchema = schema?.items === undefined ? undefined : schemaRow(schema.items);
+    return value.length === 0 ? undefined : value.map((item) => normalize(item, path, itemSchema) ?? {});
   }
   const object = asObject(value);
   if (object === undefined)
-    return /\.(?:storage|storageSize|cpu|memory)$/.test(`.${place}`)
+    return /\.(?:storage|storageSize|cpu|memory)$/.test(`.${dottedPath}`)
       ? (parseKubernetesQuantity(`${value}`) ?? value)
       : value;
   const fields = Object.entries(object).flatMap(([key, inner]) => {
-    const kept = meaning(inner, [...path, key], fieldSchema(schema, key));
-    return kept === undefined ? [] : [[key, kept] as const];
+    const normalizedField = normalize(inner, [...path, key], fieldSchema(schema, key));
+    return normalizedField === undefined ? [] : [[key, normalizedField] as const];
   });
   return fields.length === 0 ? undefined : Object.fromEntries(fields);
 }

@@ -3,8 +3,12 @@
 import type { MapNode, Pair, Place } from '../../../../base/text/tree/node';
 import { asMap, asScalar, find, itemsAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
 
+/** One component of a TidbCluster, with its YAML map. It is not the `Component` that sizing counts. */
 export interface Component {
-  /** The component's key, such as `tikv`. A PD microservice has its own name here, as in TiDB Operator's paths. */
+  /**
+   * The component's key in `spec`, such as `tikv`. For a PD microservice in `spec.pdms`, it is the service's name,
+   * such as `tso`.
+   */
   readonly name: string;
   /** The path as TiDB Operator spells it, such as `spec.tikv` or `spec.tso`. */
   readonly path: string;
@@ -14,14 +18,14 @@ export interface Component {
 }
 
 /** The components that TiDB Operator validates. It does not validate TiProxy. */
-const validated = ['pd', 'tikv', 'tidb', 'tiflash', 'ticdc', 'pump'] as const;
+const validatedComponents = ['pd', 'tikv', 'tidb', 'tiflash', 'ticdc', 'pump'] as const;
 
 export function componentsOf(spec: MapNode): Component[] {
-  const services = itemsOf(spec, 'pdms').map(({ map, head }) => {
+  const pdServices = itemsOf(spec, 'pdms').map(({ map, head }) => {
     const name = textAt(map, 'name') ?? '';
     return { name, path: `spec.${name}`, map, head };
   });
-  return [...validated.flatMap((name) => componentOf(spec, name) ?? []), ...services];
+  return [...validatedComponents.flatMap((name) => componentOf(spec, name) ?? []), ...pdServices];
 }
 
 export function componentOf(spec: MapNode | undefined, name: string): Component | undefined {
@@ -32,23 +36,24 @@ export function componentOf(spec: MapNode | undefined, name: string): Component 
     : { name, path: `spec.${name}`, map, head: pair.key };
 }
 
-/** Returns the text of a field, or undefined if the field is missing or is a template. */
+/** Returns the text of a field, or undefined if the field is missing or has a template expression such as `{{ .size }}`. */
 export function textOf(map: MapNode | undefined, name: string): string | undefined {
   const scalar = scalarAt(map, name);
   return scalar?.template ? undefined : scalar?.text;
 }
 
+/** A map in a list, with its index and the place to underline for it (`head`). */
 export interface Item {
   readonly index: number;
   readonly map: MapNode;
   readonly head: Place;
 }
 
-/** Returns the items of a list that are maps. */
+/** Returns the items of the list in the field `name`. Items that are not maps are skipped. */
 export function itemsOf(map: MapNode | undefined, name: string): Item[] {
   return itemsAt(map, name).flatMap((item, index) => {
-    const found = asMap(item);
-    return found === undefined ? [] : [{ index, map: found, head: found.pairs[0]?.key ?? item }];
+    const itemMap = asMap(item);
+    return itemMap === undefined ? [] : [{ index, map: itemMap, head: itemMap.pairs[0]?.key ?? item }];
   });
 }
 

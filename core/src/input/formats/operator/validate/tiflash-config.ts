@@ -1,4 +1,7 @@
-/** Validates the few keys of TiFlash's configuration that TiDB Operator reads itself. */
+/**
+ * Validates the few keys of TiFlash's configuration that TiDB Operator reads itself. The paths in the findings are
+ * spelled as TiDB Operator prints them. Values with a template expression are skipped.
+ */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
@@ -9,22 +12,22 @@ import { resolveScalar } from '../../../../base/text/tree/scalar';
 import { find, mapAt, resolve } from '../../../../base/text/tree/walk';
 import { findPath } from '../../keys';
 import { configTree } from '../config/config';
-import { problem } from '../problem';
+import { manifestError } from '../problem';
 import type { Component } from './component';
 
-const logs = ['flash.flash_cluster.log', 'flash.proxy.log-file', 'logger.log', 'logger.errorlog'];
-const base = 'spec.tiflash.config.config';
+const logKeys = ['flash.flash_cluster.log', 'flash.proxy.log-file', 'logger.log', 'logger.errorlog'];
+const configPath = 'spec.tiflash.config.config';
 
-const noFloat = tr(
+const notNumberMessage = tr(
   '“{key}” must be a number, and this is “{text}”, so TiDB Operator stops working on the cluster. Write it without quotes.',
 );
-const range = tr(
+const outOfRangeMessage = tr(
   '“{key}” must be between 0 and 1, and this is {text}, so TiDB Operator stops working on the cluster.',
 );
-const noText = tr(
+const notTextMessage = tr(
   '“{key}” must be text, and this is “{text}”, so TiDB Operator stops working on the cluster. Put it in quotes.',
 );
-const noFolder = tr(
+const missingFolderMessage = tr(
   '“{key}” needs a folder above the file, since TiDB Operator mounts it: {text} has none. Write /data0/logs/….',
 );
 
@@ -33,35 +36,55 @@ export function checkTiFlashConfig({ map }: Component): Finding[] {
   const key = 'flash.overlap_threshold';
   const threshold = resolve(findPath(config, key)?.value);
   const findings = threshold === undefined ? [] : checkThreshold(threshold, key);
-  for (const log of logs) {
-    const file = resolve(findPath(config, log)?.value);
-    if (file !== undefined) findings.push(...checkLog(file, log));
+  for (const logKey of logKeys) {
+    const file = resolve(findPath(config, logKey)?.value);
+    if (file !== undefined) findings.push(...checkLog(file, logKey));
   }
   return findings;
 }
 
-// For a wrong type, TiDB Operator's path has no dot before a log key. For this key it has the dot.
-function checkThreshold(node: Found, key: string): Finding[] {
+/** Reports a threshold that is not a number from 0 to 1. */
+function checkThreshold(node: ResolvedNode, key: string): Finding[] {
   if (node.kind === 'scalar' && node.template) return [];
   const value = toJson(node, 'yaml12');
   if (typeof value === 'number' && value >= 0 && value <= 1) return [];
-  const template = typeof value === 'number' ? range : noFloat;
-  return [problem('operator/tiflash-config', node, template, { key, text: textOf(node) }, `${base}.${key}`)];
+  const template = typeof value === 'number' ? outOfRangeMessage : notNumberMessage;
+  return [
+    manifestError(
+      'operator/tiflash-config',
+      node,
+      template,
+      { key, text: textOf(node) },
+      `${configPath}.${key}`,
+    ),
+  ];
 }
 
-function checkLog(scalar: Found, key: string): Finding[] {
-  const text = textOf(scalar);
-  if (scalar.kind === 'scalar' && scalar.template) return [];
-  if (scalar.kind !== 'scalar' || resolveScalar(scalar, 'yaml12').type !== 'string') {
-    return [problem('operator/tiflash-config', scalar, noText, { key, text }, `${base}${key}`)];
+/** Reports a log path that is not text, or that lacks a folder. The shortest valid form is `/data0/x.log`. */
+function checkLog(node: ResolvedNode, key: string): Finding[] {
+  const text = textOf(node);
+  if (node.kind === 'scalar' && node.template) return [];
+  if (node.kind !== 'scalar' || resolveScalar(node, 'yaml12').type !== 'string') {
+    // For this error, TiDB Operator prints the path without a dot before the key.
+    return [
+      manifestError('operator/tiflash-config', node, notTextMessage, { key, text }, `${configPath}${key}`),
+    ];
   }
   if (text.split('/').length >= 3) return [];
-  return [problem('operator/tiflash-config', scalar, noFolder, { key, text }, `${base}.${key}`)];
+  return [
+    manifestError(
+      'operator/tiflash-config',
+      node,
+      missingFolderMessage,
+      { key, text },
+      `${configPath}.${key}`,
+    ),
+  ];
 }
 
-type Found = Exclude<YamlNode, { kind: 'alias' }>;
+type ResolvedNode = Exclude<YamlNode, { kind: 'alias' }>;
 
 /** Returns the value as it is written. */
-function textOf(node: Found): string {
+function textOf(node: ResolvedNode): string {
   return node.kind === 'scalar' ? node.text : sourceOf(node);
 }

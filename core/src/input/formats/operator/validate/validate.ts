@@ -1,7 +1,7 @@
 /**
  * Models the validation of TiDB Operator v1 (pkg/apis/pingcap/v1alpha1/validation/validation.go,
  * ValidateTidbCluster). On a failure, TiDB Operator writes the event FailedValidation and leaves the cluster
- * unchanged. The paths in the findings use its spelling.
+ * unchanged. The findings spell the paths of fields as TiDB Operator does.
  */
 
 import type { Finding } from '../../../../base/findings/finding';
@@ -12,7 +12,7 @@ import type { MapNode } from '../../../../base/text/tree/node';
 import { sourceOf } from '../../../../base/text/tree/place';
 import { asScalar, entries, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
-import { problem } from '../problem';
+import { manifestError } from '../problem';
 import { type Component, componentOf, componentsOf, valuePlace } from './component';
 import { checkContainers } from './containers';
 import { checkClusterSettings, checkComponentSettings } from './settings';
@@ -22,7 +22,7 @@ import { checkTiFlashConfig } from './tiflash-config';
 export function validateTidbCluster(root: MapNode): Finding[] {
   const spec = mapAt(root, 'spec');
   if (spec === undefined) return checkAnnotations(root);
-  const components = componentsOf(spec).flatMap((component) => [
+  const componentFindings = componentsOf(spec).flatMap((component) => [
     ...checkContainers(component),
     ...checkStorage(component),
     ...checkRequests(component),
@@ -30,23 +30,32 @@ export function validateTidbCluster(root: MapNode): Finding[] {
     ...(component.name === 'tiflash' ? checkTiFlashConfig(component) : []),
   ]);
   const discovery = componentOf(spec, 'discovery');
-  const containers = discovery === undefined ? [] : checkContainers(discovery);
-  return [...checkAnnotations(root), ...components, ...containers, ...checkClusterSettings(spec)];
+  // Of TiDB Operator's discovery service, only the containers are validated.
+  const discoveryFindings = discovery === undefined ? [] : checkContainers(discovery);
+  return [
+    ...checkAnnotations(root),
+    ...componentFindings,
+    ...discoveryFindings,
+    ...checkClusterSettings(spec),
+  ];
 }
 
-const slots = /^(?:pd|tidb|tikv|tiflash|tiproxy|ticdc)\.tidb\.pingcap\.com\/delete-slots$/;
-/** Matches a qualified name of Kubernetes: an optional DNS prefix, then at most 63 characters. */
-const qualified =
+const deleteSlotsKey = /^(?:pd|tidb|tikv|tiflash|tiproxy|ticdc)\.tidb\.pingcap\.com\/delete-slots$/;
+/**
+ * Matches the key of an annotation: an optional DNS prefix, then at most 63 characters. Kubernetes calls it a
+ * qualified name.
+ */
+const qualifiedName =
   /^(?:[a-zA-Z0-9](?:[-a-zA-Z0-9]*[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[-a-zA-Z0-9]*[a-zA-Z0-9])?)*\/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
-const deleteSlots = tr(
+const badDeleteSlotsMessage = tr(
   'The slots to delete are “{text}”, which is not a JSON list of ordinals, so TiDB Operator stops working on the cluster. Write them as "[1, 2]".',
 );
-const badKey = tr(
+const badKeyMessage = tr(
   '“{text}” is not a name that Kubernetes accepts for an annotation. Use letters, digits, “-”, “_” and “.”.',
 );
 
-/** Validates the names of annotations, and the `delete-slots` annotations, which list a StatefulSet's skipped ordinals. */
+/** Validates the keys of annotations, and the values of the `delete-slots` annotations, which list Pod ordinals to skip. */
 function checkAnnotations(root: MapNode): Finding[] {
   const annotations = mapAt(root, 'metadata', 'annotations');
 
@@ -54,18 +63,20 @@ function checkAnnotations(root: MapNode): Finding[] {
     const key = pair.key.text;
     const path = `metadata.annotations.${key}`;
     if (pair.key.template) return [];
-    if (!qualified.test(key)) {
-      return [problem('operator/annotation', pair.key, badKey, { text: key }, 'metadata.annotations')];
+    if (!qualifiedName.test(key)) {
+      return [
+        manifestError('operator/annotation', pair.key, badKeyMessage, { text: key }, 'metadata.annotations'),
+      ];
     }
     const scalar = asScalar(pair.value);
-    if (!slots.test(key) || scalar?.template || isOrdinals(scalar?.text ?? '')) return [];
+    if (!deleteSlotsKey.test(key) || scalar?.template || isInt32List(scalar?.text ?? '')) return [];
     const args = { text: scalar?.text ?? '' };
-    return [problem('operator/annotation', valuePlace(pair), deleteSlots, args, path)];
+    return [manifestError('operator/annotation', valuePlace(pair), badDeleteSlotsMessage, args, path)];
   });
 }
 
 /** Returns whether a text is a JSON list of 32-bit integers. Go reads `null` as the empty list. */
-function isOrdinals(text: string): boolean {
+function isInt32List(text: string): boolean {
   const value = parseJsonValue(text);
   return (
     value === null ||
@@ -86,13 +97,13 @@ function checkRequests(component: Component): Finding[] {
       scalarAt(mapAt(component.map, key), resource),
     );
     if (request === undefined || limit === undefined) return [];
-    const [wanted, most] = [request, limit].map(({ text }) => parseKubernetesQuantity(text));
-    if (wanted === undefined || most === undefined || wanted <= most) return [];
+    const [requestAmount, limitAmount] = [request, limit].map(({ text }) => parseKubernetesQuantity(text));
+    if (requestAmount === undefined || limitAmount === undefined || requestAmount <= limitAmount) return [];
     const args = { path: `${component.path}.requests.${resource}`, request: request.text, limit: limit.text };
     const fixes = [
       replacement(message(messages.raise, args), false, limit, sourceOf(request)),
       replacement(message(messages.lower, args), false, request, sourceOf(limit)),
     ];
-    return [problem('operator/requests-above-limits', request, messages.above, args, args.path, fixes)];
+    return [manifestError('operator/requests-above-limits', request, messages.above, args, args.path, fixes)];
   });
 }

@@ -1,4 +1,7 @@
-/** Reports every error that PD would find in one rule. PD itself stops at the first. */
+/**
+ * Reports every error that PD would find in one placement rule. PD's validation stops at the first error, so this
+ * file corrects a draft of the rule after each error and validates it again. A bundle is a rule group with its rules.
+ */
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { replacement } from '../../../../base/findings/finding';
@@ -9,17 +12,20 @@ import { constraintOperators, type Rule, ruleRoles } from '../../../../engines/p
 import type { RuleError, RuleErrorCode } from '../../../../engines/placement/rules/rule-error';
 import { type RuleDraft, validateRule } from '../../../../engines/placement/rules/validate';
 import { headOf } from './decode';
-import { field } from './fields';
-import { messages, ruleFinding, writeWord } from './messages';
+import { findRuleField } from './fields';
+import { messages, replaceWithWordFix, ruleFinding } from './messages';
 import type { RawRule } from './raw-rule';
 
 export interface CheckedRule {
-  /** The rule as PD stores it. Undefined if PD rejects the rule, or if the rule deletes another. */
+  /** The rule as PD stores it. Undefined if PD rejects the rule, or if its count of 0 asks to delete it. */
   readonly rule: Rule | undefined;
   readonly findings: readonly Finding[];
 }
 
-/** A context that accepts any rule. Checks of stores, max-replicas and key encoding need a cluster and run elsewhere. */
+/**
+ * A cluster that accepts any rule. The checks of stores, max-replicas and key encoding need a real cluster and run
+ * elsewhere.
+ */
 const anyCluster = { keyType: 'raw', maxReplicas: Number.MAX_SAFE_INTEGER, stores: [] };
 
 export function checkRule(raw: RawRule): CheckedRule {
@@ -31,30 +37,31 @@ export function checkRule(raw: RawRule): CheckedRule {
     const result = validateRule(draft, context);
     if (result.ok) return { rule: findings.length === 0 ? result.value : undefined, findings };
     findings.push(errorFinding(result.error, raw));
-    draft = without(draft, result.error, raw);
+    draft = withErrorCorrected(draft, result.error, raw);
   }
 }
 
-/** Builds the rule to validate. Values of the wrong type are already reported, so valid values replace them. */
+/** Builds the rule to validate. Values of the wrong type are reported elsewhere, so valid stand-ins replace them. */
 function draftOf(raw: RawRule, isDeletion: boolean): RuleDraft {
-  const isMissing = (name: string) => field(raw.map, name)?.value === undefined;
-  const text = (name: string, written: string | undefined, fallback: string) =>
-    written ?? (isMissing(name) ? '' : fallback);
+  const isMissing = (name: string) => findRuleField(raw.map, name)?.value === undefined;
+  const textOrStandIn = (name: string, statedText: string | undefined, standIn: string) =>
+    statedText ?? (isMissing(name) ? '' : standIn);
   const count = raw.count?.value ?? (isMissing('count') ? 0 : 1);
   return {
-    // A bundle without a name is reported once for the bundle, and not for each rule.
-    groupId: text('group_id', raw.groupId?.text, raw.bundle ?? 'pd') || (raw.bundle === '' ? 'pd' : ''),
-    id: text('id', raw.id?.text, 'id'),
+    // A bundle without a name is reported once for the bundle, so its rules get the stand-in `pd`.
+    groupId:
+      textOrStandIn('group_id', raw.groupId?.text, raw.bundle ?? 'pd') || (raw.bundle === '' ? 'pd' : ''),
+    id: textOrStandIn('id', raw.id?.text, 'id'),
     index: raw.index,
     override: raw.override,
     startKey: raw.startKey?.text ?? '',
     endKey: raw.endKey?.text ?? '',
-    role: text('role', raw.role?.text, 'voter'),
+    role: textOrStandIn('role', raw.role?.text, 'voter'),
     isWitness: raw.isWitness,
     count: isDeletion ? 1 : count,
     labelConstraints: raw.constraints.map(({ map, key, op, values }) => ({
       key: key?.text ?? '',
-      op: op?.text ?? (field(map, 'op')?.value === undefined ? '' : 'in'),
+      op: op?.text ?? (findRuleField(map, 'op')?.value === undefined ? '' : 'in'),
       values: values.map((value) => value.text),
     })),
     locationLabels: raw.locationLabels.map((label) => label.text),
@@ -63,8 +70,8 @@ function draftOf(raw: RawRule, isDeletion: boolean): RuleDraft {
 }
 
 /**
- * Checks a count below 1 in a list for `pd-ctl`: 0 deletes the rule, and a negative count skips it. In a bundle, PD
- * rejects both.
+ * Reports a count below 1 in a rule outside a bundle. `pd-ctl` deletes the rule for 0, and skips it for a negative
+ * count. In a bundle, PD's validation rejects both counts.
  */
 function checkDeletion({ count, bundle }: RawRule): Finding | undefined {
   if (count === undefined || count.value > 0 || bundle !== undefined) return undefined;
@@ -72,7 +79,8 @@ function checkDeletion({ count, bundle }: RawRule): Finding | undefined {
   return ruleFinding(['bad-count', 'error'], count.at, messages.skipped, { args: { count: count.value } });
 }
 
-const codes: Readonly<Partial<Record<RuleErrorCode, string>>> = {
+/** The code of the finding for each error of PD's validation. */
+const findingCodeByError: Readonly<Partial<Record<RuleErrorCode, string>>> = {
   hex: 'bad-range',
   'end-before-start': 'bad-range',
   'group-mismatch': 'group-mismatch',
@@ -88,7 +96,7 @@ const codes: Readonly<Partial<Record<RuleErrorCode, string>>> = {
 function errorFinding(error: RuleError, raw: RawRule): Finding {
   const at = placeOf(error, raw);
   const { template, args, fixes } = errorMessageOf(error, raw, at ?? raw.head);
-  const code = codes[error.code] ?? 'bad-constraint';
+  const code = findingCodeByError[error.code] ?? 'bad-constraint';
   return ruleFinding([code, 'error'], at ?? raw.head, template, {
     args: { ...error.figures, key: error.field ?? '', ...args },
     fixes: fixes ?? [],
@@ -101,36 +109,41 @@ interface ErrorMessage {
   readonly fixes?: readonly Fix[];
 }
 
+/** Returns the message and the fixes for an error. `figures` holds the values that the error is about. */
 function errorMessageOf({ code, figures }: RuleError, raw: RawRule, at: Place): ErrorMessage {
   switch (code) {
     case 'hex': {
-      const isHex = /^[\da-f]*$/i.test(String(figures.key));
+      const hasOnlyHexDigits = /^[\da-f]*$/i.test(String(figures.key));
       return {
         template: messages.hex,
-        args: { fault: message(isHex ? messages.oddLength : messages.notHex) },
+        args: { fault: message(hasOnlyHexDigits ? messages.oddLength : messages.notHex) },
       };
     }
     case 'end-before-start':
       return { template: messages.endBeforeStart };
     case 'group-mismatch': {
-      const { groupId = '', wanted = '' } = figures;
-      const fixes = [writeWord(at, String(wanted))];
-      return { template: messages.groupMismatch, args: { own: groupId, bundle: wanted }, fixes };
+      const { groupId = '', wanted: bundleGroupId = '' } = figures;
+      const fixes = [replaceWithWordFix(at, String(bundleGroupId))];
+      return { template: messages.groupMismatch, args: { own: groupId, bundle: bundleGroupId }, fixes };
     }
     case 'role':
       return raw.role === undefined
         ? { template: messages.noRole }
-        : { template: messages.role, fixes: nearWord(raw.role.text, at, ruleRoles) };
+        : { template: messages.role, fixes: spellingFixes(raw.role.text, at, ruleRoles) };
     case 'count':
       return { template: raw.count === undefined ? messages.noCount : messages.count };
     case 'many-leaders': {
-      const one = replacement(message(messages.writeCount), false, at, '1');
-      return { template: messages.manyLeaders, args: { others: Number(figures.count) - 1 }, fixes: [one] };
+      const setCountToOne = replacement(message(messages.writeCount), false, at, '1');
+      return {
+        template: messages.manyLeaders,
+        args: { others: Number(figures.count) - 1 },
+        fixes: [setCountToOne],
+      };
     }
     case 'operator':
       return figures.op === ''
         ? { template: messages.noOperator }
-        : { template: messages.operator, fixes: nearWord(String(figures.op), at, constraintOperators) };
+        : { template: messages.operator, fixes: spellingFixes(String(figures.op), at, constraintOperators) };
     case 'witness-on-tiflash':
       return { template: messages.witnessOnTiFlash };
     default:
@@ -140,17 +153,21 @@ function errorMessageOf({ code, figures }: RuleError, raw: RawRule, at: Place): 
 
 /** Returns the place of the field that an error names, or undefined if the field is missing. */
 function placeOf({ code, field: path = '' }: RuleError, raw: RawRule): Place | undefined {
-  if (code === 'witness-on-tiflash') return field(raw.map, 'is_witness')?.value;
+  if (code === 'witness-on-tiflash') return findRuleField(raw.map, 'is_witness')?.value;
   const [, index] = /^label_constraints\.(\d+)/.exec(path) ?? [];
   if (index !== undefined) {
     const constraint = raw.constraints[Number(index)];
     return constraint?.op ?? (constraint === undefined ? undefined : headOf(constraint.map));
   }
-  return field(raw.map, path)?.value;
+  return findRuleField(raw.map, path)?.value;
 }
 
 /** Returns the draft with the rejected field corrected, so that the next validation finds the next error. */
-function without(draft: RuleDraft, { code, field: path = '' }: RuleError, raw: RawRule): RuleDraft {
+function withErrorCorrected(
+  draft: RuleDraft,
+  { code, field: path = '' }: RuleError,
+  raw: RawRule,
+): RuleDraft {
   switch (code) {
     case 'hex':
       return { ...draft, ...(path === 'start_key' ? { startKey: '' } : { endKey: '' }) };
@@ -169,16 +186,17 @@ function without(draft: RuleDraft, { code, field: path = '' }: RuleError, raw: R
     case 'witness-on-tiflash':
       return { ...draft, isWitness: false };
     default: {
-      const at = Number(/^label_constraints\.(\d+)/.exec(path)?.[1]);
-      const rest = draft.labelConstraints.map((constraint, index) =>
-        index === at ? { ...constraint, op: 'in' } : constraint,
+      // The remaining error is an invalid `op` in a label constraint.
+      const faultyIndex = Number(/^label_constraints\.(\d+)/.exec(path)?.[1]);
+      const correctedConstraints = draft.labelConstraints.map((constraint, index) =>
+        index === faultyIndex ? { ...constraint, op: 'in' } : constraint,
       );
-      return { ...draft, labelConstraints: rest };
+      return { ...draft, labelConstraints: correctedConstraints };
     }
   }
 }
 
-function nearWord(text: string, at: Place, known: readonly string[]): Fix[] {
-  const near = nearest(text, known);
-  return near === undefined ? [] : [writeWord(at, near)];
+function spellingFixes(text: string, at: Place, validWords: readonly string[]): Fix[] {
+  const suggestion = nearest(text, validWords);
+  return suggestion === undefined ? [] : [replaceWithWordFix(at, suggestion)];
 }

@@ -1,4 +1,4 @@
-/** The codes that the reader of placement rules reports. */
+/** Lists the codes of the findings about placement rules, each with its severity and title. */
 
 import type { Described } from '../../../../base/findings/described';
 import { tr } from '../../../../base/messages/message';

@@ -1,4 +1,8 @@
-/** Validates the objects of PD's JSON against their fields: unknown keys, and values that Go's decoder rejects. */
+/**
+ * Reads and validates the fields of the JSON objects in a file of placement rules. It reports unknown keys, and
+ * values that PD's Go decoder rejects. A scalar of the style `double` is a JSON string, and a `plain` scalar is a
+ * number, a boolean or null.
+ */
 
 import type { Finding } from '../../../../base/findings/finding';
 import { replacement } from '../../../../base/findings/finding';
@@ -11,29 +15,30 @@ import {
   constraintFields,
   type Fields,
   type FieldType,
-  field,
+  findRuleField,
   groupFields,
   ruleFields,
 } from './fields';
-import { messages, ruleFinding, writeWord } from './messages';
+import { messages, replaceWithWordFix, ruleFinding } from './messages';
 
-type Where = 'rule' | 'constraint' | 'bundle' | 'group';
+/** The kinds of JSON object in such a file. A bundle is a rule group with its rules. */
+type ObjectKind = 'rule' | 'constraint' | 'bundle' | 'group';
 
-const fieldsOf: Readonly<Record<Where, Fields>> = {
+const fieldsByKind: Readonly<Record<ObjectKind, Fields>> = {
   rule: ruleFields,
   constraint: constraintFields,
   bundle: bundleFields,
   group: groupFields,
 };
 
-const names: Readonly<Record<Where, Template>> = {
+const kindNames: Readonly<Record<ObjectKind, Template>> = {
   rule: tr('a rule'),
   constraint: tr('a constraint'),
   bundle: tr('a bundle'),
   group: tr('a group'),
 };
 
-const wanted: Readonly<Record<FieldType, { readonly name: Template; readonly example: string }>> = {
+const typeDescriptions: Readonly<Record<FieldType, { readonly name: Template; readonly example: string }>> = {
   text: { name: tr('a text'), example: '"pd"' },
   integer: { name: tr('a whole number'), example: '3' },
   boolean: { name: tr('true or false'), example: 'true' },
@@ -45,36 +50,43 @@ const wanted: Readonly<Record<FieldType, { readonly name: Template; readonly exa
   rules: { name: tr('a list of rules'), example: '[{"id": "default", …}]' },
 };
 
-const found = {
+/** The names of what a file has instead of the expected type. */
+const actualTypeNames = {
   map: tr('an object'),
   sequence: tr('a list'),
   text: tr('a text'),
   other: tr('this'),
 };
 
-/** Reports unknown keys and values of the wrong type in an object, including its lists of strings. */
-export function checkFields(map: MapNode, where: Where): Finding[] {
-  const fields = fieldsOf[where];
+/** Reports the unknown keys of an object, and its values of the wrong type. */
+export function checkFields(map: MapNode, objectKind: ObjectKind): Finding[] {
+  const fields = fieldsByKind[objectKind];
   return map.pairs.flatMap((pair) => {
     const type = fields[pair.key.text.toLowerCase()];
-    if (type === undefined) return [unknownKey(pair.key, where)];
-    return pair.value === undefined || fits(pair.value, type) ? [] : [wrongType(pair, pair.value, type)];
+    if (type === undefined) return [unknownKey(pair.key, objectKind)];
+    return pair.value === undefined || hasType(pair.value, type) ? [] : [wrongType(pair, pair.value, type)];
   });
 }
 
-function unknownKey(key: ScalarNode, where: Where): Finding {
-  const known = Object.keys(fieldsOf[where]);
-  const near = nearest(key.text, known);
-  const args = { key: key.text, where: message(names[where]), known: known.join(', '), near: near ?? '' };
-  if (near === undefined) return ruleFinding(['unknown-key', 'warning'], key, messages.unknownKey, { args });
+function unknownKey(key: ScalarNode, objectKind: ObjectKind): Finding {
+  const validKeys = Object.keys(fieldsByKind[objectKind]);
+  const suggestion = nearest(key.text, validKeys);
+  const args = {
+    key: key.text,
+    where: message(kindNames[objectKind]),
+    known: validKeys.join(', '),
+    near: suggestion ?? '',
+  };
+  if (suggestion === undefined)
+    return ruleFinding(['unknown-key', 'warning'], key, messages.unknownKey, { args });
   return ruleFinding(['unknown-key', 'warning'], key, messages.unknownKeyNear, {
     args,
-    fixes: [writeWord(key, near)],
+    fixes: [replaceWithWordFix(key, suggestion)],
   });
 }
 
 /** Returns whether a value has a field's type. `null` is valid for every field. */
-function fits(node: YamlNode, type: FieldType): boolean {
+function hasType(node: YamlNode, type: FieldType): boolean {
   const scalar = asScalar(node);
   if (isNull(scalar)) return true;
   switch (type) {
@@ -101,18 +113,19 @@ function isPlain(scalar: ScalarNode | undefined, pattern: RegExp): boolean {
 }
 
 function wrongType({ key }: Pair, value: YamlNode, type: FieldType): Finding {
-  const { name, example } = wanted[type];
-  const args = { key: key.text, wanted: message(name), found: message(foundIn(value)), example };
-  const text = asScalar(value);
-  const isQuoted = text?.style === 'double' && (type === 'integer' || type === 'boolean');
-  const bare = isQuoted && /^(?:-?\d+|true|false)$/.test(text.text) ? text.text : undefined;
-  const fixes = bare === undefined ? [] : [replacement(message(messages.unquote), true, value, bare)];
+  const { name, example } = typeDescriptions[type];
+  const args = { key: key.text, wanted: message(name), found: message(actualTypeNameOf(value)), example };
+  const scalar = asScalar(value);
+  const isQuoted = scalar?.style === 'double' && (type === 'integer' || type === 'boolean');
+  const unquotedText = isQuoted && /^(?:-?\d+|true|false)$/.test(scalar.text) ? scalar.text : undefined;
+  const fixes =
+    unquotedText === undefined ? [] : [replacement(message(messages.unquote), true, value, unquotedText)];
   return ruleFinding(['wrong-type', 'error'], headOf(value), messages.wrongType, { args, fixes });
 }
 
-function foundIn(value: YamlNode): Template {
-  if (value.kind === 'map' || value.kind === 'sequence') return found[value.kind];
-  return value.kind === 'scalar' && value.style === 'double' ? found.text : found.other;
+function actualTypeNameOf(value: YamlNode): Template {
+  if (value.kind === 'map' || value.kind === 'sequence') return actualTypeNames[value.kind];
+  return value.kind === 'scalar' && value.style === 'double' ? actualTypeNames.text : actualTypeNames.other;
 }
 
 /** Returns the token to underline: a whole scalar, or the opening bracket of a list or an object. */
@@ -122,7 +135,7 @@ export function headOf(node: YamlNode): Place {
 
 /** Returns a string field, or undefined if it is missing or has another type. */
 export function textOf(map: MapNode, name: string): ScalarNode | undefined {
-  const scalar = asScalar(field(map, name)?.value);
+  const scalar = asScalar(findRuleField(map, name)?.value);
   return scalar?.style === 'double' ? scalar : undefined;
 }
 
@@ -131,21 +144,21 @@ export function integerOf(
   map: MapNode,
   name: string,
 ): { readonly value: number; readonly at: Place } | undefined {
-  const scalar = asScalar(field(map, name)?.value);
+  const scalar = asScalar(findRuleField(map, name)?.value);
   if (scalar === undefined || !isPlain(scalar, /^-?\d+$/)) return undefined;
   return { value: Number(scalar.text), at: scalar };
 }
 
 export function isTrue(map: MapNode, name: string): boolean {
-  return isPlain(asScalar(field(map, name)?.value), /^true$/);
+  return isPlain(asScalar(findRuleField(map, name)?.value), /^true$/);
 }
 
 export function textsOf(map: MapNode, name: string): readonly ScalarNode[] {
-  const items = asSequence(field(map, name)?.value)?.items ?? [];
+  const items = asSequence(findRuleField(map, name)?.value)?.items ?? [];
   return items.map(asScalar).filter((item): item is ScalarNode => item?.style === 'double');
 }
 
-/** Returns the objects of a list. `checkFields` reports the other items. */
+/** Returns the items of a list that are objects. `checkFields` reports the other items. */
 export function mapsOf(node: YamlNode | undefined): readonly MapNode[] {
   return (asSequence(node)?.items ?? []).map(asMap).filter((item) => item !== undefined);
 }

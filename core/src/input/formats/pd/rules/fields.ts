@@ -5,6 +5,7 @@
 
 import type { MapNode, Pair } from '../../../../base/text/tree/node';
 
+/** The type of a field's value. The plurals are lists: of strings, of label constraints and of rules. */
 export type FieldType = 'text' | 'integer' | 'boolean' | 'texts' | 'constraints' | 'rules';
 
 export type Fields = Readonly<Record<string, FieldType>>;
@@ -24,7 +25,7 @@ export const ruleFields: Fields = {
   isolation_level: 'text',
   version: 'integer',
   create_timestamp: 'integer',
-  // These fields occur only in a batch of changes.
+  // These fields occur only in a request that adds and deletes several rules at once.
   action: 'text',
   delete_by_id_prefix: 'boolean',
 };
@@ -33,6 +34,7 @@ export const constraintFields: Fields = { key: 'text', op: 'text', values: 'text
 
 export const groupFields: Fields = { id: 'text', index: 'integer', override: 'boolean' };
 
+/** The fields of a bundle, which is a rule group with its rules. */
 export const bundleFields: Fields = {
   group_id: 'text',
   group_index: 'integer',
@@ -41,6 +43,6 @@ export const bundleFields: Fields = {
 };
 
 /** Returns the pair of a key, ignoring case. If the key is repeated, the last wins, as in Go's decoder. */
-export function field(map: MapNode, name: string): Pair | undefined {
+export function findRuleField(map: MapNode, name: string): Pair | undefined {
   return map.pairs.findLast(({ key }) => key.text.toLowerCase() === name);
 }

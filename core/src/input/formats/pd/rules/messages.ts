@@ -1,4 +1,4 @@
-/** Holds the messages for rules that PD rejects or that do not have the intended effect. */
+/** Holds the messages for placement rules that PD rejects or that do not have the intended effect. */
 
 import type { Finding, Fix, Severity } from '../../../../base/findings/finding';
 import { type Details, newFinding, replacement } from '../../../../base/findings/finding';
@@ -26,6 +26,7 @@ export const messages = {
     'This rule says the group {own}, its bundle {bundle}: PD refuses that. Leave group_id out, or write the same.',
   ),
   hex: tr('{key} is not a hexadecimal text: it has {fault}. Take it as `pd-ctl` or `tidb-ctl` prints it.'),
+  // This phrase and the next fill `{fault}` in `hex`.
   oddLength: tr('an odd number of digits'),
   notHex: tr('other letters than 0–9 and a–f'),
   endBeforeStart: tr(
@@ -40,6 +41,7 @@ export const messages = {
     'A constraint needs `key`, the label that it compares. Without one it finds no label on any store.',
   ),
   noValues: tr('“{op}” without values: {effect}. Give it values, or use {instead}.'),
+  // This phrase and the next fill `{effect}` in `noValues`.
   matchesNone: tr('no store matches'),
   matchesAll: tr('every store matches'),
   uselessValues: tr('“{op}” has no values: PD ignores these.'),
@@ -54,6 +56,7 @@ export const messages = {
   groupTwice: tr('The group {group} occurs twice: PD keeps only this one.'),
   first: tr('The first one.'),
   emptyBundle: tr('The group {group} has no rules: it places nothing{override}.'),
+  // This phrase or the next, empty one fills `{override}` in `emptyBundle`.
   overridesNothing: tr(
     ', and its group_override drops nothing, since only a group with rules overrides others',
   ),
@@ -69,16 +72,18 @@ export const messages = {
     'No rule for a leader or voter is left in {range}, so no peer may lead, and PD refuses the whole file.',
   ),
   rangeWithoutRule: tr('{range} is left without any rule: PD refuses the whole file.'),
+  // This phrase and the next three describe a key range for `{range}`.
   wholeRange: tr('the whole key space'),
   keyRange: tr('the range {start} to {end}'),
   noStart: tr('the first key'),
   noEnd: tr('the last key'),
+  // This text and the next two are the titles of fixes.
   rename: tr('Write “{near}”'),
   unquote: tr('Take the quotes away'),
   writeCount: tr('Set count to 1'),
 };
 
-/** Returns a finding of the family `placement-rules`. */
+/** Returns a finding whose code is `placement-rules/` followed by `code`. */
 export function ruleFinding(
   [code, severity]: readonly [code: string, severity: Severity],
   at: Place,
@@ -88,7 +93,7 @@ export function ruleFinding(
   return newFinding(`placement-rules/${code}`, severity, at, template, details);
 }
 
-/** Returns a fix that replaces a word with another, in double quotes. */
-export function writeWord(at: Place, near: string): Fix {
-  return replacement(message(messages.rename, { near }), false, at, JSON.stringify(near));
+/** Returns a fix that replaces the text at a place with `word` in double quotes. */
+export function replaceWithWordFix(at: Place, word: string): Fix {
+  return replacement(message(messages.rename, { near: word }), false, at, JSON.stringify(word));
 }

@@ -1,14 +1,18 @@
-/** A constraint of a rule as it is written, before its values are validated. */
+/**
+ * Reads the fields of a placement rule as they are written, before they are validated. A field that is missing or has
+ * the wrong type is undefined or has its default.
+ */
 import type { MapNode, Place, ScalarNode } from '../../../../base/text/tree/node';
 import { headOf, integerOf, isTrue, mapsOf, textOf, textsOf } from './decode';
-import { field } from './fields';
+import { findRuleField } from './fields';
 
+/** A label constraint, which selects the stores of a rule. */
 export interface RawConstraint {
   readonly map: MapNode;
   readonly key: ScalarNode | undefined;
   readonly op: ScalarNode | undefined;
   readonly values: readonly ScalarNode[];
-  /** The place of `values`, even if the list is empty. Undefined if the key is missing. */
+  /** The place of `values`, even if the list is empty. Undefined if the constraint has no field `values`. */
   readonly valuesAt: Place | undefined;
 }
 
@@ -17,7 +21,7 @@ export interface RawRule {
   /** The place to underline for the rule as a whole. */
   readonly head: Place;
   readonly groupId: ScalarNode | undefined;
-  /** The group id of the enclosing bundle. */
+  /** The group id of the enclosing bundle (a rule group with its rules). Undefined outside a bundle. */
   readonly bundle: string | undefined;
   readonly id: ScalarNode | undefined;
   readonly index: number;
@@ -47,14 +51,14 @@ export function rawRule(map: MapNode, bundle: string | undefined): RawRule {
     role: textOf(map, 'role'),
     isWitness: isTrue(map, 'is_witness'),
     count: integerOf(map, 'count'),
-    constraints: mapsOf(field(map, 'label_constraints')?.value).map(rawConstraint),
+    constraints: mapsOf(findRuleField(map, 'label_constraints')?.value).map(rawConstraint),
     locationLabels: textsOf(map, 'location_labels'),
     isolationLevel: textOf(map, 'isolation_level'),
   };
 }
 
 function rawConstraint(map: MapNode): RawConstraint {
-  const values = field(map, 'values')?.value;
+  const values = findRuleField(map, 'values')?.value;
   return {
     map,
     key: textOf(map, 'key'),

@@ -1,6 +1,6 @@
 /**
- * Reads PD's placement rules: lists of rules, bundles and groups. Invalid parts become findings, and valid parts are
- * used.
+ * Reads a file of PD's placement rules. It holds rules, rule groups, or bundles (groups with their rules). Invalid
+ * parts become findings, and valid parts are used.
  */
 
 import type { Finding } from '../../../../base/findings/finding';
@@ -23,7 +23,7 @@ import { checkEffect } from './check-effect';
 import { checkRule } from './check-rule';
 import { checkTogether } from './check-together';
 import { checkFields, headOf, integerOf, isTrue, mapsOf, textOf } from './decode';
-import { field } from './fields';
+import { findRuleField } from './fields';
 import { messages, ruleFinding } from './messages';
 import { type RawRule, rawRule } from './raw-rule';
 
@@ -32,7 +32,7 @@ export interface ReadRules {
   readonly findings: readonly Finding[];
 }
 
-/** Reads a root that `detectRules` has recognised. */
+/** Reads the JSON of a file. `shape` says what the file holds, as `detectRules` has found. */
 export function readRules(path: string, root: YamlNode, shape: RuleFileShape): ReadRules {
   const maps = itemsOf(root);
   const parts = maps.map((map) => readItem(map, shape));
@@ -67,10 +67,12 @@ function nonObjectItems(root: YamlNode): Finding[] {
     .map((item) => ruleFinding(['wrong-type', 'error'], headOf(item), messages.notAnObject));
 }
 
+/** What one JSON object contributes to the file. */
 interface Part {
   readonly rules: readonly WrittenRule[];
   readonly groups: readonly WrittenGroup[];
   readonly findings: readonly Finding[];
+  /** The label keys and values that the rules mention, even if the rules are invalid. */
   readonly words: readonly LabelWord[];
   /** True if every rule could be read. */
   readonly isComplete: boolean;
@@ -93,37 +95,43 @@ function readItem(map: MapNode, shape: RuleFileShape): Part {
 
 function readBundle(map: MapNode): Part {
   const groups = readGroup(map, 'group_id', 'group_index', 'group_override');
-  const node = textOf(map, 'group_id');
-  const rules = mapsOf(field(map, 'rules')?.value).map((rule) => readRule(rule, node?.text ?? ''));
-  const findings = [...checkFields(map, 'bundle'), ...rules.flatMap((part) => part.findings)];
-  if (node === undefined || node.text === '') {
-    const at = node ?? headOf(map);
+  const groupId = textOf(map, 'group_id');
+  const ruleParts = mapsOf(findRuleField(map, 'rules')?.value).map((rule) =>
+    readRule(rule, groupId?.text ?? ''),
+  );
+  const findings = [...checkFields(map, 'bundle'), ...ruleParts.flatMap((part) => part.findings)];
+  if (groupId === undefined || groupId.text === '') {
+    const at = groupId ?? headOf(map);
     findings.push(ruleFinding(['missing-id', 'error'], at, messages.noId, { args: { key: 'group_id' } }));
-  } else if (asSequence(field(map, 'rules')?.value)?.items.length === 0) {
-    const override = message(isTrue(map, 'group_override') ? messages.overridesNothing : messages.nothing);
-    const args = { group: node.text, override };
-    findings.push(ruleFinding(['empty-group', 'hint'], node, messages.emptyBundle, { args }));
+  } else if (asSequence(findRuleField(map, 'rules')?.value)?.items.length === 0) {
+    const overrideNote = message(
+      isTrue(map, 'group_override') ? messages.overridesNothing : messages.nothing,
+    );
+    const args = { group: groupId.text, override: overrideNote };
+    findings.push(ruleFinding(['empty-group', 'hint'], groupId, messages.emptyBundle, { args }));
   }
   return {
-    rules: rules.flatMap((part) => part.rules),
+    rules: ruleParts.flatMap((part) => part.rules),
     groups,
     findings,
-    words: rules.flatMap((part) => part.words),
-    isComplete: groups.length > 0 && rules.every(({ isComplete }) => isComplete),
+    words: ruleParts.flatMap((part) => part.words),
+    isComplete: groups.length > 0 && ruleParts.every(({ isComplete }) => isComplete),
   };
 }
 
-function readGroup(map: MapNode, id: string, index: string, override: string): WrittenGroup[] {
-  const name = asScalar(field(map, id)?.value);
+/** Reads a group's settings from the fields with the given names, which differ between a group and a bundle. */
+function readGroup(map: MapNode, idField: string, indexField: string, overrideField: string): WrittenGroup[] {
+  const name = asScalar(findRuleField(map, idField)?.value);
   if (name === undefined || name.text === '') return [];
   const group = {
     id: name.text,
-    index: integerOf(map, index)?.value ?? 0,
-    override: isTrue(map, override),
+    index: integerOf(map, indexField)?.value ?? 0,
+    override: isTrue(map, overrideField),
   };
   return [{ group, at: name }];
 }
 
+/** Reads one rule. `bundle` is the group id of the bundle that contains the rule, if any. */
 function readRule(map: MapNode, bundle: string | undefined): Part {
   const raw = rawRule(map, bundle);
 
@@ -135,29 +143,32 @@ function readRule(map: MapNode, bundle: string | undefined): Part {
     ...checkEffect(raw),
   ];
   const { rule } = checked;
-  const isRead = rule !== undefined && !findings.some(({ severity }) => severity === 'error');
+  const isValid = rule !== undefined && !findings.some(({ severity }) => severity === 'error');
   return {
-    rules: isRead ? [writtenRule(raw, rule)] : [],
+    rules: isValid ? [writtenRule(raw, rule)] : [],
     groups: [],
     findings,
     words: labelWords(raw),
-    isComplete: isRead || raw.count?.value === 0,
+    // A rule with a count of 0 only deletes a rule, so leaving it out does not make the file incomplete.
+    isComplete: isValid || raw.count?.value === 0,
   };
 }
 
 function labelWords({ constraints, locationLabels, isolationLevel }: RawRule): LabelWord[] {
-  const keys = [...locationLabels, ...(isolationLevel === undefined ? [] : [isolationLevel])];
+  const labelKeys = [...locationLabels, ...(isolationLevel === undefined ? [] : [isolationLevel])];
   return [
-    ...keys.map(keyWord),
+    ...labelKeys.map(labelKeyWord),
     ...constraints.flatMap(({ key, values }) => {
       if (key === undefined) return [];
-      const ofKey = values.map((at): LabelWord => ({ kind: 'label-value', text: at.text, of: key.text, at }));
-      return [keyWord(key), ...ofKey];
+      const valueWords = values.map(
+        (at): LabelWord => ({ kind: 'label-value', text: at.text, of: key.text, at }),
+      );
+      return [labelKeyWord(key), ...valueWords];
     }),
   ];
 }
 
-function keyWord(at: ScalarNode): LabelWord {
+function labelKeyWord(at: ScalarNode): LabelWord {
   return { kind: 'label-key', text: at.text, at };
 }
 
@@ -177,11 +188,14 @@ function writtenRule(raw: RawRule, rule: Rule): WrittenRule {
   };
 }
 
+/** Returns the field's name and place if its range key is bare: not encoded as TiDB encodes keys. */
 function bareKey(name: string, key: Key, at: ScalarNode | undefined): PlacedWord[] {
-  return at === undefined || key === '' || 'bytes' in decodeKey(key) ? [] : [{ text: name, at }];
+  if (at === undefined || key === '') return [];
+  const isEncoded = 'bytes' in decodeKey(key);
+  return isEncoded ? [] : [{ text: name, at }];
 }
 
-/** Returns the findings for range keys that are not encoded. They apply if the cluster needs encoded keys or is unknown. */
+/** Returns the findings for bare range keys. The caller reports them if the cluster needs encoded keys or is unknown. */
 export function bareKeyFindings({ rules }: RuleFile): Finding[] {
   return rules.flatMap(({ bareKeys = [] }) =>
     bareKeys.map(({ text, at }) =>

@@ -1,16 +1,19 @@
-/** Defines the keys of `catalogue`, the machines from which `design` chooses. */
+/**
+ * Defines the plan keys that the `design` command reads: `catalogue` (the machines to choose from), `environment` and
+ * `sharing`.
+ */
 
 import { sizedRoles } from '../../../../base/facts/hardware';
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
-import { machine } from './machine';
-import { price } from './types';
+import { machineKeysAt } from './machine';
+import { nodePriceType } from './types';
 
 export const builtInCatalogues = ['generic', 'aws'] as const;
 
 export const environments = ['production', 'test'] as const;
 
-export const catalogue: readonly KeySpec[] = [
+export const catalogueKeySpecs: readonly KeySpec[] = [
   {
     path: 'catalogue',
     type: { kind: 'list', words: builtInCatalogues },
@@ -30,7 +33,8 @@ export const catalogue: readonly KeySpec[] = [
     description: tr('Name of the machine.'),
     example: 'large',
   },
-  ...machine('catalogue[]')
+  // Reuse the general keys of a machine, with another description of `disk`.
+  ...machineKeysAt('catalogue[]')
     .filter(({ path }) => /\.(?:cpu|memory|disk)$/.test(path))
     .map((spec) =>
       spec.path.endsWith('disk')
@@ -40,7 +44,8 @@ export const catalogue: readonly KeySpec[] = [
           }
         : spec,
     ),
-  ...machine('catalogue[]')
+  // A catalogue machine has one disk, so these keys move from `disks[]` up to the machine.
+  ...machineKeysAt('catalogue[]')
     .filter(({ path }) => /\.(?:iops|bandwidth)$/.test(path))
     .map((spec) => ({
       ...spec,
@@ -51,7 +56,7 @@ export const catalogue: readonly KeySpec[] = [
     })),
   {
     path: 'catalogue[].price',
-    type: { ...price, interval: false },
+    type: { ...nodePriceType, interval: false },
     description: tr('Price of one machine. Give it for all machines or for none.'),
     example: '1.2 USD/h',
   },

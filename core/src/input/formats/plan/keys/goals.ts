@@ -1,13 +1,25 @@
-/** Defines the keys `version`, `profile`, `formulas`, `observed`, `objectives` and `backups` of a plan. */
+/**
+ * Defines the keys `version`, `profile`, `formulas`, `observed`, `objectives` and `backups` of a plan. In a key's
+ * specification, `fallback` is the default value, and `interval` says whether `{low, mid, high}` may replace a single
+ * value.
+ */
 
 import { roleName } from '../../../../base/facts/roles';
 import { tr } from '../../../../base/messages/message';
 import { profiles } from '../../../../engines/formula/catalogue';
 import type { KeySpec } from '../../schema/key-spec';
 import { memoryRoles } from '../plan';
-import { byteRate, count, price, share, size, time, upTo } from './types';
+import {
+  byteRateType,
+  bytesUpTo,
+  countUpTo,
+  durationUpTo,
+  nodePriceType,
+  quantityUpTo,
+  shareType,
+} from './types';
 
-export const version: readonly KeySpec[] = [
+export const versionKeySpecs: readonly KeySpec[] = [
   {
     path: 'version',
     type: { kind: 'text', pattern: /^v?\d+\.\d+\.\d+([-+].*)?$|^nightly$/ },
@@ -17,47 +29,47 @@ export const version: readonly KeySpec[] = [
 ];
 
 /** The keys for a load and for the CPU, disk and network use that was measured under that load. */
-const measuredCpu: readonly KeySpec[] = [
+const utilizationKeys: readonly KeySpec[] = [
   {
     path: 'observed.qps',
-    type: upTo('rate', '1000000000'),
+    type: quantityUpTo('rate', '1000000000'),
     description: tr('QPS while the CPU use was measured; `workload.qps` if left out.'),
     example: '8000',
   },
   {
     path: 'observed.tidbCpu',
-    type: share,
+    type: shareType,
     description: tr('CPU use of the TiDB servers: a share of all their cores.'),
     example: '45 %',
   },
   {
     path: 'observed.tikvCpu',
-    type: share,
+    type: shareType,
     description: tr('CPU use of the TiKV stores: a share of all their cores.'),
     example: '60 %',
   },
   {
     path: 'observed.tiflashCpu',
-    type: share,
+    type: shareType,
     description: tr('CPU use of TiFlash: a share of all its cores. With S3, of the Compute Nodes.'),
     example: '55 %',
   },
   {
     path: 'observed.tiflashDiskBandwidth',
-    type: share,
+    type: shareType,
     description: tr('Use of TiFlash’s disk bandwidth, the mean over the nodes that run queries.'),
     example: '30 %',
   },
   {
     path: 'observed.tiflashNetwork',
-    type: share,
+    type: shareType,
     description: tr('Use of TiFlash’s network bandwidth, the mean over the nodes that run queries.'),
     example: '20 %',
   },
 ];
 
 /** The keys for measurements of the running cluster. */
-export const observed: readonly KeySpec[] = [
+export const observedKeySpecs: readonly KeySpec[] = [
   {
     path: 'observed',
     type: { kind: 'map' },
@@ -65,26 +77,26 @@ export const observed: readonly KeySpec[] = [
   },
   {
     path: 'observed.regions',
-    type: count('1e12'),
+    type: countUpTo('1e12'),
     description: tr('Regions of the cluster.'),
     example: '41000',
   },
   {
     path: 'observed.storeUsed',
-    type: size('10 PB'),
+    type: bytesUpTo('10 PB'),
     description: tr('Used bytes of one TiKV store, the mean over the stores.'),
     example: '610 GiB',
   },
   {
     path: 'observed.ingest',
-    type: byteRate,
+    type: byteRateType,
     description: tr('Bytes written by the application: one copy, before compression.'),
     example: '40 GB/day',
   },
-  ...measuredCpu,
+  ...utilizationKeys,
   ...memoryRoles.map((role) => ({
     path: `observed.${role}Memory`,
-    type: { ...size('1 PB'), interval: false },
+    type: { ...bytesUpTo('1 PB'), interval: false },
     description: tr(
       'Resident memory of the {name} process that uses most. The sizing says whether that is normal.',
       { name: roleName(role) },
@@ -93,11 +105,11 @@ export const observed: readonly KeySpec[] = [
   })),
 ];
 
-/** Matches the names of levels that `objectives.survive` accepts. */
+/** Matches the names of failure levels that `objectives.survive` accepts, such as `zone`. */
 export const levelPattern = /^[A-Za-z0-9][-A-Za-z0-9_./]*$/;
 
 /** The keys for the objectives that the cluster must meet. */
-export const objectives: readonly KeySpec[] = [
+export const objectiveKeySpecs: readonly KeySpec[] = [
   {
     path: 'objectives',
     type: { kind: 'map' },
@@ -113,45 +125,45 @@ export const objectives: readonly KeySpec[] = [
   },
   {
     path: 'objectives.rto',
-    type: time('1 year'),
+    type: durationUpTo('1 year'),
     description: tr('The longest downtime that applications may see after a failure.'),
     example: '30 s',
   },
   {
     path: 'objectives.rpo',
-    type: time('1 year'),
+    type: durationUpTo('1 year'),
     description: tr('Time whose writes may be lost.'),
     example: '0',
   },
   {
     path: 'objectives.restore',
-    type: { ...time('1 year'), interval: false },
+    type: { ...durationUpTo('1 year'), interval: false },
     description: tr('The longest time that the restore of a full snapshot may take.'),
     example: '4 h',
   },
   {
     path: 'objectives.p99',
-    type: time('1 h'),
+    type: durationUpTo('1 h'),
     description: tr('Latency of 99 % of the queries.'),
     example: '50 ms',
   },
   {
     path: 'objectives.headroom',
-    type: { ...share, max: '90 %', interval: false },
+    type: { ...shareType, max: '90 %', interval: false },
     description: tr('Space to keep free on the disks.'),
     fallback: '20 %',
     example: '20 %',
   },
   {
     path: 'objectives.budget',
-    type: { ...price, max: '1000000 USD/h', interval: false },
+    type: { ...nodePriceType, max: '1000000 USD/h', interval: false },
     description: tr('The most that a designed cluster may cost. It needs a `catalogue` with prices.'),
     example: '20000 USD/month',
   },
 ];
 
 /** The keys that choose how sizes are computed. */
-export const methods: readonly KeySpec[] = [
+export const sizingMethodKeySpecs: readonly KeySpec[] = [
   {
     path: 'profile',
     type: { kind: 'word', words: [...profiles].reverse() },
@@ -177,7 +189,7 @@ export const methods: readonly KeySpec[] = [
 ];
 
 /** The keys for the backups that BR keeps. */
-export const backups: readonly KeySpec[] = [
+export const backupKeySpecs: readonly KeySpec[] = [
   {
     path: 'backups',
     type: { kind: 'map' },
@@ -192,7 +204,7 @@ export const backups: readonly KeySpec[] = [
   },
   {
     path: 'backups.log',
-    type: time('10 years'),
+    type: durationUpTo('10 years'),
     description: tr(
       'How long the log backup is kept, for a restore to a point in time. By default there is none.',
     ),

@@ -1,9 +1,12 @@
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
-import { byteRate, size } from './types';
+import { byteRateType, bytesUpTo } from './types';
 
-/** Returns the keys for the hardware of one machine, below `hardware.*` or `hosts.*`. */
-export function machine(path: string): KeySpec[] {
+/**
+ * Returns the plan keys for the hardware of one machine. `path` is their parent, such as `hardware.tikv` or
+ * `hosts.*`. With `interval: false`, a key takes a single value and not `{low, mid, high}`.
+ */
+export function machineKeysAt(path: string): KeySpec[] {
   return [
     {
       path: `${path}.cpu`,
@@ -13,13 +16,13 @@ export function machine(path: string): KeySpec[] {
     },
     {
       path: `${path}.memory`,
-      type: { ...size('256 TiB'), min: '1 MB', interval: false },
+      type: { ...bytesUpTo('256 TiB'), min: '1 MB', interval: false },
       description: tr('Memory of the machine.'),
       example: '64 GiB',
     },
     {
       path: `${path}.disk`,
-      type: { ...size('10 PB'), min: '1 MB', interval: false },
+      type: { ...bytesUpTo('10 PB'), min: '1 MB', interval: false },
       description: tr('The one data disk of the machine; `disks` lists several.'),
       example: '1.5 TB',
     },
@@ -43,7 +46,7 @@ export function machine(path: string): KeySpec[] {
     },
     {
       path: `${path}.disks[].size`,
-      type: { ...size('10 PB'), min: '1 MB', interval: false },
+      type: { ...bytesUpTo('10 PB'), min: '1 MB', interval: false },
       description: tr('Size of the disk.'),
       example: '1.5 TB',
     },
@@ -55,7 +58,7 @@ export function machine(path: string): KeySpec[] {
     },
     {
       path: `${path}.disks[].bandwidth`,
-      type: { ...byteRate, interval: false },
+      type: { ...byteRateType, interval: false },
       description: tr('Bytes read or written per second.'),
       example: '500 MB/s',
     },

@@ -1,12 +1,16 @@
-/** Defines the keys of a plan for machines, network, failures, prices and schedules. */
+/**
+ * Defines the keys of a plan for machines, network, failures, prices and schedules. In a `path`, `*` is any key and
+ * `[]` is any item of a list.
+ */
 
 import { sizedRoles } from '../../../../base/facts/hardware';
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
-import { machine } from './machine';
-import { byteRate, frequency, price, time, upTo } from './types';
+import { machineKeysAt } from './machine';
+import { byteRateType, durationUpTo, frequencyType, nodePriceType, quantityUpTo } from './types';
 
-export const machines: readonly KeySpec[] = [
+/** The keys that say which machines the cluster has and where they are: `proxy`, `hardware`, `hosts` and `sites`. */
+export const machineKeySpecs: readonly KeySpec[] = [
   {
     path: 'proxy',
     type: { kind: 'word', words: ['tiproxy'] },
@@ -27,7 +31,7 @@ export const machines: readonly KeySpec[] = [
           ? tr('The machine of every component that has no other.')
           : tr('The machine of a {role} node.', { role }),
     },
-    ...machine(`hardware.${role}`),
+    ...machineKeysAt(`hardware.${role}`),
   ]),
   {
     path: 'hosts',
@@ -52,7 +56,7 @@ export const machines: readonly KeySpec[] = [
     description: tr('Value of a location label.'),
     example: 'z1',
   },
-  ...machine('hosts.*'),
+  ...machineKeysAt('hosts.*'),
   {
     path: 'sites',
     type: { kind: 'list' },
@@ -75,7 +79,7 @@ export const machines: readonly KeySpec[] = [
   },
 ];
 
-export const network: readonly KeySpec[] = [
+export const networkKeySpecs: readonly KeySpec[] = [
   {
     path: 'network',
     type: { kind: 'map' },
@@ -83,31 +87,31 @@ export const network: readonly KeySpec[] = [
   },
   {
     path: 'network.host',
-    type: time('1 min'),
+    type: durationUpTo('1 min'),
     description: tr('Round trip between machines of one zone.'),
     example: '0.2 ms',
   },
   {
     path: 'network.zone',
-    type: time('1 min'),
+    type: durationUpTo('1 min'),
     description: tr('Round trip between zones.'),
     example: '1 ms',
   },
   {
     path: 'network.region',
-    type: time('1 min'),
+    type: durationUpTo('1 min'),
     description: tr('Round trip between regions.'),
     example: '30 ms',
   },
   {
     path: 'network.bandwidth',
-    type: byteRate,
+    type: byteRateType,
     description: tr('Bandwidth of a machine.'),
     example: '10 Gbit/s',
   },
 ];
 
-export const failures: readonly KeySpec[] = [
+export const failureKeySpecs: readonly KeySpec[] = [
   {
     path: 'failures',
     type: { kind: 'map' },
@@ -115,43 +119,43 @@ export const failures: readonly KeySpec[] = [
   },
   {
     path: 'failures.repair',
-    type: time('1 year'),
+    type: durationUpTo('1 year'),
     description: tr('Time until what failed is replaced or back.'),
     example: '4 h',
   },
   {
     path: 'failures.host',
-    type: frequency,
+    type: frequencyType,
     description: tr('Failures of one machine a year.'),
     example: '0.02/year',
   },
   {
     path: 'failures.zone',
-    type: frequency,
+    type: frequencyType,
     description: tr('Failures of one zone a year.'),
     example: '0.001/year',
   },
   {
     path: 'failures.rack',
-    type: frequency,
+    type: frequencyType,
     description: tr('Failures of one rack a year.'),
     example: '0.01/year',
   },
   {
     path: 'failures.region',
-    type: frequency,
+    type: frequencyType,
     description: tr('Failures of one region a year.'),
     example: '0.0001/year',
   },
   {
     path: 'failures.disk',
-    type: frequency,
+    type: frequencyType,
     description: tr('Failures of one disk a year.'),
     example: '0.01/year',
   },
 ];
 
-export const prices: readonly KeySpec[] = [
+export const priceKeySpecs: readonly KeySpec[] = [
   {
     path: 'prices',
     type: { kind: 'map' },
@@ -160,7 +164,7 @@ export const prices: readonly KeySpec[] = [
   ...['node', ...sizedRoles].map(
     (role): KeySpec => ({
       path: `prices.${role}`,
-      type: { ...price, anyCurrency: true },
+      type: { ...nodePriceType, anyCurrency: true },
       description:
         role === 'node'
           ? tr('Price of any node.')
@@ -170,19 +174,19 @@ export const prices: readonly KeySpec[] = [
   ),
   {
     path: 'prices.s3',
-    type: { ...upTo('storagePrice', '10 USD/GB/month'), anyCurrency: true },
+    type: { ...quantityUpTo('storagePrice', '10 USD/GB/month'), anyCurrency: true },
     description: tr('Price of object storage.'),
     example: '0.023 USD/GB/month',
   },
   {
     path: 'prices.traffic',
-    type: { ...upTo('trafficPrice', '10 USD/GB'), anyCurrency: true },
+    type: { ...quantityUpTo('trafficPrice', '10 USD/GB'), anyCurrency: true },
     description: tr('Price of traffic between zones, both directions together.'),
     example: '0.02 USD/GB',
   },
 ];
 
-export const schedule: readonly KeySpec[] = [
+export const scheduleKeySpecs: readonly KeySpec[] = [
   {
     path: 'schedule',
     type: { kind: 'map' },

@@ -1,11 +1,15 @@
-/** Defines the keys of `workload`: the data that the cluster holds and the queries that it serves. */
+/**
+ * Defines the keys of `workload` in a plan: the data that the cluster holds and the queries that it serves. In a
+ * key's specification, `fallback` is the default value, `or` is a second accepted dimension, and `interval` says
+ * whether `{low, mid, high}` may replace a single value.
+ */
 
 import { costsPerQuery } from '../../../../base/facts/query-costs';
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
-import { count, share, size, time, upTo } from './types';
+import { bytesUpTo, countUpTo, durationUpTo, quantityUpTo, shareType } from './types';
 
-const load: readonly KeySpec[] = [
+const dataAndQueryKeys: readonly KeySpec[] = [
   {
     path: 'workload',
     type: { kind: 'map' },
@@ -13,13 +17,13 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.data',
-    type: size(),
+    type: bytesUpTo(),
     description: tr('Data with its indexes: logical, one copy, before compression.'),
     example: '500 GB',
   },
   {
     path: 'workload.innodbSize',
-    type: size(),
+    type: bytesUpTo(),
     description: tr(
       'In place of `data`: the size in MySQL, DATA_LENGTH + INDEX_LENGTH of uncompressed tables. The data is assumed to be 0.5–1.3 times that.',
     ),
@@ -27,7 +31,7 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.exportSize',
-    type: size(),
+    type: bytesUpTo(),
     description: tr(
       'In place of `data`: the size of an export as uncompressed SQL or CSV. The data is assumed to be 0.8–2 times that.',
     ),
@@ -35,7 +39,7 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.sizeOnDisk',
-    type: size(),
+    type: bytesUpTo(),
     description: tr(
       'In place of `data`: what all TiKV stores of a cluster with three replicas use together. Before compression, the data is assumed to be 0.48–1.5 times that.',
     ),
@@ -43,7 +47,7 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.hotData',
-    type: { ...share, or: 'bytes' },
+    type: { ...shareType, or: 'bytes' },
     description: tr(
       'The data that is read often: a share of all data, or bytes of one copy before compression. The sizing says how much of it the caches hold.',
     ),
@@ -64,7 +68,7 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.qps',
-    type: upTo('rate', '1000000000'),
+    type: quantityUpTo('rate', '1000000000'),
     description: tr('Peak QPS.'),
     example: '10000',
   },
@@ -83,7 +87,7 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.connections',
-    type: count('1e9'),
+    type: countUpTo('1e9'),
     description: tr(
       'Open connections to all TiDB servers at the peak. They grow with the queries and count against `instance.max_connections`.',
     ),
@@ -91,13 +95,13 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.tableCount',
-    type: count('1e8'),
+    type: countUpTo('1e8'),
     description: tr('The number of all tables. Each TiDB server caches their schemas and statistics.'),
     example: '100000',
   },
   {
     path: 'workload.cdc',
-    type: { ...upTo('rate', '1000000000'), words: ['all'] },
+    type: { ...quantityUpTo('rate', '1000000000'), words: ['all'] },
     description: tr(
       'Changed rows a second that TiCDC reads, or `all` for one row for each write. They grow with the queries. `size` and `design` then count TiCDC nodes.',
     ),
@@ -105,7 +109,7 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.reads',
-    type: share,
+    type: shareType,
     description: tr('Share of reads among the queries.'),
     fallback: '80 %',
     example: '70 %',
@@ -117,19 +121,19 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.statements.pointGet',
-    type: share,
+    type: shareType,
     description: tr('Share of reads by primary or unique key.'),
     example: '60 %',
   },
   {
     path: 'workload.statements.rangeScan',
-    type: share,
+    type: shareType,
     description: tr('Share of scans over ranges of rows.'),
     example: '10 %',
   },
   {
     path: 'workload.statements.write',
-    type: share,
+    type: shareType,
     description: tr('Share of writes.'),
     example: '30 %',
   },
@@ -143,7 +147,7 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.autocommit',
-    type: share,
+    type: shareType,
     description: tr(
       'Share of the writes that are a transaction of their own. Such a write takes about twice the CPU. Without it, the middle is 0 % and the range goes up to 100 %.',
     ),
@@ -177,7 +181,7 @@ const load: readonly KeySpec[] = [
   },
 ];
 
-const tables: readonly KeySpec[] = [
+const tableKeys: readonly KeySpec[] = [
   {
     path: 'workload.tables',
     type: { kind: 'list' },
@@ -198,13 +202,13 @@ const tables: readonly KeySpec[] = [
   },
   {
     path: 'workload.tables[].rows',
-    type: count('1e15'),
+    type: countUpTo('1e15'),
     description: tr('Rows of the table.'),
     example: '2e9',
   },
   {
     path: 'workload.tables[].row',
-    type: size('120 MiB'),
+    type: bytesUpTo('120 MiB'),
     description: tr('Mean size of a row.'),
     example: '220 B',
   },
@@ -246,7 +250,7 @@ const tables: readonly KeySpec[] = [
   },
 ];
 
-const analytics: readonly KeySpec[] = [
+const analyticsKeys: readonly KeySpec[] = [
   {
     path: 'workload.analytics',
     type: { kind: 'list' },
@@ -257,7 +261,7 @@ const analytics: readonly KeySpec[] = [
   { path: 'workload.analytics[]', type: { kind: 'map' }, description: tr('One kind of query.') },
   {
     path: 'workload.analytics[].rows',
-    type: count('1e15'),
+    type: countUpTo('1e15'),
     description: tr(
       'Rows that one query scans, in all its tables. Its CPU time is then known to a factor of 3.5.',
     ),
@@ -274,7 +278,7 @@ const analytics: readonly KeySpec[] = [
   },
   {
     path: 'workload.analytics[].cpuTime',
-    type: time('10000 h'),
+    type: durationUpTo('10000 h'),
     description: tr(
       'In place of `rows`: the measured time of one query alone × the cores of all nodes that ran it.',
     ),
@@ -282,7 +286,7 @@ const analytics: readonly KeySpec[] = [
   },
   {
     path: 'workload.analytics[].perHour',
-    type: count('1e9'),
+    type: countUpTo('1e9'),
     description: tr('Queries in the busiest hour. They grow with `qpsGrowth`.'),
     example: '600',
   },
@@ -295,7 +299,7 @@ const analytics: readonly KeySpec[] = [
   },
   {
     path: 'workload.analytics[].within',
-    type: { ...time('1000 h'), interval: false },
+    type: { ...durationUpTo('1000 h'), interval: false },
     description: tr(
       'The time in which these queries must finish, also after the failure of `objectives.survive`.',
     ),
@@ -303,4 +307,4 @@ const analytics: readonly KeySpec[] = [
   },
 ];
 
-export const workload: readonly KeySpec[] = [...load, ...tables, ...analytics];
+export const workloadKeySpecs: readonly KeySpec[] = [...dataAndQueryKeys, ...tableKeys, ...analyticsKeys];

@@ -1,4 +1,4 @@
-/** The codes that the reader of topologies reports. */
+/** Lists the finding codes about the structure of TiUP topologies, with their severities and titles. */
 
 import type { Described } from '../../../../base/findings/described';
 import { tr } from '../../../../base/messages/message';

@@ -1,7 +1,10 @@
-/** Holds the messages for a topology that TiUP cannot decode. Each names the fault, the expected form and the remedy. */
+/**
+ * Holds the messages about the structure of a TiUP topology, and the titles of their fixes. Each message names the
+ * fault, the expected form and the remedy.
+ */
 import { type Template, tr } from '../../../../base/messages/message';
 
-type Sentences = Readonly<Record<string, Template>>;
+type Templates = Readonly<Record<string, Template>>;
 
 export const unknownSection = {
   nearest: tr(
@@ -16,7 +19,7 @@ export const unknownSection = {
   unknown: tr(
     '“{key}” is not a section of a TiUP topology, so TiUP refuses the file. Remove it, or correct its name; sections are {known}…',
   ),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
 export const unknownField = {
   nearest: tr('“{key}” is not a field of “{where}”, so TiUP refuses the file. Did you mean “{nearest}”?'),
@@ -30,7 +33,7 @@ export const unknownField = {
   newer: tr(
     '“{key}” needs TiUP {version} or newer; earlier ones refuse the file. Update TiUP before you deploy.',
   ),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
 export const wrongType = {
   section: tr(
@@ -44,9 +47,9 @@ export const wrongType = {
   text: tr('“{key}” must be a single value, and this is {found}. Write the value on the same line.'),
   integer: tr('“{key}” must be a whole number, and this is {found}. Write it in digits, without quotes.'),
   boolean: tr('“{key}” must be true or false, and this is {found}. Write it without quotes.'),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
-export const truncated = tr(
+export const truncatedNumber = tr(
   'TiUP silently cuts “{text}” down to {value}. Write the whole number that you mean.',
 );
 
@@ -74,19 +77,19 @@ export const versionsInScaleOut = tr(
   'TiUP keeps this version of {component} for the whole cluster, not only for the new instances: the next restart or upgrade brings it to the old ones. Scale out with the cluster’s own version.',
 );
 
-export const fixes = {
+export const shapeFixTitles = {
   rename: tr('Change to “{name}”'),
   remove: tr('Remove “{name}”'),
   unquote: tr('Remove the quotes'),
   asRead: tr('Write what TiUP reads: {value}'),
   asHost: tr('Write it as the host'),
-} as const satisfies Sentences;
+} as const satisfies Templates;
 
-/** Phrases for the value that was found instead of the expected type. */
+/** Phrases for the value that was found instead of the expected type. They fill `{found}` in the messages above. */
 export const found = {
   list: tr('a list'),
   map: tr('a map'),
   text: tr('the text “{text}”'),
   quoted: tr('the quoted text “{text}”'),
   empty: tr('empty'),
-} as const satisfies Sentences;
+} as const satisfies Templates;

@@ -1,4 +1,4 @@
-/** Checks that a field's value has the type that TiUP decodes it into. */
+/** Checks that the value of a field in a TiUP topology has the type that TiUP decodes it into. */
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { newFinding, replacement } from '../../../../base/findings/finding';
@@ -8,12 +8,13 @@ import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../../bas
 import { entries, resolve } from '../../../../base/text/tree/walk';
 import type { FieldType } from '../../../schemas/tiup/field';
 import { decodeBool, decodeInt, isNull } from '../decode';
-import { fixes, found as foundWords, portRange, truncated, wrongType } from './messages';
+import { found as foundWords, portRange, shapeFixTitles, truncatedNumber, wrongType } from './messages';
 
+/** A YAML node after its alias, if any, has been resolved. */
 export type Resolved = Exclude<YamlNode, { kind: 'alias' }>;
 
 /** Returns an error for a fault that makes TiUP reject the file. */
-export function problem(
+export function tiupShapeError(
   code: string,
   at: Place,
   template: Template,
@@ -24,7 +25,7 @@ export function problem(
 }
 
 /** Describes a value of the wrong type for a message. */
-export function describe(node: Resolved | undefined): Message {
+export function describeYamlValue(node: Resolved | undefined): Message {
   if (node === undefined) return message(foundWords.empty);
   if (node.kind === 'sequence') return message(foundWords.list);
   if (node.kind === 'map') return message(foundWords.map);
@@ -40,7 +41,7 @@ type PlainType = Exclude<FieldType, 'resource-control' | 'remote-config' | 'exte
 export function checkValue(pair: Pair, value: Resolved, type: PlainType): Finding[] {
   switch (type) {
     case 'string':
-      return value.kind === 'scalar' ? [] : [wrong(pair, value, wrongType.text)];
+      return value.kind === 'scalar' ? [] : [wrongFieldTypeError(pair, value, wrongType.text)];
     case 'int':
     case 'port':
     case 'ng-port':
@@ -48,9 +49,9 @@ export function checkValue(pair: Pair, value: Resolved, type: PlainType): Findin
     case 'bool':
       return checkBool(pair, value);
     case 'map':
-      return value.kind === 'map' ? [] : [wrong(pair, value, wrongType.map)];
+      return value.kind === 'map' ? [] : [wrongFieldTypeError(pair, value, wrongType.map)];
     case 'string-map':
-      return value.kind === 'map' ? checkScalars(value) : [wrong(pair, value, wrongType.map)];
+      return value.kind === 'map' ? checkScalars(value) : [wrongFieldTypeError(pair, value, wrongType.map)];
     case 'string-list':
     case 'map-list':
       return checkList(pair, value, type === 'string-list' ? 'scalar' : 'map');
@@ -59,67 +60,88 @@ export function checkValue(pair: Pair, value: Resolved, type: PlainType): Findin
   }
 }
 
-/** Returns the error that `pair` has a value of the wrong type. `template` names the expected type. */
-export function wrong(
+/**
+ * Returns the error that `pair` has a value of the wrong type. `template` names the expected type. The error
+ * underlines the value if it is a scalar, and otherwise `at`.
+ */
+export function wrongFieldTypeError(
   pair: Pair,
   value: Resolved | undefined,
   template: Template,
   at: YamlNode = pair.key,
 ): Finding {
   const place = value?.kind === 'scalar' ? value : at;
-  return problem('tiup/wrong-type', place, template, { key: pair.key.text, found: describe(value) });
+  return tiupShapeError('tiup/wrong-type', place, template, {
+    key: pair.key.text,
+    found: describeYamlValue(value),
+  });
 }
 
 function checkNumber(pair: Pair, value: Resolved, type: PlainType): Finding[] {
-  if (value.kind !== 'scalar') return [wrong(pair, value, wrongType.integer)];
+  if (value.kind !== 'scalar') return [wrongFieldTypeError(pair, value, wrongType.integer)];
   const number = decodeInt(value);
+  // A template expression such as `{{ port }}` has no value yet, so it is not reported.
   if (number === undefined && value.template) return [];
   if (number === undefined) {
-    return [{ ...wrong(pair, value, wrongType.integer), fixes: unquoted(value, decodeInt) }];
+    return [
+      { ...wrongFieldTypeError(pair, value, wrongType.integer), fixes: removeQuotesFix(value, decodeInt) },
+    ];
   }
   const findings: Finding[] = [];
-  if (value.text.includes('.') && /^[-+]?[0-9_]*\.[0-9]*[1-9]/.test(value.text)) {
+  const hasFraction = value.text.includes('.') && /^[-+]?[0-9_]*\.[0-9]*[1-9]/.test(value.text);
+  if (hasFraction) {
     const args = { text: value.text, value: number };
-    const fix = { title: message(fixes.asRead, args), safe: true, edits: replaceScalar(value, number) };
-    findings.push(newFinding('tiup/truncated-number', 'warning', value, truncated, { args, fixes: [fix] }));
+    const fix = {
+      title: message(shapeFixTitles.asRead, args),
+      safe: true,
+      edits: replaceScalar(value, number),
+    };
+    findings.push(
+      newFinding('tiup/truncated-number', 'warning', value, truncatedNumber, { args, fixes: [fix] }),
+    );
   }
   if (type !== 'int' && !isPort(number, type === 'ng-port')) {
-    findings.push(problem('tiup/port-range', value, portRange, { key: pair.key.text, value: number }));
+    findings.push(tiupShapeError('tiup/port-range', value, portRange, { key: pair.key.text, value: number }));
   }
   return findings;
 }
 
-/** Returns whether a number is a valid port. 0 means the default, and -1, allowed by `orOff`, disables ng-monitoring. */
-function isPort(value: number, orOff: boolean): boolean {
-  return value === 0 || (value >= 1 && value <= 65535) || (orOff && value === -1);
+/**
+ * Returns whether a number is a valid port. 0 means the default. The field `ng_port` also allows -1, which disables
+ * ng-monitoring.
+ */
+function isPort(value: number, allowsDisabling: boolean): boolean {
+  return value === 0 || (value >= 1 && value <= 65535) || (allowsDisabling && value === -1);
 }
 
 function checkBool(pair: Pair, value: Resolved): Finding[] {
   if (value.kind === 'scalar' && (decodeBool(value) !== undefined || value.template)) return [];
-  const list = value.kind === 'scalar' ? unquoted(value, decodeBool) : [];
-  return [{ ...wrong(pair, value, wrongType.boolean), fixes: list }];
+  const quoteFixes = value.kind === 'scalar' ? removeQuotesFix(value, decodeBool) : [];
+  return [{ ...wrongFieldTypeError(pair, value, wrongType.boolean), fixes: quoteFixes }];
 }
 
 /** Returns a fix that removes the quotes, if the value is valid without them. */
-function unquoted(value: ScalarNode, decode: (node: ScalarNode) => unknown): Fix[] {
-  const quoted = value.style === 'single' || value.style === 'double';
+function removeQuotesFix(value: ScalarNode, decode: (node: ScalarNode) => unknown): Fix[] {
+  const isQuoted = value.style === 'single' || value.style === 'double';
   const text = value.text.trim();
-  if (!quoted || decode({ ...value, text, style: 'plain' }) === undefined) return [];
-  return [replacement(message(fixes.unquote), true, value, text)];
+  if (!isQuoted || decode({ ...value, text, style: 'plain' }) === undefined) return [];
+  return [replacement(message(shapeFixTitles.unquote), true, value, text)];
 }
 
 function checkScalars(map: MapNode): Finding[] {
   return entries(map).flatMap((pair) => {
     const value = resolve(pair.value);
-    return value === undefined || value.kind === 'scalar' ? [] : [wrong(pair, value, wrongType.text)];
+    return value === undefined || value.kind === 'scalar'
+      ? []
+      : [wrongFieldTypeError(pair, value, wrongType.text)];
   });
 }
 
-function checkList(pair: Pair, value: Resolved, items: 'scalar' | 'map'): Finding[] {
-  if (value.kind !== 'sequence') return [wrong(pair, value, wrongType.list)];
+function checkList(pair: Pair, value: Resolved, itemKind: 'scalar' | 'map'): Finding[] {
+  if (value.kind !== 'sequence') return [wrongFieldTypeError(pair, value, wrongType.list)];
   return value.items.flatMap((item) => {
     const node = resolve(item);
-    if (node === undefined || node.kind === items || (node.kind === 'scalar' && isNull(node))) return [];
-    return [wrong(pair, node, items === 'scalar' ? wrongType.text : wrongType.map, item)];
+    if (node === undefined || node.kind === itemKind || (node.kind === 'scalar' && isNull(node))) return [];
+    return [wrongFieldTypeError(pair, node, itemKind === 'scalar' ? wrongType.text : wrongType.map, item)];
   });
 }

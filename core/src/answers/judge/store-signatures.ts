@@ -1,0 +1,214 @@
+/**
+ * Finds out which stores are interchangeable. Stores are identified by index. The terms are:
+ *
+ * - A *signature* is a short text. Two stores have the same signature if they differ only in their location.
+ * - A *tag* is a store's signature together with its state, such as down or leaving.
+ * - The *placement tree* nests the stores by their location labels. Its leaves are called *pools*.
+ */
+
+import { matchesConstraints } from '../../engines/placement/label-constraint';
+import { pairScore } from '../../engines/placement/location';
+import type { Rule } from '../../engines/placement/model/rule';
+import type { Store } from '../../engines/placement/model/store';
+import { countTolerance } from '../../engines/placement/settle/follow-counts';
+import { regionScoreKeyOf } from '../../engines/placement/settle/load';
+import { fleetWithOtherBytes } from '../../model/capacity/other-bytes';
+import { usagesWithAllNodes } from '../../model/capacity/serving-load';
+import { isForTiflash } from '../../model/description/classes';
+import type { Description } from '../../model/description/describe';
+import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
+import type { NodesByRole } from '../../model/description/failures/nodes-by-role';
+import { fullStores } from '../../model/description/store-disks';
+import type { EmptyStores } from '../../simulator/pd/layout/sampled';
+import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
+
+/**
+ * Groups the stores that hold about as many copies, and returns each store's group number. Group 0 has the most copies.
+ * After a scale-out, for example, the new stores form their own group. `peers` has PD's count of copies for each store.
+ * Without it, all stores are in group 0.
+ */
+export function countGroups({ stores, peers }: Pick<EmptyStores, 'stores' | 'peers'>): readonly number[] {
+  if (peers === undefined) return stores.map(() => 0);
+  const groupOf = new Map<number, number>();
+  let [group, groupMaxCount] = [-1, Number.POSITIVE_INFINITY];
+  for (const count of peers.toSorted((a, b) => b - a)) {
+    if (count < groupMaxCount * (1 - countTolerance)) [group, groupMaxCount] = [group + 1, count];
+    groupOf.set(count, group);
+  }
+  return peers.map((count) => groupOf.get(count) ?? 0);
+}
+
+/**
+ * Returns each store's signature, from its matching rules, disk, weights and number from `countGroups`. All
+ * signatures are empty if the stores are alike.
+ */
+export function storeSignatures(
+  stores: readonly Store[],
+  rules: readonly Rule[],
+  regionCountGroups: readonly number[],
+): readonly string[] {
+  return numbered(
+    stores.map(
+      (store, index) =>
+        `${matchingRules(store, rules)} ${regionScoreKeyOf(store)} ${regionCountGroups[index]}`,
+    ),
+  );
+}
+
+/** Returns one digit for each rule: 1 if the rule may use the store. */
+function matchingRules(store: Store, rules: readonly Rule[]): string {
+  return rules.map((rule) => (matchesConstraints(store, rule.labelConstraints) ? '1' : '0')).join('');
+}
+
+/** The number of rounds of colour refinement. In practice, more rounds distinguish no further stores. */
+const rounds = 2;
+
+/**
+ * Refines the signatures by each store's distances to the other stores, for labels that do not nest into a tree. This
+ * is colour refinement: two stores keep the same signature (colour) while their neighbourhoods are alike.
+ */
+export function refinedByDistance(
+  signatures: readonly string[],
+  locations: StoreLocations['values'],
+): readonly string[] {
+  let colours = signatures;
+  for (let round = 0; round < rounds; round++) {
+    colours = numbered(
+      locations.map((location, store) => {
+        const neighbourCounts = new Map<string, number>();
+        locations.forEach((other, index) => {
+          if (index === store) return;
+          const key = `${pairScore(location, other)} ${colours[index]}`;
+          neighbourCounts.set(key, (neighbourCounts.get(key) ?? 0) + 1);
+        });
+        const neighbourhood = [...neighbourCounts].map(([key, count]) => `${key}x${count}`).sort();
+        return `${colours[store]} ${neighbourhood.join(';')}`;
+      }),
+    );
+  }
+  return colours;
+}
+
+/** Shortens the signatures to numbers, or to empty texts if all are equal. */
+function numbered(signatures: readonly string[]): readonly string[] {
+  const numbers = new Map([...new Set(signatures)].map((signature, index) => [signature, index]));
+  return signatures.map((signature) => (numbers.size <= 1 ? '' : `?#${numbers.get(signature)}`));
+}
+
+/** Returns true if all stores of a machine in a pool have the same tag. The tree keeps only one tag for a machine. */
+export function hasOneTagPerMachine({ root, tags }: PlacementTree): boolean {
+  const isUniform = (node: PlacementNode): boolean =>
+    node.machines.every((machine) => new Set(machine.map((store) => tags[store])).size <= 1) &&
+    node.children.every(isUniform);
+  return isUniform(root);
+}
+
+/** Returns the stores of each machine whose stores have different labels. Such a machine is called torn. */
+export function tornMachines({ values, machines, isolationIndex }: Omit<StoreLocations, 'tags'>): number[][] {
+  const byMachine = new Map<string, { readonly stores: number[]; readonly locations: Set<string> }>();
+  values.forEach((location, store) => {
+    const machine = machines[store] ?? '';
+    const entry = byMachine.get(machine) ?? { stores: [], locations: new Set<string>() };
+    const locationKey = JSON.stringify(location);
+    entry.stores.push(store);
+    // Case is ignored unless there is an isolation level (-1 means none), because only that level is case-sensitive.
+    entry.locations.add(isolationIndex < 0 ? locationKey.toLowerCase() : locationKey);
+    byMachine.set(machine, entry);
+  });
+  return [...byMachine.values()].filter(({ locations }) => locations.size > 1).map(({ stores }) => stores);
+}
+
+/** The indexes of the stores that a dump shows as down or leaving. */
+export interface StoresByState {
+  /** The stores that have already failed. They count as failed in every failure. */
+  readonly down: ReadonlySet<number>;
+  /** The stores that are being removed. They still serve, but receive no more copies. */
+  readonly leaving: ReadonlySet<number>;
+}
+
+/** Returns true if a tag belongs to a store on the torn machine with this index. A tag's parts are separated by `?`. */
+export function isTorn(tag: string, machine: number): boolean {
+  return tag.split('?')[0] === `t${machine}`;
+}
+
+/**
+ * Returns each store's tag. Its parts say which torn machine the store is on, whether the store is down or leaving, on
+ * which levels its location is unknown, and what its signature is.
+ */
+export function storeTagsOf(
+  { stores }: NodesByRole,
+  levels: readonly FailureLevel[],
+  torn: readonly (readonly number[])[],
+  { down, leaving }: StoresByState,
+  signatures: readonly string[],
+): string[] {
+  const tags = stores.map(() => '');
+  torn.forEach((machine, index) => {
+    for (const store of machine) tags[store] = `t${index}`;
+  });
+  for (const store of down) tags[store] = `${tags[store] ?? ''}?down`;
+  for (const store of leaving) tags[store] = `${tags[store] ?? ''}?leaving`;
+  for (const { level, domains } of levels) {
+    const unlocatedStores = new Set(domains.flatMap(({ possibleMembers }) => possibleMembers.stores));
+    for (const store of unlocatedStores) tags[store] = `${tags[store] ?? ''}?${level}`;
+  }
+  return tags.map((tag, store) => `${tag}${signatures[store] ?? ''}`);
+}
+
+/** For each role, the signature of each of its nodes. All signatures of a role are empty if its nodes are alike. */
+export type MemberSignatures = { readonly [Kind in keyof Members]: readonly string[] };
+
+/**
+ * Returns the signatures of the nodes of all roles. Among other things, nodes get different signatures if:
+ *
+ * - their hardware differs;
+ * - one of them is already down, and so cannot fail again;
+ * - different placement rules match them, because the data under a rule takes room on the stores that it matches.
+ */
+export function memberSignatures(
+  byRole: NodesByRole,
+  cluster: Description,
+  alreadyFailed: FailureDomain,
+): MemberSignatures {
+  const groups = usagesWithAllNodes(cluster).length > 0 ? fleetWithOtherBytes(cluster).groups : [];
+  const hardware = new Map(
+    groups.flatMap(({ machines, kind }) => machines.flat().map(({ id }) => [id, kind])),
+  );
+  const tiflashDisks = new Map(
+    cluster.stores.flatMap(({ node, store }) =>
+      node.role === 'tiflash' ? [[node.id, store.capacityBytes]] : [],
+    ),
+  );
+  const rules = cluster.classes.flatMap((dataClass) => dataClass.rules).filter((rule) => !isForTiflash(rule));
+  const matchingRulesById = new Map(
+    cluster.stores.map(({ node, store }) => [node.id, matchingRules(store, rules)]),
+  );
+  // A full store gets a different signature, because the problem of its full disk ends only if that store is lost.
+  const fullStoreIds = new Set(fullStores(cluster).map(({ id }) => id));
+  const signaturesOf = (kind: keyof Members) => {
+    const [failed, perhapsFailed] = [
+      new Set(alreadyFailed[kind]),
+      new Set(alreadyFailed.possibleMembers[kind]),
+    ];
+    return numbered(
+      byRole[kind].map(({ id, tiflashMode }, index) =>
+        [
+          failed.has(index),
+          perhapsFailed.has(index),
+          hardware.get(id),
+          tiflashMode,
+          tiflashDisks.get(id),
+          matchingRulesById.get(id),
+          fullStoreIds.has(id),
+        ].join(),
+      ),
+    );
+  };
+  return {
+    stores: signaturesOf('stores'),
+    tiflash: signaturesOf('tiflash'),
+    pd: signaturesOf('pd'),
+    tidb: signaturesOf('tidb'),
+    tiproxy: signaturesOf('tiproxy'),
+  };
+}

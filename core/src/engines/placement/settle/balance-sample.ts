@@ -1,0 +1,55 @@
+/**
+ * Balances the stores of a sample as PD's balance-region scheduler does. A copy moves from a fuller store to an
+ * emptier one if its rule allows that store and the rule's copies get no closer together. A "row" is a sampled
+ * Region, and a "slot" holds the store of one of its copies. Source: tikv/pd
+ * pkg/schedule/schedulers/balance_region.go.
+ */
+import type { Dice } from './dice';
+import type { SampleLoad } from './load';
+import { improveRow, isWitnessSlot } from './place';
+import { noStore, type Rows, type SlotRule } from './rows';
+
+const maxSweeps = 30;
+/** The stores count as balanced once a sweep moves no more than this share of the copies. */
+const balancedMoveShare = 0.0005;
+
+/** Sweeps over all copies until few of them move. Yields after each sweep. */
+export function* balanceSample(rows: Rows, load: SampleLoad, dice: Dice): Generator<void, void> {
+  if (rows.storeIndexes.length === 0) return;
+  for (let sweep = 0; sweep < maxSweeps; sweep++) {
+    if (sweepOnce(rows, load, dice) <= rows.storeIndexes.length * balancedMoveShare) return;
+    yield;
+  }
+}
+
+/** Offers each copy one random store, and returns the number of copies that moved. */
+function sweepOnce(rows: Rows, load: SampleLoad, dice: Dice): number {
+  const candidatesByRule = new Map<SlotRule, Int32Array>();
+  for (const rule of rows.rules) candidatesByRule.set(rule, candidatesByScore(rule, load));
+  let moved = 0;
+  for (let row = 0; row < rows.count; row++) {
+    for (let slot = 0; slot < rows.width; slot++) {
+      const from = rows.at(row, slot);
+      const rule = rows.ruleOf[slot];
+      const emptiestFirst = rule === undefined ? undefined : candidatesByRule.get(rule);
+      if (from === noStore || emptiestFirst === undefined || isWitnessSlot(rows, slot)) continue;
+      // Squaring the random number favours the emptiest stores.
+      const random = dice.unit();
+      const to = emptiestFirst[Math.floor(random * random * emptiestFirst.length)] ?? from;
+      if (!load.isWorthMoving(from, to) || !rows.mayMove(row, slot, from, to)) continue;
+      // If the move brings the copy nearer to the copies of other rules, look for a better location afterwards, as
+      // PD's rule checker does. `meetsOthers` is true if the copies of other rules count for this rule's distances.
+      const isNearer = rule?.meetsOthers === true && rows.isNearer(row, slot, from, to);
+      rows.put(row, slot, to);
+      load.add(from, -1);
+      load.add(to, 1);
+      if (isNearer) improveRow(rows, load, row, dice);
+      moved++;
+    }
+  }
+  return moved;
+}
+
+function candidatesByScore({ candidates }: SlotRule, { scores }: SampleLoad): Int32Array {
+  return Int32Array.from(candidates).sort((a, b) => (scores[a] ?? 0) - (scores[b] ?? 0));
+}

@@ -1,0 +1,50 @@
+/** Works out the locations of imported Pods, as labels for the plan. */
+
+import { groupBy } from '../../base/collections/maps';
+import type { ImportedNode, Labels } from '../../input/import/inventory';
+
+const hostnameKey = 'kubernetes.io/hostname';
+
+/** The label of a Kubernetes Node that TiDB Operator reads for each short location label (pkg/manager/member/node.go). */
+const kubernetesKeys: Labels = {
+  region: 'topology.kubernetes.io/region',
+  zone: 'topology.kubernetes.io/zone',
+  host: hostnameKey,
+};
+
+/**
+ * Sets the `place` of each Pod whose Kubernetes Node is known. Here a place is a location. It uses the label keys of
+ * PD and the stores, so that a PD member and a store on one Node are in the same failure domains. `machines` has the
+ * labels of each Node, and `levels` are PD's location labels, if known.
+ */
+export function withPodLocations(
+  nodes: readonly ImportedNode[],
+  machines: ReadonlyMap<string, Labels>,
+  levels: readonly string[],
+): ImportedNode[] {
+  const keys = [...new Set([...levels, ...nodes.flatMap(({ labels = {} }) => Object.keys(labels))])];
+  // The zone and the region are added under their Kubernetes names if `keys` lacks them. The region is added only if
+  // there are several, because a region that contains all Nodes is not a failure domain.
+  const regions = new Set([...machines.values()].map((labels) => labels[kubernetesKeys.region ?? '']));
+  const addedKeys = [...(regions.size > 1 ? ['region'] : []), 'zone']
+    .filter((shortKey) => !keys.includes(shortKey))
+    .flatMap((shortKey) => kubernetesKeys[shortKey] ?? []);
+  const byMachine = groupBy(nodes, ({ machine }) => machine);
+  return nodes.map((node) => {
+    const { machine, labels = {} } = node;
+    if (machine === undefined) return node;
+    const machineLabels: Labels = { [hostnameKey]: machine, ...machines.get(machine) };
+    const labelOnSameMachine = (key: string) =>
+      byMachine.get(machine)?.find((other) => other.labels?.[key])?.labels?.[key];
+    const pairs = [...keys, ...addedKeys].flatMap((key) => {
+      const value =
+        labels[key] ??
+        labelOnSameMachine(key) ??
+        machineLabels[key] ??
+        machineLabels[kubernetesKeys[key] ?? key];
+      return typeof value === 'string' && value !== '' ? [[key, value] as const] : [];
+    });
+    const location = { [hostnameKey]: machine, ...Object.fromEntries(pairs) };
+    return { ...node, machineLocation: location, labels: Object.keys(labels).length > 0 ? labels : location };
+  });
+}

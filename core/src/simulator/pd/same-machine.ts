@@ -1,0 +1,37 @@
+/** Detects Regions that a repair leaves with several copies on one machine, which the next failure would lose together. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
+import type { Region } from '../../engines/placement/model/region';
+import type { Description } from '../../model/description/describe';
+
+const template = tr('After that, {share} of the Regions have two copies on one machine.');
+
+/**
+ * Returns the increase in the share of Regions with several copies on one machine. `before` and `after` must list the
+ * same Regions in the same order.
+ */
+export function sameMachineShare(
+  { stores, storeById }: Description,
+  before: readonly Region[],
+  after: readonly Region[],
+): number {
+  const sharesMachine = ({ peers }: Region) => {
+    const machines = peers.map(({ storeId }) => storeById.get(storeId)?.node.machine);
+    return new Set(machines).size < machines.length;
+  };
+  if (new Set(stores.map(({ node }) => node.machine)).size === stores.length) return 0;
+  const [sharedBefore, sharedAfter] = [before.map(sharesMachine), after.map(sharesMachine)];
+  // The Regions whose copies have come together on one machine, and those whose copies have been separated.
+  const joined = sharedAfter.filter((together, index) => together && !sharedBefore[index]).length;
+  const parted = sharedBefore.filter((together, index) => together && !sharedAfter[index]).length;
+  // If some Regions shared a machine before, the rules allow it, and balancing joins and separates copies by chance.
+  // A difference of up to three standard deviations is then ignored (McNemar's test).
+  const noise = sharedBefore.includes(true) ? 3 * Math.sqrt(joined + parted) : 0;
+  return joined - parted > noise ? (joined - parted) / before.length : 0;
+}
+
+/** Returns a message about the share, or an empty list if the share is 0. */
+export function sameMachineMessage(share: number): readonly Message[] {
+  return share > 0 ? [message(template, { share: printShare(share) })] : [];
+}

@@ -1,0 +1,52 @@
+/** Computes the figures of a store at one moment of a simulation, scaled from the sample to the whole cluster. */
+
+import type { Description } from '../../model/description/describe';
+import type { DescribedStore } from '../../model/description/stores';
+import type { RegionScale, StoreHoldings } from './holdings';
+
+/** The numbers of real leaders and peers on a store, and the bytes that it uses. */
+export interface StoreFigures {
+  readonly leaders: number;
+  readonly peers: number;
+  readonly usedBytes: number;
+}
+
+/**
+ * Returns a store's initial figures, from a dump or else from the simulated copies in `held`. `scale` gives the
+ * number of real Regions and the bytes that one simulated copy represents.
+ */
+export function initialFigures(
+  { dumps, data }: Description,
+  { store, node }: DescribedStore,
+  held: StoreHoldings,
+  scale: RegionScale,
+): StoreFigures {
+  if (dumps.includes('store'))
+    return { leaders: store.leaderCount, peers: store.regionCount, usedBytes: store.usedBytes };
+  return {
+    leaders: held.leaderRegions * scale.regions,
+    peers: held.peerRegions * scale.regions,
+    usedBytes: node.tiflashMode === 'write' ? data.writeNodeBytes : held.bytes * scale.bytes,
+  };
+}
+
+/**
+ * Returns a store's current figures: those of `start`, plus the change in its simulated copies from `before` to
+ * `now`, plus `extraBytes` on the disk.
+ */
+export function figuresAfter(
+  start: StoreFigures,
+  before: StoreHoldings,
+  now: StoreHoldings,
+  scale: RegionScale,
+  extraBytes: number,
+): StoreFigures {
+  return {
+    leaders: Math.max(
+      0,
+      Math.round(start.leaders + (now.leaderRegions - before.leaderRegions) * scale.regions),
+    ),
+    peers: Math.max(0, Math.round(start.peers + (now.peerRegions - before.peerRegions) * scale.regions)),
+    usedBytes: Math.max(0, start.usedBytes + (now.bytes - before.bytes) * scale.bytes + extraBytes),
+  };
+}

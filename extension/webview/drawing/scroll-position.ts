@@ -1,0 +1,45 @@
+/**
+ * Runs inside the report's page. A click on a part of the drawing, such as a zone or a machine, replaces the report.
+ * This module keeps the scroll position and the focus across that replacement.
+ */
+
+/**
+ * Records the screen position of a clicked part. Call the returned function once the report is replaced: it scrolls
+ * the same part to that position, so that it stays under the pointer, and focuses it. If the click was on a button in
+ * the list of failed parts, which has no `data-fail`, it focuses the first remaining button.
+ */
+export function holdScrollPosition(clicked: HTMLElement): () => void {
+  const { fail } = clicked.dataset;
+  const { top } = clicked.getBoundingClientRect();
+  const drawing = clicked.closest('.topology');
+  const occurrencesIn = (scope: Element | null | undefined) =>
+    [...(scope?.querySelectorAll<HTMLElement>('[data-fail]') ?? [])].filter(
+      ({ dataset }) => fail === undefined || dataset.fail === fail,
+    );
+  // A machine whose stores have different labels is drawn several times, so record which occurrence was clicked.
+  const index = Math.max(0, occurrencesIn(drawing).indexOf(clicked));
+  return () => {
+    const panel = document.querySelector('.cluster.open .panel.open');
+    const restoreButton =
+      fail === undefined ? panel?.querySelector<HTMLElement>('[data-part-down]') : undefined;
+    const part = restoreButton ?? occurrencesIn(panel)[index];
+    if (part === undefined) return;
+    // Never take the focus away from the text editor.
+    if (document.hasFocus()) part.focus({ preventScroll: true });
+    if (fail !== undefined) scrollPartTo(part, top);
+  };
+}
+
+/**
+ * Scrolls until a part is `topPx` below the top of the window. If the page is too short for that, adds space above
+ * the drawing's title or at the bottom.
+ */
+function scrollPartTo(part: HTMLElement, topPx: number): void {
+  const [title, main] = [part.closest('.topology')?.previousElementSibling, part.closest('main')];
+  if (!(title instanceof HTMLElement) || main === null) return;
+  const scrollTop = scrollY + part.getBoundingClientRect().top - topPx;
+  if (scrollTop < 0)
+    title.style.paddingTop = `${(Number.parseFloat(title.style.paddingTop) || 0) - scrollTop}px`;
+  else main.style.minHeight = `${scrollTop + innerHeight}px`;
+  scrollTo({ top: scrollTop, behavior: 'instant' });
+}

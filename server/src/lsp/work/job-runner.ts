@@ -1,0 +1,195 @@
+/** This module runs slow *jobs*, such as simulations and reports, on a second thread, the *worker*. */
+
+import type { CancellationToken } from 'vscode-languageserver';
+import type { OpenDocument } from '../documents/document';
+import type { Host, Thread } from '../host';
+import type { JobAnswerOf, JobName, JobParamsOf } from './jobs';
+import type { FromWorker, SentFile } from './messages';
+import { startJob } from './program';
+import { type OnProgress, runInSlices } from './slices';
+
+/** The idle time after which the worker is stopped to free its memory. */
+const maxIdleMs = 5 * 60_000;
+
+/** A request to run one job. */
+export interface JobRequest<W extends JobName> {
+  readonly job: W;
+  readonly params: JobParamsOf<W>;
+  /** The document whose most recent reading the job uses. */
+  readonly document: OpenDocument;
+  /** A new request cancels an older one for the same job and document, unless their purposes differ. */
+  readonly purpose?: string;
+  /** The token with which the caller can cancel the job. */
+  readonly token?: CancellationToken;
+  /** Receives the completed fraction. */
+  readonly onProgress?: OnProgress;
+  /** Receives each incomplete answer that the job reports before it finishes. */
+  readonly onPartial?: (answer: unknown) => void;
+}
+
+interface PendingJob {
+  /** The request that started the job. */
+  readonly order: JobRequest<JobName>;
+  /** Resolves the caller's promise. The answer is undefined if the job was cancelled or the worker ended unexpectedly. */
+  readonly settle: (answer: unknown) => void;
+  readonly fail: (error: Error) => void;
+}
+
+/**
+ * Runs slow jobs on a single worker, so that keystrokes and hovers never wait for them. The worker starts with the
+ * first job. If no worker can be started, the jobs run on this thread in time slices.
+ */
+export class JobRunner {
+  private thread: Thread | undefined;
+  /** True once the worker has reported that it is running. */
+  private isReady = false;
+  private canStartWorker: boolean;
+  private readonly pendingJobs = new Map<number, PendingJob>();
+  /** The texts last sent to the worker, by path. */
+  private sentTexts: ReadonlyMap<string, string> = new Map();
+  private lastId = 0;
+
+  constructor(
+    private readonly host: Host,
+    /** Called if a worker ends unexpectedly, with the reason and the unfinished jobs. */
+    private readonly onWorkerLost: (why: string, lostJobs: readonly JobRequest<JobName>[]) => void,
+  ) {
+    this.canStartWorker = host.startThread !== undefined;
+  }
+
+  /**
+   * Runs a job and returns its answer. Returns undefined if the client cancels, if the worker ends unexpectedly, or
+   * if a newer request replaces this one. Rejects if the job throws.
+   */
+  run<W extends JobName>(request: JobRequest<W>): Promise<JobAnswerOf<W> | undefined> {
+    const key = replacementKey(request);
+    for (const [id, { order: olderRequest }] of this.pendingJobs)
+      if (replacementKey(olderRequest) === key) this.cancel(id);
+    const id = ++this.lastId;
+    return new Promise<unknown>((settle, fail) => {
+      this.pendingJobs.set(id, { order: request, settle, fail });
+      request.token?.onCancellationRequested(() => this.cancel(id));
+      this.dispatch(id, request);
+    }) as Promise<JobAnswerOf<W> | undefined>;
+  }
+
+  /** Stops the worker. A later job starts a new one. */
+  end(): void {
+    this.thread?.end();
+    this.thread = undefined;
+    this.isReady = false;
+    this.sentTexts = new Map();
+  }
+
+  /**
+   * Sends a job to the worker, or runs it here if there is no worker. Texts that the worker already has are not sent
+   * again.
+   */
+  private dispatch(id: number, request: JobRequest<JobName>): void {
+    this.thread ??= this.start();
+    if (this.thread === undefined) {
+      this.runOnThisThread(id, request).catch((error: unknown) => this.takePending(id)?.fail(toError(error)));
+      return;
+    }
+    const { job, params, document } = request;
+    const files = document.inputFiles.map(
+      ({ text, ...file }): SentFile => (this.sentTexts.get(file.path) === text ? file : { ...file, text }),
+    );
+    this.sentTexts = new Map(document.inputFiles.map(({ path, text }) => [path, text]));
+    this.thread.post({ id, job, params, files, today: document.today });
+  }
+
+  private start(): Thread | undefined {
+    if (!this.canStartWorker) return undefined;
+    try {
+      const thread = this.host.startThread?.(
+        (message) => this.handleMessage(message),
+        (why) => {
+          // Ignore the end of a worker that has already been stopped or replaced.
+          if (this.thread === thread) this.handleWorkerEnd(why);
+        },
+      );
+      return thread;
+    } catch {
+      this.canStartWorker = false;
+      return undefined;
+    }
+  }
+
+  private handleMessage(message: FromWorker): void {
+    if ('isReady' in message) this.isReady = true;
+    else if ('share' in message)
+      this.pendingJobs.get(message.id)?.order.onProgress?.(message.share, message.headline);
+    else if ('partial' in message) this.pendingJobs.get(message.id)?.order.onPartial?.(message.partial);
+    else if ('fault' in message) this.takePending(message.id)?.fail(new Error(message.fault));
+    else this.takePending(message.id)?.settle(message.answer);
+  }
+
+  /** Handles the end of the worker. If it never started, runs the pending jobs on this thread. Otherwise they are lost. */
+  private handleWorkerEnd(why: string): void {
+    const wasReady = this.isReady;
+    this.end();
+    if (!wasReady) {
+      this.canStartWorker = false;
+      for (const [id, { order: request }] of this.pendingJobs) this.dispatch(id, request);
+      return;
+    }
+    const lostJobs = [...this.pendingJobs.keys()].flatMap((id) => this.takePending(id) ?? []);
+    if (lostJobs.length > 0)
+      this.onWorkerLost(
+        why,
+        lostJobs.map(({ order: request }) => request),
+      );
+    for (const { settle } of lostJobs) settle(undefined);
+  }
+
+  private cancel(id: number): void {
+    const cancelledJob = this.takePending(id);
+    if (cancelledJob === undefined) return;
+    this.thread?.post({ id, isGivenUp: true });
+    cancelledJob.settle(undefined);
+  }
+
+  /** Removes a job from the pending ones and returns it. If it was the last one, starts the worker's idle timer. */
+  private takePending(id: number): PendingJob | undefined {
+    const pendingJob = this.pendingJobs.get(id);
+    this.pendingJobs.delete(id);
+    if (pendingJob !== undefined && this.pendingJobs.size === 0 && this.thread !== undefined) {
+      const { lastId } = this;
+      this.host.after(maxIdleMs, () => {
+        if (this.lastId === lastId && this.pendingJobs.size === 0) this.end();
+      });
+    }
+    return pendingJob;
+  }
+
+  /** Runs a job on the server's own thread, in time slices. */
+  private async runOnThisThread(
+    id: number,
+    { job, params, document, onProgress, onPartial }: JobRequest<JobName>,
+  ): Promise<void> {
+    const { latestReading } = document;
+    if (latestReading === undefined) return this.takePending(id)?.settle(undefined);
+    const answer = await runInSlices(
+      this.host,
+      startJob(job, latestReading.analysis, params),
+      () => !this.pendingJobs.has(id),
+      (share, headline) => onProgress?.(share, headline),
+      onPartial,
+    );
+    this.takePending(id)?.settle(answer);
+  }
+}
+
+/**
+ * Returns the key under which a newer request replaces an older one. Requests about different clusters, or different
+ * lenses of a plan, have different keys.
+ */
+function replacementKey({ job, params, document, purpose }: JobRequest<JobName>): string {
+  const scope = ['cluster' in params && params.cluster, 'question' in params && params.question];
+  return JSON.stringify([job, document.uri, scope, purpose]);
+}
+
+function toError(error: unknown): Error {
+  return error instanceof Error ? error : new Error(String(error));
+}

@@ -1,0 +1,40 @@
+import { change, difference } from './change';
+import { costs, design } from './design';
+import { failure } from './failure';
+import { lossVerdict } from './loss-verdict';
+import { plan } from './plan';
+import { report } from './report';
+import { safeCounts } from './safe-counts';
+import { survival } from './survival';
+import { takeDowns } from './take-downs';
+import { tree } from './tree';
+import { verdict } from './verdict';
+import { whatIf } from './what-if';
+
+/**
+ * The background jobs: all tasks of the language server that may take more than 50 ms. They run on the worker thread
+ * if there is one. Each is a generator, so it can be cancelled between steps. A yielded number is the completed
+ * fraction, and a yielded promise is awaited. Parameters and answers are plain data that can be posted between
+ * threads.
+ */
+export const jobs = {
+  verdict,
+  survival,
+  failure,
+  lossVerdict,
+  takeDowns,
+  report,
+  plan,
+  change,
+  difference,
+  design,
+  costs,
+  safeCounts,
+  tree,
+  whatIf,
+};
+
+export type JobName = keyof typeof jobs;
+export type JobParamsOf<W extends JobName> = Parameters<(typeof jobs)[W]>[1];
+export type JobAnswerOf<W extends JobName> =
+  ReturnType<(typeof jobs)[W]> extends Generator<unknown, infer Answer> ? Answer : never;

@@ -1,0 +1,34 @@
+import { message, render, translate } from '#core/base';
+import { showMessage } from '../commands/show-message';
+import { jobTexts, messages } from '../messages';
+import { languageOf, type Session } from '../session';
+import type { JobRequest } from './job-runner';
+import type { JobName } from './jobs';
+
+/**
+ * Tells the user that the worker thread ended with unfinished jobs. The message names a job that the user started, if
+ * there is one. In that case the client is also told to request its lenses again, because their jobs may be lost too.
+ */
+export function reportLostJobs(
+  session: Session,
+  why: string,
+  lostJobs: readonly JobRequest<JobName>[],
+): void {
+  const { connection, client } = session;
+  const reportedJob = lostJobs.find(({ job }) => !isAutomatic(job)) ?? lostJobs[0];
+  if (reportedJob === undefined) return;
+  session.log.report(`worker, at ${reportedJob.job}`, why);
+  const language = languageOf(session, reportedJob.document.uri);
+  const template = /memory/i.test(why) ? messages.outOfMemory : messages.workLost;
+  const jobText = translate(jobTexts[reportedJob.job], language);
+  showMessage(session, 'error', render(message(template, { what: jobText }), language));
+  if (!isAutomatic(reportedJob.job) && client.refreshesCodeLenses)
+    void connection.sendRequest('workspace/codeLens/refresh');
+}
+
+/** Returns true for a job that the editor requests automatically, without a command from the user. */
+function isAutomatic(job: JobName): boolean {
+  return ['verdict', 'survival', 'plan', 'difference', 'costs', 'safeCounts', 'tree', 'takeDowns'].includes(
+    job,
+  );
+}

@@ -1,7 +1,0 @@
-import type { Analysis } from '#core/check';
-import { type Cluster, isDescribedIn } from '#core/input';
-
-/** Returns the clusters that a document describes or, for a plan, the clusters that it belongs to. */
-export function subjectsOf({ clusters, plans }: Analysis, path: string): readonly Cluster[] {
-  return clusters.filter((cluster) => isDescribedIn(cluster, path) || plans.get(cluster)?.path === path);
-}

@@ -1,0 +1,39 @@
+import { strict as assert } from 'node:assert';
+import { chooseCluster } from '#core/workspace/choose-cluster';
+import { openWorkspace } from '#core/workspace/workspace';
+import { answerCacheKey } from '../../../src/lsp/work/cache-key';
+
+const topology = `server_configs:
+  pd:
+    schedule.max-store-down-time: 30m
+  tikv:
+    raftstore: { raft-election-timeout-ticks: 10 }
+    rocksdb.defaultcf.compression-per-level: [lz4, zstd]
+pd_servers:
+  - host: a
+tikv_servers:
+  - host: a
+    config:
+      server.snap-io-max-bytes-per-sec: 100MiB
+`;
+
+function basis(text: string): string {
+  const chosen = chooseCluster(openWorkspace([{ path: 'topology.yaml', text }], {}), undefined);
+  assert.ok(chosen.ok);
+  return answerCacheKey(chosen.result, undefined, {});
+}
+
+describe('an answer that the server has kept', () => {
+  const edits = [
+    ['a comment', 'pd_servers:', '# PD\npd_servers:', true],
+    ['a setting of PD', '30m', '10m', false],
+    ['a nested setting', 'ticks: 10', 'ticks: 20', false],
+    ['an item of a list', 'zstd', 'lz4', false],
+    ['a setting of one store', '100MiB', '200MiB', false],
+  ] as const;
+  for (const [name, from, to, holds] of edits) {
+    it(`${holds ? 'is reused' : 'is recomputed'} after an edit of ${name}`, () => {
+      assert.equal(basis(topology.replace(from, to)) === basis(topology), holds);
+    });
+  }
+});
