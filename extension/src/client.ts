@@ -165,8 +165,12 @@ export class Session implements Disposable {
     await client?.sendNotification(trustNotification);
   }
 
+  /** Stops the server, if it runs. */
   async stop(): Promise<void> {
     const client = await this.clientPromise?.catch(() => undefined);
+    // The LSP library checks that the client runs, and sends a request a few microtasks later. If the client stops in
+    // between, the user sees "Starting server failed". No request is in that gap at the start of a new task.
+    await new Promise((resolve) => setTimeout(resolve));
     this.clientPromise = undefined;
     await client?.dispose();
   }
