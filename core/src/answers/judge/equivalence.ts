@@ -32,6 +32,7 @@ export class Equivalence {
   private readonly unlocatedKeys = new TextNumbering();
   private readonly unionCache = new Map<number, number>();
   private readonly describedPairKeys = new TextNumbering();
+  private readonly keyCache = new Map<FailureDomain, number>();
   private readonly positionCache = new Map<FailureDomain, DomainPosition>();
 
   constructor(
@@ -39,11 +40,18 @@ export class Equivalence {
     private readonly signatures: MemberSignatures,
   ) {}
 
-  /** Returns the cached position of a domain. Equivalent domains have the same `key`. */
+  /** Returns a key that is equal for equivalent domains. */
+  keyOf(domain: FailureDomain): number {
+    return cached(this.keyCache, domain, () =>
+      this.domainKeys.of(describe(this.tree, this.signatures, [domain])),
+    );
+  }
+
+  /** Returns the position of a domain in the tree, which `pairKey` needs. */
   positionOf(domain: FailureDomain): DomainPosition {
     return cached(this.positionCache, domain, () => ({
       domain,
-      key: this.domainKeys.of(describe(this.tree, this.signatures, [domain])),
+      key: this.keyOf(domain),
       unlocatedKey: this.unlocatedKeys.of(JSON.stringify(domain.possibleMembers)),
       ...treePositionOf(this.tree, domain.stores),
     }));
@@ -156,10 +164,10 @@ const serverKinds = memberRoles.filter((kind) => kind !== 'stores');
 
 /** Returns a text that describes the members of unknown location that may be in these domains. */
 function describeUnlocated(signatures: MemberSignatures, domains: readonly FailureDomain[]): string {
-  // A member that may be in either domain counts once.
-  const countOf = (kind: keyof Members) =>
-    new Set(domains.flatMap(({ possibleMembers }) => possibleMembers[kind])).size;
   const unlocated = domains.map(({ possibleMembers }) => possibleMembers);
+  if (unlocated.every((members) => memberRoles.every((kind) => members[kind].length === 0))) return '';
+  // A member that may be in either domain counts once.
+  const countOf = (kind: keyof Members) => new Set(unlocated.flatMap((members) => members[kind])).size;
   return `${serverKinds.map(countOf)} ${describeSignatures(signatures, unlocated)}`;
 }
 

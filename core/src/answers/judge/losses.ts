@@ -104,7 +104,7 @@ export function* judgingLosses(
   if (cacheEntry.losses !== undefined) return cacheEntry.losses;
   const losses: Loss[] = [];
   const locationKeyOf = (domain: FailureDomain) =>
-    models.map(({ equivalence }) => equivalence.positionOf(domain).key).join();
+    models.map(({ equivalence }) => equivalence.keyOf(domain)).join();
   for (const sameLocation of groupBy(domains, locationKeyOf).values()) {
     const modelsAtRisk = models.filter((model) => mayLoseQuorum(model, [sameLocation[0]]));
     for (const model of modelsAtRisk) yield* model.buildingSample();

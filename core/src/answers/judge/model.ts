@@ -184,10 +184,13 @@ function modelOf(shared: SharedModel, dataClass: SurvivalClass): SurvivalModel {
   const locationsFor = (labels: readonly string[], isolationIndex: number): StoreLocations => {
     return { ...untaggedLocationsFor(labels, isolationIndex), tags };
   };
-  const tree = placementTree({ ...firstRuleLocations, tags });
   const parts = rules
     .map((rule) => rulePart(rule, sampleInput.stores, locationsFor, config.schedule.enableWitness))
     .sort((a, b) => Number(b.votes) - Number(a.votes));
+  // Usually the first rule may use every store, so its tree is already the tree of all stores.
+  const tree =
+    parts.find(({ rule, members }) => rule === firstRule && members.size === machines.length)?.tree ??
+    placementTree({ ...firstRuleLocations, tags });
   const voting = parts.filter(({ votes }) => votes);
   // Without a dump, other data on a disk is an estimate. It limits a repair, but does not rule out exact formulas.
   const storesToCompare = cluster.dumps.includes('store')
@@ -271,10 +274,10 @@ function storeKindAt(stores: readonly Store[], storeIndex: number): string {
 }
 
 /** Returns true if a repair can be simulated: data and disks are known, and there are few enough stores for a sample. */
-function canRefill({ data: dataClass, stores }: Description): boolean {
+function canRefill({ data, stores }: Description): boolean {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');
   return (
-    !dataClass.isAssumed &&
+    !data.isAssumed &&
     tikv.length > 0 &&
     tikv.length <= sampledStoresMax &&
     tikv.every(({ store }) => store.capacityBytes > 0)

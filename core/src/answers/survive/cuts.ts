@@ -54,7 +54,7 @@ export function* cutsOf(
 
 /** Returns a key that is equal for equivalent domains. */
 function keyOf({ equivalence }: SurvivalModel, domain: FailureDomain | undefined): number {
-  return domain === undefined ? -1 : equivalence.positionOf(domain).key;
+  return domain === undefined ? -1 : equivalence.keyOf(domain);
 }
 
 function cutResult(

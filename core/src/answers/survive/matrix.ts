@@ -167,7 +167,7 @@ export function* judgingAlone(
     const countedKey =
       countedKeyOf === undefined || domains.length > maxCountedDomains ? '' : countedKeyOf([domain]);
     // `likely` is the same domain, assuming that each machine without a zone is in the zone of its subnet.
-    const guessedKey = domain.likely && equivalence.positionOf(domain.likely).key;
+    const guessedKey = domain.likely && equivalence.keyOf(domain.likely);
     classes.put(`${position.key} ${guessedKey} ${countedKey}`, position, undefined, 1);
     yield;
   }

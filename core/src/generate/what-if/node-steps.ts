@@ -3,6 +3,7 @@
 import type { Counts, Site } from '../../answers/size/sites';
 import { compareNatural } from '../../base/collections/natural';
 import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { type Group, processesOf } from '../../model/capacity/fleet';
 import type { Node } from '../../model/description/nodes';
 
@@ -49,7 +50,7 @@ export function nodeSteps(
     nodeDelta +=
       sign > 0
         ? processesOf(site.model, site.component).length
-        : nodesToRemove(site, count).length - nodesToRemove(site, count - 1).length;
+        : removedNodeCount(site, count) - removedNodeCount(site, count - 1);
     steps.push({
       nodeDelta,
       counts: new Map(counts),
@@ -70,6 +71,14 @@ export function nodesToRemove(site: Site, count: number): Node[] {
       .flatMap((machineNodes) =>
         processesOf(group, site.component).flatMap(({ index }) => machineNodes[index] ?? []),
       ),
+  );
+}
+
+/** Returns the length of `nodesToRemove`, without listing the nodes. */
+function removedNodeCount(site: Site, count: number): number {
+  const machinesByGroup = [...site.removed(Math.max(0, site.present - count))];
+  return sum(
+    machinesByGroup.map(([group, machines]) => machines * processesOf(group, site.component).length),
   );
 }
 

@@ -327,11 +327,11 @@ function machineOfDomain(domain: Members, byRole: NodesByRole): string | undefin
 }
 
 /** Returns one domain for each TiKV store. */
-export function storeDomains({ stores }: NodesByRole): FailureDomain[] {
-  return stores.map(({ id }, index) => ({
-    ...noMembers,
+export const storeDomains = remembered(({ stores }: NodesByRole): readonly FailureDomain[] =>
+  stores.map(({ id }, index) => ({
     path: `store=${id}`,
-    stores: [index],
     possibleMembers: noMembers,
-  }));
-}
+    ...noMembers,
+    stores: [index],
+  })),
+);
