@@ -121,7 +121,10 @@ export function orderSentence(needs: readonly Unrendered<Need>[], context: Order
     const limited = message(month === 0 ? messages.now : messages.later, args);
     return message(messages.atLimit, { limited, use: printShare(use) });
   }
-  const nodes = loadedNeeds.map(neededNodesText);
+  // Name the present nodes. Fewer may do by the middle estimates, but the others are the margin for uncertain growth.
+  const nodes = loadedNeeds.map(({ component, present, outOfService }) =>
+    message(messages.count, { name: componentNames[component], mid: present - (outOfService?.count ?? 0) }),
+  );
   return message(months === undefined ? messages.nothingToday : messages.nothing, {
     months: months ?? 0,
     nodes: listOf(nodes),

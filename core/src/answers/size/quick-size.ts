@@ -55,9 +55,10 @@ export function quickSize(
     outcome: withLasting(outcome, described, orders, horizon),
     profile,
     uses,
-    needs: orders.map(({ component, present, short, outOfService, count: { mid } }) => ({
+    needs: orders.map(({ component, present, because, short, outOfService, count: { mid } }) => ({
       component,
       present,
+      because,
       short,
       ...(outOfService && { outOfService }),
       count: { mid },

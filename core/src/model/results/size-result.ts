@@ -75,7 +75,10 @@ export interface QuickSizeResult
   extends Warned,
     Pick<SizeResult, 'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
   /** The nodes that are needed, by component. `byMonth` includes at least the month of the horizon. */
-  readonly needs: readonly (Pick<Need, 'component' | 'present' | 'byMonth' | 'short' | 'outOfService'> & {
+  readonly needs: readonly (Pick<
+    Need,
+    'component' | 'present' | 'byMonth' | 'because' | 'short' | 'outOfService'
+  > & {
     readonly count: Pick<Interval, 'mid'> & Partial<Interval>;
     readonly safeCount?: number | undefined;
   })[];

@@ -279,7 +279,9 @@ function needsTable(result: SizeResult, language: Language): Table {
 
 /** Returns the cells of the columns *Has* and *Needs*. *Has* counts only the nodes that are in service. */
 function countCells(need: QuickSizeResult['needs'][number], language: Language): Cell[] {
-  const { present, outOfService, count, safeCount = 0, short } = need;
+  const { present, outOfService, count, safeCount = 0, because, short } = need;
+  // If the load is unknown, `count` only repeats the present number of nodes.
+  const isCountKnown = because !== null || short !== null || count.mid !== present;
   const { low = count.mid, high = count.mid } = count;
   const range = low === high ? undefined : `${printNumber(low)}–${printNumber(high)}`;
   return [
@@ -291,7 +293,7 @@ function countCells(need: QuickSizeResult['needs'][number], language: Language):
           note: formatIn(language)(messages.outOfService, { count: outOfService.count }),
         },
     {
-      text: printNumber(count.mid),
+      text: isCountKnown ? printNumber(count.mid) : '?',
       status: short === null ? undefined : shortageMark(short.month),
       note:
         safeCount > count.mid ? formatIn(language)(messages.safe, { count: printNumber(safeCount) }) : range,

@@ -72,6 +72,18 @@ describe('size with nodes that are out of service', () => {
       assert.deepEqual(marks, [status]);
     });
 
+  it('claims no needed count for stores whose load is unknown', () => {
+    const text = exampleTopology({ tikv: grid(byZone, 3, 2) }).replace(
+      'host: 10.0.1.2',
+      '$& # regionwise: state=Down',
+    );
+    const answer = size([{ path: 'a.yaml', text }], { language: 'en' });
+    assert.ok(answer.ok);
+    assert.doesNotMatch(JSON.stringify(answer.result.outcome), /too few/);
+    const [name, , needs] = sizeSummary(answer.result, { language: 'en' }).table?.rows[0] ?? [];
+    assert.deepEqual([name, typeof needs === 'object' && needs.text], ['TiKV', '?']);
+  });
+
   it('names the store that is down in the next step, beside the order', () => {
     const [next] = sizeSummary(sized(store, 'data: 6 TB').result, { language: 'en' }).next;
     assert.match(next?.title ?? '', /^Add 3 TiKV, or 4 if those out of service do not return\.$/);

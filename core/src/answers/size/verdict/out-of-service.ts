@@ -77,7 +77,9 @@ export function dueReplacement(
   const due = orders.filter((order) => order.outOfService?.month === month);
   if (due.length === 0) return undefined;
   const args = { nodes: nodesText(due), when: monthName({ month, date: null }) };
-  return { month, sentence: message(month === 0 ? messages.now : messages.later, args) };
+  // Say that the remaining nodes are too few only if the load is known.
+  const now = due.every(({ because }) => because !== null) ? messages.now : messages.now.short;
+  return { month, sentence: message(month === 0 ? now : messages.later, args) };
 }
 
 /** Returns the condition `states`, if nodes that are out of service cause a warning or a failure. */
