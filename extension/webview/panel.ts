@@ -131,7 +131,9 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   explainMissingReport(error?: unknown): string {
     if (error !== undefined) this.session.output.error(error instanceof Error ? error : String(error));
     const reason =
-      error instanceof Error ? error.message : String(error ?? l10n.t('no cluster was found in it.'));
+      error instanceof Error
+        ? error.message
+        : String(error ?? l10n.t('it has no cluster, or the server failed. The log has the details.'));
     return l10n.t('There is no report of {0}: {1}', workspace.asRelativePath(this.uri), reason);
   }
 

@@ -91,7 +91,8 @@ ${drawingWithFailures} .card:has([data-state=failed]):not(:has([data-node]:not([
 .card:has(> [aria-expanded=true]) { border-color: var(--red); background: color-mix(in srgb, var(--red) 4%, var(--bg)); }
 .topology figcaption { margin-top: 8px; font-size: 12px; }
 .topology:not(.live) .if-live, .live .if-saved { display: none; }
-.down { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 6px; margin-right: auto; font-size: 13px; }
+.down { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 6px; margin: 22px 0 0; font-size: 13px; }
+.down + .verdict { margin-top: 6px; }
 .down .real { margin-left: 8px; color: var(--red); font-weight: 600; }
 .down button { padding: 1px 10px; border: 1px dashed var(--red); border-radius: 12px; background: color-mix(in srgb, var(--red) 8%, var(--bg)); line-height: 20px; overflow-wrap: anywhere; }
 .down button:disabled { cursor: default; }

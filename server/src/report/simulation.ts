@@ -77,9 +77,9 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   const heading =
     view.down === undefined
       ? html`<h3>${format(messages.simulated, { what: title ?? '' })}</h3>`
-      : html`<h3 class="unseen">${title}</h3>${downPartButtons(view.down, cluster, language)}`;
+      : html`<h3 class="unseen">${title}</h3>`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
-<div class="toolbar">${heading}${buttons}</div>
+<div class="toolbar">${heading}${buttons}</div>${view.down && downPartButtons(view.down, cluster, language)}
 ${summaryBlock(withCaveatsFolded(summary, view), view, picture)}</div>`;
 }
 

@@ -59,7 +59,7 @@ export const pageStyle = `${palette}
 /* Some dark themes give borders and widgets nearly the colour of the editor. */
 .vscode-dark { --line: color-mix(in srgb, var(--fg) 20%, var(--bg)); --raised: color-mix(in srgb, var(--fg) 6%, var(--bg)); }
 * { box-sizing: border-box; }
-html { scroll-padding-top: 130px; }
+html { scroll-padding-top: 160px; }
 [hidden] { display: none !important; }
 body { margin: 0; padding: 0; background: var(--bg); color: var(--fg); font: 14px/1.5 var(--sans); overflow-wrap: break-word; }
 main { max-width: 1120px; margin: 0 auto; padding: 0 28px 32px; }
@@ -181,7 +181,8 @@ ${whatIfStyle}
 @media screen and (scripting: enabled) {
   .cluster:not(.open), .panel:not(.open), .panel-title { display: none; }
   .cluster > header { position: sticky; top: 0; z-index: 2; }
-  .toolbar:has(.down) + .verdict { position: sticky; top: var(--below-header, 48px); z-index: 1; background: var(--bg); box-shadow: 0 0 0 5px var(--bg); }
+  .down, .down + .verdict { position: sticky; top: var(--below-header, 48px); z-index: 1; background: var(--bg); box-shadow: 0 0 0 5px var(--bg); }
+  .down + .verdict { top: calc(var(--below-header, 48px) + 30px); }
 }
 @media print, (scripting: none) {
   .scripted { display: none !important; }
@@ -198,7 +199,6 @@ ${whatIfStyle}
   .tiles > div { padding: 7px 8px; }
   .tiles .value { font-size: 15px; }
   .toolbar h3 { flex-basis: 100%; }
-  .toolbar .down { flex-basis: 100%; order: 1; }
 }
 @media (max-width: 540px) {
   main { padding: 0 14px 24px; --below-header: 74px; }

@@ -48,6 +48,16 @@ describe('the overview', () => {
     );
   });
 
+  for (const language of ['en', 'zh-cn'] as const)
+    it(`repeats no sentence of the headline below it, in ${language}`, () => {
+      const text = topology.replace('host: 10.1.1.11', '$& # regionwise: state=Down');
+      const page = reportPage(reportData(text, { plan: planOf(small), language }));
+      const [lead = ''] = textOf(page.slice(page.indexOf('<div class="overview"')))
+        .split('✕')
+        .slice(1);
+      assert.equal(lead.match(/TiKV (is down|已?宕机)/g)?.length, 1, lead);
+    });
+
   for (const [lacking, plan, action] of [
     ['prices', planOf(small), { kind: 'ask', keys: ['prices'] }],
     ['a workload', hardware + prices, { kind: 'ask' }],
@@ -65,7 +75,11 @@ describe('the purchase request', () => {
     ],
     ['no price', planOf(growing), /\| month \d+ \|\n.*The cost is unknown/s],
     ['a disk speed', planOf('data: 7 TB, qps: 60k, growth: 0'), /\nEach TiKV disk needs [^`\n]* IOPS\.\n/],
-    ['nothing to buy', planOf(small, prices), /^[^|]*Nothing to order for 12 months[^|]*costs 16,000 USD/],
+    [
+      'nothing to buy',
+      planOf(small, prices),
+      /^[^|]*Nothing to order for 12 months: 9 TiKV and 3 TiDB are[^|]*costs 16,000 USD/,
+    ],
     ['no workload', hardware, /^[^|]*Fill in data and qps[^|#]*$/],
   ] as const)
     it(`says what it knows with ${name}`, () => {

@@ -79,10 +79,9 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
   const objective = cluster.objectives?.find((candidate) => candidate.headline === outcome.headline);
   const fullExplanation =
     objective?.sentence ?? (overall?.topic === 'failures' ? survive?.verdict : undefined);
-  return {
-    outcome,
-    reason: sentencesOf(fullExplanation ?? '').find((sentence) => !sentence.startsWith(outcome.headline)),
-  };
+  const isInHeadline = (sentence: string) =>
+    sentencesOf(outcome.headline).some((part) => sentence.startsWith(part.trim()));
+  return { outcome, reason: sentencesOf(fullExplanation ?? '').find((sentence) => !isInHeadline(sentence)) };
 }
 
 /** Returns true if the overall verdict is the recommendation of the `size` command to add nodes. */
