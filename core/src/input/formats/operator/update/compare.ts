@@ -31,6 +31,9 @@ const messages = {
   removed: tr(
     '{where} has {count} fewer volumes than before. The StatefulSet keeps them and the Pods no longer mount them: the data there is out of reach. Scale the component in first, or keep the list.',
   ),
+  replaced: tr(
+    '{where} no longer mounts the volume “{name}” at the same path, so the Pods cannot find its data. Keep its name and its mountPath.',
+  ),
   reordered: tr(
     '{where} holds the same volumes in another order. The place in the list is the identity: data0 would become what data1 was. Put them back in order.',
   ),
@@ -120,6 +123,18 @@ function checkVolumeList(name: string, newComponent: MapNode, oldComponent: MapN
   const itemPlaces = items.map(firstToken);
   const listPath = `spec.${name}.${listKey}`;
   const count = Math.abs(items.length - oldItems.length);
+  const replaced = name === 'tiflash' ? undefined : firstUnmountedVolume(newComponent, oldComponent);
+  if (replaced !== undefined && items.length >= oldItems.length) {
+    const args = { where: listPath, name: textOf(replaced.map, 'name') ?? '' };
+    return [
+      manifestRisk(
+        'k8s/storage-claims-removed',
+        itemPlaces[replaced.index] ?? newComponent,
+        messages.replaced,
+        args,
+      ),
+    ];
+  }
   if (items.length > oldItems.length) {
     const firstAddedPlace = itemPlaces[oldItems.length] ?? pair?.key ?? newComponent;
     return [
@@ -145,6 +160,14 @@ function checkVolumeList(name: string, newComponent: MapNode, oldComponent: MapN
     return [manifestRisk('k8s/storage-claims-reordered', place, messages.reordered, { where: listPath })];
   }
   return isReordered ? [] : checkVolumeSizes(name, newComponent, oldComponent, listKey);
+}
+
+/** Returns the first of the old `storageVolumes` for which no new one has the same name and mount path. */
+function firstUnmountedVolume(newComponent: MapNode, oldComponent: MapNode) {
+  const mountOf = ({ map }: { readonly map: MapNode }) =>
+    `${textOf(map, 'name')} ${textOf(map, 'mountPath')}`;
+  const newMounts = itemsOf(newComponent, 'storageVolumes').map(mountOf);
+  return itemsOf(oldComponent, 'storageVolumes').find((volume) => !newMounts.includes(mountOf(volume)));
 }
 
 /** Reports each volume of a list that is smaller than before. */
