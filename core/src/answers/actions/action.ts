@@ -1,7 +1,6 @@
 /**
- * Defines the actions that make up a step of a runbook, which is a list of steps that the user carries out on a
- * cluster. An action prints shell commands and applies their effect to a model of the cluster. The commands and the
- * effect come from the same values, so they cannot disagree.
+ * Defines the actions that make up a step of a runbook. An action prints shell commands and applies their effect to a
+ * model of the cluster. The commands and the effect come from the same values, so they cannot disagree.
  */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -78,7 +77,7 @@ export interface Action {
   readonly apply: (state: ClusterState) => ActionResult;
   /** Returns the actions that restore `before`, or a `Loss` if the action cannot be undone. */
   readonly undo: (before: ClusterState) => readonly Action[] | Loss;
-  /** Set on an undo action that works only until the step that it undoes has finished. The message says why. */
+  /** Set on an undo action that stops working once the original step has finished. The message says why. */
   readonly expires?: Message;
 }
 
@@ -96,8 +95,8 @@ const unknownOldValue = tr(
 );
 
 /**
- * Returns the `Loss` for overwriting a value that no file gives. `read` is the statement or command that shows the
- * value.
+ * Returns the `Loss` for overwriting a value that is in none of the files. `read` is a statement or command that prints
+ * the value.
  */
 export function lossOfUnknownValue(name: string, read: string): Loss {
   return { destroys: message(unknownOldValue, { name, read }), isNoted: true };

@@ -27,8 +27,8 @@ export function dropNodes(nodes: readonly NodeName[]): Action {
 }
 
 /**
- * Returns an action that scales stores in without force, so that PD rebuilds their copies first. TiUP keeps listing
- * the stores until they are Tombstone and `prune --force` removes them.
+ * Returns an action that runs `scale-in` without `--force`, so that PD first rebuilds the stores' copies. TiUP keeps
+ * listing the stores until they are Tombstone and `prune --force` removes them.
  */
 export function drainStores(stores: readonly NodeName[]): Action {
   return { ...removeNodes(stores, false), undo: irreversible(dataDeleted) };

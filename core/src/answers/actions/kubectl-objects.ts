@@ -18,8 +18,8 @@ export interface ObjectName {
 }
 
 /**
- * The objects by `objectKey`, as written in their manifests. They lack defaults, and the fields that the API server
- * or TiDB Operator adds.
+ * The objects by `objectKey`, exactly as written in their manifests. No defaults are filled in, and the fields that the
+ * API server or TiDB Operator would add are missing.
  */
 export type KubernetesObjects = ReadonlyMap<string, JsonObject>;
 

@@ -94,9 +94,10 @@ function pathsWithPods({ kind }: ObjectName, value: Json | undefined): string[][
 }
 
 /**
- * Returns an action that applies a merge patch and restarts the Pods in `restarted`, which read the patched values
- * only at startup. If the patch is a rollback, `undoneSecrets` has the secrets of the step that it undoes, so that
- * old secrets get other shell variables.
+ * Returns an action that applies a merge patch. It then restarts the Pods in `restarted`, because they read the patched
+ * values only at startup.
+ * Secrets appear in the commands as shell variables. A rollback passes the secrets of the undone step as
+ * `undoneSecrets`, so that old and new secrets get different variables.
  */
 export function patchObject(
   object: ObjectName,
@@ -115,7 +116,7 @@ export function patchObject(
       const old = state.objects.get(objectKey(object));
       if (old === undefined) return refusal(messages.missing, object);
       const patched = asObject(mergePatch(old, patch));
-      // Refuse to remove a component that still has Pods from the spec. TiDB Operator would stop managing it, and the
+      // A component must stay in the spec while it has Pods. Otherwise TiDB Operator would stop managing it, and the
       // Pods would keep running.
       const leavesOrphanPods = pathsWithPods(object, old).some(
         (path) => !valueAt(patched, ['spec', ...path]),

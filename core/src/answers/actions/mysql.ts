@@ -12,8 +12,8 @@ export function mysqlCommand(tidbAddress: string | undefined, statement: string)
 }
 
 /**
- * Returns a mysql command for a statement that contains names from the user's files, so the shell must expand nothing
- * in it. With `needsDatabase`, the shell variable `DATABASE` selects the database.
+ * Returns a mysql command in whose statement the shell expands nothing. Use it for statements with names from the
+ * user's files. With `needsDatabase`, the shell variable `DATABASE` selects the database.
  */
 export function mysqlAsWritten(
   tidbAddress: string | undefined,

@@ -47,8 +47,8 @@ export function forceNewCluster(member: string): Action {
       editStartScript('s| --force-new-cluster||g'),
     ];
   };
-  // TiDB Operator's debug mode makes the Pod's start script idle. An edited copy of the script then starts PD with
-  // the Pod's own arguments.
+  // In TiDB Operator's debug mode, the Pod's start script waits instead of starting PD. An edited copy of the script
+  // can then start PD with the Pod's own arguments.
   const inDebugMode = (access: ClusterAccess) => [
     ...podCommands(access, 'annotate pod', [member], 'runmode=debug --overwrite'),
     `until ${execInPdPod(access)} grep runmode /etc/podinfo/annotations; do sleep 5; done`,
@@ -146,7 +146,7 @@ export function recoverPd(from: 'old-member' | 'empty'): Action {
   };
 }
 
-/** Returns an action that restarts PD. PD reads what pd-recover wrote only at startup. */
+/** Returns an action that restarts PD, because pd-recover's changes take effect only at startup. */
 export function restartPd(members: readonly string[]): Action {
   return {
     commands: (access) => [

@@ -63,9 +63,8 @@ export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = [])
 }
 
 /**
- * Returns an action that replaces the rule groups `ids` with their contents in `ruleSet`. PD calls a group with its
- * rules a bundle. Without `--partial`, PD would delete all other groups, including those of TiFlash and of the
- * placement policies.
+ * Returns an action that replaces the rule groups `ids` with their contents in `ruleSet`. A *bundle* is PD's term for a
+ * group together with its rules.
  */
 export function saveBundles(ids: readonly string[], ruleSet: RuleSet | undefined): Action {
   const bundles = ids.map((id) => ({
@@ -76,6 +75,8 @@ export function saveBundles(ids: readonly string[], ruleSet: RuleSet | undefined
     commands: (access) =>
       pdCommandsWithFile(
         access,
+        // Without `--partial`, PD would delete all other groups, including those of TiFlash and of the placement
+        // policies.
         'config placement-rules rule-bundle save --partial',
         bundles.map(({ id, index, override, rules }) => ({
           group_id: id,

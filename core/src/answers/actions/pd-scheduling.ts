@@ -8,8 +8,8 @@ import { shellWord } from './shell';
 const unknownOldValue = tr('The old value of {name} is unknown. Note it first.');
 
 /**
- * Returns an action that runs one pd-ctl command. The model records the effect as `value` under `name` in
- * `pdSettings`, and an undefined `value` deletes that entry. Without `inverse`, the action cannot be undone.
+ * Returns an action that runs one pd-ctl command. Its effect is modelled by setting `pdSettings[name]` to `value`, or
+ * by deleting the entry if `value` is undefined. Without `inverse`, the action cannot be undone.
  */
 function pdCtlAction(
   name: string,

@@ -32,9 +32,9 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
       const [section, ...rest] = key.split('.');
       if (section === 'controller')
         return [pdCommand(`resource-manager config controller set ${shellWord(rest.at(-1) ?? '')} ${value}`)];
-      // pd-ctl takes a key of `replication-mode` as separate words, with no word repeated:
-      // `replication-mode.replication-mode` becomes `replication-mode`. It takes a key of `schedule` or `replication`
-      // without the section.
+      // pd-ctl spells keys differently: `schedule.x` and `replication.x` become `x`, and `replication-mode.x` becomes
+      // the two words `replication-mode x`. No word is repeated, so `replication-mode.replication-mode` becomes one
+      // word.
       const keyWords =
         section === 'replication-mode'
           ? [...new Set([section, ...rest])]

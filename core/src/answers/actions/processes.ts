@@ -92,7 +92,7 @@ export function startNodes(nodes: readonly NodeName[]): Action {
 const maxListedNodes = 12;
 
 /**
- * Returns an action that starts nodes whose machines are back. Kubernetes restarts Pods by itself, so there the
+ * Returns an action that starts nodes whose machines are back. Kubernetes restarts Pods by itself, so on Kubernetes the
  * commands only show why a Pod is down. `forgotten` has the stores that TiUP no longer lists after a forced scale-in.
  * TiUP would report success without starting them, so they are started through their systemd units.
  */

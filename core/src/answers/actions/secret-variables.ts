@@ -13,8 +13,8 @@ import { shellWord, variableName, withHereDocument } from './shell';
 export type Secrets = ReadonlyMap<string, string>;
 
 /**
- * The delimiter around a variable's name in the text from `json` and `yaml`. `asArgument` and `asInput` split the
- * text at it, so the parts with odd indexes are names. JSON and `quotedInFlow` never write this character unescaped.
+ * Marks both ends of a variable's name until the text is quoted for the shell. After a split at this character, the
+ * parts with odd indexes are names. The printed JSON and YAML never contain it unescaped.
  */
 const delimiter = '\0';
 
@@ -81,9 +81,9 @@ export class SecretVariables {
   }
 
   /**
-   * Returns the scalar in double quotes, which JSON and YAML read alike, with a variable for each secret in it. If a
-   * secret's bounds are uncertain, as in a shell script, one variable replaces the whole scalar. Otherwise the user
-   * could not tell which part of the text to put into the variable.
+   * Returns the scalar in double quotes, with a variable for each secret in it. The result is valid in JSON and YAML.
+   * If a secret's bounds are uncertain, as in a shell script, one variable replaces the whole scalar, so that the user
+   * knows exactly what to put into it.
    */
   private quoted(owner: string, { scalar: { text }, spans, path }: Secret): string {
     const whole: Span = { from: 0, to: text.length, path: [], isExact: true };
@@ -136,7 +136,7 @@ export class SecretVariables {
   }
 }
 
-/** Escapes invisible characters, which the output would drop, and the brace of `${`, which would look like a variable. */
+/** Escapes invisible characters, because the output would drop them. Also escapes `${`, which looks like a variable. */
 function printable(json: string): string {
   return json.replace(/[\p{Cc}\p{Cf}\u2028\u2029]|(?<=\$)\{/gu, (character) =>
     character

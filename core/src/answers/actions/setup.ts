@@ -36,8 +36,8 @@ export interface CommandBlock {
 }
 
 /**
- * The shell functions by name. A function is listed before the functions that it calls, so one pass finds all that
- * are needed.
+ * The shell functions by name. Callers must come before their callees, because `definitionsOf` collects the needed
+ * functions in a single pass.
  */
 const shellFunctions: Readonly<
   Record<string, { about: Template; body: (access: ClusterAccess, language: Language) => string[] }>
@@ -47,8 +47,8 @@ const shellFunctions: Readonly<
     body: ({ platform }, language) => [
       `pd store | awk -v wanted="$*" 'BEGIN { count = split(wanted, address) }`,
       '  /"id":/ { id = $2; sub(/,/, "", id) }',
-      // On Kubernetes the wanted name must be followed by a dot, because a Pod's address is its name, a dot, and the
-      // name of its Service. Elsewhere it must be followed by the closing quote.
+      // Match the whole name by including the character after it. On Kubernetes that is a dot, because a Pod's address
+      // is `POD.SERVICE`. Elsewhere it is the closing quote of the JSON string.
       String.raw`  /"address":/ { for (i in address) if (index($2, "\"" address[i] "${platform === 'kubernetes' ? '.' : '\\"'}") == 1) ids = ids (found++ ? "," : "") id }`,
       '  END { if (found == count) { print ids; exit }',
       `    print "${translate(messages.noStore, language)}", wanted > "/dev/stderr"; print "unknown"; exit 1 }'`,
@@ -59,7 +59,7 @@ const shellFunctions: Readonly<
   pd: {
     about: messages.pd,
     body: (access) => [
-      // The empty values print as `${PD}` and `${VERSION}`, which the setup lines define.
+      // With an empty address and version, the command uses the variables `${PD}` and `${VERSION}` instead.
       `${pdCtlOf({ ...accessForPod(access, access.pdAddress), pdAddress: '', version: '' })('"$@"')} </dev/null |`,
       String.raw`  awk '1; /^(Success|[{"]|\[]?$|null$)/ { ok = 1 } END { exit !ok }'`,
     ],
@@ -79,7 +79,7 @@ const shellFunctions: Readonly<
   },
 };
 
-/** Returns the part of a command that the shell expands, which excludes a here-document with a quoted delimiter. */
+/** Removes a `<<'EOF'` here-document from a command, because the shell expands nothing inside it. */
 function expandedPart(command: string): string {
   return command.replace(/<<'EOF'.*/s, '');
 }
@@ -127,9 +127,9 @@ export function setupLines(block: CommandBlock): Wording[] {
 }
 
 /**
- * Returns the setup that several blocks share, and the commands of each block. A definition that differs between
- * blocks, such as the address of a PD member that is replaced, is repeated in each block that needs it. A block
- * therefore never depends on which block ran before it.
+ * Returns the setup lines that all blocks share, and the commands of each block. A definition may differ between
+ * blocks: for example, `${PD}` changes when that PD member is replaced. Such a definition is not shared, but put at the
+ * top of each block that uses it. Thus no block depends on which block ran before it.
  */
 export function sharedSetup(blocks: readonly CommandBlock[]): {
   readonly setup: Wording[];

@@ -19,9 +19,8 @@ function sqlName(name: string, parts: readonly string[] = name.split('.')): stri
 }
 
 /**
- * Returns an action that runs `text` and sets `entry` to `value`. `undo` gets the entry's old value, and returns
- * undefined if it cannot restore it. `table` is the table that the statement names, if any. If that name has no
- * database, the `mysql` command selects a database.
+ * Returns an action that runs the statement `text` and sets `entry` to `value`. `undo` takes the entry's old value and
+ * returns the action that restores it, if there is one. `table` is the table in the statement, if any.
  */
 function sqlAction(
   text: string,
@@ -32,6 +31,7 @@ function sqlAction(
 ): Action {
   return {
     commands: ({ tidbAddress }) => [
+      // If the table name lacks a database, the `mysql` command must select one.
       mysqlAsWritten(tidbAddress, text, table !== undefined && !table.includes('.')),
     ],
     apply: (state) => ({ state: { ...state, sql: withEntry(state.sql, entry, value) } }),

@@ -40,7 +40,7 @@ const messages = {
   upgraded: tr('TiDB has no downgrade.'),
 };
 
-/** The data that a scale-in deletes and that no other node has, by role. */
+/** What a scale-in destroys for good, by role. No other node has this data. */
 const dataLossByRole: Partial<Record<Role, Template>> = {
   monitoring: tr('Prometheus’s history is deleted. Copy its data directory first.'),
   grafana: tr('Grafana’s own dashboards and users are deleted. Export them first.'),
@@ -49,7 +49,9 @@ const dataLossByRole: Partial<Record<Role, Template>> = {
   drainer: tr('This Drainer’s replication ends. Note its checkpoint first.'),
 };
 
-/** The roles whose nodes TiUP stops only when they are Tombstone and the user runs `prune`. */
+/**
+ * The roles that are drained in a scale-in. TiUP stops such a node only once it is Tombstone and the user runs `prune`.
+ */
 export const drainedRoles: readonly Role[] = ['tikv', 'tiflash', 'pump', 'drainer'];
 
 export function tiupCommand({ cluster }: ClusterAccess, verb: string, rest = ''): string {
@@ -100,7 +102,7 @@ export interface Reload {
   readonly labels: ReadonlyMap<string, readonly StoreLabel[]>;
 }
 
-/** Returns a value in YAML with a note in place of each secret. */
+/** Returns the YAML text with a placeholder instead of each secret. */
 function withSecretsHidden(key: string, yaml: string): string {
   const secrets = secretsIn(parseFile('', yaml).documents[0]?.root, key);
   return replaceSpans(
@@ -135,7 +137,8 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
       const { topology, cluster } = before;
       const applied = apply(before);
       const reached = 'state' in applied ? applied.state : before;
-      // The rollback must keep the master keys that the encrypted data needs by now.
+      // If the edit changed a master key, data may now be encrypted with the new key, so the rollback must keep that
+      // key.
       const rollbackState = rollbackStateWithKeys(before, reached);
       if (rollbackState === undefined) return { destroys: message(noWayBack) };
       const rollbackEdits =
@@ -173,11 +176,11 @@ export function scaleOutCommands(access: ClusterAccess, file: string): string[] 
 }
 
 /**
- * Returns an action that writes `file` and scales out with it.
- * - `versions` are the `component_versions` for that file. The file gets no `server_configs`, which TiUP would ignore
- *   there.
- * - `waves` groups the instances for a rollback, which removes one group at a time.
- * - `undoneSecrets` is for a scale-out that is itself a rollback. It has the secrets of the step that is undone.
+ * Returns an action that writes `file` and scales out with it. The file gets no `server_configs`, because TiUP ignores
+ * them in a scale-out.
+ * - `versions`: the file's `component_versions`.
+ * - `waves`: the instances in groups. A rollback removes one group at a time.
+ * - `undoneSecrets`: if this scale-out rolls back another step, the secrets of that step.
  */
 export function scaleOut(
   instances: readonly Instance[],

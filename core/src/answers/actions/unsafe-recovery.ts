@@ -35,16 +35,16 @@ function onlineRecoveryCommands(target: string): string[] {
     pdCommand(`unsafe remove-failed-stores ${target}`),
     `while ${pdCommand(show)} | grep 'Collecting reports'; do sleep 10; done`,
     withOutputCheck(pdCommand(show), 'recovery [Ff]inished'),
-    // PD drops its Region records after a recovery, and reports no holes in the key space while it has no records. So
-    // wait for the first Region, and then until no hole is left.
+    // After a recovery, PD drops its Region records. While it has none, `range-holes` is empty and proves nothing. So
+    // wait for the first Region, and only then for the holes in the key space to close.
     `until ${pdCommand('region topsize 1')} | grep '"start_key"'; do sleep 10; done`,
     `until ${pdCommand('region range-holes')} | grep -Fx '[]'; do sleep 10; done`,
   ];
 }
 
 /**
- * Applies an online recovery, which records the `failed` stores as removed from the Regions' quorums (`givenUp`). PD
- * waits for a report from every other known store, so the recovery is refused if one of those is not running.
+ * Applies an online recovery to the state. The `failed` stores become `givenUp`: they no longer count in any quorum. PD
+ * waits for a report from every other known store, so the recovery is refused unless all of them are running.
  */
 function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType<Action['apply']> {
   if (!pdServes(state)) return { refusal: message(messages.noPd) };
@@ -56,8 +56,8 @@ function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType
 }
 
 /**
- * Returns an action that reports the lost stores to PD, and waits until PD has records of all Regions again. PD makes
- * these stores Tombstone. It refuses a store that it does not know, as after pd-recover.
+ * Returns an action that reports the lost stores to PD, and waits until PD has records of all Regions again. PD marks
+ * the stores as Tombstone. It refuses unknown stores, which can occur after pd-recover.
  */
 export function removeFailedStores(stores: readonly StoreName[]): Action {
   return {
@@ -89,7 +89,7 @@ export function removeUnknownStores(liveStoreCount: number): Action {
   };
 }
 
-/** Returns a command that prints the ids that `removeFailedStoresOffline` needs, or no command if the ids are known. */
+/** Returns a command that prints the store ids for `removeFailedStoresOffline`, or no command if the ids are known. */
 export function showStoreIds(access: ClusterAccess, stores: readonly StoreName[]): string[] {
   return knownIds(stores) === undefined
     ? [`stores=${storeIdsWord(access, stores)} && echo "STORE_IDS=$stores"`]

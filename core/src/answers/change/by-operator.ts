@@ -17,7 +17,7 @@ import { counterpart, manifestsOf } from './difference/manifests';
 import { podSetsWith } from './kubectl';
 import type { Phase, RefusalKind } from './runbook';
 
-/** The reason of a refusal that only repeats the message of a finding. */
+/** Uses a finding's message, unchanged, as the reason of a refusal. */
 const problemAsReason = tr('{problem}');
 
 const refusals = {
@@ -91,10 +91,10 @@ const risks = {
   storageClass: tr('A new storageClassName applies to new volumes. The data is not moved to other storage.'),
 };
 
-/** Matches the finding codes that need no report, because the order of the steps avoids their problem. */
+/** Findings with these codes are not reported, because the runbook orders its steps so that the problem cannot occur. */
 const avoidedByStepOrder =
   /tiflash-|component-removed|claims-appended|config-not-loaded|resize-and-scale|region-size/;
-/** Matches the finding codes that are reported as a risk and do not refuse the change. */
+/** Findings with these codes become risks instead of refusals. */
 const onlyRisky = /policy-moves-nothing|storage-class-changed|local-asks-more|webhook/;
 
 /** The messages of the validation rules that depend on the field `spec.bootstrapped`. */
@@ -103,7 +103,7 @@ const bootstrapMessages: readonly Template[] = [
   celRules['bootstrapped-stays'].template,
 ];
 
-/** Checks each changed manifest as an update of the old one, and refuses a scale-in while volumes are resized. */
+/** Checks each changed manifest as an update of the old one. Also refuses a scale-in while volumes are being resized. */
 const checkUpdates: Phase = (runbook) => {
   const { before, after, removed } = runbook.difference;
   const isDowngrade = !atLeast(after.version.value, before.version.value);
@@ -172,8 +172,8 @@ const checkClusterSwitches: Phase = (runbook) => {
   );
   if (suspension !== undefined) runbook.refuse(refusals.suspended, 'suspendAction', {}, suspension.at);
   if (deleteSlots(before) !== deleteSlots(after)) runbook.refuse(refusals.slots, 'delete-slots');
-  // A cluster that stays paused allows only `quiet` changes, which touch no Pod. If the change ends the pause,
-  // volumes still cannot grow, because their step comes before the step that ends the pause.
+  // If the wanted cluster is paused, only `quiet` changes are possible: those that touch no Pod. If only today's
+  // cluster is paused, volumes cannot grow, because the runbook resizes them before it ends the pause.
   const isBlockedByPause = changes.some(({ what }) =>
     isEnabledInSpec(after, 'paused')
       ? what !== 'quiet'
@@ -183,13 +183,11 @@ const checkClusterSwitches: Phase = (runbook) => {
   if (changes.some(({ changesClass }) => changesClass)) runbook.risks.push(message(risks.storageClass));
 };
 
-/**
- * Checks the objects of TiDB Operator v2. An empty `path` means that the whole object is created, or deleted if
- * `value` is null.
- */
+/** Checks the objects of TiDB Operator v2. */
 const checkGroups: Phase = (runbook) => {
   for (const { manifest, path, value, at } of runbook.difference.manifests) {
     const { kind, name, root } = manifest;
+    // An empty `path` means that the whole object is created, or deleted if `value` is null.
     if (kind === 'cluster' && path.length === 0) runbook.refuse(refusals.noCluster, name, {}, at);
     if (kind === 'pdgroup' && path.length === 0 && value !== null)
       runbook.refuse(refusals.pdGroup, name, {}, at);

@@ -1,6 +1,6 @@
 /**
- * Compares the end state of a change with today. Each fault, which is a condition that does not hold, becomes a
- * refusal or a risk if it is new or worse.
+ * Compares the end state of a change with today. A fault is a condition that does not hold. Each new or worsened fault
+ * becomes a refusal or a risk.
  */
 
 import { remembered } from '../../base/collections/remembered';
@@ -65,7 +65,10 @@ export const describeEndOfChange = remembered(
   },
 );
 
-/** Returns the number of TiKV stores that `size` recommends for the end of a change that leaves too few. */
+/**
+ * Returns the number of TiKV stores that `size` recommends after the change. Call it only if the change leaves too few
+ * stores.
+ */
 export function storesNeeded(runbook: Runbook): number {
   const tikv = ordersOf(describeEndOfChange(runbook), 0).find(({ component }) => component === 'tikv');
   return tikv === undefined ? 0 : Math.max(tikv.present + 1, tikv.count.mid);
@@ -78,8 +81,7 @@ export function* judgingEnd(runbook: Runbook): Steps<void> {
   const { worse: faults, old: oldFaults } = yield* worsening(today.description, end);
   const fatal = runbook.steps.length === 0 ? [] : faults.filter(({ isFatal }) => isFatal);
   const objective = wanted.plan?.objectives.survive;
-  // One cause breaks many conditions, so only the most direct faults are reported. They are the first of these groups
-  // that is not empty:
+  // One cause breaks many conditions, so only the most direct faults are reported. Take the first non-empty group:
   // - the faults with all nodes up, which have no `level`
   // - the faults after a loss
   // - the missed objectives
@@ -133,14 +135,14 @@ function addUnknownCoresRisk(runbook: Runbook, end: Description): void {
 }
 
 /**
- * Returns the first fault of each condition, which is its worst. For the condition `nodes` (too few nodes), it
- * returns one fault for each component. A fault after a loss and a fault of the objective `survive` can report the
- * same problem, so only one of the two is kept.
+ * Keeps only the first, and worst, fault of each condition. For the condition `nodes` (too few nodes), it keeps one
+ * fault for each component.
  */
 function onePerCondition(candidates: readonly Fault[]): Fault[] {
   const isSurvive = ({ what }: Fault) => what === 'objectives.survive';
-  // If both faults are unknown, keep the objective's fault, whose sentence says what to add to the plan. If the loss
-  // is known to fail, keep the fault of the loss.
+  // The same problem can appear twice: as a fault after a loss, and as a fault of the objective `survive`. If both have
+  // the status `unknown`, keep the objective's fault, which says what to add to the plan. If the loss has the status
+  // `failed`, keep the fault of the loss.
   const isRepeated = (fault: Fault) =>
     fault.status === 'unknown'
       ? fault.level !== undefined && candidates.some((one) => isSurvive(one) && one.status === 'unknown')

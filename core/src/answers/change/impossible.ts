@@ -1,4 +1,6 @@
-/** Refuses the changes that no order of steps can make, as far as the files and dumps show without a simulation. */
+/**
+ * Refuses changes that are impossible in any order of steps. It uses only the files and dumps, and runs no simulation.
+ */
 
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
@@ -120,8 +122,8 @@ const checkNodeCounts: Phase = (runbook) => {
   const stores = wanted.stores.filter(({ node }) => node.role === 'tikv');
   if (!affectsPlacement || stores.length === 0) return;
   const levels = locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);
-  // Count the stores' distinct locations down to the isolation level, from the labels as PD has them. The nodes' own
-  // locations would be wrong for a rollback, which passes through states with renamed labels.
+  // Count the stores' distinct locations down to the isolation level. Use the labels in PD instead of the nodes'
+  // locations. The two can differ in a rollback, which passes through states with renamed labels.
   const locationCount = new Set(
     stores.map(({ store }) => levels.map((level) => labelValueIn(store.labels, level)).join('/')),
   ).size;

@@ -32,7 +32,7 @@ const refusals = {
 
 const duringRestart = tr('While a node restarts in step {n}, {why}.');
 
-/** The maximum number of Regions that are checked for rules that cannot be met. */
+/** The maximum number of Regions to search for a placement rule that PD cannot meet. */
 const maxCheckedRegions = 200;
 
 /**
@@ -89,8 +89,8 @@ export function judgeSimulation(runbook: Runbook, ending: Ending): void {
 }
 
 /**
- * Adds the risks of disks that fill up, and of restarts, which are judged like short losses. A stop of PD or TiDB is
- * not repeated here, because the step's own result reports it.
+ * Adds two kinds of risk: disks that fill up, and the effects of restarts. A restart is judged like a brief loss of the
+ * node. An outage of PD or TiDB is left out, because the step's own result reports it.
  */
 function addRisks(runbook: Runbook, ending: Ending): void {
   const { world, before: storesAtStart } = ending.stage;

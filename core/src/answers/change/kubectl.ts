@@ -1,7 +1,6 @@
 /**
- * Implements `Deployer` with kubectl. Each step patches only its own fields, because `kubectl apply` of the whole
- * file would start all steps at once. A `ManifestChange` with an empty `path` creates or deletes a whole object, and
- * a `value` of null deletes.
+ * Implements `Deployer` with kubectl. Each step patches only its own fields, because `kubectl apply` of the whole file
+ * would start all steps at once.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -29,6 +28,7 @@ import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
 import { fullPath, type Manifest, type ManifestChange, manifestsOf } from './difference/manifests';
 
+/** Sets the field at `path` to `value`, or deletes it if `value` is null. An empty `path` means the whole object. */
 type Patch = Pick<ManifestChange, 'manifest' | 'path' | 'value'>;
 
 /** A set of Pods, with the Kubernetes object that defines it. */
@@ -130,8 +130,8 @@ function changesOf({ object, set }: LocatedPodSet, manifests: readonly ManifestC
 }
 
 /**
- * Returns an action that creates a set's first Pods with all new values. If that creates the whole object, its other
- * sets start with no Pods.
+ * Returns an action that creates a set's first Pods and applies all of the set's changes. If the action has to create
+ * the whole object, the object's other sets start with no Pods.
  */
 function createFirstPods(
   pods: LocatedPodSet,
@@ -159,13 +159,13 @@ function createFirstPods(
     ...action,
     undo: (before) => {
       const undo = action.undo(before);
-      // Unless the action is irreversible, its undo first removes the Pods.
+      // An undo with `destroys` means that the action is irreversible. Any other undo first removes the Pods.
       return 'destroys' in undo ? undo : [scalePods(pods, 0), waitUntilGone(pods), ...undo];
     },
   };
 }
 
-/** Returns the clean-up actions for after the Pods of a set are deleted. An object is deleted with its last Pods. */
+/** Returns the actions that clean up after a set's Pods are deleted. An object is deleted only once it has no Pods. */
 function cleanUpActions(
   pods: LocatedPodSet,
   { manifests, switchesTiflash }: Difference,
@@ -219,6 +219,7 @@ function writeActions(
         template === undefined
           ? action
           : { ...action, undo: () => ({ destroys: message(template, { object: key }) }) };
+      // The whole object is created or deleted. An object without sets of Pods is the monitoring.
       if (path.length === 0)
         return value === null
           ? markIrreversible(deleteObject(manifest), manifest.sets.length === 0 ? metricsLost : undefined)

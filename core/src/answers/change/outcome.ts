@@ -27,8 +27,8 @@ const messages = {
 };
 
 /**
- * Returns the verdict of a change. `summary` states the number of steps and their duration, or that the change is
- * refused. The headline extends it with the downtime, the limits of the rollback and the risks.
+ * Returns the verdict of a change. `summary` is the start of the headline: the number of steps and their duration, or a
+ * refusal. This function appends the downtime, the limits of the rollback and the risks.
  */
 export function changeOutcome(
   { refusals, risks, steps: drafts, difference, sides }: Runbook,
@@ -36,11 +36,12 @@ export function changeOutcome(
   summary: Message,
 ): Unrendered<AnswerOutcome> {
   const today = sides.today.description;
+  // The condition `order` means that there is a safe order of steps.
   if (refusals.length > 0) return verdictOf([{ what: 'order', trouble: trouble('failed', summary) }], []);
   const removesTikv = difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length;
   const outageStep = steps.find(interrupts);
-  // Promise "no downtime" only if there is no risk and no step has an `effect` (something that users notice). Either
-  // may be an outage that the simulation misses.
+  // A risk, or a step with an `effect` that users notice, may be an outage that the simulation misses. So the headline
+  // promises "no downtime" only if there is neither.
   const serviceHeadline =
     steps.length === 0
       ? message(messages.nothing)
@@ -49,8 +50,8 @@ export function changeOutcome(
         : risks.length > 0 || drafts.some(({ kind }) => kind.effect)
           ? summary
           : message(messages.online, { verdict: summary });
-  // The first step that deletes data, or else the first that cannot be undone (`isFinal`). A clean-up step only
-  // removes what nodes have left behind, so it needs no rollback.
+  // The first step that deletes data, or else the first that cannot be undone (`isFinal`). Clean-up steps do not count,
+  // because they only delete the leftovers of nodes.
   const irreversibleStep =
     steps.find(({ deletesData }) => deletesData) ??
     steps.find(({ isFinal }, index) => isFinal && !drafts[index]?.kind.isCleanUp);
@@ -78,8 +79,7 @@ export function changeOutcome(
   const unclassifiedHeadlines = [messages.unclassified, messages.unclassifiedShort].map((template) =>
     message(template, { verdict: summary, keys: abbreviatedList(unclassified) }),
   );
-  // The conditions of the verdict. `trouble` says why one does not hold, and `rests` lists the assumptions that it
-  // rests on.
+  // In each condition, `trouble` says why the condition does not hold, and `rests` lists its assumptions.
   const conditions = [
     {
       what: 'order',

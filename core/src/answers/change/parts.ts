@@ -1,6 +1,7 @@
 /**
- * Divides the data into parts. Each part has one list of placement rules today and one in the wanted cluster. A
- * simulated Region belongs to one part, so no step has to split it.
+ * Divides the data into parts for simulating a change. All data in a part has the same placement rules today, and the
+ * same rules in the wanted cluster. Each simulated Region lies within one part, so no step of the runbook has to split
+ * a Region.
  */
 
 import type { RuleView } from '../../engines/placement/model/cluster-view';
@@ -16,20 +17,20 @@ import { knownIsolation } from '../../model/description/unknown-labels';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { Side, Sides } from './sides';
 
-/** Where a part's copies go: the rules for TiKV, and the number (`tiflash`) and location labels of its TiFlash replicas. */
+/** Where a part's copies go. The inherited fields give the number of TiFlash replicas and their location labels. */
 export interface PartPlacement extends TiflashSetting {
   /** The placement rules for the copies on TiKV. */
   readonly rules: readonly Rule[];
 }
 
 export interface Part {
-  /** The names of the part's tables. Empty for data for which no file names a table. */
+  /** The names of the part's tables. Empty if the files name none of them. */
   readonly tables: string[];
   /** A key inside the part, for looking up today's rules. */
   readonly key: string;
   /** The part's fraction of all data, 0..1. */
   share: number;
-  /** The placement after the steps written so far. */
+  /** The placement after the runbook's steps so far. */
   now: PartPlacement;
   readonly wanted: PartPlacement;
 }
@@ -39,10 +40,10 @@ export function tiflashStoreCount({ description }: Side): number {
   return description.nodes.filter((node) => node.role === 'tiflash' && holdsRegions(node)).length;
 }
 
-/** Returns the parts, with shares by the sizes of the plan's tables. If a size is unknown, all shares are equal. */
+/** Returns the parts. Their shares follow the table sizes in the plan, or are all equal if any size is unknown. */
 export function partsOf({ today, wanted }: Sides): Part[] {
   const [oldTables, newTables] = [tablesIn(today), tablesIn(wanted)];
-  // Each table of today's or the wanted files is a candidate for a part.
+  // Start with one candidate part for each table on either side. Equal candidates are merged at the end.
   const tableParts = [...new Map([...oldTables, ...newTables])].map(([key, { name, bytes }]) => {
     const now = placementAtKey(today.description, oldTables.get(key)?.startKey);
     const tiflash = Math.min(oldTables.get(key)?.tiflash ?? 0, tiflashStoreCount(today));
@@ -60,7 +61,7 @@ export function partsOf({ today, wanted }: Sides): Part[] {
     const startPlacement = { ...now, tiflash, tiflashLabels: oldTable?.tiflashLabels };
     return { tables: [name], key: '', bytes, now: startPlacement, wanted: wantedPlacement };
   });
-  // Each key range of a data class that is not a table is a candidate too.
+  // Add a candidate for each data class whose key range does not belong to a table.
   const tableKeys = new Set([...oldTables.values(), ...newTables.values()].map(({ startKey }) => startKey));
   const keys = new Set(
     [today, wanted].flatMap(({ description }) => description.classes.map(({ range }) => range.startKey)),
@@ -139,8 +140,8 @@ export function takeWantedPolicies(parts: readonly Part[]): void {
 }
 
 /**
- * Applies PD's current rules to the parts without a policy. An isolation level is ignored if it is one of
- * `unknownLabels`, whose values no file gives.
+ * Applies PD's current rules to the parts without a policy. `unknownLabels` are the label keys whose values are not in
+ * any file. A rule's isolation level is ignored if it is such a key.
  */
 export function followRules(
   parts: readonly Part[],

@@ -66,15 +66,15 @@ export function* writingRunbook(
 ): Steps<Runbook> {
   const runbook = new Runbook(sides, differenceOf(sides.today.cluster, sides.wanted.cluster));
   yield* writingSteps(runbook, stateJudge(runbook, checker));
-  // Set aside the refusals so far, which come from single commands. `impossibilityChecks` often refuse the same cause
-  // with better advice, so the commands' refusals are put back only if those checks find nothing.
+  // The refusals so far come from individual commands. `impossibilityChecks` often find the same cause and give better
+  // advice. So set these refusals aside, and put them back only if the checks find nothing.
   const commandRefusals = runbook.refusals.splice(0);
   for (const phase of impossibilityChecks) phase(runbook);
   if (runbook.refusals.length === 0) runbook.refusals.push(...commandRefusals);
   check(runbook);
   refuseDuringOutage(runbook);
   if (runbook.refusals.length === 0) refuseLeftovers(runbook);
-  // The harm `refused` means that the deployer or a server rejects a state between two steps.
+  // Look for a state between two steps that the deployer or a server would reject.
   const rejectedState = runbook.temporaryFlaws.find(({ harm }) => harm === 'refused');
   if (runbook.refusals.length === 0 && rejectedState !== undefined)
     runbook.refuse(noSafeOrder, rejectedState.key, { why: rejectedState.why });

@@ -1,6 +1,6 @@
 /**
- * Checks that the steps of a runbook lead to the wanted cluster. Each leftover, which is a value that still differs
- * after the last step, is refused as not planned.
+ * Checks that the steps of a runbook lead to the wanted cluster. A leftover is a value that is still wrong after the
+ * last step. Each leftover causes a "Not planned" refusal.
  */
 
 import { tr } from '../../base/messages/message';
@@ -94,11 +94,14 @@ function pdLeftovers(runbook: Runbook): string[] {
   ];
 }
 
-/** Returns the placement rules, the policies and the targets of policies that are wrong after the last step. */
+/**
+ * Returns what is still wrong after the last step: placement rules, policies, and the policies' targets, such as
+ * tables.
+ */
 function ruleLeftovers({ start, state, sides, difference: { before, after, placement } }: Runbook): string[] {
   const wanted = writtenRules(after);
-  // Skip the rules if any of them isolates by a label whose values are unknown, because they cannot be compared then.
-  // `openIsolation` lists such rules.
+  // `openIsolation` lists the rules that isolate by a label whose values are unknown. If there are any, the rules
+  // cannot be compared.
   const isIsolationUnknown =
     sides.today.description.openIsolation.length + sides.wanted.description.openIsolation.length > 0;
   const rules =
@@ -136,8 +139,8 @@ function topologyLeftovers({ state, difference: { before, after } }: Runbook): s
   );
   return [
     ...(state.cluster.version === after.version.value ? [] : [after.version.value]),
-    // `added` has the instances that the final topology lacks. Skip those that the state lists as servers, such as a
-    // store that only a dump shows.
+    // `added` has the wanted instances that the final topology's text lacks. Some of them exist anyway, such as a store
+    // known only from a dump. Those are in `state.topology.servers`, and are skipped.
     ...[
       ...added.filter(({ id }) => !state.topology.servers.has(id)),
       ...removed,
@@ -161,7 +164,7 @@ function objectLeftovers({ state, difference }: Runbook): string[] {
       const end = state.objects.get(key);
       return end === undefined ? key : objectChanges(end, object).map(([path]) => nameOf(key, path));
     }),
-    // A Cluster object may be in a file that was not given, so it is no leftover.
+    // Unwanted objects are leftovers too. The kind `Cluster` is exempt, because it may be in a file that was not given.
     ...[...state.objects].flatMap(([key, { kind }]) => (wanted.has(key) || kind === 'Cluster' ? [] : key)),
   ].filter((name) => !respelled.includes(name));
 }

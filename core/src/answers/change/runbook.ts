@@ -51,7 +51,7 @@ export interface StepKind {
   readonly stopsCluster?: true;
   /** The minutes for running the commands, on top of the simulated time. This is our own estimate. */
   readonly minutes: number;
-  /** What takes the time, if the simulation does not show it. */
+  /** What limits the step's speed, if the simulation does not show it. */
   readonly bottleneck?: Template;
   /** What users notice during the step, if the simulation does not show it. */
   readonly effect?: Template;
@@ -85,7 +85,7 @@ export interface WrittenStep extends Draft {
   readonly rollback: readonly Action[];
   /** What the rollback's actions cannot restore. */
   readonly destroys: readonly Message[];
-  /** The entries of `destroys` that the user cannot restore by hand either. */
+  /** The entries of `destroys` that are gone for good. */
   readonly lost: readonly Message[];
   /** The other entries of `destroys`: values that the user writes down before the step and restores by hand. */
   readonly noted: readonly Message[];
@@ -100,7 +100,7 @@ export interface StepRollback {
   readonly refusal?: Message;
   /** The names of the values that the actions do not restore, such as a master key. */
   readonly unrestored: readonly string[];
-  /** The reasons why no rollback leads to the old cluster once the step has ended. Empty if a rollback does. */
+  /** Why the old cluster cannot be restored once the step has ended. Empty if it can. */
   readonly noWayBackReasons: readonly Message[];
 }
 
@@ -130,7 +130,10 @@ export class Runbook {
   readonly risks: Message[] = [];
   /** The temporary flaws that remain in the best order of steps. */
   readonly temporaryFlaws: TemporaryFlaw[] = [];
-  /** The data, divided into parts by their placement rules. Each part has its rules after the steps so far. */
+  /**
+   * The data, divided into parts by placement rules. Each part tracks the rules that apply to it after the steps so
+   * far.
+   */
   readonly parts: readonly Part[];
   readonly deployer: Deployer;
   readonly start: ClusterState;
@@ -174,8 +177,8 @@ export class Runbook {
   }
 
   /**
-   * The target of commands: a PD and a TiDB that exist at this step. Nodes that stay are preferred over those that
-   * leave, and nodes that may be dead (`doubtful`) come last.
+   * The target of commands: a PD and a TiDB that exist at this step. It prefers nodes that stay in the cluster, and
+   * avoids nodes that may be dead (`doubtful`).
    */
   get commandTarget(): CommandTarget {
     const preference = (node: Node) =>
@@ -236,15 +239,15 @@ export class Runbook {
     }
     const obstacle = obstacleTo(this, draft, stateBefore, this.presentNodes);
     if (obstacle !== undefined) {
-      // An obstacle is a state of the running cluster that rules out the step, such as a dead store. It gives better
-      // advice than the commands' refusals for the same cause, so it replaces them.
+      // An obstacle is a problem in the running cluster, such as a dead store, that prevents the step. Its refusal
+      // gives better advice than the ones just added for the commands, so it replaces them.
       this.refusals.length = refusalCount;
       const { kind, subject, args } = obstacle;
       if (!this.refusals.some((refusal) => refusal.reason.template === kind.reason))
         this.refuse(kind, subject, args);
     }
-    // Update the rules of the parts if the step may have changed PD's rules. A cluster without a rule set takes its
-    // rules from PD's settings, so there any step that configures PD may change them.
+    // Update the parts if the step may have changed PD's rules. Without explicit rules, placement follows PD's
+    // settings, so any step that configures PD counts.
     if (draft.configures !== undefined && (rules === undefined || rules !== this.cluster.rules))
       followRules(this.parts, this.cluster, this.sides.wanted.description.unknownLabels);
     const operations = [
@@ -299,7 +302,10 @@ export class Runbook {
     return { kind: 'do', atMs: 'next', what, subject: '', joins: [], leaves: [], nodes: [], ...overrides };
   }
 
-  /** Returns an operation that puts `cluster` and `parts` in force. With `apply` it waits until PD has moved all data. */
+  /**
+   * Returns an operation that switches the simulation to the current settings and rules. With `apply` it waits until PD
+   * has moved all data.
+   */
   configureOperation(what: 'set' | 'apply'): Operation {
     return this.operation(what, { settings: withParts(this.cluster, this.parts) });
   }

@@ -16,10 +16,7 @@ import { objectsIn } from './difference/manifests';
 import { isPersistedByPd, valueInForce } from './difference/settings';
 import type { DeadNodes } from './running/dead-machines';
 
-/**
- * Returns the state before the first step. `cluster` is today's cluster plus the stores that will join. Both the
- * nodes that are known to be dead and those that are presumed dead count as dead.
- */
+/** Returns the state before the first step. `cluster` is today's cluster plus the stores that will join. */
 export function startState(
   cluster: Description,
   { before, settings, removed, redeployed }: Difference,
@@ -40,8 +37,8 @@ export function startState(
   // set that guess, so it is dropped.
   if (cluster.standings.replicas === 'unknown') pdSettings.delete('replication.max-replicas');
   if (cluster.standings.locationLabels === 'unknown') pdSettings.delete('replication.location-labels');
-  // Some of the instances that must leave may be Tombstone already. They count as `leaving`, because TiUP lists them
-  // until they are pruned.
+  // Some instances that the change removes may be in the state Tombstone already. They still count as `leaving`,
+  // because TiUP lists them until they are pruned.
   const tombstones = [...removed, ...redeployed.map(([old]) => old)].filter((instance) =>
     isTombstone(before, instance),
   );
@@ -55,7 +52,7 @@ export function startState(
   };
 }
 
-/** Returns the policies in a cluster's SQL files and their attachments, as entries of `ClusterState.sql`. */
+/** Returns the placement policies in a cluster's SQL files, and the policy of each target such as a table. */
 export function sqlEntries({ placement }: Cluster): Map<string, string> {
   const entries = new Map(
     placement?.policies.map((policy) => [policyEntry(policy.name), policyOptionsText(policy)]),

@@ -1,4 +1,4 @@
-/** Builds the result of one step of a change, from the step as the runbook has it and from the simulation. */
+/** Builds the result of one runbook step by combining its texts and commands with the figures from the simulation. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -32,8 +32,8 @@ const templates = {
 };
 
 /**
- * The factors from estimated time to real time, for the simulated time and for the time of the commands. We assume
- * that rate limits keep a cluster from being much faster than the simulation, while load can make it slower.
+ * The factors that turn an estimated duration into a range. We assume that rate limits keep a real cluster from being
+ * much faster than the simulation, while load can make it slower.
  */
 const timeFactors = {
   simulated: { low: 0.9, mid: 1, high: 1.5 },
@@ -53,8 +53,8 @@ export function stepResult(
   return {
     title: format(kind.title),
     commands: printedCommands(commands, access),
-    // `destroys` lists what a rollback cannot restore. It is shown both here and in `undo`. For a final step, which
-    // cannot be undone, it is left out, because the step's own texts already say what it destroys.
+    // `destroys` lists what a rollback cannot restore, and is shown in both `before` and `undo`. An irreversible step
+    // (`isFinal`) omits the list, because its own texts already say the same.
     before: [...kind.before.map(format), ...before, ...(kind.isFinal ? [] : destroys)],
     waitFor: format(kind.waitFor),
     minutes: minutesOf(kind.minutes, simulated, ending?.cluster.data.isAssumed === true),
@@ -103,8 +103,8 @@ function effectOf(
   const { regions = [] } = ending?.stage.world ?? {};
   const bytesMoved = sum(({ moves }) => ending?.stage.world.bytesOf(moves) ?? 0);
   const figures = {
-    // A step without a restart counts only the Regions without a quorum. It causes no elections, so any election
-    // during it comes from a store that died earlier. A step with a restart also counts the Regions without a leader.
+    // Regions without a quorum always count as unavailable. Regions that are electing a leader count only if the step
+    // restarts nodes. In any other step, an election is due to a store that died earlier.
     unavailable: !simulated.some(({ operation }) => operation.what === 'restart')
       ? Math.max(0, ...periods.map(({ noQuorum }) => noQuorum))
       : Math.max(shareAt(unavailableCurve, fromMs), ...during(unavailableCurve).map(({ share }) => share)),

@@ -1,6 +1,6 @@
 /**
- * Lists the tasks of a change in the preferred order. A task is a group of steps. `writingInOrder` deviates from that
- * order if it is unsafe.
+ * Orders the tasks of a change. A task is a group of steps. This file gives the preferred order, and `writingInOrder`
+ * reorders the tasks where that order would be unsafe.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -34,7 +34,10 @@ export function* writingSteps(runbook: Runbook, judge: StateJudge): Steps<void> 
   addRevertedLabelsRisk(runbook);
 }
 
-/** Returns the tasks in the preferred order: make room, restart while no data moves, and add nodes before removing any. */
+/**
+ * Returns the tasks in the preferred order. Volumes grow early, restarts come before any data moves, and new nodes join
+ * before old ones leave. A task's `follows` names the tasks that must precede it.
+ */
 function tasksOf(runbook: Runbook): Task[] {
   const { state, sides, difference } = runbook;
   const { added, removed, kept, settings } = difference;
@@ -45,7 +48,7 @@ function tasksOf(runbook: Runbook): Task[] {
   const [oldPd = [], oldServers = []] = [true, false].map((isPd) =>
     leaving.filter(({ role }) => (role === 'pd') === isPd),
   );
-  // Dead PD members leave first. On Kubernetes the operator chooses which Pods to remove, so if one old member is
+  // Dead PD members leave first. On Kubernetes, TiDB Operator chooses which Pods to remove, so if one old member is
   // dead, all old members leave with it.
   const isDead = ({ id }: Instance) => state.dead.has(id);
   const deadPd = oldPd.filter((one) => (state.cluster.isKubernetes ? oldPd.some(isDead) : isDead(one)));
@@ -70,8 +73,8 @@ function tasksOf(runbook: Runbook): Task[] {
         run: () => addScaleInSteps(runbook, ofRole),
       }),
     );
-  // DR auto-sync needs the stores and the rules of both data centers, so it is switched on after they exist, and off
-  // before they go.
+  // DR auto-sync needs the stores and the rules of both data centers. So it is enabled after the placement changes, but
+  // disabled before them.
   const placementPhases =
     sides.wanted.description.requests.drAutoSync === undefined
       ? [replicationMode, placementPhase]
@@ -122,7 +125,7 @@ function byRole(instances: readonly Instance[], last: readonly Role[] = ['draine
   return [...groupBy(instances, ({ role }) => role)].sort(([a], [b]) => last.indexOf(a) - last.indexOf(b));
 }
 
-/** Returns true if the change sets a key that the version before the upgrade lacks. */
+/** Returns true if the change sets a key that exists only after the upgrade. */
 function isNewKey({ difference: { before, after } }: Runbook, change: SettingChange): boolean {
   return (
     before.version.value !== after.version.value &&
@@ -148,9 +151,10 @@ function dropOldPdKeys(runbook: Runbook): void {
 }
 
 /**
- * Returns when a role's settings change. Settings that point to other nodes (Pump, TiFlash Compute Nodes) wait until
- * those have `joined`. Keys that only the new version has wait until the cluster is `upgraded`. All others come
- * `first`.
+ * Returns when a role's settings change:
+ * - `joined`: after the new nodes have joined, if a setting relies on them (Pump, TiFlash Compute Nodes).
+ * - `upgraded`: after the upgrade, if a key exists only in the new version.
+ * - `first`: at the start, in all other cases.
  */
 function configureTimeOf(runbook: Runbook, role: Role): 'first' | 'upgraded' | 'joined' {
   const roleSettings = runbook.difference.settings.filter((one) => one.role === role);
@@ -166,7 +170,8 @@ function configureTimeOf(runbook: Runbook, role: Role): 'first' | 'upgraded' | '
 function configureTask(runbook: Runbook, role: Role): Task {
   const { difference, cluster } = runbook;
   const roleSettings = difference.settings.filter((one) => one.role === role);
-  // On Kubernetes the late patch writes the whole configuration, so the early patch only drops obsolete keys.
+  // `early` settings change before the upgrade, and `late` ones after it. On Kubernetes the late patch rewrites the
+  // whole configuration anyway, so the early patch only drops obsolete keys.
   const early = roleSettings.filter((one) =>
     cluster.isKubernetes ? isObsoleteKey(difference, one) : !isNewKey(runbook, one),
   );

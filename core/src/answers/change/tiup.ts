@@ -21,10 +21,7 @@ import type { Deployer, Edits } from './deployer';
 import type { Difference } from './difference/difference';
 import { deployedAs, type FieldChange } from './difference/tiup-fields';
 
-/**
- * Returns the deployer for TiUP. `state` returns the state after the steps written so far. In the difference, `kept`
- * are the instances that stay, and `inherited` are the changed shared settings that affect only new instances.
- */
+/** Returns the deployer for TiUP. `state` returns the cluster's state after the steps written so far. */
 export function tiupDeployer(
   access: ClusterAccess,
   { after, kept, inherited, fields }: Difference,
@@ -32,8 +29,8 @@ export function tiupDeployer(
 ): Deployer {
   const wantedMaps = storedTopologyOf(after).maps;
   /**
-   * Returns an edit for each map in which the stored and the wanted topology differ on a changed key. A map is named
-   * by its `owner`, such as `server_configs > tikv`.
+   * Returns the edits that bring the changed keys in TiUP's stored topology to their wanted values. An edit's `owner`
+   * is the YAML map that holds the key, such as `server_configs > tikv`.
    */
   const editsOf = ({ settings = [], fields = [], relabelled = [] }: Edits): TopologyEdit[] => {
     const candidateKeys = [
@@ -54,8 +51,9 @@ export function tiupDeployer(
       .map(([{ owner, key }]) => ({ owner, key, value: wantedMaps.get(owner)?.get(key) }))
       .filter(({ owner, key, value }) => state().topology.maps.get(owner)?.get(key) !== value);
   };
-  // Returns the flags that select the instances to restart. It selects whole roles (`-R`) if `instances` has every
-  // kept instance of their sections, such as `tikv_servers`. Otherwise it lists their ids.
+  // Returns the flags that select the instances to restart. If all remaining instances of a section such as
+  // `tikv_servers` restart, and that holds for each section involved, it selects by role (`-R`). Otherwise it lists the
+  // ids.
   const restartSelection = (instances: readonly Instance[]) => {
     const sections = new Set(instances.map(({ section }) => section));
     const components = new Set(instances.map((instance) => deployedAs(after, instance)?.section.component));
@@ -78,11 +76,12 @@ export function tiupDeployer(
   const isDead = ({ id }: Instance) => state().dead.has(id);
   return {
     show: tiupCommand(access, 'display'),
-    // `n` is the number of the step, and `waves` are the groups in which a rollback removes the new nodes.
+    // `waves` are the groups in which a rollback removes the new nodes.
     scaleOut: (instances, n, waves) => {
       const isForNewInstances = ({ key }: TopologyEdit) =>
         instances.some((instance) => versionKeyOf(instance) === key);
       return [
+        // First write `inherited`: the changed shared settings that affect only new instances.
         ...edit({ settings: inherited.filter(({ role }) => role === instances[0]?.role) }, []),
         scaleOut(instances, `scale-out-step-${n}.yaml`, versionEdits().filter(isForNewInstances), waves),
       ];
@@ -118,7 +117,10 @@ export function needsForce({ topology, dead }: ClusterState, { role, host }: Ins
   );
 }
 
-/** Returns true for a new value in `component_versions` that `upgrade` or a first `scale-out` can set. */
+/**
+ * Returns true if a change pins a version in `component_versions`, and TiUP can apply the pin with `upgrade` or with
+ * the component's first `scale-out`.
+ */
 export function isVersionPin({ owner, name, newYaml }: FieldChange): boolean {
   return owner === 'component_versions' && newYaml !== undefined && name in versionFlags;
 }

@@ -31,7 +31,7 @@ const messages = {
 /** The command that shows the states of Pods and their Nodes. */
 const podsSource = 'kubectl get pods -o wide';
 
-/** The clause for each fact whose standing can be `unknown`. It states the default that is assumed instead. */
+/** The clauses for facts of `unknown` standing. Each clause states the default that is assumed. */
 const defaultClauses: Partial<Record<Fact, Template>> = {
   replicas: tr('PD keeps 3 replicas'),
   policies: tr('the tables’ placement policies keep the default rules'),
@@ -99,10 +99,10 @@ function ownNodeAssumptions(cluster: Description, role: Role): Assumption[] {
 }
 
 /**
- * Returns the assumption that the Pods are assigned to the zones round-robin by their numbers, if a scale-in depends
- * on that. A scale-in removes the Pods with the highest numbers, wherever they run, and a spread constraint does not
- * restore the balance. The exception is a group of TiDB Operator v2 with `schedulePolicies`, which chooses Pods by
- * zone.
+ * Returns the assumption that the Pods go to the zones round-robin, in the order of their ordinals. It applies if a set
+ * of Pods shrinks and its zones are unknown: a scale-in removes the highest ordinals, wherever they run, and a spread
+ * constraint does not restore the balance. A group of TiDB Operator v2 with `schedulePolicies` is exempt, because it
+ * removes Pods by zone.
  */
 export function scaleInAssumptions(cluster: Cluster, removed: readonly Instance[]): Assumption[] {
   const shrinkingPodSets = (cluster.kubernetes?.podSets ?? []).filter(
@@ -129,13 +129,13 @@ export function locationAssumption({ isKubernetes, nodes }: Description): Assump
 }
 
 /**
- * Returns the assumption that components without a measured or modelled CPU use can carry the load. `services` has,
- * for each loss, the fraction of the TiDB and TiFlash nodes that survive. A component that loses either all its nodes
- * or none is left out, because no survivor takes over load.
+ * Returns the assumption that the surviving nodes can carry the load, for the roles whose CPU use is unknown.
+ * `services` has, for each loss, the fraction of the TiDB and TiFlash nodes that survive.
  */
 export function loadAssumption(cluster: Description, services: readonly Service[]): Assumption[] {
   const roles = rolesWithUnknownCpu(cluster).filter((role) => {
     if (role !== 'tidb' && role !== 'tiflash') return true;
+    // Leave the role out if it is lost only as a whole, because then no survivor takes over load.
     const sharesAfterLosses = services.map((service) => service[role] ?? 1).filter((share) => share < 1);
     return sharesAfterLosses.length === 0 || sharesAfterLosses.some((share) => share > 0);
   });

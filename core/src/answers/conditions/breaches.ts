@@ -23,16 +23,16 @@ export interface AfterLoss {
   readonly quorums: Quorums;
   readonly service: Service;
   /**
-   * Whether TiFlash answers queries. `if-apart` means that it does only if its replicas were set with location
-   * labels, which is assumed.
+   * Whether TiFlash answers queries. `if-apart` means yes, assuming that its replicas were set with LOCATION LABELS, so
+   * that they are in different failure domains.
    */
   readonly tiflash: 'serves' | 'if-apart' | 'fails' | 'unknown';
   readonly load: LoadAfter;
   /** The reason why PD cannot rebuild copies that the rules would allow. Undefined if it can. */
   readonly repair: RepairObstacle | undefined;
   /**
-   * Returns the states after this loss and after equivalent losses, supposing that each subnet is a zone. `paths`
-   * names the failed domains. Absent if no zone is guessed from a subnet.
+   * Computes the state again under the guess that each subnet is a zone. Returns one result for this loss and one for
+   * each equivalent loss, with the paths of the failed domains. Absent if no zone is guessed from a subnet.
    */
   readonly likely?: () => readonly { readonly after: AfterLoss; readonly paths: readonly string[] }[];
 }
@@ -61,8 +61,7 @@ export interface RepairObstacle {
 }
 
 /**
- * A condition that fails, warns or is unknown. `what` names the condition. With the status `unknown`, `cause` is what
- * may happen.
+ * A condition (`what`) that a loss breaks or may break. If the status is `unknown`, the `cause` is only a possibility.
  */
 export interface Breach {
   readonly what: LossCondition;
@@ -94,9 +93,9 @@ const messages = {
 };
 
 /**
- * Returns at most one breach for each condition. The status is `failed` if service stops or data is lost, and
- * `warning` if service continues without repair or reserve. It is no breach if the rules make lost copies wait until
- * their zone or machine returns.
+ * Returns at most one breach for each condition. The status is `failed` if service stops or data is lost. It is
+ * `warning` if service continues, but PD cannot repair or little capacity is left. Placement rules may forbid
+ * rebuilding a copy outside the failed zone or machine; that does not count as a breach.
  */
 export function breachesOf(cluster: Description, after: AfterLoss): Breach[] {
   const breaches = {
@@ -158,11 +157,10 @@ function quorumBreach({
   return maxOffline > 0 ? shareBreach('unknown', 'offline', messages.upTo, maxOffline) : undefined;
 }
 
-/**
- * Returns the breaches for PD, TiDB, TiProxy and TiFlash. `tidb` and `tiproxy` are the fractions of the servers that
- * certainly survive. `tidbUnknown` and `tiproxyUnknown` are the fractions whose location is unknown.
- */
+/** Returns the breaches for PD, TiDB, TiProxy and TiFlash. */
 function serviceBreaches({ service, tiflash }: AfterLoss) {
+  // `tidb` is the fraction of the servers that certainly survive, and `tidbUnknown` the fraction whose location is
+  // unknown. The same goes for TiProxy.
   const { pd, tidb, tidbUnknown = 0, tiproxy = 1, tiproxyUnknown = 0, needsTiproxy } = service;
   const roleBreach = (
     role: Role,
@@ -178,8 +176,8 @@ function serviceBreaches({ service, tiflash }: AfterLoss) {
   return {
     pd: roleBreach('pd', 'no-majority', messages.pd, pd === 'lost', pd === 'unknown', 'failed'),
     tidb: roleBreach('tidb', 'no-tidb', messages.tidb, tidb + tidbUnknown === 0, tidb === 0, 'failed'),
-    // The loss of TiProxy is only a warning, because applications can also connect to TiDB directly. It is a failure
-    // if the plan says that they use TiProxy.
+    // Losing TiProxy is a failure if the plan says that applications use it. Otherwise it is only a warning, because
+    // they can connect to TiDB directly.
     tiproxy: roleBreach(
       'tiproxy',
       'no-tiproxy',
@@ -199,13 +197,11 @@ function serviceBreaches({ service, tiflash }: AfterLoss) {
   };
 }
 
-/**
- * Returns the breach for the load. `busy` lists resources, the busiest first. A resource's `at` is its used fraction.
- */
 function loadBreach(
   cluster: Description,
   { busy, possiblyOverloadedRoles }: LoadAfter,
 ): BreachDetails | undefined {
+  // The busiest resource comes first. `at` is its utilization, where 1 means fully used.
   const [worst] = busy;
   if (worst !== undefined && worst.at > 1)
     return details('failed', 'overload', overloadMessage(worst), worst.at);

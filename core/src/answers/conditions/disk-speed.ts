@@ -25,8 +25,8 @@ export function unknownSpeedCheck(cluster: Description, months: number): Check |
   if (needs.length === 0) return undefined;
   return {
     what: 'disk-speed',
-    // `ordinaryUse` is the needed speed divided by the speed of an ordinary SSD. The weight of -1 lets any other
-    // trouble with the same status supply the verdict's headline.
+    // `ordinaryUse` is the needed speed divided by the speed of an ordinary SSD. With a weight of -1, this becomes the
+    // verdict's headline only if no other condition is unknown.
     trouble: needs.some(({ ordinaryUse }) => ordinaryUse > 1)
       ? { ...trouble('unknown', message(messages.aboveOrdinarySsd, { speed: speedText(needs) })), weight: -1 }
       : undefined,

@@ -1,7 +1,6 @@
 /**
- * Judges the condition `hot-region`. In a table with increasing keys, all inserts go to the last Region. That Region
- * gets `rows` inserts a second. `ceiling` is the middle estimate of the rate that it can take, and `highCeiling` is
- * the high estimate.
+ * Judges the condition `hot-region`. In a table with increasing keys, all inserts go to the last Region, which can take
+ * only a limited rate: its ceiling.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -31,9 +30,9 @@ const messages = {
 };
 
 /**
- * Returns the condition, or undefined if no table with increasing keys is written. The status is unknown in two
- * cases:
- * - The insert rate lies between `ceiling` and `highCeiling`.
+ * Checks the Region's inserts a second (`rows`) against the middle and the high estimate of its ceiling. Returns
+ * undefined if no table with increasing keys is written. The status is unknown in two cases:
+ * - The insert rate lies between the two estimates.
  * - The plan does not state the share of inserts among the writes, and a share of 100 % would overload the Region.
  */
 export function hotRegionCheck({ demand }: Description, months: number): Check | undefined {

@@ -1,6 +1,6 @@
 /**
- * Gives the likely answer for a loss whose mark is unknown because no file gives the zones of the machines. The
- * likely answer supposes that each subnet is a zone. It changes only the headline, and the mark stays unknown.
+ * Guesses the outcome of a loss when no file gives the machines' zones, by treating each subnet as a zone. The guess
+ * changes only the headline, and the mark stays unknown.
  */
 
 import { type Message, message, tr } from '../../base/messages/message';
@@ -31,13 +31,13 @@ export interface LikelyOutcome {
 
 /**
  * Returns the worst likely outcome of the losses with an unknown mark. Returns undefined if there are no such losses,
- * or if such a loss stays unknown with the guessed zones. Each loss has a function `likely` that returns the states
- * after it with the guessed zones. The function is absent if no zone is guessed.
+ * or if one stays unknown even with the guessed zones.
  */
 export function likelyOutcomeOf(
   cluster: Description,
   losses: readonly AfterLoss[],
 ): LikelyOutcome | undefined {
+  // `likely()` recomputes a loss with the guessed zones. It is absent if no zone is guessed.
   if (!losses.some(({ likely }) => likely)) return undefined;
   const undecidedLosses = losses.filter((after) =>
     breachesOf(cluster, after).some(({ status }) => status === 'unknown'),

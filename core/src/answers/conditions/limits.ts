@@ -34,7 +34,7 @@ const messages = {
 
 type WorkFilter = (work: Pick<Work, 'component' | 'resource'>) => boolean;
 
-/** The limits that the capacity model computes, by the name of their condition. Each selects the work that it applies to. */
+/** The limits that the capacity model computes. Each has a filter that selects the relevant component and resources. */
 const limits = {
   'disk-speed': ({ component, resource }) =>
     component === 'tikv' && (resource === 'iops' || resource === 'disk-bandwidth'),
@@ -45,9 +45,10 @@ const limits = {
 } satisfies Record<string, WorkFilter>;
 
 /**
- * Returns one condition for each limit that the plan puts a load on, with all nodes up, for the next `months`. A
- * condition fails if the load exceeds the full capacity today. It warns if the load exceeds the part that may be
- * used, now or later. Disks of unknown speed are judged only for `speedMonths`, after which stores are added.
+ * Returns one condition for each limit that the plan's load can reach. It looks `months` ahead, with all nodes up.
+ * - The condition fails if today's load exceeds 100 % of the capacity.
+ * - It warns if the load exceeds the allowed utilisation, now or later.
+ * Disks of unknown speed are judged only `speedMonths` ahead, because stores will be added by then.
  */
 export function limitChecks(cluster: Description, months: number, speedMonths = months): Check[] {
   if (cluster.demand.subject.plan === undefined) return [];
@@ -62,7 +63,7 @@ export function limitChecks(cluster: Description, months: number, speedMonths = 
   ].filter((check) => check !== undefined);
 }
 
-/** Merges the conditions for known and unknown disk speeds, because a plan may give only one of a disk's two speeds. */
+/** Merges the conditions for known and unknown disk speeds. Both exist if a plan gives only IOPS or only bandwidth. */
 function worseOf(known: Check | undefined, unknown: Check | undefined): Check | undefined {
   if (known === undefined || unknown === undefined) return known ?? unknown;
   return {
@@ -71,9 +72,7 @@ function worseOf(known: Check | undefined, unknown: Check | undefined): Check | 
   };
 }
 
-/**
- * Returns the condition for the entry of `limits` that is named `what`, or undefined if the plan puts no load on it.
- */
+/** Returns the condition for one of `limits`, or undefined if the plan has no such load. `what` is its name. */
 function modelledLimitCheck(
   cluster: Description,
   what: string,
@@ -99,18 +98,14 @@ function modelledLimitCheck(
   if (month === undefined || usage === undefined) return { what };
   const limitTrouble = troubleOf(usage, month);
   const role = roleOf(usage.component);
-  // The result is certain unless the capacity is a guess for a machine whose cores are unknown. In that case the
-  // status is `unknown`, and `rests` names the key of the plan that would settle it.
   if (!usage.isAssumed || demand.subject.shapes[role].cpuCores !== undefined)
     return { what, trouble: limitTrouble };
+  // The machine's cores are unknown, so its capacity is a guess. Name the plan key on which the answer rests.
   const rests = [{ sources: [`hardware.${role}.cpu`] }];
   return { what, trouble: { ...limitTrouble, status: 'unknown' }, rests };
 }
 
-/**
- * Returns the trouble for an exceeded limit: the reason why its condition is not `ok`. The trouble with the highest
- * weight gives the headline. This weight is low, so that the advice to add nodes wins.
- */
+/** Describes an exceeded limit with a status and a headline. */
 function troubleOf({ component, resource, use }: Usage, month: number): Trouble {
   const args = {
     name: componentNames[component],
@@ -121,6 +116,7 @@ function troubleOf({ component, resource, use }: Usage, month: number): Trouble 
   return {
     status: month === 0 && isBeyond(use, 1) ? 'failed' : 'warning',
     headlines: [message(month === 0 ? messages.now : messages.later, args)],
+    // The highest weight supplies the verdict's headline. A low weight lets the advice to add nodes win.
     weight: -2,
     amount: use,
   };

@@ -1,6 +1,6 @@
 /**
- * Turns the breaches of some losses of nodes into the conditions of a verdict. The calling command chooses the losses
- * and words their headlines.
+ * Turns the breaches caused by node losses into the conditions of a verdict. The calling command chooses the losses and
+ * supplies the wording of the headlines.
  */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -52,14 +52,14 @@ const shortWarnings: Partial<Record<Cause, Template>> = {
   'fills-disk': tr('Survives, repair fills a disk'),
 };
 
-/** One loss with the wording of the command that asks about it. Each list of headlines has the longest wording first. */
+/** A loss, and the calling command's headlines for it. Each list of headlines has the longest wording first. */
 export interface WordedLoss {
   readonly after: AfterLoss;
   /** The headlines if the loss breaks nothing: `Survives the loss of zone z1`. */
   readonly survives: readonly Message[];
-  /** Returns the headlines of a breach that failed or is unknown. */
+  /** Returns the headlines for a breach with the status `failed` or `unknown`. */
   readonly breaks: (breach: Breach) => readonly Message[];
-  /** Among the losses that fail, the loss with the highest weight provides the headline. */
+  /** If several losses have a `failed` breach, the one with the highest weight provides the headline. */
   readonly weight?: number;
   /** The name of the level, if the loss represents the loss of any one domain of that level. */
   readonly level?: string;
@@ -118,7 +118,8 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       };
     }
     const headlines = headlinesOf(breach, loss);
-    // For the headline, an outage outweighs an overload, and a blocked repair outweighs a busy node.
+    // The weight decides which condition provides the verdict's headline. Only an outage keeps its weight, so it beats
+    // an overload. A busy node gets -1, so other warnings, such as a blocked repair, beat it.
     return {
       what,
       rests,

@@ -11,9 +11,9 @@ const messages = {
 };
 
 /**
- * Returns what must be true for a failure domain with `storeCount` TiKV stores to hold only one copy of each Region,
- * as a clause that follows "if". Returns undefined if the placement is known, or if there is only one store, which
- * never holds two copies.
+ * Returns the condition under which a failure domain holds only one copy of each Region. It is worded to follow "if".
+ * Returns undefined if the placement is known, or if the domain has too few TiKV stores (`storeCount`) to hold two
+ * copies.
  */
 export function placementProviso(
   { standings }: Description,

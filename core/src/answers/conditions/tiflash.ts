@@ -13,7 +13,7 @@ import type { Assumption } from '../../model/results/verdict';
 import { assumedFacts } from './assumptions';
 import type { AfterLoss } from './breaches';
 
-/** The TiFlash replicas of some tables, and the labels that keep them apart. */
+/** The number of TiFlash replicas that a table has, and the location labels that keep the replicas apart. */
 type Replicas = Pick<Rule, 'count' | 'locationLabels'>;
 
 const keptApart = tr('the TiFlash replicas are set with LOCATION LABELS');
@@ -31,8 +31,8 @@ export function tiflashAfter(
   failedDomains: readonly { readonly path: string }[],
 ): AfterLoss['tiflash'] {
   if (nodes.length === 0) return 'serves';
-  // The loss of the S3 bucket counts as failing: a query fails at the first uncached file, and the contents of the
-  // caches are unknown.
+  // Without the S3 bucket, a query fails at the first uncached file. The contents of the caches are unknown, so assume
+  // that queries fail.
   if (failedDomains.some(isBucket)) return 'fails';
   const certainlyLost = nodes.filter((node) => lost.has(node));
   const lostAtWorst = nodes.filter((node) => lost.has(node) || possiblyLost.has(node));
@@ -41,8 +41,9 @@ export function tiflashAfter(
   ];
   if (replicaSettings.some((replicas) => stopsQueries(nodes, certainlyLost, replicas))) return 'fails';
   if (replicaSettings.some((replicas) => stopsQueries(nodes, lostAtWorst, replicas))) return 'unknown';
-  // For some tables no file gives the location labels, so the tests above assumed them. `unlabelledReplicas` is the
-  // lowest replica count of those tables. Test it again without labels, to see whether the answer depends on them.
+  // For some tables, no file gives the location labels, so the tests above used assumed labels. To see whether the
+  // answer depends on that assumption, test again without labels. `unlabelledReplicas` is the lowest replica count of
+  // those tables.
   const count = cluster.unlabelledReplicas;
   return count !== undefined && stopsQueries(nodes, lostAtWorst, { count, locationLabels: [] })
     ? 'if-apart'

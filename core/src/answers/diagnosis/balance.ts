@@ -61,14 +61,13 @@ export interface BalanceExplanation {
   readonly sentence: Message;
 }
 
-/** The relative difference between Region counts above which the answer explains the difference. */
+/** If the stores' Region counts differ by more than this fraction, the answer explains why PD accepts that. */
 const notableSkew = 0.2;
 
 /**
- * Explains a scheduler's state from the stores' scores. `regionsOrCanMove` has one of two forms:
- * - If a dump lists the Regions, it is an index of them. The answer then says what keeps the source's Regions from
- *   moving.
- * - Otherwise it is a function that returns true if the scheduler could move one of the generated Regions.
+ * Explains a scheduler's state from the stores' scores. `regionsOrCanMove` depends on the available data:
+ * - With a dump of the Regions, it is their index, and the answer says why the source's Regions cannot move.
+ * - Without one, it is a function that returns true if the scheduler could move any Region of a generated sample.
  */
 export function explainBalance(
   explainer: Explainer,

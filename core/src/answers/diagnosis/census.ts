@@ -9,13 +9,13 @@ import type { RegionCounts } from '../../model/results/why-result';
 import { ruleName } from './messages/constraints';
 import { type BlockedNeed, type Circumstances, type RegionNeed, regionNeedOf } from './region-need';
 
-/** A Region together with what it needs from PD (`want`). */
+/** A Region together with what it needs from PD. */
 export interface RegionWithNeed {
   readonly region: Region;
   readonly want: RegionNeed;
 }
 
-/** A group of Regions that are blocked for the same reason. `want` has that reason, and `regions` is their number. */
+/** A group of Regions that are blocked for the same reason. `regions` is their number. */
 export interface StuckGroup {
   readonly want: BlockedNeed;
   readonly example: Region;
@@ -31,8 +31,8 @@ export interface Census {
 }
 
 /**
- * The maximum size of the cache of needs by signature. A signature is a text with all that PD sees of a Region. In a
- * large cluster nearly every Region has its own, so the cache needs a limit.
+ * Needs are cached by signature, a string that encodes a Region's rules and peers. In a large cluster nearly all
+ * signatures differ, so the size of the cache is limited.
  */
 const maxCachedSignatures = 100_000;
 

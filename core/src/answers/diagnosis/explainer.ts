@@ -1,6 +1,6 @@
 /**
- * Converts the stores, Regions, operators and filter refusals of a cluster into the names and sentences that an
- * answer shows.
+ * Provides the names and sentences with which an answer describes stores, Regions, operators and the decisions of PD's
+ * filters.
  */
 
 import type { Unrendered } from '../../base/messages/rendered';
@@ -35,8 +35,8 @@ export class Explainer {
   }
 
   /**
-   * Returns a Region's id as text. A Region that the user described, or that was generated, has the id 0. It is named
-   * by its stores, with `*` after the leader's store.
+   * Returns a Region's id as text. A Region that does not come from a dump has the id 0. It is named by its stores
+   * instead, with `*` after the leader's store.
    */
   region({ id, peers, leader }: Region): string {
     if (id > 0) return String(id);

@@ -42,7 +42,7 @@ export function findStore({ stores }: Description, name: string): Result<Describ
 
 /**
  * Finds a Region of the dump by id, or builds one from a list of its stores, such as `1*,2+down,3+learner`. A star
- * follows the leader's store. A suffix such as `@pd` names the rule group whose key range the Region is in.
+ * marks the leader's store. A suffix such as `@pd` puts the Region into the key range of that rule group.
  */
 export function findRegion(cluster: Description, text: string): Result<Region> {
   const trimmed = text.trim();
@@ -113,7 +113,7 @@ function defaultLeader(described: readonly DescribedPeer[]): Peer | null {
   return up.length >= majority(voters.length) ? (up[0]?.peer ?? null) : null;
 }
 
-/** Returns the downtime in seconds of a peer that is described as down, which is `max-store-down-time`. */
+/** Returns how many seconds a `+down` peer is assumed to have been down: PD's `max-store-down-time`. */
 function downSecondsOf({ view }: Description): number {
   return view.config.schedule.maxStoreDownMs / 1000;
 }

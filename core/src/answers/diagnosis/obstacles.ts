@@ -90,7 +90,7 @@ function obstacleOf(code: string, template: Template, args: Arguments = {}): Unr
   return { code, sentence: message(template, args) };
 }
 
-/** The limits that stop a kind of work at 0: the field, PD's key, and the message for the consequence. */
+/** The limits that stop a kind of scheduling when set to 0. Each row is [field, PD's key, consequence]. */
 const scheduleLimits: readonly (readonly [keyof ScheduleConfig, string, Template])[] = [
   ['replicaScheduleLimit', 'replica-schedule-limit', messages.replicas],
   ['regionScheduleLimit', 'region-schedule-limit', messages.regions],
@@ -127,8 +127,8 @@ function shortageTemplate(fittingCount: number, storeCount: number): Template {
 }
 
 /**
- * Extends `sentence` with the stores that an exclusive label keeps out of the rule. PD uses a store with such a label
- * only for rules that name the label.
+ * Extends `sentence` with the stores that the rule cannot use because they have an exclusive label. PD uses such a
+ * store only for rules that name the label.
  */
 function withExclusive(explainer: Explainer, rule: Rule, sentence: Message): Message {
   const excludedStores = explainer.cluster.view.stores.flatMap((store) => {
@@ -194,8 +194,8 @@ function storeObstacles(
 }
 
 /**
- * Returns an obstacle if a disk has less free space than its reserve. TiKV then refuses the applications' writes.
- * With `refusesAllWrites`, it refuses even a DROP.
+ * Returns an obstacle if a disk has less free space than TiKV's reserve. TiKV then refuses the applications' writes.
+ * Below half of the reserve, it refuses even a DROP.
  */
 function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<Obstacle>[] {
   const { diskReserve, storeById } = explainer.cluster;
@@ -226,7 +226,7 @@ function mergeObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
   return keepsTablesApart ? [{ code: 'merge-within-tables', sentence: message(messages.tablesApart) }] : [];
 }
 
-/** Returns true if the average Region is small enough to merge. Otherwise few Regions wait for a merge. */
+/** Returns true if the average Region is small enough to merge. If it is not, an obstacle to merging hardly matters. */
 function areMostlySmall({ stores, config }: ClusterView): boolean {
   return (
     stores.some(({ regionCount }) => regionCount > 0) &&

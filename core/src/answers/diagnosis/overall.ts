@@ -77,8 +77,8 @@ export function whyOverall(question: OverallQuestion): OverallAnswer {
 }
 
 /**
- * Returns the result for a group of stuck Regions. `want` has the reason why they are stuck, and the stores that
- * would take their peer except for that reason. The result names the first of these stores.
+ * Describes what blocks a group of stuck Regions. `want.stores` are the stores that could take a new peer if
+ * `want.reason` did not prevent it. The result names the first of these stores.
  */
 function blockedOf(explainer: Explainer, { want, example, regions }: StuckGroup): Unrendered<BlockedBy> {
   const [firstStore] = want.stores;

@@ -60,12 +60,13 @@ export interface Circumstances {
   readonly hypotheticallyFailedIds: ReadonlySet<number>;
 }
 
-/** Runs PD's checkers on a Region and returns its need. `waiting` is the checkers' reason for retrying the Region later. */
+/** Runs PD's checkers on a Region and returns its need. */
 export function regionNeedOf(
   view: ClusterView,
   region: Region,
   { isHalted, isPdLost }: Circumstances,
 ): RegionNeed {
+  // `waiting` is the checkers' reason for retrying the Region later.
   const { operators, waiting } = patrolRegion(view, region, takeFirst);
   if (operators.length > 0 && isPdLost !== true) return isHalted ? blockedFor('halted') : { what: 'helped' };
   if (region.leader === null) return blockedFor('no-leader');
@@ -92,8 +93,8 @@ function isWell(view: ClusterView, region: Region, fit: RegionFit | undefined): 
 }
 
 /**
- * Returns why PD cannot repair the Region. PD tries the rules in order, so the reason comes from the first rule that
- * failed. A failed rule with a peer that must be replaced takes precedence.
+ * Returns why PD cannot repair the Region. PD tries the rules in order, and several may fail. The reason comes from the
+ * first failed rule that has a peer to replace, or else from the first failed rule.
  */
 function whatBlocks(view: ClusterView, region: Region): BlockedNeed {
   const { fit, waiting, trace, targets } = explainRegion(view, region);
@@ -120,8 +121,8 @@ function isLackOfStores(code: FailureCode): code is 'no-store-to-add' | 'no-stor
 }
 
 /**
- * Returns the reason why PD refuses the stores that come closest to taking the peer, which are those with the fewest
- * refusals. If `prefersTemporary` is true, stores that are refused only temporarily are considered first.
+ * Finds the stores with the fewest refusals, and returns why PD does not put the peer on them. If `prefersTemporary` is
+ * true, stores that are refused only temporarily are considered first.
  */
 function closestRefusal({ rule, stores }: RuleTargets, prefersTemporary: boolean): BlockedNeed {
   const isRefusedFor = (code: RefusalCode) => (target: TargetEvaluation) =>
@@ -138,6 +139,7 @@ function closestRefusal({ rule, stores }: RuleTargets, prefersTemporary: boolean
   const refusedForNow = fitting.filter(
     ({ refusals }) => refusals.length > 0 && refusals.every(({ code }) => isTemporary(code)),
   );
+  // Stores that are gone (down or leaving) count only if there are no others.
   const notGone = fitting.filter(({ refusals }) => !refusals.some(({ code }) => isGone(code)));
   const refused = (notGone.length > 0 ? notGone : fitting).filter(({ refusals }) => refusals.length > 0);
   const candidates = prefersTemporary && refusedForNow.length > 0 ? refusedForNow : refused;
@@ -146,8 +148,8 @@ function closestRefusal({ rule, stores }: RuleTargets, prefersTemporary: boolean
   const nearest = candidates
     .filter(({ refusals }) => refusals.length === minRefusals)
     .sort((a, b) => b.distinctScore - a.distinctScore || a.storeId - b.storeId);
-  // A store may be refused for several reasons. Prefer `isolation`, and then a reason that says that the store is gone.
-  // On such a store, it would not help to remove any other obstacle, such as low space.
+  // A store may be refused for several reasons. Report `isolation` first, and next that the store is gone. In both
+  // cases, fixing another obstacle such as low space would not help.
   const causeOf = (target: TargetEvaluation) =>
     isRefusedFor('isolation')(target)
       ? 'isolation'
@@ -158,10 +160,7 @@ function closestRefusal({ rule, stores }: RuleTargets, prefersTemporary: boolean
   return { ...blockedFor(reason), isTemporary: isTemporary(reason), stores: storesWithReason };
 }
 
-/**
- * Returns true if a refusal says that the store is down or leaving. That is reported as the reason only if no other
- * store is a candidate.
- */
+/** Returns true if a refusal says that the store is down or leaving. */
 function isGone(code: RefusalCode): boolean {
   return code === 'down' || code === 'removing' || code === 'removed';
 }

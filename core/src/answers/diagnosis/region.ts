@@ -1,7 +1,7 @@
 /**
- * Explains one Region: how it fits its placement rules, what PD would do, and what PD tried if it does nothing. A
- * Region is `well` if nothing is missing, `helped` if PD creates an operator for it, and `blocked` if PD cannot. A
- * fit is PD's assignment of the Region's peers to its rules.
+ * Explains one Region: how it fits its placement rules, and what PD would do about it. If PD would do nothing, it lists
+ * what PD tried. A Region is `well` if nothing is missing, `helped` if PD creates an operator for it, and `blocked` if
+ * PD cannot create one.
  */
 
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
@@ -67,7 +67,7 @@ export function whyRegion(
       rules: explanation.targets.map((targets) => ruleWhy(explainer, region, targets, explanation)),
       orphans: orphansOf(fit).map(({ storeId }) => explainer.nameOf(storeId)),
       operators: operators.map((operator) => explainer.operator(operator)),
-      // Set if PD retries the Region because it found no store, for now or at all.
+      // Not null if PD found no store and will retry. `temporary` means that a store is only unavailable for now.
       waiting: waiting === 'temporary' || waiting === 'no-store' ? waiting : null,
       tried: triedSteps(trace, explainer),
     },

@@ -24,7 +24,7 @@ export interface MissingCopyObstacle {
   readonly isOfTiflash: boolean;
 }
 
-/** The names under which results report these reasons. They were released and must not change. */
+/** Maps internal reasons to their names in results. These names are public and must not change. */
 const releasedReasonNames: Readonly<Partial<Record<BlockReason, string>>> = {
   isolation: 'isolation-level',
   removing: 'too-few-stores',

@@ -33,7 +33,6 @@ const leaderSchedulers: ReadonlyMap<string, Template> = new Map([
   ['grant-leader', messages.grants],
 ]);
 
-/** Returns the obstacles. `withUnknownStores` has the running schedulers whose list of stores no dump gives. */
 export function schedulerObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
   const { stopped, running, paused, withUnknownStores } = explainer.cluster.schedulers;
   return [
@@ -44,6 +43,7 @@ export function schedulerObstacles(explainer: Explainer): readonly Unrendered<Ob
         const name = schedulerOf(type)?.name ?? type;
         return { code: 'scheduler-paused', scheduler: name, sentence: message(messages.paused, { name }) };
       }),
+    // These schedulers are running, but the dumps do not say which stores they act on.
     ...withUnknownStores.map((type) => ({
       code: 'scheduler-stores-unknown',
       scheduler: `${type}-scheduler`,
@@ -61,8 +61,8 @@ function stoppedObstacles(type: string): readonly Unrendered<Obstacle>[] {
 }
 
 /**
- * Returns an obstacle for each store of an evict-leader or grant-leader scheduler. A store whose id does not come
- * from PD is skipped, because the remedy names the id.
+ * Returns an obstacle for each store of an evict-leader or grant-leader scheduler. Skips a store if its real id in PD
+ * is unknown, because the suggested command needs that id.
  */
 function heldLeaderObstacles(
   explainer: Explainer,

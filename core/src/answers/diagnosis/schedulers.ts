@@ -119,7 +119,7 @@ export function schedulersWhy(
   ];
 }
 
-/** Explains a scheduler that does not balance. */
+/** Explains a scheduler other than `balance-region` and `balance-leader`. */
 function otherWhy(
   explainer: Explainer,
   { type: name, storeIds }: RunningScheduler,
@@ -138,7 +138,7 @@ function otherWhy(
   };
 }
 
-/** Returns the Regions with the mean size that the stores report, but large enough that PD does not skip them as empty. */
+/** Sets each Region's size to the mean that the stores report. The size is kept above what PD would skip as empty. */
 function withMeanSize({ stores }: ClusterView, regions: readonly Region[]): readonly Region[] {
   const mean = meanRegionMib(stores);
   const approximateSizeMib = Math.max(emptyRegionSizeMib + 1, Math.round(mean));
@@ -187,7 +187,7 @@ function balancerWhy(
   return { name, isIdle, sentence, moves: [] };
 }
 
-/** A search that stops at the first Region that produces an operator, which is enough for an example. */
+/** Stops searching as soon as a Region produces an operator, because one example is enough. */
 const searchFirst: RegionSearch = (regions, choose, attempt) => {
   for (const region of regions) {
     const operators = attempt(region);

@@ -12,7 +12,7 @@ import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import { downTimeMs, isDisconnected, isUp, legacyState } from '../../engines/placement/store/state';
 import type { StoreState } from '../../model/results/simulation/store-result';
 
-/** Returns a store's state. If its record says Up, the age of its last heartbeat decides. */
+/** Returns a store's state. A store that PD records as Up is Disconnected or Down if its last heartbeat is too old. */
 export function storeStateOf({ nowMs, config }: ClusterView, store: Store): StoreState {
   if (!isUp(store)) return legacyState(store.nodeState);
   if (downTimeMs(store, nowMs) > config.schedule.maxStoreDownMs) return 'Down';

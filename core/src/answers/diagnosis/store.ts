@@ -1,7 +1,6 @@
 /**
- * Explains one store: whether PD can give it peers and leaders, and what prevents that. The result fields
- * `takesPeers`, `takesLeaders`, `givesPeers` and `givesLeaders` are lists of PD's refusals, so an empty list means
- * yes.
+ * Explains one store: whether PD can give it peers and leaders, and what prevents that. A *refusal* here is a reason
+ * why PD rejects this store. An *obstacle* is a setting or a state that keeps PD's scheduling from working.
  */
 
 import { type Message, message, type Template, tr, type Wording } from '../../base/messages/message';
@@ -97,6 +96,7 @@ export function whyStore(
     availableBytes: store.availableBytes,
     leaders: store.leaderCount,
     peers: store.regionCount,
+    // These four fields list refusals, so an empty list means yes.
     takesPeers: peerRefusals,
     takesLeaders: leaderRefusals,
     givesPeers: withSentences(explained.givesRegions),
@@ -108,8 +108,8 @@ export function whyStore(
   };
   const isTikv = node.role === 'tikv';
   const allObstacles = schedulingObstacles(explainer, circumstances);
-  // The general obstacles are those that affect this store and are not about one rule. An obstacle that names a store
-  // counts only if it is this store's zero weight, or if it gathers the leaders on another store.
+  // Keep the obstacles that affect this store and are not about a single rule. Of those that name a store, only two
+  // count: a weight of 0 on this store, and a scheduler that gathers all leaders on another.
   const generalObstacles = allObstacles.filter(
     (one) =>
       one.rule === undefined &&
@@ -203,8 +203,8 @@ function verdictSentence(explainer: Explainer, why: Unrendered<StoreWhy>, isTikv
 }
 
 /**
- * Returns true for a refusal that `grant-leader-scheduler` causes. That scheduler gathers leaders on one store. Before
- * v9.0, PD still marks that store as refusing leaders, so showing the refusal would mislead.
+ * Returns true if `grant-leader-scheduler` causes the refusal. Such a refusal would mislead: the scheduler gathers
+ * leaders on this store, yet PD before v9.0 marks the store as refusing them.
  */
 function isGathering({ code, figures }: Unrendered<RefusalResult>): boolean {
   return code === 'leader-in-paused' && figures.pausedBy === 'grant-leader-scheduler';

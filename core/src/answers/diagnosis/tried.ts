@@ -51,8 +51,10 @@ const skipMessages: Readonly<Record<string, Template>> = {
 };
 
 /**
- * Groups consecutive entries of one scope into a step. A skipped Region (`passed`) is a step of its own, and a
- * failure joins the step before it. Scores are omitted, and only the resulting choice is shown.
+ * Groups consecutive entries with the same scope into one step, with three exceptions:
+ * - A `passed` entry, which means that the checker skipped the Region, becomes a separate step.
+ * - A `failed` entry is added to the previous step, whatever its scope.
+ * - A `scored` entry is omitted, because only the resulting choice is shown.
  */
 export function triedSteps(
   trace: readonly TraceEntry[],

@@ -1,8 +1,4 @@
-/**
- * Computes the state of a cluster after one loss. `breachesOf` later decides which conditions that state breaks. A
- * failure domain lists the indexes of its nodes, and under `possibleMembers` the nodes of unknown location that may
- * be in it too.
- */
+/** Computes the state of a cluster after one loss. `breachesOf` later decides which conditions that state breaks. */
 
 import { sum } from '../../base/collections/sum';
 import { roomAfter } from '../../model/capacity/room-after';
@@ -30,12 +26,12 @@ import { lacksRoom, repairStop } from './repair-problem';
 /** The domains that fail together in one loss. */
 type FailedDomains = readonly FailureDomain[];
 
-/** The models of all classes of data, the main class first. A model is the cluster, prepared for judging one class. */
+/** One model of the cluster for each data class. The first, `main`, is for the data under the default placement rules. */
 export type Models = readonly [SurvivalModel, ...SurvivalModel[]];
 
 /**
- * Returns the state after the `failed` domains are lost, together with everything that is already down. If Regions
- * are sampled, the result is averaged over `equivalentFailures`.
+ * Returns the state after the `failed` domains are lost, together with everything that is already down. If Regions are
+ * sampled, the result is averaged over `equivalentFailures`, such as the losses of several identical zones.
  */
 export function afterLoss(
   models: Models,
@@ -58,8 +54,8 @@ export function afterLoss(
     ...servingAfter(main, failed),
   };
   if (!failed.some(({ likely }) => likely)) return after;
-  // Some nodes have a zone that is guessed from their subnet, and `likely` gives the states if the guess is right.
-  // The zone of a TiKV is never guessed, so the quorums stay the same.
+  // The zone of some nodes is only guessed from their subnet. `likely` computes the states for the case that the guess
+  // is right. The zone of a TiKV is never guessed, so the quorums stay the same.
   const likely = () =>
     equivalentFailures.map((domains) => ({
       after: { ...after, ...servingAfter(main, domains.map(asLikely)) },
@@ -101,6 +97,7 @@ export function mayLoseQuorum(model: SurvivalModel, failed: FailedDomains): bool
   const unusableStores = new Set([
     ...down,
     ...fullStoreIndexes,
+    // `possibleMembers` are nodes of unknown location, which may be in the domain too.
     ...[...failed, alreadyFailed].flatMap((domain) => [...domain.stores, ...domain.possibleMembers.stores]),
   ]);
   // The locations do not limit where the copies are in four cases: the labels are unknown, a dump shows the real
@@ -196,10 +193,7 @@ export function repairAfter(
   return obstacles.find(({ cause }) => cause === 'no-room') ?? obstacles[0];
 }
 
-/**
- * Returns a resource that is overloaded while only the nodes that are already down (`silent`) are missing. Returns
- * undefined if there is none.
- */
+/** Returns a resource that is overloaded without any further failure. `silent` are the nodes that are already down. */
 export function overloadToday(cluster: Description): Overload | undefined {
   return loadAfter(cluster, absentNodes(cluster).silent, new Set()).busy.find(({ at: use }) => use > 1);
 }

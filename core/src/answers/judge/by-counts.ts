@@ -1,6 +1,6 @@
 /**
- * Decides from counts alone whether the loss of one failure domain breaks a quorum. This is the judge's fastest
- * method: rules call it on every keystroke, before a cluster is complete enough to be described.
+ * Decides from counts alone whether the loss of one failure domain breaks a quorum. This is the judge's fastest method.
+ * The rules of `check` use it on every keystroke, even if the files are too incomplete for a `Description`.
  */
 
 import { groupBy } from '../../base/collections/maps';

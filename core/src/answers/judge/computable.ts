@@ -11,8 +11,8 @@ const messages = {
 };
 
 /**
- * Returns a placement rule that matches no store, as the survival model represents it. PD refuses such a rule.
- * Returns undefined if there is no such rule, or if the cluster has no stores.
+ * Returns a placement rule that PD refuses because it matches no store. Returns undefined if there is no such rule, or
+ * if the cluster has no stores.
  */
 export function refusedRulePart({ byRole, ruleParts }: SurvivalModel): RulePart | undefined {
   return byRole.stores.length === 0

@@ -1,11 +1,6 @@
 /**
  * Computes the effect of one failure on the Regions, the service and the load: the figures in the table of `survive`.
- * - A failure domain lists the indexes of its nodes. Its `possibleMembers` are the nodes of unknown location that may
- *   be in it too.
- * - A rule part models the copies of one placement rule.
- * - `placed` is the number of a Region's voters that PD can place or, in a rule part, the number of that rule's
- *   copies.
- * - `copysets` counts the Regions that a failure affects, in a dump or in a sample.
+ * The affected Regions are counted in a dump or a sample (by `Copysets`), or else calculated by formula.
  */
 
 import { rememberedPair } from '../../base/collections/remembered';
@@ -63,11 +58,12 @@ export interface RegionDamage {
   readonly service: Service;
 }
 
+/** Each domain lists its nodes by index. Its `possibleMembers` are nodes of unknown location that may be in it too. */
 type FailedDomains = readonly FailureDomain[];
 
 /**
- * Returns the effect of a failure. Stores that may be in a failed domain count as failed, and the low end of the
- * range covers the case that they stay up. If Regions are sampled, the result is averaged over `equivalentFailures`.
+ * Returns the effect of a failure. Stores that may be in a failed domain count as failed, except at the low end of
+ * `range`. If Regions are sampled, the result is averaged over `equivalentFailures`.
  */
 export function damageOf(
   model: SurvivalModel,
@@ -123,6 +119,7 @@ function failedStoresOf({ down }: SurvivalModel, failed: FailedDomains) {
   return { certain, worst };
 }
 
+/** Returns the rule parts that have voters. A rule part models the copies of one placement rule. */
 function votingParts({ ruleParts }: SurvivalModel): readonly RulePart[] {
   return ruleParts.filter(({ votes }) => votes);
 }
@@ -134,6 +131,7 @@ function combinedChances(parts: readonly RulePart[], failed: ReadonlySet<number>
 
 /** Computes the damage by formula. Rules that share no store are independent of one another. */
 function expectedDamage(model: SurvivalModel, failed: FailedDomains): RegionDamage {
+  // `placed` is the number of a Region's voters that PD can place. In a rule part, it counts only that rule's copies.
   const { placed, byRole, tree, cluster } = model;
   const { certain, worst } = failedStoresOf(model, failed);
   const parts = votingParts(model);
@@ -170,7 +168,10 @@ function byFormula(
   };
 }
 
-/** Returns the probability that a rule has no copy with data left. It is 1 for a rule that never had such a copy. */
+/**
+ * Returns the probability that all of a rule's copies fail. It is 1 for a rule without data, which cannot prevent a
+ * loss.
+ */
 function dataLossChance(part: RulePart, failed: ReadonlySet<number>): number {
   return part.hasData && part.placed > 0 ? (failedCopyChances(part, failed)[part.placed] ?? 0) : 1;
 }
@@ -180,7 +181,7 @@ function dataLossChance(part: RulePart, failed: ReadonlySet<number>): number {
  * failures are counted too, until this number is reached.
  */
 const regionsToCount = 16_000;
-/** The minimum number of equivalent failures to average over, if there are as many. */
+/** The minimum number of equivalent failures to average over, if that many exist. */
 const minFailuresToCount = 3;
 
 /** The sample may by chance miss an outcome that affects fewer sampled Regions than this. */
@@ -228,8 +229,8 @@ function sampledDamage(
     lost: Math.min(unavailable, estimatedShare('lost')),
     degraded: meanShare('degraded'),
   };
-  // The bounds ignore locations if some Regions are stuck: PD cannot move them to a better location, so their copies
-  // may be anywhere.
+  // A stuck Region is one that PD cannot move to a better location. Its copies may be anywhere, so the bounds must then
+  // ignore locations.
   const ignoresLocations = sample.stuckShare > 0;
   const maxCountedVoters = Math.max(0, ...counts.map(({ most }) => most));
   // Returns the most voters that one Region can have on these stores, and the range of the unavailable fraction.
@@ -280,8 +281,8 @@ function worstCaseStores(failed: readonly FailureDomain[]): (readonly number[])[
 }
 
 /**
- * Returns a function that gives failures the same key if they affect the same fractions of Regions. Returns undefined
- * if no Regions are counted, or if the locations alone show which failures are equivalent.
+ * Returns a function that computes a key for a failure. Failures with the same key affect the same fractions of
+ * Regions. Returns undefined without a dump or a sample, or if the locations alone show which failures are equivalent.
  */
 export function failureKeyOf(model: SurvivalModel): ((failed: FailedDomains) => string) | undefined {
   const copysets = model.copysets ?? (model.isSymmetric ? undefined : model.regionSample()?.copysets);

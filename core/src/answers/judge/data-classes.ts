@@ -13,7 +13,10 @@ export interface SurvivalClass extends Pick<DataClass, 'names' | 'rules'> {
   readonly classIndexes: ReadonlySet<number>;
 }
 
-/** Groups the data by TiKV rules, the main class first. TiFlash replicas are ignored: they neither vote nor restore data. */
+/**
+ * Merges the data classes that have the same TiKV rules, keeping their order. TiFlash replicas are ignored: they
+ * neither vote nor restore data.
+ */
 export function survivalClasses({ classes }: Description): readonly SurvivalClass[] {
   const mergedByRules = new Map<
     string,
@@ -29,7 +32,8 @@ export function survivalClasses({ classes }: Description): readonly SurvivalClas
   }
   return [...mergedByRules.values()].map(({ rules, names, classIndexes }) => ({
     rules,
-    // The main class has no name, and `tiflash` does not name a placement on TiKV.
+    // Class 0 is the cluster's ordinary data and stays unnamed. The name `tiflash` is dropped along with the TiFlash
+    // rules.
     names: classIndexes.has(0) ? [] : [...names].filter((name) => name !== 'tiflash'),
     classIndexes,
   }));

@@ -1,10 +1,10 @@
 /**
  * Computes keys that are equal for equivalent failures. It uses these terms:
- * - The placement tree nests the stores by their location labels. An inner node is a split, and a leaf is a pool.
- * - A shape is a tree node's structure without names.
- * - The members of a domain are its stores and servers. Its `possibleMembers` may be in it too: their location is
- *   unknown.
- * - A signature is a short text that differs between members that are not interchangeable.
+ * - The *placement tree* nests the stores by their location labels. A leaf is called a *pool*.
+ * - A *shape* is a tree node's structure without names.
+ * - The *members* of a domain are its stores and servers. Its `possibleMembers` are *unlocated*: their location is
+ *   unknown, so they may be in the domain too.
+ * - A *signature* is a short text about a member. Only interchangeable members have the same signature.
  */
 
 import { cached } from '../../base/collections/maps';
@@ -14,8 +14,9 @@ import type { PlacementNode, PlacementTree } from './copies/placement-tree';
 import type { MemberSignatures } from './store-signatures';
 
 /**
- * The key of a pair of domains packs four fields into 53 bits, and these are the limits of the fields. A pair that
- * exceeds a limit is keyed by its full description.
+ * The key of a pair of domains packs four numbers into 53 bits: the key of each domain, the tree depth at which they
+ * diverge, and an id for the union of their unlocated members. These are the limits of those numbers. A pair that
+ * exceeds a limit is keyed by a text that describes it in full.
  */
 const maxKeys = 2 ** 16;
 const maxDepths = 2 ** 5;
@@ -74,7 +75,7 @@ export class Equivalence {
     return ((low * maxKeys + high) * maxDepths + depth) * maxUnions + union;
   }
 
-  /** Returns a number for the union of two domains' members of unknown location. It is cached, since many pairs share it. */
+  /** Returns an id for the union of two domains' unlocated members. It is cached, since many pairs share it. */
   private unionOf(a: DomainPosition, b: DomainPosition): number {
     const key = Math.min(a.unlocatedKey, b.unlocatedKey) * 2 ** 26 + Math.max(a.unlocatedKey, b.unlocatedKey);
     return cached(this.unionCache, key, () =>
@@ -100,7 +101,10 @@ export interface DomainPosition {
   readonly unlocatedKey: number;
   /** The ids of the tree nodes that contain all of the domain's stores, from the root down. */
   readonly chain: readonly number[];
-  /** The parts of the last node in `chain` in which the domain has stores: children of a split, or machines of a pool. */
+  /**
+   * The parts that hold the domain's stores, within the last node of `chain`. The *parts* of a tree node are its
+   * children or, for a pool, its machines.
+   */
   readonly parts: readonly number[];
   /** The total number of parts of the last node in `chain`. */
   readonly partCount: number;

@@ -1,11 +1,6 @@
 /**
- * Decides whether PD rebuilds the TiKV copies that a failure takes, and how far apart they end up. The terms are:
- * - A *rule part* models the copies of one placement rule. Its `members` are the stores that the rule may use.
- * - A *shape* is a failure domain's structure without names. Its `room` is the number of copies of one Region that it
- *   can hold, and its `groups` are its children, grouped by equal shape.
- * - A *pool* is a set of stores that no location label distinguishes.
- * - A *spread* says how the copies in a domain are divided among its children. Each child gets the `fixed` count of
- *   its group. Then `take` children from the `free` groups get one extra copy each.
+ * Decides whether PD rebuilds the TiKV copies that are lost in a failure, and how far apart they end up. A `RulePart`
+ * models the copies of one placement rule. Its `members` are the stores that the rule may use.
  */
 
 import { sum } from '../../base/collections/sum';
@@ -163,10 +158,11 @@ function repairByLocations(model: SurvivalModel, hit: Hit): Repair {
 }
 
 /**
- * Returns the stores that take no copy: the failed stores, and the Offline stores (`leaving`) of the rules that lose
- * copies. PD replaces a rule's Offline peer before its Down peer, and stops if it finds no store. In a rule that loses
- * no copy, an Offline store that cannot be emptied keeps its copies. Source: tikv/pd
- * pkg/schedule/checker/rule_checker.go, fixRulePeer.
+ * Returns the stores that cannot receive a copy: the failed stores, and some Offline stores (`leaving`).
+ *
+ * An Offline store is included only if it belongs to a rule that loses copies. PD replaces that rule's Offline peer
+ * before its Down peer, and stops if it finds no store for it. Under other rules, an Offline store that cannot be
+ * emptied simply keeps its copies. Source: tikv/pd pkg/schedule/checker/rule_checker.go, fixRulePeer.
  */
 function excludedStoresOf(
   { leaving }: SurvivalModel,
@@ -205,6 +201,7 @@ function repairOfRule(
   excludedStores: ReadonlySet<number>,
 ): Repair {
   const hit = hitOf(tree, excludedStores);
+  // A shape is a tree of failure domains without their names. Its `room` is how many copies of a Region fit into it.
   const survivors = survivingShapeOf(tree, tree.root, hit);
   const copies = Math.min(replicas, survivors.room);
   const args = { after: printDuration(repairDelayMs(model.cluster)), replicas, copies };
@@ -249,10 +246,13 @@ function repairOfRule(
   };
 }
 
-/** Returns true if two copies of a Region can be on one machine of a pool. */
+/** Returns true if two copies of a Region can land on one machine because no label distinguishes its stores. */
 function sharesMachine(spreads: Spreads, shape: Shape, copies: number): boolean {
   if (copies <= 1) return false;
+  // A pool is a leaf of the tree: a set of stores that no location label distinguishes.
   if (shape.kind === 'pool') return shape.machines.some(({ stores }) => stores > 1);
+  // The children are grouped by equal shape. Each child gets its group's `fixed` number of copies, and a child in a
+  // `free` group may get one extra.
   const { fixed, free } = spreads.of(shape, copies);
   return shape.groups.some((group, index) => {
     const extraCopies = free.some((other) => other.group === index) ? 1 : 0;
@@ -260,7 +260,10 @@ function sharesMachine(spreads: Spreads, shape: Shape, copies: number): boolean 
   });
 }
 
-/** Returns the most copies of a Region that can be on one machine, which `isOnMachine` recognizes by its tag. */
+/**
+ * Returns the most copies of a Region that can be on one particular machine. A shape has tags in place of names, so
+ * `isOnMachine` identifies the machine by its tag.
+ */
 function maxCopiesOnMachine(
   spreads: Spreads,
   shape: Shape,
@@ -283,7 +286,7 @@ function maxCopiesOnMachine(
     const gain = maxCopiesOnMachine(spreads, group.shape, count + 1, isOnMachine) - withoutExtra;
     gains.push(...new Array<number>(Math.min(group.count, take)).fill(gain));
   });
-  // In the worst case, the extra copies go to the children where they add the most to the machine.
+  // `take` children get an extra copy. In the worst case, they are those that add the most copies to the machine.
   gains.sort((one, other) => other - one);
   return most + gains.slice(0, take).reduce((sum, gain) => sum + gain, 0);
 }
@@ -297,7 +300,7 @@ function machinesLeft({ machines }: StoreLocations, failed: ReadonlySet<number>)
   return new Set(machines.filter((_, store) => !failed.has(store))).size;
 }
 
-/** Returns the coarsest location label on which the copies are closer together than before, by their isolation scores. */
+/** Compares two isolation scores, and returns the coarsest level on which the copies are now closer together. */
 function loweredLevel(
   { levels }: StoreLocations,
   scoreBefore: number,

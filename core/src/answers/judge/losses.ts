@@ -1,6 +1,6 @@
 /**
- * Chooses the losses that a verdict covers: one from each set of equivalent failures. A model is the cluster,
- * prepared for judging the failures of one class of data.
+ * Chooses the losses that a verdict covers: one from each set of equivalent failures. Each data class has a *model*: a
+ * view of the cluster on which its failures are judged.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -39,10 +39,13 @@ export interface LossLevel {
   readonly losses: readonly Loss[];
 }
 
-/** How a loss is judged. `formulas` is fast enough for a keystroke. `sample` also places Regions if no formula is exact. */
+/**
+ * How thoroughly a loss is judged. `formulas` is fast enough to run after each keystroke. `sample` also uses a sample
+ * of Regions where no formula is exact.
+ */
 export type Depth = 'formulas' | 'sample';
 
-/** The maximum number of equivalent failures over which a sample of Regions is averaged. */
+/** The maximum number of equivalent failures whose effects on a sample of Regions are averaged. */
 const maxEquivalentFailures = 128;
 
 /** Returns the failure that the plan must survive. Without an objective it is the loss of one machine. */
@@ -108,8 +111,8 @@ export function* judgingLosses(
   for (const sameLocation of groupBy(domains, locationKeyOf).values()) {
     const modelsAtRisk = models.filter((model) => mayLoseQuorum(model, [sameLocation[0]]));
     for (const model of modelsAtRisk) yield* model.buildingSample();
-    // Split the domains further by the Regions that their loss affects. If Regions are counted in a dump or a sample,
-    // domains with equivalent locations can take different numbers of Regions offline.
+    // Domains at equivalent locations can still hold different numbers of Regions in a dump or a sample. So split the
+    // group further by the Regions that each loss affects.
     const keyFunctions = modelsAtRisk.flatMap((model) => failureKeyOf(model) ?? []);
     for (const equivalentDomains of groupBy(sameLocation, (domain) =>
       keyFunctions.map((keyOf) => keyOf([domain])).join(),
@@ -133,7 +136,7 @@ export function modelsToJudge(cluster: Description, depth: Depth): Models | unde
     : undefined;
 }
 
-/** Returns the models for each depth, or undefined if PD refuses the rules of the main class of data. */
+/** Returns the models for each depth. Undefined if PD refuses the default rules, which `models.main` stands for. */
 export function acceptedModels(models: SurvivalModels): Record<Depth, Models> | undefined {
   return refusedRulePart(models.main) === undefined ? atEachDepth(models) : undefined;
 }
@@ -168,8 +171,8 @@ export function afterNamedLoss(
 }
 
 /**
- * Returns the nodes that may stay down while the other failed domains are restored to end an outage. They are the
- * nodes of the largest domain, the one with the most TiKV stores. The list is empty unless both of these hold:
+ * Returns the failed nodes that need not be restored to end an outage. The only candidate is the largest failed domain,
+ * by number of TiKV stores. Its nodes are returned if both of these hold:
  * - The other domains together have at least one store, but fewer stores than the largest domain.
  * - The loss of the largest domain alone breaks no quorum.
  */

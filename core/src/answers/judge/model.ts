@@ -44,18 +44,24 @@ import {
 /** The fields that the models of all classes of data share. */
 interface SharedModel extends StoresByState {
   readonly cluster: Description;
-  /** The nodes that have already failed, apart from the TiKV stores, which are in `down`. */
+  /** The nodes that have already failed, except for TiKV stores. The inherited field `down` holds those. */
   readonly alreadyFailed: FailureDomain;
   /** The nodes by role. Domains and sets of stores hold indexes into these lists. */
   readonly byRole: NodesByRole;
   readonly levels: readonly FailureLevel[];
   /** True if the stores' labels come from Kubernetes Nodes and are unknown, so that any placement is possible. */
   readonly labelsUnknown: boolean;
-  /** The Regions of a complete dump. If present, they are counted instead of using the formulas. */
+  /**
+   * The Regions of a complete dump. With them, the judge counts the Regions that a failure hits. Without them, it uses
+   * probability formulas or a sample.
+   */
   readonly copysets: Copysets | undefined;
-  /** Places the Regions for `refill` in advance, yielding every few milliseconds. */
+  /** Places the Regions for the repair simulation in advance, yielding every few milliseconds. */
   readonly preparingRefill: () => Generator<void>;
-  /** Returns the simulation that checks whether missing copies find room. Undefined if the data or disks are unknown. */
+  /**
+   * Returns the repair simulation, which checks whether missing copies find room. Undefined if the data or disks are
+   * unknown.
+   */
   readonly refill: () => Refill | undefined;
   /** The TiKV stores and their disks, as the input of a sample. */
   readonly sampleInput: EmptyStores;
@@ -68,16 +74,20 @@ export interface SurvivalModel extends SharedModel {
   readonly tree: PlacementTree;
   readonly equivalence: Equivalence;
   /**
-   * True if the labels nest and a machine's stores are alike, so that locations alone show which failures are
-   * equivalent.
+   * True if locations alone show which failures are equivalent. This requires that the labels form a tree and that the
+   * stores of each machine are alike.
    */
   readonly isSymmetric: boolean;
   /** One entry for each placement rule, voters before learners. Most clusters have a single entry. */
   readonly ruleParts: readonly RulePart[];
-  /** The rules that no store matches, which are left out of the model. Empty if no voter would be left without them. */
+  /**
+   * The rules left out of the model because no store matches them. If no voter rule has a matching store, all rules
+   * stay in the model and this list is empty.
+   */
   readonly unmatchedRules: readonly Rule[];
-  /** The voters that the rules require, and the voters that PD can place given the stores and the isolation level. */
+  /** The number of voters that the rules require. */
   readonly replicas: number;
+  /** The number of voters that PD can place, given the stores and the isolation level. */
   readonly placed: number;
   /** Returns a sample of Regions, built on demand. Undefined if the formulas are exact or no sample can be built. */
   readonly regionSample: () => RegionSample | undefined;
@@ -87,7 +97,10 @@ export interface SurvivalModel extends SharedModel {
 
   /** True if the sample follows the Region counts in a dump of the stores. */
   readonly followsRegionCounts: boolean;
-  /** The stores of each machine whose stores have different labels, so that PD sees them in several locations. */
+  /**
+   * The machines that PD sees in several locations because their stores have different labels. Each entry lists one
+   * machine's stores.
+   */
   readonly tornMachines: readonly (readonly number[])[];
 }
 
@@ -192,11 +205,13 @@ function modelOf(shared: SharedModel, dataClass: SurvivalClass): SurvivalModel {
     parts.find(({ rule, members }) => rule === firstRule && members.size === machines.length)?.tree ??
     placementTree({ ...firstRuleLocations, tags });
   const voting = parts.filter(({ votes }) => votes);
-  // Without a dump, other data on a disk is an estimate. It limits a repair, but does not rule out exact formulas.
+  // Without a dump, the space that other data takes on a disk is only an estimate. It still limits a repair, but is
+  // ignored when comparing stores to decide whether the formulas are exact.
   const storesToCompare = cluster.dumps.includes('store')
     ? sampleInput.stores
     : sampleInput.stores.map(withFreeDisk);
-  // On unequal domains the formulas give stores different shares, which a dump with equal counts contradicts.
+  // If the domains are unequal, the formulas predict unequal Region counts. That would contradict a dump (`peers`) that
+  // shows equal counts.
   const fitsCounts =
     sampleInput.peers === undefined || parts.every((part) => isRegular(part.tree.root.shape));
   const needsSample =

@@ -49,8 +49,8 @@ export interface OutageWords {
 }
 
 /**
- * Returns the wording of an outage. A lost PD provides the headline, because it stops all requests and must be
- * restored first.
+ * Returns the wording of an outage. If PD has lost its majority, the headline says so, because that stops all requests
+ * and must be fixed first.
  */
 export function outageWords({
   unavailable,
@@ -59,8 +59,8 @@ export function outageWords({
   removed: removedStoreIds,
   members: downPdMembers,
 }: OutageNow): OutageWords {
-  // `possible` means that unseen labels may prevent the outage. A share is exact if it was counted in a dump or is
-  // 100 %.
+  // With the basis `possible`, the outage is uncertain because some labels are unknown. Otherwise the share is exact if
+  // it was counted in a dump or is 100 %.
   const precision =
     basis === 'possible' ? basis : basis === 'counted' || unavailable === 1 ? 'exact' : 'about';
   const storeNames = [...stores.map(({ id }) => id), ...removedStoreIds.map((id) => `store ${id}`)];
@@ -97,7 +97,7 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
   const outcome = withCheck(result.outcome, check);
   const isPdLost = downPdMembers.length > 0;
   const service = { pd: isPdLost ? 'lost' : 'quorum', tidb: 1 } as const;
-  // The recovery steps are the same as after a simulated failure, so the outage is described as the end state of one.
+  // Describe the outage as the end state of a simulation, because the recovery steps are the same.
   const endState = {
     cluster,
     domains: [],

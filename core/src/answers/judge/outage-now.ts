@@ -21,7 +21,7 @@ import { expectedOutage, fewestPlacedVoters } from './outage';
 
 /** An ongoing outage. `unavailable` is the fraction of Regions without a quorum, and `basis` says how it was obtained. */
 export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'> {
-  /** The fraction of Regions, 0..1, for which no voter with data answers. */
+  /** The fraction of Regions, 0..1, that have no reachable voter with data. */
   readonly lost: number;
   /** The TiKV stores that do not answer. Empty if all Regions have a quorum. */
   readonly stores: readonly Node[];
@@ -43,9 +43,8 @@ export const outageNow: (cluster: Description) => OutageNow | undefined = rememb
     const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
     const unreachable = tikv.filter(({ node }) => absentNodes(cluster).silent.has(node));
     const removed = removedStores(cluster);
-    // Look for an outage only if a store is unreachable, or a Tombstone store still holds voters. Voters on stores
-    // that PD does not list are not enough, because they more likely mean that the dumps do not belong together. The
-    // code that reads the dumps reports that.
+    // Look for an outage only if a store is unreachable, or a Tombstone store still holds voters. A voter on a store
+    // unknown to PD is no evidence of an outage. It more likely means mismatched dumps, which are reported elsewhere.
     const hasLostStores = unreachable.length > 0 || removed.some(({ isTombstone }) => isTombstone);
     const shares = hasLostStores ? sharesOf(cluster, tikv, unreachable) : noOutage;
     if (shares.unavailable === 0)
@@ -91,8 +90,8 @@ function sharesOf(
 }
 
 /**
- * Counts the Regions without a quorum. `answeringIds` joins the live stores' ids with commas, so that the cache
- * compares them by value and survives file edits.
+ * Counts the Regions without a quorum. The live stores' ids are passed as one comma-separated string, so that the cache
+ * compares them by value and still hits after a file is edited.
  */
 const countedShares = remembered((columns: RegionColumns, answeringIds: string): Shares => {
   const indexOf = new Map(answeringIds.split(',').map((id, index) => [Number(id), index]));

@@ -12,8 +12,8 @@ import { survivalClasses } from './data-classes';
 import { type SurvivalModel, survivalModels } from './model';
 
 /**
- * Returns the survival model of each data class, with the class's fraction of all Regions. All stores count as up,
- * because the simulator passes the failed stores to `expectedOutage`. Classes that cannot be judged are left out.
+ * Returns the survival model of each data class, with the class's fraction of all Regions. Classes that cannot be
+ * judged are left out. The models treat all stores as up, because the simulator tracks the failed stores itself.
  */
 const modelsWithShares = remembered((cluster: Description): readonly (readonly [SurvivalModel, number])[] => {
   const classes = survivalClasses(cluster);
@@ -36,7 +36,7 @@ const modelsWithShares = remembered((cluster: Description): readonly (readonly [
   );
 });
 
-/** Does the slow part of a cluster's first `expectedOutage` in advance, yielding every few milliseconds. */
+/** Builds the samples in advance, so that the first call of `expectedOutage` is fast. Yields every few milliseconds. */
 export function* preparingOutages(cluster: Description): Generator<void> {
   for (const [model] of modelsWithShares(cluster)) yield* model.buildingSample();
 }
@@ -46,11 +46,14 @@ export function fewestPlacedVoters(cluster: Description): number {
   return Math.min(...modelsWithShares(cluster).map(([{ placed }]) => placed));
 }
 
-/** Returns the outage summed over all classes of data. A class that `survive` cannot judge adds nothing. */
+/**
+ * Returns the fractions of all Regions that are unavailable or lost when the `failed` nodes are down. Data classes that
+ * `survive` cannot judge are not counted.
+ */
 export const expectedOutage: ExpectedOutage = (cluster, failed) => {
   const outage = { unavailable: 0, lost: 0 };
   for (const [model, share] of failed.length === 0 ? [] : modelsWithShares(cluster)) {
-    // The failed nodes form one unnamed failure domain, which has no nodes of unknown location (`possibleMembers`).
+    // Treat the failed nodes as one unnamed failure domain. Its members are certain, so `possibleMembers` is empty.
     const domain = {
       path: '',
       ...membersAmong(model.byRole, failed),

@@ -1,4 +1,6 @@
-/** Finds what blocks a repair although the rules have locations for the copies: PD's settings, or disks without room. */
+/**
+ * Finds what keeps PD from rebuilding lost copies even when the placement rules allow it: PD's settings, or full disks.
+ */
 
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -18,15 +20,15 @@ import type { SurvivalModel } from './model';
 export interface RepairProblem {
   readonly outcome: 'blocked' | 'same-machine';
   readonly why: Message;
-  /** The fraction of Regions that stay one copy short, if the simulation of the disks decided the outcome. */
+  /** The fraction of Regions that stay one copy short. It is set only if the repair was simulated. */
   readonly lacking?: number;
   /** True if full disks are among the causes. Copies also stay missing if too few stores are left. */
   readonly lacksRoom?: boolean;
 }
 
 /**
- * The results of the simulated repairs, for each `Refill`: a layout of Regions on which repairs are simulated. They
- * are cached because different failure levels ask about the same sets of stores.
+ * Caches the results of simulated repairs, because different failure levels ask about the same sets of stores. There is
+ * one cache per `Refill`, the layout of Regions on which the repairs are simulated.
  */
 const simulationCache = remembered((_: Refill) => new Map<string, RepairProblem | undefined>());
 

@@ -1,9 +1,7 @@
 /**
  * Finds out which stores are interchangeable. Stores are identified by index. The terms are:
- *
  * - A *signature* is a short text. Two stores have the same signature if they differ only in their location.
  * - A *tag* is a store's signature together with its state, such as down or leaving.
- * - The *placement tree* nests the stores by their location labels. Its leaves are called *pools*.
  */
 
 import { matchesConstraints } from '../../engines/placement/label-constraint';
@@ -23,7 +21,7 @@ import type { EmptyStores } from '../../simulator/pd/layout/sampled';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
 
 /**
- * Groups the stores that hold about as many copies, and returns each store's group number. Group 0 has the most copies.
+ * Groups stores with similar numbers of copies, and returns each store's group number. Group 0 has the most copies.
  * After a scale-out, for example, the new stores form their own group. `peers` has PD's count of copies for each store.
  * Without it, all stores are in group 0.
  */
@@ -39,8 +37,8 @@ export function countGroups({ stores, peers }: Pick<EmptyStores, 'stores' | 'pee
 }
 
 /**
- * Returns each store's signature, from its matching rules, disk, weights and number from `countGroups`. All
- * signatures are empty if the stores are alike.
+ * Returns each store's signature. It covers the matching rules, the disk, the weights and the store's group in
+ * `countGroups`. All signatures are empty if the stores are alike.
  */
 export function storeSignatures(
   stores: readonly Store[],
@@ -60,12 +58,12 @@ function matchingRules(store: Store, rules: readonly Rule[]): string {
   return rules.map((rule) => (matchesConstraints(store, rule.labelConstraints) ? '1' : '0')).join('');
 }
 
-/** The number of rounds of colour refinement. In practice, more rounds distinguish no further stores. */
+/** The number of rounds in `refinedByDistance`. In practice, more rounds distinguish no further stores. */
 const rounds = 2;
 
 /**
- * Refines the signatures by each store's distances to the other stores, for labels that do not nest into a tree. This
- * is colour refinement: two stores keep the same signature (colour) while their neighbourhoods are alike.
+ * Refines the signatures for location labels that do not nest into a tree. This is colour refinement: two stores keep
+ * the same signature (colour) only if they have the same distances to the stores of each colour.
  */
 export function refinedByDistance(
   signatures: readonly string[],
@@ -95,7 +93,10 @@ function numbered(signatures: readonly string[]): readonly string[] {
   return signatures.map((signature) => (numbers.size <= 1 ? '' : `?#${numbers.get(signature)}`));
 }
 
-/** Returns true if all stores of a machine in a pool have the same tag. The tree keeps only one tag for a machine. */
+/**
+ * Returns true if stores on the same machine and in the same leaf of the tree have the same tag. The tree nests the
+ * stores by their location labels, and keeps only one tag for a machine.
+ */
 export function hasOneTagPerMachine({ root, tags }: PlacementTree): boolean {
   const isUniform = (node: PlacementNode): boolean =>
     node.machines.every((machine) => new Set(machine.map((store) => tags[store])).size <= 1) &&
@@ -103,7 +104,7 @@ export function hasOneTagPerMachine({ root, tags }: PlacementTree): boolean {
   return isUniform(root);
 }
 
-/** Returns the stores of each machine whose stores have different labels. Such a machine is called torn. */
+/** Returns the stores of each torn machine. A machine is torn if its stores have different labels. */
 export function tornMachines({ values, machines, isolationIndex }: Omit<StoreLocations, 'tags'>): number[][] {
   const byMachine = new Map<string, { readonly stores: number[]; readonly locations: Set<string> }>();
   values.forEach((location, store) => {
@@ -111,7 +112,7 @@ export function tornMachines({ values, machines, isolationIndex }: Omit<StoreLoc
     const entry = byMachine.get(machine) ?? { stores: [], locations: new Set<string>() };
     const locationKey = JSON.stringify(location);
     entry.stores.push(store);
-    // Case is ignored unless there is an isolation level (-1 means none), because only that level is case-sensitive.
+    // PD compares labels case-sensitively only for the isolation level. Without one (index -1), ignore the case.
     entry.locations.add(isolationIndex < 0 ? locationKey.toLowerCase() : locationKey);
     byMachine.set(machine, entry);
   });
@@ -160,10 +161,9 @@ export type MemberSignatures = { readonly [Kind in keyof Members]: readonly stri
 
 /**
  * Returns the signatures of the nodes of all roles. Among other things, nodes get different signatures if:
- *
  * - their hardware differs;
  * - one of them is already down, and so cannot fail again;
- * - different placement rules match them, because the data under a rule takes room on the stores that it matches.
+ * - they match different placement rules, and so hold different data.
  */
 export function memberSignatures(
   byRole: NodesByRole,
@@ -183,7 +183,7 @@ export function memberSignatures(
   const matchingRulesById = new Map(
     cluster.stores.map(({ node, store }) => [node.id, matchingRules(store, rules)]),
   );
-  // A full store gets a different signature, because the problem of its full disk ends only if that store is lost.
+  // A full store gets a different signature, because losing it also removes the problem of the full disk.
   const fullStoreIds = new Set(fullStores(cluster).map(({ id }) => id));
   const signaturesOf = (kind: keyof Members) => {
     const [failed, perhapsFailed] = [

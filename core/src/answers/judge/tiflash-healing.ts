@@ -1,4 +1,4 @@
-/** Decides whether PD rebuilds the TiFlash replicas that a failure takes. Only other TiFlash stores can hold them. */
+/** Decides whether PD rebuilds the TiFlash replicas lost in a failure. Only other TiFlash stores can hold them. */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -45,14 +45,14 @@ const replicasOf = remembered(({ classes, stores }: Description): readonly Repli
   ),
 );
 
-/** Returns the outcome of TiFlash's repair, or undefined if the failure takes no TiFlash replica of the model's data. */
+/** Returns the outcome of TiFlash's repair, or undefined if the modelled data loses no TiFlash replica. */
 export function tiflashHealingOf(
   { cluster, byRole, dataClass, copysets, alreadyFailed }: SurvivalModel,
   failed: readonly FailureDomain[],
   pd: Service['pd'],
 ): Unrendered<TiflashHealing> | undefined {
-  // A model normally covers only its own data class. A model with `copysets`, the Regions of a dump, covers all
-  // classes of data.
+  // A survival model normally covers one data class. If it was built from a dump of Regions, it has `copysets` and
+  // covers all classes.
   const modelReplicas = replicasOf(cluster).filter(
     ({ classIndex }) => copysets !== undefined || dataClass.classIndexes.has(classIndex),
   );

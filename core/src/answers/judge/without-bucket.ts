@@ -27,8 +27,8 @@ const messages = {
 };
 
 /**
- * The backlog of a Write Node: the rows that pile up on its disk while it cannot upload to S3. The figures are for
- * the smallest disk and the fewest cores, under the plan's current writes. A figure is undefined if it is unknown.
+ * The backlog of a Write Node: the rows that pile up on its disk while it cannot upload to S3. The figures assume the
+ * plan's current writes, and the least free space and fewest cores of any Write Node. Unknown ones are undefined.
  */
 export interface Backlog {
   /** The rate at which the backlog grows on the node's disk. */

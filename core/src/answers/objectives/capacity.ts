@@ -1,7 +1,7 @@
 /**
- * Turns the shortfalls that the capacity model finds into missed or unknown objectives. A shortfall is a resource
- * whose `use` exceeds its `limit`; both are fractions of the capacity. Its `failure` is the failure domain whose loss
- * causes it: undefined with all nodes up, and empty for any one domain.
+ * Turns the shortfalls of the capacity model into missed or unknown objectives. A shortfall is a resource whose `use`
+ * exceeds its `limit`; both are fractions of the capacity. Its `failure` names the domain that must fail for the
+ * shortfall to occur, and is undefined if it occurs with all nodes up.
  */
 
 import { type Message, message, tr, trAs } from '../../base/messages/message';
@@ -31,7 +31,7 @@ const messages = {
   free: tr('{share} of the fullest disk stays free'),
 };
 
-/** Returns true if requests fail or the data does not fit. Any other shortfall only uses up the reserve. */
+/** Returns true if requests fail or the data does not fit. Any other shortfall only eats into the safety margin. */
 export function isOverload(shortfall: Shortfall): boolean {
   const { use, resource, failure } = shortfall;
   return use > 1 && (isHardLimit(shortfall) || (resource === 'disk-space' && failure === undefined));
@@ -94,7 +94,8 @@ export function unknownIfGuessed(
   { isAssumed, component, resource, mean, limit }: Usage,
 ): Judgement | undefined {
   const args = { name: componentNames[component], resource: message(resourceNames[resource]) };
-  // `isAssumed` is true if the capacity of the busiest node is a guess. For CPU, stated cores are enough.
+  // `isAssumed` is true if the capacity of the busiest node is a guess. CPU capacity counts as known if a file gives
+  // the number of cores.
   const areCoresKnown =
     resource === 'cpu' && cluster.demand.subject.shapes[roleOf(component)].cpuCores !== undefined;
   if (isAssumed && !areCoresKnown)
@@ -127,6 +128,7 @@ function shortfallMessage(
   const level = levelWord(placedFleetOf(cluster).tolerance.keys.at(-1) ?? 'host');
   return message(messages.failed, {
     ...args,
+    // An empty `failure` stands for any one domain of the level.
     failure: failure === '' ? message(messages.anyDomain, { level }) : partName(failure),
   });
 }

@@ -1,7 +1,6 @@
 /**
- * Judges the objectives `survive`, `rpo` (lost writes) and `rto` (recovery time) by the effect of the failure of any
- * one domain. The input is the `SafetyJudgement` of the `survive` command. Its `troubles` are the harmful failures,
- * the worst first. In a result, `missing: 'places'` means that the locations of nodes are unknown.
+ * Judges whether the objectives `survive`, `rpo` (lost writes) and `rto` (recovery time) hold when any one failure
+ * domain is lost. The input is the `SafetyJudgement` of the `survive` command.
  */
 
 import { unhashed } from '../../base/findings/fingerprint';
@@ -40,15 +39,14 @@ const messages = {
 
 const formatDuration = (ms: number) => unhashed(printDuration(ms));
 
-/**
- * Judges `objectives.survive` for today, with the same answer as `survive --require`. `why` is undefined if the
- * cluster is safe. `likely` is the outcome if zones are guessed from subnets.
- */
+/** Judges `objectives.survive` for today, with the same answer as `survive --require`. */
 export function judgeSurvival(
   { answer, why, likely, troubles: [worst] }: SafetyJudgement,
   level: string,
 ): Judgement {
+  // `why` is the reason why the cluster is not known to be safe.
   if (why === undefined) return { status: 'met', message: message(messages.survives, { level }) };
+  // If the locations ('places') of nodes are unknown, `likely` is the outcome with zones guessed from subnets.
   const headline = likely && likelyHeadlines(likely, level).at(-1);
   if (headline !== undefined)
     return {
@@ -113,8 +111,8 @@ export function* judgingRecovery(
   const { ms, failure } = worst;
   const args = { got: formatDuration(ms), wanted: formatDuration(wantedMs) };
   if (ms > wantedMs) return { ...missed, failure, message: message(messages.late, args) };
-  // The recovery is fast enough. But if the remaining nodes are overloaded or may be lost too, the recovery is
-  // uncertain, so return the judgement of survival instead.
+  // The simulated recovery is fast enough. It is still uncertain if the remaining nodes are overloaded or may be lost
+  // too. In that case, return the judgement of survival.
   if (safety.answer !== 'safe') {
     const survival = { ...judgeSurvival(safety, level), failure };
     return survival.likelyHolds ? { ...survival, message: message(messages.likely, args) } : survival;
@@ -123,8 +121,8 @@ export function* judgingRecovery(
 }
 
 /**
- * Returns a miss of `objectives.rto` if an election timeout plus a client's retries take `wantedMs` or longer, and
- * otherwise undefined. This needs no simulation.
+ * Judges `objectives.rto` without a simulation. The objective is missed if an election timeout plus a client's retries
+ * take `wantedMs` or longer. Otherwise the result is undefined.
  */
 export function judgeRecoveryBound({ raftstore }: Description, wantedMs: number): Judgement | undefined {
   const electionMs = raftstore.baseTickMs * raftstore.electionTicks;

@@ -21,8 +21,8 @@ export interface Judgement {
   /** The missing information that would decide an unknown objective. `places` means the locations of the nodes. */
   readonly missing?: 'places' | 'hardware' | 'workload' | 'measurement';
   /**
-   * Set if the objective is unknown only because no file gives the zones. True if it is met supposing that each
-   * subnet is a zone.
+   * Whether the objective would be met if each subnet were a zone. It is set only if the missing zones are the sole
+   * reason for the status `unknown`.
    */
   readonly likelyHolds?: boolean | undefined;
   /** The failure domain whose loss decides the objective, such as `zone=z1`. */

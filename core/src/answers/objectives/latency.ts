@@ -23,10 +23,10 @@ const messages = {
 /** The resources for which queries queue. */
 const queueingResources: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'timestamps'];
 
-/** Returns today's p99 in ms, and the used fraction of the busiest CPU (`use`), which is undefined if the QPS is unknown. */
+/** Returns today's p99 in ms, and the utilization of the busiest CPU (`use`). Without a known QPS, `use` is undefined. */
 export function modelledLatency(cluster: Description): Record<'p99' | 'use', Interval | undefined> {
   const { subject } = cluster.demand;
-  // A profile is a set of sizing formulas. `textbook` has no formula for latency, so `physical` is used instead.
+  // The `textbook` profile has no formula for latency, so `physical` is used instead.
   const demand = subject.plan?.profile?.value === 'textbook' ? demandOf(subject, 'physical') : cluster.demand;
   // `cpu_skew` tells the formulas how unevenly the topology spreads the CPU load.
   const sheet = demand.sheet.with([['cpu_skew', givenValue(cpuSkew(cluster, demand), sources.topology)]]);

@@ -22,9 +22,11 @@ export interface JudgeOptions {
    */
   readonly only?: readonly JudgedObjective[];
   /**
-   * How thoroughly to judge, from the quickest to the slowest. `capacity` examines no individual failure. `formulas`
-   * computes the effect of each loss, and `sample` also tries it on sampled Regions. `simulation`, the default, also
-   * simulates the recovery. An objective that needs more depth is left out of the answer.
+   * How thoroughly to judge. An objective that needs more depth is left out of the answer. From quick to slow:
+   * - `capacity` examines no individual failure.
+   * - `formulas` computes the effect of each loss.
+   * - `sample` also tries each loss on sampled Regions.
+   * - `simulation`, the default, also simulates the recovery.
    */
   readonly depth?: 'capacity' | Depth | 'simulation';
 }
@@ -52,8 +54,8 @@ export function* judgingObjectives(
   const judgements = yield* judgingFailures(cluster, objectiveNames, depth);
   const overload = judgeShortfalls(cluster, capacity.shortfalls.filter(isOverload), month);
   const { status, cause = 'capacity' } = judgements.survive ?? {};
-  // A certain overload decides `survive`, unless a loss misses it for another cause. An uncertain overload only casts doubt
-  // on an objective that is otherwise met.
+  // A definite overload replaces the judgement of `survive`, unless that judgement has a cause other than capacity. A
+  // merely possible overload replaces it only if the objective is otherwise met.
   const doesOverloadDecide =
     overload?.status === 'missed'
       ? cause === 'capacity'
@@ -84,7 +86,7 @@ function* judgingFailures(
   const { value: level, unit } = survivalWanted(cluster);
   if (unit === 'nothing') return sameForAll({ status: 'met', message: message(messages.nothing) });
   const question = safetyQuestion(cluster, { require: level });
-  // This is a miss if Raft's timeouts alone exceed the goal, which needs no simulation.
+  // If Raft's timeouts alone exceed `rto`, the objective is missed, and no simulation is needed to show that.
   const rtoMissByTimeouts = rto && judgeRecoveryBound(cluster, rto.value.mid);
   if (depth === 'capacity') return { rto: rtoMissByTimeouts };
   if (!question.ok)

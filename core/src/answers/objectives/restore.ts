@@ -28,8 +28,8 @@ const messages = {
 
 /**
  * Judges the restore for the data of `month`. It uses the middle estimates, as the `size` command does for its node
- * counts. If the objective is missed, the cause is `capacity` if more stores would help, and otherwise `time`.
- * Returns undefined if the plan has no such objective.
+ * counts. A missed objective has the cause `capacity` when more stores would help, and otherwise `time`. Returns
+ * undefined if the plan has no such objective.
  */
 export function judgeRestore(cluster: Description, month: number): Judgement | undefined {
   const { subject, growing } = cluster.demand;
@@ -38,11 +38,10 @@ export function judgeRestore(cluster: Description, month: number): Judgement | u
   const goalSeconds = goalMs / 1000;
   const sheet = backupSheet(cluster, month);
   const mid = (name: string) => sheet.value(name)?.mid ?? 0;
-  // `restore_time_least` is the shortest duration that any number of stores can reach. It is undefined if the amount
-  // of data is unknown.
+  // `restore_time_least` is the duration with unlimited stores. It is undefined if the amount of data is unknown.
   if (sheet.value('restore_time_least') === undefined)
     return { status: 'unknown', missing: 'workload', message: message(messages.data) };
-  // `unhashed` keeps these estimates out of a finding's fingerprint.
+  // `unhashed` keeps an estimate out of the hash that identifies a finding, because estimates may change.
   const formatSeconds = (seconds: number) => unhashed(printDuration(seconds * 1000));
   // The time is undefined if a store cannot write, in which case the restore never ends.
   const restoreSeconds = sheet.value('restore_time')?.mid ?? Number.POSITIVE_INFINITY;
@@ -61,7 +60,7 @@ export function judgeRestore(cluster: Description, month: number): Judgement | u
     return { status: 'missed', cause: 'capacity', message: message(template, args) };
   }
   const fullestStoreBytes = mid('snapshot_bytes') * mid('fullest_store_share');
-  // The disk bandwidth with which the fullest store writes its bytes in the time that is left after the start-up.
+  // The fullest store must write all its bytes in the time that remains after the restore's start-up.
   const neededBandwidth = fullestStoreBytes / (goalSeconds - mid('restore_start')) / mid('bulk_write_share');
   // If the disk speeds are unknown, the objective counts as met only if even the slowest SSD is fast enough.
   if (knowsDiskSpeeds(subject) || neededBandwidth <= slowestSsd.bandwidth)

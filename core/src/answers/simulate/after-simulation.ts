@@ -29,19 +29,16 @@ import { recoveryHeadline } from './recovery';
 type SimulatedFigures = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load' | 'repair'>;
 
 /**
- * Returns the state after a simulation. A single lasting loss is judged by the formulas, as in every other command.
- * The simulation's own figures come from a sample of Regions, and could show a disk above a limit where the formulas
- * show it below, or the reverse. Any other script is judged by its worst moment.
+ * Returns the state to judge after a simulation, normally the state at its worst moment. If the script is just one
+ * permanent loss, the state comes from the formulas instead, so that `simulate` agrees with the other commands. The
+ * simulation uses only a sample of the Regions, and could disagree with them about a disk that is near a limit.
  */
 export function afterSimulation(ending: Ending, figures: SimulatedFigures): AfterLoss {
   const loss = oneLossOf(ending.script);
   return (loss && afterNamedLoss(ending.script.start, loss.domains)) || worstStateOf(ending, figures);
 }
 
-/**
- * Returns the failure of a script that consists of one lasting loss, in which nodes stop responding. Otherwise
- * returns undefined.
- */
+/** Returns the script's failure if the whole script is one permanent failure in which nodes stop responding. */
 export function oneLossOf({ steps: [step, secondStep], writing }: Script): Failure | undefined {
   return step?.kind === 'fail' && silences(step) && secondStep === undefined && writing === undefined
     ? step
@@ -52,9 +49,10 @@ function worstStateOf(ending: Ending, { unavailable, outage, load, repair }: Sim
   const { script, stage, lastPeriod, failures } = ending;
   const cluster = script.start;
   const rolesInDoubt = undecidedRoles(ending);
-  // If an unsafe recovery has ended the outage, the outage is ignored, because the lost data matters more.
+  // Ignore an outage that was ended by an unsafe recovery: the lost data matters more.
   const judgedOutage = recoveryHeadline(ending) !== undefined && outage?.toMs !== null ? undefined : outage;
-  // The share of the Regions without a quorum: in the worst outage if that was a loss of quorums, or else at the end.
+  // The share of the Regions without a quorum. Take it from the worst outage if lost quorums caused that outage, and
+  // otherwise from the end of the simulation.
   const offline =
     judgedOutage?.what === 'quorums' ? judgedOutage.share : unavailable.at(-1)?.share || lastPeriod.noQuorum;
   const [domain, ...otherDomains] = failures.flatMap(({ domains }) => domains);
@@ -139,13 +137,12 @@ export function duringOperations(ending: Ending, operations: readonly Progress[]
 }
 
 /**
- * Returns the state of PD, TiDB and TiProxy to judge. A component is lost if it is down at the end or caused the
- * worst outage. Shorter gaps do not count here, because the verdict's condition `requests` covers them.
+ * Returns the state of PD, TiDB and TiProxy. A component counts as lost if it is down at the end, or if it caused the
+ * worst outage. Other interruptions are left to the verdict's separate check of failed requests.
  */
 function serviceOf({ stage, lastPeriod }: Ending, outage: OutageResult['what'] | undefined): Service {
   const services = stage.periods.map(({ service }) => service);
-  // Returns the service of a period in which the component is gone, or else of one in which it may be gone, or else
-  // of the last period.
+  // Returns the worst `Service` for one component: "gone" is worse than "may be gone". The default is the final state.
   const worstFor = (
     what: 'pd' | 'tidb' | 'tiproxy',
     isGone: (service: Service) => boolean,
@@ -173,7 +170,10 @@ function serviceOf({ stage, lastPeriod }: Ending, outage: OutageResult['what'] |
   return { ...lastPeriod.service, pd, tidb, tidbUnknown, tiproxy, tiproxyUnknown };
 }
 
-/** Returns the roles with nodes of unknown location that would change the answer if those nodes had failed too. */
+/**
+ * Returns the roles for which the answer is in doubt: their nodes of unknown location may have failed too, and that
+ * would change the answer.
+ */
 export function undecidedRoles(ending: Ending): Role[] {
   const roles = ending.stage.periods.flatMap(({ service, domains }): Role[] => {
     const hasUnknownLocation = (role: Role) => perhapsFailed(domains, role).length > 0;

@@ -10,10 +10,6 @@ import { restartMs } from '../../simulator/simulation/operations';
 import type { Ending } from './ending';
 import { writeAssumptions } from './write-assumptions';
 
-/**
- * `stepAssumptions` looks up `shifted` and the keys below it by name. Most of these keys are therefore named after a
- * kind of failure or operation.
- */
 const messages = {
   openRules: tr(
     'TiFlash replicas whose rules were not given stay where they are. Their repair and their moves are not simulated.',
@@ -27,6 +23,7 @@ const messages = {
   ),
   weight: tr('{played} of the {all} Regions are simulated. Each stands for those that are like it.'),
   idle: tr('Half of the Regions are assumed to be idle at that moment.'),
+  // The keys from here on are selected by name: `hang` applies if the script has a hang, and so on.
   shifted: tr('Times count from the first event, which the scenario has at {time}.'),
   power: tr(
     'A power cut loses only what was not synced. TiKV syncs its Raft log before it answers, so no confirmed write is lost if the disks honour fsync.',
@@ -60,9 +57,9 @@ export function simulationAssumptionsOf(ending: Ending): Message[] {
     ...(areSharesAssumed && classes.length > 1 && !isDumped ? [message(messages.equalShares)] : []),
     ...(cluster.standings.rules === 'unknown' ? [message(messages.openRules)] : []),
     ...(weight > 1 ? [message(messages.weight, { all: data.regions, played: regions.length })] : []),
-    // Stores that return leave surplus peers, so state the assumption on how PD removes them.
+    // Stores that return after a repair bring back surplus peers. Say how PD is assumed to remove them.
     ...(healsMs !== undefined && cluster.regions === undefined ? surplusAssumption(version) : []),
-    // A gap is a period in which a Region has no leader.
+    // Whether a Region is idle matters only for the length of a gap, a time in which the Region has no leader.
     ...(stage.gaps.all.length > 0 ? [message(messages.idle)] : []),
     ...stepAssumptions(ending),
     ...writeAssumptions(ending),
@@ -79,7 +76,7 @@ function stepAssumptions({ script, failures, operations }: Ending): Message[] {
     ...operations.map(({ operation: { what } }) =>
       what === 'apply' && script.file !== undefined ? 'applied' : what,
     ),
-    // An `apply` operation restarts its `nodes`, so it counts as a restart too if it has any.
+    // An `apply` operation also counts as a restart if it has `nodes` to restart.
     ...operations.flatMap(({ operation }) =>
       operation.what === 'apply' && operation.nodes.length > 0 ? 'restart' : [],
     ),

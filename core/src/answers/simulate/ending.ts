@@ -1,4 +1,4 @@
-/** Collects a finished simulation and its end state, from which the whole answer is built. */
+/** Collects the results and the end state of a finished simulation. The whole answer of `simulate` is built from them. */
 
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
@@ -29,7 +29,7 @@ export interface Ending extends SimulationRun {
   readonly healsMs: number | undefined;
   /** The obstacles that keep PD from creating the missing copies. */
   readonly obstacles: readonly MissingCopyObstacle[];
-  /** For each unfinished operation, the obstacles that keep PD from emptying the stores that it scales in. */
+  /** For each unfinished operation, the obstacles that keep PD from emptying the stores being scaled in. */
   readonly obstaclesByOperation: ReadonlyMap<Progress, readonly MissingCopyObstacle[]>;
   /** The fraction of Regions that ended up with two copies on one machine. */
   readonly sameMachineShare: number;
@@ -45,7 +45,8 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
     state: finalStoreState(run, store, storeIndex),
   }));
   const cluster = withStores({ ...pd.cluster, nodes: last.members }, stores);
-  // A fault is a failure or a planned restart in progress. Its `nodes` are those that it still affects.
+  // A fault is the simulator's record of a failure or of a planned restart. Its `nodes` are the nodes that are still
+  // affected.
   const unplannedFaults = faults.all.filter(({ isPlanned }) => !isPlanned);
   const haveAllHealed =
     unplannedFaults.length > 0 &&
@@ -91,7 +92,7 @@ export function selectorNames({ script }: Pick<Ending, 'script'>, selector: stri
 
 /** Returns the number of Regions in the cluster after all splits and merges. */
 export function regionsAtEnd({ stage: { world } }: SimulationRun): number {
-  // `totalWeight` is measured in the simulated Regions at the start. Each of these stands for `weight` real Regions.
+  // The unit of `totalWeight` is one simulated Region at the start, which stands for `weight` real Regions.
   return Math.round(world.totalWeight * world.weight);
 }
 

@@ -1,4 +1,4 @@
-/** Builds the timeline of a simulation. An event's `name` and `what` read as one sentence. */
+/** Builds the timeline of a simulation. Each event is a sentence, such as "PD" (`name`) "loses its majority" (`what`). */
 
 import { groupBy } from '../../base/collections/maps';
 import {
@@ -26,7 +26,7 @@ import { recoveryEvents } from './recovery';
 import { repairSoFar } from './repair-result';
 import { replicationEvents } from './replication';
 
-/** Adds an event. `subject` and `what` are the subject and the rest of its sentence. `step` is the step that causes it. */
+/** Adds an event whose sentence is `subject` followed by `what`. `step` is the step that causes the event. */
 type AddEvent = (tMs: number, what: Template | Message, subject: Wording, step?: Step) => void;
 
 const failurePhrases: Readonly<Record<FailureMode['kind'], Template>> = {
@@ -142,7 +142,7 @@ export function timeline(
 
 function addStepEvents({ operations, stage }: Ending, step: Step, tMs: number, add: AddEvent): void {
   if (step.kind === 'heal') {
-    // A store that an unsafe recovery has removed is "buried": it cannot come back, because PD refuses it.
+    // A store is "buried" if an unsafe recovery has removed it. It cannot come back, because PD refuses it.
     const isBuried = step.nodes.some(
       (node) =>
         stage.faults.removedByRecovery.has(node) &&

@@ -82,8 +82,8 @@ const notSimulatedText = message(messages.notSimulated);
 const neverText = message(messages.never);
 
 /**
- * Returns a result for each expectation. An expectation applies `at` one time, from `fromMs` on, or to the whole run.
- * `unavailable` is the fraction of Regions without a leader over time.
+ * Returns a result for each expectation. An expectation applies to one moment (`at`), to the time after `fromMs`, or to
+ * the whole run. `unavailable` is the fraction of Regions without a leader over time.
  */
 export function expectationResults(
   ending: Ending,
@@ -93,8 +93,8 @@ export function expectationResults(
   const { script } = ending;
   return script.expectations.map((expectation) => {
     const { text, line, metric, comparison, value, at, fromMs = 0 } = expectation;
-    // The title replaces `rto` by "time without a leader". That is its meaning in a scenario, whereas in a plan `rto`
-    // is the application's downtime.
+    // The title spells out `rto` because the word is ambiguous: it means "time without a leader" in a scenario, but the
+    // application's downtime in a plan.
     const title =
       metric === 'rto'
         ? localized((language) => text.replace(metric, translate(messages.leaderless, language)))

@@ -1,5 +1,5 @@
 /**
- * Words the answer for a simulation in which nothing happens but the plan's growth: how full the disks get, and when
+ * Builds the headline of a simulation in which nothing happens but the plan's growth: how full the disks get, and when
  * to add nodes.
  */
 
@@ -81,9 +81,9 @@ export function growthHeadline(
   series: readonly SeriesPoint[],
   ending: Ending,
 ): WritesHeadline {
-  // The month in which to add nodes comes from `orderLimit`, which can be later than `limit`. `limit` counts the disks
-  // as PD really fills them in a repair (`placedUsages`). `orderLimit` lets a repair use all free space
-  // (`judgedUsages`), as the node counts of the `size` command do.
+  // The two limits model a repair differently. `limit` fills the disks as PD really does. `orderLimit` lets a repair
+  // use all free space, so it can be reached later. It gives the month in which to add nodes, to agree with the node
+  // counts of the `size` command.
   const orderLimit = firstLimit(ending, judgedUsages) ?? limit;
   const fillsBeforeOrder = isLimitReached(limit, ending) && !isLimitReached(orderLimit, ending);
   const { component, month } = fillsBeforeOrder ? limit : orderLimit;

@@ -46,7 +46,7 @@ const repartitionsSince = 'v7.5.0';
  * troubleshoot-hot-spot-issues.
  */
 export function hotTableCureOf({ stage, script }: Ending): HotTableCure | undefined {
-  // `part` is the hot table's rows, or one of its indexes.
+  // `part` is what is hot: either a table's rows or one of its indexes.
   const { part } = stage.writing?.writes.record.hot?.range ?? {};
   const { tables } = script.start.demand.subject.workload;
   const hotTable = tables.find(({ name }) => name === part?.table);
@@ -67,8 +67,8 @@ export function hotTableCureOf({ stage, script }: Ending): HotTableCure | undefi
     script: { ...script, expectations: [], ...scriptChanges },
   });
   const withShards = (shards: number) => ({ writing: { ...writing, sharded: { table: name, shards } } });
-  // `tails` is the number of places in the key range at which rising keys are inserted. If each partition has several,
-  // the keys are spread already. The table then only lacks Regions, so the cure is to split it.
+  // `tails` counts the insertion points in the key range. A plain rising key has one per partition. With more, the keys
+  // are already spread and the table only lacks Regions, so the cure is to split it.
   if (part.tails > part.partitions) {
     const regions = Math.min(1000, 8 * script.start.stores.length);
     const statement = `SPLIT TABLE ${tableInSql} BETWEEN (\${LOWEST_KEY}) AND (\${HIGHEST_KEY}) REGIONS ${regions}`;
@@ -109,9 +109,10 @@ function withSplit({ steps }: Script, table: string, regions: number): Script['s
 }
 
 /**
- * Returns the cure as a next step with its simulated gain. The list is empty unless the cure helps in one of two ways:
- * the cluster accepts 10 % more writes, or it accepts as many as before and the busiest store's share of them falls by
- * 10 %.
+ * Returns the cure as a recommended step, with its simulated gain. Returns nothing unless the cure helps in one of two
+ * ways:
+ * - The cluster accepts 10 % more writes.
+ * - It accepts as many as before, and the busiest store's share of them falls by 10 %.
  */
 export function cureStep(cure: HotTableCure, before: Ending, after: Ending): Unrendered<NextStep>[] {
   const [recordBefore, recordAfter] = [before, after].map(({ stage }) => stage.writing?.writes.record);

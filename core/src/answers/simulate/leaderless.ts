@@ -50,16 +50,16 @@ export function rtoOf(run: SimulationRun): SimulateResult['rtoMs'] {
 }
 
 /**
- * Returns true if a failure or restart affects any node at `tMs`. `nodes` has the nodes that never recovered, and
- * `endedMs` has the time of recovery of each other node.
+ * Returns true if a failure or restart affects any node at `tMs`. `nodes` are those that never recovered, and `endedMs`
+ * says when the others did.
  */
 function isActiveAt({ fromMs, nodes, endedMs }: Fault, tMs: number): boolean {
   return fromMs <= tMs && (nodes.size > 0 || [...endedMs.values()].some((toMs) => toMs > tMs));
 }
 
 /**
- * Returns the periods during each restart of TiKV that cost Regions their quorum. A restart counts as the cause if
- * the share of Regions without a quorum (`noQuorum`) rises when the restart begins, or falls when it ends.
+ * Finds the TiKV restarts that broke the quorum of some Regions, and returns their periods. A restart counts as the
+ * cause if the share of Regions without a quorum (`noQuorum`) rises when the restart begins, or falls when it ends.
  */
 function periodsHurtByRestart({ faults, periods }: Stage): Period[] {
   if (periods.every(({ noQuorum }) => noQuorum === 0)) return [];

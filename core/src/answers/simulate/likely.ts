@@ -1,7 +1,6 @@
 /**
- * Handles machines whose zone no file states. The failure is simulated twice: with only the known locations
- * (`known`), and with the zones that the subnets suggest (`likely`). The guess changes the figures, but never the
- * marks.
+ * Handles machines with an unknown zone. The failure is simulated twice: with only the known locations (`known`), and
+ * with zones guessed from the subnets (`likely`). The figures come from `likely`, and the marks from `known`.
  */
 
 import { message, tr } from '../../base/messages/message';
@@ -45,8 +44,8 @@ export function withKnownMarks(likely: Simulation, known: Simulation, script: Sc
     [...expect, ...verdict.objectives].map(({ ok }) => ok);
   // Take the expectations and objectives from `likely` only if each has the same result in both simulations.
   const { expect, verdict } = goalsMet(likely).join() === goalsMet(known).join() ? likely : known;
-  // For a script with a single loss, the known headline already includes the likely answer. The exception is a likely
-  // answer that misses a goal but has no outage.
+  // With a single loss, the headline of `known` already gives the probable outcome ("Probably survives…"). That
+  // headline is not enough if `likely` misses a goal without an outage.
   const knownHasLikelyHeadline =
     oneLossOf(script) !== undefined && (likely.outage !== undefined || !goalsMet(likely).includes(false));
   return {

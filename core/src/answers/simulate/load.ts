@@ -28,8 +28,8 @@ const messages = {
 };
 
 /**
- * Returns one entry for each resource of a component whose load is known. An entry's `scope` is a role, or one of its
- * machines or nodes. `before` and `peak` are the used fractions at the start and at the worst moment.
+ * Returns the peak use of each resource, for the components whose load is known. An entry's `scope` is a role, a
+ * machine or a node. `before` is the used fraction at the start, and `peak` at the worst moment.
  */
 export function peakLoadOf(ending: Ending, periods: readonly Period[] = ending.stage.periods): LoadResult[] {
   const overfull = overfullDisks(ending.script.start).map(({ scope, resource, use }) => ({
@@ -71,8 +71,8 @@ function workPeaks(
     const up = new Set(serving);
     for (const node of serving) awaySince.delete(node);
     const untilMs = periods[index + 1]?.tMs ?? tMs;
-    // Find the nodes that are down now, but return and have not yet been away for `max-store-down-time`. PD does not
-    // rebuild their copies, so `servingLoad` leaves the copies where they are.
+    // Find the nodes that are down now but will come back, and have been away for less than `max-store-down-time`. PD
+    // does not rebuild their copies, so `servingLoad` leaves the copies where they are.
     const brieflyAway = members.filter(
       (node) =>
         !up.has(node) &&
@@ -94,7 +94,7 @@ function workPeaks(
       overloadsByScope(before)[0]?.at,
       timeline.map(({ tMs, usage }) => ({ tMs, share: overloadsByScope(usage)[0]?.at })),
     );
-    // `use` is that of the busiest machine or node. Find the moment at which it is highest.
+    // `usage.use` is the used fraction of the busiest machine or node. Find the moment at which it is highest.
     const { tMs, usage } = timeline.reduce((a, b) => (b.usage.use > a.usage.use ? b : a), {
       tMs: 0,
       usage: before,
@@ -167,7 +167,7 @@ function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): Lo
   });
 }
 
-/** Returns an entry with the highest of `before` and the points. The list is empty if `before` is unknown. */
+/** Returns one entry whose peak is the maximum of `before` and the points' shares, or none if `before` is unknown. */
 function peakOf(
   { scope, resource }: Pick<LoadResult, 'scope' | 'resource'>,
   before: number | undefined,

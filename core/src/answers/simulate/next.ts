@@ -21,8 +21,8 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
   // The fractions of Regions that an unsafe recovery gave a leader by force, or recreated empty.
   const { forced = 0, emptied = 0 } = recoveredOf(ending) ?? {};
   const allObstacles = [...obstacles, ...[...obstaclesByOperation.values()].flat()];
-  // Give each store that is down the state that it had at the start. The advice learns of simulated failures through
-  // `domains`, and must not mistake such a store for one that a dump shows as down.
+  // Reset each down store to its state from before the simulation. Otherwise `nextStepsFrom` would assume that a dump
+  // shows the store as down. The simulated failures are passed separately, in `domains`.
   const stores = cluster.stores.map((store, storeIndex) =>
     store.state === 'Down' || store.state === 'Disconnected'
       ? (script.cluster.stores[storeIndex] ?? store)
@@ -41,8 +41,8 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
     })),
     service: lastPeriod.service,
     noQuorumShare: lastPeriod.noQuorum,
-    // `canStayDown` lists the failed nodes that need not return for all quorums to hold. It uses the placement at the
-    // start, so it is computed only for a script of one step. Between two steps, PD may move copies.
+    // The failed nodes that need not come back to restore all quorums. This is computed from the initial placement, so
+    // it is valid only for a script of one step: between steps, PD may move copies.
     canStayDown:
       lastPeriod.noQuorum > 0 && script.steps.length === 1
         ? nodesThatCanStayDown(script.start, lastPeriod.domains)
@@ -51,7 +51,6 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
     // The fraction of Regions that PD cannot repair.
     missingCopyShare: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
     obstacles: [
-      // `want` says what the blocked Regions need from PD, and why they do not get it.
       ...allObstacles.flatMap(({ want }) => obstaclesOfBlockedRegion(cluster, want)),
       ...lastingFaultObstacles(ending),
       ...(isGrowth || lowStoreIds.length === 0 ? [] : lowSpaceObstacles(cluster, lowStoreIds)),
@@ -100,8 +99,9 @@ function sizeStep({ cluster, horizonMs }: Ending): Unrendered<NextStep> {
 }
 
 /**
- * Returns what planning could have avoided, if all failures have ended. `together` are the stores whose joint absence
- * broke quorums. `away` is set if stores were absent for so long that PD rebuilt their copies.
+ * Returns the problems that better planning could have avoided, or nothing while a failure lasts. `together` lists the
+ * stores that broke quorums by being down at the same time. `away` is set if stores were down for so long that PD
+ * rebuilt their copies.
  */
 function hindsightOf({
   cluster,

@@ -120,8 +120,8 @@ export function operationResults(ending: Ending): Unrendered<OperationResult>[] 
 }
 
 /**
- * Returns sentences on the operations, with times counted from the first event. A setting that takes effect at once is
- * reported only if the script has nothing but settings.
+ * Returns sentences about the operations, with times counted from the first event. A `set` operation that takes effect
+ * at once is reported only if all steps of the script are `set` operations.
  */
 export function operationMessages(ending: Ending): Message[] {
   const { stage, script } = ending;

@@ -89,8 +89,8 @@ interface Stretch extends Omit<OutageResult, 'sentence'> {
 }
 
 /**
- * Returns the worst outage. `unavailable` is the fraction of Regions without a quorum over time. Its last point is
- * used for the end, because it also covers fractions that are too small to show in the sample.
+ * Returns the worst outage. `unavailable` is the fraction of Regions without a quorum over time. The final period takes
+ * its fraction from the last point, because the sample can miss a very small outage.
  */
 export function outageOf(
   ending: Ending,
@@ -103,8 +103,8 @@ export function outageOf(
 }
 
 /**
- * Returns an outage's headline. `longestMs` is the applications' longest downtime. If the outage explains all of it,
- * the headline states that downtime instead of the outage's own length.
+ * Returns an outage's headline. `longestMs` is the applications' longest downtime. The headline states that downtime if
+ * it is just the outage plus the time to resume. Otherwise it states the length of the outage.
  */
 export function outageHeadline(
   { what, share, fromMs, toMs }: Omit<OutageResult, 'sentence'>,
@@ -132,7 +132,7 @@ export function offlineByStore({ stage: { world }, lastPeriod: last }: Ending): 
   );
 }
 
-/** Prints a fraction, using a word such as "Half" only if both print as the same percentage. */
+/** Prints a fraction as a percentage, or as a word if it rounds to one of `fractions`: 50 % becomes "Half". */
 function shareName(share: number): Message {
   const printed = printShare(share);
   const [, name] = fractions.find(([fraction]) => printShare(fraction).text === printed.text) ?? [];
@@ -166,7 +166,7 @@ interface DownPart {
   readonly nodes: readonly Node[];
 }
 
-/** Returns the failed domains, and the single nodes that were already down or restart. Nested parts are left out. */
+/** Returns the failed domains, and the other nodes that are down or restarting. Omits a part that lies inside another. */
 function partsDown({ script }: Ending, { domains, members, serving }: Period): DownPart[] {
   const downNodes = members.filter((node) => !serving.includes(node));
   const parts = [

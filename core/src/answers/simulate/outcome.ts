@@ -1,6 +1,6 @@
 /**
- * Builds the verdict of `simulate` from its conditions. A `Check` is one condition: `trouble` says why it does not
- * hold, and `rests` lists its assumptions. A list of headlines holds alternative wordings, longest first.
+ * Builds the verdict of `simulate` from its conditions. Each condition is a `Check`, whose field `trouble` is set if
+ * the condition does not hold. Wherever there is a list of headlines, they are alternative wordings, longest first.
  */
 
 import { type Role, roleName } from '../../base/facts/roles';
@@ -77,8 +77,8 @@ export type SimulationFigures = Omit<Unrendered<SimulateResult>, 'outcome' | 've
 export type Objectives = Unrendered<SimulateVerdict>['objectives'];
 
 /**
- * Returns the verdict on a simulation. The worst condition provides the headline. Among equally bad ones, that is the
- * one with the highest `weight`, and then the first.
+ * Returns the verdict on a simulation. The headline comes from the condition with the worst mark. Ties are broken by
+ * the highest `trouble.weight`, and then by the order of the conditions.
  */
 export function simulateOutcome(
   ending: Ending,
@@ -119,8 +119,8 @@ export function simulateOutcome(
 }
 
 /**
- * Returns the verdict on a permanent loss of `domains` without a simulation, so it has no times. Returns undefined if
- * the cluster's failures cannot be computed.
+ * Returns the verdict on a permanent loss of `domains`. Nothing is simulated, so the verdict states no durations.
+ * Returns undefined if the effect of failures cannot be computed for this cluster.
  */
 export function lossOutcome(
   cluster: Description,
@@ -140,13 +140,13 @@ export function lossOutcome(
   return withOutageFirst({ outcome }, cluster).outcome;
 }
 
-/** Returns a function that raises the weight of the condition `what`, so that it provides the headline among outages. */
+/** Returns a function that raises the weight of the condition with this name, so that it wins a tie for the headline. */
 function preferring(what: string | undefined): (check: Check) => Check {
   return (check) =>
     check.trouble && check.what === what ? { ...check, trouble: { ...check.trouble, weight: 1 } } : check;
 }
 
-/** Returns the condition `writes`. Refused writes provide the headline, unless an outage causes them. */
+/** Returns the condition `writes`. If writes fail without an outage, it gets the highest weight, to win the headline. */
 function writeCheck(
   { script, lastPeriod: last }: Ending,
   { unavailable }: SimulationFigures,
@@ -178,7 +178,7 @@ function downtimeHeadline(result: SimulationFigures): Message {
   return message(typical.text === time.text ? messages.recovers : messages.usually, { usual: typical, time });
 }
 
-/** Returns the headlines of a breach that failed or is unknown, with the details that only the simulation has. */
+/** Returns the headlines for a breach whose mark is "failed" or "unknown", using the details of the simulation. */
 function breachHeadlines(
   breach: Breach,
   after: AfterLoss,
@@ -188,7 +188,7 @@ function breachHeadlines(
 ): readonly Message[] {
   const { what, status, cause } = breach;
   const { script, stage } = ending;
-  // If an unsafe recovery has finished, its headline replaces the doubt about nodes of unknown location.
+  // If an unsafe recovery has finished, report that instead of "Cannot tell: locations are unknown".
   const unsafeRecoveryHeadline =
     status === 'unknown' && cause !== 'unknown-cores' && recoveryHeadline(ending);
   if (unsafeRecoveryHeadline && (what !== 'quorums' || after.quorums.onlyIf === undefined))
@@ -200,7 +200,7 @@ function breachHeadlines(
   return lossHeadlines(breach, after, okHeadlines, undecidedRoles(ending));
 }
 
-/** Returns the headlines of a lasting breach. `unplaced` are the roles with nodes of unknown location. */
+/** Returns the headlines for a permanent breach. */
 function lossHeadlines(
   { what, status, cause, amount }: Breach,
   { quorums }: AfterLoss,
@@ -240,8 +240,8 @@ function requestCheck(
   const areQuorumsUnknown = lossConditions.some(
     ({ what, trouble }) => what === 'quorums' && trouble?.status === 'unknown',
   );
-  // With unknown labels the simulation had to guess where the copies are. An outage that it shows may then not be
-  // real, so it does not fail this condition.
+  // With unknown labels, the simulation had to guess where the copies are. A simulated outage may be an artefact of
+  // that guess, so it does not fail this condition.
   const mayBeArtefact =
     areQuorumsUnknown && (unavailable.at(-1)?.share || last.noQuorum) > 0 && !stopsService(last.service);
   if (recoveredMs === null && !mayBeArtefact) {

@@ -1,5 +1,5 @@
 /**
- * Builds the sentences on the failures that leave the nodes running: cut network links, slow or full disks, and wrong
+ * Builds the sentences about failures that leave the nodes running: broken network links, slow or full disks, and wrong
  * clocks.
  */
 

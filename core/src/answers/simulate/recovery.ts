@@ -65,8 +65,8 @@ const messages = {
 };
 
 /**
- * Returns the fractions of Regions, 0..1, that were given a leader by force, and that were recreated empty. Undefined
- * if no recovery has finished.
+ * Returns two fractions of the Regions, 0..1: `forced` got a leader by force, and `emptied` were recreated empty.
+ * Undefined if no recovery has finished.
  */
 export function recoveredOf({
   stage,
@@ -98,7 +98,10 @@ export function recoveryMessages(ending: Ending): Message[] {
   ];
 }
 
-/** Returns the headline for a finished recovery, which is always at least a warning. Undefined if there is none. */
+/**
+ * Returns the headline for a finished recovery, or undefined if none has finished. Such a headline is always at least a
+ * warning.
+ */
 export function recoveryHeadline(ending: Ending): Message | undefined {
   const recovered = recoveredOf(ending);
   if (recovered === undefined) return undefined;

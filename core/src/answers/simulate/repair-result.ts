@@ -7,8 +7,8 @@ import type { RepairOutcome as Repair } from '../../simulator/simulation/ledger'
 import type { Ending } from './ending';
 
 /**
- * Returns the repair so far. Its `endsMs` is undefined if copies were still missing when PD lost its majority, or
- * when the simulated time ran out while PD was still at work.
+ * Returns the repair so far. Its `endsMs` is undefined if the repair stopped with copies still missing. A repair stops
+ * when PD loses its majority, or when the simulated time runs out while PD is still at work.
  */
 export function repairSoFar({ stage, isCutShort }: Ending): Repair {
   const repair = stage.ledger.outcome();
@@ -24,8 +24,8 @@ export function repairSoFar({ stage, isCutShort }: Ending): Repair {
 export function repairOf(ending: Ending, maxSafeFill: number | undefined): RepairResult | null {
   const { cluster, obstacles, worstPeriod, lastPeriod, healsMs, sameMachineShare } = ending;
   const repair = repairSoFar(ending);
-  // The result is null if PD never began a repair because it lacked a majority. If the failure never heals, PD's
-  // majority is read from the last period, and otherwise from the worst period.
+  // The result is null if PD never began a repair because it lacked a majority. After a heal, the last period no longer
+  // shows the failure, so look at the worst period instead.
   const { service } = healsMs === undefined ? lastPeriod : worstPeriod;
   if (service.pd === 'lost' && repair.startsMs === undefined) return null;
   return {
@@ -46,8 +46,10 @@ export function repairOf(ending: Ending, maxSafeFill: number | undefined): Repai
 type RepairRange = NonNullable<RepairResult['range']>;
 
 /**
- * Returns the field `range` if the repair is uncertain. If an isolation level depends on unknown labels, PD may
- * rebuild nothing, so the range then includes 0 bytes and no end.
+ * Returns the field `range`, with low and high estimates, if the repair is uncertain. There are two causes:
+ * - The data size is assumed.
+ * - A rule's isolation level depends on unknown labels. PD may then rebuild nothing, so the range includes a repair
+ *   that moves 0 bytes and never ends.
  */
 function rangeField(
   { data, openIsolation }: Description,
@@ -65,8 +67,8 @@ function rangeField(
 }
 
 /**
- * Scales the repair from the middle of the assumed disk fills to their low and high ends. Regions keep their size, so
- * more data takes proportionally longer.
+ * Scales the repair, which was simulated with the middle estimate of the disk fill, to the low and high estimates.
+ * Regions keep their size, so more data takes proportionally longer.
  */
 function rangeOf({ startsMs, endsMs, bytes }: Repair, maxSafeFill = 1): RepairRange {
   const endAt = (fill: number) => {

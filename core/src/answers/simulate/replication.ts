@@ -41,7 +41,8 @@ function lostWritesClause({ unsyncedSinceMs, lacksDrVoters }: Exposure): Message
  */
 function primaryLossOf({ stage: { replication, world, faults }, cluster }: Ending): Exposure | undefined {
   const loss = replication?.primaryLoss;
-  // Ignore a Tombstone store, which holds no voters, unless an unsafe recovery removed it.
+  // A Tombstone store had already handed over its voters, so it does not count. The exception is a store that an unsafe
+  // recovery removed.
   const isDrStoreDown = cluster.stores.some(
     ({ node, store: { id }, state }) =>
       replication?.isInDr(id) &&

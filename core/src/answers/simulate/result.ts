@@ -42,7 +42,7 @@ import { tiflashOnS3Result } from './s3/tiflash-result';
 import { failureMessage, lossMessages } from './sentence';
 import { losesWrites, storeWrites, writeMessages, writesResultOf } from './writes';
 
-/** Returns the result of a simulation. `triedSteps` is further advice whose effect was simulated too. */
+/** Returns the result of a simulation. `triedSteps` are extra next steps to advise, each tested in another simulation. */
 export function simulationResultOf(
   ending: Ending,
   triedSteps: readonly Unrendered<NextStep>[] = [],
@@ -213,7 +213,7 @@ function storesOf(ending: Ending): SimulatedStore[] {
   return [...regionStores, ...computeNodes];
 }
 
-/** Returns the spans in which a node or S3 is away: by a failure or a restart, before it joins, or once it leaves. */
+/** Returns the spans in which a node or S3 is absent: failed, restarting, not yet joined, leaving or removed. */
 function absencesOf({ stage, operations }: Ending): Absence[] {
   const faultAbsences = stage.faults.all.flatMap(({ failure, fromMs, endedMs, isPlanned }) => {
     const why = isPlanned ? 'restart' : failure.cut === undefined ? failure.how.kind : 'cut';

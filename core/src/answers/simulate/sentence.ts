@@ -43,7 +43,7 @@ const messages = {
   ),
 };
 
-/** The sentence for a failure that hits PD's leader, that is assumed to hit it, or that hits only followers. */
+/** The sentence on PD's leader, by the member that fails: the known leader, the assumed leader, or a follower. */
 const pdLeaderTemplates: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> = {
   leader: tr('PD loses its leader, so all requests wait about {time} for timestamps.'),
   assumed: tr(
@@ -54,7 +54,7 @@ const pdLeaderTemplates: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> =
   ),
 };
 
-/** Returns a sentence on what fails, at once or in turn. Returns an empty text if no node stops answering. */
+/** Returns a sentence that names what fails, together or one after another. It is empty if no node stops answering. */
 export function failureMessage(ending: Ending): Wording {
   const { failures } = ending;
   const namesByMoment = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map(
@@ -72,8 +72,8 @@ export function failureMessage(ending: Ending): Wording {
 }
 
 /**
- * Returns the sentences that follow the verdict. If the amount of data is unknown, `maxSafeFill` is the highest disk
- * fill at which all copies find room.
+ * Returns the sentences that follow the verdict. `maxSafeFill` is the highest disk fill at which all copies can be
+ * rebuilt. It is given only if the amount of data is unknown.
  */
 export function lossMessages(ending: Ending, maxSafeFill: number | undefined): Message[] {
   return [
@@ -98,7 +98,7 @@ function leaderMessages(ending: Ending): Message[] {
 function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
   const keepsMajority = (fromMs: number) =>
     !stage.periods.some(({ tMs, service }) => tMs === fromMs && service.pd === 'lost');
-  // A `perhaps` hit, in which PD members may or may not be in the failed domain, gets no sentence here.
+  // Skip `perhaps`, which means that it is unknown whether the failed domain contains PD members.
   const losses = pdLosses(stage).flatMap(({ hit, fault, members, waits }) =>
     hit !== 'perhaps' && members.length > 0 && keepsMajority(fault.fromMs) ? [[hit, waits] as const] : [],
   );
@@ -110,7 +110,7 @@ function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
   );
 }
 
-/** Names the PD members and TiDB servers whose unknown location decides the answer, and how to find it out. */
+/** Returns a sentence for PD and for TiDB if their survival depends on nodes of unknown location. */
 function locationMessages({ worstPeriod: { service, domains }, cluster }: Ending): Message[] {
   const why = (role: Role) => ({ why: unknownLocation(cluster, perhapsFailed(domains, role)) });
   const isTidbUnknown = service.tidb === 0 && service.tidbUnknown !== undefined;

@@ -49,7 +49,10 @@ export function* simulating(
   return script.ok ? yield* simulatingScript(script.result, request.language, maxRegions) : script;
 }
 
-/** Simulates any script, such as a scenario's. If zones are guessed from subnets, it runs with and without the guess. */
+/**
+ * Simulates any script, such as a scenario's. If zones can be guessed from subnets, `likelyScript` returns the script
+ * with those zones, and both scripts run.
+ */
 export function* simulatingScript(
   script: Script,
   language: Language,
@@ -59,8 +62,8 @@ export function* simulatingScript(
 }
 
 /**
- * Simulates a script with the locations that the files state. `guessedScript` is the same script with guessed zones.
- * If it is given, it provides the figures, and `script` still decides the marks.
+ * Simulates a script with the locations from the files. The optional `guessedScript` is the same script with guessed
+ * zones. The result then takes its figures from the run of `guessedScript`, but its marks from the run of `script`.
  */
 export function* simulatingAsKnown(
   script: Script,
@@ -110,8 +113,8 @@ export function* runningScript(
   if (!script.start.nodes.some(({ role }) => role === 'tikv'))
     return { ok: false, problem: message(messages.noStores) };
   const layout = yield* layingOut(script.start, maxRegions);
-  // The loss of several stores needs `expectedOutage`, whose first call is slow. That work is done in advance here,
-  // because this generator can yield meanwhile.
+  // When several stores fail, the simulation calls `expectedOutage`. Its first call is slow and cannot yield, so do the
+  // slow part here in advance.
   if (stopsSeveralStores(script)) yield* preparingOutages(script.start);
   yield progressAfter.layout;
   const run = yield* mapProgress(

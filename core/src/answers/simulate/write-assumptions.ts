@@ -40,9 +40,8 @@ export function writeAssumptions({ stage, script }: Ending): Message[] {
   const hasChange = (kind: string) => dataChanges.some((change) => change.kind === kind);
   // `offered` is the total of the bytes that clients tried to write.
   const hasWrites = record.offered > 0;
-  // The parts that receive writes. These are all parts if the plan's workload runs (`isPlanned`). A part is the rows of
-  // a table (`isRows`), or one of its indexes. `tails` is the number of places in the part's key range at which rising
-  // keys are inserted. With one tail, a single Region takes all inserts.
+  // A *part* is a table's rows or one of its indexes. Find the parts that receive writes. If the plan's workload runs
+  // (`isPlanned`), they all do.
   const parts = pieces.ranges
     .map(({ part }) => part)
     .filter(
@@ -52,6 +51,7 @@ export function writeAssumptions({ stage, script }: Ending): Message[] {
   const hotRegionRows = costs.sheet.value('hot_region_rows');
   const applies: Record<keyof typeof messages, boolean> = {
     costs: hasWrites,
+    // A *tail* is a point where rising keys are inserted. With only one, a single Region takes all inserts.
     ceiling: hasWrites && (record.hot !== undefined || parts.some(({ tails }) => tails === 1)),
     indexes: parts.some(({ isRows }) => !isRows),
     partitions: parts.some(({ partitions }) => partitions > 1),

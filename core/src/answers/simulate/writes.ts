@@ -1,7 +1,4 @@
-/**
- * Builds the result, the sentences and the headline for the simulated writes. `stage.writing.writes.record` holds
- * what the simulation measured: the bytes that were offered and accepted, what limited them, and the hot Region.
- */
+/** Builds the result, the sentences and the headline for the simulated writes. */
 
 import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -76,6 +73,7 @@ const headlines = {
 export function writesResultOf(ending: Ending): Unrendered<WrittenResult> | undefined {
   const { stage, cluster } = ending;
   if (stage.writing === undefined) return undefined;
+  // `record` holds the measurements: the bytes offered and accepted, what limited them, and the hot Region.
   const { record, pieces, merges, disks } = stage.writing.writes;
   const { hot } = record;
   // Ignore the disks unless the files give both the amount of data and the sizes of the disks.
@@ -160,7 +158,7 @@ export function writeMessages(
             ? message(messages.all, bytes)
             : message(messages.some, { ...bytes, limit: message(limitNames[record.limit ?? limit]) }),
         ]),
-    // A tail is a point in a key range at which rising keys arrive. With one tail, all inserts go to one Region.
+    // `tails` counts the ascending key sequences in the range. With only one, all inserts go to one Region.
     ...(hot === null
       ? []
       : [message(record.hot?.range.part.tails === 1 ? messages.rising : messages.few, hot)]),
@@ -233,7 +231,7 @@ export function writesHeadline(
   return offeredBytes > 0 && limit === null ? (growth ?? answer('ok', message(headlines.all))) : undefined;
 }
 
-/** The fraction of all disk space that old versions of rows must take to be named as a cause of low space. */
+/** Old versions of rows are named as a cause of low space only if they take this fraction of all disk space. */
 const notableShare = 0.1;
 
 /** Returns the notes that the summary must show beside the figures of the writes. */

@@ -1,6 +1,6 @@
 /**
- * Builds the edits that add ordered nodes to a topology and its plan. Each new process is a copy of an existing
- * instance, which is called its template. The field `like` of a `NewProcess` holds the template.
+ * Builds the edits that add the nodes of an order to a topology and its plan. Each new process copies an existing
+ * instance: its template, which is stored in the field `like`.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -30,8 +30,8 @@ export function addNodes(
 ): Edit[] | undefined {
   const { cluster, plan } = description.demand.subject;
   if (cluster.kind !== 'tiup' && cluster.kubernetes === undefined) return undefined;
-  // Add nothing if the file has stores of an ordered role that PD does not list yet. The order is for the running
-  // cluster, so these stores may already fulfil it.
+  // Add nothing if the file already has undeployed stores of a role that is being ordered. The order was computed for
+  // the running cluster, so these stores may already fulfil it.
   const undeployedStores = [...(cluster.running?.absent ?? [])].filter(
     (store) => !isTombstone(cluster, store),
   );
@@ -57,7 +57,8 @@ function addServers({ root }: Cluster, machines: readonly NewMachine[]): EditLis
   const sections = [
     ...groupBy(machines, ({ component }) => `${component === 'ticdc' ? 'cdc' : roleOf(component)}_servers`),
   ];
-  // New sections come last, so that they are inserted after the items that are appended to the last section.
+  // Edit existing sections before creating new ones. Both edits may insert at the end of the file, where a new section
+  // must follow the items added to the last existing section.
   sections.sort(([a], [b]) => Number(find(top, a) === undefined) - Number(find(top, b) === undefined));
   return sections.map(([section, sectionMachines]) => {
     const list = find(top, section)?.value;

@@ -17,7 +17,7 @@ const messages = {
   later: tr('Before month {month}{date}: {more} {component}, {count} in all'),
 };
 
-/** The minimum number of months that an addition must last, because nobody orders every month. */
+/** Each addition must be enough for at least this many months, because nobody orders every month. */
 const minMonthsApart = 3;
 
 /** Returns the additions, the earliest first. */
@@ -47,8 +47,8 @@ export function additionsOf(
 }
 
 /**
- * Returns the first addition of an order, if any. `short` has the month in which the present nodes stop being enough.
- * `neededIn` is called for only a few months, since each call is a search.
+ * Returns the first addition of an order, if any. `short.month` is when the present nodes stop being enough. `neededIn`
+ * gives the node count for a month. It is slow, so it is called for only a few months.
  */
 export function firstAdditions(
   { component, present, short }: Order,
@@ -57,8 +57,7 @@ export function firstAdditions(
   today: string | undefined,
 ): Step[] {
   if (short === null) return [];
-  // `fewest` finds the first month that needs more nodes. Months long before the shortage are rejected without a
-  // search.
+  // Find the first month that needs more nodes, without calling `neededIn` for months well before the shortage.
   const month =
     fewest(
       (candidateMonth) => candidateMonth >= short.month - 1 && neededIn(candidateMonth) > present,

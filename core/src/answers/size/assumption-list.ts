@@ -1,7 +1,4 @@
-/**
- * Lists the assumptions of the `size` command for one cluster. A profile is a set of sizing formulas: `physical`
- * models the use of each resource, and `textbook` follows a published guide to capacity planning.
- */
+/** Lists the assumptions of the `size` command for one cluster. */
 
 import { sum } from '../../base/collections/sum';
 import { queryFactors } from '../../base/facts/query-costs';
@@ -88,8 +85,8 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
     ({ processes }) => new Set(processes.map(({ component }) => component)).size > 1,
   );
   addIf(hasSharedMachines && workload.knowsQueries, assumptionTexts.sharedCores);
-  // The data classes are assumed to be equally large. That matters only if a rule belongs to a class other than the
-  // main one, which has the index 0.
+  // The data classes are assumed to be equally large. That matters only if the rules use more than the first class
+  // (index 0).
   addIf(
     described.areSharesAssumed &&
       workload.knowsData &&
@@ -126,7 +123,7 @@ export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
   addIf((sheet.value('tiflash_write_cores')?.mid ?? 0) > 0, tiflashNotes.writes);
   if (isPhysicalProfile) messages.push(...cpuAndLatencyNotes(subject, sheet));
   addIf(!isPhysicalProfile && plan?.objectives.p99 !== undefined, assumptionTexts.noLatency);
-  // The published guide adds up its own example wrongly, and this note points that out.
+  // The `textbook` profile follows a published guide whose example has a wrong sum. This note points that out.
   addIf(!isPhysicalProfile, assumptionTexts.textbookMistake);
   return messages;
 }

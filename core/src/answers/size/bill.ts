@@ -1,6 +1,6 @@
 /**
- * Computes the monthly bill of a cluster. The bill has one line for the machines of each component and one for each
- * service. The commands `size` and `design`, the lenses, the report and *What if* all use this price.
+ * Computes the monthly bill of a cluster. The bill has one line for each component's machines, and one for each service
+ * (S3, traffic, backups). The commands `size` and `design`, the lenses, the report and *What if* all use it.
  */
 
 import { sum } from '../../base/collections/sum';
@@ -62,7 +62,7 @@ export function serviceLines(cluster: Description, month: number): BillLine[] {
   });
 }
 
-/** Returns the sum of the lines' middle estimates, in whole cents. */
+/** Returns the sum of the lines' middle estimates, rounded to cents. */
 export function totalOf(lines: readonly BillLine[]): number {
   return cents(sum(lines.map(({ costPerMonth }) => costPerMonth.mid)));
 }

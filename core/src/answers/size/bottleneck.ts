@@ -32,9 +32,9 @@ const figureNames: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the resource that is closest to its limit. The caller must sort the uses so that this resource comes first.
- * `month` and `date` say when the limit is reached with all nodes up. If the limit is reached earlier after a
- * failure, the sentence gives that earlier date, which it takes from the component's order.
+ * Describes the first of the uses, which the caller has sorted tightest first. The result's `month` and `date` say when
+ * the limit is reached with all nodes up. If a failure would bring that date forward, the result's `sentence` gives the
+ * earlier date.
  */
 export function bottleneckOf(
   [tightest]: readonly Use[],
@@ -43,7 +43,7 @@ export function bottleneckOf(
 ): Unrendered<Bottleneck> | null {
   if (tightest === undefined) return null;
   const { scope, component, resource, use, limit, month } = tightest;
-  // The order, if any, that this resource decides (`because`), and whose nodes fall short only after a failure.
+  // Look for an order of nodes that are needed only because this resource would run short after a failure.
   const orderDueToFailure = orders.find(
     (order) => order.component === component && order.because === resource && order.short?.allUp === false,
   );

@@ -19,7 +19,7 @@ import { type Search, type SmallestFleet, searchesOf } from './search';
 /** The default number of months to look ahead. */
 export const defaultHorizon = 12;
 
-/** The searches for a cluster's smallest fleet. Components that share machines share a search. */
+/** Returns the searches that find a cluster's smallest fleet. Components on the same machines are searched together. */
 const searchesFor = remembered((cluster: Description) =>
   searchesOf(placedFleetOf(cluster), [...leastNodes(cluster.demand.subject).keys()]),
 );
@@ -28,8 +28,9 @@ const searchesFor = remembered((cluster: Description) =>
 export interface Counter {
   readonly component: Component;
   readonly search: Search;
-  /** Returns the smallest fleet that is enough for an outlook. `count` returns this component's nodes in it. */
+  /** Returns the smallest fleet that is enough for an outlook. */
   readonly smallest: (outlook: Outlook) => SmallestFleet;
+  /** Returns the number of this component's nodes in that fleet. */
   readonly count: (outlook: Outlook) => number;
   /** Returns the counts for the low, middle and high estimates in a month. */
   readonly range: (month: number) => Interval;
@@ -61,8 +62,8 @@ function newCounters(cluster: Description, demand: Demand): Counter[] {
 }
 
 /**
- * Returns the counts at the horizon as inputs of the formulas. TiKV and TiFlash each get one count for disk space and
- * one for the load, and the larger of the two equals the needed count.
+ * Returns the node counts at the horizon, in the form of inputs for the sizing formulas. TiKV and TiFlash each get two
+ * counts: one for disk space and one for load. The larger of the two is the number of nodes needed.
  */
 export function countedInputs(
   cluster: Description,
@@ -70,7 +71,7 @@ export function countedInputs(
   counters: readonly Counter[],
   horizon: number,
 ): [string, GivenValue][] {
-  // Returns counters that respect only the limits of disk space, or only all other limits.
+  // Returns counters that consider only disk space if `isDisk` is true, and otherwise everything except disk space.
   const countersLimitedBy = (isDisk: boolean) =>
     countersOf(cluster, {
       ...demand,
@@ -90,8 +91,8 @@ export function countedInputs(
     const [diskCount = 0, loadCount = 0] = [forDisk, forLoad].map((limitedCounters) =>
       limitedCounters[index]?.count({ month: horizon, end: 'mid' }),
     );
-    // Some stores may lack disk space and others cores, so the total can exceed both counts. The total therefore
-    // replaces the larger count.
+    // Meeting both limits can take more nodes than either count, because some stores may lack disk space while others
+    // lack cores. So the larger count is replaced by `total`.
     const smallerCount = Math.min(diskCount, loadCount, total.mid);
     const smallerRange = { ...exactly(smallerCount), low: Math.min(smallerCount, total.low) };
     const [diskRange, loadRange] = diskCount >= loadCount ? [total, smallerRange] : [smallerRange, total];

@@ -38,6 +38,7 @@ export function monthName({
   const number = Number(date.slice(5));
   return message(messages.dated, {
     year: date.slice(0, 4),
+    // Only translations use the month's number.
     number,
     name: monthNames.split(' ')[number - 1] ?? '',
   });

@@ -1,6 +1,6 @@
 /**
  * Judges a cluster in sampled futures. The commands `size` and `design` take their likelihoods from this module. A
- * shortfall is a resource beyond its limit.
+ * *shortfall* is a resource beyond its limit. A cluster *holds* in a future if it has no shortfall there.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -23,7 +23,7 @@ export function allowedMisses(share: number): number {
   return Math.floor(futureCount * (1 - share) + 1e-9);
 }
 
-/** The number of months that `runsOutOf` searches for the first shortfall, unless the horizon is longer. */
+/** How many months ahead to search for the first shortfall, unless the horizon is longer. */
 const maxMonths = 120;
 
 export const futuresFor = remembered((demand: Demand) => futuresOf(demand, futureCount));
@@ -39,8 +39,8 @@ function needsMachines(usage: Usage): boolean {
 }
 
 /**
- * Returns, for each future, two functions that judge the cluster in one month when they are first called. `holds` is
- * faster than `shortfalls`, because it stops at the first shortfall. The month is a string because it is a cache key.
+ * Returns two lazy functions per future, which judge the cluster in the given month. `holds` is faster than
+ * `shortfalls`, because it stops at the first shortfall. The month is a string because it is a cache key.
  */
 const judgesIn = remembered((cluster: Description, monthKey: string) =>
   futuresFor(cluster.demand).map((future) => {
@@ -56,8 +56,8 @@ function shortfallsByFuture(cluster: Description, month: number): Shortfall[][] 
 }
 
 /**
- * Returns true if the nodes are enough in at least the fraction `share` of the futures. It stops judging as soon as
- * that many futures hold.
+ * Returns true if the nodes are enough in at least the fraction `share` of the futures. Stops judging as soon as the
+ * share is reached.
  */
 export function holdsAtLeast(cluster: Description, horizon: number, share: number): boolean {
   let holdsStillNeeded = futureCount - allowedMisses(share);

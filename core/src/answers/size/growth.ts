@@ -68,7 +68,7 @@ export function growthOf(cluster: Description, today: string | undefined): Growt
 /** The possible lengths of the forecast in months. Each divides by 4, so the quarters of a chart's axis are whole months. */
 const forecastLengths = [12, 24, 48, 96];
 
-/** Returns a length for the forecast that extends past the nearest limit, or the longest length if none does. */
+/** Returns the shortest forecast length that extends past the nearest limit, up to 96 months. */
 function forecastLength([nearest]: readonly GrowthRow[]): number {
   const minMonths = nearest === undefined ? 48 : nearest.month * 1.2;
   return forecastLengths.find((months) => months >= minMonths) ?? 96;
@@ -94,7 +94,7 @@ interface Limit {
   /** The amount of data at which the limit is reached. */
   readonly bytes: Interval;
   readonly name: Message;
-  /** For a limit of the disks, the fraction of a disk that may be filled. If it is set, `monthFilled` computes the month. */
+  /** The fraction of a disk that may be filled. Set only for a limit on disk space. */
   readonly fill?: number;
 }
 
@@ -110,7 +110,7 @@ function limitsOf(cluster: Description): Limit[] {
     if (limitBytes !== undefined) limits.push({ limit, bytes: limitBytes, name, fill });
   };
   addDisks('lowSpace', lowSpace, message(messages.lowSpace, { share: printShare(ratio) }));
-  // If the plan's headroom ends at PD's `low-space-ratio`, the two limits are the same and one row is enough.
+  // Skip the headroom's row if the headroom is used up at the same fill as PD's `low-space-ratio`.
   if (Math.abs(usableShare - lowSpace) > 1e-9)
     addDisks('headroom', usableShare, message(messages.headroom, { share: printShare(headroom) }));
   const comfortablePeers = sheet.value('peers_comfortable')?.mid;

@@ -46,8 +46,8 @@ export const headroomOf = remembered((cluster: Description): Headroom => {
 });
 
 /**
- * The use of one resource, with all nodes up or after one failure, as a linear function of the quantity. The line
- * goes through two `Trial`s.
+ * The use of one resource, with all nodes up or after one failure, as a linear function of the quantity. The line goes
+ * through the uses at two trial values of the quantity.
  */
 interface UseLine {
   readonly key: string;
@@ -111,7 +111,7 @@ interface Trial {
   readonly usages: ReadonlyMap<string, Shortfall>;
 }
 
-/** Returns a line for each use that the quantity raises. */
+/** Returns a line for each use that grows with the quantity. */
 function linesThrough(one: Trial, other: Trial): UseLine[] {
   return [...other.usages].flatMap(([key, usage]) => {
     const use = useOf(usage);
@@ -125,8 +125,8 @@ function linesThrough(one: Trial, other: Trial): UseLine[] {
 }
 
 /**
- * Returns the part of a use that more nodes can lower. For PD it returns the whole use, because PD's use limits the
- * cluster although more nodes do not lower it.
+ * Returns the scalable part of a use: the part that shrinks when nodes are added. For PD, returns the whole use. More
+ * nodes do not relieve PD, but it still limits the cluster.
  */
 function useOf(usage: Shortfall | undefined): number {
   return (usage?.component === 'pd' ? usage.use : usage?.scalable) ?? Number.NaN;

@@ -1,7 +1,4 @@
-/**
- * Uses the sampled futures to say how likely the nodes are to last, and how many nodes are safe. An order's `short`
- * is set if nodes are missing, and `because` names what decides its count.
- */
+/** Uses the sampled futures to say how likely the nodes are to last, and how many nodes are safe. */
 
 import { cached } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
@@ -36,7 +33,7 @@ export function lastingShareOf(
   orders: readonly Order[],
   horizon: number,
 ): number | null {
-  // Nodes that are too few to survive a failure are too few in every future.
+  // If an order is short of nodes because a failure must be survived, it is short in every future.
   if (orders.some(({ short, because }) => short !== null && because === 'failures')) return 0;
   return lacksInputs(cluster, orders) ? null : holdingShareOf(cluster, horizon);
 }

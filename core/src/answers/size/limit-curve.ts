@@ -1,6 +1,6 @@
 /**
- * Computes a curve of the use of the *deciding* resource over the coming months. That is the resource that reaches its
- * limit first. The curve uses the same model as the orders. A `Counter` searches for the node count of one component.
+ * Computes the utilisation curve of the *deciding* resource, the one that reaches its limit first. The curve covers the
+ * coming months, and uses the same model as the orders.
  */
 
 import type { Unrendered } from '../../base/messages/rendered';
@@ -27,14 +27,19 @@ export interface CurveOptions {
   readonly horizon: number;
 
   readonly today?: string | undefined;
-  /** True to add a sequel: points after the curve's end. It lets the curve be drawn on the axis of a longer curve. */
+  /**
+   * True to compute extra points past the curve's end (its `sequel`), so that it can share a chart with a longer curve.
+   */
   readonly withSequel?: boolean;
 }
 
 /** The number of equal steps in a curve. With 12 steps, a curve of n years has steps of n months. */
 const stepCount = 12;
 
-/** Returns the curve, or null if no limit is found or the first limit rests on a guess. */
+/**
+ * Returns the curve, or null if no limit is found or the first limit rests on a guess. Each of the `counters` finds the
+ * node count of one component.
+ */
 export function limitCurve(
   cluster: Description,
   counters: readonly Counter[],
@@ -43,10 +48,10 @@ export function limitCurve(
 ): Unrendered<LimitCurve> | null {
   const { demand } = cluster;
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
-  // Skip the components whose load is unknown. Their order has no `because`, the reason for its count.
+  // Skip the components whose load is unknown. Their orders give no reason for the count, so `because` is null.
   const searchedCounters = counters.filter((counter) => orderOf(counter)?.because !== null);
-  // An order's `short` is set if the present nodes are too few. If any component is short, only the short components
-  // are considered. On shared machines, the other components may only suffer from the same lack of cores.
+  // If some components have too few nodes (`short`), consider only those. The others may look overloaded merely because
+  // they share machines with them.
   const shortCounters = searchedCounters.filter((counter) => orderOf(counter)?.short);
   if (shortCounters.length === 0 && hasUnknownDisks(demand)) return null;
   const candidates = shortCounters.length > 0 ? shortCounters : searchedCounters;
@@ -76,8 +81,8 @@ export function limitCurve(
   const limitDate = { date, name: monthName({ month: deciding.month ?? 0, date }) };
   const isRepairLimit =
     usage.resource === 'disk-space' && usage.failure !== undefined && deciding.month !== null;
-  // If a repair's disk use sets the limit, compute the month of the order separately. A repair may fill one disk and
-  // then continue on other disks. The order is due only when all disks lack room, which `judgedUsages` measures.
+  // The limit may be a single disk that fills up during a repair. The repair then continues on other disks, so new
+  // nodes are needed only when all disks lack room. `judgedUsages` finds that month.
   const orderLimit = isRepairLimit
     ? firstReachedLimitOf(
         candidates.map((counter) => withUsages(counter, undefined, judgedUsages)),

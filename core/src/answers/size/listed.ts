@@ -1,4 +1,4 @@
-/** Provides the results of the `size` command that the lenses show for the nodes in the files. */
+/** Sizes the nodes that the files list, for display in the editor's lenses. */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -11,8 +11,8 @@ import { outOfReach } from './out-of-reach';
 import { guessesOf } from './outcome';
 
 /**
- * Returns the orders, the use of each resource, and `guesses`: the uses that rest on an assumption. If no number of
- * nodes is enough, `problem` says why. Without a workload, there is no problem and all lists are empty.
+ * Returns the orders and the utilisation of each resource (`uses`). `guesses` has the utilisations that rest on an
+ * assumption. If no number of nodes is enough, `problem` says why. Without a workload, all lists are empty.
  */
 export const sizingForLenses = remembered((described: Description) => {
   const { demand } = described;

@@ -1,6 +1,6 @@
 /**
- * Totals and prices the machines of the listed or needed nodes. A shared machine counts once. In an order, `count` is
- * the needed number of nodes, `each` is the hardware of one node, and `add` lists the new nodes.
+ * Computes the total resources and the cost of a cluster's machines, either as listed in the files or as needed by the
+ * orders. A shared machine counts once.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -70,7 +70,10 @@ export function newNodePrice(order: Order, { plan }: Subject): number | undefine
 
 type HourlyPrice = (payer: Payer) => number | undefined;
 
-/** The component to which a machine is billed. `other` stands for machines that run no sized component. */
+/**
+ * The component to which a machine is billed. `other` is for machines with no `Component`, such as one with only
+ * Grafana.
+ */
 type Payer = Component | 'other';
 
 /** Returns the monthly cost of the machines that the files list, by payer. Undefined if a machine has no price. */
@@ -213,7 +216,7 @@ function machineRunning(nodes: readonly Instance[], orders: readonly Order[]): M
   };
 }
 
-/** Returns the machines that the orders add. */
+/** Returns the machines that the orders add. `add` lists an order's new nodes, and `each` is the hardware of one node. */
 function machinesToAdd(orders: readonly Order[]): Machines[] {
   return orders.flatMap(({ component, add, each }) =>
     add.map(({ count, machines }) => {
@@ -229,7 +232,7 @@ function machinesToAdd(orders: readonly Order[]): Machines[] {
   );
 }
 
-/** Returns the machines that run only components that are not sized, such as Grafana, as the topology lists them. */
+/** Returns the listed machines that run nothing that sizing counts, such as a machine with only Grafana. */
 function unsizedMachines(instances: readonly Instance[]): Machines[] {
   return [...groupBy(instances, machineOf).values()]
     .filter((nodes) => nodes.every((node) => componentOf(node) === undefined))
@@ -245,7 +248,7 @@ export function unpricedMachineCount({ cluster, plan }: Subject): number {
   ).length;
 }
 
-/** Returns the hourly price of these machines. A machine with several components costs as much as the most expensive one. */
+/** Returns the hourly price of these machines. A shared machine has the price of its most expensive component. */
 function totalPrice(
   machines: readonly Pick<Machines, 'count' | 'runs'>[],
   prices: HourlyPrice,
@@ -260,8 +263,8 @@ function totalPrice(
 }
 
 /**
- * Returns the plan's prices for a cluster with `computeNodes` Compute Nodes. The price of a Compute Node is reduced
- * to the fraction of the time in which the plan's schedule runs it.
+ * Returns the plan's prices for a cluster with this many Compute Nodes. A Compute Node is paid for only while the
+ * plan's schedule runs it.
  */
 function hourlyPrices(plan: Plan | undefined, computeNodes: number): HourlyPrice {
   const runningFraction =

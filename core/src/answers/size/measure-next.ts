@@ -1,6 +1,7 @@
 /**
- * Finds the measurements that would narrow the ranges of the node counts most. A measurement is tried by pinning the
- * uncertain inputs that it determines to their middle values, and counting the nodes again.
+ * Finds what the user should measure next to make the node counts more certain. A measurement would settle some
+ * uncertain inputs. To estimate its effect, those inputs are pinned to their middle values, and the nodes are counted
+ * again.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -49,7 +50,7 @@ export function measureNext(
   const { subject, sheet } = cluster.demand;
   if (needs.every(({ count }) => widthOf(count) === 0)) return [];
   const counters = countersOf(cluster, cluster.demand);
-  // Counts the nodes again with the `pinned` inputs at their middle values, and returns the ranges that narrow.
+  // Counts the nodes again with the `pinned` inputs at their middle values. Returns the ranges that became narrower.
   const tryMeasurement = (key: string, trialSubject: Subject, pinned: readonly string[]) => {
     const sampling = { ...defaultSampling, pinned: new Set(pinned) };
     const counts = countersOf(cluster, demandOf(trialSubject, trialSubject.profile, sampling)).map(
@@ -65,8 +66,8 @@ export function measureNext(
   const measuredKeys = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
   const formulaMeasurements = Object.entries(formulaByPlanKey).flatMap(([key, formula]) => {
     if (measuredKeys.has(key)) return [];
-    // Leave the input `qps` uncertain unless it is the one measured. A measurement of today's load does not say how
-    // many queries there will be.
+    // Pin `qps` only for the key `workload.qps`. The other keys measure today's load, which does not say how many
+    // queries there will be.
     const pinned = sheet.uncertaintiesOf(formula).filter((input) => input !== 'qps' || formula === 'qps');
     return pinned.length === 0 ? [] : tryMeasurement(key, subject, pinned);
   });

@@ -1,8 +1,6 @@
 /**
- * Turns the memory budgets into a condition of the verdict of `size`.
- * - A `Check` is a condition, and its `Trouble` says why it does not hold.
- * - An excess is an amount (`bytes`) that does not fit into the available memory or limit (`availableBytes`).
- * - An excess has `capped` if a process exceeds its own limit. `capped` is that process.
+ * Turns the memory budgets into a condition of the `size` command's verdict. A `Check` is a condition, and its
+ * `Trouble` says why it does not hold.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -78,7 +76,10 @@ export function memoryTroubles(cluster: Description): [component: Component, tro
   });
 }
 
-/** Returns the trouble for the worst excess in the first month with too little memory, or else at the horizon. */
+/**
+ * Returns the trouble for the worst excess: an amount that does not fit into the available memory or limit. Looks at
+ * the first month with too little memory, or at the horizon if there is no such month.
+ */
 function budgetTrouble(
   cluster: Description,
   horizon: number,
@@ -96,6 +97,7 @@ function budgetTrouble(
   if (worst === undefined) return undefined;
   const { subject } = cluster.demand;
   const print = (bytes: number) => printBytes(bytes, familiesOf(subject.cluster, subject.plan).memory);
+  // `capped` is the process that exceeds its own limit, if any.
   const scope = worst.capped?.instance.id ?? worst.budget.scope;
   const amount = worst.bytes / worst.availableBytes;
   if (worst.status === 'warning') {

@@ -1,13 +1,7 @@
 /**
- * Computes an order for each component: the needed count, the hardware, the locations, and the resource that decides
- * the count. A `Counter` searches for the node count of one component. A lack is a resource over its limit, or too
- * few nodes for the replicas.
- *
- * In an order:
- * - `because` names what decides the count: a resource, or `failures` if fewer nodes would not survive a failure.
- * - `short` says from which month the present nodes are too few.
- * - `each` is the hardware of one node.
- * - `add` lists the new nodes, and their `like` is the id of the existing node that they copy.
+ * Computes an order for each component: the needed count, the hardware of a node (`each`), the locations, and the
+ * resource that decides the count. A `Counter` searches for the node count of one component. A lack is a resource over
+ * its limit, or too few nodes for the replicas.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -36,7 +30,7 @@ import { type Counts, sitesOf } from './sites';
 import { type DiskOrder, diskOrdersOf } from './verdict/disks';
 import { withOutOfService } from './verdict/out-of-service';
 
-/** Matches the formulas with which a plan sets a count itself. */
+/** Matches the names of the formulas that let a plan set a node count directly. */
 const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
 
 /** A cache of orders by counters and horizon. The verdict, the cost and a rule all ask for the same orders. */
@@ -81,8 +75,8 @@ function newOrders(
 }
 
 /**
- * Returns the order with the disk size that its nodes need, if no disk of its component is known. In that case
- * `disks` has an entry for the component without a `scope`.
+ * Adds the needed disk size to an order if the files give no disk size for its component. `disks` marks this case with
+ * an entry that has no `scope`.
  */
 function withDisk(order: Order, disks: readonly DiskOrder[]): Order {
   const disk = disks.find(({ component, scope }) => component === order.component && scope === undefined);
@@ -98,8 +92,8 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
     search.lacks(siteCounts, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
   const isShort = count.mid > present;
   const reason = isShort || knowsLoad(demand, component) ? reasonFor(counter, demand, horizon) : null;
-  // If the disk sizes are unknown, give disk space as the reason instead of `failures`. Any of the present stores may
-  // be needed for its space, so none may be called spare.
+  // The reason `failures` means that only fault tolerance needs this many nodes, so further nodes are spare. But if the
+  // disk sizes are unknown, every store may be needed for its space. The reason is then `disk-space`.
   const because =
     !isShort && reason === 'failures' && fillsUnknownDisks(demand, component) ? 'disk-space' : reason;
   const month = isShort
@@ -119,6 +113,7 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
     present,
     count,
     add,
+    // `like` is the id of the existing node that the new nodes copy.
     each: nodeHardwareOf(demand, component, add[0]?.like),
     because,
     short: month === undefined ? null : { month, allUp, ...(lostLevel && { lost: lostLevel }) },
@@ -126,7 +121,7 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   };
 }
 
-/** Returns the level that `failure` takes out, such as `zone` or `machine`. Undefined if it takes only one store. */
+/** Returns the level of a failure, such as `zone` or `machine`. Undefined if only one store fails. */
 function lostLevelOf(cluster: Description, component: Component, failure: string): string | undefined {
   // `tolerance` says what the cluster must survive. `unit` is `machine` if a machine or a whole domain may fail, and
   // `keys` are the labels that identify such a domain, from coarse to fine.
@@ -188,7 +183,10 @@ function fixedOrder(
   };
 }
 
-/** Returns PD's order. Failures decide the count. Only the leader does the work, so more load needs larger machines. */
+/**
+ * Returns PD's order. The count depends only on fault tolerance. PD's leader does all the work, so more load needs
+ * larger machines and not more of them.
+ */
 function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
   const { sheet, subject, works } = demand;
   const count = sheet.value('pd_count');

@@ -1,7 +1,4 @@
-/**
- * Generates the new machines of an order, with addresses and names that the cluster does not use. An order's `add`
- * has one entry for each location and each tier, which is a set of stores that the same placement rules may use.
- */
+/** Generates the new machines of an order, with unused addresses and names. */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
@@ -29,8 +26,8 @@ export interface NewMachine {
 export type Ordered = readonly Pick<Order, 'component' | 'add'>[];
 
 /**
- * Returns the new machines. Each gets the next free address after that of the nearest existing machine, so that it
- * stays in its zone's subnet if possible.
+ * Returns the new machines. Each address is counted up from that of an existing machine in the same location, so that
+ * it stays in its zone's subnet if possible.
  */
 export function newMachinesOf(
   description: Description,
@@ -47,9 +44,10 @@ export function newMachinesOf(
   const freeName = freeNameGenerator(nodes.flatMap(({ name, domains }) => [name, ...domains.values()]));
   return orders.flatMap(({ component, add }) => {
     const present = instancesOf(cluster, component);
+    // Each entry of `add` asks for nodes in one location, modelled on the existing instance `like`.
     const entries = add.map((entry) => ({ ...entry, like: present.find(({ id }) => id === entry.like) }));
-    // A machine with stores of several tiers has an entry for each tier. Group the entries of one machine again, by
-    // their location and by the host of `like`, the existing instance that the new nodes copy.
+    // One machine may run stores for different placement rules (tiers), and then has one entry per tier. Group these
+    // entries by their location and by the host of `like`.
     const entriesByMachineKind = groupBy(entries, ({ like, labels }) =>
       [like?.host?.value, ...levels.map((key) => labels[key])].join(),
     );
@@ -85,7 +83,7 @@ export function newMachinesOf(
   });
 }
 
-/** Returns the last node in the same location, preferably of the same component. */
+/** Returns the node whose location best matches `labels`. Prefers the same component, and then the last in the file. */
 function nearestNode({ nodes }: Description, component: Component, labels: NewNodes['labels']) {
   let candidates = nodes;
   for (const [key, value] of Object.entries(labels)) {

@@ -1,7 +1,4 @@
-/**
- * Turns a number of machines for each site into the new nodes of an order. A site's `model` is the typical machine
- * that new ones copy. A tier is a set of stores that the same placement rules may use.
- */
+/** Turns the wanted number of machines at each site into the new nodes of an order. */
 
 import { groupBy } from '../../base/collections/maps';
 import { isAssumedDomain } from '../../model/capacity/assumed-domains';
@@ -11,7 +8,7 @@ import type { Component, NewNodes } from '../../model/results/size-result';
 import { maxMachines } from './search';
 import type { Counts, Site } from './sites';
 
-/** Returns one entry for each location and tier that gains nodes. Labels keep the cluster's spelling. */
+/** Returns the new nodes, grouped by their location and their other labels. Label keys keep the cluster's spelling. */
 export function newNodesOf(cluster: Description, counts: Counts, component: Component): NewNodes[] {
   return [...counts]
     .filter(([site]) => site.component === component)
@@ -19,6 +16,7 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
       site.added(Math.max(0, count - site.present)).flatMap((group) =>
         [...groupBy(group.processes, ({ labels }) => pathOf(labels)).values()].map(
           (tierProcesses): NewNodes => {
+            // New machines are copies of `site.model`, the site's typical machine.
             const copiedNode = site.model.machines[0]?.[tierProcesses[0].index];
             const writtenKeys = [...cluster.levels, ...(copiedNode?.labels ?? []).map(({ key }) => key)];
             // Leave out the labels that say nothing about where to add a machine: `engine`, a machine's own host name

@@ -12,12 +12,10 @@ import { componentOf, instancesOf, roleOf } from '../../model/sizing/components'
 import { coresOf } from '../../model/sizing/core-pools';
 
 /**
- * Returns edits that rescale the observed values. They are means over the nodes, so more nodes give a lower mean.
- *
- * `changed` has lists of nodes, and the nodes in one list share the cores of their host.
- * - If `sign` is 1, machines are added. Each list stands for a new machine, and has the existing instances that the
- *   new nodes are modelled on.
- * - If `sign` is -1, the lists have the nodes that leave.
+ * Returns edits that rescale the measurements when nodes are added (`sign` is 1) or removed (`sign` is -1). Each
+ * measurement is a mean over the nodes, so more nodes give a lower value.
+ * `changed` lists the added or removed nodes, grouped so that nodes that share a host's cores are in the same list. A
+ * new node is represented by the existing instance that it is modelled on.
  */
 export function rescaleObserved(
   { demand }: Description,

@@ -17,12 +17,12 @@ import { dueReplacement } from './verdict/out-of-service';
 
 /**
  * What one component needs.
- * - `because` names what decides the count. It is null if no computed limit does.
- * - `short` says from which month the present nodes are too few, and is null if they are enough. Its `allUp` is true
- *   if they are too few even without a failure.
- * - `larger` asks for larger machines.
- * - `each` is the hardware of one node.
- * - `add` lists the missing nodes by location.
+ * - `because`: the limit that decides the node count, such as `disk-space`. Null if no computed limit does.
+ * - `short`: the shortage of nodes, with its first month. Null if the present nodes are enough.
+ * - `short.allUp`: true if the nodes are too few even without a failure.
+ * - `larger`: the larger machine that PD needs, or null.
+ * - `each`: the hardware of one node.
+ * - `add`: the missing nodes by location.
  */
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount'>;
 
@@ -83,9 +83,9 @@ function withKnownLoad<One extends Order>(needs: readonly One[]): One[] {
 
 /** What the answer of the `size` command needs besides the counts. */
 export interface OrderContext {
-  /** The use of each resource, the one closest to its limit first. */
+  /** The use of each resource. The resource closest to its limit comes first. */
   readonly uses: readonly Use[];
-  /** The messages with the sizes that unknown disks must have. */
+  /** For disks of unknown size, messages that say how large they must be. */
   readonly disks: readonly Message[];
   /** The number of months for which the counts hold. Undefined if the plan gives no growth. */
   readonly months: number | undefined;
@@ -109,8 +109,7 @@ export function orderSentence(needs: readonly Unrendered<Need>[], context: Order
   if (sentences.length > 0) return paragraph(sentences);
   const loadedNeeds = withKnownLoad(needs);
   if (loadedNeeds.length === 0) return message(messages.unknown);
-  // There is nothing to order, but a resource may still exceed its limit. `month` says when, and is null if it does
-  // not within the horizon.
+  // There is nothing to order, but a resource may still exceed its limit within the horizon. If so, `month` is set.
   if (tightestUse !== undefined && tightestUse.month !== null) {
     const { scope, resource, use, month } = tightestUse;
     const args = {
@@ -208,7 +207,10 @@ function machineText({ cores, memoryBytes, diskBytes }: NodeMachine, { memory, d
 /** The maximum number of locations to list. If there are more, they are summed up by their coarsest label. */
 const maxLocations = 5;
 
-/** Returns the locations of the new nodes, such as `1 in z1 and 2 in z2`. Empty if there are no labels or too many. */
+/**
+ * Returns the locations of the new nodes, such as `1 in z1 and 2 in z2`. Empty if labels are missing or there are too
+ * many locations.
+ */
 export function newLocationsText({ add }: Order): Wording {
   const byLabels = groupBy(add, ({ labels }) =>
     pathOf(

@@ -34,7 +34,7 @@ export function outOfReach(
   outlook: Outlook,
 ): Message | undefined {
   const unsatisfied = counters.find(({ smallest }) => !smallest(outlook).isAccepted);
-  // A lack is a resource that is over its limit, or too few nodes for the replicas.
+  // Find the first shortage that remains: a resource over its limit, or too few nodes for the replicas.
   const [lack] = unsatisfied?.search.lacks(unsatisfied.smallest(outlook).counts, demand, outlook) ?? [];
   if (lack === undefined) return undefined;
   const args = { component: componentNames[lack.component], most: printNumber(maxMachines) };

@@ -1,9 +1,6 @@
 /**
- * Builds the verdict of the `size` command and its conditions.
- * - A `Check` is a condition. Its `trouble` says why it does not hold, and `rests` lists the assumptions behind it.
- * - A *guess* is the use of a resource, if that use rests on an assumption. Its `missing` says which kind of
- *   information would settle it.
- * - A `Step` is the nodes of one component to add in one month.
+ * Builds the verdict of the `size` command and its conditions. A `Check` is one condition. Its field `trouble` says why
+ * the condition does not hold, and its field `rests` lists the assumptions that it rests on.
  */
 
 import { message, tr } from '../../base/messages/message';
@@ -72,8 +69,8 @@ export function sizeOutcome(
   const holdsByGuessedZones = (check: Check) => check.trouble?.likelyHolds === true;
   const outcome = verdictOf(checks, [enoughHeadline]);
   if (outcome.status !== 'unknown' || !checks.some(holdsByGuessedZones)) return outcome;
-  // A condition that holds only if the zones are as guessed from the subnets leaves the mark unknown. The headline
-  // still says what the other conditions find.
+  // Some conditions hold only if the zones were guessed correctly from the subnets, so the mark stays unknown. Take the
+  // headline from the other conditions.
   const {
     status,
     headline,
@@ -86,7 +83,10 @@ export function sizeOutcome(
   return { ...outcome, ...headlineOf('unknown', ...[headline, short].map(ifBySubnet)) };
 }
 
-/** Returns the conditions of `size`. `objectives` are judged on the existing nodes. `losses` come from `sizeLossChecks`. */
+/**
+ * Returns the conditions of `size`. Each of `steps` has the nodes of one component to add in one month. `objectives`
+ * are judged on the existing nodes. `losses` come from `sizeLossChecks`.
+ */
 export function sizeChecks(
   cluster: Description,
   {
@@ -102,6 +102,8 @@ export function sizeChecks(
   objectives: readonly NamedObjectiveJudgement[],
   losses: readonly Check[],
 ): Check[] {
+  // A guess is a resource usage that rests on an assumption. Its field `missing` names the kind of information that is
+  // lacking.
   const guesses = guessesOf(cluster);
   const missingNodes = orderTrouble(needs, steps, guesses);
   // An unknown disk is reported by the condition `disks` instead.
@@ -121,7 +123,7 @@ export function sizeChecks(
     },
     {
       what: 'machines',
-      // If there is an order, its headline already names the limit and any guess behind it.
+      // If nodes are missing, the headline about them already names the limit and any guess behind it.
       trouble: largerPdTrouble(needs) ?? (missingNodes === undefined ? limitTrouble(uses, guess) : undefined),
       rests: guess === undefined ? [] : guesses.map(assumptionBehind),
     },
@@ -147,7 +149,10 @@ function largerPdTrouble(needs: readonly Order[]): Trouble | undefined {
   return larger ? trouble('failed', message(messages.larger, larger)) : undefined;
 }
 
-/** Returns the trouble for a resource that runs out even with more nodes, or else for a use that rests on a guess. */
+/**
+ * Returns the trouble for a resource that runs out even with more nodes. If there is none, returns the trouble for
+ * `guess`.
+ */
 function limitTrouble(uses: SizeResult['uses'], guess: Judgement | undefined): Trouble | undefined {
   // A use has a `month` if it exceeds its limit within the horizon.
   const limitedUse = uses.find(({ month, resource }) => month !== null && resource !== 'memory');
@@ -226,7 +231,7 @@ function objectiveCheck(
   return { what, trouble: unknownTrouble, rests: [missingFact, ...rests] };
 }
 
-/** Returns the usages that rest on a guess, such as disks of an assumed size. */
+/** Returns the usages that rest on an assumption, such as an assumed disk size. */
 export function guessesOf(cluster: Description): (Usage & Judgement)[] {
   return usagesAllUp(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }).flatMap((usage) => {
     const guess = unknownIfGuessed(cluster, usage);

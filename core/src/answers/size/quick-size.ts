@@ -44,7 +44,7 @@ export function quickSize(
   const additions = orders
     .flatMap((order) => firstAdditions(order, monthlyCount(order, counters), horizon, today))
     .sort((a, b) => a.month - b.month);
-  // The argument `undefined` selects no particular objectives, so all of them are judged.
+  // Passing `undefined` for the objectives means that all of them are judged.
   const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, additions);
   const { profile } = demand.subject;
   const comparedProfile = otherProfile(profile);

@@ -1,9 +1,7 @@
 /**
  * Searches for the smallest fleet that has enough capacity, by varying the number of machines at each site.
  * - A tier is a set of stores that the same placement rules may use.
- * - A site is the machines of one component and one tier in one zone. `present` is their number today, and `model` is
- *   the typical machine, which new machines copy.
- * - A lack is a resource over its limit, or too few nodes for the replicas.
+ * - A site is the machines of one component and one tier in one zone. `site.present` is their number today.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -58,8 +56,8 @@ export function searchesOf(fleet: Fleet, components: readonly Component[]): Sear
 }
 
 /**
- * The search for one set of components. It caches the fleets that it builds, because the searches for other months
- * and for the low and high estimates try the same fleets.
+ * The search for one set of components. It caches the fleets that it builds, because the same fleets are tried for
+ * several outlooks.
  */
 export class Search {
   readonly sites: readonly Site[];
@@ -82,7 +80,10 @@ export class Search {
     };
   }
 
-  /** Returns the lacks in a fleet with these counts that more nodes of these components would fix, the worst first. */
+  /**
+   * Returns what a fleet with these counts lacks, the worst first: a resource is over its limit, or there are too few
+   * nodes for the replicas. Includes only what more nodes of these components would fix.
+   */
   lacks(counts: Counts, demand: Demand, outlook: Outlook): (Shortfall | NodeShortage)[] {
     const [fleet, ownDemand] = [this.fleetWith(counts), this.ownPartOf(demand)];
     return [
@@ -99,7 +100,7 @@ export class Search {
   private readonly isOwnComponent = ({ component }: { readonly component: Component }) =>
     this.components.includes(component);
 
-  /** Returns the part of a demand that concerns these components and PD. Disks of unknown size have no limit in it. */
+  /** Returns the demand on these components and PD, without any limit on disks of unknown size. */
   private ownPartOf(demand: Demand): Demand {
     return {
       ...demand,
@@ -110,9 +111,9 @@ export class Search {
   }
 
   /**
-   * Returns the smallest accepted fleet. It adds machines to the sites that have the fewest until `accepts` holds,
-   * and then removes as many as it can. If a component needs no new machines, its count may fall below today's.
-   * Machines are never moved.
+   * Returns the smallest accepted fleet. Grows the smallest sites until `accepts` holds, and then removes as many
+   * machines as possible. If a component needs no new machines, its count may fall below today's. Machines are never
+   * moved.
    */
   smallest(demand: Demand, outlook: Outlook, accepts = this.acceptsIn(demand, outlook)): SmallestFleet {
     const guess = (sites: readonly Site[]) => firstGuess(sites, withoutGuessedDisks(demand), outlook);
@@ -121,8 +122,8 @@ export class Search {
       const raisedTo = (perSite: number): Counts =>
         new Map(this.sites.map((site) => [site, Math.max(site.present, perSite)]));
       const maxPerSite = Math.floor((maxMachines * this.components.length) / this.sites.length);
-      // Usage falls roughly in proportion to the number of machines. Evaluating one fleet therefore shows by what
-      // factor to correct the first guess, which ignores failures and uneven zones.
+      // The first guess ignores failures and uneven zones, so evaluate it and scale it by its overload. This works
+      // because usage falls roughly in proportion to the number of machines.
       const firstPerSite = Math.min(maxPerSite, Math.max(guess(this.sites), Math.min(...counts.values())));
       // `scalable` is the highest use that more nodes can lower.
       const excess = this.lacks(raisedTo(firstPerSite), demand, outlook).map((lack) =>
@@ -161,8 +162,8 @@ export class Search {
     const ownFutures = futures.map((future) => this.ownPartOf(future));
     const futuresAtRisk = ownFutures.filter((future) => isShort(baseline.counts, future));
     if (futuresAtRisk.length <= maxMisses) return baseline;
-    // For each future, record the counts that were too few and those that were enough. More machines are never worse:
-    // a fleet below a failed one fails too, and a fleet above a sufficient one is enough too.
+    // For each future, record which counts were too few and which were enough. More machines are never worse, so these
+    // records also decide all smaller or larger fleets without evaluating them.
     const records = futuresAtRisk.map((future) => ({
       future,
       short: [baseline.counts],
@@ -178,6 +179,8 @@ export class Search {
     const acceptsBaseline = this.acceptsIn(demand, outlook);
     return this.smallest(demand, outlook, (counts) => {
       let missed = 0;
+      // Reject counts that are not enough for `demand` itself. Evaluate them only if they are neither above nor below
+      // the baseline.
       if (!covers(counts, baseline.counts) && (covers(baseline.counts, counts) || !acceptsBaseline(counts)))
         return false;
       return !records.some((one) => isMissed(counts, one) && ++missed > maxMisses);
@@ -217,7 +220,10 @@ export class Search {
     return counts;
   }
 
-  /** Trades machines between components that share machines: a few more of one component may save many of another. */
+  /**
+   * Lowers the total by trading between components that share machines: a few more machines for one component may save
+   * many for another.
+   */
   private traded(start: Counts, accepts: Accepts): Counts {
     let counts = start;
     for (const component of this.components) {
@@ -276,6 +282,7 @@ export class Search {
     const zones = this.sites.filter((site) => site.component === component && site.tier === tier).length;
     return (
       component === 'tikv' &&
+      // `model` is the site's typical machine.
       processesOf(model, component).some(({ rules }) =>
         rules.some((index) => zones <= (this.baseFleet.rules[index]?.count ?? 0)),
       )

@@ -1,7 +1,7 @@
 /**
- * Defines the sites at which machines of a component can be added or removed. A site is one tier in one zone. A
- * `Group` is a number of equal machines: `place` is their location, and `pools` are their resources, such as cores
- * and disks. The `foreign` part of a pool is used by others.
+ * Defines the sites at which machines of a component can be added or removed. A site is one tier in one zone. A *tier*
+ * is a set of stores that match the same placement rules, such as all stores with `disk=ssd`. A `Group` is a number of
+ * equal machines in one location.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -25,20 +25,23 @@ import { roleOf } from '../../model/sizing/components';
 
 export interface Site {
   readonly component: Component;
-  /** The key of the tier. Stores that the same placement rules may use form one tier. */
+  /** The key that identifies the tier. */
   readonly tier: string;
   /** The machines that run the component here today. `present` is their number. */
   readonly groups: readonly Group[];
   readonly present: number;
-  /** The typical machine of the tier. New machines copy it, but run only this component. */
+  /** The typical machine of the tier. New machines get its hardware, but run only this component. */
   readonly model: Group;
-  /** Returns `count` new machines, placed in the racks that have the fewest. */
+  /** Returns `count` new machines. They go to the racks with the fewest machines. */
   readonly added: (count: number) => Group[];
-  /** Returns how many of `count` removed machines each group loses, taken from the racks that have the most. */
+  /** Picks `count` machines to remove, from the racks with the most machines. Returns how many each group loses. */
   readonly removed: (count: number) => ReadonlyMap<Group, number>;
 }
 
-/** Returns a component's sites. TiKV grows where its tier is today. Other components may use any failure domain of TiKV. */
+/**
+ * Returns a component's sites. New TiKV machines go only to locations that already have stores of their tier. Other
+ * components may be added in any failure domain that has TiKV.
+ */
 export function sitesOf(fleet: Fleet, component: Component): Site[] {
   const groupsRunning = (wanted: Component) =>
     fleet.groups.filter((group) => processesOf(group, wanted).length > 0);
@@ -79,7 +82,7 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
         groups,
         1,
       );
-      // Shared machines are removed last, because they are paid for anyway.
+      // Take the component off shared machines last, because those must still be paid for.
       const rank = (group: Group) => group.processes.length * 2 + Number(group.kind === model.kind);
       return {
         component,
@@ -98,7 +101,7 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
   });
 }
 
-/** Returns a function that gives a location's zone. Zones are the domains of the coarsest level that has several. */
+/** Returns a function that gives a location's zone. "Zone" means the coarsest label on which the TiKV stores differ. */
 function zoneReader(tikvGroups: readonly Group[]): (location: Labels) => string {
   const key = [...(tikvGroups[0]?.location.keys() ?? [])].find(
     (level) => new Set(tikvGroups.map(({ location }) => location.get(level))).size > 1,
@@ -134,6 +137,7 @@ function newMachine(model: Group, component: Component, location: Labels): Group
       ]),
     ),
   }));
+  // A pool is a resource such as the cores or a disk. Its `foreign` part is used by others, such as another cluster.
   const isSameAsModel =
     processes.length === model.processes.length && model.pools.every(({ foreign }) => foreign === 0);
   const pools = model.pools.map((pool) => ({ ...pool, foreign: 0, growing: 0 }));
@@ -161,9 +165,9 @@ function firstMachine({ rules }: Fleet, component: Component): Group {
 }
 
 /**
- * Returns a function that distributes `count` additions (`step` 1) or removals (-1) over the `choices`, and gives the
- * number for each. Each step picks the choice that keeps the machines per location most even, coarse levels first.
- * Steps are computed once and reused.
+ * Returns a function that spreads `count` machines over the groups in `choices`, and returns the number per group.
+ * `step` is 1 to add machines and -1 to remove them. Machines are picked one at a time, so that the locations stay as
+ * even as possible, coarse levels first. The picks are remembered between calls.
  */
 function evenDistributor(
   choices: readonly Group[],
@@ -182,7 +186,7 @@ function evenDistributor(
     path: countersOf(group),
     left: step > 0 ? Number.POSITIVE_INFINITY : group.count,
   }));
-  // For each choice, the numbers of the steps that picked it.
+  // For each group, the indexes of the steps that picked it. [0, 3] means the first and the fourth step.
   const picksByGroup = new Map<Group, number[]>(choices.map((group) => [group, []]));
   let stepsTaken = 0;
   return (count) => {
@@ -199,7 +203,7 @@ function evenDistributor(
       picksByGroup.get(next.group)?.push(stepsTaken++);
     }
     const pickCounts = [...picksByGroup].map(([group, picks]) => {
-      // Count the group's picks among the first `count` steps.
+      // Count the group's picks among the first `count` steps, by searching for its first later pick.
       const machines = fewest((index) => (picks[index] ?? count) >= count, 0, picks.length);
       return [group, machines ?? 0] as const;
     });
@@ -223,8 +227,8 @@ export function resized(fleet: Fleet, counts: Counts): Fleet {
   const kept = fleet.groups.flatMap((group) => {
     const groupRemovals = byGroup.get(group);
     if (groupRemovals === undefined) return group;
-    // Each component leaves the first machines of the group, so that whole machines become free. The group is split
-    // wherever the set of remaining components changes.
+    // Every component is removed starting at the group's first machine, so that whole machines become free. The group
+    // is then split into subgroups whose machines still run the same components.
     const starts = [...new Set([0, ...groupRemovals.map(({ machines }) => machines)])].sort((a, b) => a - b);
     return starts.flatMap((start, index) => {
       const processes = group.processes.filter(

@@ -70,10 +70,12 @@ function computeFigures(described: Description, options: SizeOptions) {
   const { demand } = described;
   const { subject } = demand;
   const comparedProfile = otherProfile(subject.profile);
+  // Each of the `counters` searches for the number of nodes that one component needs.
   const { counters, orders, sheet } = countedSheet(described, demand, horizon);
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { ok: false, problem } as const;
-  // The high estimates may be beyond any number of nodes. That is no error, and is listed among the assumptions.
+  // If only the high estimates are too much for any number of nodes, that is no error. It is noted among the
+  // assumptions.
   const highEndProblem = outOfReach(counters, demand, { month: horizon, end: 'high' });
   const compared = countedSheet(described, demandOf(subject, comparedProfile), horizon);
   const context = figureContextOf(described, language);
@@ -98,7 +100,10 @@ function computeFigures(described: Description, options: SizeOptions) {
 
 export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>;
 
-/** Returns only the figures, growth and assumptions of `sizeCluster`, for a hover. It judges no failure and no future. */
+/**
+ * Returns only the figures, growth and assumptions, for a hover. Unlike `sizeCluster`, it does not judge failures or
+ * sample futures.
+ */
 export function sizeFigures(described: Description, options: SizeOptions): Result<SizeFigures> {
   const computed = computeFigures(described, options);
   if (!computed.ok) return computed;
@@ -199,8 +204,8 @@ export function sizeAssumptions(
 }
 
 /**
- * Returns the verdict for the orders in `needs` and the objectives in `objectiveNames`. It computes no range and no
- * figure. `steps` say how many nodes to add in which month.
+ * Returns the verdict for the orders in `needs` and the objectives in `objectiveNames`, without computing ranges or
+ * figures. `steps` say how many nodes to add in which month.
  */
 export function judgeOrders(
   described: Description,
@@ -218,7 +223,7 @@ export function judgeOrders(
   );
   // An order's `short` is null if the present nodes are enough.
   const addsStores = needs.some(({ component, short }) => component === 'tikv' && short !== null);
-  // A restore that misses its objective for lack of capacity is left out if the order adds stores.
+  // If the order adds stores, do not report a restore that is too slow for lack of capacity.
   const objectives = toEnd(
     judgingObjectives(described, horizon, { only: objectivesToJudge, depth: 'sample' }),
   ).filter(({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'));
@@ -228,8 +233,8 @@ export function judgeOrders(
 }
 
 /**
- * Returns the sheet of a demand with the node counts, the machines and their prices filled in. Also returns the
- * orders, and the counters, each of which searches for the node count of one component.
+ * Returns the sheet of a demand with the node counts, the machines and their prices filled in. Also returns the orders
+ * and the counters.
  */
 function countedSheet(described: Description, demand: Demand, horizon: number) {
   const { subject, sheet } = demand;

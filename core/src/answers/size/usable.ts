@@ -27,8 +27,8 @@ function usableAt(cluster: Description, sheet: Sheet, maxFill: number, end: End)
   const diskPerByte = sheet.value('disk_per_byte')?.[end];
   // Data that takes no space would fit without limit. That can only come from an impossible override or measurement.
   if (diskPerByte === undefined || diskPerByte <= 0) return undefined;
-  // `room` is the fraction of one copy of all data that a store needs room for. `pool` is the store's disk, and
-  // `foreign` is the bytes that other clusters and processes use on it.
+  // A store needs space for the fraction `room` of one full copy of the data. `pool` is the store's disk, and `foreign`
+  // is the bytes that other clusters and processes use on that disk.
   const stores = situationAllUp(placedFleetOf(cluster)).flatMap(({ group, shares }) =>
     shares.flatMap(({ component, index, room }) => {
       const pool = diskPoolOf(group, { index });

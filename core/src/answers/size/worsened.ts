@@ -1,6 +1,6 @@
 /**
- * Compares two states of one cluster by the conditions of the commands `size` (for today's load) and `survive`.
- * `Steps` is a generator that yields during long work.
+ * Finds what gets worse between two states of one cluster. It checks the same conditions as `survive`, and as `size`
+ * for today's load. `Steps` is a generator that yields during long work.
  */
 
 import { type Message, message, tr } from '../../base/messages/message';
@@ -47,8 +47,8 @@ const messages = {
 };
 
 /**
- * Amounts that differ by less than this count as equal. Two samples of Regions, or a dump and a prediction, differ by
- * so much.
+ * Amounts that differ by less than this count as equal. Such differences also occur between two samples of Regions, or
+ * between a dump and a prediction.
  */
 const noise = { quorums: 0.05, others: 0.01 };
 
@@ -60,7 +60,7 @@ export interface Comparison {
   readonly old: readonly Fault[];
 }
 
-/** Returns the faults of `later`, divided by whether `earlier` has them too. */
+/** Returns the faults of `later`, split into those that are new or worse, and those that `earlier` already had. */
 export function* worsening(earlier: Description, later: Description): Steps<Comparison> {
   const worse: Fault[] = [];
   const old: Fault[] = [];
@@ -104,8 +104,8 @@ function requiredLevel(cluster: Description): FailureLevel | undefined {
 }
 
 /**
- * Returns all levels, including those coarser than the objective. A change must not give up a loss that is survived
- * today.
+ * Returns all levels, including those coarser than the objective. If the cluster survives a loss today, it must still
+ * do so after a change.
  */
 function judgedLevels(cluster: Description): FailureLevel[] {
   const required = requiredLevel(cluster);
@@ -200,8 +200,8 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
         ...faultOf('nodes', unmet),
         part: component,
         amount: step.more,
-        // The sentence is lazy because the count's range costs two more searches, and most faults are old and never
-        // shown.
+        // This is a getter because the sentence shows a range of node counts, which takes two more searches. Most
+        // faults are old and never shown.
         get why() {
           return needSentence(need);
         },

@@ -1,7 +1,4 @@
-/**
- * Lists the assumptions of the `survive` command about the cluster's state, labels and locations. Each data class has
- * its own `SurvivalModel`. A `RulePart` of that model stands for the copies that one placement rule asks for.
- */
+/** Lists what the `survive` command assumes about the cluster's state, labels and locations. */
 
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
@@ -64,6 +61,7 @@ type Note = (template: Template, args?: Arguments) => void;
 export function assumptionsOf(models: SurvivalModels): Message[] {
   const assumptions: Message[] = [];
   const note: Note = (template, args) => assumptions.push(message(template, args));
+  // Each data class has its own model. `main` is for the ordinary data, and `others` for data with special rules.
   const model = models.main;
   const { cluster, byRole } = model;
   if (cluster.missing.length > 0) note(messages.missing, { missing: cluster.missing.join(', ') });
@@ -71,6 +69,7 @@ export function assumptionsOf(models: SurvivalModels): Message[] {
   else if (cluster.standings.replicas !== 'unknown')
     note(cluster.ruleAssumptions.length === 0 ? messages.noDump : messages.noDumpButRules);
   assumptions.push(...cluster.unknownFacts, ...cluster.commonAssumptions, ...cluster.ruleAssumptions);
+  // A rule part stands for the copies that one placement rule asks for.
   const ruleParts = [model, ...models.others].flatMap((one) => one.ruleParts);
   const classNames = models.others.flatMap(({ dataClass }) => dataClass.names);
   if (classNames.length > 0) note(messages.classes, { names: abbreviatedList(classNames) });
@@ -129,8 +128,8 @@ function noteLabels(model: SurvivalModel, note: Note): void {
 }
 
 /**
- * Returns true if two locations differ only in case, down to the isolation level. PD's score treats them as one
- * location, but its isolation level treats them as two.
+ * Returns true if two locations differ only in case, down to the isolation level, such as `zone=a` and `zone=A`. PD
+ * treats them as one location when it spreads copies, but as two when it enforces `isolation-level`.
  */
 function hasCaseDrift({ locations, isolationIndex }: RulePart): boolean {
   const tuples = locations.values.map((values) => JSON.stringify(values.slice(0, isolationIndex + 1)));
@@ -138,7 +137,7 @@ function hasCaseDrift({ locations, isolationIndex }: RulePart): boolean {
   return isolationIndex >= 0 && lowerCased.size < new Set(tuples).size;
 }
 
-/** Notes the PD members and TiDB servers of unknown location, which a failure domain lists under `possibleMembers`. */
+/** Notes the PD members and TiDB servers whose location is unknown. */
 function noteLocations({ byRole, levels }: SurvivalModel, note: Note): void {
   for (const role of ['pd', 'tidb'] as const) {
     const reported = new Set<string>();

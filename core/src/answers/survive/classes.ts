@@ -1,9 +1,8 @@
 /**
  * Groups single failures and pairs of failures into classes of equivalent failures.
  * - The placement tree nests the stores by their location labels.
- * - A part of a tree node is one of its children or, in a leaf, one of its machines.
- * - A `DomainPosition` is the position of a failure domain in that tree. Its `key` is equal for equivalent domains,
- *   and its `chain` has the ids of the tree nodes that contain the domain.
+ * - The *parts* of a tree node are its children, such as the racks of a zone. The parts of a leaf are its machines.
+ * - A `DomainPosition` is the position of a failure domain in that tree. Equivalent domains have the same `key`.
  */
 
 import { append } from '../../base/collections/maps';
@@ -16,11 +15,11 @@ export interface FailureClass {
   readonly count: number;
   /** The individual failures. They are kept only if they are to be listed. */
   readonly members: readonly (readonly FailureDomain[])[];
-  /** The example and some more failures of the class, over which a sample of Regions is averaged. */
+  /** The example and some more failures of the class. Figures from the sample of Regions are averaged over them. */
   readonly alike: readonly (readonly FailureDomain[])[];
 }
 
-/** The maximum number of failures of a class over which a sample is averaged. */
+/** The maximum length of `alike`. */
 const maxExamples = 128;
 
 /** Groups and counts failures by their keys. */
@@ -89,8 +88,8 @@ interface DomainSet {
   readonly path: readonly number[];
   readonly byPart: Map<number, DomainPosition[]>;
   /**
-   * True if the set is a single domain that may have stores of unknown location. Those stores may be in any other
-   * domain too.
+   * True if stores of unknown location may be in the domain. They may be in any other domain too, so such a domain
+   * forms a set by itself.
    */
   readonly isLone: boolean;
   count: number;
@@ -138,7 +137,10 @@ function domainSetsOf(positions: readonly DomainPosition[]): DomainSet[] {
 /** A tree node needs at least this many parts to get its own sets. With fewer, its domains join the sets of its parent. */
 const minParts = 16;
 
-/** Finds a part that contains the whole domain. Returns that part, and the path to the tree node that it belongs to. */
+/**
+ * Finds a part that contains the whole domain. Returns the part and the path to its tree node. `chain` has the ids of
+ * the tree nodes that contain the domain. The last of them has `partCount` parts, and the domain occupies `parts`.
+ */
 function enclosingPart(
   { chain, parts, partCount }: DomainPosition,
   index: number,
@@ -200,7 +202,7 @@ function moreApart(one: DomainSet, other: DomainSet): (readonly [DomainPosition,
   });
 }
 
-/** Returns the lists of domains of two sets that have, or may have, stores in the same part. */
+/** Pairs up lists of domains, one list from each set, that have or may have stores in the same part. */
 function sharedParts(
   one: DomainSet,
   other: DomainSet,

@@ -1,6 +1,6 @@
 /**
- * Finds the smallest combinations of failures that a cluster does not survive. Equivalent failures form a class,
- * which is judged once by its `example`.
+ * Finds the smallest combinations of failures that a cluster does not survive. Equivalent failures form a class, and
+ * one `example` is judged for the whole class.
  */
 
 import { type FailureDomain, type FailureLevel, memberRoles } from '../../model/description/failures/levels';
@@ -12,9 +12,9 @@ import { type FailureClass, FailureClasses } from './classes';
 import type { JudgedClass } from './matrix';
 
 /**
- * Returns the cuts: the minimal sets of one or two domains whose failure breaks a quorum or stops the service. A pair
- * may span two levels, but neither member may be a cut by itself or contain the other. The level of single stores is
- * skipped, because the smallest unit of a cut is a machine. Yields every few milliseconds.
+ * Returns the cuts. A cut is one failure domain, or a pair, whose loss breaks a quorum or stops the service. The
+ * domains of a pair may be on different levels, but neither may contain the other or be a cut by itself. The smallest
+ * domain considered is a machine, not a store. Yields every few milliseconds.
  */
 export function* cutsOf(
   model: SurvivalModel,
@@ -34,11 +34,11 @@ export function* cutsOf(
   const results: CutResult[] = fatalClasses
     .filter(({ example }) => example.length === 1 || !example.some(isCut))
     .map(({ example, count, judgement }) => cutResult({ example, count }, judgement, judgement.service));
-  // The classes above are within one level. Now judge the pairs that span two levels. `alike` holds more failures of
-  // the same class, over which the damage is averaged.
+  // The classes above are within one level. Now judge the pairs that span two levels.
   for (const [index, coarse] of levels.entries()) {
     for (const fine of levels.slice(index + 1)) {
       for (const pair of crossPairs(model, coarse, fine, isCut)) {
+        // The damage is averaged over several failures of the class (`alike`).
         const damage: Damage = damageOf(model, pair.example, pair.alike);
         if (damage.shares.unavailable > 0 || stopsService(damage.service)) {
           results.push(cutResult(pair, damage.shares, damage.service));

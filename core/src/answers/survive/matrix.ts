@@ -1,7 +1,6 @@
 /**
  * Builds the matrix of the `survive` command: the result of each single failure and each pair of failures on a level.
- * Equivalent failures form a class, which is judged once. `Equivalence` gives each domain a position, whose `key` is
- * equal for domains with equivalent locations.
+ * Equivalent failures form a class, which is judged once.
  */
 
 import { cached } from '../../base/collections/maps';
@@ -38,7 +37,10 @@ export type Judge = (
   equivalentFailures: readonly (readonly FailureDomain[])[],
 ) => Judgement;
 
-/** Judges the single domains and the pairs of a level, and returns their classes worst first. Yields every few ms. */
+/**
+ * Judges the loss of each domain of a level, and of each pair of domains. Returns the classes, worst first. Yields
+ * every few ms. `countedKeyOf`, if given, splits the classes further by how many Regions a failure affects.
+ */
 export function* judgingLevel(
   { domains }: FailureLevel,
   equivalence: Equivalence,
@@ -49,6 +51,7 @@ export function* judgingLevel(
   if (countedKeyOf !== undefined && domains.length <= maxCountedDomains) {
     return yield* judgingClasses(yield* countedClasses(domains, equivalence, countedKeyOf, listsAll), judge);
   }
+  // The positions of domains with equivalent locations have the same `key`.
   const positions = domains.map((domain) => equivalence.positionOf(domain));
   const singles = new FailureClasses(listsAll);
   for (const position of positions) singles.put(position.key, position, undefined, 1);
@@ -68,18 +71,18 @@ function* judgingClasses(classes: readonly FailureClass[], judge: Judge): Genera
 }
 
 /**
- * A function that returns a key for the fractions of Regions that a failure affects, counted in a dump or a sample.
- * Two failures are equivalent only if both their locations and these keys are equal.
+ * Counts the Regions that a failure affects in a dump or a sample, and encodes their fractions as a key. Two failures
+ * share a class only if their locations are equivalent and these keys are equal.
  */
 type CountedKeyOf = (failed: readonly FailureDomain[]) => string;
 
 /**
- * The maximum number of domains for which Regions are counted for every pair. Above it, one pair represents all
- * equivalent pairs.
+ * On a level with up to this many domains, the affected Regions are counted for every pair. On a larger level, one pair
+ * represents all pairs with equivalent locations.
  */
 export const maxCountedDomains = 300;
 
-/** Returns the classes of single failures and of pairs, by both their locations and their counted Regions. */
+/** Groups single failures and pairs into classes, by their locations and by how many Regions they affect. */
 function* countedClasses(
   domains: readonly FailureDomain[],
   equivalence: Equivalence,
@@ -102,8 +105,8 @@ function* countedClasses(
 }
 
 /**
- * Returns the result for a level. It has one entry for each failure if the classes kept their `members`, and
- * otherwise one entry for each class.
+ * Returns the result for a level. It has one entry for each failure if the classes list their failures in `members`
+ * (the option `all`), and otherwise one entry for each class.
  */
 export function levelResult(
   { level, domains, ofPods }: FailureLevel,
@@ -152,8 +155,8 @@ function outageRank({ service }: Judgement): number {
 }
 
 /**
- * Judges the single loss of each domain, machine and process, and of S3. The results are for the drawing of the
- * cluster, in which each can be selected. Equivalent losses are judged once. Yields every few milliseconds.
+ * Judges the loss of each domain, machine and process on its own, and the loss of S3. The drawing of the cluster shows
+ * a result when the user selects one of them. Equivalent losses are judged once. Yields every few milliseconds.
  */
 export function* judgingAlone(
   { cluster, levels, byRole, equivalence }: SurvivalModel,

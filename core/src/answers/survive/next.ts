@@ -24,7 +24,10 @@ const messages = {
   nodes: tr('{count} {name}'),
 };
 
-/** Returns at most one step: for the coarsest level with unknown locations, or else for missing PD members. */
+/**
+ * Returns at most one step. It asks for the missing locations on the coarsest level that lacks any. If no location is
+ * missing and the cluster has no PD members, it asks for those.
+ */
 export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<NextStep>[] {
   if (cluster.isKubernetes) return cluster.unknownLabels.length === 0 ? [] : [podStep(cluster)];
   const steps = levels.flatMap(({ level, domains }) => {
@@ -46,8 +49,8 @@ export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<Ne
 }
 
 /**
- * Returns the step that locates Pods. The plan's `sites` key names the zones, which helps only if the manifest
- * spreads the Pods evenly over them. Otherwise the step asks for that spread or for a dump.
+ * Returns the step that asks where the Pods run. If the manifest spreads them evenly over the zones, it is enough to
+ * name the zones under `sites` in the plan. If `sites` would not help, the step asks for an even spread or for a dump.
  */
 function podStep({ kind, demand }: Description): Unrendered<NextStep> {
   const commands = ['kubectl get nodes --show-labels'];

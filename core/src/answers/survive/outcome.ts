@@ -1,7 +1,8 @@
 /**
- * Builds the verdict of the `survive` command from the single losses of each level. `size` and `check` report the
- * same losses. A `Check` is a condition: its `trouble` says why it does not hold, and `rests` lists the assumptions
- * that it rests on. Among troubles with the same mark, the highest `weight` provides the headline.
+ * Builds the verdict of the `survive` command by judging the loss of each failure domain on its own. `size` and `check`
+ * report the same losses.
+ * A `Check` is a condition. If it does not hold, it has a `trouble`. Among troubles with the same mark, the one with
+ * the highest `weight` provides the headline.
  */
 
 import { spareMembers } from '../../base/facts/majority';
@@ -87,8 +88,8 @@ export function unknownOutcome(): Unrendered<AnswerOutcome> {
 }
 
 /**
- * Judges the losses on the required level and on all finer levels. The required level is that of `--require`
- * (`safety`), or else of `objectives.survive`, or else the coarsest level.
+ * Judges the losses on the required level and on all finer levels. `safety` is the result for `--require`, which sets
+ * that level. Without the flag, `objectives.survive` sets it. The default is the coarsest level.
  */
 export function* surviveOutcome(
   models: Models | undefined,
@@ -118,6 +119,7 @@ export function* surviveOutcome(
         unknownLabel === undefined || lossTrouble?.status === 'failed'
           ? lossTrouble
           : cannotTell(unknownLabel),
+      // The assumptions that the condition rests on.
       rests: hasLevelAboveMachines ? rests : [...rests, locationAssumption(cluster)],
     };
   });
@@ -155,7 +157,7 @@ export function lossName(cluster: Description, { level, ofPods }: FailureLevel):
   return survivalWanted(cluster).unit === 'machine' && arePodsApart(cluster) ? 'Node' : 'Pod';
 }
 
-/** Returns headlines that begin with the nodes that are already down, if one more loss breaks their quorum. */
+/** Returns headlines such as “1 PD is down. One more would stop the cluster”, or undefined if they do not apply. */
 function alreadyDownHeadlines(
   cluster: Description,
   { cause, amount }: Breach,
@@ -201,7 +203,7 @@ function harmHeadline(
   }
 }
 
-/** Returns the headlines that say what the survival depends on. */
+/** Returns the headlines for an uncertain breach. They say what the survival depends on. */
 function doubtHeadlines(
   { nodes }: Description,
   { cause }: Breach,

@@ -46,9 +46,8 @@ const messages = {
 };
 
 /**
- * Returns the assumptions about the placement of one data class. They depend on how the placement is obtained: it is
- * counted in a dump (`copysets`), counted in a sample, or computed by formula. Each of the `ruleParts` models the
- * copies of one placement rule.
+ * Returns the assumptions about the placement of one data class. They depend on where the placement comes from: a dump
+ * (then `model.copysets` is set), a sample, or a formula.
  */
 export function placementAssumptions(model: SurvivalModel): Message[] {
   const { cluster, ruleParts, copysets, down, byRole, levels, unmatchedRules } = model;
@@ -72,8 +71,8 @@ export function placementAssumptions(model: SurvivalModel): Message[] {
     if (model.sampleInput.disks === 'assumed') note(messages.fill, { fill: printShare(assumedFill.mid) });
   } else {
     note(messages.byFormula);
-    // `isEven` is false if PD has to choose among unequal failure domains. `areLoadsKnown` is false if such choices
-    // are nested.
+    // A `RulePart` models the copies of one placement rule. `isEven` is false if PD has to choose among unequal failure
+    // domains. `areLoadsKnown` is false if it has to choose again inside such a domain.
     const hasKnownLoads = ({ spreads, tree, placed }: RulePart) =>
       spreads.areLoadsKnown(tree.root.shape, placed);
     if (!ruleParts.every(({ spreads, tree, placed }) => spreads.isEven(tree.root.shape, placed))) {
@@ -81,14 +80,14 @@ export function placementAssumptions(model: SurvivalModel): Message[] {
     }
     if (!ruleParts.every(hasKnownLoads)) note(messages.loadsUnknown);
   }
-  // A `tree` of failure domains is `exact` if it gives PD's score for every pair of stores. Missing labels can
+  // A `tree` of failure domains is `exact` if it agrees with PD on how far apart any two stores are. Missing labels can
   // prevent that.
   if (copysets === undefined && !ruleParts.every(({ tree }) => tree.exact)) note(messages.inexact);
   if (down.size > 0) {
     const names = [...down].flatMap((index) => byRole.stores[index]?.name ?? []);
     note(messages.down, { stores: abbreviatedList(names) });
   }
-  // The number of voters that PD can place, against the `replicas` that the rules require.
+  // Compare the number of voters that PD can place with the number that the rules require.
   const placed = Math.min(model.placed, sample?.fewestVoters ?? model.placed);
   const { replicas } = model;
   if (placed < replicas && !model.labelsUnknown) note(messages.tooFewPlaced, { placed, replicas });

@@ -15,11 +15,11 @@ import { levelWord } from '../../model/results/names';
 export interface SafetyRequest {
   /** The failure domains that have just failed. None of their copies has been rebuilt. */
   readonly down?: readonly string[];
-  /** The level on which any one domain must be able to fail. The default is single machines. */
+  /** The cluster must survive the loss of any one domain on this level, such as `zone`. The default is `machine`. */
   readonly require?: string;
 }
 
-/** A request with its names resolved. `domains` are the domains of `level`, any one of which must be able to fail. */
+/** A request with its names resolved. The cluster must survive the loss of any one of `domains`. */
 export interface SafetyQuestion {
   readonly down: readonly FailedDomain[];
   readonly level: string;
@@ -65,8 +65,8 @@ function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
   return [
     ...levels.map(({ level, domains, isMachine }) => ({
       level,
-      // For a host label, the real machines are tried in addition to its domains. The label does not cover machines
-      // without a store, and may split one machine in two.
+      // For a label such as `host`, try both the label's domains and the real machines. The label does not cover
+      // machines without a store, and may split one machine in two.
       domains: isMachineLevel(level) && !isMachine ? [...domains, ...machines] : domains,
       isUnknown: isMachine && mayShareNodes,
     })),

@@ -1,7 +1,4 @@
-/**
- * Decides whether the cluster survives if one more domain of a level fails now, whichever domain that is. `Models`
- * has one model for each data class, and the main class comes first.
- */
+/** Decides whether the cluster would survive one more failure now, such as the loss of any one zone. */
 
 import { unhashed } from '../../base/findings/fingerprint';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -47,13 +44,13 @@ interface Trouble {
 }
 
 /**
- * The answer to a question of safety, with its reasons. `unsafe` and `unknown` list the paths of the domains with
- * that answer.
+ * Whether one more failure is safe, and why. `unsafe` lists the paths of the domains whose loss is not survived, and
+ * `unknown` those for which this cannot be told.
  */
 export interface SafetyJudgement extends Pick<Safety, 'answer' | 'unsafe' | 'unknown'> {
   /** The reason why the answer is unsafe or unknown. */
   readonly why?: Message;
-  /** What an unknown answer would be if the zones are as guessed from the subnets. It changes only the wording. */
+  /** For an unknown answer: the likely outcome, based on zones guessed from the subnets. It changes only the wording. */
   readonly likely?: LikelyOutcome | undefined;
   /** The troubles, worst first. */
   readonly troubles: readonly Trouble[];
@@ -64,7 +61,10 @@ export interface SafetyJudgement extends Pick<Safety, 'answer' | 'unsafe' | 'unk
   readonly notes: readonly Message[];
 }
 
-/** Judges each domain of the question, yielding every few milliseconds. */
+/**
+ * Judges the loss of each domain in the question, yielding every few milliseconds. `models` has one model per data
+ * class. The first is for the data under the cluster's default rules.
+ */
 export function* judgingSafety(models: Models, question: SafetyQuestion): Generator<void, SafetyJudgement> {
   const losses = yield* judgingLosses(models, question.domains);
   const examples = losses.map(({ domains: [example] }) => example.path);
@@ -127,7 +127,7 @@ export function safetyOf(
   return { answer, sentence, level, down: down.map(({ path }) => path), unsafe, unknown };
 }
 
-/** Returns what the files do not say, if that prevents trying every failure. */
+/** Returns the missing fact, if any, that prevents trying every failure. */
 function missingFactIn(
   { cluster, byRole }: SurvivalModel,
   { isUnknown, level, domains }: SafetyQuestion,
@@ -157,8 +157,8 @@ function troubleOf(
   { domains, after }: { domains: readonly FailureDomain[]; after: AfterLoss },
 ): Trouble[] {
   const { cluster } = model;
-  // Drop the doubts about labels (`onlyIf`), because `missingFactIn` reports them. Drop unknown cores too, because
-  // the answer's notes mention them.
+  // Two kinds of uncertainty are reported elsewhere and ignored here: unconfirmed labels (`onlyIf`) by `missingFactIn`,
+  // and unknown core counts in the answer's notes.
   const breaches = breachesOf(cluster, { ...after, quorums: { ...after.quorums, onlyIf: undefined } }).filter(
     ({ status, what, cause }) =>
       status !== 'warning' &&

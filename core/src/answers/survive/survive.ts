@@ -1,7 +1,8 @@
 /**
- * Answers the `survive` command: which failures a cluster survives, and what each does to its data and service. There
- * is one model for each class of data. A cut is a minimal set of one or two failure domains whose loss the cluster
- * does not survive.
+ * Answers the `survive` command: which failures a cluster survives, and what each does to its data and service.
+ *
+ * Each data class is judged on its own *model* of the cluster. The *main* model is for the data under the default
+ * rules. A *cut* is a minimal set of one or two failure domains whose loss the cluster does not survive.
  */
 
 import { type Language, type Message, message, tr } from '../../base/messages/message';
@@ -59,9 +60,9 @@ const messages = {
 const defaultMaxCuts = 20;
 
 /**
- * Computes the effect on data, service and repair of losing each failure domain, each pair and the smallest cuts.
- * Data under its own policies or placement rules gets a separate answer. Some of the yielded values are the fraction
- * of the work that is done.
+ * Computes how failures affect the data, the service and the repair. It covers each failure domain, each pair of
+ * domains, and the cuts. Data under its own policies or placement rules gets a separate answer. A yielded number is the
+ * fraction of the work that is done.
  */
 export function* surviving(
   cluster: Description,
@@ -76,8 +77,8 @@ export function* surviving(
 }
 
 /**
- * Returns only the `outcome` field of the result of `surviving`. That field depends on single failures alone, so this
- * function is much faster.
+ * Computes only the `outcome` that `surviving` would return. This is much faster, because the outcome depends only on
+ * single failures.
  */
 export function* survivalOutcome(
   cluster: Description,
@@ -140,7 +141,7 @@ function* judgingFailures(
   };
 }
 
-/** Answers one question of safety, without judging the failures of all levels. */
+/** Answers only the question "Is it safe now?", without judging the failures of all levels. */
 export function* answeringSafety(
   cluster: Description,
   question: SafetyQuestion,
@@ -148,7 +149,7 @@ export function* answeringSafety(
   return safetyOf(yield* answeringSafetyWithReasons(cluster, question), question);
 }
 
-/** Answers one question of safety, and returns the reasons too. */
+/** Answers the question "Is it safe now?", and returns the reasons too. */
 export function* answeringSafetyWithReasons(
   cluster: Description,
   question: SafetyQuestion,
@@ -175,11 +176,7 @@ const [progressAfterLayout, progressAfterLevels] = [0.4, 0.9];
 
 type Answer = Pick<Unrendered<SurviveResult>, 'levels' | 'cuts' | 'alone'>;
 
-/**
- * Judges the levels and cuts for one class of data. With the option `alone`, it also judges the loss of each single
- * location and process. The marks of those losses come from `allModels`, because the drawing that shows them covers
- * all data.
- */
+/** Judges the levels and cuts for one data class. */
 function* answering(
   model: SurvivalModel,
   options: SurviveOptions,
@@ -202,6 +199,8 @@ function* answering(
       ((progressAfterLevels - progressAfterLayout) * classesByLevel.size) / model.levels.length;
   }
   const levels = [...classesByLevel].map(([level, classes]) => levelResult(level, classes, options));
+  // The loss of each single location and process is shown in the cluster's drawing. The drawing covers all data, so
+  // these losses are judged on `allModels`.
   const alone =
     options.alone === true ? yield* judgingAlone(model, judgeOf(allModels), countedKeyOf) : undefined;
   const cuts = yield* cutsOf(model, classesByLevel);
@@ -242,14 +241,14 @@ function* classResult(
   };
 }
 
-/** Returns the JSON key `verdict`: the outcome in sentences, and the rules of the model's data that PD does not follow. */
+/** Returns the text for the JSON key `verdict`. It states the outcome, and names any rules that PD does not follow. */
 function verdictWords(model: SurvivalModel, outcome: Unrendered<AnswerOutcome>): Message {
   if (model.byRole.stores.length === 0) return message(messages.noStores);
   if (refusedRulePart(model) !== undefined) return refusalMessage(model);
   const unmatchedRules = model.unmatchedRules.map((rule) =>
     message(messages.unmatchedRule, { rule: ruleWords(rule) }),
   );
-  // The cluster's refused rules are reported once, with the main class of data, which has the index 0.
+  // Report the cluster's refused rules only once, with the main model. Its data class has the index 0.
   const refusals = model.dataClass.classIndexes.has(0) ? model.cluster.refusedRules : [];
   return paragraph([verdictSentence(outcome), ...unmatchedRules, ...refusals]);
 }

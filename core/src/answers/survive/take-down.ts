@@ -25,7 +25,7 @@ export interface TakeDown {
   readonly status: OutcomeStatus;
   /** The short answer, such as `Yes` or `No. Without it, PD has no majority`. */
   readonly answer: Words;
-  /** Whole sentences on the effect on TiCDC and monitoring, on what counts as down, and on what is assumed. */
+  /** Full sentences that say how TiCDC and monitoring are affected, what is already down, and what is assumed. */
   readonly notes: readonly Words[];
 }
 
@@ -41,9 +41,8 @@ const messages = {
 };
 
 /**
- * Returns the answers by node id, yielding every few milliseconds. The nodes that the files show as down count as
- * failed, and so do the domains in `simulated`, which are down in the simulation. A machine that is down gets no
- * answer.
+ * Returns the answers by node id, yielding every few milliseconds. Nodes count as already down if the files show them
+ * as down, or if they are in the `simulated` domains. A machine that is down gets no answer.
  */
 export function* judgingTakeDowns(
   cluster: Description,
@@ -51,8 +50,8 @@ export function* judgingTakeDowns(
   language: Language,
 ): Generator<void, Map<string, TakeDown>> {
   const answers = new Map<string, TakeDown>();
-  // Continue only if the failures of this cluster can be computed. With the depth `sample`, Regions are placed where no
-  // formula is exact.
+  // `models` is undefined if the failures of this cluster cannot be computed. `sample` selects the models that fall
+  // back on a sample of Regions when there is no exact formula.
   const models =
     modelsToJudge(cluster, 'sample') && acceptedModels(survivalModels(cluster, simulated))?.sample;
   if (models === undefined) return answers;
@@ -108,8 +107,8 @@ export function takeDownLines({ status, answer, notes }: TakeDown, language: Lan
 }
 
 /**
- * Returns a condition with the mark unknown if the answer depends on Pods whose zones are only assumed. Zones matter
- * only if a whole zone is already down, or if this machine has a store and another store is down.
+ * Returns an `unknown` condition if the answer depends on Pods whose zones are only assumed. Zones matter only if a
+ * whole zone is already down, or if this machine has a store and another store is down.
  */
 function checkAssumedZones(
   cluster: Description,

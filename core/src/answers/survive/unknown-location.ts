@@ -16,8 +16,8 @@ const messages = {
 };
 
 /**
- * Returns a clause that names the coarsest label that all these nodes lack, and says how to add the label. An empty
- * `nodes` means that the files list no PD. The caller adds the full stop.
+ * Returns a clause such as "the zone of pd-1 is unknown", followed by a remedy, without the final full stop. It names
+ * the coarsest label missing from all these nodes. An empty `nodes` means that the files list no PD.
  */
 export function unknownLocation(
   { isKubernetes, view }: Pick<Description, 'isKubernetes' | 'view'>,

@@ -1,6 +1,6 @@
 /**
- * Computes what Regions still lack long after a failure, once PD's checkers have done what they can. A Region is then
- * `well` (unaffected), `helped` (it got a new copy) or `blocked` (PD cannot repair it).
+ * Computes the state of each Region long after a failure, once PD's checkers have done what they can: `well`
+ * (unaffected), `helped` (it got a new copy) or `blocked` (PD cannot repair it).
  */
 
 import type { Region } from '../../engines/placement/model/region';
@@ -24,7 +24,7 @@ export interface Aftermath {
 }
 
 /**
- * Simulates the repair after a failure. `layout` has the sampled Regions before the failure, whose ids count from 1.
+ * Simulates the repair after a failure. `layout` has the sampled Regions before the failure. Region ids start at 1.
  * `failed` has PD's ids of the failed stores.
  */
 export function aftermathOf(
@@ -47,7 +47,8 @@ export function aftermathOf(
     for (const judgedRegion of regionsWithNeeds(world.now, world.regions, circumstances)) {
       const hasNewPeers = judgedRegion.region.peers !== layout.regions[judgedRegion.region.id - 1]?.peers;
       const lacksCopy = lackingIds.has(judgedRegion.region.id);
-      // A Region with all its copies, one of them on a leaving store, is not affected by the failure.
+      // PD also wants to replace a copy on a store that is being removed. If all copies of the Region are alive, that
+      // need has nothing to do with the failure.
       const isUnaffected =
         !lacksCopy &&
         hasPeerOnLeavingStore(described, judgedRegion.region) &&
@@ -60,7 +61,6 @@ export function aftermathOf(
     }
   };
   const before = new World(described, layout);
-  // A store's moment is a snapshot of its figures, such as its disk usage.
   const momentsOf = (someWorld: World) =>
     [...described.stores.keys()].map((storeIndex) => someWorld.figuresOf(storeIndex));
   const maxSafeFill = highestSafeFill(described, momentsOf(before), momentsOf(world));

@@ -1,4 +1,4 @@
-/** Builds the next steps for states that only a dump shows. A step's `unless` is the warning that is shown with it. */
+/** Builds the next steps for problems that only a dump shows. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -40,8 +40,7 @@ export function dumpSteps(cluster: Description, leaderless: Region | undefined):
     const store = cluster.storeById.get(id)?.store;
     return store !== undefined && !isDisconnected(store, cluster.view.nowMs);
   };
-  // Skip a Region with the id 0, which no command accepts. A Region has that id if the user described it only by its
-  // stores.
+  // The id is 0 if the user described the Region only by its stores. No command accepts that id, so skip such a Region.
   if (leaderless?.id && leaderless.peers.every(({ storeId }) => isReachable(storeId))) {
     const id = String(leaderless.id);
     steps.unshift({
@@ -58,6 +57,7 @@ export function dumpSteps(cluster: Description, leaderless: Region | undefined):
         ],
         commandTarget,
       ),
+      // A warning that is shown with the step.
       unless: message(messages.dataLoss),
     });
   }

@@ -22,13 +22,13 @@ import type { Circumstances } from '../diagnosis/region-need';
 import { expectedOutage } from '../judge/outage';
 import { type OutageNow, outageNow } from '../judge/outage-now';
 
-/** The state of PD and TiDB if nothing fails and no file shows a PD member as down. `tidb` is the surviving fraction. */
+/** The state of PD and TiDB if no node is down. `tidb` is the fraction of the TiDB servers that survive. */
 const fullService: Service = { pd: 'quorum', tidb: 1, ok: true };
 
-/** The time by which the silence of a failed store exceeds `max-store-down-time`. */
+/** A failed store is taken to have been silent for `max-store-down-time` plus this long. */
 const extraSilenceMs = 60_000;
 
-/** The cluster that a question is about, after the hypothetical failure of `domains`. The list may be empty. */
+/** The cluster after the hypothetical failure of zero or more failure domains. */
 export class Hypothesis {
   /** The cluster with the failed stores down for longer than `max-store-down-time`, and with disk usage filled in. */
   readonly cluster: Description;
@@ -91,8 +91,8 @@ export class Hypothesis {
   }
 
   /**
-   * Returns the Region as its leader reports it once the stores in `down` have failed. A Region without a quorum has
-   * no leader, whatever PD's last record says, and its peers on all silent stores are reported as down.
+   * Returns the Region as its leader would report it after the stores in `down` have failed. If the Region has no
+   * quorum, the result has no leader, whatever PD last recorded. Its peers on all silent stores then count as down.
    */
   regionAfterFailure(region: Region, down: ReadonlySet<number> = this.failedStoreIds): Region {
     const hasQuorum = hasMajority(region, (id) => !this.silent.has(id));
@@ -114,7 +114,10 @@ function withFailed(cluster: Description, failed: ReadonlySet<number>): Descript
   );
 }
 
-/** Returns the Region with its peers on the failed stores marked down. Another voter leads if `hasQuorum` is true. */
+/**
+ * Marks the Region's peers on failed stores as down. If the leader failed and a quorum remains, another voter takes
+ * over.
+ */
 function afterFailure(
   region: Region,
   isGone: (storeId: number) => boolean,
@@ -154,8 +157,9 @@ function withUsageFromLayout(cluster: Description, layout: Layout): Description 
 }
 
 /**
- * Makes the sample show an outage that the formulas of `survive` predict but that is too rare for the sample. One
- * sampled Region is moved onto the stores in `failed` (PD's ids), and keeps its weight.
+ * Adds a rare outage to the sample. The formulas of `survive` may predict an outage of so few Regions that the sample
+ * contains none of them. One sampled Region is then moved onto the stores in `failed` (PD's ids). It still represents
+ * the same number of real Regions.
  */
 function withRareOutage(cluster: Description, layout: Layout, failed: ReadonlySet<number>): Layout {
   const silent = cluster.stores.filter(({ node, store }) => node.role === 'tikv' && failed.has(store.id));
@@ -169,13 +173,14 @@ function withRareOutage(cluster: Description, layout: Layout, failed: ReadonlySe
     silent.map(({ node }) => node),
   );
   let { regions } = layout;
-  // Do this once for Regions without a quorum, and once for Regions without any copy. Region ids count from 1.
+  // Do this once for Regions without a quorum, and once for Regions without any copy.
   for (const [share, isHit] of [
     [unavailable, (region: Region) => !hasQuorum(region)],
     [lost, hasNoCopy],
   ] as const) {
     if (share === 0 || regions.some(isHit)) continue;
     const rare = rareRegion(cluster.view, regions.filter(hasQuorum), stores, isHit);
+    // Region ids count from 1.
     if (rare !== undefined) regions = regions.with(rare.id - 1, rare);
   }
   return { ...layout, regions };

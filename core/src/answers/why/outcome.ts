@@ -1,7 +1,4 @@
-/**
- * Builds the verdict of the `why` command from its conditions. In a condition, `what` is its name, `trouble` is set
- * if it does not hold, and `rests` has the assumptions that it rests on.
- */
+/** Builds the verdict of the `why` command from its conditions. */
 
 import { message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
@@ -42,8 +39,8 @@ const messages = {
 };
 
 /**
- * The reasons for a blocked repair which mean that the rules allow no other store for a lost copy. Such a copy waits
- * until its zone or machine returns.
+ * If a repair is blocked for one of these reasons, the rules allow no other store for the lost copy. The copy then
+ * waits until its zone or machine returns.
  */
 const waitingReasons: readonly string[] = [
   'isolation',
@@ -54,12 +51,12 @@ const waitingReasons: readonly string[] = [
 ];
 
 /**
- * Returns the verdict on PD's scheduling. After a hypothetical failure, the verdict also has the conditions that all
- * commands check for a loss. The `verdict` in the parameters is only a field of the `WhyResult`, whose `ok` is true
- * if nothing blocks PD.
+ * Returns the verdict on PD's scheduling. After a hypothetical failure, it also includes the standard conditions for a
+ * loss (`lossChecks`).
  */
 export function whyOutcome(
   { service, described: cluster, failedStoreIds, domains }: Hypothesis,
+  // `verdict.ok` is true if nothing blocks PD.
   { verdict, overall, store }: Pick<Unrendered<WhyResult>, 'verdict' | 'overall' | 'store'>,
   noQuorumShare: number,
 ): Unrendered<AnswerOutcome> {
@@ -82,15 +79,16 @@ export function whyOutcome(
       { after: afterLoss, survives: [message(messages.survives, { failure })], breaks: breachHeadlines },
     ]);
   const pdLossTrouble = lossConditions?.find(({ what }) => what === 'pd')?.trouble;
-  // `openIsolation` is not empty if unknown labels decide whether `isolation-level` allows a repair.
+  // `openIsolation` has entries if labels are missing, so that it is unknown whether `isolation-level` allows a repair.
   const dependsOnUnknownLocations = service.pd === 'unknown' || cluster.openIsolation.length > 0;
   const locationAssumptions = dependsOnUnknownLocations ? [locationAssumption(cluster)] : [];
+  // Each condition has a name (`what`), a `trouble` if it does not hold, and the assumptions that it `rests` on.
   const pd = {
     what: 'pd',
     trouble:
       troubleIf(service.pd === 'lost', 'failed', messages.noPd) ??
-      // If the zones are guessed from subnets, `lossChecks` says whether PD is likely to survive (`likelyHolds`).
-      // Prefer that trouble to a plain "cannot tell".
+      // If the zones are guessed from subnets, `pdLossTrouble` says whether PD is likely to survive. That is more
+      // useful than a plain "cannot tell".
       (pdLossTrouble?.likelyHolds === undefined ? undefined : pdLossTrouble) ??
       troubleIf(service.pd === 'unknown', 'unknown', messages.unknown),
     rests: [...locationAssumptions, ...pdAssumptions(cluster)],
@@ -121,7 +119,8 @@ export function whyOutcome(
   const otherConditions = lossConditions?.filter(({ what }) => what !== 'pd') ?? [
     { what: 'repair', rests: room.rests },
   ];
-  // After a failure only the lost copies are judged. Other copies may still wait as they did before.
+  // After a failure, the headline speaks only of the repair, because only the lost copies were judged. Other copies may
+  // still be blocked.
   const okHeadline = allStuckCopiesWait
     ? messages.waits
     : failedStoreIds.size > 0 && overall !== undefined

@@ -1,16 +1,9 @@
 /**
- * Answers the `why` command for a whole cluster: what PD does for its Regions now, or has done long after a
- * hypothetical failure.
- *
- * A census counts the Regions in three states:
- * - `well`: the Region is healthy.
- * - `helped`: PD repairs it.
- * - `stuck`: PD cannot repair it.
- *
- * The Regions have one of three origins:
- * - `whole`: a complete dump.
- * - `listed`: a partial dump.
- * - `made`: a generated sample.
+ * Answers the `why` command for a whole cluster. It explains what PD is doing with the Regions now. For a hypothetical
+ * failure, it explains their state after PD has finished repairing.
+ * - A *census* counts the Regions that are healthy (`well`), being repaired (`helped`), or beyond PD's repair
+ *   (`stuck`).
+ * - The *origin* of the Regions is a complete dump (`whole`), a partial dump (`listed`) or a generated sample (`made`).
  */
 
 import type { Region } from '../../engines/placement/model/region';
@@ -45,8 +38,8 @@ export function answerOverall(
     index,
   });
   if (domains.length === 0) return { why, ...verdict, census };
-  // `together` is the fraction of the Regions that the repair leaves with several copies on one machine. If the amount
-  // of data is unknown, `roomUpTo` is the highest disk fill at which all copies find room.
+  // `together` is the fraction of Regions that end up with several copies on one machine. If the amount of data is
+  // unknown, `roomUpTo` says how full the disks may be for all copies to still fit.
   const { together = 0, roomUpTo } = afterRepair ?? {};
   const outcome = { counts: census.counts, blockedBy: why.blockedBy, together, roomUpTo };
   return { why, ...verdictAfter(hypothesis, outcome), census };
@@ -58,7 +51,10 @@ function originOf({ described: { regions }, domains }: Hypothesis): RegionSource
   return regions === undefined || domains.length > 0 ? 'made' : 'listed';
 }
 
-/** Returns the state after the repair. Undefined if no store fails or PD cannot schedule, so that no Region moves. */
+/**
+ * Returns the state after the repair. Returns undefined if there is no repair, because no store fails or PD cannot
+ * schedule.
+ */
 function aftermathIfRepaired(hypothesis: Hypothesis): Aftermath | undefined {
   const { isHalted, isPdLost } = hypothesis.circumstances;
   if (hypothesis.failedStoreIds.size === 0 || isHalted || isPdLost === true) return undefined;
@@ -77,8 +73,8 @@ function censusNow(hypothesis: Hypothesis, origin: RegionSource): Census {
 }
 
 /**
- * Corrects the count of generated Regions without a quorum, for an outage that exists already. The sample is too
- * coarse, so the count is set to the fraction that the `survive` command reports.
+ * Corrects the census of a cluster that already has an outage. A generated sample is too coarse for counting the
+ * Regions without a quorum, so their share is taken from the `survive` command.
  */
 function withOutageShare(
   { outage, failedStoreIds }: Hypothesis,
@@ -114,7 +110,7 @@ function* regionsNow(hypothesis: Hypothesis, origin: RegionSource): Generator<Re
     for (const region of described.regions?.all() ?? []) yield hypothesis.regionAfterFailure(region);
     return;
   }
-  // Mark the generated peers as down on the stores that a dump shows as down. An Offline store may be down too.
+  // Generated Regions do not know which stores are down, so take that from the dump. An Offline store may be down too.
   const { nowMs, config } = described.view;
   const down = described.stores.flatMap(({ state, store }) => {
     const isOfflineAndDown = state === 'Offline' && downTimeMs(store, nowMs) > config.schedule.maxStoreDownMs;

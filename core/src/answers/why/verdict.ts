@@ -1,7 +1,4 @@
-/**
- * Builds the sentence with which the `why` command answers for a hypothetical failure. In this file a verdict is the
- * result field of that name: a sentence and an `ok` flag.
- */
+/** Builds the `verdict` field of the `why` command's result for a hypothetical failure: a sentence and an `ok` flag. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
@@ -31,11 +28,9 @@ const messages = {
   nothing: tr('No Region loses a copy with {failed}, so PD has nothing to repair.'),
 };
 
-/**
- * The state of the Regions after a failure and its repair. `counts` says how many PD has repaired (`helped`) and
- * cannot repair (`stuck`).
- */
+/** The state of the Regions after a failure and its repair. */
 export interface RepairOutcome {
+  /** The numbers of Regions that PD has repaired (`helped`) and cannot repair (`stuck`). */
   readonly counts: Omit<RegionCounts, 'source'>;
   readonly blockedBy: readonly Unrendered<BlockedBy>[];
   /** The fraction of Regions that now have several copies on one machine. */
@@ -56,7 +51,7 @@ export function verdictAfter(hypothesis: Hypothesis, outcome: RepairOutcome): Ve
       .map(({ regions, sentence }) => message(template, { share: share(regions), why: sentence }));
   const noQuorumSentences = withReason(messages.noQuorum, (reason) => reason === 'no-leader');
   const missingCopySentences = withReason(messages.stays, (reason) => reason !== 'no-leader');
-  // If TiFlash's S3 bucket fails, add the sentences on what that does.
+  // If TiFlash's S3 bucket fails, describe the effects of that outage.
   const bucketSentences = hypothesis.domains.some(isBucket)
     ? s3OutageMessages(backlogOf(hypothesis.described))
     : [];
@@ -67,7 +62,8 @@ export function verdictAfter(hypothesis: Hypothesis, outcome: RepairOutcome): Ve
     ...bucketSentences,
   ];
   const verdict = withPdMajorityChecked(hypothesis, { ok: counts.stuck === 0, sentence: paragraph(parts) });
-  // If PD is lost, the verdict now speaks only of PD, so add the sentences on lost quorums again.
+  // If PD has lost its majority, the call above has replaced all sentences. Restore those about Regions without a
+  // quorum.
   if (hypothesis.service.pd !== 'lost') return verdict;
   return { ok: false, sentence: paragraph([verdict.sentence, paragraph(noQuorumSentences)]) };
 }
@@ -101,12 +97,11 @@ function repairSentences(
   areCopiesMissing: boolean,
 ): readonly Message[] {
   const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
-  // `failoverPods` is the most Pods that TiDB Operator adds to replace TiKV stores that stay down.
+  // TiDB Operator adds at most `failoverPods` Pods to replace TiKV stores that stay down.
   const getsFailoverPods = areCopiesMissing && stores.size > 0 && stores.size <= described.failoverPods;
   const failedDomainNames = listOf(domains.map(({ path }) => partName(path, { among: described.nodes })));
   const share = printShare(counts.helped / Math.max(1, counts.count));
-  // If no store fails, PD may still have other work, which is not due to the failure. `silent` are the nodes that
-  // already do not answer.
+  // Even if the failure hits no store, PD may have unrelated work, such as repairs for a store that was already silent.
   const hasRepairedCopies = failedStoreIds.size > 0 && counts.helped > 0;
   const hasOtherWork =
     counts.helped > 0 || [...absentNodes(described).silent].some(({ role }) => role === 'tikv');

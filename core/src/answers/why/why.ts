@@ -1,7 +1,4 @@
-/**
- * Answers the `why` command, which asks about PD's decisions on one cluster, by running the model of PD's placement
- * logic.
- */
+/** Answers the `why` command: it explains PD's decisions on one cluster by running the model of PD's placement logic. */
 
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -168,8 +165,8 @@ class Question {
   }
 
   /**
-   * Converts a census of the Regions into fractions and obstacles. `stuck` groups the Regions that PD cannot repair by
-   * their reason (`want.reason`), and `lost` counts the Regions without any voter left.
+   * Converts a census, which counts the Regions by state, into fractions and obstacles. `stuck` has the Regions that PD
+   * cannot repair, grouped by `want.reason`. `lost` counts the Regions without any voter left.
    */
   private adviceFactsOf({ counts, stuck, lost }: Census): AdviceFacts {
     const count = Math.max(1, counts.count);
@@ -230,16 +227,15 @@ class Question {
   }
 
   /**
-   * Puts an outage that the dumps already show (`now`) before the answer. The steps that recover from the outage
-   * replace the answer's next steps, unless the question has a hypothetical failure.
+   * Starts the answer with the current outage (`now`), if the dumps show one. The recovery steps then replace the
+   * answer's next steps, unless the question has a hypothetical failure.
    */
   private withOutage(answer: Unrendered<WhyResult>): Unrendered<WhyResult> {
     const result = withOutageFirst(answer, this.described);
     const { now, overall, verdict, next } = result;
     if (now === undefined) return result;
     const hasHypotheticalFailure = this.hypothesis.domains.length > 0;
-    // The sentence on the outage already answers a question about the whole cluster, and any question while PD is
-    // lost.
+    // The sentence on the outage is the whole answer if PD is lost, or if the question is about the whole cluster.
     const isAnsweredByOutage = !hasHypotheticalFailure && (now.isPdLost || overall !== undefined);
     const answerSentence = hasHypotheticalFailure
       ? message(messages.further, { answer: verdict.sentence })

@@ -9,8 +9,8 @@ export interface KeyHolder {
   readonly encryption: Encryption;
   /**
    * Returns `state` with `key` written into `table` of this holder's configuration, or undefined if the configuration
-   * cannot be edited. `keyedState` is a later state in which the servers use that key. Their access to the key, such
-   * as a mounted volume, is copied from there.
+   * cannot be edited. The servers also need access to the key, such as a mounted volume. This is copied from
+   * `keyedState`, a later state in which they already use the key.
    */
   readonly withKey: (
     state: ClusterState,

@@ -21,7 +21,7 @@ export type MasterKey = YamlValues;
 export const noKey: MasterKey = new Map();
 
 /**
- * The master key of a server that was once encrypted and has since stored its data keys in plain text. Unlike
+ * Stands in for the master key of a server that once used encryption but now stores its data keys in plain text. Unlike
  * `noKey`, this map is not empty, so `size` tells the two apart.
  */
 const plaintextKey: MasterKey = new Map([['type', 'plaintext']]);
@@ -68,10 +68,10 @@ export function keyAfterStart(encryption: Encryption, needed: MasterKey): Master
 }
 
 /**
- * Returns why a server whose data needs the key `needed` cannot start, or undefined if it starts:
- * - A table's name means that this table must name the needed key.
- * - `exposed` means that the data keys are stored in plain text, but a secure master key is configured. A secure key
- *   fails on such data keys without trying the previous key (`MemAesGcmBackend::decrypt_content`).
+ * Returns why a server cannot start, or undefined if it can. `needed` is the master key that its data requires.
+ * - `master-key` or `previous-master-key`: the needed key is missing, and belongs in that table.
+ * - `exposed`: the data keys are stored in plain text, but a secure master key is configured. TiKV then fails to
+ *   decrypt them, and does not try the previous key (`MemAesGcmBackend::decrypt_content`).
  */
 export function obstacleToStart(encryption: Encryption, needed: MasterKey): KeyTable | 'exposed' | undefined {
   const key = keyIn(encryption, 'master-key');

@@ -11,8 +11,11 @@ import type { KeyHolder } from './key-holder';
 import { type Encryption, encryptionPrefix, entriesUnder, type MasterKey } from './master-key';
 
 /**
- * Where TiDB Operator's objects describe the Pods that store data. A row has the object's kind and three paths, each
- * relative to the one before: to the map with `replicas`, to the Pod's fields, and to the configuration.
+ * Where TiDB Operator's objects describe the Pods that store data. The columns are:
+ * - the kind of the object
+ * - the path to the set of Pods, which has the field `replicas`
+ * - the path from there to the Pod's fields
+ * - the path from the Pod's fields to the configuration
  */
 const podLayouts = [
   ['tidbcluster', ['spec', 'tikv'], [], ['config']],
@@ -33,8 +36,8 @@ const accessFields = [
 ];
 
 /**
- * Returns one `KeyHolder` for each set of TiKV or TiFlash Pods that is not empty. A holder has the encryption settings
- * that the Pods share, and a function that writes a master key into them.
+ * Returns one `KeyHolder` for each non-empty set of TiKV or TiFlash Pods. A holder has the encryption settings of these
+ * Pods, and a function that writes a master key into the settings.
  */
 export function podHolders({ objects }: ClusterState): KeyHolder[] {
   return [...objects].flatMap(([name, object]) =>
@@ -87,8 +90,8 @@ function leavesOf(value: Json | undefined, path: string): (readonly [string, str
 }
 
 /**
- * Returns `config` with the table at the dotted path `table` replaced by the fields of `key`. `config` is a map or
- * TOML text. Returns undefined if the TOML nests that table in an inline table, which cannot be edited.
+ * Writes a master key into `config`, which is a map or TOML text. The key's fields replace the table at the dotted path
+ * `table`. Returns undefined if that table is nested in an inline TOML table, which cannot be edited.
  */
 function withTable(config: Json | undefined, table: string, key: MasterKey): Json | undefined {
   // In a map, a merge patch with null removes the old table, and then the key's fields are set one by one.

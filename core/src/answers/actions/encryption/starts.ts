@@ -1,6 +1,6 @@
 /**
- * Checks that servers can open their encrypted data with the configuration that an action or a rollback leaves. A
- * holder is a store or a set of Pods with one configuration.
+ * Checks that servers can still open their encrypted data after an action or a rollback changes their configuration. A
+ * holder is a store, or a set of Pods that share one configuration.
  */
 
 import { message, type Template, tr } from '../../../base/messages/message';
@@ -52,9 +52,9 @@ function neededKeys(state: ClusterState): Map<string, MasterKey> {
 }
 
 /**
- * Returns `after` with the keys that the data needs once the holders selected by `isRestarted` have started. Returns
- * a refusal if any holder could not start, selected or not: TiUP or TiDB Operator writes the files of all holders,
- * and any holder may restart at any time.
+ * Returns `after` with its `masterKeys` updated for the holders that are new or restarted. Returns a refusal if any
+ * holder could not start, even if it is not restarted now: TiUP or TiDB Operator writes the files of all holders, and
+ * any holder may restart at any time.
  */
 export function checkEncryptedStart(
   before: ClusterState,

@@ -5,13 +5,11 @@ import type { ClusterState } from '../action';
 import type { KeyHolder } from './key-holder';
 import { encryptionPrefix, entriesUnder, methodKey } from './master-key';
 
-/**
- * Returns one holder for each store. An owner names a map of the topology: the settings that all stores of a role
- * share, or the store's own settings, which override them.
- */
+/** Returns a `KeyHolder` for each store: its encryption settings, and a function that writes a master key into them. */
 export function tiupHolders({ topology }: ClusterState): KeyHolder[] {
   return [...topology.servers.values()].flatMap(({ id, role }): KeyHolder[] => {
     if (role !== 'tikv' && role !== 'tiflash') return [];
+    // Two maps of the topology configure a store: one is shared by its role, and the store's own map overrides that.
     const [sharedOwner, storeOwner] =
       role === 'tikv'
         ? ['server_configs > tikv', `${id} > config`]
@@ -26,7 +24,8 @@ export function tiupHolders({ topology }: ClusterState): KeyHolder[] {
           yamlSettings.map(([key, text]) => [key, text[0] === '"' ? JSON.parse(text) : text]),
         ),
         withKey: (state, table, key, keyedState) => {
-          // Edit the store's own map if it has encryption settings in either state.
+          // `keyedState` is a later state in which the store already uses the key. Edit the store's own map if that map
+          // has encryption settings in either state.
           const owner = [state, keyedState].some((one) => encryptionSettingsOf(one, storeOwner).size > 0)
             ? storeOwner
             : sharedOwner;
@@ -34,7 +33,8 @@ export function tiupHolders({ topology }: ClusterState): KeyHolder[] {
           const values = new Map(
             [...(state.topology.maps.get(owner) ?? [])].filter(([name]) => !name.startsWith(path)),
           );
-          // A rollback that must keep the master key still turns encryption off.
+          // `master-key` is written only for a rollback to an unencrypted configuration. The store still needs the key
+          // to start, but encryption must be off.
           if (table === 'master-key') values.set(encryptionPrefix + methodKey, 'plaintext');
           for (const [field, value] of key) values.set(path + field, yamlText(value));
           const maps = new Map(state.topology.maps).set(owner, values);

@@ -7,7 +7,7 @@ import type { RestartPrerequisite } from '../../../input/schemas/changes/change-
 import type { ManifestChange } from '../difference/manifests';
 import type { SettingChange } from '../difference/settings';
 
-/** The prerequisite for each `templateByNeed` value that the catalogue of settings can give a key. */
+/** The message for each prerequisite that a setting can have. */
 const templateByNeed: Readonly<Record<RestartPrerequisite, Template>> = {
   certificates: tr(
     'The files that {keys} names are on every node, and both ends of each connection trust the old and the new certificates.',

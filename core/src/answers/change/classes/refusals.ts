@@ -1,7 +1,7 @@
 /**
- * Refuses the changes that cannot be made to a running cluster, and lists the changed keys for which it is unknown
- * whether they can. Both follow from a key's change class, which says how its value can change: online, by a restart,
- * by a special procedure, or never.
+ * Checks each changed key against its change class. The class says how the key can be changed on a running cluster:
+ * online, by a restart, by a special procedure, or never. Impossible changes are refused, and keys without a known
+ * class are listed.
  */
 
 import { type Template, tr } from '../../../base/messages/message';
@@ -38,17 +38,19 @@ function refusalFor(reason: ImmutabilityReason): RefusalKind {
   return { reason: immutabilityExplanations[reason], instead: alternatives[reason] };
 }
 
-/** Returns true if only a node's own files or identity forbid the change, so a new node may have the new value. */
+/** Returns true if the setting is fixed only for existing nodes, by their files or identity. New nodes may differ. */
 function bindsOnlyItsNode({ changeClass }: SettingChange): boolean {
   return changeClass?.how === 'never' && ['files', 'blobs', 'identity'].includes(changeClass.because);
 }
 
 /**
- * Returns the changed settings of the nodes that stay. It adds the shared settings that only new nodes get
- * (`inherited`), if these nodes would then differ from old nodes of the same role. Old TiFlash nodes do not count if
- * all of them are replaced (`switchesTiflash`).
+ * Returns two kinds of setting:
+ * - `settings`: those that change on existing nodes.
+ * - `inherited`: shared settings that only new nodes receive. They matter only if they must be equal on all nodes, and
+ *   there are old nodes of the same role.
  */
 function settingsToCheck({ before, settings, inherited, switchesTiflash }: Difference): SettingChange[] {
+  // `switchesTiflash` means that all old TiFlash nodes are replaced.
   const hasOldNodesOfRole = ({ role }: SettingChange) =>
     before.instances.some((instance) => instance.role === role) && !(role === 'tiflash' && switchesTiflash);
   return [
@@ -58,8 +60,8 @@ function settingsToCheck({ before, settings, inherited, switchesTiflash }: Diffe
 }
 
 /**
- * Refuses settings and fields by their change class. Of the special procedures, only an unsupported switch of TiKV's
- * API version is refused here. The folder `procedures` handles the others.
+ * Refuses the settings and fields that can never change, and any unsupported switch of TiKV's API version. Other
+ * changes that need a special procedure are handled in the folder `procedures`.
  */
 export const refuseByClass: Phase = (runbook) => {
   for (const setting of settingsToCheck(runbook.difference)) {
@@ -79,7 +81,8 @@ export const refuseByClass: Phase = (runbook) => {
     if (changeClass?.how === 'never' && isEditable && instance !== undefined)
       runbook.refuse(refusalFor(changeClass.because), name, {}, at);
   }
-  // A manifest's `way` is its change class. `unknown` marks a change for which no safe procedure is known.
+  // For a change in a Kubernetes manifest, `way` is the change class, and `what` is `unknown` if no safe procedure is
+  // known.
   for (const { way, what, path, at } of runbook.difference.manifests) {
     if (way?.how === 'never' && what === 'unknown')
       runbook.refuse(refusalFor(way.because), path.join('.'), {}, at);
@@ -88,9 +91,8 @@ export const refuseByClass: Phase = (runbook) => {
 
 /** Returns the changed keys for which the catalogue of settings does not say whether the change is safe. */
 export function unclassifiedKeys(difference: Difference): string[] {
-  // A change of TiFlash's S3 bucket counts as unclassified. If all of TiFlash moves to another bucket, its nodes are
-  // replaced and no changed setting is listed. A listed change therefore affects only some nodes, and no procedure is
-  // known for that.
+  // No procedure is known for changing the S3 bucket of only some TiFlash nodes, so that counts as unclassified. A
+  // change for all nodes never gets here, because it is treated as a replacement of the nodes.
   const isUnclassified = ({ changeClass }: SettingChange) =>
     changeClass === undefined ||
     (changeClass.how === 'procedure' && changeClass.procedure === 'tiflash-bucket');

@@ -32,7 +32,7 @@ export interface Difference {
    */
   readonly switchesTiflash: boolean;
   readonly settings: readonly SettingChange[];
-  /** Changed shared settings that affect no instance that stays. The new instances start with these values. */
+  /** Changed shared settings that affect only new instances, which simply start with the new values. */
   readonly inherited: readonly SettingChange[];
   /** The changed fields of a TiUP topology, such as ports and directories. */
   readonly fields: readonly FieldChange[];
@@ -44,7 +44,8 @@ export interface Difference {
 export function differenceOf(today: Cluster, after: Cluster): Difference {
   // `absent` are the instances that only the file has, and `unlisted` those that only a dump has.
   const { absent, unlisted } = today.running ?? {};
-  // An absent instance is not deployed, unless it is a Tombstone store, which the deployer lists until it is pruned.
+  // An absent instance is not deployed. The exception is a Tombstone store, which counts as deployed until it is
+  // pruned.
   const isDeployed = (one: Instance) => !absent?.has(one) || isTombstone(today, one);
   const before = absent?.size ? { ...today, instances: today.instances.filter(isDeployed) } : today;
   const usesS3BySide = [before, after]
@@ -76,8 +77,8 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
   const keptChanges = settingChanges(before, after, compared);
   // Maps each of today's instances to the same instance as its file describes it, without the dumps' corrections.
   const asInFile = new Map(pairsOf(before.instances, (today.running?.written ?? before).instances));
-  // Find the changes of shared settings that affect only the instances that were not compared above. Each of those is
-  // paired with itself, so that its own settings cannot differ.
+  // Find the changes of shared settings that affect only `otherInstances`. Pairing each instance with itself rules out
+  // changes of its own settings, and so leaves only the shared ones.
   const sharedChanges = settingChanges(
     before,
     after,
@@ -134,7 +135,7 @@ function isRelabelled(was: Instance, now: Instance): boolean {
   );
 }
 
-/** Pairs each unpaired new instance with an unpaired old instance whose name, port or directory it needs. */
+/** Pairs leftover instances that clash: the new one needs the name, port or directory of the old one. */
 function clashingPairs(
   before: Cluster,
   after: Cluster,

@@ -9,7 +9,7 @@ import { ruleKey } from '../../actions/pd-rules';
 import { storedTopologyOf } from '../../actions/stored-topology';
 import type { Difference } from './difference';
 
-/** The maximum length of a value in a line, in characters. The steps show longer values in full. */
+/** A value with more characters is left out of its line. The runbook's steps still show it in full. */
 const maxValueLength = 60;
 
 /** Returns the lines for added nodes, then removed nodes, then changed values. The value of a secret is omitted. */

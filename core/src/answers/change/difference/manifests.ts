@@ -30,13 +30,18 @@ export interface ManifestChange {
   readonly value: Json;
   readonly old?: Json | undefined;
   /**
-   * The kind of change. `replicas`, `version`, `volumes` and `config` name the field that changes. `set` is a change
-   * to a set of Pods that is being created or emptied, so it is written before the first Pod exists or after the last
-   * one is gone. `pods` is any other change that restarts the Pods. `quiet` restarts nothing. `unknown` has no known
-   * safe procedure, so no step writes it.
+   * The kind of change:
+   * - `set`: a set of Pods is being created or emptied. The change is applied while the set has no Pods.
+   * - `replicas`, `version`, `volumes`, `config`: that field changes.
+   * - `pods`: any other change that restarts the Pods.
+   * - `quiet`: nothing restarts.
+   * - `unknown`: no safe procedure is known, so no step applies the change.
    */
   readonly what: 'set' | 'replicas' | 'version' | 'volumes' | 'config' | 'pods' | 'quiet' | 'unknown';
-  /** How the field can change according to TiDB Operator. Undefined for a whole object and for a monitor. */
+  /**
+   * How the field can change according to TiDB Operator. Undefined for a whole object, and for a monitoring object such
+   * as a TidbMonitor.
+   */
   readonly way?: OperatorClass | undefined;
   /** True if a volume in a list changes its StorageClass, or a volume names a StorageClass for the first time. */
   readonly changesClass?: boolean;
@@ -105,8 +110,8 @@ export function manifestChanges(before: Cluster, after: Cluster): ManifestChange
   const [old, wanted] = [manifestsOf(before), manifestsOf(after)];
   const wholeObjectChange = (manifest: Manifest, value: Json): ManifestChange => ({
     ...{ manifest, path: [], value, sets: manifest.sets },
-    // A Cluster object that only the new files have is an `unknown` change. In TiDB Operator v2, running groups
-    // already have such an object, and its present contents are not known.
+    // A Cluster object (TiDB Operator v2) that appears only in the new files is not really new, because the running
+    // groups need one. Its present contents are not known, so the change is `unknown`.
     what: manifest.kind === 'cluster' ? 'unknown' : hasPods(manifest.sets) ? 'set' : 'quiet',
     at: value === null ? undefined : manifest.root,
   });
@@ -148,7 +153,7 @@ function changesOf(oldManifest: Manifest, manifest: Manifest): ManifestChange[] 
       Array.isArray(old) && Array.isArray(value)
         ? value.map((item, index) => changedLeaves(old[index], item, [], undefined))
         : [];
-    // For each changed value in the items of a list, whether its key is `storageClassName`.
+    // One entry for each changed field of the list's items: true if the field is `storageClassName`.
     const isStorageClassByChange = changesByItem.flat().map(([[key]]) => key === 'storageClassName');
     const changesClass =
       isStorageClassByChange.includes(true) || (path.at(-1) === 'storageClassName' && old === undefined);
@@ -160,7 +165,7 @@ function changesOf(oldManifest: Manifest, manifest: Manifest): ManifestChange[] 
     const [hadPodsBefore, hasPodsAfter] = [oldManifest, manifest].map((side) =>
       hasPods(componentSets.length > 0 ? setsAtPath(side) : side.sets),
     );
-    // A set that has no Pods before or after the change needs no rolling restart.
+    // No rolling restart is needed if the set starts empty or ends empty.
     const affectsEmptySet = sets.length === 1 && !(hadPodsBefore && hasPodsAfter) && kindWithPods !== 'quiet';
     const kindForEmptySet =
       hadPodsBefore || hasPodsAfter ? (kindWithPods === 'replicas' ? kindWithPods : 'set') : 'quiet';

@@ -1,7 +1,4 @@
-/**
- * Handles the settings that an upgrade makes obsolete. They are dropped in a step of their own before the upgrade,
- * and this file extracts that part of a change.
- */
+/** Extracts from a change the settings that an upgrade makes obsolete. A separate step drops them before the upgrade. */
 
 import { applyEdits, removePair } from '../../../base/text/edit/edit';
 import { valueAt } from '../../../base/text/json/value';
@@ -12,7 +9,7 @@ import type { Difference } from './difference';
 import { fullPath, type ManifestChange } from './manifests';
 import type { SettingChange } from './settings';
 
-/** Returns true if the change drops a key that today's version has and the wanted version no longer has. */
+/** Returns true if the change drops a key that exists in today's version but not in the wanted version. */
 export function isObsoleteKey({ before, after }: Difference, change: SettingChange): boolean {
   const [oldPresence, newPresence] = [before, after].map(({ version }) =>
     change.catalogueEntry?.presence(version.value),
@@ -42,9 +39,9 @@ export function onlyDropping(
 }
 
 /**
- * Returns a change that removes `keys` from the deployed configuration, if that is TOML text. A configuration that is
- * a YAML map gets no such change. TiDB Operator accepts only a fixed list of fields in a map, so a map has no keys
- * that must wait for the upgrade, and can be written at once.
+ * Returns a change that removes only `keys` from the deployed TOML configuration, so that other settings can wait for
+ * the upgrade. Returns none if the configuration is a YAML map. TiDB Operator accepts only a fixed list of fields in a
+ * map, and none of them must wait, so a map is written in one go.
  */
 function changeWithoutKeys(
   change: ManifestChange,

@@ -36,9 +36,9 @@ export interface Phrase {
 }
 
 /**
- * Returns a phrase like `2 TiKV in z2`. All instances have the same role. The phrase names their locations on the top
- * level if there are at most three. It names none if the cluster has only one level, because that level would just
- * name the machines.
+ * Returns a phrase like `2 TiKV in z2` for instances of one role. It lists up to three values of the top location
+ * label. With more values it lists none. It also lists none if the cluster has only one label, which would just name
+ * the machines.
  */
 export function countedNodes({ after }: Difference, instances: readonly Instance[]): Message {
   const [topLevel, secondLevel] = after.replication.locationLabels.value;
@@ -114,8 +114,9 @@ function messagesOf(difference: Difference, role: Role): Message[] {
         ];
   };
   const isUpgrade = difference.before.version.value !== difference.after.version.value;
-  // The kinds of manifest changes that no other phrase covers. `pods` restarts the Pods, and `quiet` restarts
-  // nothing. A role's version is left out if the whole cluster is upgraded, because the upgrade has its own phrase.
+  // The kinds of manifest changes that no other phrase covers. A change of kind `pods` restarts the Pods, and one of
+  // kind `quiet` restarts nothing. A role's version is left out if the whole cluster is upgraded, because the upgrade
+  // has its own phrase.
   const listedKinds = ['volumes', 'pods', 'quiet', 'unknown', ...(isUpgrade ? [] : ['version'])];
   const keys = new Set([
     ...settings.flatMap((setting) => (setting.role === role ? [setting.key] : [])),

@@ -35,7 +35,6 @@ export function placementChanges(before: Cluster, after: Cluster): PlacementChan
     attachments(before, allTablesNameDatabase),
     attachments(after, allTablesNameDatabase),
   ];
-  // The user's rule files, as opposed to dumps.
   const ownRuleFiles = ({ placement }: Cluster) =>
     placement?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
 
@@ -65,10 +64,7 @@ function policiesOf({ placement }: Cluster): Map<string, PlacementPolicy> {
   return new Map(placement?.policies.map((policy) => [policy.name.toLowerCase(), policy]));
 }
 
-/**
- * Returns the last policy attached to each target. A table's key includes its database only if
- * `allTablesNameDatabase` is true.
- */
+/** Returns the last policy attached to each target. */
 function attachments({ placement }: Cluster, allTablesNameDatabase: boolean): Map<string, PolicyAssignment> {
   return new Map(
     placement?.attachments.flatMap(({ target, policy }): [string, PolicyAssignment][] => {
@@ -80,7 +76,6 @@ function attachments({ placement }: Cluster, allTablesNameDatabase: boolean): Ma
   );
 }
 
-/** Returns each rule and each rule group of a file as comparable text. */
 function itemsOf({ rules, groups }: RuleFile): string[] {
   return [
     ...rules.map(({ rule }) => JSON.stringify(rule)),

@@ -28,7 +28,7 @@ function s3LocationsOf(cluster: Cluster): string[] {
   });
 }
 
-/** Returns an S3 location that holds data today and that no wanted node uses, with the location that replaces it. */
+/** Returns the old and the new S3 location if the change abandons a location that holds data today. */
 export function s3LocationMove(before: Cluster, after: Cluster): { from: string; to: string } | undefined {
   const wanted = s3LocationsOf(after);
   const [from, to] = [s3LocationsOf(before).find((location) => !wanted.includes(location)), wanted[0]];

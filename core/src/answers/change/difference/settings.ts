@@ -21,7 +21,10 @@ export interface SettingChange {
   readonly key: string;
   /** What the catalogue of all known settings says about the key. */
   readonly catalogueEntry: ConfigKey | undefined;
-  /** How this change can be applied, given its direction and today's defaults. Undefined if that is unknown. */
+  /**
+   * How this change can be applied. It can depend on whether the value rises or falls, and on today's defaults.
+   * Undefined if unknown.
+   */
   readonly changeClass: SettingClass | undefined;
   /** The old and new values as pd-ctl and SQL accept them. Undefined if the file relies on the default. */
   readonly before: string | undefined;
@@ -67,10 +70,7 @@ export function settingChanges(
   return [...changes.values()];
 }
 
-/**
- * Returns the changed settings in one configuration of an instance. TiFlash has a second one, for its proxy
- * (`tiflash-learner`).
- */
+/** Returns the changed settings of one instance. `learnerConfig` is the separate configuration of TiFlash's proxy. */
 function changesIn(
   before: Cluster,
   after: Cluster,
@@ -80,8 +80,7 @@ function changesIn(
   const { role } = wantedInstance;
   const component: ConfigComponent | undefined =
     configField === 'config' ? componentOfRole(role) : 'tiflash-learner';
-  // The name of the shared map below `server_configs` is the `configKey` of the instance's TiUP section. It falls
-  // back to the component, and then to the role.
+  // Find the name of the shared map below `server_configs`, such as `tikv` for an instance in `tikv_servers`.
   const section =
     (configField === 'config'
       ? serverSections.find(({ name }) => name === wantedInstance.section)?.configKey
@@ -93,7 +92,7 @@ function changesIn(
     entriesOf(after, section, wantedInstance[configField]),
   ];
   return [...new Map([...oldEntries, ...newEntries])].flatMap(([key, entry]): SettingChange[] => {
-    // The labels of an instance on a machine are compared separately, as its location.
+    // Except on Kubernetes, labels are compared elsewhere, as the instance's location.
     if (wantedInstance.host !== undefined && /^server\.labels\b/.test(key)) return [];
     const catalogueEntry = component && configKey(component, key);
     const dumpedValue =

@@ -23,7 +23,7 @@ import {
 import type { InstancePair } from './settings';
 
 export interface FieldChange {
-  /** What has the field: a cluster-wide section such as `global`, or the id of an instance. */
+  /** Where the field is: a cluster-wide section such as `global`, or the id of an instance. */
   readonly owner: string;
   readonly instance: Instance | undefined;
   readonly name: string;
@@ -33,7 +33,7 @@ export interface FieldChange {
   readonly isEditable: boolean;
   /** How the field can change in a running cluster: online, by a restart, or never. */
   readonly changeClass: FieldClass | undefined;
-  /** True if the harm of the change depends on facts that no file shows. */
+  /** True if the files alone cannot tell whether the change does harm. */
   readonly isDoubtful?: boolean;
   readonly at: Place | undefined;
 }
@@ -121,8 +121,8 @@ function keepsDirectories(
 }
 
 /**
- * Returns the changed fields of a section. `isOldFileMeta` is true if the old file is TiUP's own meta.yaml, which
- * also has detected and derived values. Only the fields in the new file count then.
+ * Returns the changed fields of a section. `isOldFileMeta` is true if the old file is TiUP's own meta.yaml. That file
+ * also holds values that TiUP detected or derived, so only the fields written in the new file are compared.
  */
 function changesOf(
   section: MapSection,
@@ -138,7 +138,8 @@ function changesOf(
     const isSame = isScalar
       ? (before || '') === (after || '')
       : sameJson(decodeUntyped(oldPair?.value), decodeUntyped(newPair?.value));
-    // A field that neither file writes differs only by what it inherits, so it is skipped, except for `data_dir`.
+    // Skip a field that is written in neither file, because only its inherited value can differ. `data_dir` is the
+    // exception.
     const isSkipped =
       newPair === undefined && (isOldFileMeta || (oldPair === undefined && name !== 'data_dir'));
     if (isSame || isSkipped || name === 'config' || name === 'learner_config') return [];

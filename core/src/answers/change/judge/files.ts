@@ -17,7 +17,7 @@ import { type Flaw, harms } from './flaw';
 /** The readers and rules of `check`. They are passed in because this layer cannot import them. */
 export interface Checker {
   /**
-   * Parses a topology or manifests into a cluster, with the hardware from today's and the wanted plan. `version`
+   * Parses a topology or manifests into a cluster, with the hardware from today's plan and the wanted plan. `version`
    * applies only to a topology, because manifests state their own.
    */
   readonly read: (text: string, version: string) => Cluster | undefined;
@@ -38,8 +38,8 @@ export function storedText({ cluster, topology, objects }: ClusterState): string
 }
 
 /**
- * Returns two functions that take a state. `flawsOf` lists the flaws of the state's files that neither the start nor
- * the end of the change has. `nodesOf` returns the ids of the state's nodes, without those that are leaving.
+ * Returns two functions that take a state. `flawsOf` lists the flaws in the state's files, except flaws that also exist
+ * before or after the change. `nodesOf` returns the ids of the state's nodes, except nodes that are leaving.
  */
 export function filesJudge({ sides, start }: Runbook, { read, findings }: Checker) {
   const { isKubernetes } = start.cluster;
@@ -55,8 +55,9 @@ export function filesJudge({ sides, start }: Runbook, { read, findings }: Checke
     cluster === undefined ? [] : [...findings(cluster).map(flawOf), ...binlogFlaws(cluster)];
   const startAnalysis = once(() => analysisOf(start));
   const flawsAtEnds = once(() => [...startAnalysis().flaws(), ...flawsIn(sides.wanted.cluster)]);
-  // A flaw is new unless today's or the wanted cluster has the same flaw at least as badly. `harms` lists the
-  // severities, mildest first, and `share` is the percentage of memory that oversized block caches take.
+  // A flaw is new unless it is at least as bad in today's cluster or in the wanted cluster. Two values say how bad it
+  // is. `harm` is its severity (`harms` lists the mildest first). `share` applies to oversized block caches: it is the
+  // percentage of memory that they take.
   const isNew = ({ key, harm, share = 0 }: Flaw) =>
     !flawsAtEnds().some(
       (known) =>

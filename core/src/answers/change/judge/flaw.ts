@@ -11,7 +11,7 @@ export interface Flaw {
    * survived. `refused` means that the deployment tool or a server rejects the state.
    */
   readonly harm: (typeof harms)[number];
-  /** The percentage of a machine's memory that the block caches take. Set only if the flaw is that they take too much. */
+  /** The percentage of a machine's memory used by block caches. Set only for a flaw about oversized caches. */
   readonly share?: number;
   /** The explanation, in whole sentences. */
   readonly why: Message;

@@ -17,8 +17,9 @@ export const noSafeOrder: RefusalKind = {
 };
 
 /**
- * Returns one entry for each run of consecutive states with the same flaw. The flaw lasts from step `from` until step
- * `to` ends. `states` has the state after each step. The last state is the wanted cluster, so it is not judged.
+ * Returns one entry for each run of consecutive states with the same flaw. `states` has the state after each step. The
+ * last state is the wanted cluster, so it is not judged. In an entry, `from` is the step that causes the flaw, and `to`
+ * is the step that ends it.
  */
 export function temporaryFlaws(states: readonly ClusterState[], judge: StateJudge): TemporaryFlaw[] {
   const runs: TemporaryFlaw[] = [];

@@ -35,16 +35,16 @@ interface BlockedTask {
 const maxBacktracks = 32;
 
 /**
- * Writes the steps of the tasks, in the given order if that is safe, and otherwise in an order that a search finds.
- * If the search fails, one blocked task is split into its parts, and the search is repeated. If no blocked task has
- * parts, the obstacles of the least harmful one are accepted instead. An obstacle is accepted for that task only, so
- * it blocks the next task unless that task removes it.
+ * Writes the steps of the tasks in the given order if that is safe, and otherwise searches for a safe order. A failed
+ * search is repeated after one of two concessions:
+ * - If a blocked task has parts, the parts replace it.
+ * - Otherwise the least harmful blocked task may run despite its obstacles. The same obstacles still block other tasks.
  */
 export function* writingInOrder(runbook: Runbook, tasks: readonly Task[], judge: StateJudge): Steps<void> {
   const restoreCheckpoint = runbook.checkpoint();
   const entryCount = () => runbook.steps.length + runbook.refusals.length + runbook.risks.length;
   const [stepCount, refusalCount] = [runbook.steps.length, runbook.refusals.length];
-  // This runs all tasks in the given order, which is the first attempt. It also finds the tasks that write nothing.
+  // As the first attempt, run all tasks in the given order. This also shows which tasks write nothing.
   const emptyTasks = tasks.filter(({ run }) => {
     const before = entryCount();
     run(runbook);
@@ -138,9 +138,9 @@ function obstaclesSince(
 }
 
 /**
- * Returns true if a step at or after `fromIndex` restarts the only TiDB server, although the start or the end of the
- * change has several. The search avoids such a restart, but does not report it as a flaw. If no order avoids it, the
- * simulation reports the downtime.
+ * Returns true if a step at or after `fromIndex` restarts TiDB while only one TiDB server runs. This counts only if
+ * today's or the wanted cluster has several servers. The search avoids such a restart, but does not report it as a
+ * flaw. If no order avoids it, the simulation reports the downtime.
  */
 function restartsSoleTidb({ steps, sides }: Runbook, fromIndex: number): boolean {
   const tidbCount = (nodes: readonly Node[]) => nodes.filter(({ role }) => role === 'tidb').length;

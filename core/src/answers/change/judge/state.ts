@@ -38,9 +38,9 @@ const missingLabel = tr(
 );
 
 /**
- * Returns a flaw if a store lacks one of PD's location labels in this state, and no store does on either side of the
- * change. `check` cannot find this flaw, because pd-ctl changes PD's labels without changing the files. Pods are
- * skipped, because they get their labels from their Kubernetes Nodes.
+ * Returns a flaw if a store lacks one of PD's location labels in this state, although no label is missing before or
+ * after the change. `check` cannot find this flaw, because pd-ctl changes PD's labels without changing the files. Pods
+ * are skipped, because they get their labels from their Kubernetes Nodes.
  */
 function labelFlaws({ today, wanted }: Sides, cluster: Description, servingIds: ReadonlySet<string>): Flaw[] {
   const [first] = cluster.isKubernetes

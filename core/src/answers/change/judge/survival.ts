@@ -1,4 +1,7 @@
-/** Checks whether an intermediate state survives the failures that both ends of the change survive. */
+/**
+ * Checks each intermediate state of a change: it must survive any failure that the cluster survives both before and
+ * after the change.
+ */
 
 import { cached } from '../../../base/collections/maps';
 import { once } from '../../../base/collections/remembered';
@@ -49,7 +52,8 @@ export function survivalJudge(runbook: Runbook): (state: ClusterState, ids: Read
   return (state, ids) => {
     const cluster = describeState(runbook, state, ids);
     const { quorums, servers } = survivalInputsOf(cluster);
-    // A state needs no evaluation if it has the quorums and all servers of an end, and its extra servers do no harm.
+    // Skip a state that is at least as safe as one end of the change. Such a state has the same PD members and
+    // placement rules as that end, and all of its TiDB and TiKV servers. Any extra servers must do no harm.
     const containedEnds = endInputs().filter(
       (end) => end.quorums === quorums && end.servers.every((one) => servers.includes(one)),
     );
@@ -59,7 +63,10 @@ export function survivalJudge(runbook: Runbook): (state: ClusterState, ids: Read
   };
 }
 
-/** Returns true if extra stores cannot reduce what the cluster survives. Otherwise PD may put two copies in one location. */
+/**
+ * Returns true if PD keeps copies apart: each TiKV has its own machine, and each rule has location labels. Extra stores
+ * then cannot make the cluster less safe.
+ */
 function keepsCopiesApart(cluster: Description): boolean {
   const machines = cluster.nodes.flatMap(({ role, machine }) => (role === 'tikv' ? machine : []));
   return (
@@ -97,12 +104,16 @@ function survivalInputsOf(cluster: Description): {
   return { quorums: `${idsOf('pd').sort()} ${rules.sort()}`, servers: [...idsOf('tidb'), ...stores] };
 }
 
-/** Describes the cluster with the nodes of a state, and with its data under the rules that PD has in that state. */
+/**
+ * Returns the description of the cluster in `state`. It has only the nodes in `ids`, and uses that state's placement
+ * rules.
+ */
 function describeState(runbook: Runbook, state: ClusterState, ids: ReadonlySet<string>): Description {
   const { sides, start, difference } = runbook;
   const { cluster, dead, sql } = state;
   const wanted = sides.wanted.description;
-  // New labels may rename the locations, and all nodes must use the same names.
+  // Relabelling may rename locations. Once it has begun, take the nodes from the wanted cluster, so that all use the
+  // same names.
   const isRelabelled = difference.relabelled.some(({ id }) => labelsIn(state, id) !== labelsIn(start, id));
   const relabelledNodes = new Map(isRelabelled ? wanted.nodes.map((node) => [node.id, node]) : []);
   const nodes = new Map(

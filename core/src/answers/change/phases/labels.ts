@@ -43,7 +43,7 @@ export function unwrittenLabels({ start, sides }: Runbook, id: string): StoreLab
     : pdLabels.filter(({ key }) => labelValueIn(storeLabels(fileInstance), key) === '');
 }
 
-/** Returns the actions that delete the labels that the files drop. Otherwise PD would keep them. */
+/** Returns the actions that delete old labels from PD. Removing a label from the file does not remove it from PD. */
 export function deleteStaleLabels(runbook: Runbook): Action[] {
   return relabelledStores(runbook).flatMap(({ described, labels }) => {
     const unwritten = unwrittenLabels(runbook, described.node.id);
@@ -76,8 +76,8 @@ export const addRevertedLabelsRisk: Phase = (runbook) => {
 };
 
 /**
- * Returns the rules that name a renamed label value, extended to match both the old and the new value. Refuses the
- * change if a policy names such a value.
+ * Finds the rules that use a renamed label value, and returns copies that match both the old and the new value. Refuses
+ * the change if a policy uses such a value.
  */
 export function widenedRules(runbook: Runbook): Rule[] {
   const stores = relabelledStores(runbook);

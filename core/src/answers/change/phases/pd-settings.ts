@@ -83,8 +83,8 @@ export function addPdSettingsStep(runbook: Runbook, settings: readonly SettingCh
   );
   for (const { key, at } of changes)
     if (notSettableByPdCtl.test(key)) runbook.refuse(refusals.notSettable, key, {}, at);
-  // Set last the values that PD would refuse now. PD validates after each value, so such a value may be valid once
-  // the other values are set.
+  // If PD would refuse a value now, set it last. PD validates after each value, so the refused value may become valid
+  // once the others are set.
   const refusedRank = (change: SettingChange) =>
     Number(
       !withSetting(runbook.cluster, change.key, valueInForce(runbook.cluster.version, change, 'after') ?? '')
@@ -99,7 +99,7 @@ export function addPdSettingsStep(runbook: Runbook, settings: readonly SettingCh
   );
 }
 
-/** Adds a step that writes the changed settings that PD persists into the deployed files. */
+/** Adds a step that updates the deployed files, so that they match the new settings persisted in PD. */
 export function recordPdSettings(runbook: Runbook, difference: Difference): void {
   const { deployer, cluster } = runbook;
   const allPdSettings = difference.settings.filter(({ role }) => role === 'pd');

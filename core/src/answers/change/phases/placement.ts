@@ -87,12 +87,13 @@ export const placementPhase: Phase = (runbook) => {
   const clearsIsolation =
     isolation === '' ||
     (isolation !== undefined && levels?.split(',').includes(current.isolationLevel) === false);
-  // With strictly-match-label, a store does not start while its labels differ from PD's location labels. So the
-  // setting is off while they change, and is restored at the end.
+  // With strictly-match-label, a store does not start while its labels differ from PD's location labels. So turn the
+  // setting off while the location labels change, and restore it at the end.
   const suspendsStrictLabels =
     current.strictlyMatchLabel && (levels !== undefined || changedValue('strictly-match-label') === 'false');
   const labelDeletions = deleteStaleLabels(runbook);
-  // An isolation level needs a location for each copy. So lower the replicas before setting it, and raise them after.
+  // An isolation level needs a separate location for each copy. So a decrease of max-replicas comes before the new
+  // isolation level, and an increase comes after it.
   const isolationSteps = settingSteps(
     'isolation-level',
     isolation,
@@ -175,7 +176,10 @@ function relabel(runbook: Runbook, waits: boolean): void {
   );
 }
 
-/** Adds a step for a replication setting. PD copies it into its default rule, and leaves the rules of policies alone. */
+/**
+ * Adds a step for a replication setting. PD applies such a setting only to its default rule, not to the rules of
+ * placement policies.
+ */
 function setReplication(runbook: Runbook, name: string, text: string, old: string, waits: boolean): void {
   const key = `replication.${name}`;
 

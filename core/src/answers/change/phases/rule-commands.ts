@@ -29,8 +29,8 @@ export function ruleCommands(runbook: Runbook): Action[] {
 }
 
 /**
- * Returns the actions for the rules that the files change, and leaves PD's other rules alone. New and dropped rules
- * go in one request, because PD rejects a state without a rule or with two leaders.
+ * Returns the actions for the changed rules, and leaves PD's other rules alone. New and dropped rules go in one
+ * request, because PD would reject an intermediate state with no rule or with two leader rules.
  */
 function ruleActions({ difference: { before, after, placement }, cluster, risks }: Runbook): Action[] {
   if (placement.ruleFiles.length + placement.droppedRules.length === 0) return [];

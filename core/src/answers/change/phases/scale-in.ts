@@ -78,6 +78,7 @@ const lastCdc = tr(
   'All changefeeds are removed. Without TiCDC they stop, and hold back garbage collection until gc-ttl.',
 );
 
+/** The undo for versions before v6.1.0, which lack `pd-ctl store cancel-delete`. */
 const undoByHttp = tr(
   'While a store is Offline, a POST to PD’s /pd/api/v1/store/ID/state?state=Up keeps it. Once it is Tombstone, only a new, empty store can take its place.',
 );
@@ -107,7 +108,7 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
     const isDead = wave.every(({ id }) => runbook.state.dead.has(id));
     // TiDB Operator removes one Pod at a time, the last one first.
     const leavingInTurn = cluster.isKubernetes ? nodes.reverse().map((node) => [node]) : [nodes];
-    // If an earlier step has started to move copies without waiting for them, the last wave waits for them.
+    // If an earlier step started moving copies and did not wait, the last wave waits for those moves to finish.
     const waitForMoves =
       runbook.hasPendingMoves && index === waves.length - 1 ? [runbook.configureOperation('apply')] : [];
     runbook.add({

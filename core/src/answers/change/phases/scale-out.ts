@@ -54,16 +54,13 @@ export function isStore({ role }: { readonly role: Role }): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
-/**
- * Adds a step that scales out instances of one role. If `waits` is true, the step lasts until new stores have their
- * data.
- */
+/** Adds a step that scales out instances of one role. With `waits`, the step lasts until PD has filled the new stores. */
 export function addScaleOutSteps(runbook: Runbook, instances: readonly Instance[], waits = true): void {
   const [first] = instances;
   if (first === undefined) return;
   const { deployer, difference, steps, cluster } = runbook;
-  // Find the nodes that join in the simulation. Compute Nodes are left out: nodes are looked up by address, so a
-  // Compute Node that reuses the address of an old store would bring that store back.
+  // Look up the joining nodes by address, for the simulation. Skip Compute Nodes: if one reuses the address of an old
+  // store, the lookup would find that store and make it rejoin.
   const joins = runbook.nodesOf(instances.filter(({ tiflashMode }) => tiflashMode !== 'compute'));
   const { topology } = runbook.state;
   const deadServers = [...topology.servers.values()].filter(({ id }) => runbook.state.dead.has(id));

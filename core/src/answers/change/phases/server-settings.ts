@@ -1,6 +1,6 @@
 /**
- * Writes the steps that change the settings and fields of running servers: online if the server allows it, and
- * otherwise by a rolling restart of the affected servers.
+ * Writes the steps that change the *settings* (configuration keys) and *fields* (other topology keys) of running
+ * servers. A change is made online if the server allows it, and otherwise by a rolling restart.
  */
 
 import { roleName } from '../../../base/facts/roles';
@@ -61,13 +61,11 @@ const binlogEnds = tr(
   'A TiCDC changefeed has taken over from each Drainer, or nothing needs their data. Binlog’s replication ends here.',
 );
 
-/**
- * Adds a step for the fields that restart nothing, and then a step for the fields that restart every component. In a
- * change of a manifest, `what` is `quiet` if nothing restarts, `pods` if the Pods restart, and `config` if their
- * configuration changes. `sets` are the sets of Pods that the change affects.
- */
+/** Adds two steps: one for the fields that need no restart, and one for the fields that restart every component. */
 export function addSharedFieldSteps(runbook: Runbook): void {
   const { fields, manifests, kept } = runbook.difference;
+  // `manifests` lists the changes to Kubernetes manifests. In each, `sets` has the affected sets of Pods, and `what` is
+  // the effect: `quiet` (no restart), `pods` (a restart) or `config` (a new configuration).
   addEditStep(runbook, noRestartStep, [], {
     fields: fields.filter(({ changeClass }) => changeClass?.how === 'online'),
     manifests: manifests.filter(({ what }) => what === 'quiet'),
@@ -81,12 +79,12 @@ export function addSharedFieldSteps(runbook: Runbook): void {
 }
 
 /**
- * Adds a step for the settings and fields of one role's instances that stay in the cluster. The caller may pass only
- * a part of the change as `difference`.
+ * Adds a step that changes the settings and fields of one role, on the instances that stay in the cluster. Pass
+ * `difference` to cover only a part of the change.
  */
 export function addServerSettingsStep(runbook: Runbook, role: Role, difference = runbook.difference): void {
   const { deployer } = runbook;
-  // Instances that an earlier step has added started with the old shared values, so they need the change too.
+  // If an earlier step added instances, they started with the old shared values and need the change too.
   const joined = runbook.presentInstances(difference.added.filter((instance) => instance.role === role));
   const kept = [...difference.kept.filter((instance) => instance.role === role), ...joined];
   const settings = difference.settings
@@ -134,9 +132,9 @@ export function addServerSettingsStep(runbook: Runbook, role: Role, difference =
 }
 
 /**
- * Adds a step for online changes. If an old value of TiKV was a default that depends on the machine, no SQL statement
- * can restore it. The rollback then restarts the server, which derives the default again. The rollback does not do so
- * while a node is down (`state.dead`).
+ * Adds a step for online changes. Its rollback is normally online too. But SQL cannot restore a TiKV default that
+ * depends on the machine. In that case, provided no node is down, the rollback restarts the servers so that they derive
+ * the default again.
  */
 function addOnline(
   runbook: Runbook,
@@ -191,8 +189,8 @@ function onlineStatements(runbook: Runbook, change: SettingChange, roleCount: nu
   )
     return undefined;
 
-  // Use one statement for the whole role if all its instances change. That statement also reaches the nodes that have
-  // yet to be removed, so with such nodes it is used only for a shared setting.
+  // If all instances of the role change, one statement can cover them. It would also reach nodes that are yet to be
+  // removed, which is acceptable only for a shared setting.
   const isForAll =
     instances.length === roleCount && !(change.isOnInstance && runbook.difference.removed.length > 0);
   const targets = isForAll ? [role] : instances.map((instance) => statusAddress(runbook, instance));

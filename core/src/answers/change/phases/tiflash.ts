@@ -1,6 +1,6 @@
 /**
- * Writes the steps for TiFlash. Their order ensures that no table ever has more replicas than there are nodes, and that
- * coupled nodes (on local disks) and disaggregated nodes (on S3) never run together. Source: docs.pingcap.com,
+ * Writes the steps for TiFlash. Their order ensures two things. No table ever has more replicas than there are nodes.
+ * And nodes with local storage never run together with disaggregated nodes, which use S3. Source: docs.pingcap.com,
  * scale-tidb-using-tiup and tiflash-disaggregated-and-s3.
  */
 
@@ -51,8 +51,8 @@ const replicasQuery =
   'SELECT table_schema, table_name, replica_count, available, progress FROM information_schema.tiflash_replica';
 
 /**
- * Lowers the replicas, adds and removes nodes, and raises the replicas again. A part is a share of the data whose
- * tables have the same placement. `now.tiflash` and `wanted.tiflash` are its numbers of TiFlash replicas.
+ * Lowers the replicas, adds and removes nodes, and raises the replicas again. Each of the runbook's `parts` is a group
+ * of tables with the same placement. `now.tiflash` and `wanted.tiflash` are its numbers of TiFlash replicas.
  */
 export const tiflashPhase: Phase = (runbook) => {
   const { difference, sides, parts } = runbook;
@@ -72,12 +72,11 @@ export const tiflashPhase: Phase = (runbook) => {
     (movesData || difference.redeployed.some(([oldNode]) => oldNode.role === 'tiflash'))
   )
     runbook.risks.push(message(noTables));
-  // A redeployed node is removed and added again, so it does not count towards `minNodeCount`.
   const redeploys = difference.redeployed.some(
     ([oldNode]) => oldNode.role === 'tiflash' && holdsRegions(oldNode),
   );
-  // These are the fewest nodes that the replicas can rely on during the change. With `switchesTiflash`, all old nodes
-  // leave before the new ones join.
+  // The lowest number of nodes during the change. A redeployed node is missing for a while, because it is removed and
+  // added again. With `switchesTiflash`, all old nodes leave before the new ones join.
   const minNodeCount = difference.switchesTiflash ? 0 : newNodeCount - Number(redeploys);
   setReplicas(
     runbook,
@@ -103,8 +102,8 @@ export const tiflashPhase: Phase = (runbook) => {
 };
 
 /**
- * Adds a step that gives each part `countOf(part)` TiFlash replicas. If `isNeeded` is true, the step is added even if
- * no file names a table. The tables that no file names get `unnamedCount` replicas.
+ * Adds a step that gives each part `countOf(part)` TiFlash replicas. Tables that the files do not mention get
+ * `unnamedCount` replicas. With `isNeeded`, the step is added even if no part changes.
  */
 function setReplicas(
   runbook: Runbook,
@@ -138,8 +137,8 @@ function setReplicas(
     args: { most: unnamedCount },
     before: kind === lowerReplicasStep ? bucketConditions(runbook) : [],
     commands: namedStatements.length > 0 ? [...namedStatements, query] : [query, ...unnamedStatements],
-    // The operation `apply` waits until the data has moved, and `set` does not. If nodes leave next, their step does
-    // the waiting.
+    // In the simulation, `apply` waits until the data has moved, and `set` does not. `set` is enough before a scale-in,
+    // which waits itself.
     operations: [runbook.configureOperation(kind === lowerReplicasStep && isNeeded ? 'set' : 'apply')],
     at:
       runbook.sides.wanted.plan?.workload.tables
@@ -149,9 +148,9 @@ function setReplicas(
 }
 
 /**
- * Returns the tables that need a statement, with `db.*` for a whole database. ALTER DATABASE overwrites the setting of
- * each table in the database. So databases come first, and each of their tables that a file names is set again
- * afterwards.
+ * Returns the tables that need a statement, with `db.*` for a whole database. Databases come first, because ALTER
+ * DATABASE overwrites the setting of all their tables. Any individually named table in such a database is then set
+ * again.
  */
 function tablesToSet(parts: readonly Part[], changed: readonly Part[]): (readonly [string, Part])[] {
   const tablesWithPart = parts.flatMap((part) => part.tables.map((table) => [table, part] as const));

@@ -60,8 +60,8 @@ export const tlsPhase: Phase = (runbook) => {
   if (field === undefined) return;
   if (redeployed.some(([{ role }]) => role === 'pd'))
     return runbook.refuse(refusals.redeploysPd, field.name, {}, field.at);
-  // A dead node rules out the switch: TiUP must reach every machine, and a dead PD member could be removed but not
-  // join again.
+  // TiUP must reach every machine to switch TLS, so a dead node prevents the switch. This includes a PD member that
+  // would be removed first, because it could not rejoin.
   const dead = kept.filter(({ id }) => runbook.state.dead.has(id));
   if (dead.length > 0) return runbook.refuse(refusals.dead, runbook.names(dead), {}, field.at);
   const { hasTls } = runbook.sides.wanted.description;

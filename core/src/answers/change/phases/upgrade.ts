@@ -75,8 +75,8 @@ export const upgradePhase: Phase = (runbook) => {
 };
 
 /**
- * Returns messages that list the defaults that the upgrade changes. Only documented keys that the wanted files leave
- * unset count.
+ * Returns messages about the defaults that differ after the upgrade. Skips a key if it is undocumented or set in the
+ * wanted files.
  */
 function changedDefaults({ before, after }: Difference): Message[] {
   const [from, to] = [before.version.value, after.version.value];
@@ -102,8 +102,8 @@ function changedDefaults({ before, after }: Difference): Message[] {
           isSet(key)
         )
           return [];
-        // An existing cluster keeps the old default of a setting that PD stores itself (`persisted`), and of the
-        // Region size in recent releases.
+        // An existing cluster keeps the old value if PD stores the setting itself (`persisted`). In recent releases, it
+        // also keeps its Region size.
         const stays = persisted || (isRegionSize && atLeast(to, keepsRegionSizeSince));
         return { text: `${key} ${oldDefault} → ${newDefault}`, stays };
       },

@@ -68,8 +68,8 @@ export const volumesPhase: Phase = (runbook) => {
       };
     });
     // The volume claims of a StatefulSet cannot change, so the StatefulSet is deleted and TiDB Operator creates it
-    // anew. Its Pods keep running, and are then restarted one by one. Only the components of a TidbCluster have a
-    // StatefulSet. `pods.path` is then the component's key, and is otherwise empty.
+    // anew. Its Pods keep running, and are then restarted one by one. An empty `pods.path` means a group of Operator
+    // v2, which has no StatefulSet.
     const statefulSetDeletion = isAppended && pods.path.length > 0 ? [deleteStatefulSet(pods, 'kept')] : [];
     runbook.add({
       kind: statefulSetDeletion.length > 0 ? appendVolumesStep : growVolumesStep,

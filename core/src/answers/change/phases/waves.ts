@@ -17,8 +17,8 @@ export function wavesOf(runbook: Runbook, instances: readonly Instance[]): (read
   const locationOf = role === 'tikv' ? separatingLocationOf(runbook) : undefined;
   const waves = groupBy(instances, (instance) => {
     const [node] = runbook.nodesOf([instance]);
-    // Stores that are down or already leaving get the key '', which is sorted first, because later waves cannot rely
-    // on their copies.
+    // Stores that are down or already leaving go first, because later waves cannot rely on their copies. Their wave has
+    // the key ''.
     const isUp =
       !runbook.state.dead.has(instance.id) &&
       runbook.cluster.stores.every((store) => store.node !== node || store.state === 'Up');
@@ -28,8 +28,9 @@ export function wavesOf(runbook: Runbook, instances: readonly Instance[]): (read
 }
 
 /**
- * Returns a function that gives a node's location on the coarsest level with enough locations for the copies of today
- * and of the wanted cluster. Returns undefined under custom placement rules.
+ * Finds the coarsest level that has a separate location for each copy, with the larger of today's and the wanted number
+ * of copies. Returns a function that gives a node's location on that level. Returns undefined if there is no such
+ * level, or under custom placement rules.
  */
 function separatingLocationOf({ sides: { today, wanted } }: Runbook): ((node: Node) => string) | undefined {
   const descriptions = [today.description, wanted.description];

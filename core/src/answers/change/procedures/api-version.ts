@@ -22,8 +22,8 @@ const messages = {
 };
 
 /**
- * Returns true if a setting belongs to a valid switch of the API version, in which all stores that stay change their
- * API version. A cluster without TiDB cannot switch, because other clients wrote its data.
+ * Returns true if a setting is part of a valid switch of the API version. A switch is valid if every remaining store
+ * takes part. A cluster without TiDB cannot switch, because other clients wrote its data.
  */
 export function isOfApiSwitch({ role, key }: SettingChange, { before, kept, settings }: Difference): boolean {
   if (role !== 'tikv' || (key !== 'storage.api-version' && key !== 'storage.enable-ttl')) return false;

@@ -52,12 +52,12 @@ export const refuseManualCertificates: Phase = (runbook) => {
     ({ description }) => description.hasTls,
   );
   if (hadTls && hasTls) return;
-  // A changed setting that would switch TLS for the nodes that get it. `inherited` has the changed settings that only
-  // new instances get.
+  // Look for a changed setting that would switch TLS on or off. `inherited` lists the changes that reach only new
+  // instances.
   const tlsSetting = [...settings, ...inherited].find(
     ({ changeClass }) => changeClass?.how === 'procedure' && changeClass.procedure === 'tls',
   );
-  // A certificate in today's `server_configs`, which would keep TLS on after the change switches it off.
+  // If the change switches TLS off, a certificate in today's `server_configs` would keep it on.
   const [leftoverKey] = Object.entries(hadTls ? certificateKeys : {}).flatMap(([section, keys]) =>
     keys.filter((key) => findPath(sharedConfig(before, section), key) !== undefined),
   );

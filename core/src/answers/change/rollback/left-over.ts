@@ -6,8 +6,8 @@ import { labelsKey, type YamlValues } from '../../actions/stored-topology';
 import { ruleTexts } from '../state';
 
 /**
- * Matches the SQL entries that a state tracks only once a statement has set them. The old state may lack such an
- * entry, and then there is no value to compare.
+ * Matches the keys that appear in `ClusterState.sql` only after a SQL statement has set them. If the state before the
+ * change lacks such a key, there is no value to compare.
  */
 const trackedOnceSet = /^(?:CONFIG|GLOBAL|TIFLASH REPLICA)\b/;
 
@@ -54,12 +54,10 @@ function labelsOf({ cluster, topology }: ClusterState): YamlValues {
   );
 }
 
-/**
- * Returns the topology keys that differ. `maps` has the topology's YAML maps by their owner, which is a section such
- * as `global` or starts with a server's `host:port`. The maps of a server that has left remain in the state, and are
- * ignored.
- */
+/** Returns the topology keys that differ, ignoring servers that are not in the old topology. */
 function differingSettings({ topology: reached }: ClusterState, { topology: old }: ClusterState): string[] {
+  // The topology's YAML maps are keyed by owner: a section such as `global`, or a text that starts with a server's
+  // `host:port`. A server's maps stay in the state after it is removed.
   const ownerExists = (owner: string) => !owner.includes(':') || old.servers.has(owner.split(' ')[0] ?? '');
   return [...reached.maps]
     .filter(([owner]) => ownerExists(owner))

@@ -24,7 +24,9 @@ export interface StepBack {
   readonly old: ClusterState;
 }
 
-/** Returns a function that gives the reason why a step of the rollback would fail or do harm. */
+/**
+ * Returns a function that says why a step of the rollback would fail or do harm. It returns undefined for a safe step.
+ */
 export function rollbackJudge(runbook: Runbook, checker: Checker): (back: StepBack) => Message | undefined {
   const readCluster = remembered((state: ClusterState) =>
     checker.read(storedText(state), state.cluster.version),
@@ -41,7 +43,9 @@ export function rollbackJudge(runbook: Runbook, checker: Checker): (back: StepBa
   };
 }
 
-/** Returns the refusals of a one-step change that reverses `step`, in which the nodes that joined leave again. */
+/**
+ * Treats the reverse of `step` as a one-step change, and returns its refusals. Nodes that joined in `step` leave again.
+ */
 function refusalsOf(
   runbook: Runbook,
   { step, from, to }: StepBack,
@@ -100,7 +104,7 @@ function withOnlyNodes(cluster: Description, ids: ReadonlySet<string>): Descript
   );
 }
 
-/** Returns a difference with only added and removed nodes, so that a step without edits needs no file to be read. */
+/** Returns a difference with only added and removed nodes. For a step without edits, this saves reading the files. */
 function nodesOnly(
   forward: Difference,
   currentIds: ReadonlySet<string>,

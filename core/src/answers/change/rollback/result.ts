@@ -35,7 +35,7 @@ export function withRollback(
       : [message(messages.notRestored, { names: abbreviatedList(unrestored) })]),
     ...(noWayBackReasons.length > 0 && hasEarlierRollbacks ? [message(messages.earlier)] : []),
   ];
-  // `lost` lists what the step destroys and the user cannot restore even by hand.
+  // `lost` lists what the step destroys permanently.
   const losesForGood = steps[step.n - 1]?.lost.length !== 0;
   const isFinal = step.isFinal || refusal !== undefined || losesForGood;
   return { ...step, undo: paragraph(sentences), isFinal };

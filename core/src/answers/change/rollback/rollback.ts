@@ -11,9 +11,9 @@ import { unrestoredNames } from './left-over';
 import { rollbackJudge, type StepBack } from './refusals';
 
 /**
- * Returns one rollback for each step, working from the last step to the first. Undoing a step usually restores the
- * state before that step, so each undo is tried once. An undo that cannot restore something reaches a diverged state,
- * which the forward change never has. The undos of the earlier steps are then tried from that state too.
+ * Returns one rollback for each step, working from the last step to the first. An undo usually restores the exact state
+ * before its step. If it cannot, it leaves a *diverged* state, one that the forward change never passes through. The
+ * undos of the earlier steps must then be tried from that state too.
  */
 export function planRollback(runbook: Runbook, checker: Checker): StepRollback[] {
   const { start, states, steps } = runbook;
@@ -26,8 +26,7 @@ export function planRollback(runbook: Runbook, checker: Checker): StepRollback[]
     const [refusal] = attempts.flatMap((attempt) => ('refusal' in attempt ? [attempt.refusal] : []));
     const reached = attempts.flatMap((attempt) => ('state' in attempt ? [attempt] : []));
     const noWayBackReasons = refusal === undefined ? reasonsForNoWayBack(step) : [refusal];
-    // `destroys` has what the step itself declares that its undo cannot restore. If it has entries, the user is
-    // already told, so no unrestored values are listed.
+    // A step that `destroys` something already warns the user, so its unrestored values are not listed again.
     const declaresLosses = step.destroys.length > 0;
     divergedStates =
       noWayBackReasons.length > 0
@@ -47,15 +46,15 @@ export function planRollback(runbook: Runbook, checker: Checker): StepRollback[]
 }
 
 /**
- * Returns why the old cluster is out of reach once the step has ended: the step is final, it loses something for
- * good, or one of its undo actions works only while the step runs.
+ * Returns the reasons why a finished step cannot be rolled back: the step is final, it loses something for good, or one
+ * of its undo actions works only while the step runs.
  */
 function reasonsForNoWayBack({ kind, args, lost, rollback }: WrittenStep): Message[] {
   if (kind.isFinal && lost.length === 0) return [message(kind.undo, args)];
   return [...lost, ...rollback.flatMap(({ expires }) => expires ?? [])];
 }
 
-/** The state after an undo, with the names of the values that it did not restore, or the reason why the undo is refused. */
+/** Either the state after an undo, with the names of the unrestored values, or the reason why the undo is refused. */
 type UndoResult =
   | { readonly state: ClusterState; readonly unrestored: string[] }
   | { readonly refusal: Message };

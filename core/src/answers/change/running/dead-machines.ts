@@ -1,6 +1,6 @@
 /**
- * Finds the nodes that do not answer. A dump shows the state only of stores or only of PD members. The state of any
- * other node is inferred from the nodes on the same machine.
+ * Finds the nodes that do not answer. Dumps show only the states of stores and PD members. The state of any other node
+ * is inferred from the nodes on the same machine.
  */
 
 import { groupBy } from '../../../base/collections/maps';
@@ -12,11 +12,14 @@ import type { Difference } from '../difference/difference';
 import type { Side } from '../sides';
 
 export interface DeadNodes {
-  /** The nodes that a dump, or a comment that an import wrote into the file, shows as not answering. */
+  /** The nodes that are known to be down, from a dump or from a comment written by `import`. */
   readonly confirmed: readonly Node[];
-  /** The nodes that the change removes, on machines with a dead node and no known live node. They are treated as down. */
+  /**
+   * The suspects that the change removes. They are treated as down. A node is a suspect if its machine has a confirmed
+   * dead node, and none that is known to be alive.
+   */
   readonly presumed: readonly Node[];
-  /** The remaining nodes on such machines, which are neither confirmed nor presumed dead. The change relies on them. */
+  /** The other suspects. The change relies on their being up. */
   readonly doubtful: readonly Node[];
 }
 
@@ -28,7 +31,6 @@ export function deadNodesOf({ cluster, description }: Side, { removed }: Differe
   const isStateKnown = (node: Node) =>
     cluster.shown?.seenRoles.has(node.role) === true ||
     (node.role === 'pd' ? dumps.includes('health') : holdsRegions(node) && dumps.includes('store'));
-  // The nodes on machines that have a dead node and no node that is known to be alive.
   const suspects = [...groupBy(nodes, ({ machine }) => machine).values()].flatMap((nodesOfMachine) => {
     const others = nodesOfMachine.filter((node) => !confirmed.includes(node));
     return others.length < nodesOfMachine.length && !others.some(isStateKnown) ? others : [];

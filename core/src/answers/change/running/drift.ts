@@ -1,6 +1,6 @@
 /**
- * Handles drift: a node on which the dumps contradict both the old and the new file, such as a store that only a dump
- * lists. The change does not mention such a node, so it leaves the node as it is.
+ * Handles drifted nodes. A node has drifted if the dumps disagree with both the old and the new file about it, such as
+ * a store that only a dump lists. The change leaves such a node as it is.
  */
 
 import { message, tr } from '../../../base/messages/message';
@@ -68,9 +68,8 @@ export function withDriftedNodes(wanted: Cluster, today: Cluster): Cluster {
 }
 
 /**
- * Returns today's cluster with all dumped nodes counted as listed. This is for a change without an old file, where
- * today's cluster is the wanted file corrected by the dumps. Every difference between the dumps and that file then
- * counts as requested, and not as drift.
+ * Returns today's cluster as if its file listed every node in the dumps. Use it for a change that has only the dumps
+ * and the wanted file. Without an old file there is no drift: every difference between the two is a requested change.
  */
 export function withoutDrift(today: Cluster): Cluster {
   const { running } = today;

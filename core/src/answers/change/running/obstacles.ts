@@ -64,7 +64,7 @@ export interface Obstacle {
   readonly args: Arguments;
 }
 
-/** The members of the runbook that this file reads. `names` lists nodes for a message. */
+/** The fields of the runbook that this file reads. `names` formats a list of nodes for a message. */
 interface RunbookSoFar {
   readonly sides: Sides;
   readonly difference: Difference;
@@ -84,8 +84,8 @@ interface Step {
 }
 
 /**
- * Returns the first obstacle to a step that led from the state `before` to `runbook.state`. `presentNodes` are the
- * nodes in the cluster before the step.
+ * Returns the first obstacle to a step. The step has already been applied to `runbook.state`. `before` and
+ * `presentNodes` are the state and the nodes before it.
  */
 export function obstacleTo(
   runbook: RunbookSoFar,
@@ -126,9 +126,9 @@ export function obstacleTo(
     const nodes = applies ? nodesOf() : [];
     if (nodes.length > 0) return { kind, subject: runbook.names(nodes), args };
   }
-  // Refuse a restart if a store runs a newer version than today's file states, unless an upgrade sets the version
-  // anyway. With TiUP, that is the case once the upgrade step has copied the new binaries. On Kubernetes, it is the
-  // case for any change with a new version, because TiDB Operator rolls the version out by itself.
+  // Refuse a restart if a store runs a newer version than today's file states. The exception is an upgrade, which sets
+  // the version anyway. With TiUP, the exception begins once the upgrade step has copied the new binaries. On
+  // Kubernetes it covers all steps, because TiDB Operator rolls the version out by itself.
   const isUpgraded = cluster.isKubernetes
     ? difference.manifests.some(({ what }) => what === 'version')
     : cluster.version !== runbook.start.cluster.version;

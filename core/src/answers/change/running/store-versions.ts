@@ -1,7 +1,7 @@
 /**
- * Compares the versions that the stores report with those in the files, to notice an interrupted upgrade. TiUP does not
- * notice such an upgrade, because it looks only at its own record of the version, which it updates last. Source:
- * pingcap/tiup, Manager.Upgrade.
+ * Detects an interrupted upgrade by comparing the stores' reported versions with the files. TiUP cannot detect one: it
+ * looks only at its own record of the version, and updates that record at the end of an upgrade. Source: pingcap/tiup,
+ * Manager.Upgrade.
  */
 
 import { atLeast, isSameLine, parseVersion } from '../../../base/facts/versions';
@@ -20,7 +20,10 @@ interface StoreVersion {
   readonly stated: string;
 }
 
-/** Returns an instance's version in the files, which a component or group may override. Undefined for an unlisted Pod. */
+/**
+ * Returns an instance's version in the files: that of its component or group, or else the cluster's. Returns undefined
+ * for a Pod that the manifests do not describe.
+ */
 export function statedVersion(cluster: Cluster, instance: Instance): string | undefined {
   if (cluster.kubernetes === undefined)
     return textAt(mapAt(asMap(cluster.root), 'component_versions'), instance.role) || cluster.version.value;
@@ -43,8 +46,8 @@ export function reportedStoreVersions(today: Cluster): StoreVersion[] {
 }
 
 /**
- * Returns today's cluster, with its version lowered to that of its oldest store if a TiUP upgrade reached only some
- * stores. The runbook then includes the upgrade, and so finishes it.
+ * Returns today's cluster. If a TiUP upgrade reached only some stores, the cluster's version is lowered to the oldest
+ * version that a store runs. The runbook then includes the upgrade, and so finishes it.
  */
 export function withUnfinishedUpgrade(today: Cluster): Cluster {
   if (today.kubernetes !== undefined) return today;
@@ -59,8 +62,8 @@ export function withUnfinishedUpgrade(today: Cluster): Cluster {
 }
 
 /**
- * Returns the newest store that runs a later major or minor version than today's files state. A later patch version
- * is ignored, because it may be a hotfix.
+ * Finds the stores whose major or minor version is later than in today's files, and returns the one with the latest
+ * version. A later patch version is ignored, because it may be a hotfix.
  */
 export function storeNewerThanFile(today: Cluster): StoreVersion | undefined {
   return reportedStoreVersions(today).findLast(

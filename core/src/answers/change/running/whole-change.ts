@@ -1,4 +1,4 @@
-/** Finds the refusals and risks that the running cluster causes for the whole change, whatever the order of its steps. */
+/** Checks a change as a whole against the running cluster. These refusals and risks apply in any order of the steps. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { atLeast } from '../../../base/facts/versions';
@@ -28,8 +28,8 @@ const risks = {
 };
 
 /**
- * Refuses a wanted version that is older than the version that a store runs. Adds a risk for stores that keep running
- * a version other than the files state. Each store has three versions:
+ * Refuses the change if it would downgrade a running store. Adds a risk if a store's version differs from the files and
+ * the change does not correct it. Each store has three versions:
  * - `found`: the version that it runs, according to the dump.
  * - `stated`: its version in today's files.
  * - `to`: its version in the wanted files.
@@ -40,7 +40,8 @@ const checkStoreVersions: Phase = (runbook) => {
     ...store,
     to: statedVersion(after, store.instance) ?? store.stated,
   }));
-  // Only upgrades count here, because a downgrade between the two files is refused elsewhere.
+  // Find the stores for which the files describe an upgrade, but which already run a newer version. A downgrade between
+  // the files themselves is refused elsewhere.
   const newerThanWanted = stores.filter(
     ({ found, stated, to }) => !atLeast(stated, to) && !atLeast(to, found),
   );
@@ -61,8 +62,8 @@ const checkStoreVersions: Phase = (runbook) => {
 };
 
 /**
- * Adds risks for the nodes of unknown state on machines with a dead node. The `presumed` nodes are removed and
- * treated as down, and the `doubtful` ones stay.
+ * Adds risks for nodes of unknown state that share a machine with a dead node. If the change removes such a node, it is
+ * `presumed` dead. If the node stays, it is `doubtful`.
  */
 const addDeadMachineRisks: Phase = (runbook) => {
   const { presumed, doubtful } = runbook.deadNodes;

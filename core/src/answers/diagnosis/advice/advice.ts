@@ -12,7 +12,7 @@ export interface Advice {
   readonly unless?: Message;
   /** True if the step is needed only if the failed nodes do not come back. */
   readonly isFallback?: true;
-  /** The ids of the nodes that the step starts again, if it does nothing else. */
+  /** If the step only restarts failed nodes, their ids. */
   readonly bringsBack?: readonly string[];
 }
 

@@ -34,7 +34,7 @@ const descriptions = {
 /** Returns the dump commands in the order to run them. The Regions come last, because they take longest. */
 export function dumpCommands(target: CommandTarget, folder: string): readonly DumpCommand[] {
   const pdCtl = pdCtlOf(target);
-  // `harmlessReplies` are patterns for replies that are not errors, although they are not JSON objects or lists.
+  // A reply that is not a JSON object or list counts as an error, unless it matches one of `harmlessReplies`.
   const dump = (
     file: string,
     command: string,

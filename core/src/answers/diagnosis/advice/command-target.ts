@@ -26,10 +26,7 @@ export type CommandTarget = Pick<
 /** Matches the cluster's name in the path of TiUP's `meta.yaml`. The topology itself does not contain the name. */
 const tiupName = /(?:^|\/)clusters\/([^/]+)\/meta\.yaml$/;
 
-/**
- * Returns the `CommandTarget` of the cluster after `domains` have failed. `deployedAs` is the cluster's name in TiUP
- * or Kubernetes, or empty if that name is unknown.
- */
+/** Returns the `CommandTarget` of the cluster after `domains` have failed. */
 export function commandTargetOf(cluster: Description, domains: readonly FailedDomain[]): CommandTarget {
   const { nodes, kind, path, namespace, deployedAs } = cluster;
   const downNodes = new Set([...domains.flatMap((domain) => domain.nodes), ...absentNodes(cluster).silent]);
@@ -46,13 +43,13 @@ export function commandTargetOf(cluster: Description, domains: readonly FailedDo
   return {
     platform: cluster.isKubernetes ? 'kubernetes' : 'tiup',
     ...(isOperatorV2 ? { operator: 'v2' } : {}),
+    // `deployedAs` is the cluster's name in TiUP or Kubernetes, or empty if unknown.
     cluster: cluster.isKubernetes || deployedAs !== '' ? deployedAs : (tiupName.exec(path)?.[1] ?? ''),
     ...(namespace === undefined ? {} : { namespace }),
     ...(podNamespaces.size === 0 ? {} : { podNamespaces }),
     hasTls: cluster.hasTls,
     version: cluster.isVersionAssumed ? '' : cluster.version,
-    // Give no PD address under TiDB Operator v2. It generates the suffix of each Pod's name, so the files do not have
-    // the names.
+    // TiDB Operator v2 generates a suffix for each Pod's name, so PD's address cannot be derived from the files.
     ...(livePd === undefined || isOperatorV2 ? {} : { pdAddress: livePd.id }),
     // On Kubernetes, clients connect through a Service, so a Pod's name is not a usable address.
     ...(liveTidb === undefined || cluster.isKubernetes ? {} : { tidbAddress: liveTidb.id }),

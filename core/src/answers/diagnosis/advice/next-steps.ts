@@ -32,7 +32,7 @@ import type { ClusterTrouble, TroubleObstacle } from './trouble';
 import { silentStores } from './trouble';
 import { namedByDomain, withDomainRestartsMerged } from './whole-domains';
 
-/** The functions that give advice, in the order to act on it: first restore the service, then restore redundancy. */
+/** The advisers, most urgent first. Restoring the service comes before restoring redundancy. */
 const advisers: readonly Adviser[] = [
   adviseStoppingOneByOne,
   adviseLongerDownTime,
@@ -89,10 +89,7 @@ export function nextSteps(trouble: ClusterTrouble): readonly Unrendered<NextStep
   );
 }
 
-/**
- * Returns the commands of a step as text. `setup` has the lines that define the shell variables and functions that
- * they use.
- */
+/** Returns a step's commands as text, and the `setup` lines that define their shell variables and functions. */
 export function commandsWithSetup(
   actions: readonly Command[],
   access: ClusterAccess,

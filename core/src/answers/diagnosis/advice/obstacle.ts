@@ -51,8 +51,8 @@ function isolationObstacle({ view }: Description, rule: Rule | undefined): Troub
 }
 
 /**
- * Returns the obstacle for a lack of stores. A rule that constrains only `engine` accepts any TiKV or any TiFlash, so
- * it lacks stores and not labels.
+ * Returns the obstacle for a rule that finds too few stores. Labels are blamed only if the rule constrains a label
+ * other than `engine`, because `engine` just chooses between TiKV and TiFlash.
  */
 function storeShortageObstacle(cluster: Description, rule: Rule | undefined): TroubleObstacle {
   const constraints = rule?.labelConstraints ?? [];
@@ -105,8 +105,8 @@ function upTiflashCount({ stores }: Description): number {
 }
 
 /**
- * Converts an obstacle that the `why` command reports for the settings, the rules or a store. Empty if the obstacle
- * has no remedy.
+ * Converts an `Obstacle`, which the `why` command reports, into the `TroubleObstacle`s from which advice is built.
+ * Returns none if the obstacle has no remedy.
  */
 export function obstaclesOfWhyObstacle(
   cluster: Description,
@@ -129,7 +129,8 @@ export function obstaclesOfWhyObstacle(
     const weights = `${pdStore.id} ${pdStore.leaderWeight || 1} ${pdStore.regionWeight || 1}`;
     return [{ reason: 'weight-zero', stores, setting: weights }];
   }
-  // `disk-full-for-all` has no remedy here: if even a DROP is refused, only more space helps.
+  // The similar code `disk-full-for-all` is left out on purpose. Such a disk refuses even a DROP, so only more space
+  // helps.
   if (code === 'disk-full') return [{ reason: code, stores }];
   if (code === 'store-slow') return [{ reason: 'slow-store', stores }];
   if (code === 'low-space') return lowSpaceObstacles(cluster, stores);

@@ -1,6 +1,6 @@
 /**
- * Converts the state of a cluster into the input of the advice, and into next steps. Hypothetical failures,
- * simulations and dumps all go through this module.
+ * Converts the state of a cluster into a `ClusterTrouble`, from which the next steps for the user are derived.
+ * Hypothetical failures, simulations and dumps all go through this module.
  */
 
 import type { Unrendered } from '../../../base/messages/rendered';
@@ -20,8 +20,8 @@ import { failedStores, silentStores } from './trouble';
 import { wideDomains } from './whole-domains';
 
 /**
- * The state that a cluster has reached. The inherited fields are the fractions (0..1) of the Regions without a
- * quorum, without any copy and with a copy missing, and the obstacles to their repair.
+ * The state that a cluster has reached. Each inherited `…Share` is a fraction (0..1) of all Regions. `obstacles` says
+ * what blocks their repair.
  */
 export interface ReachedState
   extends Pick<ClusterTrouble, 'noQuorumShare' | 'noCopyShare' | 'missingCopyShare' | 'obstacles'> {
@@ -82,8 +82,8 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
 }
 
 /**
- * Returns the live and the dead nodes, and what the loss of a whole data centre means for the rules and for DR
- * auto-sync.
+ * Returns the live and the dead nodes. If a whole data centre is lost, also returns the consequences for the placement
+ * rules and for DR auto-sync.
  */
 function survivorsOf({
   cluster,
@@ -97,6 +97,7 @@ function survivorsOf({
     ...cluster.nodes.flatMap((node) => (node.isDown && !holdsRegions(node) ? node.id : [])),
     ...silent.map(({ address }) => address),
   ]);
+  // `isListed` is false for a store that is known to PD but missing from the topology.
   const removedNodes = new Set(
     cluster.stores.flatMap(({ node, state, isListed }) =>
       state === 'Tombstone' || (!isListed && unreachableIds.has(node.id)) ? node : [],
@@ -116,10 +117,7 @@ function survivorsOf({
   };
 }
 
-/**
- * Returns the stores that failed, and the stores that a dump shows as down or leaving. `isListed` is false for a
- * store that PD has and the topology does not.
- */
+/** Returns the stores that failed, and the stores that a dump shows as down or leaving. */
 function troubledStores({
   cluster,
   domains,
@@ -134,7 +132,7 @@ function troubledStores({
       {
         address: node.id,
         state: currentState,
-        // An id that did not come from PD would identify a different store.
+        // Without a dump the id is made up, and in a command it could name a different store.
         ...(hasPdId ? { id: store.id } : {}),
         ...(currentState === 'Offline' && isDisconnected(store, nowMs) ? { isSilent: true } : {}),
         ...(isListed ? {} : { isForgotten: true }),
@@ -145,8 +143,8 @@ function troubledStores({
 }
 
 /**
- * Refines `too-few-stores` by its cause: a store is leaving, or TiDB Operator has no Node for its failover Pod.
- * `failoverPods` is the number of failed stores that the operator replaces.
+ * Replaces the obstacle `too-few-stores` with a more specific one: a store is leaving, or there is no Kubernetes Node
+ * for a failover Pod.
  */
 function refineStoreShortage(
   { failoverPods, stores: describedStores }: Description,
@@ -160,6 +158,7 @@ function refineStoreShortage(
   const stores = unwellStores.filter(({ address }) => idsOfRole.has(address));
   const failed = failedStores({ stores }).map(({ address }) => address);
   if (failed.length > 0) {
+    // TiDB Operator replaces up to `failoverPods` failed stores.
     const getsFailoverPods = tiflash === undefined && failed.length <= failoverPods;
     return getsFailoverPods ? { reason: 'failover-room', stores: failed } : obstacle;
   }

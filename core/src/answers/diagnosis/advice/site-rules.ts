@@ -22,9 +22,9 @@ export interface SiteRules {
 const maxVoters = 3;
 
 /**
- * Replaces the rules of each key range that needs voters on lost stores with one rule for voters on the `live` TiKV
- * stores. Rules from TiDB's placement policies are skipped, because only SQL may change them. Returns undefined if no
- * range is affected.
+ * Finds the key ranges whose rules need voters on lost stores. Each such range gets one new rule instead, which puts
+ * the voters on the `live` TiKV stores. Rules from TiDB's placement policies are skipped, because only SQL may change
+ * them. Returns undefined if no range is affected.
  */
 export function siteRules(old: RuleSet | undefined, live: readonly Store[]): SiteRules | undefined {
   if (old === undefined || live.length === 0) return undefined;

@@ -20,7 +20,10 @@ export interface ClusterTrouble extends ClusterAccess {
   readonly deadNodes: readonly NodeName[];
   /** The domains above the machine level, such as zones and racks, that have failed as a whole. */
   readonly wideDomains?: readonly FailedDomain[];
-  /** Replacement rules, if Regions have no quorum and the rules require voters on stores that are all gone. */
+  /**
+   * Replacement placement rules. Set if Regions have no quorum, and the current rules require voters on stores that are
+   * all gone.
+   */
   readonly siteRules?: SiteRules | undefined;
   /** True if DR auto-sync is on and all remaining stores are in one data centre. */
   readonly isDrSiteLost?: boolean;
@@ -41,9 +44,7 @@ export interface ClusterTrouble extends ClusterAccess {
    * and `downMs` is `max-store-down-time`.
    */
   readonly away?: { readonly forMs: number; readonly downMs: number };
-  /**
-   * The stores that are down at the same time, so that some Regions lose their quorum. All of these stores come back.
-   */
+  /** The stores whose temporary outages overlap, so that some Regions lose their quorum. */
   readonly together?: readonly string[];
   /** The obstacles that keep PD from creating the missing copies. */
   readonly obstacles: readonly TroubleObstacle[];
@@ -79,8 +80,8 @@ export interface TroubleObstacle {
   /** The name of the rule, such as `pd/default`. */
   readonly rule?: string;
   /**
-   * For `limit-zero`, the key whose value is 0, such as `replica-schedule-limit`. For an obstacle about a scheduler
-   * or a weight, the arguments of the pd-ctl command that removes the obstacle.
+   * If `reason` is `limit-zero`, this is the key whose value is 0, such as `replica-schedule-limit`. If the obstacle is
+   * a scheduler or a weight, this is the arguments of the pd-ctl command that removes the obstacle.
    */
   readonly setting?: string;
   /** Set if only TiFlash can take the missing copies. */

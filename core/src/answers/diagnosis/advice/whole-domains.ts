@@ -19,20 +19,18 @@ const messages = {
   stores: tr('the {count} stores of {domains}'),
 };
 
-/**
- * Returns the domains that are wider than a machine, such as zones and racks. The level is the last key of the path:
- * `rack` in `zone=z1/rack=r1`.
- */
+/** Returns the domains that are wider than a machine, such as zones and racks. */
 export function wideDomains(domains: readonly FailedDomain[]): FailedDomain[] {
   return domains.filter(({ path }) => {
+    // The level is the last key of the path: `rack` in `zone=z1/rack=r1`.
     const level = /([^/=]+)=[^=]*$/.exec(path)?.[1]?.toLowerCase();
     return level !== undefined && !isMachineLevel(level) && !fixedKinds.some((kind) => kind === level);
   });
 }
 
 /**
- * Returns the names and all nodes of the failed wide domains that contain the nodes `ids`. Returns undefined if one
- * of these nodes is in no such domain.
+ * Finds the failed wide domains that contain the nodes `ids`, and returns their names and all their nodes. Returns
+ * undefined if any of `ids` is outside those domains.
  */
 function enclosingDomains({ wideDomains: failedDomains = [] }: ClusterTrouble, ids: readonly string[]) {
   const containingDomains = failedDomains.filter(({ nodes }) => nodes.some(({ id }) => ids.includes(id)));
@@ -43,7 +41,10 @@ function enclosingDomains({ wideDomains: failedDomains = [] }: ClusterTrouble, i
   return { nodes, domains: listOf(names) };
 }
 
-/** Returns a phrase for several nodes that are exactly the stores of failed domains, and otherwise undefined. */
+/**
+ * Returns a phrase such as "the 3 stores of zone z1". Returns undefined unless `ids` has several nodes and they are
+ * exactly the stores of some failed domains.
+ */
 export function namedByDomain(trouble: ClusterTrouble, ids: readonly string[]) {
   const enclosing = ids.length < 2 ? undefined : enclosingDomains(trouble, ids);
   if (enclosing === undefined) return undefined;
@@ -55,8 +56,8 @@ export function namedByDomain(trouble: ClusterTrouble, ids: readonly string[]) {
 }
 
 /**
- * Merges the steps that bring back PD, stores and TiDB of failed domains into one step. TiUP starts the nodes in the
- * right order. `bringsBack` lists the nodes that a step starts, and `unless` is its warning.
+ * Replaces the separate steps that restart PD, the stores and TiDB of failed domains with a single step. One step is
+ * enough, because TiUP starts the nodes in the right order.
  */
 export function withDomainRestartsMerged(
   advice: readonly Advice[],
@@ -82,6 +83,7 @@ export function withDomainRestartsMerged(
     title: message(title, { domains: enclosing.domains }),
     // The forgotten stores are those that TiUP has removed by force and that PD still lists.
     commands: [bringBack([...new Set([...idsToStart, ...servers])], forgottenStores(trouble))],
+    // The warning that is shown with the step.
     unless: message(title === messages.start ? messages.others : messages.changeNoNode),
   };
   return advice.flatMap((step) =>

@@ -1,8 +1,8 @@
 /** Prints the names and label constraints of placement rules. */
 
-/** Returns the name of a rule as `group/id`. */
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
 
+/** Returns the name of a rule as `group/id`. */
 export function ruleName({ groupId, id }: Rule): string {
   return `${groupId}/${id}`;
 }

@@ -37,7 +37,7 @@ export function touchedStores({ steps }: Operator): ReadonlySet<number> {
   return new Set(steps.flatMap((step) => Object.values(storesOfStep(step)).flat()));
 }
 
-/** Returns the ids of the stores that a step changes, by the placeholders of the step's template. */
+/** Returns the ids of the stores that a step changes, keyed by their placeholder in the step's template. */
 function storesOfStep(step: Step): Readonly<Record<string, readonly number[]>> {
   switch (step.type) {
     case 'TransferLeader':

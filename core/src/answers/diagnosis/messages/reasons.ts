@@ -45,8 +45,8 @@ export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Messa
       matchesConstraints(store, rule.labelConstraints),
     ).length;
     const constraints = constraintsText(rule);
-    // A rule without constraints can lack stores only because their labels are exclusive: PD uses such a store only
-    // for a rule that names the label.
+    // If a rule has no constraints, only exclusive labels can keep stores from matching it. PD uses a store with an
+    // exclusive label only for rules that name that label.
     const tooFewTemplate = constraints === '' ? messages.exclusive : messages.nobodyFits;
     const template = reason === 'fitting-have-one' ? messages.fittingHaveOne : tooFewTemplate;
     return message(template, {

@@ -1,4 +1,4 @@
-/** Provides the messages for the reasons why PD's filters exclude a store or a Region, with the figures that decided. */
+/** Explains why one of PD's filters excludes a store or a Region. `Figures` are the values behind that decision. */
 
 import { type Message, message, type Template, tr, type Wording } from '../../../base/messages/message';
 import { printBytes, printDuration, printShare } from '../../../base/units/print';
@@ -48,7 +48,7 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
   'snapshot-sender': tr('the leader’s store cannot send a snapshot for now'),
 };
 
-/** The messages for refusals whose figures show a different cause than the usual one. */
+/** More specific messages, which replace the ones above in special cases. */
 const specialTemplates = {
   exclusive: tr('its label {exclusive} is exclusive, and the rule does not name it'),
   gathering: tr('{pausedBy} gathers leaders there, and no other scheduler sends one'),

@@ -24,7 +24,7 @@ export interface CopysetColumns {
   readonly wantedVoters: Uint8Array;
 }
 
-/** The number of low bits for a peer's role. Store and role are packed into one number, which sorts and compares fast. */
+/** A peer's store and role are packed into one number, which is fast to compare. The role takes this many low bits. */
 const roleBits = 3;
 
 /** Collects Regions one at a time: call `addPeer` for each peer, and then `finishRegion`. */

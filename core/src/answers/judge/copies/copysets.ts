@@ -29,7 +29,7 @@ interface KindsByStore {
   readonly kinds: Uint32Array;
 }
 
-/** A result is cached if the failed groups share at least this many kinds. */
+/** The result for several failed groups is cached if at least this many kinds have peers in more than one of them. */
 const minKindsToCache = 1000;
 
 const outcomes = ['unavailable', 'lost', 'degraded'] as const;
@@ -53,11 +53,11 @@ export class Copysets {
   private readonly groupCache = new Map<readonly number[], StoreGroup>();
   /** The cached results for combined failures of large groups, which are slow to count and requested repeatedly. */
   private readonly resultCache = new Map<string, Counted>();
-  /** The most recently indexed group, with an index of only the kinds that have a peer in that group. */
+  /** The last result of `kindIndexOf`: like `kindsByStore`, but limited to the kinds with a peer in `group`. */
   private lastGroupIndex: { readonly group: StoreGroup; readonly ofStore: KindsByStore } | undefined;
   /** For each store, 1 if the store has failed in the current count. */
   private readonly isFailed: Uint8Array;
-  /** For each kind, the number of the last call of `kindsOn` that returned it. `visit` counts those calls. */
+  /** Lets `kindsOn` skip duplicates. Each call increments `visit`, and stamps every kind that it sees with that value. */
   private readonly lastVisitOfKind: Uint32Array;
   private visit = 0;
 
@@ -77,8 +77,8 @@ export class Copysets {
   }
 
   /**
-   * Counts the effect if several lists of stores fail together. Each list is a group, whose own effect is cached by
-   * the identity of the list, so only the Regions with peers in several groups are examined again.
+   * Counts the effect if several groups of stores fail together. The effect of each group alone is cached, with its
+   * array as the key. Only the Regions with peers in several groups are examined again.
    */
   count(failed: readonly (readonly number[])[]): Counted {
     const groups = failed.filter(({ length }) => length > 0).map((stores) => this.groupOf(stores));
@@ -93,9 +93,10 @@ export class Copysets {
     }
     const sharedKinds = this.kindsSharedBy(groups);
     if (sharedKinds.length > 0) {
-      // Replace the groups' separate effects on the shared kinds by their joint effect. An effect is the count with a
-      // failure minus the count without any (`none`). For two groups, `sums` thus gets `(both - none) - (first -
-      // none) - (second - none)`. In general, `none` is added `groups.length - 1` times.
+      // For the shared kinds, replace the groups' separate effects by their joint effect. An effect is a count minus
+      // `none`, the count without any failure. For two groups, the correction is:
+      // - `(both - none) - (first - none) - (second - none)`, which is `both + none - first - second`.
+      // - Each further group adds `none` once more.
       const together = this.countKinds(sharedKinds, groups);
       maxFailedVoters = Math.max(maxFailedVoters, together.most);
       add(sums, together.sums, 1);

@@ -1,12 +1,12 @@
 /**
  * Computes how many of a Region's copies are on failed stores, as a probability distribution over PD's placements.
- *
- * - The placement tree nests the stores by their location labels.
- * - A pool is a leaf of the tree: stores that no label distinguishes.
- * - A split is an inner node of the tree. Its children are domains, and equal domains form a group.
- * - A `Spread` divides the copies among a split's children. Each child gets a fixed number of copies. A weighted
- *   random draw then gives one extra copy to `take` children, which come from the groups in `free`.
- * - A `Hit` locates the failed stores in the tree.
+ * - The *placement tree* nests the stores by their location labels.
+ * - A `Pool` is a leaf: stores with the same labels.
+ * - A `Split` is an inner node, such as a zone with its racks as children. Children of equal shape form a *group*.
+ * - A `Spread` divides the copies among a split's children. With 5 copies and 3 children, each child gets 1 copy
+ *   (`fixed`), and a weighted random draw picks 2 children (`take`) for an *extra* copy. `free` lists the groups that
+ *   take part in the draw.
+ * - A `Hit` says where the failed stores are in the tree.
  */
 
 import type { Hit } from './hit';
@@ -47,9 +47,8 @@ function binomial(n: number, k: number): number {
 }
 
 /**
- * Returns the distribution for a split. It convolves the distributions of the children with failed stores, for every
- * choice of the children that hold an extra copy. The intact children, which have no failed store, are handled
- * together at the end.
+ * Returns the distribution for a split. The children with failed stores are convolved in one at a time, each with and
+ * without an extra copy. The intact children are handled together at the end.
  */
 function splitChances(
   split: Split,

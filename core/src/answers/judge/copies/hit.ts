@@ -1,6 +1,6 @@
 /**
  * Locates failed stores in the placement tree, which nests the stores by their location labels. Each tree node is a
- * domain. An inner node is called a split, and a leaf a pool. A shape is a tree node's structure without names.
+ * failure domain. An inner node is called a *split*, and a leaf is called a *pool*.
  */
 
 import { append } from '../../../base/collections/maps';
@@ -43,8 +43,8 @@ export function hitOf(tree: PlacementTree, stores: ReadonlySet<number>): Hit {
 }
 
 /**
- * Returns the shape of a domain without its failed stores. The domain keeps its isolation scores (`pairScore`,
- * `unlabelledScore`) and its flag `single`, which means that it may hold at most one copy.
+ * Returns the shape of a domain after its failed stores are removed. A shape is the structure of a subtree, without
+ * names. The isolation scores and the flag `single` (at most one copy) stay the same.
  */
 export function survivingShapeOf(tree: PlacementTree, domain: PlacementNode, hit: Hit): Shape {
   if (!hit.failed.has(domain)) return domain.shape;

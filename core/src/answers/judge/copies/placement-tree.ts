@@ -1,7 +1,7 @@
 /**
- * Builds the placement tree, from which the formulas compute where PD puts a Region's copies. Stores are identified
- * by index. PD gives each pair of copies an isolation score, which is higher the coarser the label on which they
- * differ.
+ * Builds the placement tree, which is used to compute where PD puts a Region's copies. Stores are identified by index.
+ * PD gives each pair of copies an isolation score: a pair in different zones scores higher than a pair that differs
+ * only by rack.
  */
 
 import { append, groupBy } from '../../../base/collections/maps';
@@ -19,7 +19,10 @@ export interface PlacementTree {
   readonly shapes: Shapes;
   /** True if the tree gives PD's score for every pair of stores. Missing labels can make that impossible. */
   readonly exact: boolean;
-  /** For each store, a tag. Only stores with equal tags are interchangeable. The tag is empty for most stores. */
+  /**
+   * For each store, a tag for what sets it apart, such as being down. Only stores with equal tags are interchangeable.
+   * Most tags are empty.
+   */
   readonly tags: readonly string[];
 }
 
@@ -34,8 +37,8 @@ export interface PlacementNode {
   /** The stores of each machine in a pool. Empty in a split. */
   readonly machines: readonly (readonly number[])[];
   /**
-   * Set only if this domain's stores lack the label that separates its sibling domains. It is PD's isolation score
-   * for one store of this domain and one store of a sibling.
+   * Set only on a domain of unlabelled stores, such as the stores without a rack beside the domains `rack=r1` and
+   * `rack=r2`. It is PD's isolation score between a store of this domain and a store of a sibling domain.
    */
   readonly unlabelledScore: number | undefined;
 }
@@ -98,7 +101,6 @@ export function machineTag(tags: readonly string[], stores: readonly number[]): 
 /** What the builder knows about a tree node before it builds the children. See `PlacementNode` for the fields. */
 interface NodeContext {
   readonly path: string;
-  /** True if this domain holds at most one copy. */
   readonly single: boolean;
   readonly unlabelledScore: number | undefined;
 }
@@ -141,8 +143,8 @@ class Builder {
   }
 
   /**
-   * Builds one domain of a level. `labelledStore` supplies its label value, if it has one. At the isolation level the
-   * domain holds one copy for each case-sensitive spelling of its value.
+   * Builds one domain of a level. Its label value is read from `labelledStore`, which is undefined for an unlabelled
+   * domain. At the isolation level, each spelling of the value (`z1`, `Z1`) may hold one copy.
    */
   private domain(
     members: readonly number[],
@@ -198,9 +200,9 @@ class Builder {
   }
 
   /**
-   * Returns true if a label separates the groups: every store has a value for it, and no two groups share a value.
-   * The label is the first one, from `level` on, for which any store has a value. Also true if there is no such
-   * label.
+   * Returns true if the next label in use separates the groups: every store has a value for it, and no two groups share
+   * a value. The search starts at `level` and skips labels that none of the stores has. Also returns true if no label
+   * is left.
    */
   private areApart(groups: readonly (readonly number[])[], level: number): boolean {
     if (level >= this.stores.levels.length) return true;
@@ -212,7 +214,7 @@ class Builder {
     return !allValues.has('') && allValues.size === values.reduce((sum, { size }) => sum + size, 0);
   }
 
-  /** Returns PD's score for two stores that differ on the first finer level on which any of `members` has a value. */
+  /** Finds the first level after `level` on which any of `members` has a value, and returns that level's `pairScore`. */
   private finerPairScore(members: readonly number[], level: number): number {
     for (let finer = level + 1; finer < this.stores.levels.length; finer++) {
       if (members.some((store) => this.labelValue(store, finer) !== '')) return this.pairScore(finer);

@@ -17,12 +17,12 @@ import { Copysets } from './copysets';
 export interface RegionSampleSpec extends Omit<EmptyStores, 'disks'> {
   readonly config: Config;
   readonly rules: readonly Rule[];
-  /** The stores that count as failed in every failure. */
+  /** The stores that are already down, in addition to any failure that is judged. */
   readonly down: ReadonlySet<number>;
 }
 
 export interface RegionSample {
-  /** Counts the sample's Regions under any failure. */
+  /** Counts how many of the sample's Regions a given failure affects. */
   readonly copysets: Copysets;
   /** The number of Regions in the sample. */
   readonly count: number;
@@ -98,8 +98,8 @@ function* makeSample(spec: RegionSampleSpec): Generator<void, RegionSample> {
 }
 
 /**
- * Counts the voters of a sample and prepares it for counting failures. A row is a Region, and a slot is one of its
- * peers. `ruleOf` has the placement rule of each slot.
+ * Counts the voters of a sample, and builds its `copysets`. In `rows`, a row is a Region, and a slot is one of its
+ * peers. `rows.ruleOf` has the placement rule of each slot.
  */
 function* countingSample(
   { rows }: Sample,
@@ -136,10 +136,13 @@ function* countingSample(
   };
 }
 
-/** Returns the margin of error, two standard deviations, of a fraction that was averaged over equivalent failures. */
+/**
+ * Returns the margin of error (two standard deviations) of `share`. That is the fraction of Regions that a failure
+ * hits, averaged over `failureCount` equivalent failures.
+ */
 export function marginOfError({ count }: RegionSample, share: number, failureCount: number): number {
   if (share <= 0 || share >= 1) return 0;
-  // Many equivalent failures hit the same Regions, so at most 1 / share of them count as independent.
+  // Only 1 / share failures can hit disjoint sets of Regions, so at most that many count as independent.
   const independent = Math.max(1, Math.min(failureCount, 1 / share));
   return 2 * Math.sqrt((share * (1 - share)) / (count * independent));
 }

@@ -58,7 +58,10 @@ export function rulePart(
   };
 }
 
-/** Returns true if the probabilities are exact: no label is missing, and PD never chooses among unequal domains. */
+/**
+ * Returns true if the probabilities of losing copies can be computed exactly: no label is missing, and PD never chooses
+ * among unequal domains.
+ */
 export function hasExactFormula({ tree, spreads, placed }: RulePart): boolean {
   return tree.exact && spreads.isEven(tree.root.shape, placed);
 }

@@ -1,9 +1,11 @@
 /**
- * Models which of several domains hold one extra copy, as a random set of fixed size. Among equal domains every set
- * is equally likely. Among unequal domains the probability of each follows its number of stores, because balancing
- * evens out their fill. The sets then have maximum entropy (conditional Poisson sampling), which adds no further
- * dependence. Source: Chen, Dempster and Liu, Weighted finite population sampling to maximize entropy (Biometrika 81,
- * 1994).
+ * Models which failure domains hold an extra copy when the copies do not divide evenly. With 5 copies in 3 zones, each
+ * zone holds one copy for certain (`fixed` is 1), and two random zones hold an extra copy (`take` is 2).
+ *
+ * If the domains are equal, every choice is equally likely. Otherwise a domain with more stores is more likely, because
+ * PD fills all stores equally. The draw uses conditional Poisson sampling, which meets these probabilities and assumes
+ * nothing else (maximum entropy). Source: Chen, Dempster and Liu, Weighted finite population sampling to maximize
+ * entropy (Biometrika 81, 1994).
  */
 
 /** A group of `count` equal domains, each with `stores` stores and at least `fixed` copies. */
@@ -19,8 +21,8 @@ export interface Candidates {
   readonly chance: number;
 }
 
-/** The probability that a domain of each group holds an extra copy: 1, 0, or in between for a random draw. */
 export interface Selection {
+  /** For each group, the probability that one of its domains holds an extra copy. */
   readonly chances: readonly number[];
   /** The number of extra copies that are drawn at random, after the domains with probability 1 have theirs. */
   readonly take: number;
@@ -56,9 +58,9 @@ function weighted(candidates: readonly Candidates[], weights: readonly number[])
 }
 
 /**
- * Returns the probabilities that even out the copies per store. At a fill of f copies per store, a domain's
- * probability is f × its stores, minus its fixed copies, clamped to 0..1. The sum is linear between two breakpoints,
- * so the fill at which it equals `take` is found by interpolation.
+ * Returns the probabilities that give all stores the same expected number of copies, called the fill. A domain's
+ * probability is `fill * stores - fixed`, clamped to 0..1. The probabilities must add up to `take`. Their sum is a
+ * piecewise linear function of the fill, so interpolation finds the right fill.
  */
 function balancedChances(groups: readonly DomainGroup[], take: number): number[] {
   const chancesAt = (fill: number) =>
@@ -89,7 +91,7 @@ function snap(chance: number): number {
   return chance > 1 - 1e-9 ? 1 : chance;
 }
 
-/** Returns the weights under which each domain is drawn with its probability, by fixed-point iteration. */
+/** Uses fixed-point iteration to find the weights that give each domain its wanted probability. */
 function weightsFor(candidates: readonly Candidates[], take: number): number[] {
   let weights = candidates.map(({ chance }) => chance / (1 - chance));
   for (let round = 0; round < 500 && take > 0; round++) {
@@ -109,7 +111,10 @@ function weightsFor(candidates: readonly Candidates[], take: number): number[] {
   return weights;
 }
 
-/** Returns, for each number of chosen domains up to `take`, the sum over all choices of the product of their weights. */
+/**
+ * Returns a list whose entry k is the total weight of all sets of k domains, for k up to `take`. A set's weight is the
+ * product of its domains' weights.
+ */
 export function totalDrawWeights(
   groups: readonly { readonly count: number; readonly weight: number }[],
   take: number,

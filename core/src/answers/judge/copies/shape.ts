@@ -1,21 +1,22 @@
 /**
- * Defines shapes: the structure of a domain as PD sees it, without names. Two domains of the same shape are
- * interchangeable, so every result for a domain is computed once for its shape.
+ * Defines shapes. A shape is the structure of a failure domain without its names, such as "two racks of three stores
+ * each". Domains of the same shape are interchangeable, so every result is computed once per shape.
  */
 
 import { cached, groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 
 /**
- * A set of stores that no location label distinguishes. PD's isolation score is the same for every choice among them.
+ * A set of stores that no location label distinguishes. PD's isolation score, which measures how far apart a Region's
+ * copies are, is the same whichever of these stores holds a copy.
  */
 export interface Pool {
   readonly kind: 'pool';
   readonly id: number;
   readonly stores: number;
-  /** The number of copies of one Region that fit. */
+  /** How many copies of one Region the pool can hold. */
   readonly room: number;
-  /** True if the whole domain holds at most one copy, because it is a domain of the isolation level. */
+  /** True if PD's `isolation-level` allows at most one copy in the whole pool. */
   readonly single: boolean;
   readonly machines: readonly MachineStores[];
 }

@@ -1,6 +1,6 @@
 /**
- * Converts a distribution of failed copies into the fractions of Regions that are unavailable, lost or one copy short
- * (degraded). `placed` is always the number of copies that PD has placed for a Region.
+ * Converts a distribution of failed copies into the fractions of Regions that are unavailable, lost or degraded
+ * (available, but short of copies). `placed` is always the number of copies that PD has placed for a Region.
  */
 
 import { sum } from '../../../base/collections/sum';
@@ -56,9 +56,10 @@ export function rangeOf(chances: readonly number[], placed: number): ShareRange 
 }
 
 /**
- * Returns the range of the unavailable fraction from the minimum, mean and maximum number of failed copies. The
- * fraction is lowest if the unavailable Regions lose the maximum and all others only just keep their quorum. It is
- * highest if the unavailable Regions only just lose their quorum and all others lose the minimum.
+ * Returns the range of the unavailable fraction, given the minimum, mean and maximum number of failed copies per
+ * Region. The mean fixes the total, so only the spread of the failed copies can vary:
+ * - Best case: each unavailable Region loses the maximum, and all others barely keep their quorum.
+ * - Worst case: each unavailable Region barely loses its quorum, and all others lose the minimum.
  */
 export function rangeWithin(
   { least, mean, most }: Extremes & { readonly mean: number },
@@ -88,7 +89,7 @@ export function looseRangeOf({ least, most }: Extremes, placed: number): ShareRa
   return { low: unavailableShareAt(least), high: unavailableShareAt(most) };
 }
 
-/** Returns the range if nothing is known about PD's placement, and `failed` of the `stores` fail. */
+/** Returns the range if nothing is known about PD's placement. */
 export function rangeForAnyPlacement(failed: number, stores: number, placed: number): ShareRange {
   return looseRangeOf({ least: placed - (stores - failed), most: Math.min(failed, placed) }, placed);
 }

@@ -1,44 +1,40 @@
 /**
  * Computes how PD distributes a Region's copies over failure domains. It uses these terms:
- * - A shape is a domain's structure without names. Its `room` is the number of copies of one Region that it can hold.
- * - A split is a shape that a location label divides into child domains.
- * - A pool is a shape that no label divides: a set of stores.
- * - A group is the children of a split that have equal shapes. It has an `unlabelledScore` only if its stores lack
- *   the split's label.
+ * - A shape is a domain's structure without names, such as "two racks of three stores each". Its `room` is how many
+ *   copies of one Region fit into it.
+ * - A split is a shape with child domains, such as a zone with racks.
+ * - A pool is a shape without child domains: just a set of stores.
+ * - A group is a set of children with the same shape, such as those two racks.
  */
 
 import { cached } from '../../../base/collections/maps';
 import { type Candidates, type DomainGroup, type DrawWeights, drawWeightsOf, selectionOf } from './selection';
 import type { Group, Shape, Split } from './shape';
 
-/**
- * The distribution of a domain's copies among its child domains once PD has settled. Each child in group `g` holds
- * `fixed[g]` copies. A random draw gives one extra copy to `take` children, which come from the groups in `free`.
- */
+/** The distribution of a domain's copies among its child domains once PD has settled. */
 export interface Spread {
+  /** For each group, the number of copies that each of its domains holds for certain. */
   readonly fixed: readonly number[];
+  /** The groups that take part in a random draw for the extra copies. */
   readonly free: readonly FreeGroup[];
+  /** The number of extra copies. Each goes to a different domain. */
   readonly take: number;
   /** True if all domains in the draw are alike, so that the choice among them is uniform and exact. */
   readonly even: boolean;
 }
 
-/** A group whose domains take part in the draw for an extra copy. */
 export interface FreeGroup extends Candidates {
   /** The index of the group in the shape. */
   readonly group: number;
 }
 
 /**
- * Distributes copies as PD's isolation score favours: as evenly as each domain's room allows. The reason is that two
- * copies in different domains of a coarse level score more than any differences on finer levels.
- *
- * An extra copy goes to the domain in which it adds most to the score on finer levels. In a tie, PD's balancing
- * decides: it evens out the stores' fill while the score stays equal, so the probabilities follow the numbers of
- * stores. Stores that lack the level's label come last, because only their finer labels separate them from the other
- * stores.
- *
- * A `Spreads` object caches by shape id, so all its shapes must come from the same `Shapes` object. Source: tikv/pd
+ * Distributes copies as evenly as each domain's room allows. This maximises PD's isolation score, in which separating
+ * two copies on a coarse level outweighs all finer levels.
+ * If the copies do not divide evenly, an extra copy goes where it adds most to the score on finer levels. In a tie,
+ * PD's balancing decides. It fills all stores equally, so a domain with more stores is more likely to get the copy.
+ * Stores that lack the level's label come last, because only their finer labels separate them from the other stores.
+ * Results are cached by shape id, so all shapes must come from the same `Shapes` object. Source: tikv/pd
  * pkg/core/store.go DistinctScore, pkg/schedule/checker/replica_strategy.go.
  */
 export class Spreads {
@@ -69,7 +65,7 @@ export class Spreads {
     return cached(this.scoreCache, `${shape.id} ${copies}`, () => this.computeScore(shape, copies));
   }
 
-  /** Returns true if no level below involves a choice among unequal domains, so that the results are exact. */
+  /** Returns true if every draw, on this level and below, is among equal domains. The results are then exact. */
   isEven(shape: Shape, copies: number): boolean {
     return this.holdsThroughout(
       this.isEvenCache,
@@ -81,8 +77,8 @@ export class Spreads {
   }
 
   /**
-   * Returns true if balance determines every store's load: each choice is among domains whose stores are all alike.
-   * If choices among unequal domains are nested, each choice affects the other, and the loads are unknown.
+   * Returns true if each store's load can be computed. For that, each domain in a draw must consist of stores that are
+   * all alike. Otherwise draws among unequal domains are nested, and affect each other.
    */
   areLoadsKnown(shape: Shape, copies: number): boolean {
     return this.holdsThroughout(
@@ -95,8 +91,8 @@ export class Spreads {
   }
 
   /**
-   * Returns true if `holdsHere` is true for a split, and `holdsForChild` for each child with each number of copies
-   * that the child may have. A pool always passes.
+   * Returns true if a split passes `holdsHere` and all its children pass `holdsForChild`. A child in the draw is tested
+   * with and without the extra copy. A pool always passes.
    */
   private holdsThroughout(
     cache: Map<string, boolean>,
@@ -141,6 +137,7 @@ export class Spreads {
       extrasLeft -= extras;
       scoreInChildren +=
         extras * this.score(group.shape, count + 1) + (group.count - extras) * this.score(group.shape, count);
+      // A group has an `unlabelledScore` only if its stores lack this level's label.
       if (group.unlabelledScore === undefined) {
         labelledCopies += group.count * count + extras;
         pairsInSameChild += extras * pairs(count + 1) + (group.count - extras) * pairs(count);

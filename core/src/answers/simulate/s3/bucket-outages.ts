@@ -1,6 +1,6 @@
 /**
- * Computes the backlog that TiFlash's Write Nodes build up during simulated S3 outages, and when they have caught up.
- * A parameter `end` selects the low, middle or high end of an uncertain value.
+ * Computes the backlog that TiFlash's Write Nodes build up during simulated S3 outages, and the time at which they have
+ * caught up.
  */
 
 import type { Interval } from '../../../base/units/quantity';
@@ -21,8 +21,8 @@ export interface BacklogResult {
 const restartMs: Interval = { low: 0, mid: 0, high: 8 * 60_000 };
 
 /**
- * Returns the backlog that the outages cause. `untilMs` is the end of the simulation, if the user has set an end.
- * Without it, the backlog of an endless outage grows until the disk is full.
+ * Returns the backlog that the outages cause. `untilMs` is the time at which the user stops the simulation. Without it,
+ * the backlog of an endless outage grows until the disk is full.
  */
 export function backlogDuring(
   outages: readonly BucketOutage[],
@@ -43,7 +43,7 @@ export function backlogDuring(
   const fillingSpan =
     fillsInMs && spans.find(({ sinceMs, toMs }) => toMs === undefined || sinceMs + fillsInMs.mid <= toMs);
   const { sinceMs, toMs } = last;
-  // At the low end a node has caught up before any query needs its rows, so queries do not wait.
+  // In the best case (`low`), a node catches up before any query needs its rows, so queries do not wait.
   const behindMs = (end: keyof Interval, outageMs: number) =>
     end === 'low' ? 0 : outageMs * catchUpRatio(end);
   return {
@@ -57,8 +57,8 @@ export function backlogDuring(
 }
 
 /**
- * Returns the outages, each with its start (`sinceMs`) moved earlier by the backlog that remains from the previous
- * outage. `ratio` is the time to catch up as a multiple of an outage's duration.
+ * Carries leftover backlog into the next outage, by treating that outage as if it had started earlier, at `sinceMs`.
+ * `ratio` is the time to catch up as a multiple of an outage's duration.
  */
 function withCarriedBacklog(outages: readonly BucketOutage[], ratio: number) {
   const spans: { readonly sinceMs: number; readonly toMs: number | undefined }[] = [];

@@ -19,8 +19,8 @@ export interface Handover {
   /** The Compute Nodes that take the Regions over. */
   readonly takers: readonly Node[];
   /**
-   * The time at which the lost nodes are back with their caches, which ends the fetching early. Infinite if they
-   * never come back.
+   * If the handover follows a loss of nodes, the time at which they return with their caches and the fetching stops.
+   * Otherwise, or if they never return, it is infinite.
    */
   readonly revertedMs: number;
 }
@@ -39,8 +39,8 @@ export function handoversOf({ stage: { periods, faults }, script: { start } }: E
   const { silent: downAtStart } = absentNodes(start);
   const computeNodesIn = (nodes: readonly Node[]) =>
     nodes.filter((node) => node.tiflashMode === 'compute' && !downAtStart.has(node));
-  // The Compute Nodes that own Regions in each period. Of several periods that begin at the same time, the last
-  // counts.
+  // For each period, `nodes` lists the Compute Nodes that own Regions. If several periods begin at the same time, only
+  // the last is kept.
   const moments = periods
     .filter(({ tMs }, index) => periods[index + 1]?.tMs !== tMs)
     .map(({ tMs, members, serving }) => ({

@@ -103,9 +103,8 @@ function cacheMessage(coldBytes: Interval | null, warmMs: Interval | null): Mess
 }
 
 /**
- * Returns the time at which the last of several causes of failing queries ends. Each entry is the end of one cause:
- * undefined if the cause does not occur, and null if it never ends. The result is null if no cause occurs, or if some
- * cause never ends.
+ * Returns when queries succeed again, given the end time of each cause of their failure. An entry is undefined if the
+ * cause does not occur, and null if it never ends. The result is null if no cause occurs, or if some cause never ends.
  */
 function latestEnd(causes: readonly (Interval | null | undefined)[]): Interval | null {
   const ends = causes.filter((cause) => cause !== undefined && cause !== null);
@@ -114,8 +113,8 @@ function latestEnd(causes: readonly (Interval | null | undefined)[]): Interval |
 }
 
 /**
- * Returns when lost TiFlash nodes no longer stop queries: they are back, or PD has rebuilt the copies of Write Nodes.
- * Returns null if that never happens, and undefined if lost nodes never stopped queries.
+ * Returns the time at which queries recover from the loss of TiFlash nodes: either the nodes are back, or PD has
+ * rebuilt the Write Nodes' copies. Returns null if queries never recover, and undefined if no such loss made them fail.
  */
 function nodesBackMs(ending: Ending): Interval | null | undefined {
   const { script, stage, obstacles } = ending;

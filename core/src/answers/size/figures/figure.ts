@@ -36,7 +36,7 @@ export function figure(context: FigureContext, name: string, scope: string, deri
   return { name, scope, ...printedFields(converted, familyOf(context, name)) };
 }
 
-/** Returns a derivation in the plan's currency. The formulas call all money USD. */
+/** Relabels a derivation with the plan's currency. The formulas write `USD` for any currency, so no amount changes. */
 function inCurrency(derivation: Derivation, currency: string): Derivation {
   if (currency === 'USD' || !derivation.unit.startsWith('USD')) return derivation;
   const children = derivation.children.map((child) => inCurrency(child, currency));

@@ -1,7 +1,6 @@
 /**
- * Turns the memory budgets and the block caches into figures, so that `--explain` can derive them. A figure is a
- * named value with its derivation, the tree of values behind it. `tenants` are processes of other clusters on the
- * same machine.
+ * Turns the memory budgets and the block caches into figures, so that `--explain` can show how they are computed. A
+ * figure is a named value with its derivation, the tree of values behind it.
  */
 
 import { groupBy } from '../../../base/collections/maps';
@@ -55,7 +54,10 @@ function scopeOf({ scope, instances }: MemoryBudget): string {
   return instances[0]?.host === undefined ? scope : `machine=${scope}`;
 }
 
-/** Derives the memory that a machine needs as the sum of its processes, those of other clusters, and the system. */
+/**
+ * Derives the memory that a machine needs: the sum for this cluster's processes, other clusters' processes (`tenants`),
+ * and the operating system.
+ */
 function neededDerivation(context: FigureContext, budget: MemoryBudget): Derivation {
   const { language } = context;
   const { processes, tenants, system, neededBytes, isComplete } = budget;
@@ -133,8 +135,8 @@ function machineUseFigures(
 }
 
 /**
- * Returns `memory.blockCache` for each TiKV. A machine with several TiKV stores also gets their sum, and
- * `memory.blockCacheUse`.
+ * Returns `memory.blockCache` for each TiKV. For a machine with several TiKV stores, also returns the total of their
+ * caches and its share of the memory (`memory.blockCacheUse`).
  */
 export function cacheFigures(context: FigureContext): Figure[] {
   const { cluster, plan } = context.subject;

@@ -15,7 +15,7 @@ interface FigureRow {
   readonly formula: string;
   /** `cluster`, or a component if the figure is for one node of that component. */
   readonly scope: string;
-  /** The input without which the figure is meaningless and is left out. */
+  /** What the files must provide. Without it, the figure is meaningless and is left out. */
   readonly needs?: 'data' | 'queries' | 'tiflash' | 'backups' | 'backup-price';
 }
 

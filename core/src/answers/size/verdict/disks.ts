@@ -1,6 +1,6 @@
 /**
- * Adds the space budgets to the verdict of the `size` command: the size that an unknown disk needs, and disks that
- * are too small. A `Check` is a condition, and its `trouble` says why it does not hold.
+ * Adds disk space to the verdict of the `size` command: how large the disks of unknown size must be, and which known
+ * disks are too small.
  */
 
 import { advisedStoreBytes } from '../../../base/facts/hardware';
@@ -69,7 +69,10 @@ export function diskOrderMessages(cluster: Description, month: number): Message[
   });
 }
 
-/** Returns the condition `disks`. It skips the components in `orderedComponents`, because their new nodes add the space. */
+/**
+ * Returns the verdict's condition `disks`. Its `trouble` says why it does not hold. Small disks of `orderedComponents`
+ * are not reported, because the ordered nodes will add space.
+ */
 export function diskCheck(
   cluster: Description,
   horizon: number,
@@ -100,7 +103,10 @@ function missingKeys(cluster: Description, horizon: number): string[] {
   ];
 }
 
-/** Returns the trouble for a disk that is too small at the horizon. It is a failure if a disk fails already today. */
+/**
+ * Reports a disk that is too small at the horizon. This is a failure if a disk is already too small today, and
+ * otherwise a warning.
+ */
 function smallDiskTrouble(
   cluster: Description,
   horizon: number,

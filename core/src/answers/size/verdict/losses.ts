@@ -1,7 +1,4 @@
-/**
- * Adds the losses that the plan must survive to the verdict of the `size` command. A `Check` is a condition: its
- * `trouble` says why it does not hold, and `rests` lists the assumptions that it rests on.
- */
+/** Extends the verdict of the `size` command with conditions on the losses that the cluster must survive. */
 
 import { fewest } from '../../../base/collections/fewest';
 import { message, tr } from '../../../base/messages/message';
@@ -24,14 +21,14 @@ const messages = {
 };
 
 /**
- * The weight of these conditions in the choice of the headline. It is low, because a condition that has the same mark
- * and says which nodes to buy makes a more useful headline.
+ * Gives these conditions a low priority for the verdict's headline. Among conditions with the same mark, advice on
+ * which nodes to buy is more useful.
  */
 const headlineWeight = -1;
 
 /**
- * Returns the conditions of `survive` for the losses that the plan must survive. The condition `repair` is also
- * checked with the growth of the next `horizon` months.
+ * Returns the `survive` command's conditions (`Check`s) for the losses that must be survived. A condition that does not
+ * hold has a `trouble`. The `repair` condition is also checked with the growth of the next `horizon` months.
  */
 export function sizeLossChecks(cluster: Description, horizon: number): Check[] {
   const levels = wantedLosses(cluster, 'sample');
@@ -39,8 +36,8 @@ export function sizeLossChecks(cluster: Description, horizon: number): Check[] {
   return levelChecks(cluster, levels).map(({ what, trouble: troubleToday, rests = [] }) => {
     const lossTrouble =
       troubleToday ?? (what === 'repair' ? laterRepairTrouble(cluster, levels, horizon) : undefined);
-    // Drop each assumption's `clause`, the text that a verdict would show, and keep only its `sources`. The verdict
-    // of `size` then mentions only assumptions about the workload and the hardware.
+    // `rests` lists the condition's assumptions. Keep their sources but drop their texts, so that the verdict of `size`
+    // mentions only assumptions about the workload and the hardware.
     return {
       what,
       trouble: lossTrouble && { ...lossTrouble, weight: headlineWeight },

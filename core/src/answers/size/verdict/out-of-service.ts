@@ -1,7 +1,4 @@
-/**
- * Decides whether the nodes in service are enough. The other nodes are out of service: they are down, or are being
- * removed.
- */
+/** Decides whether a cluster has enough nodes when some are *out of service*: down, or being removed. */
 
 import { fewest } from '../../../base/collections/fewest';
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -29,7 +26,7 @@ const messages = {
   nodes: tr('{count} {name}'),
 };
 
-/** The fields of an order that this file reads. `because` is null if no known load decides the count. */
+/** The fields of an order that this file reads. `because` is the reason for the count, or null if the load is unknown. */
 type CountedOrder = Pick<Need, 'component' | 'present' | 'count' | 'because' | 'outOfService'>;
 
 /**
@@ -82,7 +79,7 @@ export function dueReplacement(
   return { month, sentence: message(month === 0 ? now : messages.later, args) };
 }
 
-/** Returns the condition `states`, if nodes that are out of service cause a warning or a failure. */
+/** Returns the verdict's condition about nodes that are out of service, or none if they cause no warning or failure. */
 export function stateChecks(orders: readonly CountedOrder[]): Check[] {
   const ordersWithStatus = (status: OutcomeStatus) =>
     orders.filter((order) => order.outOfService && serviceStatus(order.outOfService) === status);

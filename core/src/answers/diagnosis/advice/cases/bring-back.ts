@@ -1,7 +1,4 @@
-/**
- * Builds the steps that restart failed nodes: PD members, stores and TiDB servers. A step's `unless` is the warning
- * that is shown with it, and `bringsBack` lists the nodes that it starts.
- */
+/** Builds the steps that restart failed nodes: PD members, stores and TiDB servers. */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
 import { pdCommand } from '../../../actions/pd-ctl';
@@ -35,6 +32,7 @@ export const adviseRestoringPdMajority: Adviser = ({ trouble, listNames: names }
   if (pd === 'lost' && pdFailed.length > 0) {
     const title = message(messages.pdMajority, { members: names(pdFailed) });
     return [
+      // `unless` is the warning that is shown with the step.
       { title, commands: [bringBack(pdFailed)], bringsBack: pdFailed, unless: message(messages.noChanges) },
     ];
   }
@@ -51,10 +49,7 @@ export const adviseRestartingPdMembers: Adviser = ({ trouble, listNames: names }
   ];
 };
 
-/**
- * Advises bringing back the stores that do not answer, if Regions have no quorum. The stores that the quorums need
- * come first.
- */
+/** Advises bringing back unresponsive stores if some Regions have no quorum. Stores that restore a quorum come first. */
 export const adviseRestoringQuorums: Adviser = ({ trouble, listNames: names }) => {
   if (trouble.noQuorumShare === 0) return [];
   const returnableStores = silentStores(trouble).flatMap(({ address, isRemoved }) =>
@@ -73,7 +68,7 @@ export const adviseRestoringQuorums: Adviser = ({ trouble, listNames: names }) =
       { ...step(messages.quorum, neededForQuorum), unless },
       ...(otherStores.length > 0 ? [step(messages.copiesMissing, otherStores)] : []),
     ];
-  // No store that could come back restores a quorum. The remaining steps query PD, so they need PD's majority.
+  // Bringing back stores cannot restore a quorum. The remaining steps query PD, so they need PD's majority.
   if (trouble.pd === 'lost') return [];
   if (trouble.stores.some(({ isRemoved }) => isRemoved)) {
     const commands = recoversOnline(trouble) ? [pdCommand('unsafe remove-failed-stores show')] : [];

@@ -1,6 +1,6 @@
 /**
- * Builds the advice for a PD cluster that has lost its majority for good. PD is rebuilt from one surviving member if
- * possible, and otherwise it starts without data. A step's `unless` is the warning that is shown with it.
+ * Builds the advice for a PD cluster that has permanently lost its majority. PD is rebuilt from one surviving member if
+ * possible, and otherwise it starts without data.
  */
 
 import { atLeast } from '../../../../base/facts/versions';
@@ -70,7 +70,9 @@ export function liveTidbServers({ liveNodes }: ClusterTrouble): NodeName[] {
   return liveNodes.filter(({ role }) => role === 'tidb');
 }
 
-/** Advises rebuilding PD. TiDB cannot start while Regions lack a quorum, so in that case a later step starts it. */
+/**
+ * Advises rebuilding PD. If some Regions lack a quorum, TiDB cannot start yet, so starting it is left to a later step.
+ */
 export const adviseRebuildingPd: Adviser = (context) => {
   const { trouble } = context;
   const isTiup = trouble.platform === 'tiup';

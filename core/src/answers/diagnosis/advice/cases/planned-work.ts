@@ -1,7 +1,4 @@
-/**
- * Builds the advice for stores that are stopped on purpose and come back. In a step of advice, `unless` is a warning
- * that is shown with the step.
- */
+/** Builds the advice for stores that are stopped for planned maintenance. */
 
 import { message, tr } from '../../../../base/messages/message';
 import { printDuration } from '../../../../base/units/print';
@@ -23,18 +20,20 @@ const safetyFactor = 1.5;
 const tenMinutesMs = 600_000;
 
 /**
- * Advises raising max-store-down-time, after which PD replaces a store's copies. `trouble.away` is set if the stores
- * are away for longer (`forMs`) than the setting's current value (`downMs`). The new value is rounded up to a
- * multiple of ten minutes. Source: docs.pingcap.com, pd-configuration-file.
+ * Advises raising `max-store-down-time`, so that PD does not rebuild the copies of the stopped stores. Source:
+ * docs.pingcap.com, pd-configuration-file.
  */
 export const adviseLongerDownTime: Adviser = ({ trouble }) => {
+  // `away` is set only if the maintenance (`forMs`) outlasts the current setting (`downMs`).
   const { away } = trouble;
   if (away === undefined) return [];
+  // Round up to a multiple of ten minutes.
   const minutes = Math.ceil((away.forMs * safetyFactor) / tenMinutesMs) * 10;
   return [
     {
       title: message(messages.raiseDownTime),
       commands: [setPdSetting('schedule.max-store-down-time', `${minutes}m`)],
+      // The warning that is shown with the step.
       unless: message(messages.setBack, { down: printDuration(away.downMs) }),
     },
   ];

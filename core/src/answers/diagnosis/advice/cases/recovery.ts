@@ -1,6 +1,6 @@
 /**
- * Builds the recovery steps for a permanent loss: PD first, then the placement rules, the Regions, and replacements
- * for dead nodes. In this file a site is a data centre. A step's `unless` is the warning that is shown with it.
+ * Builds the recovery steps for a permanent loss: PD first, then the placement rules, the Regions, and replacements for
+ * dead nodes. In this file a site is a data centre.
  */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
@@ -67,6 +67,7 @@ export const adviseAfterTotalLoss: Adviser = ({ trouble }) => [
       how: message(trouble.platform === 'tiup' ? messages.byBr : messages.byObject),
     }),
     commands: [restoreBackup()],
+    // The warning that is shown with the step.
     unless: message(messages.keepDisks),
   },
 ];

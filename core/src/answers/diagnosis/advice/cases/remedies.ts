@@ -1,6 +1,5 @@
 /**
- * Lists the remedies for obstacles that one step removes. An obstacle is a setting or a state that keeps PD or a
- * store from working. Each remedy has a title, commands and a warning.
+ * Lists the one-step remedies for obstacles. An obstacle is a setting or a state that keeps PD or a store from working.
  */
 
 import { atLeast } from '../../../../base/facts/versions';
@@ -23,10 +22,7 @@ interface Remedy {
   readonly unless: Template;
 }
 
-/**
- * Returns a function that gives one step for each obstacle that has one of these remedies, in the order of the
- * obstacles.
- */
+/** Returns an adviser that gives one step per obstacle, in the obstacles' order. It skips those without a remedy here. */
 function adviserFor(...remedyList: readonly Remedy[]): Adviser {
   return ({ trouble, listNames: names }) =>
     trouble.obstacles.flatMap((obstacle) => {
@@ -41,7 +37,7 @@ function adviserFor(...remedyList: readonly Remedy[]): Adviser {
     });
 }
 
-/** Advises on failures that leave the processes running, so that PD does not react to them. */
+/** Advises on failures that PD does not react to, because the processes keep running. */
 export const adviseOnPartialFailures = adviserFor(
   {
     reason: 'line-cut',
@@ -174,7 +170,7 @@ export const adviseOnFullDisks = adviserFor({
   ),
 });
 
-/** Advises adding a Kubernetes Node if the Pods that TiDB Operator starts for failed stores have no room. */
+/** Advises adding a Kubernetes Node if there is no room for the Pods that replace failed stores. */
 export const adviseOnPendingFailover = adviserFor({
   reason: 'failover-room',
   title: tr('Add a Kubernetes Node with room. TiDB Operator’s failover Pods for {stores} are Pending.'),

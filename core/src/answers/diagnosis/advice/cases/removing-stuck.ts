@@ -1,4 +1,4 @@
-/** Builds the advice for a scale-in that cannot finish. A step's `unless` is the warning that is shown with it. */
+/** Builds the advice for a scale-in that cannot finish. */
 
 import { message, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
@@ -16,10 +16,7 @@ const messages = {
   tooLate: tr('This does not work once the store is Tombstone.'),
 };
 
-/**
- * Advises on a store whose removal is stuck. A leaving store stays `Offline` until its last Region has moved. An
- * obstacle has `tiflash` if only TiFlash can take the copies.
- */
+/** Advises on a store whose removal is stuck. A leaving store stays `Offline` until its last Region has moved. */
 export const adviseOnStuckRemoval: Adviser = (context) => {
   const { trouble, listNames } = context;
   const { pd, noQuorumShare, missingCopyShare, obstacles } = trouble;
@@ -28,11 +25,13 @@ export const adviseOnStuckRemoval: Adviser = (context) => {
   const isReachable = (address: string) => reachableLeavingStores.some((store) => store.address === address);
   const stuckRemovals = obstacles.filter(({ reason }) => reason === 'removing-stuck');
   return [
+    // `tiflash` is set if only TiFlash can take the remaining copies.
     ...stuckRemovals.map(({ stores, tiflash }) => ({
       title: message(tiflash === undefined ? messages.add : messages.addTiflash, {
         stores: listNames(stores),
       }),
       commands: [addNodes(tiflash === undefined ? 'tikv' : 'tiflash')],
+      // The warning that is shown with the step.
       unless: message(stores.some(isReachable) ? messages.doNotForce : messages.forceInVain),
     })),
     // Also offer to cancel the removal. That helps regardless of what blocks it, because no copy has to move then.

@@ -1,9 +1,4 @@
-/**
- * Builds the advice for replacing dead nodes of a TiUP cluster that still has all its quorums.
- * - A failed store is forgotten if TiUP has removed it by force while PD still lists it.
- * - A failed store is emptied if PD has rebuilt all its copies elsewhere.
- * - A step's `unless` is the warning that is shown with the step.
- */
+/** Builds the advice for replacing dead nodes of a TiUP cluster that still has all its quorums. */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
 import { addNodes, drainStores, dropNodes } from '../../../actions/dead-nodes';
@@ -42,7 +37,8 @@ export const adviseReplacingNodes: Adviser = ({ trouble, listNames: names }) => 
   if (platform !== 'tiup' || pd !== 'quorum' || noQuorum > 0 || pdFailed.length + failed.length === 0)
     return [];
   const otherAdviceAddsStore = addsStore(obstacles);
-  // Forgotten and emptied stores need no replacement if the other stores have room for their copies.
+  // A store is *forgotten* if TiUP has removed it by force but PD still lists it. It is *emptied* if PD has rebuilt all
+  // its copies elsewhere. Neither needs a replacement if the other stores have enough room.
   const forgotten = otherAdviceAddsStore ? [] : failed.filter(({ isForgotten }) => isForgotten);
   const emptied = otherAdviceAddsStore
     ? []

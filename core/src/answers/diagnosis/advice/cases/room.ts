@@ -7,9 +7,9 @@ import { shellWord } from '../../../actions/shell';
 import type { Advice, AdviceContext, Adviser } from '../advice';
 import type { ObstacleReason, TroubleObstacle } from '../trouble';
 
-/** The title of a step, and the warning (`unless`) that is shown with it. */
 interface StepTexts {
   readonly title: Template;
+  /** A warning about what not to do, which is shown with the step. */
   readonly unless: Template;
 }
 
@@ -52,13 +52,14 @@ export function addsStore(obstacles: readonly TroubleObstacle[]): boolean {
   return obstacles.some(({ reason }) => textsByReason[reason] !== undefined || reason === 'removing-stuck');
 }
 
-/** Returns the step for one obstacle, or no step. `tiflash` is set if only TiFlash can take the missing copies. */
+/** Returns the step for one obstacle, if it has one. */
 function stepsForObstacle(
   { listNames }: AdviceContext,
   { reason, stores, level, rule, tiflash }: TroubleObstacle,
 ): Advice[] {
   const texts = textsByReason[reason];
-  // Too few TiFlash nodes get their advice in `tiflash-replicas.ts`, because fewer replicas may be acceptable too.
+  // `tiflash` is set if the missing copies are TiFlash replicas. A lack of TiFlash nodes is handled in
+  // `tiflash-replicas.ts`, because lowering the replica count may also solve it.
   if (texts === undefined || (reason === 'too-few-stores' && tiflash !== undefined)) return [];
   const args = {
     stores: listNames(stores),
@@ -78,7 +79,7 @@ function stepsForObstacle(
   ];
 }
 
-/** Returns the command that shows a rule. A name like `pd/default` is the group and the id, which may contain slashes. */
+/** Returns the command that shows a rule. `rule` has the form `group/id`, and the id may contain further slashes. */
 function showRule(rule = ''): readonly string[] {
   const slashIndex = rule.indexOf('/');
   if (slashIndex < 0) return [];

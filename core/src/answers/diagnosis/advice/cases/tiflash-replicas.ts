@@ -15,7 +15,7 @@ const messages = {
 
 /**
  * Advises on too few TiFlash nodes. TiDB turns a table's replica count into a rule for PD, so the remedy is a SQL
- * statement (docs: troubleshoot-tiflash). A step's `unless` is the warning that is shown with it.
+ * statement (docs: troubleshoot-tiflash).
  */
 export const adviseOnTiflashReplicas: Adviser = ({ trouble }) => {
   const shortage = trouble.obstacles.find(

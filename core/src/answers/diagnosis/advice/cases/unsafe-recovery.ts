@@ -1,7 +1,6 @@
 /**
  * Builds the advice for Regions that have lost their quorum for good. PD runs the recovery online if the version
- * supports that, and otherwise tikv-ctl runs it offline on stopped stores. A step's `unless` is the warning that is
- * shown with it.
+ * supports that. Otherwise tikv-ctl runs it offline, on stopped stores.
  */
 
 import { atLeast } from '../../../../base/facts/versions';
@@ -52,8 +51,8 @@ const messages = {
 };
 
 /**
- * Returns true if the version supports online recovery. If PD is lost too, it is rebuilt with pd-recover and then
- * rejects the IDs of the lost stores, so the version must also have `--auto-detect`.
+ * Returns true if the version supports online recovery. If PD is lost too, the version must also have `--auto-detect`,
+ * because a PD rebuilt with pd-recover rejects the IDs of the lost stores.
  */
 export function recoversOnline({ version, pd }: ClusterTrouble): boolean {
   return atLeast(version, pd === 'lost' ? autoDetectSince : onlineRecoverySince);
@@ -90,7 +89,7 @@ function lostStores(trouble: ClusterTrouble): StoreName[] {
   }));
 }
 
-/** Returns the title with a sentence on what is lost. That sentence is `withoutCopies` if some Regions have no copy left. */
+/** Fills in a step's title with the lost stores and a sentence on the lost data. */
 function titleOf(
   { trouble, listNames: names }: AdviceContext,
   title: Template,
@@ -116,6 +115,7 @@ function onlineSteps(context: AdviceContext, startTidbActions: readonly Command[
     {
       title: titleOf(context, messages.online, messages.emptyRegions),
       commands: [remove, ...startTidbActions],
+      // The warning that is shown with the step.
       unless: message(isPdRebuilt ? messages.afterRebuild : messages.canReturn),
     },
   ];
