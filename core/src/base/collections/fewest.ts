@@ -26,8 +26,8 @@ export function* fewestInSteps(
 }
 
 /**
- * Yields each count to try, and is told through `candidate` whether that count was enough. The search moves away from
- * `guess` in doubling strides until it has passed the answer, and then bisects.
+ * Yields each count to try. The caller passes back whether that count was enough. The search moves away from `guess` in
+ * doubling strides until it has passed the answer, and then bisects.
  */
 function* searchCounts(guess: number, maxCount: number): Generator<number, number | undefined, boolean> {
   // The answer lies above `low`, which is too few, and at or below `high`. Both start outside the allowed counts.

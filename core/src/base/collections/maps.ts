@@ -26,7 +26,10 @@ export function groupBy<Item, Key>(
   return groups;
 }
 
-/** Finds the items whose key is not unique. Each such item is returned as `again`, with the first item of its key. */
+/**
+ * Finds duplicate keys. Returns one pair per duplicate: the `first` item with the key, and the item that has it
+ * `again`.
+ */
 export function repeats<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => string,

@@ -1,6 +1,6 @@
 /** Sorts numbered names in natural order: `h1`, `h2`, … `h10`. */
 
-/** The most entries of the cache below. It fits the names of one large cluster, which are sorted at every keystroke. */
+/** The cache's size limit. It has room for all names of a large cluster, because they are sorted at every keystroke. */
 const maxCachedKeys = 10_000;
 const sortKeyCache = new Map<string, string>();
 

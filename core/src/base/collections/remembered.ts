@@ -47,7 +47,7 @@ export function rememberedPair<
     }
     const previous = cacheOfLastA.get(b);
     if (previous !== undefined) return previous;
-    // Save `cacheOfLastA` before calling `make`, which may replace it by calling this function with another `a`.
+    // Keep a local reference: `make` may call this function with another `a`, and so reassign `cacheOfLastA`.
     const cacheOfA = cacheOfLastA;
     const value = make(a, b);
     cacheOfA.set(b, value);

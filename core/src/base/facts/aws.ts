@@ -55,8 +55,8 @@ export const awsInstances = {
 } as const;
 
 /**
- * The 4 KiB reads and writes per second of the local disks, from the same profiles. The profiles state no bandwidth,
- * so callers use `writes` times 4 KiB as a lower bound of it.
+ * The IOPS of the local disks for blocks of 4 KiB, from the same profiles. The profiles state no bandwidth, so callers
+ * use `writes` times 4 KiB as a lower bound.
  */
 export const localDisks = {
   'm6id.4xlarge': { reads: 268_332, writes: 134_168 },

@@ -1,9 +1,9 @@
 import type { Interval } from '../units/quantity';
 
 /**
- * The size of data after TiKV's default compression, as a fraction of its original size. The middle value is from
- * TiDB Cloud's page "size-your-cluster". The low and high values rest on two reports: application data shrank to a
- * quarter (tikv/pd#5417), and test data only to three quarters (pingcap/tidb#58800). These values exclude data that
- * is not yet compacted. With that data, the range would be 0.22 to 0.7.
+ * The size of data after TiKV's default compression, as a fraction of its original size. The middle value is from TiDB
+ * Cloud's page "size-your-cluster". The range rests on two reports: application data shrank to a quarter
+ * (tikv/pd#5417), and test data only to three quarters (pingcap/tidb#58800). Including data that is not yet compacted,
+ * the range would be 0.22 to 0.7. The values below leave such data out.
  */
 export const compressedShare: Interval = { low: 0.2, mid: 0.4, high: 0.63 };

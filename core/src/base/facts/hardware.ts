@@ -7,7 +7,7 @@ import { type Template, tr } from '../messages/message';
 /** The components that run the queries and hold the data. */
 export const databaseRoles = ['tidb', 'tikv', 'pd', 'tiflash'] as const;
 
-/** The components that serve the database. The database also works without them. */
+/** The supporting components. The database also works without them. */
 export const companionRoles = ['tiproxy', 'ticdc', 'monitoring'] as const;
 
 export type CompanionRole = (typeof companionRoles)[number];
@@ -35,8 +35,8 @@ export interface NodeShape {
 const gb = 1e9;
 
 /**
- * The hardware for production, from the page hardware-and-software-requirements of TiDB's documentation (v8.5). The
- * disk of monitoring is from the page tiproxy-deployment-topology.
+ * The companions' hardware for production. Source: TiDB documentation (v8.5), hardware-and-software-requirements. The
+ * disk size for monitoring is from tiproxy-deployment-topology.
  */
 const companionShapes: Readonly<Record<CompanionRole, NodeShape>> = {
   tiproxy: { cpuCores: 8, memoryBytes: 16 * gb, diskBytes: 0 },

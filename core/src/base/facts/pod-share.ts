@@ -5,8 +5,8 @@ import type { NodeShape } from './hardware';
 const gib = 1024 ** 3;
 
 /**
- * The fraction that Kubernetes reserves of each tier of a Node's memory. A tier reaches from the previous `upTo` to
- * its own, in GiB. Source: GKE documentation, "Plan node sizes".
+ * Kubernetes reserves a Node's memory in tiers: 25 % of the first 4 GiB, 20 % of the next 4 GiB, and so on. Source: GKE
+ * documentation, "Plan node sizes".
  */
 const memoryTiers = [
   { upTo: 4, reserved: 0.25 },
@@ -20,9 +20,9 @@ const memoryTiers = [
 const daemonReserve = { cores: 0.4, gib: 1 };
 
 /**
- * Returns the most that the only Pod of a Node can request, rounded down. The kubelet and the system reserve the
- * rest, and a Pod that requests more stays Pending. Source: Kubernetes documentation, "Reserve Compute Resources for
- * System Daemons".
+ * Returns the CPU and memory that a Pod can request if it has a Node to itself, rounded down. The kubelet and the
+ * system reserve the rest, and a Pod that requests more stays Pending. Source: Kubernetes documentation, "Reserve
+ * Compute Resources for System Daemons".
  */
 export function podShareOf<Machine extends Omit<NodeShape, 'diskBytes'>>(machine: Machine): Machine {
   const totalGib = machine.memoryBytes / gib;

@@ -58,9 +58,9 @@ export function atLeast(version: string, minimum: string): boolean {
 }
 
 /**
- * Returns the release through which `version` has a feature or a fix, or undefined if `version` lacks it. `releases`
- * lists the releases that introduced it, in ascending order. The last one applies to all later versions. The others
- * are backports, which apply only to later patches of their own line.
+ * Returns the release that brought a change to `version`, or undefined if `version` lacks the change. `releases` lists
+ * any backports and then the main release, in ascending order. For example, `['v6.5.3', 'v7.1.0']` covers v6.5.3 and
+ * later v6.5 patches, and every version from v7.1.0 on.
  */
 export function introducingRelease(version: string, releases: readonly string[]): string | undefined {
   return releases.findLast(

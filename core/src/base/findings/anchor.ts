@@ -13,9 +13,9 @@ import { fnv1a } from './fingerprint';
 const namingKeys = ['kind', 'name', 'namespace', 'host', 'port', 'client_port', 'tcp_port', 'group_id', 'id'];
 
 /**
- * Returns a hash of what a finding points at. In YAML, that is the path of keys and the value. In SQL, it is the
- * statement up to the end of the place, without comments and white space. The hash depends only on the file, so no
- * change to a message or a rule affects it. Baselines store the hash, so do not change how it is computed.
+ * Returns a hash of what a finding points at. For YAML, it hashes the key path and the value. For SQL, it hashes the
+ * statement up to the end of `place`, without comments and white space. The hash depends only on the file, so no change
+ * to a message or a rule affects it. Baselines store the hash, so do not change how it is computed.
  */
 export function anchorOf(place: Place, file: ParsedFile, isSql: boolean): string {
   const { from, to } = absolute(place);

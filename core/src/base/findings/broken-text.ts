@@ -1,6 +1,6 @@
 /**
- * Builds the messages with which a command refuses to answer, because a file has a syntax error or is empty. Commands
- * check this first, because a complaint about missing content would hide the real cause.
+ * Builds the error messages for a file that has a syntax error or is empty. Commands check for these cases first,
+ * because a complaint about missing content would hide the real cause.
  */
 
 import { type Message, message, tr } from '../messages/message';

@@ -43,8 +43,8 @@ export function syntaxFinding(problem: SyntaxProblem): Finding {
 }
 
 /**
- * Returns `error` for text that deployment tools reject or that was not checked. A file with placeholders, such as a
- * Helm template, may be valid after they are filled in, so it only gets `information`.
+ * Returns `error` if deployment tools would reject the text, or if it could not be checked. A template, such as a Helm
+ * chart, only gets `information`, because it may be valid once rendered.
  */
 function severityOf({ code }: SyntaxProblem): Severity {
   if (code === 'yaml/template') return 'information';

@@ -76,8 +76,9 @@ function spellings({ scalar, spans }: Secret): string[] {
 }
 
 /**
- * Returns the secrets that start on the line of a place, at or before it. They are found by patterns in the raw text,
- * because the parsed tree is unreliable at a syntax error. At most 500 characters on each side are searched.
+ * Returns the secrets on a place's line, except those that start after the place does. They are found by patterns in
+ * the raw text, because the parsed tree is unreliable at a syntax error. At most 500 characters on each side are
+ * searched.
  */
 function secretTextsOnLine({ block, from, to }: Place): string[] {
   const lineBeforePlace = block.text.slice(Math.max(0, from - 500), from).replace(/^[\s\S]*\n/, '');
@@ -91,7 +92,8 @@ function secretTextsOnLine({ block, from, to }: Place): string[] {
 /** Returns the message with the secrets masked in its arguments and in those of nested messages. */
 function maskMessage({ template, args }: Message, secrets: readonly string[]): Message {
   const maskArgument = (text: string) => {
-    // The name of a secret key stays readable. With `pasword: password`, the message must still suggest `password`.
+    // Key names stay readable even if a secret equals one. For the misspelt key in `pasword: password`, the message
+    // must still suggest `password`.
     if (/^[a-z_.-]+$/.test(text) && isSecretName(text) && !/secret$/.test(text)) return text;
     // An argument may be a quoted or shortened excerpt of a secret. It is then masked as a whole.
     const excerpt = text.replace(/^["']|["'…]$/g, '').toLowerCase();

@@ -29,8 +29,8 @@ const holePattern = /\{(\w+)(?::term)?\}/g;
 const termHoleEnding = ':term}';
 
 /**
- * Matches a space between two Chinese characters. A Chinese template has spaces around a hole, for a Latin word. If
- * the hole is filled with a translated term, those spaces must go.
+ * Matches a space between two Chinese characters. Chinese templates put spaces around a hole, because its value is
+ * usually in Latin letters. If the value is translated into Chinese, those spaces must be removed.
  */
 const spaceInChinese = /(?<=\p{Script=Han}) (?=\p{Script=Han})/gu;
 

@@ -57,8 +57,8 @@ export function joinList(
   const last = items.at(-1) ?? '';
   if (allButLast === '') return last;
   const conjunction = translate(conjunctions[conjunctionKey], language);
-  // A space separates the conjunction from each neighbouring character, unless both are Chinese. Chinese characters
-  // start at U+2E80.
+  // Put a space between the conjunction and the character next to it, unless both are Chinese. Chinese characters start
+  // at U+2E80.
   const spaceBeside = (letter = '') => (letter < '\u2e80' || conjunction < '\u2e80' ? ' ' : '');
   return `${allButLast}${spaceBeside(allButLast.at(-1))}${conjunction}${spaceBeside(last[0])}${last}`;
 }

@@ -1,6 +1,6 @@
 import { type Template, tr } from './message';
 
-/** The message for each reason of a finding with the code `yaml/syntax`. `{found}` is the text at the error. */
+/** The messages of `yaml/syntax` findings, by the reason of the error. `{found}` is the text at the error. */
 export const syntaxMessages = {
   'unclosed-quote': tr('This quote is never closed.'),
   'unclosed-bracket': tr('This bracket is never closed.'),

@@ -30,7 +30,7 @@ export function coveredText(path: string, text: string): string {
 }
 
 /**
- * Returns a span that covers a whole unquoted password of which YAML parses only a part. YAML takes the start of
+ * Returns the full span of an unquoted password if YAML parses only a part of it as the value. YAML takes the start of
  * `!a b` for a tag, and the end of `a #b` for a comment. Returns no span for any other secret.
  */
 function spansOfMisparsedSecret({ scalar, pair }: Secret, text: string): Span[] {

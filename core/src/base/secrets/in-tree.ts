@@ -1,10 +1,8 @@
 /**
  * Finds the secrets in parsed values. All code that prints a value or a line of a file uses this module to mask them.
  *
- * A value is a secret if its key has a secret name, such as `password`. A public value, such as a placeholder, is an
- * exception. A value may also contain secrets, as a URL, a command line or an embedded configuration file can.
- *
- * A `Span` is the range of one secret. Its `isExact` means that a fix can replace exactly that range with a variable.
+ * A value is a secret if its key has a name such as `password`, unless the value is clearly public, like a placeholder.
+ * A secret can also be a part of a value, such as a URL, a command line or an embedded configuration file.
  */
 
 import { once, remembered, rememberedEach } from '../collections/remembered';
@@ -21,9 +19,9 @@ import { maskText, mergeSpans, replaceSpans, type Span } from './patterns/span';
 /** A scalar that is a secret or contains secrets. */
 export interface Secret {
   readonly scalar: ScalarNode;
-  /** The ranges of the secrets in the decoded text of the scalar. */
+  /** The ranges of the secrets in the scalar's decoded text. If a span has `isExact`, a fix can put a variable there. */
   readonly spans: readonly Span[];
-  /** The keys that lead to the scalar. An item of a list is called by its `name`, or else by its index. */
+  /** The keys that lead to the scalar. For a list item, the path has the item's `name`, or else its index. */
   readonly path: readonly string[];
   /** The innermost pair that contains the scalar. */
   readonly pair?: Pair;
@@ -69,7 +67,7 @@ function secretsInValue(text: string, name = ''): readonly Span[] {
       ? noSecrets
       : [{ from: flagPrefix.length, to: text.length, path: [flag], isExact: true }];
   const patternSpans = secretsInText(text);
-  // A secret name, `-p` or `-u` in the text suggests an embedded file with secrets that the patterns miss.
+  // The patterns may miss secrets in an embedded file. So parse the text too if it has a secret name, `-p` or `-u`.
   const mayHaveMore = text.match(/[\w.-]+/g)?.some((word) => isSecretName(word) || /^-[pu]/.test(word));
   return patternSpans.length > 0 || mayHaveMore ? secretsInEmbeddedFile(text, patternSpans) : noSecrets;
 }
@@ -88,8 +86,8 @@ const secretsInSequence = remembered(({ items }: SequenceNode, name: string): re
   const isLogin = once(() =>
     items.some((item) => item.kind === 'scalar' && /^(?:-u|--user\b|mysql)/.test(item.text)),
   );
-  // The secrets of an item that is a map or a list can be cached per item. A scalar is searched in the loop below,
-  // because its meaning depends on the item before it, as in `[--password, x]`.
+  // Nested maps and lists are cached per item. Scalars are left to the loop below, because a scalar's meaning depends
+  // on the item before it, as in `[--password, x]`.
   const nestedSecrets = mapItemsCached(items, name, (item) =>
     asScalar(item) ? undefined : secretsIn(item, name),
   );
@@ -109,8 +107,8 @@ const secretsInSequence = remembered(({ items }: SequenceNode, name: string): re
 const mapItemsCached = rememberedEach<YamlNode, readonly Secret[] | undefined>();
 
 /**
- * Returns the secrets in an item of a list that may be the arguments of a program. `isLogin` is true if `-p` means a
- * password in this list.
+ * Returns the secrets in a list item, which may be a command-line argument. `isLogin` is true if `-p` means a password
+ * in this list.
  */
 function secretsInArgument(
   scalar: ScalarNode,

@@ -17,16 +17,16 @@ import { withoutFences } from './yaml/fences';
 
 /** A parsed file with its blocks, for the next parse of the same file. */
 interface FileInBlocks extends ParsedFile {
-  /** True if the parser tried to repair syntax errors, which it does not try in very long files. */
+  /** True if the parser tried to repair syntax errors. False for very long files. */
   readonly repairsErrors: boolean;
   readonly blocks: readonly ReadBlock[];
 }
 
 /**
- * Parses a file and never throws. The name decides the format: JSON, SQL (not parsed) or otherwise YAML. `documents`
- * has what could be read, and `problems` has the errors.  `previous` is the last result for the same file. Unchanged
- * blocks are reused with their nodes, so that caches keyed by those nodes stay valid. The offsets of the reused
- * blocks are updated in place, so the places in `previous` no longer match its text.
+ * Parses a file and never throws. The file name decides the format: JSON, SQL (not parsed) or otherwise YAML. The
+ * result has the readable content in `documents`, and the errors in `problems`. Pass the last result for the same file
+ * as `previous` to reuse its unchanged blocks and their nodes, so that caches keyed by those nodes stay valid. This
+ * mutates the blocks' offsets, so the places in `previous` no longer match its text.
  */
 export function parseFile(path: string, text: string, previous?: ParsedFile): ParsedFile {
   const fileBlock: Block = { path, text, start: 0 };

@@ -66,8 +66,8 @@ export const multipliers: Readonly<Record<string, bigint>> = {
 const sizeUnits = ['GB', 'TB', 'MB', 'PB', 'kB', 'B', 'GiB', 'TiB', 'MiB', 'PiB', 'KiB'] as const;
 
 /**
- * The kinds of quantity. Some have equal exponents, such as a share and a count, or a growth and a frequency. They
- * are separate kinds because different units and values make sense for them.
+ * The kinds of quantity. Some have equal exponents, such as `share` and `count`, or `growth` and `frequency`. They are
+ * separate kinds because different units and values make sense for them.
  */
 export const dimensions = {
   bytes: {

@@ -12,8 +12,10 @@ export interface Printed extends Message {
 }
 
 /**
- * `rough` rounds most, for a lens, which has little space. `usual` keeps one decimal. `exact` keeps three significant
- * digits, for a value from a file or a formula.
+ * How much a number is rounded.
+ * - `rough`: the fewest digits, for tight spaces such as a lens.
+ * - `usual`: one decimal.
+ * - `exact`: three significant digits, for a value from a file or a formula.
  */
 type Precision = 'rough' | 'usual' | 'exact';
 
@@ -34,8 +36,8 @@ const months = tr('{value} months');
 const days = { unit: tr('{value} days'), ms: dayMs, below: Number.POSITIVE_INFINITY, wholeFrom: 10 };
 
 /**
- * A duration is printed in the first unit in which its number is less than `below`, or else in days. A number from
- * `wholeFrom` on is rounded to a whole number.
+ * A duration uses the first unit that gives a number under `below`, or else days. Numbers of `wholeFrom` or more are
+ * printed without decimals.
  */
 const timeUnits = [
   { unit: verbatim('{value} us'), ms: 1e-3, below: 999.5, wholeFrom: 10 },
@@ -86,7 +88,9 @@ export function roundUpToPrintedBytes(bytes: number): number {
   return Math.ceil(bytes / lastDigitValue) * lastDigitValue;
 }
 
-/** Returns whether a size of hardware is a round number in decimal units, like 4 TB, or else binary, like 64 GiB. */
+/**
+ * Returns `decimal` if a hardware size is round in decimal units, like 4 TB. Otherwise returns `binary`, as for 64 GiB.
+ */
 export function naturalByteFamily(bytes: number): ByteFamily {
   return bytes % 1e8 === 0 ? 'decimal' : 'binary';
 }
@@ -122,7 +126,7 @@ export function printShare(share: number, precision: Precision = 'usual'): Print
   return printed(percent, value === 100 && share > 1 + 1e-9 ? '>100' : printNumber(value));
 }
 
-/** Rounds to one decimal, or from `wholeFrom` on to a whole number. */
+/** Rounds to one decimal, or to a whole number if the value is at least `wholeFrom`. */
 function rounded(value: number, wholeFrom: number): number {
   return Math.abs(value) < wholeFrom ? Math.round(10 * value) / 10 : Math.round(value);
 }

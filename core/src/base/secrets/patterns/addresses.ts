@@ -13,11 +13,11 @@ const userPrefix = String.raw`(?<![\w.:/@\\-])(?!mailto:)[\w.-]{1,64}:(?!\\?\/\\
 
 /** The patterns of `user:password`. Each extends to the last `@`, because a password may contain `@` and `/`. */
 const userInfoPatterns = [
-  // After a scheme, a password may contain spaces, but a number after the colon is a port. The second pattern matches
-  // any other text between the scheme and `@`, such as a token.
+  // After a scheme. The password may contain spaces. `host:4000` is excluded, because the number is a port.
   String.raw`(?<=${schemeSeparator})[^\s/:@]{0,64}:(?!\d+(?:[\s/,"']|$))(?:(?!${schemeSeparator}).){1,2048}(?=@)`,
+  // Any other text between the scheme and `@`, such as a token.
   String.raw`(?<=${schemeSeparator})(?:(?!${schemeSeparator})\S){1,2048}(?=@)`,
-  // Without a scheme, only `@tcp(` or `@(` shows that spaces are part of the password.
+  // Without a scheme. The password may contain spaces only if `@tcp(`, `@unix(` or `@(` follows.
   String.raw`${userPrefix}(?! ).{1,512}(?=@(?:tcp6?|unix)?\()`,
   // Without a scheme and without spaces. `image:tag@sha256:…` is excluded, because it names a container image.
   String.raw`${userPrefix}(?:(?!${schemeSeparator})\S){1,512}(?=@(?!sha\d+:)[\w/[])`,
@@ -25,7 +25,7 @@ const userInfoPatterns = [
 
 /** Matches `name=value` in the query of a URL. JSON may write the `&` as `\u0026`. */
 const queryParameterPattern = /(?<=[?&]|\\u0026)([\w.-]{1,64})=((?:(?!\\u0026)[^\s&])+)/g;
-/** The `path` of a span that covers `user:password`. The path names what a span holds. */
+/** Each span is labelled with a `path` that says what it holds. This is the label for `user:password`. */
 const userAndPassword = 'user_and_password';
 
 /** Returns the spans of each `user:password`, and of the values of secret query parameters. */

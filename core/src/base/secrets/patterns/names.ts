@@ -3,8 +3,8 @@
 import { editDistance } from '../../collections/nearest-words';
 
 /**
- * The endings of secret names, without separators, each with the number of typos allowed. A misspelt key causes a
- * finding, which prints the key's line, so its value must be masked too.
+ * The endings of secret names, without separators, each with the number of typos allowed. Typos matter because the
+ * finding about a misspelt key prints its line, including the value.
  */
 const endings: Readonly<Record<string, number>> = {
   password: 2,

@@ -47,8 +47,8 @@ export function checkEdits(edits: readonly Edit[], files: readonly ParsedFile[])
   for (const [path, fileEdits] of groupBy(edits, ({ at }) => at.block.path)) {
     const file = files.find((one) => one.path === path) ?? parseFile(path, '');
     const firstResult = checkFile(file, fileEdits);
-    // If the edits were refused, they may have changed a value that a YAML anchor shares. Retry with edits that
-    // override the value only where it is edited.
+    // The edits may have been refused for changing a value that is shared through a YAML anchor. Retry with edits that
+    // override the value locally instead.
     const overridingEdits = firstResult.ok ? undefined : ownValueEdits(file, fileEdits);
     const checked = overridingEdits === undefined ? firstResult : checkFile(file, overridingEdits);
     if (!checked.ok) return checked;
@@ -69,7 +69,8 @@ function checkFile(file: ParsedFile, requestedEdits: readonly Edit[]): Result<Fi
   const splices = splicesOf(wasJson ? withJsonQuotes(path, text, requestedEdits) : requestedEdits);
   const after = parseFile(path, spliced(text, splices));
   if ((wasJson && !isJson(after.text)) || addsSyntaxError(file, after)) return syntaxRefusal;
-  // The values around a syntax error are only a guess, so an edit that removes the error may change them.
+  // The parser only guesses the values around a syntax error, so an edit that repairs the error is allowed to change
+  // them.
   const isRepair = after.problems.length < file.problems.length;
   const sideEffect = isRepair ? undefined : sideEffectOf(file, after, splices);
   if (sideEffect !== undefined) {
@@ -86,7 +87,10 @@ function checkFile(file: ParsedFile, requestedEdits: readonly Edit[]): Result<Fi
   return { ok: true, result: { path, before: text, after: after.text, edits } };
 }
 
-/** Returns whether `after` has a new YAML problem without having fewer problems in total, or has more invalid TOML. */
+/**
+ * Returns whether `after` has more invalid TOML or a new YAML problem. A new YAML problem is tolerated if the total
+ * number of problems falls.
+ */
 function addsSyntaxError(before: ParsedFile, after: ParsedFile): boolean {
   const problemsBefore = groupBy(before.problems, ({ code }) => code);
   const isRepair = after.problems.length < before.problems.length;

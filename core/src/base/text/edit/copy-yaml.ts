@@ -34,7 +34,7 @@ export function quotedInFlow(
   );
 }
 
-/** Writes a node in flow style. `write` is called for each value with its path, and for each key without a path. */
+/** Writes a node in flow style. `write` returns the text of each scalar. It gets a path for values, but not for keys. */
 function writeInFlowStyle(
   source: YamlNode | undefined,
   path: string[],

@@ -1,8 +1,8 @@
 /**
- * Builds minimal edits of a YAML file, which preserve comments, quotes, indentation and line ends. Callers pass the
- * edits to `checkEdits`. A function returns no edits if it cannot make the change safely. A collection is in flow
- * style if it has brackets, as in `[a, b]`. Offsets count from the start of a `Block`, unless `absolute` converts
- * them.
+ * Builds minimal edits of a YAML file that preserve its comments, quotes, indentation and line ends. A function returns
+ * no edits if it cannot make the change safely. Callers pass the edits to `checkEdits`.
+ * *Flow style* means brackets or braces, as in `[a, b]`. Offsets count from the start of a `Block`; `absolute` converts
+ * them to file offsets.
  */
 
 import type { Block, Edit, MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from '../tree/node';
@@ -21,7 +21,7 @@ import {
 } from './render';
 import { spliced, splicesOf } from './splice';
 
-/** Returns the text after edits that do not overlap. Nothing is checked: edits of a user's file go through `checkEdits`. */
+/** Applies non-overlapping edits without checking them. For a user's file, use `checkEdits`. */
 export function applyEdits(text: string, edits: readonly Edit[]): string {
   return spliced(text, splicesOf(edits));
 }
@@ -56,12 +56,15 @@ export function replaceScalar(node: ScalarNode, value: string | number | boolean
   }
 }
 
-/** Prepends a space if the text replaces an empty scalar, because that scalar lies directly after its dash or colon. */
+/** Prepends a space if the text replaces an empty scalar. Otherwise the text would touch the dash or colon. */
 function withSpaceIfNeeded({ block, from, to }: Place, text: string): string {
   return from === to && /\S/.test(block.text[from - 1] ?? ' ') ? ` ${text}` : text;
 }
 
-/** Returns the value as a literal block scalar (`|`) at the old indentation, or in quotes if that cannot represent it. */
+/**
+ * Returns the value as a literal block scalar (`|`) at the old indentation. Quotes a value that does not fit this
+ * style.
+ */
 function blockScalar(node: ScalarNode, value: string): string {
   const { text } = node.block;
   const source = text.slice(node.from, node.to);
@@ -126,7 +129,7 @@ export function localOffset(block: Block, place: Place, offset: number): number 
   return offset + place.block.start - block.start;
 }
 
-/** How many characters before a key are searched for the `?` of an explicit key. An anchor may lie between the two. */
+/** How far to search back from a key for the `?` of YAML's `? key` syntax. An anchor may lie in between. */
 const explicitKeySearchLength = 1000;
 
 /** Returns whether a map has explicit keys (`? key`), or is a flow map without braces (`[a: 1]`). Neither is edited. */
@@ -220,7 +223,9 @@ export function removePair(map: MapNode, pair: Pair): readonly Edit[] {
   return removeLines(block, from, to);
 }
 
-/** Returns whether a key has deeper lines below it that the parser skipped, because they are broken or nested too deeply. */
+/**
+ * Returns whether the parser skipped lines that are indented under this key. It skips broken or too deeply nested YAML.
+ */
 function hasUnparsedLines({ block: { text }, key, from, to, value }: Pair): boolean {
   if (value !== undefined) return false;
   return (
@@ -263,7 +268,10 @@ function insertInFlow(
   return [{ at: { block, from, to: from }, newText: `, ${added}` }];
 }
 
-/** Inserts lines below a node. Returns no edits if deeper, unparsed lines follow, because their parent would change. */
+/**
+ * Inserts lines below a node. Returns no edits if more deeply indented lines follow, which the parser must have
+ * skipped. The insertion would give them a different parent.
+ */
 function insertLine(node: MapNode | SequenceNode | Pair, column: number, lines: string): readonly Edit[] {
   const { block } = node;
   const lineBreak = lineBreakOf(block.text);

@@ -24,7 +24,7 @@ export function keyAbove({ block: { text }, from }: MapNode): KeyLine | undefine
   return text.slice(start, from).trim() === '' ? keyLineAbove(text, start, from - start) : undefined;
 }
 
-/** Returns the line of the parent key of the lines that start at `from` and are indented by `column`. */
+/** Searches upwards for a parent key. The child's line starts at the offset `from` and is indented by `column`. */
 export function keyLineAbove(text: string, from: number, column: number): KeyLine | undefined {
   let hasCommentLine = false;
   for (let to = from - 1; to >= 0; to = lineStart(text, to) - 1) {

@@ -1,4 +1,4 @@
-/** Changes a value that is shared through a YAML anchor in only one of its uses. The anchor and its other uses stay. */
+/** Edits one use of a YAML anchor's value, without changing the anchor or its other uses. */
 
 import { aliasesOf } from '../tree/alias-copy';
 import type { AliasNode, Edit, MapNode, ParsedFile, YamlNode } from '../tree/node';

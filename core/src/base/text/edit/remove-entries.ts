@@ -6,9 +6,9 @@ import { indentOf, lineEnd, lineStart } from '../yaml/lexical';
 import { nextLineStart } from './edit';
 
 /**
- * Returns edits that remove the entries `removed` from `node`. `text` is the whole file. An entry on lines of its own
- * is removed with those lines and with the comment lines directly above it. The comment lines stay if they mention a
- * value of the next remaining entry, because they are then a heading, as `# zone b` is above several stores.
+ * Returns edits that remove the entries `removed` from `node`. `text` is the whole file. If an entry has its own lines,
+ * those lines are removed, along with the comment directly above. The exception is a comment that mentions a value of
+ * the next remaining entry. It is kept as a likely heading, like `# zone b` above several stores.
  */
 export function removeEntries(
   text: string,
@@ -83,7 +83,7 @@ function commentsAbove(text: string, entryLineStart: number): number {
   return start;
 }
 
-/** Returns whether a comment has a word that is a value in the text of an entry. */
+/** Returns whether the comment mentions one of the entry's values, such as the `b` of `zone: b`. */
 function mentionsValueOf(comment: string, entry: string): boolean {
   const words = new Set(comment.match(/[\w.-]+/g));
   return [...entry.matchAll(/: +["']?([\w.-]+)/g)].some(([, value = '']) => words.has(value));

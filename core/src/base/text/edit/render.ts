@@ -15,8 +15,8 @@ export type EditValue =
 const reservedWords = /^(?:y|n|yes|no|on|off|true|false|null|~|<<)$/i;
 
 /**
- * Returns a string as YAML that every decoder reads as that string, both inside and outside of brackets. Unambiguous
- * words, paths and IP addresses stay unquoted. Other strings are double-quoted.
+ * Writes a string as YAML, so that every decoder reads it back unchanged, both inside and outside of brackets.
+ * Unambiguous words, paths and IP addresses stay unquoted. Other strings are double-quoted.
  */
 export function stringText(value: string): string {
   const isWord = /^[A-Za-z_/][\w./@+-]*(?::[\w/][\w./@+-]*)*$/.test(value) && !reservedWords.test(value);

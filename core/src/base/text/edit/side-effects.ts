@@ -1,8 +1,9 @@
 /**
- * Finds a value that edits change unintentionally, by comparing the file before and after them. An edit touches a key
- * or a scalar if it changes that text and was made through the same YAML aliases. So an edit of one use of an anchor
- * does not touch the other uses. All untouched keys and scalars must be equal before and after. A splice is an edit
- * with offsets in the whole file.
+ * Finds a value that edits change unintentionally. Every key and scalar that no edit touches must be equal before and
+ * after the edits.
+ *
+ * Each use of a YAML anchor counts separately. If two instances share a value through an anchor, an edit meant for the
+ * first does not touch the second. A change of the second is then a side effect.
  */
 
 import { aliasesOf } from '../tree/alias-copy';
@@ -30,7 +31,9 @@ interface Untouched {
 /** TiUP ignores this top-level key, so people define anchors below it. Its values are compared only where they are used. */
 const anchorSection = 'custom';
 
-/** Returns the first value that differs between the files although `splices`, the edits between them, do not touch it. */
+/**
+ * Returns the first untouched value that differs between the files. `splices` are the edits, with offsets in `before`.
+ */
 export function sideEffectOf(
   before: ParsedFile,
   after: ParsedFile,
@@ -41,8 +44,8 @@ export function sideEffectOf(
   const newValues = new UntouchedValues(after, splicesInResult, (offset) =>
     offsetBefore(offset, splices, splicesInResult),
   );
-  // A new key may override a value that a merge key (`<<`) supplies, so that value need not survive. The keys below
-  // such a value still must, so a new key cannot hide a whole map.
+  // An edit may add a key that overrides a value inherited through `<<`, so that value is allowed to disappear. If the
+  // value is a map, its keys are still expected, so hiding a whole map is a side effect.
   const expected = oldValues.untouched.filter(
     ({ path, isShared }) => !isShared || !newValues.touchedKeys.has(path) || oldValues.touchedKeys.has(path),
   );
@@ -116,15 +119,16 @@ class UntouchedValues {
   }
 
   /**
-   * Returns whether an edit touches a place in this use of it. An adjacent edit counts, because added text can join a
-   * scalar. An `inset` of 1 narrows the place at both ends, so that an adjacent edit no longer counts.
+   * Returns whether an edit touches a place. Inside an anchor, the edit must be meant for the same use of the anchor.
+   * An adjacent edit counts too, because added text can become part of a scalar. Pass an `inset` of 1 to ignore
+   * adjacent edits.
    */
   private isTouchedByEdit(place: Place, inset = 0): boolean {
     const { from, to } = absolute(place);
     const nearbySplices = splicesTouching(this.splices, from + inset, to - inset);
     if (nearbySplices.length === 0) return false;
     const use = anchorUseOf(place.block, this.toOldOffset);
-    // `askedIn` holds the blocks through which the edit was made, which identify its uses of an anchor.
+    // `askedIn` identifies the uses of an anchor for which the edit is meant.
     return nearbySplices.some(({ askedIn }) =>
       askedIn.some((block) => anchorUseOf(block, (offset) => offset) === use),
     );

@@ -10,15 +10,15 @@ export interface Splice {
   readonly to: number;
   readonly newText: string;
   /**
-   * The block through which each of the merged edits was made. A block that was reached through a YAML alias records
-   * that alias, so this list tells which uses of an anchor the edits were meant for.
+   * The block of each merged edit. If several YAML aliases share this text, the blocks tell which aliases the edits
+   * were meant for.
    */
   readonly askedIn: Block[];
 }
 
 /**
- * Returns the splices in the order of the text. Equal edits are merged. Such edits come from instances that share a
- * YAML anchor, or from Kubernetes Pods that one entry of a manifest describes.
+ * Returns the splices in the order of the text, with duplicates merged. Duplicates arise when instances share a YAML
+ * anchor, or when Kubernetes Pods share one entry of a manifest.
  */
 export function splicesOf(edits: readonly Edit[]): Splice[] {
   const splices = new Map<string, Splice>();
@@ -64,7 +64,7 @@ export function spliced(text: string, splices: readonly Splice[]): string {
   return result + text.slice(copiedUpTo);
 }
 
-/** Returns the same splices with the offsets that their new texts have after all are applied. */
+/** Returns the splices with updated offsets: each range locates the splice's new text in the edited file. */
 export function withResultOffsets(splices: readonly Splice[]): Splice[] {
   let shift = 0;
   return splices.map((splice) => {

@@ -20,7 +20,7 @@ export interface ThreeTexts {
   readonly after: string;
 }
 
-/** The merge rules that depend on the file's format. `path` is the parent keys, joined by dots. */
+/** The merge rules that depend on the file's format. In both functions, `path` is a dotted path such as `a.b`. */
 export interface MergeRules {
   /** Returns the names of a list item. Two items are the same if they share a name. */
   readonly namesOf: (item: MapNode, path: string) => readonly string[];
@@ -31,8 +31,8 @@ export interface MergeRules {
 export interface Merged {
   readonly text: string;
   /**
-   * The new values that were not written, because the user's own value was kept. `line` counts from 1, in the edited
-   * text.
+   * The conflicts, in which the user's value was kept. `value` is the generated value that was not written. `line` is
+   * the line in the edited text, counted from 1.
    */
   readonly kept: readonly { readonly key: string; readonly value: string; readonly line: number }[];
 }
@@ -93,7 +93,8 @@ class Merge {
       else this.mergeValues(edited, editedPair, oldValue, newPair, path === '' ? key : `${path}.${key}`);
     }
     this.edits.push(...appendYaml(edited, added));
-    // The keys left in the old output are no longer generated. Remove one whose value the user has not changed.
+    // The keys that remain in `oldValues` are no longer generated. Remove the first of them that the user has not
+    // changed. Later rounds remove the others.
     const outdated = edited.pairs.find(
       ({ key, value }) => oldValues.has(key.text) && isEqual(value, oldValues.get(key.text)),
     );
@@ -110,7 +111,7 @@ class Merge {
   ): void {
     const [edited, after] = [editedPair.value, newPair.value];
     if (isEqual(edited, after)) return;
-    // The pair can be replaced only if it has the generated spelling and stands directly in this map.
+    // The pair can be replaced only if its key is spelt like the generated key and is a direct child of this map.
     const isReplaceable = editedPair.key.text === newPair.key.text && map.pairs.includes(editedPair);
     if (isReplaceable && isEmpty(edited)) this.replace(map, editedPair, newPair);
     else if (edited?.kind === 'map' && after?.kind === 'map' && !edited.anchor)

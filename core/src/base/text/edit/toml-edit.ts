@@ -56,7 +56,8 @@ export function removeTomlKey(host: ScalarNode, path: readonly string[]): readon
   }
   const from = lineStart(text, pair.from);
   const end = lineEnd(text, pair.to);
-  // On the last line, remove the line break before the key and not the one after it, which ends the YAML scalar.
+  // On the last line, remove the line break before the key. The one after it must stay, because it ends the YAML
+  // scalar.
   const isLastLine = end + 1 >= text.length;
   const change = isLastLine ? { from: Math.max(0, from - 1), to: end } : { from, to: end + 1 };
   return toHostEdits(host, { ...change, newText: '' });
@@ -76,7 +77,7 @@ export function renameTomlKey(
   const pair = findPair(root, path)?.pair;
   const value = pair?.value;
   if (pair === undefined || value === undefined || isTable(value)) return [];
-  // The number of leading parts of `path` that name the enclosing table, and not the key as it is written.
+  // How many parts of `path` belong to the enclosing table: 1 for the key `b.c` in the table `[a]`.
   const tableDepth = path.length - pair.key.text.split('.').length;
   const newKeyParts = newPath.slice(tableDepth);
   const staysInTable =
@@ -105,8 +106,9 @@ export function renameTomlKey(
 }
 
 /**
- * Replaces the table with the dotted name `table`: removes it from the TOML text, and appends a new table with
- * `values`. Returns undefined if the result is not valid TOML, as when the old table is inside an inline table.
+ * Returns the TOML text with one table replaced. `table` is its dotted name. The old table is removed, and a new one
+ * with `values` is appended. Returns undefined if the result is not valid TOML, as when the old table is inside an
+ * inline table.
  */
 export function withTomlTable(
   text: string,
@@ -175,7 +177,8 @@ function insertion(
     if (pair.value?.kind !== 'map') return undefined;
     const nextPart = path[length] ?? '';
     const hasDottedSibling = pair.value.pairs.some(({ key }) => key.text.startsWith(`${nextPart}.`));
-    // A missing subtable gets a header of its own, unless the table is inline or already reaches it by dotted keys.
+    // A missing subtable gets its own `[header]` below. But use a dotted key if the parent is an inline table, or
+    // already has dotted keys for that subtable.
     if (length < path.length - 1 && !pair.value.flow && !hasDottedSibling) break;
     const entry = `${path.slice(length).map(keyText).join('.')} = ${valueText}`;
     const last = pair.value.pairs.at(-1);
@@ -203,7 +206,10 @@ function isTable(value: Pair['value']): boolean {
   return (value?.kind === 'map' || value?.kind === 'sequence') && !value.flow;
 }
 
-/** Returns a change that inserts `line` below the line of offset `to`, indented like the line of `indentSource`. */
+/**
+ * Returns a change that inserts `line` after the line at offset `to`. The indentation is copied from the line at offset
+ * `indentSource`.
+ */
 function insertionBelow(text: string, to: number, line: string, indentSource: number): Change {
   const at = lineEnd(text, to);
   const from = lineStart(text, indentSource);

@@ -1,7 +1,7 @@
 /**
  * Reads JSON as a stream without building a tree, so that a dump of several gigabytes takes one pass and little memory.
  * The cursor never throws. After the first fault it stops and returns no more values. A "word" is `true`, `false` or
- * `null`. An "entry" is a key of an object, with its value, or an item of an array.
+ * `null`. An "entry" is an object's key-value pair or an array's item.
  */
 
 import { parseJsonValue } from './value';
@@ -50,7 +50,7 @@ export class JsonCursor {
   private readonly keyCache: string[] = [];
 
   /**
-   * Reads the buffer `text` from the index `at`, and then each of `nextChunks`. `bufferStart` is the offset of the
+   * Starts in the buffer `text` at `at`, and refills the buffer from `nextChunks`. `bufferStart` is the offset of the
    * buffer in the whole text.
    */
   constructor(
@@ -261,6 +261,7 @@ export class JsonCursor {
         hasOnlyDigits = false;
         at++;
       } else {
+        // Any other character ends the token. NaN is only the end of the buffer.
         if (code >= 0) break;
         const tokenStart = this.at;
         const hasNextChunk = this.readChunk(tokenStart);

@@ -49,7 +49,7 @@ const escapes: Readonly<Record<string, string>> = {
   t: '\t',
 };
 
-/** A recursive-descent parser. The methods that are named after a construct, such as `map`, read it at the offset `at`. */
+/** A recursive-descent parser. */
 class JsonReader {
   private at = 0;
   private readonly text: string;

@@ -86,8 +86,9 @@ interface Line {
 }
 
 /**
- * Returns the line to skip after an error at `index`. The cause may be that line, the previous line (a missing
- * value), or a line with an unclosed bracket or quote. Chooses the line whose removal lets the parser get furthest.
+ * Returns the line to skip after an error at `index`. The cause may be on the error's line, on the previous line (a
+ * missing value), or on an earlier line with an unclosed bracket or quote. Chooses the line whose removal lets the
+ * parser get furthest.
  */
 function faultyLine(text: string, index: number): Line | undefined {
   const errorLine = lineAt(text, Math.min(index, text.length));
@@ -176,7 +177,7 @@ class Converter {
 
   table(entries: readonly Entry[], at: Place): MapNode {
     const pairs: Pair[] = [];
-    /** The pairs of each possible parent: the root, and each item of an `[[array of tables]]`. The key is its path. */
+    /** Maps the path of a parent table to its pairs. A parent is the root or an item of an `[[array of tables]]`. */
     const pairsByPath = new Map([['', pairs]]);
     /** The items of each `[[array of tables]]`, by its path. */
     const itemsByPath = new Map<string, YamlNode[]>();
@@ -201,8 +202,9 @@ class Converter {
   ): void {
     const { resolvedKey: path } = entry;
     const isArrayItem = entry.kind === 'array';
-    // The path has an index after each array's name, such as `a, 0, b` for `[a.b]` below the first `[[a]]`. The
-    // parent's path ends at the last index. If this entry is itself an array item, its own index does not count.
+    // `path` has an index after each array's name. The parent's path ends at the last index, not counting the entry's
+    // own. Below the first `[[a]]`, both `[a.b]` (path `a, 0, b`) and `[[a.c]]` (path `a, 0, c, 0`) have the parent `a,
+    // 0`.
     const parentPathLength =
       path.findLastIndex(
         (part, index) => typeof part === 'number' && !(isArrayItem && index === path.length - 1),

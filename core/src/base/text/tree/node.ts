@@ -11,8 +11,8 @@ export interface Block {
   readonly text: string;
   start: number;
   /**
-   * The YAML alias through which the nodes of this block were reached. Each alias has its own copy of its target's
-   * nodes.
+   * Set if this block's nodes were reached through a YAML alias (`*name`). Each alias gets its own copy of the nodes
+   * that it refers to.
    */
   readonly via?: AliasNode;
 }
@@ -137,7 +137,7 @@ export interface Directive extends Place {
 export interface ParsedFile {
   readonly path: string;
   readonly text: string;
-  /** The full text of a very long file, of which `text` is then only the beginning. */
+  /** Set only for a very long file. This is then the full text, and `text` is only its beginning. */
   readonly whole?: LongText;
   readonly documents: readonly YamlDocument[];
   readonly problems: readonly SyntaxProblem[];

@@ -1,7 +1,6 @@
 /**
- * Returns the part of a text with a syntax error that a message may quote. Secrets cannot be recognized in such text,
- * so only a leading key, a lowercase word, or a leading punctuation mark or escape is quoted. Anything else becomes
- * `…`.
+ * Returns what a message may safely quote from text that failed to parse. Secrets cannot be recognized in such text, so
+ * only a leading key, a lowercase word, or a leading punctuation mark or escape is quoted. Anything else becomes `…`.
  */
 export function quotable(text: string): string {
   const key = /^[A-Za-z_][\w.-]*:/.exec(text)?.[0];

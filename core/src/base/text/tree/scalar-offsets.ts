@@ -6,7 +6,7 @@
 import type { ScalarNode } from './node';
 import { sourceOf } from './place';
 
-/** The offset in the block for each offset of a scalar's decoded text, including its end. */
+/** For each offset in a scalar's decoded text, including the end: the matching offset in the source block. */
 export type ScalarOffsets = readonly number[];
 
 /** Returns the offsets for a scalar of any style, or undefined if its decoded text does not match its source. */
@@ -103,7 +103,7 @@ function skipSpaces(source: string, from: number, to: number, maxSpaces: number)
   return at;
 }
 
-/** Returns the number of consecutive line breaks, and the offset after them and after at most `indent` spaces. */
+/** Skips consecutive line breaks, each followed by up to `indent` spaces. Returns their count and the offset reached. */
 function lineBreaks(source: string, from: number, to: number, indent: number) {
   let at = from;
   let count = 0;

@@ -4,10 +4,9 @@ import type { ScalarNode } from './node';
 
 /**
  * The decoder whose rules give a scalar its type. The parsed tree keeps only the text, because the decoders differ:
- *
  * - `tiup`: go-yaml v3, decoding into typed Go fields. The YAML 1.1 words, such as `yes`, `on` and `y`, are booleans
- *   only for a boolean field, and there even in quotes. Integers may be written 0x1F, 0o17, 017, 0b11 or 4_000, and
- *   floats are truncated. A string field accepts any scalar.
+ *   only in a boolean field, which accepts them with or without quotes. Integers may be written 0x1F, 0o17, 017, 0b11
+ *   or 4_000, and an integer field truncates a float. A string field accepts any scalar.
  * - `kubernetes`: go-yaml v2 to JSON, then the API server. The YAML 1.1 words are booleans everywhere. A string field
  *   rejects numbers and booleans, and an integer field rejects fractions.
  * - `yaml12`: the core schema of YAML 1.2, for our own files.
@@ -35,7 +34,7 @@ export type FieldValue<T> =
 
 const tagPrefix = 'tag:yaml.org,2002:';
 
-/** Returns the type and value that a decoder gives a scalar if it expects no particular type. */
+/** Returns the type and value of a scalar when the decoder expects no particular type. */
 export function resolveScalar(node: ScalarNode, profile: ScalarProfile): Resolved {
   const { tag, text } = node;
   const asString: Resolved = { type: 'string', value: text };
@@ -48,13 +47,10 @@ export function resolveScalar(node: ScalarNode, profile: ScalarProfile): Resolve
 }
 
 export function isNull(node: ScalarNode, profile: ScalarProfile): boolean {
+  // This runs for every scalar, and the length check rules out most of them quickly.
   return node.text.length <= maxNullLength && resolveScalar(node, profile).type === 'null';
 }
 
-/**
- * The length of the longest spelling of null. `isNull` is called for every scalar, and comparing the length rules out
- * most scalars quickly.
- */
 const maxNullLength = 'null'.length;
 
 /** Reads a scalar as a 64-bit integer field. */
@@ -87,7 +83,7 @@ export function readBoolean(node: ScalarNode, profile: ScalarProfile): FieldValu
   if (resolved.type === 'boolean') return { ok: true, value: resolved.value };
   if (resolved.type === 'null') return { ok: false, problem: 'null' };
   if (resolved.type !== 'string') return { ok: false, problem: 'type' };
-  // TiUP's decoder accepts the YAML 1.1 words only for a boolean field, and then also in quotes.
+  // In a boolean field, TiUP's decoder accepts the YAML 1.1 words, with or without quotes.
   const booleanValue = profile === 'tiup' ? yaml11Words.get(node.text) : undefined;
   if (booleanValue !== undefined) return { ok: true, value: booleanValue };
   return { ok: false, problem: hasTypeIfUnquoted(node, profile, ['boolean']) ? 'quoted' : 'type' };

@@ -3,8 +3,8 @@ import { faultOf, type SyntaxFault } from './errors';
 import { applyRepairs, type Repair } from './repair';
 
 /**
- * The result of one run of the `yaml` package on a block. If the block has syntax errors, it is parsed several times,
- * each time with other repairs, which are small edits that are meant to remove the errors.
+ * The result of one run of the `yaml` package on a block. A block with syntax errors is parsed several times, each time
+ * with different repairs. A repair is a small edit that may remove an error.
  */
 export interface Attempt {
   readonly repairs: readonly Repair[];

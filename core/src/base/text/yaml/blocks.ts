@@ -48,9 +48,9 @@ export class BlockCache {
   }
 
   /**
-   * Returns the text of a range for a new block. After the first parse, it forces a copy by adding a space and slicing
-   * it off again. In V8, a plain slice keeps the whole string in memory, so blocks from many versions of a file would
-   * keep all those versions.
+   * Returns the text of a range for a new block. In V8, a slice keeps the whole string in memory, so cached blocks
+   * would keep many old versions of the file alive. Adding a space and slicing it off forces a copy. The first parse
+   * skips the copy.
    */
   detach(text: string, from: number, to: number): string {
     const slice = text.slice(from, to);

@@ -42,10 +42,10 @@ interface Conversion {
   readonly toBlockOffset: (offset: number) => number;
   /** The replacements that were made for the template expressions of the block, with offsets in the block. */
   readonly templates: readonly Repair[];
-  /** The anchored nodes by name. `size` is the number of nodes that an alias of it adds. */
+  /** The anchored nodes by name. `size` counts the node and all nodes inside it. */
   readonly anchors: Map<string, { readonly node: YamlNode; readonly size: number }>;
   readonly problems: SyntaxProblem[];
-  /** The number of YAML nodes so far. The nodes of an alias count once for each use. */
+  /** The number of YAML nodes so far. Each alias adds the `size` of its target. */
   nodeCount: number;
   /** How many of those nodes come from aliases. */
   expandedCount: number;
@@ -212,7 +212,10 @@ function convertPair(conversion: Conversion, item: YamlPair, fallbackOffset: num
   };
 }
 
-/** Returns a key as a scalar. An alias becomes its target's text. A list or a map is reported, as no decoder accepts it. */
+/**
+ * Returns a key as a scalar. An alias becomes its target's text. A key that is a list or a map is reported, because no
+ * decoder accepts it.
+ */
 function keyOf(conversion: Conversion, node: YamlNode): ScalarNode {
   if (node.kind === 'scalar') return node;
   const { block, from, to } = node;

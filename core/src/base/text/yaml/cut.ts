@@ -26,9 +26,9 @@ const beforeWord = /\n[A-Za-z_]/g;
 const sectionStartWithoutValue = /[A-Za-z_][\w./-]*: *(?:#[^\n]*)?(?:\r?\n|$)/y;
 
 /**
- * Cuts a document into top-level sections, and sections that are lists into their items. No value can span a cut,
- * because the continuation of a quote, a bracket or a block scalar must be indented deeper. Returns undefined if the
- * document does not begin with a section.
+ * Cuts a document into top-level sections. A section that holds a list is cut further, into its items. No value can
+ * span a cut, because the continuation of a quote, a bracket or a block scalar must be indented deeper. Returns
+ * undefined if the document does not begin with a section.
  */
 export function cutDocument(text: string, from: number, to: number): readonly Cut[] | undefined {
   let first = from;

@@ -66,7 +66,7 @@ function* matchesIn(
   }
 }
 
-/** Returns whether a path names an SQL file. `parseFile` does not parse SQL. */
+/** Returns whether a path names an SQL file. */
 export function isSql(path: string): boolean {
   return /\.sql$/i.test(path);
 }

@@ -13,7 +13,7 @@ const markers = /^(?:---|\.\.\.)(?=[ \t\r\n]|$)/gm;
 
 /**
  * Returns the range of each document. The `---` line is not part of the range, unless it has content (`--- !tag`) or
- * follows directives. A range without `---` that has only comments is not a document.
+ * follows directives. Comments alone make a document only if a `---` precedes them.
  */
 export function splitDocuments(text: string): readonly DocumentSpan[] {
   // Skip a byte order mark.

@@ -25,7 +25,7 @@ export function faultOf(error: YAMLError, text: string): SyntaxFault {
     return { reason: 'indentation', from: nextLineToken, to: wordEnd(text, nextLineToken), tolerable: false };
   }
   if (reason === 'escape') return { reason, from, to: Math.min(from + 2, text.length), tolerable: false };
-  // Items of a collection that do not start in the same column are tolerable, because the package still reads them.
+  // Misaligned items of a list or map are tolerable, because the package still reads them.
   return { reason, from, to, tolerable: reason === 'indentation' && /same column/.test(error.message) };
 }
 
@@ -120,7 +120,7 @@ function wordEnd(text: string, from: number): number {
   return Math.min(from + wordLength, text.length);
 }
 
-/** Returns the offset after the white space and comments at `at`, or `at` itself if no token follows them. */
+/** Returns the start of the next token, skipping white space and comments. Returns `at` if no token follows. */
 function nextToken(text: string, at: number): number {
   const spaceAndComments = /(?:[ \t\r\n]+|#[^\n]*(?:\n|$))*/y;
   const lineFrom = lineStart(text, at);

@@ -9,7 +9,7 @@ export interface Unfenced {
   readonly problems: readonly SyntaxProblem[];
 }
 
-/** Replaces with spaces the Markdown code fences around a text that was copied from a page or a chat, and reports each. */
+/** Blanks out Markdown code fences, and reports each one. Text copied from a web page or a chat often has them. */
 export function withoutFences(block: Block): Unfenced {
   const { text } = block;
   if (!/^\ufeff?\s*```/.test(text)) return { text, problems: [] };

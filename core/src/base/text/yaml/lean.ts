@@ -1,10 +1,9 @@
 /**
  * The lean reader: a parser for ordinary YAML. Before the JIT has warmed up, it is about thirty times as fast as the
- * full parser, the `yaml` package. It handles indented maps and lists, literal scalars (`|`), and scalars and
- * bracketed collections on one line. It gives up on anything else by returning undefined, and the full parser then
- * reads the block. That includes anchors, aliases, tags, tabs, folded scalars, escapes, other multi-line values,
- * `- -`, `? key`, repeated keys, unusual characters in keys, and possible errors. A property test checks that the
- * full parser gives the same tree and no error whenever this reader returns a tree.
+ * full parser (the `yaml` package). A property test checks that the full parser agrees with every tree it returns.
+ * - Supported: indented maps and lists, literal scalars (`|`), one-line scalars, and one-line `[…]` and `{…}`.
+ * - Left to the full parser, by returning undefined: anchors, aliases, tags, tabs, folded scalars, escapes, other
+ *   multi-line values, `- -`, `? key`, repeated keys, unusual characters in keys, and possible errors.
  */
 
 import { limits } from '../tree/limits';
@@ -25,12 +24,12 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type OpenMap = Omit<Mutable<MapNode>, 'pairs'> & { readonly pairs: Mutable<Pair>[] };
 type OpenList = Omit<Mutable<SequenceNode>, 'items'> & { readonly items: YamlNode[] };
 
-/** A map or a list that is still being read. The frames form a stack. Lines that start at `column` belong to this one. */
+/** A stack frame for a map or list that is still being read. Its keys or dashes start at `column`. */
 interface Frame {
   readonly column: number;
   readonly depth: number;
   readonly parent: Frame | undefined;
-  /** The pair whose value this collection is. */
+  /** The key-value pair that has this collection as its value. */
   readonly owner: Mutable<Pair> | undefined;
   readonly map: OpenMap | undefined;
   readonly list: OpenList | undefined;
@@ -140,8 +139,8 @@ class LeanReader {
       return this.root === undefined ? this.open(undefined, column, isItem, from) : undefined;
     if (top.column !== column) return undefined;
     if (isItem === (top.list !== undefined)) return top;
-    // The line is an item and `top` is a map, or the reverse. A list may have the same indentation as its parent key,
-    // so an item starts such a list, and a key ends it.
+    // Either a list item meets an open map, or a key meets an open list, at the same column. YAML allows a list to have
+    // the same indentation as its parent key. So the item starts such a list, and the key ends it.
     if (isItem) return top.pending === undefined ? undefined : this.open(top, column, true, from);
     this.close(top);
     const { parent } = top;

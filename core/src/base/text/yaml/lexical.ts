@@ -13,7 +13,7 @@ export const Lexical = { structure: 0, quoted: 1, comment: 2, block: 3 } as cons
 export function lexicalClassesOf(text: string): Uint8Array {
   const classes = new Uint8Array(text.length);
   let at = 0;
-  // Inside a block scalar, the column beyond which its content is indented. Undefined elsewhere.
+  // Inside a block scalar, the column of its key or dash. The content is indented deeper. Undefined elsewhere.
   let scalarParentColumn: number | undefined;
   while (at < text.length) {
     const end = lineEnd(text, at);
@@ -33,10 +33,7 @@ export function lexicalClassesOf(text: string): Uint8Array {
   return classes;
 }
 
-/**
- * Returns the column beyond which the content of a block scalar must be indented, given the line that opens it. That
- * is the column of the key, or else of the last dash.
- */
+/** Returns the column of the key in a line that opens a block scalar. Without a key, returns that of the last dash. */
 function parentColumn(text: string, from: number, end: number): number {
   const line = text.slice(from, end);
   const indentAndDashes = /^ *(?:[-?] +)*/.exec(line)?.[0] ?? '';
@@ -84,7 +81,7 @@ function startsToken(previousNonSpace: string, previousCharacter: string): boole
 /** How many characters are searched for a closing quote. The limit avoids quadratic time on many unclosed quotes. */
 const maxQuoteLength = 4096;
 
-/** Returns the offset after the quote that closes the quote at `at`, or the end of the line if there is none. */
+/** Returns the end of the quoted string that starts at `at`, or the end of the line if the string is unclosed. */
 function closingQuote(text: string, at: number, indent: number): number {
   const quote = text[at];
   const lineTo = lineEnd(text, at);

@@ -36,15 +36,14 @@ const asciiByLookalike: Readonly<Record<string, string>> = {
 };
 
 /**
- * The length above which a line is skipped. Such lines are not written by hand, and each look-alike costs a scan of
- * its line.
+ * Longer lines are skipped. They are not written by hand, and would be slow: each look-alike costs a scan of its line.
  */
 const maxLineLength = 2000;
 
 /**
  * Returns a repair for each look-alike that stands where YAML would expect punctuation, a quote or white space.
  * Look-alikes in quotes, comments, block scalars or prose are ignored. The caller parses the repaired text to decide
- * whether they are errors.
+ * whether the repairs were needed.
  */
 export function findLookalikes(text: string): readonly Repair[] {
   if (!lookalike.test(text)) return [];
@@ -123,6 +122,7 @@ function isStructural(
         /(?:^|\s)[\w."'-]*[:-]\s*$/.test(lineSoFar) ||
         /^[\s\u3000\u00a0]*$/.test(restOfLine)
       );
+    // A zero-width character is always removed.
     default:
       return true;
   }

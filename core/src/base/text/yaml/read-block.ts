@@ -1,7 +1,7 @@
 /**
- * Parses a block with the full YAML parser, the `yaml` package, and reports its syntax problems. A repair is a
- * replacement that is applied to a copy of the text, so that the parser gets past an error or a template expression
- * such as `{{ x }}`. An attempt is one run of the parser with some repairs, and its faults are the remaining errors.
+ * Parses a block with the full YAML parser (the `yaml` package), and reports its syntax problems.
+ * - A *repair* is an edit to a copy of the text. It gets the parser past an error or a template such as `{{ x }}`.
+ * - An *attempt* is one run of the parser with some repairs. Its `faults` are the remaining errors.
  */
 
 import { limits } from '../tree/limits';
@@ -66,8 +66,8 @@ function unparsedContent(
 }
 
 /**
- * Returns the only problem that is reported for a block with template expressions. Its other errors, such as repeated
- * keys, may come from the branches of the template, and vanish when it is rendered.
+ * Returns the problem for a block with template expressions. No other problem is reported for such a block, because
+ * errors such as repeated keys may come from the template's branches and vanish after rendering.
  */
 function templateProblem(block: Block, templates: readonly Repair[]): SyntaxProblem {
   const first = templates[0] ?? { from: 0, to: 0 };
@@ -120,9 +120,9 @@ function tabProblem(block: Block, repair: Repair): SyntaxProblem {
 }
 
 /**
- * Replaces characters that only look like YAML's punctuation, and adds a problem for each. It does so if that reduces
- * the errors, or if the text has no errors either way: a line with a full-width colon can be valid YAML, but it is
- * then a plain word and not a pair.
+ * Replaces characters that only look like YAML's punctuation, such as a full-width colon, and adds a problem for each.
+ * The replacements are kept if they reduce the errors. They are also kept if the text parses both ways, because
+ * `key：value` is valid YAML but is a single string.
  */
 function withLookalikes(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
   const repairs = findLookalikes(block.text);
@@ -142,9 +142,12 @@ function withLookalikes(block: Block, before: Attempt, problems: SyntaxProblem[]
 }
 
 /**
- * Returns a repair for each tab that indents an empty line or a comment line. YAML allows such tabs, but go-yaml,
- * which TiUP and kubectl use, rejects the file. It accepts them only beyond the indentation of the previous value,
- * within brackets, and in a comment below a comment. Doubtful cases are not reported.
+ * Returns a repair for each tab that indents an empty line or a comment line. YAML allows such tabs, but go-yaml (the
+ * parser of TiUP and kubectl) accepts them only:
+ * - to the right of the previous value's indentation
+ * - within brackets
+ * - before a comment that directly follows another comment line
+ * These cases and doubtful ones are not reported.
  */
 function tabsOnEmptyLines(text: string): readonly Repair[] {
   if (!/^ *\t/m.test(text)) return [];

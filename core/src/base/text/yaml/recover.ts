@@ -18,10 +18,9 @@ import { editOf, type Repair, withRepair } from './repair';
 const maxBracketSearchLength = 4096;
 
 /**
- * Repairs the syntax errors of a block one at a time, until the rest can be parsed. An open quote or bracket is
- * closed at the end of its line, a missing colon is added, and a line that cannot be repaired is skipped. Each error
- * is reported once, without the parser's follow-up errors. A `tolerable` fault does not distort the tree, so it is
- * only reported.
+ * Repairs the syntax errors of a block one at a time, until the rest can be parsed. An open quote or bracket is closed
+ * at the end of its line, a missing colon is added, and a line that cannot be repaired is skipped. Each error is
+ * reported once, without the parser's follow-up errors.
  */
 export function recover(
   block: Block,
@@ -32,6 +31,7 @@ export function recover(
   const rounds = Math.min(maxRounds, Math.floor(limits.repairLength / Math.max(1, block.text.length)));
   let current = first;
   for (let round = 0; round < rounds; round++) {
+    // A tolerable fault does not distort the tree, so it is reported but not repaired.
     const fault = current.faults.find((candidate) => !candidate.tolerable);
     if (fault === undefined) break;
     const start = startOf(fault, current);
@@ -41,8 +41,8 @@ export function recover(
       current = reindented;
       continue;
     }
-    // If the fault is caused by earlier lines that lack their parent key or dash, report their first key and skip
-    // them.
+    // The real cause may be earlier lines that lack their parent key or their list dash. If so, report the first key in
+    // those lines, and skip the lines.
     const orphanKey = keyWithoutParent(current, fault) ?? keyWithoutDash(current, fault);
     if (orphanKey !== undefined) {
       problems.push(
@@ -300,9 +300,9 @@ export function tabRepairs(text: string, width: number): readonly Repair[] {
 }
 
 /**
- * Returns repairs that indent the lines of a multi-line bracketed collection deeper than its key. YAML 1.2 requires
- * that, but the deployment tools do not, so it is not reported. Returns no repairs if the bracket at `start` is not
- * closed.
+ * Returns repairs that indent the continuation lines of `[…]` or `{…}` deeper than the key. YAML 1.2 requires this
+ * indentation, but the deployment tools do not, so these repairs are silent. Returns no repairs if the bracket at
+ * `start` is not closed.
  */
 function bracketIndentRepairs(text: string, start: number): readonly Repair[] {
   const close = closingBracket(text, start);

@@ -34,9 +34,9 @@ export function hasTemplateControlFlow(text: string): boolean {
 const maxExpressionLength = 4096;
 
 /**
- * Returns a repair for each template expression outside quotes, comments and block scalars. A repair is a replacement
- * that lets the parser read on. An expression within a line becomes a word of the same length, so that positions do
- * not shift. A statement (`{% if … %}`) or an expression alone on its line (`{{- end }}`) becomes spaces.
+ * Returns the replacements that make a template parse as YAML. Expressions in quotes, comments and block scalars need
+ * none. An expression within a line becomes a word of the same length, so that positions do not shift. A statement (`{%
+ * if … %}`) or an expression alone on its line (`{{- end }}`) becomes spaces.
  */
 export function findTemplates(text: string): readonly Repair[] {
   if (!mayHaveTemplate(text)) return [];
