@@ -1,9 +1,7 @@
 /**
  * Analyses a set of files: parses them, groups them into clusters, runs the rules and collects the findings.
- *
- * A *companion file* has the flag `companion`. It was read only because another file needs it, and its findings are
- * not reported. (It has nothing to do with companion components.) The *settings* are the user's `.regionwise.yaml`
- * files.
+ * - A *companion file* is read only because another file needs it. Its findings are not reported.
+ * - The *settings* are the user's `.regionwise.yaml` files.
  */
 
 import { groupBy } from '../base/collections/maps';
@@ -84,8 +82,7 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
     if (!options.withoutRules && !file.companion) allFindings.push(...scenarioFindings(file, workspace));
     if (file.encoding !== undefined) allFindings.push(encodingFinding(file.parsed, file.encoding));
   }
-  // Remove `previous` from the options, because a fix may keep a reference to them. That reference would keep all
-  // earlier analyses in memory.
+  // A fix may keep the options alive. Drop `previous` from them, or all earlier analyses would stay in memory.
   const { previous: _, ...optionsWithoutPrevious } = options;
   for (const cluster of options.withoutRules ? [] : workspace.clusters) {
     // With `tryEdits`, a rule can see what the cluster would be like after a fix.
@@ -156,8 +153,8 @@ function withoutFixesUnfitForDumps(finding: Finding, { path, replication, runnin
 }
 
 /**
- * Returns a test for findings about a missing field, if the file is a Kubernetes patch whose full manifest is among
- * the files. That manifest may supply the field. For any other file, the test is always false.
+ * Returns a predicate that says which findings to drop in a Kubernetes patch. If the full manifest is among the files,
+ * it may supply what the patch lacks, so findings about missing fields are dropped. In all other cases, none are.
  */
 function suppliedByBaseTest({ path }: AnalysedFile, { clusters }: Workspace): (finding: Finding) => boolean {
   const clustersOfFile = clusters.filter(
@@ -180,8 +177,8 @@ function lineIndexOf(file: AnalysedFile, previous: Analysis | undefined): LineIn
 }
 
 /**
- * Groups the findings by file. Drops duplicates, silenced findings, and those that depend on a template's unknown
- * values. Masks secrets, and joins the findings of a *habit*: a mistake that is repeated at many places.
+ * Groups the findings by file. Drops duplicates, silenced findings, and findings that depend on an unfilled template
+ * variable. Masks secrets, and joins the findings of a *habit*: a mistake that is repeated at many places.
  */
 function reportedByFile(
   workspace: Workspace,

@@ -57,9 +57,8 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
 }
 
 /**
- * Returns a finding in the user's language, with ranges as in the Language Server Protocol. Only the fixes in
- * `offered` are listed. A baseline, which is a stored list of accepted findings, recognises a finding by two hashes:
- * the fingerprint of its message, and the anchor of its place, which `anchorAt` computes.
+ * Returns a finding in the user's language, with ranges as in the Language Server Protocol. Only the fixes in `offered`
+ * are listed.
  */
 export function toFindingResult(
   finding: Finding,
@@ -69,6 +68,8 @@ export function toFindingResult(
 ): FindingResult {
   const { code, severity, upstreamPath, topic, tags } = finding;
   const format = (message: Finding['message']) => render(message, analysis.language);
+  // A baseline (a stored list of accepted findings) recognises a finding by two hashes. The fingerprint is a hash of
+  // the message, and the anchor is a hash of the place.
   const hashesOf = ({ at, message }: Related) => ({
     fingerprint: fingerprint({ ...finding, message }),
     ...(anchorAt && { anchor: anchorAt(at) }),

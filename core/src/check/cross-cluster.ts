@@ -1,7 +1,4 @@
-/**
- * Finds clusters of one run that use the same ports or directories on a machine. A `ClusterFootprint` is a cluster
- * with the sets of its machines and instances. The base of a scale-out file is the topology that the file extends.
- */
+/** Finds clusters of one run that use the same ports or directories on a machine. */
 
 import { append } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
@@ -12,9 +9,9 @@ import { crossClusterDirs, crossClusterNesting, crossClusterPorts } from '../rul
 import { type ClusterFootprint, clustersSharingMachines, footprintOf } from '../workspace/coexisting';
 
 /**
- * Returns at most one finding for each cluster that clashes with an earlier one. TiUP refuses a deployment only if it
- * already manages the other cluster. If one of the two files is TiUP's own `meta.yaml`, that is certain, and the
- * finding is a warning. Otherwise its severity is `information`.
+ * Returns at most one finding for each cluster that clashes with an earlier one. A clash blocks a deployment only if
+ * TiUP already manages the other cluster. So the finding is a warning if either file is TiUP's `meta.yaml` of a
+ * deployed cluster, and `information` otherwise.
  */
 export function crossClusterFindings(clusters: readonly Cluster[]): Finding[] {
   const tiupClusters = clusters.filter(
@@ -49,11 +46,12 @@ function firstClash(current: ClusterFootprint, others: Iterable<ClusterFootprint
 }
 
 /**
- * Returns whether a clash should be reported for `current`. It must lie in that cluster's own file, and not in its
- * base. A clash of the monitoring exporters (section `monitored`) does not count for a scale-out file without a base,
- * because that file may extend the other cluster, and then both share the exporters.
+ * Returns whether a clash should be reported for `current`. For a scale-out file, the clash must be in the file itself
+ * and not in its *base*, the topology that it extends.
  */
 function isReportable({ at, args }: Violation, current: ClusterFootprint, other: ClusterFootprint): boolean {
+  // A scale-out file without a known base may in fact extend the other cluster. The two would then share their
+  // monitoring exporters, so a clash between exporters is ignored.
   const isExporterClash = args?.section === 'monitored';
   return at.block.path === current.cluster.path && !(isExporterClash && involvesFragment(current, other));
 }

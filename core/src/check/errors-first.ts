@@ -1,6 +1,6 @@
 /**
  * Adds the errors in a cluster's files to the verdict of an answer, so that an answer on faulty or unreadable files
- * never gets a tick. The deployer is TiUP or Kubernetes.
+ * never gets a tick.
  */
 
 import { type Language, message, tr } from '../base/messages/message';
@@ -25,8 +25,8 @@ const messages = {
 };
 
 /**
- * Matches the codes of the errors that the deployer itself rejects. Other errors appear when the servers start, or
- * later.
+ * Matches the codes of the errors for which TiUP or Kubernetes refuses to deploy. Other errors appear when the servers
+ * start, or later.
  */
 const refusedCodes = /^(?:yaml|tiup|operator)\//;
 
@@ -50,9 +50,8 @@ export function errorsFirst(
   const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
   const [unreadableFile] = unreadFiles(cluster, workspace);
   if (unreadableFile !== undefined && !isRefused) {
-    // A `trouble` is the mark and the headline of a condition that does not hold. If other conditions are unknown
-    // too, the unreadable file gets the headline, because it may be their cause. Only data that is offline now is
-    // more urgent.
+    // The unreadable file takes the headline from other unknown conditions, because it may be their cause. Only data
+    // that is offline now is more urgent.
     const filesCondition = { what: 'files', trouble: trouble('unknown', unreadHeadline(unreadableFile)) };
     return rendered(withCheck(outcome, filesCondition, !isOffline), language);
   }

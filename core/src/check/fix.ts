@@ -1,4 +1,4 @@
-/** Applies all safe fixes, for `check --fix`. It works in rounds: each analyses the files anew and applies some fixes. */
+/** Applies all safe fixes, for `check --fix`. Each round analyses the files again and applies some of the fixes. */
 
 import { render } from '../base/messages/message';
 import { composeChanges, type FileChange } from '../base/text/edit/checked-edits';
@@ -40,8 +40,8 @@ function fixOnce(files: readonly InputFile[], options: AnalysisOptions): FixedFi
   const analysis = analyse(files, options);
   const candidates = safeFixes([...analysis.byFile.values()].flat(), analysis);
   const replacingFixes = candidates.filter(({ fix }) => fix.edits.every(({ at }) => at.from < at.to));
-  // Fixes that insert text wait until a round has no fix that only replaces text. The reason is that correcting a
-  // misspelt key may supply the key that another fix would insert.
+  // Apply replacements first, and leave insertions to a later round. Correcting a misspelt key may make it unnecessary
+  // to insert that key.
   let chosen = replacingFixes.length > 0 ? replacingFixes : candidates;
   let checked = checkFixes(chosen, analysis);
   // Each fix is valid alone, but two may add the same key. Halve the list until it passes. The dropped fixes return

@@ -1,6 +1,6 @@
 /**
- * Joins the findings that one habit causes, such as `~/` in every directory, into one finding. A habit is a mistake
- * that is repeated at many places of a file.
+ * Joins the findings of a habit into one finding. A habit is a mistake that is repeated at many places of a file, such
+ * as `~/` in every directory.
  */
 
 import { groupBy } from '../base/collections/maps';
@@ -28,11 +28,12 @@ export function withHabitsJoined(findings: readonly Finding[]): Finding[] {
 }
 
 /**
- * Returns a key that is equal for findings with the same message, apart from the arguments that `perPlace` lists. A
- * finding with related places, such as one about two equal names, normally gets no key and is never joined, because
- * one fix does not suit all such pairs. If its rule sets `perPlace`, it is joined all the same.
+ * Returns a key that all findings of one habit share, or undefined if the finding must not be joined. The findings must
+ * have the same message. `perPlace` names the message arguments that may differ, such as the instance.
  */
 const habitKeyOf = remembered(({ code, severity, message, related, upstreamPath, perPlace }: Finding) => {
+  // A finding with related places is about a pair, such as two equal names, and one fix does not suit all pairs. A rule
+  // can allow joining them anyway by setting `perPlace`.
   if (related.length > 0 && perPlace === undefined) return undefined;
   const sharedArguments = Object.entries(message.args).filter(([name]) => !perPlace?.includes(name));
   return JSON.stringify([code, severity, upstreamPath, message.template.en, sharedArguments]);
@@ -69,8 +70,8 @@ function joinFindings(first: Finding, others: readonly Finding[]): Finding {
 }
 
 /**
- * Returns one fix with the edits of all the fixes, to be offered also at the places `alsoAt`. Returns `first` alone
- * if edits clash, or if a fix is deferred, which means that its edits are costly to compute.
+ * Merges the fixes into one, which is also offered at the places `alsoAt`. Returns `first` alone if edits clash, or if
+ * the edits of a fix are costly to compute (`isDeferred`).
  */
 function fixForAll(first: Fix, others: readonly Fix[], alsoAt: NonNullable<Fix['alsoAt']>): Fix {
   const fixes = [first, ...others];

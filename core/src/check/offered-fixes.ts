@@ -59,8 +59,8 @@ export function fixesOf(findings: readonly Finding[]): ChosenFix[] {
 }
 
 /**
- * Returns true if the checked changes contain every edit of the group unchanged. The check may rewrite an edit, and
- * it is then unknown which fix the new edit belongs to.
+ * Returns true if the checked changes contain every edit of the group unchanged. `checkEdits` may rewrite an edit, and
+ * a rewritten edit cannot be traced back to its fix.
  */
 function isUnaltered(changes: readonly FileChange[], group: readonly ChosenFix[]): boolean {
   const checkedEdits = new Set(changes.flatMap(({ edits }) => edits.map(identityOf)));
@@ -72,9 +72,9 @@ function distinctEdits(edits: readonly Edit[]): Edit[] {
 }
 
 /**
- * Returns the edits of a fix, plus the equal edits of the rule's other findings. Instances that share a value through
- * a YAML anchor each have a finding on that value. `checkEdits` lets the shared value change only if it gets the edit
- * from every one of them.
+ * Returns the edits of a fix, plus identical edits from other findings of the same rule. The duplicates matter when
+ * several instances share a value through a YAML anchor. Each instance then has its own finding, and `checkEdits`
+ * changes the shared value only if all of the instances ask for that edit.
  */
 function editsFor({ finding, fix }: ChosenFix, analysis: Analysis): readonly Edit[] {
   const equalEdits = editsByRule(analysis);

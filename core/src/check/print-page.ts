@@ -87,8 +87,8 @@ function silencingParagraphs({ code, example }: RulePage, language: Language): s
 }
 
 /**
- * Returns the example's files as code blocks, with `text` as the main file. If the example has other files
- * (`beside`), each block is preceded by its file name.
+ * Returns the example's files as code blocks, with `text` as the main file. If there are several files, each block is
+ * preceded by its file name.
  */
 function exampleBlocks({ example }: RulePage, text: string): string[] {
   const otherFiles = Object.entries(example.beside);

@@ -57,7 +57,7 @@ export function readPage(
   };
 }
 
-/** Returns the text below a heading of the second level, or an empty text if the page has no such heading. */
+/** Returns the section with this `##` heading, or an empty text if the page has none. */
 function section(page: string, heading: string): string {
   return page.split('\n## ').find((part) => part.startsWith(`${heading}\n`)) ?? '';
 }

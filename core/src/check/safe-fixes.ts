@@ -4,8 +4,8 @@ import type { Analysis } from './analyse';
 import { type ChosenFix, offeredEdits } from './offered-fixes';
 
 /**
- * Returns those of the findings' safe fixes that can be applied together. Fixes whose edits would damage a file are
- * left out. Of two fixes that change the same text, or add text at the same place, the first is taken.
+ * Returns the safe fixes that can be applied together. A fix is left out if its edits would damage a file. If two fixes
+ * change the same text, or add text at the same place, the first one wins.
  */
 export function safeFixes(findings: readonly Finding[], analysis: Analysis): ChosenFix[] {
   const candidates = findings.flatMap((finding) => {

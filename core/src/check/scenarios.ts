@@ -57,9 +57,8 @@ export function scenarioFindings(file: AnalysedFile, workspace: Workspace): read
 }
 
 /**
- * Returns the scenario at `path`, resolved against `cluster` or else the cluster that it names. On failure, returns
- * the first error with its line. If `simulatesWrites` is true, the plan's writes continue during the simulation, as
- * if the scenario said `writes: plan`.
+ * Resolves the scenario at `path`. If `cluster` is given, it replaces the topology named in the scenario. On failure,
+ * returns the first error with its line. Setting `simulatesWrites` is like adding `writes: plan` to the scenario.
  */
 export function runnableScenario(
   workspace: Workspace,
@@ -81,7 +80,7 @@ export function runnableScenario(
       problem: error.message,
     });
   if (runnable === undefined) return notAScenario;
-  // `writing.isPlanned` means that the plan's writes go on, which can be simulated even without steps.
+  // A scenario without steps is still worth running if it simulates the plan's writes.
   const hasNothingToSimulate = runnable.script.steps.length === 0 && !runnable.script.writing?.isPlanned;
   if (hasNothingToSimulate) return notAScenario;
   const problem = unanswerable(runnable.cluster, workspace);
@@ -111,7 +110,8 @@ function resolveScenario(
   if (cluster === undefined) return fileNotFound(scenario.topology);
   const tooLarge = limitFindings(cluster, scenario.topology.at ?? scenario.place);
   if (tooLarge.length > 0) return { findings: tooLarge };
-  // An operation (`do`) may name a second topology file, as a scale-out does. Its target is the resulting cluster.
+  // An operation such as a scale-out may name a second topology file. `targets` maps each such file to the cluster
+  // after the operation.
   const targets = new Map<string, Target>();
   for (const event of scenario.events) {
     if (event.kind !== 'do' || event.topology === undefined) continue;
@@ -145,8 +145,8 @@ function clusterIn({ clusters }: Workspace, path: string): Cluster | undefined {
 }
 
 /**
- * Returns the cluster as it is after an event has applied the topology file at `path` to `base`. The file either adds
- * nodes to `base` or describes the whole cluster. If the file has no plan of its own, the plan of `base` is used.
+ * Returns the cluster that results from applying the topology file at `path` to `base`. The file either adds nodes to
+ * `base` or describes the whole cluster. If the file has no plan of its own, the plan of `base` is used.
  */
 function targetOf(workspace: Workspace, base: Cluster, path: string): Target | undefined {
   const file = workspace.files.find((candidate) => candidate.path === path);

@@ -1,7 +1,4 @@
-/**
- * Checks the `ignore` entries of a `.regionwise.yaml`, each of which silences a rule's code, against the date and the
- * list of rules.
- */
+/** Checks the `ignore` entries of a `.regionwise.yaml`. Each entry silences the findings with one code. */
 
 import type { Finding } from '../base/findings/finding';
 import { newFinding } from '../base/findings/finding';

@@ -18,8 +18,8 @@ const keyPresenceCodes = new Set([
 ]);
 
 /**
- * Returns a test for findings that depend on values that are yet to be filled in. The caller drops such findings:
- * `{{ user }}` is not an invalid name, and two `{{ host }}` need not be one machine.
+ * Returns a predicate that is true if a finding depends on an unfilled value. The caller drops such findings: `{{ user
+ * }}` is not an invalid name, and two `{{ host }}` need not be one machine.
  */
 export function dependsOnTemplate(file: AnalysedFile): (finding: Finding) => boolean {
   if (templateIn(file) === undefined)
