@@ -12,13 +12,14 @@ import { withPlanApplied } from '../workspace/plans';
 import { openWorkspace } from '../workspace/workspace';
 
 /**
- * Matches the rule codes whose errors depend only on the topology or the manifests. Most rules on labels, replicas
- * and placement are left out. They depend on the live state of PD and TiDB, so the actions and `survive` judge those.
+ * Matches the codes of the rules that depend only on the topology or the manifests. Most rules on labels, replicas and
+ * placement are left out, because they need the live state of PD and TiDB. The actions and `survive` cover those topics
+ * instead.
  */
 const fileErrorCodes =
   /^(?:tiup|k8s|config|tikv|resources)\/|^tiflash\/(?!replicas-exceed-nodes)|^pd\/\w+-majority|^labels\/machine-split/;
 
-/** Matches the rule codes whose warnings count as well, because a machine runs out of memory or a setting is ignored. */
+/** Matches the warnings that are as serious as errors: a machine runs out of memory, or a setting is ignored. */
 const seriousWarningCodes =
   /^(?:resources\/(?:block-caches|cache-beyond-limit|memory-on-machine|usage-limit)|k8s\/block-cache|config\/(?:removed|not-yet))$/;
 

@@ -59,10 +59,16 @@ const invalidWantedFile: RefusalKind = {
   instead: tr('Correct the new file first. `regionwise check` shows the place.'),
 };
 
-/** Matches the rule codes whose new errors are only risks, because the planner judges survival and capacity itself. */
+/**
+ * Matches the codes of the rules about survival and capacity. The planner judges both itself, so a new error from these
+ * rules is a risk, not a refusal.
+ */
 const codesJudgedByPlanner = /^(?:labels|pd|replicas|resources|plan|k8s|state|tidb|tikv)\//;
 
-/** Matches the rule codes whose new warnings are risks, because a step may not have the intended effect. */
+/**
+ * Matches the codes of the rules about settings. A new warning from these rules is a risk, because a step may not have
+ * the intended effect.
+ */
 const settingCodes = /^(?:config|tikv|policies|placement-rules)\//;
 
 export interface ChangeFiles {
@@ -73,10 +79,7 @@ export interface ChangeFiles {
   readonly isFromDumps?: boolean;
 }
 
-/**
- * `today` and `wanted` are the two sides as their files were read. `sides` has them in the form that the planner
- * takes.
- */
+/** Both sides in two forms: as read from the files (`today`, `wanted`), and as prepared for the planner (`sides`). */
 interface OpenedSides {
   readonly today: OpenedCluster;
   readonly wanted: OpenedCluster;
@@ -84,8 +87,8 @@ interface OpenedSides {
 }
 
 /**
- * Plans a change. A refused change is still a result; only unusable input is a problem. `options.clusterVersion` is
- * the version that runs today.
+ * Plans a change. Fails only on unusable input: a refused change is a normal result. `options.clusterVersion` is the
+ * version that runs today.
  */
 export function change(files: ChangeFiles, options: AnswerOptions): Result<ChangeResult> {
   return toEnd(changing(files, options), options.onStep);
@@ -125,8 +128,8 @@ export function* changing(
 }
 
 /**
- * Returns the functions that run the rules of the `check` command for the planner, which cannot import them. The
- * member `check` looks for new errors in the wanted files, and `checker` examines the intermediate states.
+ * Builds the planner's request. The planner cannot import the rules, so it gets two callbacks that run them: `check`
+ * for the wanted files, and `checker` for the intermediate states.
  */
 export function runbookRequest(
   { today, wanted, sides }: OpenedSides,
@@ -182,8 +185,8 @@ function lineFinder({ files }: Workspace) {
 }
 
 /**
- * Builds the two sides for the planner. A side without a plan uses the other side's plan. The wanted plan gives both
- * sides their objectives and workload, but today's side keeps its own tables.
+ * Builds the two sides for the planner. A side without a plan file borrows the other side's. Both sides use the wanted
+ * objectives and workload, except that today's side keeps its own `workload.tables`.
  */
 function sidesOf(today: OpenedCluster, wanted: OpenedCluster, isFromDumps: boolean): Sides {
   const toSide = (
@@ -276,8 +279,8 @@ function comparisonProblem(before: Cluster, after: Cluster): Message | undefined
 }
 
 /**
- * Returns the id of a Pod that `other` lists as `id.namespace`. An id gains that suffix if another namespace has a
- * Pod of the same name. The planner would then mistake the Pod for a new one.
+ * Finds a Pod whose id is `name` in the first cluster but `name.namespace` in `other`. The planner would mistake it for
+ * a new Pod. An id gains that suffix if another namespace has a Pod of the same name.
  */
 function renamedPod({ instances, kubernetes }: Cluster, other: Cluster): string | undefined {
   if (kubernetes === undefined) return undefined;
@@ -290,7 +293,7 @@ function renamedPod({ instances, kubernetes }: Cluster, other: Cluster): string 
  * adds drift in settings and labels as a risk.
  */
 function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Sides): Phase {
-  // The rules run without the plan, because its observations are about today's nodes.
+  // The rules run without the plan file, because its `observed` values apply only to today's nodes.
   const seriousFindingsOf = ({ workspace }: OpenedCluster, { cluster }: Side) =>
     [
       ...workspace.files

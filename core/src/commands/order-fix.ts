@@ -15,9 +15,8 @@ export interface OrderFix {
 }
 
 /**
- * Returns the edits that add the nodes that the `size` command says to buy. `needs` are its orders; pass them to
- * avoid computing them again. Returns undefined if there is nothing to add, or if the edits cannot be applied to the
- * files.
+ * Returns the edits that add the nodes recommended by `size`. Pass its orders as `needs` to avoid computing them again.
+ * Returns undefined if there is nothing to add, or if the edits cannot be applied to the files.
  */
 export function orderFix(
   cluster: Cluster,

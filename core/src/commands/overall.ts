@@ -1,6 +1,6 @@
 /**
- * Computes the overall verdict on a cluster, which the first lens, the side bar and the report's overview show. Its
- * `topic` names the part of the report that explains it.
+ * Computes the overall verdict on a cluster. It appears in the first lens, the side bar and the report's overview. A
+ * verdict's `topic` names the part of the report with the details.
  */
 
 import { judgedOutcome } from '../answers/objectives/judgement';
@@ -100,8 +100,8 @@ export function sizeVerdict(size: Result<{ outcome: AnswerOutcome }>, language: 
 }
 
 /**
- * Returns the verdict on capacity that enters the overall verdict. Without a workload, an unknown capacity is
- * expected, so only a warning among its conditions is returned.
+ * Returns the capacity part of the overall verdict. Without a workload, an unknown capacity is normal and is left out,
+ * unless one of its conditions has a warning.
  */
 export function capacityVerdict(
   { demand }: Description,
@@ -115,10 +115,7 @@ export function capacityVerdict(
   return headline === undefined ? undefined : { status: 'warning', headline };
 }
 
-/**
- * Returns the verdict on one objective. An objective that is met today gets only a warning if `check` reports on its
- * line in the plan that headroom or growth will break it. If `objectives.survive` is met, its verdict is `survival`.
- */
+/** Returns the verdict on one objective. If `objectives.survive` is met, its verdict is normally `survival`. */
 export function objectiveVerdict(
   cluster: Description,
   judgement: NamedObjectiveJudgement,
@@ -127,6 +124,8 @@ export function objectiveVerdict(
 ): ObjectiveVerdict {
   const { plan } = cluster.demand.subject;
   const { objective: key, status, message: judgementText } = judgement;
+  // An objective may be met today, while `check` reports that growth or missing headroom will break it. It then gets a
+  // warning.
   const laterMiss = missedOnSameLine(cluster, judgement);
   if (laterMiss !== undefined) {
     const why = laterMiss.message;

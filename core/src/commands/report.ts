@@ -30,8 +30,8 @@ export interface ReportOptions {
   readonly title: string;
   readonly madeBy: MadeBy;
   /**
-   * The path of a cluster that must be shown. A cluster is otherwise left out if it is only a later state of another,
-   * such as the target of a scenario's operation.
+   * The path of a cluster that must be shown. By default, the report omits a later state of a cluster, such as the
+   * topology to which a scenario changes it.
    */
   readonly about?: string;
 }
@@ -108,7 +108,7 @@ function* clusterReport(
   analysis: Analysis,
 ): Generator<unknown, Omit<ClusterReport, 'otherFiles'>> {
   const { language, lines, plans, today } = analysis;
-  // `alone` adds the loss of each single location and process, for the drawing.
+  // With `alone`, `survive` also judges the loss of each single location and process. The topology drawing needs that.
   const surviveOptions = { language, alone: true };
   const unanswerableReason = unanswerable(cluster, analysis);
   const isUnanswerable = cluster.fragment || unanswerableReason !== undefined;
@@ -131,8 +131,7 @@ function* clusterReport(
         objectiveVerdict(described, judgement, bareSurvive.outcome, language),
       ),
     };
-  // Offer to add nodes only if the headline is still that of the `size` command. Errors that stop a deployment
-  // replace that headline.
+  // An error that stops the deployment replaces the headline of `size`. In that case, do not offer to add nodes.
   const keepsSizeHeadline =
     size?.ok && withFileErrors(size.result).outcome.headline.includes(size.result.outcome.headline);
   const order = keepsSizeHeadline ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;

@@ -65,8 +65,7 @@ export function simulateScenario(
 }
 
 /**
- * Runs the steps of a simulation, and adds the errors and warnings of the files to its result. A step may be a
- * `Preview`, which is an early result, and it gets them too.
+ * Runs a simulation, and adds the files' errors and warnings to its final result and to each early result (`Preview`).
  */
 export function* simulatingOn(
   workspace: Workspace,

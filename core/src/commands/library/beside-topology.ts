@@ -20,8 +20,7 @@ interface PastedOutput {
 
 /**
  * Runs `command` on the files, after adding the node states and the dumps that the outputs contain. The dumps become
- * files that exist only in memory. The `check` command gets no such dumps: Git hooks pass it every file of a
- * repository, and any JSON could resemble PD's settings.
+ * files that exist only in memory.
  */
 export function askBesideTopology<T>(
   files: readonly InputFile[],
@@ -35,6 +34,8 @@ export function askBesideTopology<T>(
     const nodes = nodesByFile.get(file);
     return nodes === undefined ? file : { ...file, nodes };
   });
+  // `check` gets no pasted dumps. Git hooks run it on every file of a repository, where unrelated JSON could be
+  // mistaken for PD's settings.
   const pastedDumps = isCheck
     ? []
     : dumpsIn(

@@ -4,13 +4,12 @@ import { isDumpName } from '../../workspace/neighbours';
 import { resolvePath } from '../../workspace/paths';
 
 /**
- * Fills in the fields of each file that the command line gets from the disk. Here they are derived from the paths:
- * - `governed` lists the settings files that apply to the file, nearest first. In each entry, `by` is the path of the
- *   settings file, and `within` is the file's path relative to the folder of the settings file.
+ * Links the files of a library call to one another, using only their paths. (The command line searches the disk
+ * instead.) Sets these fields, unless the caller has already set `governed`:
+ * - `governed` lists the settings files that apply to the input file, nearest first. In each entry, `by` is the path of
+ *   the settings file, and `within` is the input file's path relative to it.
  * - `state` marks a dump.
  * - `companion` marks a file that is read only because another file needs it.
- *
- * Changes nothing if the caller has already set `governed`.
  */
 export function linkFiles(files: readonly InputFile[]): readonly InputFile[] {
   if (files.some(({ governed }) => governed !== undefined)) return files;
@@ -23,7 +22,7 @@ export function linkFiles(files: readonly InputFile[]): readonly InputFile[] {
     const governed = settingsFiles
       .filter(({ prefix }) => path.startsWith(prefix))
       .map(({ by, prefix }) => ({ by, within: path.slice(prefix.length) }))
-      // Drop a settings file if `within` is absolute or starts with `../`, because the file is then outside its folder.
+      // If `within` is absolute or starts with `../`, the input file is outside the settings file's folder.
       .filter(({ within }) => !/^(?:\.\.)?\//.test(within));
     const isDump = file.state === undefined && isDumpName(path);
     // Remove a byte order mark. The caller's text may have one, because Node.js keeps it when it reads a file as

@@ -1,6 +1,7 @@
 /**
- * Rewrites a result so that it refers to the files into which the user pasted output. The commands themselves run on
- * a topology, a plan and dumps that were generated from that output in memory.
+ * Rewrites a result so that it refers to the user's own files. A user may supply a file with the pasted output of a
+ * tool. Regionwise then generates a topology, a plan and dumps from it in memory, so the raw result refers to files
+ * that the user never sees.
  */
 
 import { LineIndex, type Position, type Range } from '../../base/text/tree/lines';
@@ -19,8 +20,9 @@ const fileStart: Position = { line: 0, character: 0 };
 
 /**
  * Returns a copy of plain data in which each in-memory path is replaced by the path of its source, in fields and in
- * messages. A range moves to the same host address in the source, or else to the start of the source. Fixes for
- * in-memory files are dropped, because there is no file to edit.
+ * messages. Text ranges are converted too: if the line names a host, the new range is that host's address in the
+ * source, and otherwise the start of the source. Fixes for in-memory files are dropped, because there is no file to
+ * edit.
  */
 export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data {
   const byPath = new Map(origins.map((origin) => [origin.file.path, origin]));
@@ -40,8 +42,8 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
     'g',
   );
   const locators = new Map(origins.map((origin) => [origin, locator(origin)]));
-  // Copies a value recursively. An object with a `path` belongs to that file, and so does all that is nested in it.
-  // `enclosingOrigin` is the origin of that file, if it exists only in memory.
+  // Copies a value recursively. An object without a `path` refers to the same file as its parent. `enclosingOrigin` is
+  // set if the parent's file exists only in memory.
   const copy = (value: unknown, enclosingOrigin: Origin | undefined): unknown => {
     if (typeof value === 'string')
       return (
@@ -115,9 +117,8 @@ function locator({ file, source }: Origin): (range: Range) => Range {
 }
 
 /**
- * Returns a result of `check` with exactly one entry for each path, and with an entry for each of the `sources`. The
- * entries of several in-memory files from one source are merged. A source that produced no file gets an entry without
- * findings.
+ * Merges the entries of a `check` result that have the same path, as happens when several in-memory files share a
+ * source. Also adds an empty entry for each of the `sources` that has none.
  */
 export function withOneEntryPerSource(result: CheckResult, sources: readonly InputFile[]): CheckResult {
   const kind = result.files[0]?.kind ?? 'tiup';

@@ -1,7 +1,6 @@
 /**
  * Lets the user pass pasted output, such as that of `tiup cluster display`, instead of a topology. The output is
- * imported in memory, and the answer names the pasted files. In an `InputFile`, `state` flags a dump, and `companion`
- * a file that is read only for the sake of another.
+ * imported in memory, and the answer names the pasted files.
  */
 
 import { remembered } from '../../base/collections/remembered';
@@ -87,9 +86,9 @@ export function importWarnings({ warnings, missing }: ImportResult, language: La
 }
 
 /**
- * Runs `command` on the files. If no file has a cluster and some are pasted output, it runs on the files that
- * `import` would write, and missing facts are added to `warnings`. Truncated output makes the call fail.
- * `finishImported` adjusts the result, but only if files were imported.
+ * Runs `command`. If the files have pasted output but no cluster, the output is imported first, and `command` runs on
+ * the imported files. In that case, the result warns of missing facts and is passed through `finishImported`. Truncated
+ * output makes the call fail.
  */
 export function withPasted<T extends object>(
   inputFiles: readonly InputFile[],
@@ -108,6 +107,7 @@ export function withPasted<T extends object>(
   // If a file already describes a cluster, the pasted output only adds its running state. The cheap tests come first.
   if (files.some(isPlainTopology)) return runBesideTopology();
   if (!namedFiles.some(({ text }) => looksPasted(text))) return command(files);
+  // `state` flags a dump.
   if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return runBesideTopology();
   const candidates = namedFiles.flatMap((file) => pastedIn(file) ?? otherSqlIn(file) ?? []);
   const pasted = options.isCheck ? worthChecking(candidates) : candidates;
@@ -125,19 +125,20 @@ export function withPasted<T extends object>(
   if (plans.length > 1 && hasTopology)
     return { ok: false, problem: message(messages.severalPlans, { paths: pathsOf(plans) }) };
   const plan = hasTopology ? plans[0] : undefined;
-  // The named files that are neither pasted output nor of a known kind each get a warning.
+  // Each of these files gets a warning.
   const unrecognisedFiles = isCheck
     ? []
     : namedFiles.filter((file) => !sources.includes(file) && kindOf(file) === 'none');
-  // Pass the user's SQL files on instead of the imported file of policies, so that findings keep their line numbers.
-  // Except for `check`, this is not done if the input has a schema, whose statements may affect the policies.
+  // The import collects the placement policies in one new file. Prefer the user's own SQL files, so that findings keep
+  // their line numbers. But a schema's statements may affect the policies, so with a schema only `check` uses the
+  // originals.
   const usesOriginalSql =
     isCheck ||
     pasted.every(({ file, parts }) =>
       kindOf(file) === 'sql' ? !looksPasted(file.text) : !parts.some(hasSchema),
     );
-  // The files that are passed on unchanged. Dumps that were only found in a folder next to the output are left out,
-  // because they may belong to another cluster.
+  // These files are passed on unchanged. A dump that was only found nearby (`companion`) is left out, because it may
+  // belong to another cluster.
   const others = files.filter(
     (file) =>
       file !== plan &&
@@ -168,8 +169,9 @@ function isPlainTopology({ path, text }: InputFile): boolean {
 }
 
 /**
- * Returns the pasted files that `check` should import. Git hooks pass `check` every file of a repository. YAML that
- * contains SQL, or JSON that has a key of PD's settings, must not change the exit code.
+ * Returns the pasted files that `check` should import. Git hooks run `check` on every file of a repository, and some
+ * only look pasted, such as YAML with SQL in it, or JSON with a key of PD's settings. Those must not change the exit
+ * code.
  */
 function worthChecking(candidates: readonly Pasted[]): readonly Pasted[] {
   const hasNodes = ({ nodes = [], dumps = [] }: Inventory) =>
@@ -193,7 +195,7 @@ function hasSchema({ tables, script }: Inventory): boolean {
   return tables !== undefined || script !== undefined;
 }
 
-/** Returns true if the user named the file, so that it was not merely found next to another or in a folder. */
+/** Returns true if the user named the file explicitly, and false if it was found next to another or in a folder. */
 function isNamedByUser(file: InputFile | undefined): boolean {
   return file !== undefined && !file.companion && !file.state && !file.inFolder;
 }
@@ -202,10 +204,6 @@ function pathsOf(files: readonly InputFile[]): string {
   return files.map(({ path }) => path).join(', ');
 }
 
-/**
- * The user's files. `first` is the first of the `pasted` files, and `others` are the files that are passed on
- * unchanged.
- */
 interface UserFiles {
   readonly first: Pasted;
   readonly pasted: readonly Pasted[];
@@ -214,8 +212,8 @@ interface UserFiles {
 }
 
 /**
- * Assigns the imported files paths next to the pasted output, so that the analysis joins them into one cluster.
- * Returns each file with the user's file that it comes from, and notes on the plan sections that were left out.
+ * Gives each imported file a path next to the pasted output, so that the analysis joins them into one cluster. Returns
+ * `origins`, which pairs each imported file with its source, and `notes` about omitted plan sections.
  */
 function assignPaths(importedFiles: readonly InputFile[], { first, pasted, plan, others }: UserFiles) {
   const sourceOf = (has: (part: Inventory) => unknown) => pasted.find(({ parts }) => parts.some(has))?.file;

@@ -26,8 +26,8 @@ export interface ClusterOptions extends CommonOptions {
 
 export interface ProgressOptions<Result = never> {
   /**
-   * A callback that runs every few milliseconds. `share` is the fraction done, from 0 to 1, if that is known. Once
-   * the main result is final and only optional parts remain, one call passes that result as `preview`.
+   * A callback that runs every few milliseconds. `share` is the fraction done, from 0 to 1, if known. `preview` is
+   * passed once, when the main result is ready and only optional parts remain to be computed.
    */
   readonly onStep?: ((share?: number, preview?: Result) => void) | undefined;
 }
@@ -42,7 +42,7 @@ export interface CheckOptions extends CommonOptions {
 export interface SurviveOptions extends ClusterOptions, ProgressOptions {
   /** True to list every failure, instead of one for each group of equivalent failures. */
   readonly all?: boolean | undefined;
-  /** The most failures to list for each level, the worst first. */
+  /** The maximum number of failures to list for each level, the worst first. */
   readonly top?: number | undefined;
   /** The failure domains that have failed already, such as `zone=z2`. */
   readonly down?: readonly string[] | undefined;

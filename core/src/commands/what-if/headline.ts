@@ -1,9 +1,6 @@
 /**
- * Builds the headline of the *Capacity* tab, for the files as they are (`before`) and for the values tried in *What
- * if* (`after`). Each of the two is a `Prospects`, which has:
- * - `size`: the result of the `size` command, or null if no number of nodes is enough. `sizeProblem` then says why.
- * - `overall`: the overall verdict on the cluster.
- * - `noSpare`: the warning, if any, that no store is spare for a repair.
+ * Builds the headline of the *Capacity* tab from `Prospects`, the results for one set of values. `before` is for the
+ * files as they are, and `after` is for the values tried in *What if*.
  */
 
 import { formatIn, type Language, tr, translate } from '../../base/messages/message';
@@ -38,8 +35,8 @@ export interface CapacityHeadline extends Headline {
 }
 
 /**
- * Returns the verdict of the `size` command on the files. If it is a tick, the headline names the month in which the
- * first capacity limit is reached, if that is known.
+ * Returns the headline for the unchanged files, which is the verdict of the `size` command. For a tick, it says instead
+ * how long the nodes last, if that is known.
  */
 export function filesHeadline(
   prospects: Pick<Prospects, 'size' | 'sizeProblem' | 'noSpare'>,
@@ -48,15 +45,15 @@ export function filesHeadline(
   const { status, headline } = sizeHeadline(prospects);
   const lasting = lastingOf(prospects, language);
   const datedText = status === 'ok' ? datedHeadline(lasting, false, language) : undefined;
-  // `fillsDisk` is a sentence that warns that a repair would fill a disk before that month.
+  // Two optional warnings: a repair would fill a disk before the headline's month, and there is no spare store for a
+  // repair.
   const remarks = [datedText && lasting.fillsDisk, prospects.noSpare];
   return { status, headline: datedText ?? headline, about: joinAsSentences(remarks, language) };
 }
 
 /**
- * Returns the headline for the tried values, with the worst mark. It says how long the nodes would last, unless the
- * values cause a problem that is at least as serious. All other problems go into `about`. `isPriceOld` means that the
- * hardware was changed and its price in the plan was not.
+ * Returns the headline for the tried values. Normally it says how long the nodes would last. If the values cause a
+ * problem whose mark is at least as bad, that problem becomes the headline. All other problems go into `about`.
  */
 export function triedHeadline(
   before: Prospects,
@@ -101,6 +98,7 @@ export function triedHeadline(
             : messages.rebuilds,
         )
       : undefined,
+    // The price is old if the user changed the hardware, but the plan's price stayed the same.
     cost && isPriceOld ? format(messages.oldPrice, { cost }) : cost,
   ];
   return {
@@ -111,8 +109,8 @@ export function triedHeadline(
 }
 
 /**
- * Returns the problems that the verdict of the `size` command does not state. The `urgent` ones are failures or are
- * caused by the tried values. The `known` ones are warnings that the unchanged files have too.
+ * Returns the problems that the `size` command does not report. A problem is `urgent` if it is a failure or the tried
+ * values cause it. It is `known` if it is a warning that the unchanged files have too.
  */
 function problemsOutsideSize(before: Prospects, after: Prospects, hasNewError: boolean, language: Language) {
   const { overall, noSpare } = after;
@@ -134,6 +132,7 @@ function worstOf(headlines: readonly Headline[]): Headline {
   return headlines.reduce((worst, next) => (isWorse(next.status, worst.status) ? next : worst));
 }
 
+/** Returns the verdict of the `size` command. `size` is null if no number of nodes is enough. */
 function sizeHeadline({ size, sizeProblem = '' }: Pick<Prospects, 'size' | 'sizeProblem'>): Headline {
   return size?.outcome ?? { status: 'failed', headline: sizeProblem };
 }

@@ -24,8 +24,8 @@ export interface Lasting {
   /** The component that runs short in that month, with its present count. Absent if more nodes would not help. */
   readonly nodes?: { readonly component: Component; readonly count: number };
   /**
-   * A sentence that says that a repair would fill one disk before `month`. It explains why the curve crosses its
-   * limit before that month. Absent unless the curve crosses its limit so early.
+   * A sentence such as "From May 2028, a repair fills one disk…". It is set only if the curve crosses its limit before
+   * `month`, and explains that early crossing.
    */
   readonly fillsDisk?: string;
   /** True if more nodes are needed today. */
@@ -39,7 +39,7 @@ export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language):
   const shortToday = { month: 0, when: '' };
   if (size === null) return shortToday;
   const { curve, outcome, uses, needs } = size;
-  // `orderMonth` is the first month that needs more nodes, and `curve.month` is when the curve crosses its limit.
+  // `curve.orderMonth` is the first month that needs more nodes.
   if (curve?.orderMonth === 0) return { ...shortToday, lacksNodes: true };
   const conditions = outcome.conditions.filter(({ what }) => capacityConditions.includes(what));
   const failed = conditions.find(({ status }) => status === 'failed');
@@ -59,6 +59,7 @@ export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language):
       language,
     );
   const format = formatIn(language);
+  // `curve.month` is when the curve crosses its limit.
   const isCrossedEarlier = curve.month !== null && curve.month > 0 && curve.month < month;
   const remark = isCrossedEarlier && { fillsDisk: format(repairFillsDisk, { when: monthText(curve.month) }) };
   if (Number.isFinite(month)) {

@@ -46,12 +46,10 @@ export function addedCost(before: Capacity, after: Capacity, language: Language)
   return increase === 0 ? undefined : formatIn(language)(messages.cost, { cost, currency });
 }
 
-/**
- * Returns at most one phrase on how much longer or shorter the nodes last. A `month` is the first month with too
- * little capacity: 0 is today, Infinity is never, and undefined is unknown.
- */
+/** Returns at most one phrase that says how the change affects the time until capacity runs out. */
 function lastingWords(before: Lasting, after: Lasting, language: Language): string[] {
   const format = formatIn(language);
+  // `month` is the first month with too little capacity: 0 is today, Infinity is never, and undefined is unknown.
   const { month, when } = after;
   if (month === before.month) return [];
   // Without growth there are no dates, but a change can still make the nodes enough, or too few.

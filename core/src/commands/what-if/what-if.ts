@@ -1,6 +1,6 @@
 /**
  * Implements *What if*, which tries other values on a draft: an edited copy of a cluster's files. It compares the
- * answers before and after the edits. A `ControlValue` here is the key of one control with its wanted value.
+ * answers (`Prospects`) before and after the edits.
  */
 
 import { defaultHorizon } from '../../answers/size/count-nodes';
@@ -55,22 +55,22 @@ export class WhatIf {
   /** The reason why no values can be tried on this cluster. */
   private readonly problem: Message | undefined;
   /**
-   * Returns the unedited draft. Its files are parsed again, because the editor updates the parsed files of the
-   * caller's workspace in place at the next keystroke.
+   * Returns the unedited draft. It parses its own copy of the files, because the editor mutates the caller's parsed
+   * files at the next keystroke.
    */
   private readonly uneditedDraft = once(
     () => reopened(this.callersDraft, this.callersDraft.files, []) ?? this.callersDraft,
   );
   /**
-   * Returns the unedited draft without the dumps of the stores, which would override some values. The dumps stay if
-   * the files cannot replace them.
+   * Returns the unedited draft without the dumps of the stores, because they would override some tried values. Their
+   * measurements move into the plan. If the files cannot express what the dumps show, the dumps stay.
    */
   private readonly draftWithoutDumps = once(() => withoutDumps(this.uneditedDraft()) ?? this.uneditedDraft());
   /** The prospects of each draft, cached because successive requests often use the same draft. */
   private readonly prospectsCache = new WeakMap<Draft, Prospects>();
   /**
-   * The steps of the last request: each applied one setting to the draft `from`. The next request usually differs in
-   * only one value, so it reuses the steps before that value.
+   * The steps of the last request. Each step applied one control's value (`setting`) to `from`, and produced `draft`.
+   * The next request usually differs in only one value, so it reuses the steps before that value.
    */
   private stepCache: readonly {
     readonly from: Draft;
@@ -143,8 +143,8 @@ export class WhatIf {
   }
 
   /**
-   * Returns the unedited draft `start`, and `draft` with the wanted values. If a dump would override one of the
-   * values, both go without the dumps, so that they differ only in the values.
+   * Returns two drafts: `start` is unedited, and `draft` has the wanted values. If a dump would override one of the
+   * values, the dumps are removed from both drafts, so that the two differ only in the values.
    */
   private *drafting(wanted: Wanted): Steps<Result<{ readonly start: Draft; readonly draft: Draft }>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
@@ -195,10 +195,13 @@ const errorsAndWarningsOf = remembered(({ cluster, workspace }: Draft, today: st
   clusterErrorsAndWarnings(cluster, workspace, today || undefined),
 );
 
-/** Returns one finding for each rule that is new or more severe in `after`. Changed figures alone do not count. */
+/**
+ * Returns one finding for each rule that reports only in `after`, or with a higher severity there. A finding is not new
+ * just because the numbers in its message changed.
+ */
 function newFindings(before: Draft, after: Draft, { language, today }: ProspectOptions): WhatIfFinding[] {
   const kindOf = ({ code, severity }: Finding) => `${severity} ${code}`;
-  // An old error also covers a warning of the same rule, because that is an improvement.
+  // An error that turns into a warning is an improvement, so that warning does not count as new.
   const oldKinds = new Set(
     errorsAndWarningsOf(before, today).flatMap((finding) => [
       kindOf(finding),
