@@ -1,7 +1,6 @@
 /**
  * Checks that a name, such as a label key or value, can be renamed everywhere. A partial rename would break the
- * placement rules and policies that use it. A word is one occurrence of a label key or value in a file of rules or
- * policies.
+ * placement rules and policies that use it.
  */
 
 import { syntaxFindings } from '../base/findings/syntax';
@@ -45,7 +44,8 @@ export function renameRefusal(
     return message(messages.spelledDifferently, { name, ...pathAndLineOf(differentlySpelled, files) });
   if (useAtCursor.kind !== 'label-key' && useAtCursor.kind !== 'label-value') return undefined;
   // Check the files of rules and policies in the cluster's folder. Refuse if a file uses the name but belongs to no
-  // cluster, or if it has errors that may hide a use.
+  // cluster, or if it has errors that may hide a use. A "word" is one occurrence of a label key or value in such a
+  // file.
   const placesOwnedByClusters = new Set(clusters.flatMap(labelWordsOf).map(({ at }) => at));
   for (const file of files.filter(({ path }) => sameFolder(path, cluster.path))) {
     const words = file.read.rules?.words ?? file.read.sql?.words;

@@ -10,7 +10,7 @@ import { type Completion, completionOf, type Offer, valueOffer } from './offer';
 
 /** Matches a comment line up to the cursor, if its text may be the start of a directive. The group is that text. */
 const directiveCommentPattern = /^[ \t]*#[ \t]*(regionwise.*|r[a-z]*)$/;
-/** Matches a directive that silences findings. The second group is the code that is being typed. */
+/** Matches a directive that silences findings. The second group is the partly typed rule code. */
 const silencePattern = /^regionwise-disable-(next-line|file)[ \t]+(?:[\w/-]+[ \t,]+)*([\w/-]*)$/;
 /** Matches a `regionwise:` directive. The group is the name of the setting that is being typed. */
 const settingNamePattern = /^regionwise:[ \t]*(?:\S+[ \t]+)*([\w-]*)$/;
@@ -25,7 +25,7 @@ const directiveDescriptions = {
   'regionwise-disable-file': tr('Silences findings of the whole file'),
 } as const;
 
-/** Returns the completions in a directive comment, or none elsewhere. Codes found on the next line come first. */
+/** Returns the completions in a directive comment, or none elsewhere. */
 export function commentCompletions(
   analysis: Analysis,
   path: string,
@@ -42,7 +42,7 @@ export function commentCompletions(
   return offers.map((offer) => completionOf(offer, range));
 }
 
-/** Returns the offers for the text of a comment, and the typed end of that text, which an offer replaces. */
+/** Returns the offers for a comment. `typed` is the suffix of `text` that an accepted offer replaces. */
 function directiveOffers(
   text: string,
   language: Language,

@@ -1,7 +1,7 @@
 /**
- * Computes the completions at a cursor in a TiUP topology or a TiDB Operator manifest. The cursor's path is the list
- * of keys above it, with `[]` for a list item. The path is classified as a `Spot`, which selects the offers: the
- * candidates for completion. Each offer is then quoted and indented.
+ * Computes the completions at a cursor in a TiUP topology or a TiDB Operator manifest. The cursor's path lists the keys
+ * above the cursor, with `[]` for a list item. A `Spot` says what kind of position that is, such as the top level or a
+ * field's value. Each kind has its own offers, or candidates for completion, which are then quoted and indented.
  */
 
 import { stringText } from '../../base/text/edit/render';
@@ -96,14 +96,17 @@ function operatorOffers(context: CursorContext, objectType: KubernetesObjectType
   if (cursor.side === 'value' && cursor.path.length === 1)
     return objectTypeOffers(cursor.path[0] ?? '', objectType);
   if (spot === undefined || cursor.isToml) return [];
-  // The items of a list of scalars are values, although the cursor takes a new item for a key.
+  // An item in a list of scalars is a value, although `cursor.side` is `key` in any new item.
   const isScalarItem = cursor.path.at(-1) === '[]' && spot.schema.fields === undefined;
   return cursor.side === 'value' || isScalarItem
     ? schemaValueOffers(context, spot.schema)
     : schemaKeyOffers(context, spot.schema);
 }
 
-/** Returns the offers at the dotted `key` of a component's configuration, which begins at index `rootIndex` of the path. */
+/**
+ * Returns the offers at the dotted `key` of a component's configuration. The configuration begins at `rootIndex` in the
+ * cursor's path.
+ */
 function configOffers(
   context: CursorContext,
   component: ConfigComponent,
@@ -111,7 +114,7 @@ function configOffers(
   rootIndex: number,
 ): Offer[] {
   const { cursor } = context;
-  // A list item in a configuration is always a value, even if the cursor scan takes it for a key.
+  // A list item in a configuration is always a value, even if `cursor.side` is `key`.
   const isItem = cursor.path.at(-1) === '[]';
   if (cursor.side === 'value' || isItem) return configValueOffers(context, component, key, rootIndex);
   // A known setting has no keys below it, unless it is the map of labels.

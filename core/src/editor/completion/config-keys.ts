@@ -15,8 +15,8 @@ import { labelKeyOffers, labelValueOffers, rankedLabelKeys } from './labels';
 import { choiceTabStop, type Offer } from './offer';
 
 /**
- * Returns the version that decides which keys a component has: its own if the files state one, or else the cluster's.
- * TiProxy has its own version numbers, so its version is empty unless it is stated.
+ * Returns the component's version if the files state one, or else the cluster's version. TiProxy is versioned
+ * separately from the cluster, so its fallback is the empty string.
  */
 export function configVersionOf(cluster: Cluster | undefined, component: ConfigComponent): string {
   return cluster === undefined ? newestLts : configContextOf(cluster, component).version;
@@ -27,7 +27,10 @@ export function labelsKeyOf(component: ConfigComponent): string {
   return component === 'tikv' || component === 'tiflash-learner' ? 'server.labels' : 'labels';
 }
 
-/** Offers the keys below the dotted `key`. The configuration begins at index `rootIndex` of the cursor's path. */
+/**
+ * Offers the keys below the dotted `key`. `rootIndex` says which of the maps around the cursor is the root of the
+ * configuration.
+ */
 export function configKeyOffers(
   context: CursorContext,
   component: ConfigComponent,
@@ -86,8 +89,8 @@ function keyOffer(help: ConfigHelp, prefix: string, context: CursorContext, vers
 
 /** Turns the offer of the labels key into a snippet with the labels that the other stores have. */
 function asLabelsSnippet(offer: Offer, context: CursorContext): Offer {
-  // Keep the keys that some store has, or all keys if the cluster has other instances. Without either, the snippet
-  // would have no values to propose.
+  // The snippet needs values to propose. If the cluster has no other instances, keep only the label keys that some
+  // store already has.
   const keys = rankedLabelKeys(context).filter(
     ({ stores }) => stores > 0 || otherInstances(context).length > 0,
   );

@@ -14,8 +14,8 @@ import { isolationOffers, labelKeysOfEveryStore, labelValueOffers, locationLabel
 import { distinctOffers, type Offer, stringOffer, valueOffer } from './offer';
 
 /**
- * Returns the values for `key`. The configuration begins at index `rootIndex` of the cursor's path, which lists the
- * keys above the cursor.
+ * Returns the values for `key`. The cursor's path lists the keys that enclose the cursor. `rootIndex` is the index in
+ * that path at which the component's configuration begins.
  */
 export function configValueOffers(
   context: CursorContext,

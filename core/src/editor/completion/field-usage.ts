@@ -1,6 +1,6 @@
 /**
- * Counts and caches which fields the instances of a TiUP section set, and to which values. The instance at the cursor
- * is left out, and the comments below call the remaining ones the other instances.
+ * Counts the fields and values that the instances of a TiUP section use, and caches the counts. Only the *other*
+ * instances count: all but the one at the cursor.
  */
 
 import { cached, groupBy } from '../../base/collections/maps';

@@ -28,8 +28,8 @@ const typicalValues: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Offers values for a field. `server` is the section of instances that holds it, and undefined in a section such as
- * `global`.
+ * Offers values for a field. `server` describes the field's section if that section lists instances, as `tikv_servers`
+ * does. It is undefined for other sections, such as `global`.
  */
 export function fieldValueOffers(
   context: CursorContext,

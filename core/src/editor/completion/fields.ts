@@ -30,7 +30,8 @@ export function fieldOffers(
   const instanceCounts = server === undefined ? undefined : instanceCountsByField(context, server);
   const rank = ({ name, required, deprecated }: Field) => {
     if (deprecated === true) return -1;
-    // A common field that no instance sets ranks below a field that one instance sets.
+    // The rank is the number of instances that set the field. An unused common field gets 0.5, so it comes after all
+    // used fields.
     return required === true
       ? Number.POSITIVE_INFINITY
       : (instanceCounts?.get(name) ?? (commonFields.has(name) ? 0.5 : 0));

@@ -31,7 +31,9 @@ export function knownHosts(context: CursorContext, server: ServerSection | undef
   return [...unused, ...used];
 }
 
-/** Returns the machines that have instances, those with the fewest instances of `section` first. The result is memoized. */
+/**
+ * Returns the machines in use, sorted by their number of instances in `section`, fewest first. The result is memoized.
+ */
 const usedHosts = rememberedOver((instances: readonly Instance[], section: string): readonly KnownHost[] => {
   const rolesByHost = new Map<string, Set<string>>();
   const instancesInSection = new Map<string, number>();

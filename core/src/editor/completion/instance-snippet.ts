@@ -78,8 +78,8 @@ function instanceSnippet(
 }
 
 /**
- * Returns the ports to write, by field: those that most other instances write. If a typical port is taken on the
- * machine, all ports are raised by the same amount and all are written.
+ * Returns the snippet's ports, by field name. Normally it has only the port fields that most other instances set. If
+ * one of the typical ports is taken on `host`, it has all port fields, each raised by the same amount.
  */
 function freePorts(context: CursorContext, server: ServerSection, host: string): ReadonlyMap<string, number> {
   const taken = takenPorts(context, host);
@@ -95,8 +95,8 @@ function freePorts(context: CursorContext, server: ServerSection, host: string):
 }
 
 /**
- * Returns whether most other instances write a port field (`isWritten`). If they do, `port` is their most frequent
- * value. Otherwise it is the default.
+ * Returns the typical value of a port field. If most other instances set the field, this is their most frequent value.
+ * Otherwise it is the default.
  */
 function typicalPort(context: CursorContext, server: ServerSection, name: string, defaultPort: number) {
   const isWritten = isSetByMostInstances(context, server, name);
@@ -197,7 +197,7 @@ function labelLines(
   }
 }
 
-/** Returns the style in which the section's last instance with a `configField` writes its labels. */
+/** Returns the label style to copy. It comes from the section's last instance that has `configField`. */
 function styleOf(context: CursorContext, server: ServerSection, configField: string): LabelStyle {
   const lastConfigured = othersInSection(context, server).findLast(
     ({ node }) => find(node, configField) !== undefined,

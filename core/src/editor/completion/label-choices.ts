@@ -1,4 +1,4 @@
-/** Chooses label values for a new instance from the other instances. One cached result serves all machines. */
+/** Suggests label values for a new instance, based on the labels of the other instances. */
 
 import { nextNumberedName, sortedNaturally } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
@@ -17,8 +17,8 @@ interface LabelChoices {
 }
 
 /**
- * Returns the label's value on the other stores of `host`, or else a list of values with the likeliest first.
- * `isFinest` marks the last label key, for which every machine may have its own value.
+ * Returns the values to offer for the label `key`, likeliest first. If another store on `host` has the label, only its
+ * value is offered. `isFinest` is true for the last location label, where every machine may have its own value.
  */
 export function labelValuesFor(
   context: CursorContext,

@@ -89,11 +89,11 @@ interface Candidate {
   /** True if an instance with this value is on the machine of the edited instance. */
   readonly sameHost: boolean;
   /**
-   * The length of the longest address prefix that an instance with this value shares with the edited one, in parts
-   * between dots.
+   * How close the nearest instance with this value is to the edited instance, as the number of equal leading parts of
+   * their addresses. It is 3 for `10.0.1.5` and `10.0.1.7`.
    */
   readonly sharedAddressParts: number;
-  /** The highest number of other labels in which an instance with this value agrees with the edited one. */
+  /** The most labels, besides this one, that any instance with this value has in common with the edited instance. */
   readonly agreeingLabels: number;
 }
 

@@ -37,7 +37,7 @@ const topologyKeys = [
   'kubernetes.io/hostname',
 ];
 
-/** The common keys of the maps for which the schema lists no fields, by the name of the map. */
+/** The keys to offer in maps whose schema lists no fields, by the name of the map. */
 const keysOfFreeFormMaps: Readonly<Record<string, readonly string[]>> = {
   metadata: ['name', 'namespace', 'labels', 'annotations'],
   requests: ['cpu', 'memory', 'storage'],

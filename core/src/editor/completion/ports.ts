@@ -10,8 +10,8 @@ import { type Offer, valueOffer } from './offer';
 
 const maxPort = 65_535;
 /**
- * The limit on the shifts that are tried. A shift is the amount added to a default port: 20162 is 20160 shifted by 2.
- * No machine has this many instances of one component.
+ * A shift is the amount added to a default port: 20162 is 20160 shifted by 2. Only shifts below this limit are tried,
+ * because no machine has this many instances of one component.
  */
 const maxShift = 1000;
 
@@ -62,10 +62,7 @@ export function defaultMainPort(server: ServerSection): number {
   return portFields(server).find(({ name }) => name === server.mainPort)?.fallback ?? 0;
 }
 
-/**
- * Returns true if a port is free. A port other than the field's own default also must not be a default port of any
- * component.
- */
+/** Returns true if a port is free. The default ports of all components count as taken, except `defaultPort` itself. */
 function isPortFree(port: number, defaultPort: number, taken: ReadonlyMap<number, string>): boolean {
   return port <= maxPort && !taken.has(port) && (port === defaultPort || !defaultPorts.has(port));
 }

@@ -1,4 +1,4 @@
-/** Finds the cluster that an offset of a file belongs to, and recognizes a topology that is still being started. */
+/** Finds the cluster at an offset of a file, and recognizes a topology that the user has only begun to write. */
 
 import type { Language } from '../../base/messages/message';
 import type { Analysis } from '../../check/analyse';

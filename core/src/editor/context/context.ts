@@ -48,8 +48,8 @@ export function monitoredValues(context: CursorContext): TiupFieldValues {
 }
 
 /**
- * The instances except the one at the cursor, arranged for lookups. All but `instances` are empty outside a TiUP
- * topology.
+ * The instances except the one at the cursor, arranged for lookups. Outside a TiUP topology, only the field `instances`
+ * is filled.
  */
 interface IndexOfOthers {
   readonly byHost: ReadonlyMap<string, readonly EffectiveInstance[]>;
@@ -61,7 +61,7 @@ interface IndexOfOthers {
 
 const groupedByHost = rememberedOver((instances: readonly EffectiveInstance[]) => groupBy(instances, hostOf));
 
-/** Returns the other instances, cached for each context because many offers need them. */
+/** Returns the other instances, cached for each context because many completions need them. */
 const indexOfOthers = remembered(({ cluster, cursor, path }: CursorContext): IndexOfOthers => {
   const topology = cluster?.kind.startsWith('tiup') === true ? topologyOf(cluster) : undefined;
   const effective = (topology?.instances ?? []).filter(({ node }) => !isInItemAtCursor(node, path, cursor));
@@ -81,8 +81,8 @@ function isInItemAtCursor(place: Place, path: string, { item }: FoundCursor): bo
 }
 
 /**
- * Returns the scalar values of the instance at the cursor, by field name. The instance is the outermost list item,
- * `[]`, on the cursor's path.
+ * Returns the scalar values of the instance at the cursor, by field name. The instance is the outermost list item
+ * around the cursor. In `cursor.path`, `[]` stands for a list item.
  */
 export function valuesAtCursor({ cursor }: CursorContext): ReadonlyMap<string, string> {
   const itemIndex = cursor.path.indexOf('[]');

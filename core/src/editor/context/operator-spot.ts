@@ -5,7 +5,9 @@
 import { type ConfigComponent, configComponents } from '../../input/schemas/config/catalogue';
 import { type Schema, schemaOf, schemaRow } from '../../input/schemas/operator/schema';
 
-/** The type of a Kubernetes object. It is read from unindented lines, so an unfinished object has one too. */
+/**
+ * The type of a Kubernetes object. It is read from the raw text, so it is known even if the object does not parse yet.
+ */
 export interface KubernetesObjectType {
   readonly apiVersion: string;
   readonly kind: string;

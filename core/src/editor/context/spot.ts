@@ -1,6 +1,6 @@
 /**
- * Classifies a path of a TiUP topology. A path lists the keys from the root, with `[]` for a list item. The result, a
- * spot, determines which keys or values are valid there.
+ * Classifies a position in a TiUP topology as a `Spot`, which determines the valid keys or values there. The position
+ * is given as a path: the keys from the root, with `[]` for a list item.
  */
 
 import { componentOfRole, componentOfSection } from '../../input/config/maps';

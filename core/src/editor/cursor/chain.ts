@@ -1,15 +1,16 @@
 /**
- * Selects the lines that must be read to describe a cursor in YAML, by indentation alone. A line's parent is the
- * nearest line above it that encloses it.
+ * Selects the lines that must be read to describe a cursor in YAML, by indentation alone. For speed in long files, only
+ * the list item or section around the cursor is read in full. Above it, only the *ancestors* are read: the lines whose
+ * keys enclose the cursor.
  */
 
 import { indentOf, lineEnd } from '../../base/text/yaml/lexical';
 
-/** The ancestors of the cursor's line. They are found by scanning upwards, which stays fast in long files. */
+/** The lines to read for one cursor. */
 export interface Chain {
-  /** The start offsets of the ancestors before `from`. Only these lines are read from that part of the file. */
+  /** The start offsets of the ancestor lines above the fully read part. */
   readonly outer: readonly number[];
-  /** The offset from which every line is read: the start of the outermost list item, or else of the top-level section. */
+  /** The start of the fully read part. That part is the outermost enclosing list item, or else the top-level section. */
   readonly from: number;
   /** The end offset of that list item. Undefined if the cursor is not in a list. */
   readonly itemEnd: number | undefined;

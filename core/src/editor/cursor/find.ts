@@ -6,11 +6,11 @@ import { YamlScanner } from './scan';
 /** The maximum number of lines after the cursor that are read to find the other keys of its map. */
 const maxLinesAfterCursor = 400;
 
-/** Returns the cursor at an offset of a text, or undefined inside a comment. */
+/** Describes where an offset is in the structure of a YAML text. Returns undefined inside a comment. */
 export function cursorAt(text: string, offset: number): FoundCursor | undefined {
   const lineStart = offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1;
-  // For speed, the text before the offset `from` is skipped, except for the lines of the keys that enclose the
-  // cursor. From `from` on, every line is read.
+  // For speed, the full scan begins shortly before the cursor, at the offset `from`. Of the earlier lines, only those
+  // with a parent key of the cursor are read.
   const { outer: enclosingLineStarts, from, itemEnd } = chainTo(text, lineStart, offset);
   const scan = new YamlScanner(text);
   for (const start of enclosingLineStarts) scan.readLine(start, lineEnd(text, start));
@@ -23,8 +23,8 @@ export function cursorAt(text: string, offset: number): FoundCursor | undefined 
   const cursor = scan.readToCursor(lineStart, offset);
   if (cursor === undefined) return undefined;
   let nextLineStart = lineEnd(text, offset) + 1;
-  // Skip the more indented lines below the key at the cursor: they are its value, not its siblings. This applies only
-  // to YAML outside brackets and braces (`isFlow`).
+  // If the cursor is on a key in block-style YAML, skip the deeper indented lines below: they hold the key's value, not
+  // its siblings.
   if (cursor.side === 'key' && cursor.hasColon && !cursor.isFlow && !cursor.isToml) {
     const column = cursor.from - cursor.quote.length - lineStart;
     while (nextLineStart < text.length && /^ *$/.test(text.slice(nextLineStart, nextLineStart + column + 1)))

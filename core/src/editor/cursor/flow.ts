@@ -14,7 +14,7 @@ interface FlowFrame {
 }
 
 export type FlowState = Pick<Cursor, 'path' | 'side' | 'typed' | 'quote'> & {
-  /** The enclosing maps, starting with that of the outermost bracket. */
+  /** The maps that enclose the cursor, outermost first. */
   readonly maps: readonly ScannedMap[];
 };
 

@@ -15,6 +15,7 @@ interface Frame {
   readonly indent: number;
   /** The frame's part of the path: its key, `[]` for a list item, or undefined for the root. */
   readonly step: string | undefined;
+  /** The keys and values that have been seen directly inside this frame. */
   readonly map: ScannedMap;
 }
 
@@ -73,8 +74,8 @@ export class YamlScanner {
   }
 
   /**
-   * Reads up to `maxLines` lines after the cursor, to complete the maps that enclose the cursor. It stops at the end
-   * of the outermost list item, or else of the top-level key.
+   * Reads up to `maxLines` lines after the cursor, to collect the remaining keys of the enclosing maps. Stops where the
+   * outermost enclosing list item ends. Outside a list, stops where the current top-level section ends.
    */
   readAfterCursor(from: number, maxLines: number): void {
     const outermost = this.stack[this.stack.findIndex(({ step }) => step === '[]')] ?? this.stack[1];
@@ -191,8 +192,9 @@ export class YamlScanner {
   }
 
   /**
-   * Returns true if a line continues the open block scalar, and otherwise closes the scalar. A blank line continues
-   * it, unless the cursor is on that line at a `column` that is not indented enough.
+   * Returns true if a line belongs to the open block scalar. If it does not, the scalar is closed. `column` is given
+   * only for the cursor's line. A blank line belongs to the scalar unless the cursor is on it and is not indented
+   * enough.
    */
   private continuesBlockScalar(line: string, column?: number): boolean {
     if (this.blockScalar === undefined) return false;

@@ -12,8 +12,9 @@ export function newScannedMap(): ScannedMap {
 }
 
 /**
- * Adds a key to the last map, and its dotted path to that map and those around it, up to the nearest list item.
- * `steps[i]` is the key that opened `maps[i]`, `[]` for a list item, or undefined for the root.
+ * Records a key in the innermost map, the last of `maps`. Each map up to the nearest list item also gets the key's
+ * dotted path: for `a: {b: 1}`, the inner map gets `b` and the outer map `a.b`. `steps[i]` is the key that opened
+ * `maps[i]`, `[]` for a list item, or undefined for the root.
  */
 export function recordKey(
   maps: readonly ScannedMap[],

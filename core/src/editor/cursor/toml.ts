@@ -1,6 +1,7 @@
 /**
- * Describes a cursor in TOML that is embedded in YAML and still being typed. In the result, `path` lists the table
- * and keys above the cursor, with `[]` for an array item. `isFlow` is true in a table header and after a `=`.
+ * Describes the cursor's position in unfinished TOML that is embedded in YAML. The result reuses the fields of a YAML
+ * cursor. `path` lists the table and keys above the cursor, with `[]` for an array item. `isFlow` is true in a table
+ * header and after a `=`.
  */
 import type { Cursor } from './cursor';
 import { newScannedMap, type ScannedMap, unquoted } from './scanned-map';
@@ -16,7 +17,7 @@ export function tomlCursor(text: string, from: number, to: number, offset: numbe
   let table = '';
   let tableAtCursor = '';
   let isInMultilineArray = false;
-  // Record the keys of all lines except the cursor's, and note the table in which the cursor is.
+  // Record the keys of all lines except the cursor's, and note which table contains the cursor.
   for (let start = from; start < to; ) {
     const newline = text.indexOf('\n', start);
     const end = newline < 0 ? to : newline;
@@ -130,7 +131,10 @@ function cursorInValue(
   };
 }
 
-/** Returns the end offset of the word at the cursor. `hasColon` is true if a `=` follows the word. */
+/**
+ * Returns the end offset of the word at the cursor. `hasColon` tells whether `=`, TOML's equivalent of the colon,
+ * follows.
+ */
 function wordEnd(text: string, offset: number): Pick<Cursor, 'to' | 'hasColon'> {
   const length = /^[\w.-]*/.exec(text.slice(offset, offset + 200))?.[0].length ?? 0;
   return {

@@ -36,8 +36,8 @@ interface Use {
 }
 
 /**
- * Returns a hint for each value: a size gets its share, and a share gets its size. If the instances that use a value
- * have different machines, the hint is a range. If any of these machines is unknown, there is no hint.
+ * Returns a hint for each value: a percentage for a value in bytes, and bytes for a percentage. If the value applies to
+ * instances on machines of different sizes, the hint is a range. If any of these sizes is unknown, there is no hint.
  */
 export function shareHints(
   clusterWithDumps: Cluster,

@@ -14,7 +14,7 @@ import { configParagraphs } from '../context/config-text';
 import type { HoverContext } from './context';
 import { messages } from './messages';
 
-/** The PD keys whose meaning and effective value a separate hover on replication explains. */
+/** The PD keys that have a separate hover on replication. That hover explains their meaning and effective value. */
 const explainedElsewhere = /^replication\.(?:max-replicas|location-labels|isolation-level)$/;
 
 /**

@@ -89,8 +89,8 @@ function hoverInConfig(
 }
 
 /**
- * Returns the map that holds the key at `stepIndex` of the path. `maps` has no entry for a list item, so those steps
- * are not counted.
+ * Returns the map that holds the key `path[stepIndex]`. `maps` has one entry for each key of the path, and none for a
+ * `[]` step.
  */
 function mapAt({ path, maps }: PathAt, stepIndex: number): MapNode | undefined {
   return maps[path.slice(0, stepIndex).filter((name) => name !== '[]').length];

@@ -1,5 +1,5 @@
 /**
- * Builds the hovers that explain the lenses on capacity. They appear on a section and on a memory setting. A
+ * Builds the hovers that explain the capacity lenses. The hovers appear on sections and on memory settings. A
  * `LensFigure` is the content of one lens.
  */
 

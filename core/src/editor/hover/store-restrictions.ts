@@ -43,11 +43,10 @@ export function storeRestrictions(
     ({ labelConstraints }) => !matchesConstraints(store, labelConstraints),
   );
   if (matchesNoRule === true) {
-    // TiDB creates the placement rule for TiFlash with the first TiFlash replica, so a missing rule is normal.
+    // TiDB creates the rule for TiFlash only when a table gets a TiFlash replica, so a missing rule is normal.
     return node.role === 'tiflash' ? [] : [render(storeSentence(messages.noRule, ''), language)];
   }
-  // The two lists hold the reasons why PD places no peer and no leader on the store. A reason that is in both lists
-  // is reported once.
+  // A reason that prevents both peers and leaders is reported only for peers.
   const { takesRegions: peerRefusals, takesLeaders: leaderRefusals } = explainStore(pdView, store);
   const peerSentences = peerRefusals.map((refusal) =>
     storeSentence(messages.noPeer, explainer.refusal(refusal).sentence),

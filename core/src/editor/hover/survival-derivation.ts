@@ -1,8 +1,4 @@
-/**
- * Explains, for a hover, how the `survive` command calculates the share of Regions that a failure takes offline. The
- * model has one part for each placement rule. A part arranges its stores in a tree of failure domains, whose leaves
- * are pools: sets of stores that PD does not tell apart. `placed` is the number of copies that PD can place.
- */
+/** Explains, for a hover, how the `survive` command calculates the share of Regions that a failure takes offline. */
 
 import { type Hit, hitOf } from '../../answers/judge/copies/hit';
 import type { PlacementNode } from '../../answers/judge/copies/placement-tree';
@@ -60,7 +56,7 @@ const messages = {
   range: tr('Other placements with equally full stores give between {low} and {high}.'),
 };
 
-/** The number of steps after which an example describes no further domains. */
+/** Once an example has this many steps, it describes no further domains. */
 const maxSteps = 12;
 
 /** Explains how `survive` calculated its result: the placement, and one example failure. */
@@ -68,6 +64,7 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
   const format = formatIn(language);
   if (result.levels.length === 0) return { placement: [], example: undefined };
   const model = survivalModels(cluster).main;
+  // The rules ask for `replicas` copies, of which PD can place `placed`.
   const { placed, replicas } = model;
   const stores = result.stores;
   const sample = model.regionSample();
@@ -76,8 +73,8 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
     ...ruleLines(model, language),
     ...(sample === undefined ? [] : [format(messages.sampled, { count: sample.count })]),
   ];
-  // The shares may be counted from the Regions of a dump (`copysets`) or from a sample. Then there is no formula, and
-  // so there are no steps. The formula also needs a single placement rule.
+  // The steps follow a formula that covers only one placement rule (`ruleParts` has an entry for each rule). No formula
+  // is used if the shares are counted from the Regions of a dump (`copysets`) or of a sample.
   const hasSteps = model.copysets === undefined && sample === undefined && model.ruleParts.length === 1;
   const failure = hasSteps ? exampleFailure(result) : undefined;
   const steps = failure === undefined ? undefined : deriveFailure(model, failure.domains, language);
@@ -103,8 +100,8 @@ function ruleLines({ ruleParts: parts, placed }: SurvivalModel, language: Langua
 }
 
 /**
- * Returns the first failure of one domain that takes Regions offline, or else the first failure of two. Finer levels
- * are searched first.
+ * Returns the first failure that takes Regions offline. It tries single domains before pairs of domains, and finer
+ * levels before coarser ones.
  */
 function exampleFailure({ levels }: SurviveResult): FailureResult | undefined {
   for (const domainCount of [1, 2]) {
@@ -155,8 +152,8 @@ export function deriveFailure(
 }
 
 /**
- * Appends a step for each domain below `node` whose copies fail, with certainty or by chance. `node` is a domain in
- * the tree that holds `copies` copies of a Region. `hit` has the number of failed stores in each domain.
+ * Walks the tree of failure domains below `node`, and appends a step for each domain that loses copies or may lose
+ * them. `node` holds `copies` copies of a Region. `hit` has the number of failed stores in each domain.
  */
 function appendDomainSteps(
   part: RulePart,
@@ -171,6 +168,7 @@ function appendDomainSteps(
   const { shape } = node;
   const domainName = node.path === '' ? format(messages.cluster) : partName(node.path);
   if (failedStores === shape.stores) return;
+  // A pool is a leaf of the tree: a set of stores that PD does not tell apart.
   if (shape.kind === 'pool') {
     const { stores } = shape;
     steps.push(

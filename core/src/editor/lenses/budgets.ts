@@ -104,8 +104,9 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
 }
 
 /**
- * Returns the memory lens of the fullest machine or Pod. A budget's status `warning` means that the need fits, but
- * the settings allow more memory than there is. The lens then shows what the settings allow.
+ * Returns the memory lens of the fullest machine or Pod. The budget has the status `warning` if there is enough memory
+ * for the workload, but the settings let the processes take more than there is. The lens then shows what the settings
+ * allow.
  */
 export function memoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format } = context;
@@ -141,7 +142,7 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
         ]),
   ];
   const bytes = printRoughly(atHorizon.neededBytes.mid);
-  // If the available memory is unknown, the lens names the need, provided that all parts of the need are known.
+  // The available memory is unknown, so show how much is needed.
   if (totalBytes === null)
     return today.isComplete ? [{ titles: [format(titles.memoryNeeded, { bytes })], explain }] : [];
   const areLimitsTooHigh = today.status === 'warning';
@@ -158,7 +159,10 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
   return [{ status, titles: lensTitles, note, explain }];
 }
 
-/** Returns the sentence on the available memory: the cap of a process if that is the bound, or else the machine's memory. */
+/**
+ * Returns the sentence on the available memory. It names a process's cap if that is the limit, or else the machine's
+ * memory.
+ */
 function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
   const { scope, totalBytes, instances } = budget;
   const cappedProcess = worstExcesses([budget])[0]?.capped;

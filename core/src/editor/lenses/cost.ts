@@ -1,4 +1,4 @@
-/** Builds the lens with the monthly cost of the nodes that the files list. */
+/** Builds the lens that shows the monthly cost of a cluster's nodes. */
 
 import { monthlyPrice } from '../../answers/size/bill';
 import { formatIn, type Language, tr } from '../../base/messages/message';

@@ -1,7 +1,9 @@
 /**
- * Builds the first lens of a section, which shows whether the nodes are enough and how many are needed. It rests on
- * the component's order: `present` nodes exist, `count.mid` are needed, `because` names what sets that count, and
- * `short` tells when the present nodes stop being enough. The safe count is enough in most futures.
+ * Builds the first lens above a section such as `tikv_servers`, which says whether the nodes are enough. The numbers
+ * come from the component's `Order`:
+ * - `present` is the current number of nodes, and `count.mid` is the number needed.
+ * - `because` is the reason for that need, such as CPU.
+ * - `short` says when the current nodes become too few, and is null if they last.
  */
 
 import { defaultHorizon } from '../../answers/size/count-nodes';
@@ -101,6 +103,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
   const { component, present, because, short } = order;
   const { guesses, uses } = sizingForLenses(described);
   const args = { count: order.count.mid, present };
+  // The *safe count* is the number of nodes that is enough in most sampled futures.
   const safeCount = safeCounts.find((one) => one.component === component && one.mid === args.count);
   const explain = () => [
     render(needSentence(order, today), language),
@@ -108,8 +111,8 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
       ? [format(sentences.safe, { safe: safeCount.safe, share: printShare(recommendedShare) })]
       : []),
   ];
-  // The count is uncertain if it rests on a guessed value. For a shortage, only a guess about the scarce resource
-  // matters. For enough nodes, a guess about any resource does.
+  // The count is uncertain if it rests on a guessed value. If the nodes are too few, only a guess about the scarce
+  // resource matters. Otherwise any guess matters.
   const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
   if (guess?.resource === 'disk-space' && guess.missing === 'hardware') return undefined;
   if (guess !== undefined)
@@ -122,8 +125,8 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     const note = shortageNote(context, order, short);
     return { status: shortageMark(short.month), titles: [format(titles.needs, args)], note, explain };
   }
-  // Look for a resource that runs out in some month although the nodes are enough. Memory and disk space have lenses
-  // of their own.
+  // The node count is sufficient, but a resource may still run out in a way that more nodes cannot fix. Skip memory and
+  // disk space, which have their own lenses.
   const exhaustedUse = uses.find(
     ({ resource, month, ...use }) =>
       use.component === component && month !== null && resource !== 'memory' && resource !== 'disk-space',
@@ -139,8 +142,8 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
 }
 
 /**
- * Returns the lens for enough nodes. It never suggests fewer nodes, because the extra ones may be meant for uncertain
- * growth.
+ * Returns the lens for a component that has enough nodes. It never suggests removing any, because spare nodes may be
+ * meant for uncertain growth.
  */
 function enoughFigure(
   { described, format }: LensContext,

@@ -6,8 +6,8 @@ import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
 
 /**
- * A safe count: the number of nodes that is enough in most futures. A component has a safe count only if that number
- * exceeds the count for the middle outlook.
+ * A safe count is the number of nodes that is enough in most futures. It is given only if it exceeds the number that
+ * the middle estimates of the plan require.
  */
 export interface LensSafeCount extends SafeCount {
   /** True if the `size` command warns that the present nodes will probably run out of capacity before the horizon. */
@@ -18,7 +18,7 @@ export interface LensContext {
   readonly described: Description;
   readonly language: Language;
   readonly format: Format;
-  /** Today's date, such as `2027-06-30`. Without it, a month is given as a number of months from now, not by its name. */
+  /** Today's date, such as `2027-06-30`. Without it, lenses count months from now instead of naming them. */
   readonly today: string | undefined;
   /**
    * The safe counts of the components. They are too slow to compute for the first display, so only a later refresh

@@ -21,10 +21,7 @@ const messages = {
   uncachedReads: tr('Queries read from S3 what no cache holds.'),
 };
 
-/**
- * Returns the lens that shows today's size of the bucket of these Write Nodes. Returns none if the plan has no data
- * in TiFlash.
- */
+/** Returns a lens with the current size of the Write Nodes' bucket, or none if the plan has no data in TiFlash. */
 export function bucketFigures({ described, format }: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const budget = worstBudget(described, 's3', nodes);
   if (!budget?.neededBytes.mid) return [];
@@ -35,8 +32,8 @@ export function bucketFigures({ described, format }: LensContext, nodes: readonl
 }
 
 /**
- * Returns the lens that shows which share of the data the caches hold. If the plan says how much data is hot, that
- * is, read often, the share refers to the hot data.
+ * Returns a lens with the share of the data that the caches hold. If the plan says how much data is hot (often read),
+ * the share refers to the hot data.
  */
 export function cacheFigures({ described, format }: LensContext): LensFigure[] {
   const { sheet } = described.demand;

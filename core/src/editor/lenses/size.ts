@@ -67,8 +67,8 @@ export function sizeLenses(
 }
 
 /**
- * Returns the node counts that are enough in most futures, where they exceed the count of the middle outlook. The
- * caller passes them to `sizeLenses`. This is slow, because it judges all futures.
+ * Returns each component's safe node count, which is enough in most futures. Only counts above that of the middle
+ * outlook are returned. This is slow, so the caller runs it separately and passes the result to `sizeLenses`.
  */
 export function lensSafeCounts(cluster: Cluster, plan: Plan | undefined): LensSafeCount[] {
   const described = describeCluster(cluster, plan);
@@ -80,8 +80,7 @@ export function lensSafeCounts(cluster: Cluster, plan: Plan | undefined): LensSa
 
 /** Returns the nodes of a section. Stores that are only in a dump belong to the first section of their role. */
 export function nodesIn({ instances, sections }: Cluster, section: Section): Instance[] {
-  // The sections are sorted by position in the file, because a TidbCluster may be written before the TidbCluster that
-  // it joins.
+  // `sections` may not be in file order: a TidbCluster that joins another one can be written above it.
   const sectionsOfRole = sections
     .filter(({ role }) => role === section.role)
     .sort((one, other) => absolute(one.key).from - absolute(other.key).from);
@@ -89,8 +88,8 @@ export function nodesIn({ instances, sections }: Cluster, section: Section): Ins
   if (sectionsOfRole.length === 1) return nodesOfRole;
   const matchesByNameAndFile = (node: Instance, { name, key }: Section) =>
     node.section === name && node.place.block.path === key.block.path;
-  // One file can hold several TidbClusters, whose sections have the same name. A node belongs to the last of them
-  // that starts before the node ends.
+  // One file can hold several TidbClusters, whose sections have the same name. A node belongs to the nearest such
+  // section above it.
   const sectionOf = (node: Instance) => {
     const matchingSections = sectionsOfRole.filter((candidate) => matchesByNameAndFile(node, candidate));
     return (

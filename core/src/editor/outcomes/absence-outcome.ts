@@ -1,7 +1,4 @@
-/**
- * Summarises a node's absences in a simulation: the periods in which it was down, impaired or outside the cluster.
- * `conditions` tells for each reason of an absence whether the node counts as failed.
- */
+/** Summarises a node's absences in a simulation: the periods in which it was down, impaired or outside the cluster. */
 
 import { type Language, message, render, type Template, tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
@@ -26,9 +23,9 @@ const impairmentTexts: Readonly<Partial<Record<Absence['why'], Template>>> = {
 };
 
 /**
- * Describes the most serious absence of one node. Returns undefined if there is none, or if the node is still down at
- * the end, which the caller describes. `state` selects the colour: `failed` is a failure, `filling` a warning, and
- * `same` neutral.
+ * Describes the most serious absence of one node. Returns undefined if there is none. Also returns undefined if the
+ * node is still down at the end, because the caller describes that case. `state` selects the colour: `failed` is a
+ * failure, `filling` a warning, and `same` neutral.
  */
 export function absenceOutcome(
   absences: readonly Absence[],

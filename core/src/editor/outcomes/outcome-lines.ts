@@ -1,4 +1,4 @@
-/** Merges the outcomes of a simulation's instances into the texts that the editor shows after the lines of a file. */
+/** Builds the texts that the editor shows after the lines of a file. They say what a simulation did to each instance. */
 
 import { append } from '../../base/collections/maps';
 import { formatIn, type Language, tr } from '../../base/messages/message';
@@ -85,8 +85,8 @@ function mergeOutcomes(outcomes: readonly Outcome[], language: Language): Omit<L
     return { state: 'failed', text: format(messages.allDown, { count }), detail };
   const text = survivorWithText?.text ?? '';
   if (failedPods.length === 0) {
-    // Do not say "each Pod" about something that affects only some Pods, such as a slow disk. A text starts with a
-    // symbol for its kind, so different first characters mean different effects.
+    // Do not say "each Pod" if only some Pods are affected, for example by a slow disk. Each text starts with a symbol
+    // such as ▲ or ↑, so comparing the first characters shows whether the effects differ.
     const mostAffected =
       outcomes.find(({ state }) => state === 'filling' || state === 'full') ?? survivorWithText;
     if (mostAffected !== undefined && outcomes.some((outcome) => outcome.text[0] !== mostAffected.text[0])) {

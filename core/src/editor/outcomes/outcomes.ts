@@ -1,6 +1,6 @@
 /**
- * Describes what a simulation did to each instance, in a few words that the editor shows after the instance's line.
- * An absence is a period in which a node is down, impaired or outside the cluster.
+ * Describes what a simulation did to each instance, in a few words that the editor shows beside the instance. An
+ * absence is a period in which a node is down, impaired or outside the cluster.
  */
 
 import { majority } from '../../base/facts/majority';
@@ -63,14 +63,14 @@ const messages = {
   serves: tr('keeps serving'),
 };
 
-/** The texts for a companion whose nodes are all down. */
+/** The text for each companion component, shown if all its nodes are down. */
 const allCompanionsDownTexts = {
   ticdc: tr('✕ down · changefeeds stop'),
   monitoring: tr('✕ down · no metrics or alerts'),
   alertmanager: tr('✕ down · no alerts'),
 };
 
-/** If the verdict warns about the repair, a store whose disk is fuller than this fraction gets a warning too. */
+/** A store gets a warning if its disk is fuller than this fraction and the verdict warns about the repair. */
 const nearlyFull = 0.75;
 
 /** The fraction of its peers that a store must keep to count as unchanged. */
@@ -104,8 +104,8 @@ export function outcomesOf(
         role: format(tiflashNodeNames[role]),
       });
     }
-    // A store is marked `allOffline` if none of its Regions has a quorum. `someOffline` is used only if no store is
-    // marked that way, so that the worst stores stand out.
+    // If any store gets `allOffline`, the others get plain `down` instead of `someOffline`, so that the worst stores
+    // stand out.
     if (noQuorum === 1) return format(messages.allOffline);
     return format(noQuorum > 0 && maxNoQuorumShare < 1 ? messages.someOffline : messages.down);
   };
@@ -160,9 +160,9 @@ export function outcomesOf(
 }
 
 /**
- * Returns a function that gives the outcome of an instance that is not a store. An instance that stays up shows its
- * worst moment. A PD member shows that PD lost its majority. A TiDB or TiProxy server shows the largest share of the
- * connections that it had to take.
+ * Returns a function that gives the outcome of an instance that is not a store. If the instance stays up, the outcome
+ * describes its worst moment: for PD, a loss of the majority, and for TiDB or TiProxy, its peak share of the
+ * connections.
  */
 function nonStoreOutcomes(
   instances: readonly Instance[],
@@ -223,10 +223,7 @@ function nonStoreOutcomes(
   };
 }
 
-/**
- * Returns the state of a store whose disk figures are known. `lacksRoom` is true if the verdict warns about the
- * repair.
- */
+/** Returns the state of a store whose disk figures are known. */
 function stateOf(store: SimulatedStore, lacksRoom: boolean): OutcomeState {
   const { before, after, fullAtMs } = store;
   if (after.state !== 'Up') return 'failed';
@@ -235,7 +232,7 @@ function stateOf(store: SimulatedStore, lacksRoom: boolean): OutcomeState {
   return lacksRoom && diskFill(store, 'after') > nearlyFull ? 'filling' : 'grows';
 }
 
-/** Returns the state from peer counts only. It is used if the amount of data is assumed, so disk figures would mislead. */
+/** Returns the state from peer counts only, for a store without meaningful disk figures. */
 function stateWithoutDisks({ before, after }: SimulatedStore): OutcomeState {
   if (after.state !== 'Up') return 'failed';
   return after.peers > before.peers ? 'grows' : 'same';

@@ -1,4 +1,4 @@
-/** Builds the annotations that a simulation's result adds after the lines of its scenario file. */
+/** Builds the annotations that show a simulation's result at the ends of its scenario file's lines. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { formatOutcome, formatShortOutcome, statusMarks } from '../../model/results/outcome';
@@ -23,8 +23,8 @@ export interface ScenarioAnnotation {
 }
 
 /**
- * Returns an annotation for the verdict, on the line of the `events` key, and one for each expectation. A line gets
- * only one: the verdict, or else an unmet expectation.
+ * Returns an annotation for the verdict, on the line of the `events` key, and one for each expectation. If several fall
+ * on one line, only one is kept: the verdict comes first, then an unmet expectation.
  */
 export function scenarioAnnotations(
   { outcome, expect }: SimulateResult,

@@ -19,7 +19,8 @@ const minReportedFillChange = 0.005;
 
 /**
  * Returns the text, with the most important part first, or undefined if the writes did not change the store. `state`
- * selects the colour: `full` is a severe warning, `filling` a warning, `grows` more data, and `same` neutral.
+ * only selects the colour: `full` for a store that is full or low on space, `filling` for a hot store, `grows` for more
+ * data, and the neutral `same` for less data.
  */
 export function writeEffectOn(
   result: SimulateResult,
@@ -33,7 +34,8 @@ export function writeEffectOn(
   const [fillBefore, fillAfter] = [diskFill(store, 'before'), diskFill(store, 'after')];
   const timeText = (template: Template, ms: number | null | undefined) =>
     hasDiskFigures && typeof ms === 'number' ? [format(template, { time: printDuration(ms) })] : [];
-  // From `refusesAtMs` on, the store refuses writes. From `fullAtMs` on, PD only treats it as low on space.
+  // Despite its name, `fullAtMs` is only when PD starts to treat the store as low on space. The store is really full at
+  // `refusesAtMs`, when it starts to refuse writes.
   const fullText = timeText(messages.full, store.refusesAtMs);
   const spaceWarning = fullText.length > 0 ? fullText : timeText(messages.low, store.fullAtMs);
   const storeIndex = stores.indexOf(store);

@@ -57,8 +57,8 @@ export function planHover(parsed: ParsedFile, offset: number, language: Language
 }
 
 /**
- * Returns each formula once, except those that stand for an input. There are two profiles, or sets of formulas:
- * `textbook` and `physical`. If both define a name, the formula of `physical` is used.
+ * Returns the formulas of all profiles, except those with the name of an input. If both profiles define a name,
+ * `physical` wins.
  */
 function overridableFormulas(): readonly Formula[] {
   const byName = new Map<string, Formula>();

@@ -1,8 +1,4 @@
-/**
- * Offers completions in a plan that come from its cluster: machines, locations and components. The offers depend on
- * the cursor's `path`, which lists the keys above the cursor, and on its `siblingKeys`, which are the keys that its
- * map already has.
- */
+/** Completes a plan with the machines, locations and components of its cluster. */
 
 import { sortedNaturally } from '../../base/collections/natural';
 import { advisedShapes, databaseRoles, type SizedRole } from '../../base/facts/hardware';
@@ -62,6 +58,7 @@ export function planOffers(
 }
 
 function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Language): Offer[] {
+  // `path` lists the keys that enclose the cursor. `siblingKeys` are the keys already in the cursor's map.
   const { path, side, siblingKeys } = cursor;
   const [section, name, key] = path;
   if (path.length === 0 && side === 'key') {

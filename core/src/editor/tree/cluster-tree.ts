@@ -1,7 +1,4 @@
-/**
- * Builds the rows of the side bar's tree for a cluster: its failure domains, machines, Pods and scenarios. The rows
- * follow a tree of `TopologyNode`s, which are domains or machines. Their `domains` are paths such as `zone=z1`.
- */
+/** Builds the rows of the side bar's tree for a cluster: its failure domains, machines, Pods and scenarios. */
 
 import { type TakeDown, takeDownLines } from '../../answers/survive/take-down';
 import { groupBy } from '../../base/collections/maps';
@@ -53,8 +50,8 @@ export interface TreeScenario {
   /** A short description of the scenario. */
   readonly detail: string;
   /**
-   * True if the `simulate` command exits with 0. It does so even after an outage, if the scenario itself ends that
-   * outage. This field, `hasExpectations` and `verdict` are absent until the scenario has been simulated.
+   * True if the `simulate` command exits with 0. A scenario can pass despite an outage, if one of its own steps ends
+   * the outage. This field and the next two are absent until the scenario has been simulated.
    */
   readonly passes?: boolean;
   readonly hasExpectations?: boolean;
@@ -115,6 +112,7 @@ function rowsBelow({ children, instances }: TopologyNode, context: TreeContext):
   ];
 }
 
+/** Returns the row of a failure domain or a machine. `branch.domains` holds its paths, such as `zone=z1`. */
 function domainRow(branch: TopologyNode, context: TreeContext): PartRow {
   const { kind, name, domains } = branch;
   const instances = instancesIn(branch);
@@ -179,8 +177,8 @@ function completeRow(
 }
 
 /**
- * Returns the text that says what is down in a row of `count` instances. It names the affected child row or instance
- * if there is only one, and otherwise gives a count.
+ * Describes what is down in a row. If only one child row or one instance is down, the text names it. Otherwise the text
+ * gives a count.
  */
 function lossText(
   children: readonly PartRow[],
